@@ -1,34 +1,43 @@
 ---
-- name: Let nobody else work on the cluster
+- name: Lock the cluster
   ansible.builtin.import_playbook: lock.yml
 
-# Daemons that a planner names in mon_removed, mgr_removed and osd_removed of their hosts. The mons come
-# last: as long as they are there, the others can be asked for.
-- name: Take daemons away
+# A planner lists the daemons in mon_removed, mgr_removed and osd_removed of their hosts, and daemons of other types in
+# daemon_removed. The latter come first, because they need the OSDs until they have stopped. The mons come last, because
+# removing the others needs them.
+- name: Remove daemons
   hosts: "{{ ceph_targets | default('ceph_targets') }}"
   gather_facts: false
   become: true
   tasks:
-    - name: Take mgrs away
+    - name: Remove daemons that need OSDs
+      ansible.builtin.include_role:
+        name: ceph_orchestrator.ceph.daemon
+        tasks_from: absent
+      vars:
+        daemon_fsid: "{{ ceph_fsid | default('') }}"
+      when: daemon_removed | default([]) | length > 0
+
+    - name: Remove mgrs
       ansible.builtin.include_role:
         name: ceph_orchestrator.ceph.mgr
         tasks_from: absent
       when: mgr_removed | default([]) | length > 0 or mgr_removed_users | default([]) | length > 0
 
-    - name: Take OSDs away
+    - name: Remove OSDs
       ansible.builtin.include_role:
         name: ceph_orchestrator.ceph.osd
         tasks_from: absent
       when: osd_removed | default([]) | length > 0
 
-    - name: Take mons away
+    - name: Remove mons
       ansible.builtin.include_role:
         name: ceph_orchestrator.ceph.mon
         tasks_from: absent
       when: mon_removed | default([]) | length > 0 or mon_unmapped | default([]) | length > 0
 
-- name: Let others work on the cluster
+- name: Unlock the cluster
   ansible.builtin.import_playbook: unlock.yml
 
-- name: Report what is there now
+- name: Report the present state
   ansible.builtin.import_playbook: facts.yml

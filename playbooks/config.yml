@@ -1,5 +1,5 @@
 ---
-- name: Let nobody else work on the cluster
+- name: Lock the cluster
   ansible.builtin.import_playbook: lock.yml
 
 - name: Keep the cluster's settings
@@ -9,8 +9,8 @@
   roles:
     - role: ceph_orchestrator.ceph.config
 
-- name: Let others work on the cluster
+- name: Unlock the cluster
   ansible.builtin.import_playbook: unlock.yml
 
-- name: Report what is there now
+- name: Report the present state
   ansible.builtin.import_playbook: facts.yml

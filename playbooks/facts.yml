@@ -2,7 +2,7 @@
 - name: Refuse an Ansible that is too old
   ansible.builtin.import_playbook: version.yml
 
-# The module checks its options itself: a second look at them would cost every run a task.
+# The module checks its options itself. Another check would add a task to every run.
 - name: Look at the hosts
   hosts: "{{ facts_hosts | default('all') }}"
   gather_facts: false

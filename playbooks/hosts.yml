@@ -1,12 +1,12 @@
 ---
-- name: Let nobody else work on the cluster
+- name: Lock the cluster
   ansible.builtin.import_playbook: lock.yml
 
-- name: Look after what the hosts run beside their daemons
+- name: Set up the hosts' other services
   ansible.builtin.import_playbook: services.yml
 
-- name: Let others work on the cluster
+- name: Unlock the cluster
   ansible.builtin.import_playbook: unlock.yml
 
-- name: Report what is there now
+- name: Report the present state
   ansible.builtin.import_playbook: facts.yml

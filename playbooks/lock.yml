@@ -2,14 +2,14 @@
 - name: Refuse an Ansible that is too old
   ansible.builtin.import_playbook: version.yml
 
-# One orchestrator at a time. By hand there is no lock: the person at the keyboard is the one.
+# Only one orchestrator works on the cluster at a time. Playbooks that a person runs take no lock.
 - name: Hold the lock
   hosts: "{{ lock_hosts | default([]) }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
   tasks:
-    # The lock is no part of what a host is to be, so it never counts as a change.
+    # The lock is not part of the host's wanted state, so it never counts as a change.
     - name: Hold the lock
       ceph_orchestrator.ceph.ceph_lock:
         fsid: "{{ ceph_fsid }}"

@@ -1,7 +1,7 @@
 ---
-# A whole cluster in one run: the mons, then the mgrs, then the OSDs. By hand on the hosts of these groups; a planner
-# that makes a new cluster names the hosts of each play.
-- name: Let nobody else work on the cluster
+# Makes a whole cluster in one run: first the mons, then the mgrs, then the OSDs. By default these groups have the
+# hosts. A planner gives the hosts of each play.
+- name: Lock the cluster
   ansible.builtin.import_playbook: lock.yml
 
 - name: Run the mons
@@ -11,7 +11,7 @@
   roles:
     - role: ceph_orchestrator.ceph.mon
 
-# No host comes so far without the quorum: the role of the mons ends the run on all of them.
+# Without a quorum the run has already ended on all hosts in the role of the mons.
 - name: Run the mgrs
   hosts: "{{ mgr_targets | default('mgrs') }}"
   gather_facts: false
@@ -26,11 +26,11 @@
   roles:
     - role: ceph_orchestrator.ceph.osd
 
-- name: Look after what the hosts run beside their daemons
+- name: Set up the hosts' other services
   ansible.builtin.import_playbook: services.yml
 
-- name: Let others work on the cluster
+- name: Unlock the cluster
   ansible.builtin.import_playbook: unlock.yml
 
-- name: Report what is there now
+- name: Report the present state
   ansible.builtin.import_playbook: facts.yml

@@ -1,6 +1,6 @@
 ---
-# The first of all plays, through lock.yml and facts.yml. An Ansible that is new enough finds no host here, so it costs
-# nothing.
+# This is always the first play, because lock.yml and facts.yml import it. With a recent Ansible it has no hosts and
+# takes no time.
 - name: Refuse an Ansible that is too old
   hosts: "{{ 'all' if ansible_version.full is version('2.16', '<') else [] }}"
   gather_facts: false

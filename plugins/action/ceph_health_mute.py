@@ -1,4 +1,7 @@
-"""The module of this name, in Ansible's own process where that is asked for."""
+"""Runs the module `ceph_health_mute`.
+
+If CEPH_ORCHESTRATOR_IN_PROCESS is set, a task on the local machine does not start another Python.
+"""
 
 from __future__ import annotations
 

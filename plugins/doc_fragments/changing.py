@@ -1,4 +1,7 @@
-"""What modules that change something say of check mode; what a difference shows is their own."""
+"""Documents the check mode of modules that change something.
+
+The diff mode is not documented here, because it differs between these modules.
+"""
 
 from __future__ import annotations
 
@@ -7,6 +10,6 @@ class ModuleDocFragment:
     DOCUMENTATION = r"""
 attributes:
   check_mode:
-    description: It says what it would change.
+    description: Shows what would change, and changes nothing.
     support: full
 """

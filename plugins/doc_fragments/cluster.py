@@ -1,4 +1,4 @@
-"""Words that the modules which speak to a cluster have in common."""
+"""Documentation shared by the modules that talk to the cluster."""
 
 from __future__ import annotations
 
@@ -8,15 +8,15 @@ class ModuleDocFragment:
 options:
   fsid:
     description:
-      - The cluster that is meant.
-      - If this host's C(ceph.conf) leads to another one, nothing is done.
-      - Empty means whichever cluster the host belongs to.
+      - The fsid of the expected cluster.
+      - If this host's C(ceph.conf) leads to another cluster, the module fails and changes nothing.
+      - If it is empty, any cluster is accepted.
     type: str
     default: ""
   timeout:
     description:
       - Seconds after which an unreachable cluster is reported.
-      - Where it is not given, the environment's C(CEPH_ORCHESTRATOR_COMMAND_SECONDS) counts.
+      - If it is not given, the environment variable C(CEPH_ORCHESTRATOR_COMMAND_SECONDS) is used.
     type: float
     default: 15.0
 requirements:

@@ -1,4 +1,4 @@
-"""Options of the modules that write a cluster's identity before its first mon is made."""
+"""Options of the modules that write a cluster's identity before its first mon exists."""
 
 from __future__ import annotations
 

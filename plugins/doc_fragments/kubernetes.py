@@ -1,23 +1,21 @@
-"""Options of the modules that keep a cluster's objects in Kubernetes."""
+"""Options of the modules that manage a cluster's objects in Kubernetes."""
 
 from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """What they all need to know."""
-
     DOCUMENTATION = r"""
 options:
   cluster:
     description:
       - The CephCluster as the API server gives it, with its C(metadata) and its C(spec).
-      - What the operator's settings say stands beside them in C(operator), with C(hostnameLabel),
-        C(revisionHistoryLimit) and C(hostNetwork), all of which may be left out.
+      - It may also have C(operator), with the operator's settings C(hostnameLabel),
+        C(revisionHistoryLimit) and C(hostNetwork). Each of them is optional.
     type: dict
     required: true
 requirements:
   - kubernetes
 notes:
-  - The API server is that of the pod in which the module runs, or of the file that the environment
-    variable E(K8S_AUTH_KUBECONFIG) or E(KUBECONFIG) names.
+  - In a pod the module uses the API server of the pod's cluster. Elsewhere it uses the file that
+    the environment variable E(K8S_AUTH_KUBECONFIG) or E(KUBECONFIG) names.
 """

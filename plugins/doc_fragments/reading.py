@@ -1,4 +1,4 @@
-"""What modules that only read say of check mode and diff mode."""
+"""Documents the check mode and the diff mode of modules that only read."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ class ModuleDocFragment:
     DOCUMENTATION = r"""
 attributes:
   check_mode:
-    description: It only reads.
+    description: The module only reads.
     support: full
   diff_mode:
-    description: It changes nothing.
+    description: The module changes nothing.
     support: none
 """

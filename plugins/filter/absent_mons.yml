@@ -3,8 +3,8 @@ DOCUMENTATION:
   name: absent_mons
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.1.0
-  short_description: Name mons that must not be in the monmap
-  description: Gives mons as M(ceph_orchestrator.ceph.ceph_mon) takes them, to be removed.
+  short_description: List mons to remove from the monmap
+  description: Gives the mons in the form that M(ceph_orchestrator.ceph.ceph_mon) takes.
   options:
     _input:
       description: The names of the mons.

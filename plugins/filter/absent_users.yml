@@ -3,8 +3,8 @@ DOCUMENTATION:
   name: absent_users
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.1.0
-  short_description: Name users that must not be there
-  description: Gives entities as M(ceph_orchestrator.ceph.ceph_auth) takes them, to be removed.
+  short_description: List users to remove
+  description: Gives the users in the form that M(ceph_orchestrator.ceph.ceph_auth) takes.
   options:
     _input:
       description: The entities.

@@ -4,7 +4,7 @@ DOCUMENTATION:
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.1.0
   short_description: Give mons their addresses
-  description: Puts the addresses that a supervisor made into mons that have none yet.
+  description: Adds an address to each mon that has none, such as the address of its Service in Kubernetes.
   positional: known
   options:
     _input:
@@ -13,7 +13,7 @@ DOCUMENTATION:
       elements: dict
       required: true
     known:
-      description: The address and all addresses in Ceph's form, by the mon's id.
+      description: The addresses to add, by the mon's id.
       type: dict
       required: true
 

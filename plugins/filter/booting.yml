@@ -3,10 +3,10 @@ DOCUMENTATION:
   name: booting
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.1.0
-  short_description: Say after which epoch OSDs must come up
+  short_description: Say after which epoch each OSD must come up
   description: >-
-    Adds to each OSD C(booted_after), for M(ceph_orchestrator.ceph.ceph_ready_info): of one that was
-    restarted the epoch of its last boot, of any other -1.
+    Adds C(booted_after) to each OSD, as M(ceph_orchestrator.ceph.ceph_ready_info) needs it. For an OSD that
+    was restarted this is the epoch of its last boot, for any other one it is -1.
   positional: restarted, booted
   options:
     _input:
@@ -15,12 +15,12 @@ DOCUMENTATION:
       elements: dict
       required: true
     restarted:
-      description: Names of those that were restarted.
+      description: Names of the OSDs that were restarted.
       type: list
       elements: str
       default: []
     booted:
-      description: Epochs by number, as M(ceph_orchestrator.ceph.ceph_osd_ok_to_stop_info) returns them.
+      description: Epochs by OSD number, as M(ceph_orchestrator.ceph.ceph_osd_ok_to_stop_info) returns them.
       type: dict
       default: {}
 

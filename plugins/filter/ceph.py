@@ -1,22 +1,39 @@
-"""Turns lists of daemons into the words that Ceph and the role `daemon` want to read."""
+"""Filters that turn lists of daemons into the values that Ceph and the role `daemon` need."""
 
 from __future__ import annotations
 
 import hashlib
+import re
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import mon_election
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.letters import letter
+from ansible.errors import AnsibleFilterError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.letters import letter
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_election
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping
+    from collections.abc import Callable, Iterable, Iterator, Mapping
+
+
+LOCATION = re.compile(r"[^=;,\s]+=[^=;,\s]+(?:[;,\s]+[^=;,\s]+=[^=;,\s]+)*")
+
+
+def crush_location(place: Any) -> str:  # noqa: ANN401 - an inventory may hold anything
+    """Check that Ceph can read this CRUSH location, and give the location unchanged.
+
+    Raise an error if Ceph cannot read it, because OSDs would not start with it.
+    """
+    if isinstance(place, str) and (not place or LOCATION.fullmatch(place.strip())):
+        return place
+    text = f"osd_crush_location is {place!r}; write key=value pairs, such as root=default host=a"
+    raise AnsibleFilterError(text)
 
 
 def mon_members(mons: Mapping[str, str] | Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
     """Give each mon's id, name, host and addresses.
 
-    Takes a mapping of hosts to addresses, which then get letters, or a list of mons that have a
-    name and either an `address` or Ceph's own `addrs`.
+    Takes either a mapping of hosts to addresses or a list of mons. The mons of a mapping are named
+    a, b, c and so on. Mons in a list have a name and either an `address` or Ceph's own `addrs`.
     """
     if hasattr(mons, "items"):
         mons = [
@@ -29,7 +46,7 @@ def mon_members(mons: Mapping[str, str] | Iterable[Mapping[str, Any]]) -> list[d
 def addressed(
     mons: Iterable[Mapping[str, Any]], known: Mapping[str, Mapping[str, str]]
 ) -> list[dict[str, Any]]:
-    """Give mons that have no address yet the one that their supervisor made for them."""
+    """Add the address from `known` to each mon that has none."""
     return [
         {**mon, **known.get(str(mon["id"]), {})} if not mon.get("address") else dict(mon)
         for mon in mons
@@ -37,24 +54,37 @@ def addressed(
 
 
 def mon_host(members: Iterable[Mapping[str, Any]]) -> str:
-    """Give the value of `mon_host`: both protocols of each mon whose address is known."""
-    return ",".join(member["addrs"] for member in members if member["addrs"])
+    """Give the value of Ceph's option `mon_host`: the addresses of all mons.
+
+    If a mon does not use its new addresses yet, its field `heard` has the present ones. These are
+    then given instead. A mon without addresses is left out.
+    """
+    listed = (member.get("heard") or member["addrs"] for member in members)
+    return ",".join(addrs for addrs in listed if addrs)
 
 
 def monmap_arguments(members: Iterable[Mapping[str, Any]]) -> list[str]:
-    """Give monmaptool's arguments that add all these mons."""
+    """Give the arguments with which monmaptool adds these mons."""
     return [word for member in members for word in ("--addv", str(member["name"]), member["addrs"])]
 
 
 def lowest_rank_last(monmap: str, mon: str) -> list[str]:
-    """Give the command with which a new mon of the lowest rank waits for those in its map."""
+    """Give the command that a new mon runs before its first start.
+
+    If `mon` has the lowest rank in the file `monmap`, the command waits up to 10 seconds for the
+    other mons. A new cluster then elects its leader faster. For any other mon, the command ends at
+    once.
+    """
     return mon_election.words(mon, monmap)
 
 
 def daemon_descriptions(
     instances: Iterable[Mapping[str, Any]], description: Mapping[str, Any]
 ) -> list[dict[str, Any]]:
-    """Make a description for each daemon: `{id}` and the like become its own values."""
+    """Make a description of each daemon in `instances` from the common `description`.
+
+    `{id}` and other placeholders are replaced by the daemon's own values.
+    """
     return [
         {
             "record": "",
@@ -69,7 +99,10 @@ def daemon_descriptions(
 def filled(
     instances: Iterable[Mapping[str, Any]], template: Mapping[str, Any]
 ) -> list[dict[str, Any]]:
-    """Fill a template once for each instance: `{id}` and the like become the instance's values."""
+    """Fill the template once for each instance.
+
+    `{id}` and other placeholders are replaced by the instance's values.
+    """
     return [_filled(template, instance) for instance in instances]
 
 
@@ -78,7 +111,11 @@ def booting(
     restarted: Iterable[str] = (),
     booted: Mapping[str, int] | None = None,
 ) -> list[dict[str, Any]]:
-    """Add to each OSD the epoch after which it must come up: of a restarted one, its last boot."""
+    """Add `booted_after` to each OSD, so that a later check can tell whether the OSD has restarted.
+
+    An OSD is ready only if it booted after this epoch of the OSD map. For a restarted OSD, this is
+    the epoch of its last boot before the restart. For all other OSDs it is -1, so any boot counts.
+    """
     epochs = {f"osd.{osd}": epoch for osd, epoch in (booted or {}).items()}
     last = {name: epochs.get(name, -1) for name in restarted}
     return [{**osd, "booted_after": last.get(f"osd.{osd['id']}", -1)} for osd in osds]
@@ -89,9 +126,11 @@ def classed(
     classes: Mapping[str, Mapping[str, Any]],
     known: Mapping[str, str] | None = None,
 ) -> list[dict[str, Any]]:
-    """Add to each OSD what those of its device class may use; the empty class is all others.
+    """Add to each OSD the options that `classes` has for its device class.
 
-    The class is what Ceph says (`known`, by number), what was wanted, or what the device is.
+    The key "" in `classes` has the options for all other device classes. `known` maps an OSD's
+    number to the device class that Ceph has for the OSD. An OSD that is not in `known` counts with
+    its wanted class. If no class is wanted, the kind of disk decides: hdd or ssd.
     """
     if not classes:
         return [dict(osd) for osd in osds]
@@ -106,22 +145,62 @@ def _class(osd: Mapping[str, Any], known: Mapping[str, str]) -> str:
 def with_keys(
     keyrings: Iterable[Mapping[str, Any]], keys: Mapping[str, str]
 ) -> list[dict[str, Any]]:
-    """Add to each keyring its entity's key; it is empty as long as there is none (check mode)."""
+    """Add to each keyring the key of its entity.
+
+    If `keys` does not have the entity, the key is "". This happens in check mode.
+    """
     return [{**keyring, "key": keys.get(keyring["entity"], "")} for keyring in keyrings]
 
 
+def with_objects(
+    entries: Iterable[Mapping[str, Any]], daemons: Iterable[Mapping[str, Any]]
+) -> list[dict[str, Any]]:
+    """Add to each entry the `object` of the daemon at the same place in `daemons`, if it has one.
+
+    In Kubernetes, this object owns the daemon, such as the CephFilesystem of an MDS.
+    """
+    return [
+        {**entry, **({"object": daemon["object"]} if daemon.get("object") else {})}
+        for entry, daemon in zip(entries, daemons)
+    ]
+
+
+def for_users(
+    secrets: Iterable[Mapping[str, Any]], keys: Mapping[str, Any]
+) -> list[dict[str, Any]]:
+    """Put the users' keys into the Secrets. `keys` has them by the names that the Secrets give.
+
+    If a user has several keys, a Secret names one of them as `alice/access_key`. A Secret whose
+    user has no key is left out, because this user could not be made.
+    """
+    known = dict(_named_keys(keys))
+    return [
+        {**one, "keys": {name: known[user] for name, user in (one.get("keys") or {}).items()}}
+        for one in secrets
+        if set((one.get("keys") or {}).values()) <= set(known)
+    ]
+
+
+def _named_keys(keys: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    for user, key in keys.items():
+        if hasattr(key, "items"):
+            yield from ((f"{user}/{name}", str(value)) for name, value in key.items())
+        else:
+            yield user, str(key)
+
+
 def absent_users(entities: Iterable[str]) -> list[dict[str, str]]:
-    """Name users that must not be there, as the module `ceph_auth` takes them."""
+    """Give the list with which the module `ceph_auth` removes these users."""
     return [{"entity": str(entity), "state": "absent"} for entity in entities]
 
 
 def absent_mons(names: Iterable[str]) -> list[dict[str, str]]:
-    """Name mons that must not be in the monmap, as the module `ceph_mon` takes them."""
+    """Give the list with which the module `ceph_mon` removes these mons from the monmap."""
     return [{"name": str(name), "state": "absent"} for name in names]
 
 
 def digests(secrets: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str, str]]:
-    """Give what secrets can be compared by, and not be known by."""
+    """Replace each secret by its digest, which can be compared but does not reveal the secret."""
     return {
         str(name): {str(key): _digest(value) for key, value in keys.items()}
         for name, keys in secrets.items()
@@ -131,12 +210,12 @@ def digests(secrets: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str, str
 def with_secrets(
     settings: Iterable[Mapping[str, Any]], secrets: Mapping[str, Mapping[str, Any]]
 ) -> list[dict[str, Any]]:
-    """Put its value into each setting that names a secret as `secret: {name, key}`."""
+    """Add the value to each setting that refers to a secret as `secret: {name, key}`."""
     return [{**one, "value": _value(one, secrets), "secret": True} for one in settings]
 
 
 def secret_value(secret: Mapping[str, str] | None, secrets: Mapping[str, Mapping[str, Any]]) -> str:
-    """Give the value that a secret's `name` and `key` mean, and nothing for no secret."""
+    """Give the value to which a secret's `name` and `key` refer, or "" if no secret is given."""
     return _text(secrets[secret["name"]][secret["key"]]) if secret else ""
 
 
@@ -154,19 +233,23 @@ def _text(value: Any) -> str:  # noqa: ANN401 - whatever YAML gave
 
 
 def restarted(modules: Iterable[str]) -> list[dict[str, Any]]:
-    """Name mgr modules to start anew, as the module `ceph_mgr_module` takes them."""
+    """Give the list with which the Ansible module `ceph_mgr_module` restarts these mgr modules."""
     return [{"name": str(name), "enabled": True, "restart": True} for name in modules]
 
 
 def owned_by_nobody(settings: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
-    """Mark settings that a cluster only begins with, so that none is taken for one to keep."""
+    """Mark settings, so that the orchestrator does not record them as its own.
+
+    The orchestrator later removes only settings that it has recorded. The marked settings are those
+    with which a new cluster starts.
+    """
     return [{**setting, "owned": False} for setting in settings]
 
 
 def present_mons(
     members: Iterable[Mapping[str, Any]], names: Iterable[str]
 ) -> list[dict[str, str]]:
-    """Give these members with their addresses, as the module `ceph_mon` takes them."""
+    """Give the named mons with their addresses, in the form that the module `ceph_mon` takes."""
     wanted = set(names)
     return [
         {"name": str(mon["name"]), "state": "present", "addrs": mon["addrs"]}
@@ -175,16 +258,27 @@ def present_mons(
     ]
 
 
+def unit(kind: str, daemon_id: str) -> str:
+    """Give the name of a daemon's systemd unit."""
+    return daemon_types.of(kind).unit(str(daemon_id))
+
+
 def with_addrs(mons: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
-    """Add to each mon all its addresses, where only its IP is given."""
+    """Add the field `addrs` to each mon: its addresses in Ceph's form.
+
+    If the mon has no such addresses yet, they are made from its IP.
+    """
     return [{**mon, "addrs": _addresses(mon)} for mon in mons]
 
 
+_OWN = ("resources", "environment", "settings", "object")
+
+
 def _kept(instance: Mapping[str, Any]) -> dict[str, Any]:
-    """Give what a daemon says of itself, which goes before the description of its kind."""
+    """Give the values of `instance` that replace values of the common description."""
     return {
         **({"record": str(instance["record"])} if instance.get("record") else {}),
-        **{key: dict(instance[key]) for key in ("resources", "environment") if instance.get(key)},
+        **{key: dict(instance[key]) for key in _OWN if instance.get(key)},
     }
 
 
@@ -219,9 +313,11 @@ class FilterModule:
             "addressed": addressed,
             "booting": booting,
             "classed": classed,
+            "crush_location": crush_location,
             "daemon_descriptions": daemon_descriptions,
             "digests": digests,
             "filled": filled,
+            "for_users": for_users,
             "letter": letter,
             "lowest_rank_last": lowest_rank_last,
             "mon_host": mon_host,
@@ -231,7 +327,9 @@ class FilterModule:
             "owned_by_nobody": owned_by_nobody,
             "restarted": restarted,
             "secret_value": secret_value,
+            "unit": unit,
             "with_addrs": with_addrs,
             "with_keys": with_keys,
+            "with_objects": with_objects,
             "with_secrets": with_secrets,
         }

@@ -3,8 +3,8 @@ DOCUMENTATION:
   name: classed
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.1.0
-  short_description: Add to OSDs what those of their device class may use
-  description: The class is what the cluster says, else what was wanted, else what the device is.
+  short_description: Add to each OSD the options of its device class
+  description: The class is the one in the cluster, else the wanted one, else C(hdd) or C(ssd) by the kind of disk.
   positional: classes, known
   options:
     _input:
@@ -13,11 +13,11 @@ DOCUMENTATION:
       elements: dict
       required: true
     classes:
-      description: What is added, by class; the empty name is for all others.
+      description: The options to add, by class. The empty name stands for all other classes.
       type: dict
       required: true
     known:
-      description: Classes by OSD number, as the cluster says.
+      description: The classes in the cluster, by OSD number.
       type: dict
       default: {}
 
@@ -30,7 +30,7 @@ EXAMPLES: |
 
 RETURN:
   _value:
-    description: The OSDs with what they may use.
+    description: The OSDs with the added options.
     type: list
     elements: dict
     sample: [{id: 1, rotational: true, record: x}, {id: 2, record: y}]

@@ -8,7 +8,7 @@ DOCUMENTATION:
   positional: description
   options:
     _input:
-      description: The daemons, each with an C(id) and maybe a C(record).
+      description: The daemons, each with an C(id) and optionally a C(record).
       type: list
       elements: dict
       required: true

@@ -3,8 +3,8 @@ DOCUMENTATION:
   name: digests
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.1.0
-  short_description: Give what secrets can be compared by
-  description: Puts a SHA-256 digest in the place of each value, so that a change is seen and the value is not.
+  short_description: Replace secrets by digests
+  description: Replaces each value by its SHA-256 digest. This shows a change without showing the value.
   options:
     _input:
       description: Secrets by their name, each with its values by their key.

@@ -4,7 +4,7 @@ DOCUMENTATION:
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.1.0
   short_description: Fill a template once for each instance
-  description: In all texts of the template C({id}) and the like become the instance's values.
+  description: Replaces C({id}) and other placeholders in the template by the instance's values.
   positional: template
   options:
     _input:
@@ -13,7 +13,7 @@ DOCUMENTATION:
       elements: dict
       required: true
     template:
-      description: The template, of any depth.
+      description: The template. It may contain further dictionaries and lists.
       type: dict
       required: true
 

@@ -3,11 +3,11 @@ DOCUMENTATION:
   name: letter
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.1.0
-  short_description: Name a daemon by its place
-  description: Letters as Rook gives them, C(a) to C(z), then C(aa), C(ab) and so on.
+  short_description: Name a daemon by its position
+  description: Gives the same letters as Rook, C(a) to C(z), then C(aa), C(ab) and so on.
   options:
     _input:
-      description: The place, from 0.
+      description: The position, counted from 0.
       type: int
       required: true
 

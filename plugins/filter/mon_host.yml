@@ -4,7 +4,7 @@ DOCUMENTATION:
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.1.0
   short_description: Write the option mon_host
-  description: Joins the addresses of all mons, both protocols of each.
+  description: Joins the addresses of all mons, with both protocols for each mon.
   options:
     _input:
       description: Mons as the filter P(ceph_orchestrator.ceph.mon_members#filter) gives them.

@@ -5,8 +5,8 @@ DOCUMENTATION:
   version_added: 0.1.0
   short_description: Complete a list of mons
   description: >-
-    Adds to each mon its id and Ceph's own form of its addresses. A mapping of hosts to addresses
-    gives its mons letters.
+    Adds to each mon its id and Ceph's own form of its addresses. The mons of a mapping are named
+    C(a), C(b) and so on.
   options:
     _input:
       description: >-

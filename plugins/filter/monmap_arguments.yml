@@ -4,7 +4,7 @@ DOCUMENTATION:
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.1.0
   short_description: Write arguments for monmaptool
-  description: Gives the words with which C(monmaptool) adds all these mons to a map.
+  description: Gives the arguments with which C(monmaptool) adds these mons to a map.
   options:
     _input:
       description: Mons as the filter P(ceph_orchestrator.ceph.mon_members#filter) gives them.

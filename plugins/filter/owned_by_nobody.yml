@@ -3,8 +3,8 @@ DOCUMENTATION:
   name: owned_by_nobody
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.1.0
-  short_description: Mark settings that a cluster only begins with
-  description: Adds to each setting that nobody owns it, so that it is not taken for one to keep.
+  short_description: Mark settings that a new cluster starts with
+  description: Adds C(owned) with the value false. The settings are then not recorded as ours and never taken back.
   options:
     _input:
       description: The settings.

@@ -3,8 +3,8 @@ DOCUMENTATION:
   name: present_mons
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.1.0
-  short_description: Name mons with their addresses
-  description: Gives members as M(ceph_orchestrator.ceph.ceph_mon) takes them, to have these addresses.
+  short_description: List mons with their addresses
+  description: Gives the named mons with their addresses, in the form that M(ceph_orchestrator.ceph.ceph_mon) takes.
   positional: names
   options:
     _input:
@@ -13,7 +13,7 @@ DOCUMENTATION:
       elements: dict
       required: true
     names:
-      description: The names of those that are meant.
+      description: The names of the mons to give.
       type: list
       elements: str
       required: true

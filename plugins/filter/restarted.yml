@@ -3,8 +3,8 @@ DOCUMENTATION:
   name: restarted
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.1.0
-  short_description: Name mgr modules to start anew
-  description: Gives modules as M(ceph_orchestrator.ceph.ceph_mgr_module) takes them, to be turned off and on.
+  short_description: List mgr modules to restart
+  description: Gives the modules in the form that M(ceph_orchestrator.ceph.ceph_mgr_module) takes.
   options:
     _input:
       description: The names of the modules.

@@ -4,7 +4,9 @@ DOCUMENTATION:
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.1.0
   short_description: Give the value of a secret
-  description: Finds the value that a name and a key mean; nothing for no secret. Use it in tasks with C(no_log).
+  description: >-
+    Finds the value by the secret's name and key. Without a secret it gives an empty text. Use it in
+    tasks with C(no_log).
   positional: secrets
   options:
     _input:

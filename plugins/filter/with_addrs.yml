@@ -4,7 +4,7 @@ DOCUMENTATION:
   author: The ceph-orchestrator authors (@ceph-orchestrator)
   version_added: 0.1.0
   short_description: Add to mons all their addresses
-  description: Adds C(addrs) to each mon, with the ports of both messengers where only an IP is given.
+  description: Adds C(addrs) to each mon. If only an IP is given, the ports of both messengers are added.
   options:
     _input:
       description: Mons with C(address), or with C(addrs).

@@ -5,8 +5,8 @@ DOCUMENTATION:
   version_added: 0.1.0
   short_description: Add keys to keyrings
   description: >-
-    Adds to each keyring its entity's key, which is empty as long as there is none, as in check
-    mode. Use it in tasks with C(no_log).
+    Adds to each keyring its entity's key. The key is empty if there is none yet, as in check mode.
+    Use it in tasks with C(no_log).
   positional: keys
   options:
     _input:

@@ -5,7 +5,7 @@ DOCUMENTATION:
   version_added: 0.1.0
   short_description: Put secrets into settings
   description: >-
-    Gives each setting its value; of one that names a secret it is the value of that secret. Use it in tasks
+    Gives each setting its value. If a setting refers to a secret, that is the value of the secret. Use it in tasks
     with C(no_log).
   positional: secrets
   options:

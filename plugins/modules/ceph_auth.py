@@ -1,4 +1,4 @@
-"""Keeps users of a Ceph cluster: their caps are repaired, their keys never change."""
+"""Manages users of a Ceph cluster: it corrects their caps and never changes their keys."""
 
 from __future__ import annotations
 
@@ -7,8 +7,10 @@ module: ceph_auth
 short_description: Keep users and their caps in a Ceph cluster
 version_added: 0.1.0
 description:
-  - Makes users that are missing, gives an existing user exactly the wanted caps and keeps its key,
-    and removes users that must be absent.
+  - Creates missing users, and removes users that must be absent.
+  - An existing user gets exactly the wanted caps and keeps its key.
+  - If the cluster refuses one user, the others are still made. The module then fails, names each
+    that was refused, and still returns the keys.
   - The result holds keys. Use it with C(no_log).
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster]
 options:
@@ -27,16 +29,63 @@ options:
         type: dict
         default: {}
       state:
-        description: Whether the user must be there.
+        description:
+          - Whether the user must be there.
+          - With V(absent) a user whose caps were replaced by O(users[].temporary) is not removed.
+            It gets its former caps back.
         type: str
         choices: [present, absent]
         default: present
+      temporary:
+        description:
+          - Whether the caps are needed only for a while. The former caps of an existing user are
+            stored in the cluster before they are replaced.
+        type: bool
+        default: false
+      keep_caps:
+        description: Whether an existing user keeps its present caps.
+        type: bool
+        default: false
+      key_type:
+        description:
+          - The type of the key for a new user. By default Ceph chooses it.
+          - Ceph before 19.2.6 and 20.2.4 makes only keys of the type C(aes).
+        type: str
+        choices: [aes, aes256k, ""]
+        default: ""
+      noted:
+        description:
+          - Whether the cluster's record names this user once this module has made it. The record
+            tells such users from those of somebody else.
+        type: bool
+        default: false
+      generations:
+        description:
+          - Whether newer users may replace this one. Rook names them C(client.x.1), C(client.x.2)
+            and so on. The options then apply to the newest of them.
+        type: bool
+        default: false
+      renewed:
+        description:
+          - Whether to create a newer user with a key of O(users[].key_type) if the present key has
+            another type. The present user stays, so that its connected clients keep working.
+        type: bool
+        default: false
+  ciphers:
+    description:
+      - Types of keys that the mons should accept. A type that is not listed is still accepted while
+        a key uses it.
+      - Nothing is changed if the list is empty, or if the release of Ceph has only one type.
+    type: list
+    elements: str
+    choices: [aes, aes256k]
+    default: []
 attributes:
   check_mode:
-    description: It says what it would change; a new user has no key yet.
+    description: Shows what would change. A new user has no key yet.
     support: full
   diff_mode:
-    description: It shows caps, never keys.
+    description: Shows caps, never keys.
     support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
@@ -59,12 +108,12 @@ EXAMPLES = r"""
 
 RETURN = r"""
 fsid:
-  description: The cluster, empty in check mode before there is one.
+  description: The cluster's fsid. It is empty in check mode if the cluster does not exist yet.
   returned: always
   type: str
   sample: 0a1b2c3d-1111-4222-8333-444455556666
 keys:
-  description: The keys of the present users.
+  description: The keys of the users, by the users' present names.
   returned: always
   type: dict
   sample: {mgr.a: "********"}
@@ -72,17 +121,19 @@ keys:
 
 
 import errno
+from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import cephx_keys, owned
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephClient,
     CephError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Collection, Mapping, Sequence
 
 
 class User(NamedTuple):
@@ -91,60 +142,138 @@ class User(NamedTuple):
 
 
 class Change(NamedTuple):
-    """One command: `add`, `caps` or `remove` of an entity."""
+    """One change to a user. `verb` is `add`, `caps` or `remove`."""
 
     verb: str
     entity: str
     caps: dict[str, str]
+    key_type: str = ""
 
 
 def observe(client: CephClient, entities: Sequence[str]) -> dict[str, User]:
     """Read the users that exist."""
-    found = {entity: _get(client, entity) for entity in entities}
-    return {entity: user for entity, user in found.items() if user}
+    answers = client.together([("auth get", {"entity": entity}) for entity in entities])
+    found = {}
+    for entity, answer in zip(entities, answers):
+        if not isinstance(answer, CephError):
+            found[entity] = User(dict(answer[0]["caps"]), str(answer[0]["key"]))
+        elif answer.errno != errno.ENOENT:
+            raise answer
+    return found
 
 
-def _get(client: CephClient, entity: str) -> User | None:
-    try:
-        answer = client.command("auth get", entity=entity)
-    except CephError as error:
-        if error.errno == errno.ENOENT:
-            return None
-        raise
-    return User(dict(answer[0]["caps"]), str(answer[0]["key"]))
+def difference(
+    current: Mapping[str, User],
+    users: Sequence[Mapping[str, Any]],
+    lent: Mapping[str, dict[str, str]] | None = None,
+) -> list[Change]:
+    """List the changes that give the users their wanted caps, or remove them.
 
-
-def difference(current: Mapping[str, User], users: Sequence[Mapping[str, Any]]) -> list[Change]:
-    """Compare caps as maps: their order does not count."""
+    `lent` has the former caps of users that got other caps for a while. Such a user is not removed,
+    but gets its former caps back. The order of caps does not matter.
+    """
     changes = []
     for user in users:
         entity, caps, present = user["entity"], _caps(user), user["state"] == "present"
+        if not present and entity in (lent or {}):
+            caps, present = dict((lent or {})[entity]), entity in current
         if present and entity not in current:
-            changes.append(Change("add", entity, caps))
-        elif present and current[entity].caps != caps:
+            changes.append(Change("add", entity, caps, user.get("key_type", "")))
+        elif present and current[entity].caps != caps and not user["keep_caps"]:
             changes.append(Change("caps", entity, caps))
         elif not present and entity in current:
             changes.append(Change("remove", entity, {}))
     return changes
 
 
+def lending(
+    record: owned.Owned, current: Mapping[str, User], users: Sequence[Mapping[str, Any]]
+) -> owned.Owned:
+    """Add to the record the present caps of users that will get other caps for a while."""
+    noted = owned.Owned(record.document())
+    for user in users:
+        entity, temporary = user["entity"], user["temporary"] and user["state"] == "present"
+        if temporary and entity in current and current[entity].caps != _caps(user):
+            noted.users.setdefault(entity, dict(current[entity].caps))
+    return noted
+
+
+def returned(
+    record: owned.Owned, users: Sequence[Mapping[str, Any]], new: Collection[str] = ()
+) -> owned.Owned:
+    """Give the record as it must be after the changes.
+
+    Users that are gone or have their former caps again are no longer in it. Users in `new` are
+    added if the task asks to note them.
+    """
+    left = owned.Owned(record.document())
+    for user in users:
+        entity = user["entity"]
+        if user["state"] == "absent":
+            left.users.pop(entity, None)
+            left.clients.discard(entity)
+        elif user["noted"] and entity in new:
+            left.clients.add(entity)
+    return left
+
+
 def _caps(user: Mapping[str, Any]) -> dict[str, str]:
     return {str(service): str(cap) for service, cap in user["caps"].items() if cap}
 
 
-def apply(client: CephClient, changes: Sequence[Change]) -> None:
-    for change in changes:
-        words = [word for pair in sorted(change.caps.items()) for word in pair]
-        try:
-            if change.verb == "add":
-                client.command("auth get-or-create", entity=change.entity, caps=words)
-            elif change.verb == "caps":
-                # `auth caps` replaces all of them, so the whole set is given; the key stays.
-                client.command("auth caps", entity=change.entity, caps=words)
-            else:
-                client.command("auth del", entity=change.entity)
-        except CephError as error:
-            raise CephError(error.errno, f"{change.entity}: {error.message}") from error
+def apply(client: CephClient, changes: Sequence[Change]) -> dict[str, CephError]:
+    """Make the changes. Give the error for each user whose change the cluster refused."""
+    refused: dict[str, CephError] = {}
+    answers = client.together([_command(change) for change in changes])
+    for change, answer in zip(changes, answers):
+        error = _final(client, change, answer) if isinstance(answer, CephError) else None
+        if error:
+            named = CephError(error.errno, f"{change.entity}: {error.message}")
+            if not error.refused:
+                raise named from error
+            refused[change.entity] = named
+    return refused
+
+
+def _command(change: Change) -> tuple[str, dict[str, Any]]:
+    if change.verb == "remove":
+        return "auth del", {"entity": change.entity}
+    caps = [word for pair in sorted(change.caps.items()) for word in pair]
+    if change.verb == "caps":
+        # `auth caps` replaces all caps, so all are given. The key stays.
+        return "auth caps", {"entity": change.entity, "caps": caps}
+    own = {"key_type": change.key_type} if change.key_type else {}
+    return "auth get-or-create", {"entity": change.entity, "caps": caps, **own}
+
+
+def _final(client: CephClient, change: Change, error: CephError) -> CephError | None:
+    """Try once more what may succeed a moment later. Give the error that is left."""
+    if not cephx_keys.is_early(error):
+        return error
+    prefix, given = _command(change)
+    try:
+        cephx_keys.with_retries(partial(client.command, prefix, **given))
+    except CephError as last:
+        return last
+    return None
+
+
+def settled(
+    client: CephClient, users: Sequence[Mapping[str, Any]], wanted: Sequence[str]
+) -> tuple[Sequence[Mapping[str, Any]], list[str]]:
+    """Find the users' exact names, and the types of keys that the mons must accept.
+
+    For example, the user `client.x` may now have the name `client.x.1`. The list of types is empty
+    if the mons' setting is already right, or if this release of Ceph has only one type.
+    """
+    if not wanted and not any(user["key_type"] or user["generations"] for user in users):
+        return users, []
+    monmap = client.command("quorum_status")["monmap"]
+    accepted, there = cephx_keys.accepted(monmap), cephx_keys.keys(client)
+    typed = [{**user, "key_type": user["key_type"] if accepted else ""} for user in users]
+    placed = [{**user, "entity": cephx_keys.named(there, user)} for user in typed]
+    ciphers = cephx_keys.to_accept(monmap, wanted, there) if accepted and wanted else []
+    return placed, [] if set(ciphers) == set(accepted) else ciphers
 
 
 def diff(current: Mapping[str, User], changes: Sequence[Change]) -> dict[str, Any]:
@@ -160,16 +289,44 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
         changes = difference({}, users)
         return {"changed": bool(changes), "fsid": "", "keys": {}, "diff": diff({}, changes)}
     with cluster.connected(module.params) as client:
+        users, ciphers = settled(client, users, module.params["ciphers"])
         entities = [user["entity"] for user in users]
         current = observe(client, entities)
-        changes = difference(current, users)
-        shown = diff(current, changes)
-        if changes and not module.check_mode:
-            apply(client, changes)
-            current = observe(client, entities)
+        record = _record(client, users)
+        changes = difference(current, users, record.users)
+        shown, refused = diff(current, changes), dict[str, CephError]()
+        if not module.check_mode:
+            _accept(client, ciphers)
+            noted = lending(record, current, users)
+            owned.write(client, record, noted)
+            if changes:
+                refused = apply(client, changes)
+                current = observe(client, entities)
+            done = [user for user in users if user["entity"] not in refused]
+            new = {one.entity for one in changes if one.verb == "add"}
+            owned.write(client, noted, returned(noted, done, new))
         fsid = cluster.fsid_of(client)
     keys = {entity: user.key for entity, user in current.items()}
-    return {"changed": bool(changes), "fsid": fsid, "keys": keys, "diff": shown}
+    result = {"changed": bool(changes or ciphers), "fsid": fsid, "keys": keys, "diff": shown}
+    if refused:
+        errors = list(refused.values())
+        text = "; ".join(error.message for error in errors)
+        module.fail_json(msg=text, errno=errors[0].errno, **result)
+    return result
+
+
+def _accept(client: CephClient, ciphers: Sequence[str]) -> None:
+    if ciphers:
+        client.command("mon set", name="auth_allowed_ciphers", value=",".join(ciphers))
+
+
+def _record(client: CephClient, users: Sequence[Mapping[str, Any]]) -> owned.Owned:
+    """Read our record from the cluster. Give an empty record if none of `users` needs it.
+
+    Most runs only check the users of daemons, which do not need the record.
+    """
+    matters = any(user["temporary"] or user["noted"] or user["state"] == "absent" for user in users)
+    return owned.read(client) if matters else owned.Owned()
 
 
 def main() -> None:
@@ -177,11 +334,23 @@ def main() -> None:
         "entity": {"type": "str", "required": True},
         "caps": {"type": "dict", "default": {}},
         "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+        "temporary": {"type": "bool", "default": False},
+        "keep_caps": {"type": "bool", "default": False},
+        "key_type": {"type": "str", "choices": ["aes", "aes256k", ""], "default": ""},
+        "noted": {"type": "bool", "default": False},
+        "generations": {"type": "bool", "default": False},
+        "renewed": {"type": "bool", "default": False},
     }
     module = AnsibleModule(
         argument_spec={
             **cluster.ARGUMENTS,
             "users": {"type": "list", "elements": "dict", "required": True, "options": user},
+            "ciphers": {
+                "type": "list",
+                "elements": "str",
+                "choices": ["aes", "aes256k"],
+                "default": [],
+            },
         },
         supports_check_mode=True,
     )

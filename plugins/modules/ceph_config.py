@@ -1,4 +1,4 @@
-"""Keeps settings in the mons' configuration database, and touches no other."""
+"""Manages the given settings in the mons' configuration database. All other settings stay."""
 
 from __future__ import annotations
 
@@ -7,13 +7,13 @@ module: ceph_config
 short_description: Keep settings in a Ceph cluster's configuration database
 version_added: 0.1.0
 description:
-  - Sets and removes settings that differ. Settings that are not named stay as they are.
-  - When a setting is named twice, the last one counts.
-  - With O(record) it writes down in the cluster which settings it set, so that they can be told
-    from those of others later. It is written before a setting is made and after one is removed, so
-    an interruption never leaves a setting of ours that is not recorded. What the cluster refuses
-    is taken out again.
-  - One setting that the cluster refuses does not keep the others from being set.
+  - Sets and removes settings that differ. Settings that are not listed stay as they are.
+  - If a setting is listed twice, the last one counts.
+  - With O(record) the cluster stores which settings this module made. Later runs can then tell them
+    from settings of others.
+  - The record is written before a setting is made and after one is removed. Even after an
+    interruption it has all settings that this module made. Refused settings are removed from it.
+  - If the cluster refuses a setting, the others are still made.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
 options:
   settings:
@@ -23,7 +23,9 @@ options:
     required: true
     suboptions:
       section:
-        description: Who it is for, such as C(global), C(osd), C(osd.3) or C(osd/class:hdd).
+        description:
+          - The daemons to which it applies, such as C(global), C(osd), C(osd.3) or
+            C(osd/class:hdd).
         type: str
         required: true
       name:
@@ -31,23 +33,25 @@ options:
         type: str
         required: true
       value:
-        description: The value; needed when O(settings[].state) is V(present).
+        description: The value. It is required if O(settings[].state) is V(present).
         type: raw
       state:
         description:
-          - Whether the setting must be there.
-          - V(released) leaves it as it is, and takes it out of the record.
+          - Whether the setting must exist.
+          - V(released) keeps the setting and removes it from the record.
         type: str
         choices: [present, absent, released]
         default: present
       owned:
-        description: Whether the setting goes into the record when it is set.
+        description:
+          - Whether the record lists the setting, with its former value.
+          - If this is V(false), the setting is removed from the record.
         type: bool
         default: true
       secret:
         description:
-          - Whether the value is a secret. It is then neither in the result nor in a message, and
-            the record holds only its digest. Use it with C(no_log).
+          - Whether the value is a secret. Then results and messages don't show it, and the record
+            has only its digest. Use it with C(no_log).
         type: bool
         default: false
   record:
@@ -56,7 +60,7 @@ options:
     default: false
 attributes:
   diff_mode:
-    description: It shows the settings that differ.
+    description: Shows the settings that differ.
     support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
@@ -71,7 +75,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 set:
-  description: Settings that were set; instead of a secret its digest.
+  description: Settings that were made. A secret is shown as its digest.
   returned: always
   type: list
   elements: dict
@@ -88,16 +92,17 @@ removed:
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    cluster,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import (
+    config_dump,
     config_value,
     owned,
-    redact,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephClient,
     CephError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import redact
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
@@ -109,9 +114,9 @@ class Setting(NamedTuple):
 
 
 class Wanted(NamedTuple):
-    """What a setting is to be; `value` is None when it must not be there.
+    """What is wanted for a setting. `value` is None if the setting must not exist.
 
-    `hidden` is one whose value may be shown nowhere, although it is no secret that is to be set.
+    `hidden` marks a value that must not be shown, although the task does not call it a secret.
     """
 
     value: str | None
@@ -121,8 +126,8 @@ class Wanted(NamedTuple):
     hidden: bool = False
 
     def shown(self, value: str | None) -> str | None:
-        veiled = self.secret or self.hidden
-        return owned.digest(value) if veiled and value is not None else value
+        with_hidden = self.secret or self.hidden
+        return owned.digest(value) if with_hidden and value is not None else value
 
 
 Changes = dict[Setting, Wanted]
@@ -132,12 +137,12 @@ Failures = dict[Setting, CephError]
 def observe(client: CephClient) -> dict[Setting, str]:
     return {
         Setting(_section(entry), str(entry["name"])): str(entry["value"])
-        for entry in client.command("config dump")
+        for entry in config_dump.ask(client)
     }
 
 
 def _section(entry: Mapping[str, Any]) -> str:
-    """Give the name by which `config set` takes it, with the mask behind a slash."""
+    """Give the section in the form that `config set` takes, with the mask after a slash."""
     mask = str(entry.get("mask") or "")
     return f"{entry['section']}/{mask}" if mask else str(entry["section"])
 
@@ -154,8 +159,11 @@ def wanted(entries: Sequence[Mapping[str, Any]]) -> Changes:
     }
 
 
-def veiled(settings: Mapping[Setting, Wanted], record: owned.Owned) -> Changes:
-    """Hide what is, or was before, a secret: by its name, or by our record."""
+def with_hidden(settings: Mapping[Setting, Wanted], record: owned.Owned) -> Changes:
+    """Mark the values that must not be shown, because they are or were secrets.
+
+    A secret is known by the option's name or from our record.
+    """
     names = record.secret_names()
     return {
         one: wish._replace(hidden=redact.is_secret(one.name) or one in names)
@@ -178,7 +186,7 @@ def _is_same(current: str | None, value: str | None) -> bool:
 
 
 def apply(client: CephClient, changes: Mapping[Setting, Wanted]) -> Failures:
-    """Make all changes that can be made; give why the others could not."""
+    """Try to make all changes. Give the error of each change that failed."""
     tried = ((setting, _failure(client, setting, wish)) for setting, wish in changes.items())
     return {setting: failure for setting, failure in tried if failure}
 
@@ -206,7 +214,11 @@ def _put(client: CephClient, setting: Setting, wish: Wanted) -> None:
 
 
 def _set(client: CephClient, setting: Setting, value: str) -> None:
-    """Set it; an option of a mgr module is not known before a mgr has told of its modules."""
+    """Set an option.
+
+    Ceph knows the options of a mgr module only after a mgr has started. Before that, the option is
+    set by force.
+    """
     arguments: dict[str, Any] = {"who": setting.section, "name": setting.name, "value": value}
     try:
         client.command("config set", **arguments)
@@ -216,10 +228,16 @@ def _set(client: CephClient, setting: Setting, value: str) -> None:
         client.command("config set", **arguments, force=True)
 
 
-def claimed(record: owned.Owned, settings: Mapping[Setting, Wanted], changes: Changes) -> None:
-    """Write into the record, before anything is done, what is about to be set.
+def claimed(
+    record: owned.Owned,
+    settings: Mapping[Setting, Wanted],
+    changes: Changes,
+    current: Mapping[Setting, str],
+) -> None:
+    """Note in the record which settings will now be set, and their former values.
 
-    A secret is claimed even when the cluster has it: only the record tells that they are the same.
+    A secret is noted even if the cluster already has it, because only the record can show later
+    that the secret is still the same.
     """
     for setting, wish in settings.items():
         if wish.value is None or not wish.owned:
@@ -227,15 +245,19 @@ def claimed(record: owned.Owned, settings: Mapping[Setting, Wanted], changes: Ch
         if wish.secret:
             record.keep_secret(*setting, given=wish.value, stored=wish.value)
         elif setting in changes:
-            record.keep(*setting, wish.value)
+            record.keep(*setting, wish.value, None if wish.hidden else current.get(setting))
 
 
 def settled(
     record: owned.Owned, settings: Mapping[Setting, Wanted], stored: Mapping[Setting, str]
 ) -> None:
-    """Take out of the record what is gone, and note secrets as the cluster writes them."""
+    """Remove from the record the settings that no longer exist or are no longer ours.
+
+    Note secrets in the form in which the cluster stores them.
+    """
     for setting, wish in settings.items():
-        if wish.released or (wish.value is None and setting not in stored):
+        given_back = wish.value is not None and not wish.owned
+        if wish.released or given_back or (wish.value is None and setting not in stored):
             record.forget(*setting)
         elif wish.secret and wish.value is not None and setting in stored:
             record.keep_secret(*setting, given=wish.value, stored=stored[setting])
@@ -247,7 +269,10 @@ def disclaimed(
     current: Mapping[Setting, str],
     failures: Failures,
 ) -> None:
-    """Take back the claim to what the cluster refused; what nobody knows of stays claimed."""
+    """Undo the record's entries for changes that the cluster refused.
+
+    If it is unknown whether a change was made, its entry stays.
+    """
     for setting, failure in failures.items():
         if failure.refused and setting in current:
             record.take_back(*setting, before)
@@ -279,7 +304,7 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connected(module.params) as client:
         current = observe(client)
         record = owned.read(client) if module.params["record"] else owned.Owned()
-        settings = veiled(settings, record)
+        settings = with_hidden(settings, record)
         changes = difference(current, settings)
         if module.check_mode:
             released = any(wish.released for wish in settings.values())
@@ -301,9 +326,12 @@ def _recorded(
     settings: Mapping[Setting, Wanted],
     changes: Changes,
 ) -> tuple[bool, Failures]:
-    """Apply the changes between two states of the record; say whether it let go of anything."""
+    """Make the changes and update the record.
+
+    Say whether the record lost any setting, and give the errors of changes that failed.
+    """
     record = owned.Owned(before.document())
-    claimed(record, settings, changes)
+    claimed(record, settings, changes, current)
     owned.write(client, before, record)
     claim = owned.Owned(record.document())
     failures = apply(client, changes)

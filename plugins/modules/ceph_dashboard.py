@@ -1,20 +1,20 @@
-"""Sets the dashboard up: a certificate where there is none, and its admin."""
+"""Sets up Ceph's dashboard: its administrator, and a certificate if it has none."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_dashboard
-short_description: Set the dashboard of a Ceph cluster up
+short_description: Set up the dashboard of a Ceph cluster
 version_added: 0.1.0
 description:
   - Makes a self-signed certificate if there is none. An existing one is never replaced.
-  - Makes the user, with the role administrator. Without O(password) one is made up here, on the
-    host. An existing user keeps the password unless another one is given.
-  - The password is kept in the cluster's key-value store, under the key
-    C(ceph-orchestrator/dashboard), and is neither in the result nor in any message. Use the module
-    with C(no_log) nevertheless, for its argument.
-  - A mgr that has just started, or just turned the module on, does not know the commands yet. They
-    are given again, a bounded number of times.
+  - Creates the user with the role administrator. Without O(password) the module makes a random
+    password on the host. An existing user keeps the password unless another one is given.
+  - The password is stored in the cluster's key-value store under the key
+    C(ceph-orchestrator/dashboard). Results and messages never show it. Still use C(no_log), because
+    the password is an argument.
+  - A mgr that has just started, or has just turned the dashboard on, does not know the commands
+    yet. The module then repeats them up to O(attempts) times.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
 options:
   certificate:
@@ -26,11 +26,13 @@ options:
     type: str
     default: admin
   password:
-    description: The user's password. Empty keeps it, or makes one up for a new user.
+    description:
+      - The user's password. If it is empty, an existing user keeps the password and a new one gets
+        a random one.
     type: str
     default: ""
   attempts:
-    description: How often a command is given to a mgr that is not ready.
+    description: How often a command is sent to a mgr that is not ready.
     type: int
     default: 6
   pause:
@@ -39,7 +41,7 @@ options:
     default: 4.0
 attributes:
   diff_mode:
-    description: There is no difference to show that is no secret.
+    description: Shows nothing, because the differences are secret.
     support: none
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
@@ -68,16 +70,13 @@ import time
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    cluster,
-    config_keys,
-    owned,
-    redact,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys, owned
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephClient,
     CephError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import redact
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -89,7 +88,7 @@ if TYPE_CHECKING:
 _STORE = "mgr/dashboard/"
 _LENGTH = 20
 _ALPHABET = string.ascii_letters + string.digits
-# A command that is not known yet, a module that is not loaded, and silence.
+# Errors of a mgr that does not know the command yet, has not loaded the module or does not answer.
 _NOT_READY = (
     errno.EINVAL,
     errno.EOPNOTSUPP,
@@ -101,7 +100,10 @@ _NOT_READY = (
 
 
 class Seen(NamedTuple):
-    """What the mons keep for the dashboard; the mgr is not asked, as it may not answer yet."""
+    """What the mons store for the dashboard.
+
+    The mgr is not asked, because it may not answer yet.
+    """
 
     certificate: bool
     users: frozenset[str]
@@ -127,7 +129,11 @@ def observe(client: CephClient, username: str) -> Seen:
 
 
 def difference(seen: Seen, wanted: Wanted) -> list[str]:
-    """Name what is to be done; an existing certificate and a password of others stay."""
+    """List what must change: the certificate, the user or the password.
+
+    An existing certificate always stays. An existing user's password changes only if the task gives
+    a new one.
+    """
     changes = []
     if wanted.certificate and not seen.certificate:
         changes.append("certificate")
@@ -138,13 +144,19 @@ def difference(seen: Seen, wanted: Wanted) -> list[str]:
     return changes
 
 
-def made_up() -> str:
-    """Make a password of as many characters as Rook's, of a kind that needs no quotes anywhere."""
+def random_password() -> str:
+    """Make a random password, as long as Rook's.
+
+    It has only letters and digits, so it needs no quotes in a shell or a file.
+    """
     return "".join(secrets.choice(_ALPHABET) for _turn in range(_LENGTH))
 
 
 class Mgr:
-    """Gives commands to the active mgr, each over a connection of its own, until it is ready."""
+    """Sends commands to the active mgr. If the mgr is not ready, the command is sent again later.
+
+    Each attempt uses a new connection.
+    """
 
     def __init__(self, module: AnsibleModule) -> None:
         self._parameters = module.params
@@ -179,16 +191,17 @@ def apply(
     tell: Callable[..., None],
     keep: Callable[..., None],
 ) -> None:
-    """Do what is to be done; `keep` stores a password, before or after the dashboard has it.
+    """Make the changes.
 
-    A made-up one is stored first, so that it is never lost; a given one last, so that the record
-    never names a password that the dashboard was not told.
+    `tell` sends a command to the mgr, and `keep` stores the password in the cluster. A random
+    password is stored before the dashboard gets it, so that it is never lost. A password from the
+    task is stored afterwards, so that the cluster never stores one that the dashboard lacks.
     """
     if "certificate" in changes:
         tell("dashboard create-self-signed-cert")
     if "user" not in changes and "password" not in changes:
         return
-    password = wanted.password or seen.password or made_up()
+    password = wanted.password or seen.password or random_password()
     if not wanted.password:
         keep(password)
     inbuf, forced = password.encode(), {"force_password": True}

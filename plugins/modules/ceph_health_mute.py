@@ -1,4 +1,4 @@
-"""Mutes warnings of a cluster's health, and writes down that it was us."""
+"""Mutes health warnings of a cluster, and records in the cluster which mutes are ours."""
 
 from __future__ import annotations
 
@@ -7,10 +7,10 @@ module: ceph_health_mute
 short_description: Mute warnings of a Ceph cluster's health
 version_added: 0.1.0
 description:
-  - Mutes health checks by their codes, and unmutes others. Mutes that are not named stay.
-  - A mute is sticky. It stays when the warning clears, and can be set before the warning comes.
-  - Which mutes were set here is written down in the cluster, so that they can be told from those of
-    others later.
+  - Mutes and unmutes health checks by their codes. Mutes that are not listed stay.
+  - A mute is sticky. It stays after the warning has ended, and it can be set before a warning.
+  - The cluster stores which mutes this module set. Later runs can then tell them from mutes of
+    others.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
 options:
   muted:
@@ -25,7 +25,7 @@ options:
     default: []
 attributes:
   diff_mode:
-    description: It shows the codes that are muted.
+    description: Shows the muted codes.
     support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
@@ -56,11 +56,12 @@ unmuted:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import cluster, owned
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephClient,
     CephError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
@@ -75,7 +76,7 @@ def observe(client: CephClient) -> dict[str, bool]:
 def difference(
     current: Mapping[str, bool], muted: Collection[str], unmuted: Collection[str]
 ) -> tuple[list[str], list[str]]:
-    """Give the codes to mute and those to unmute."""
+    """Give the codes to mute, and the codes to unmute."""
     on = [code for code in muted if not current.get(code)]
     return on, [code for code in unmuted if code in current and code not in muted]
 
@@ -113,7 +114,10 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
 def _applied(
     client: CephClient, on: Collection[str], off: Collection[str], before: owned.Owned
 ) -> None:
-    """Make the changes; a refusal takes back the claim to what is not muted after it."""
+    """Mute the codes in `on`, and unmute the codes in `off`.
+
+    If the cluster refuses, the record keeps only the mutes that were really made.
+    """
     try:
         apply(client, on, off)
     except CephError as error:

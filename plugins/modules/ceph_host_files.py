@@ -1,57 +1,46 @@
-"""Takes one cluster's files off a host: its configuration, and when told so its data and keys."""
+"""Removes a cluster's configuration from a host and, if asked for, also its data and keys."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_host_files
-short_description: Take a Ceph cluster's files off a host
+short_description: Remove a Ceph cluster's files from a host
 version_added: 0.1.0
-extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
+extends_documentation_fragment: [ceph_orchestrator.ceph.changing, ceph_orchestrator.ceph.daemons]
 description:
-  - Removes what the roles of this collection wrote into C(ceph.conf), the file itself when nothing
-    else is left in it, and the programs that they brought along.
-  - With O(data) removes the data of the named daemons and what was put aside, the keyrings of the
-    cluster and the dumps of its crashes as well.
-  - What belongs to another cluster stays as it is. C(ceph.conf) goes last, as it says whose host
-    this is.
+  - Removes the lines that this collection's roles wrote into C(ceph.conf), and restores lines that
+    they had replaced. If nothing else is in the file, it is removed.
+  - Removes the programs that the roles installed.
+  - With O(data) also removes the data of the listed daemons, data that was put aside, the cluster's
+    keyrings and its crash reports.
+  - Files of another cluster stay. C(ceph.conf) is removed last, because it says to which cluster
+    the host belongs.
 options:
   fsid:
-    description: The cluster.
+    description: The cluster's fsid.
     type: str
     required: true
   data:
-    description: Whether data and keys go as well.
+    description: Whether to remove data and keys too.
     type: bool
     default: false
   daemons:
-    description: Daemons whose data goes.
-    type: list
-    elements: dict
+    description: Daemons whose data is removed.
     default: []
-    suboptions:
-      type:
-        description: The kind of daemon.
-        type: str
-        choices: [mon, mgr, osd]
-        required: true
-      id:
-        description: The daemon's id.
-        type: str
-        required: true
   state:
-    description: Whether the files must be there; other modules make them.
+    description: The files must be absent. Other modules create them.
     type: str
     choices: [absent]
     default: absent
 attributes:
   diff_mode:
-    description: It shows C(ceph.conf), never keys.
+    description: Shows C(ceph.conf), never keys.
     support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 
 EXAMPLES = r"""
-- name: Take the cluster's configuration off the host
+- name: Remove the cluster's configuration from the host
   ceph_orchestrator.ceph.ceph_host_files:
     fsid: 0a1b2c3d-1111-4222-8333-444455556666
 """
@@ -64,7 +53,7 @@ removed:
   elements: str
   sample: [/var/lib/ceph/mon/ceph-a, /etc/ceph/ceph.client.admin.keyring]
 kept:
-  description: What names another cluster and stays.
+  description: Files that stay because they belong to another cluster.
   returned: always
   type: list
   elements: str
@@ -78,18 +67,29 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    ceph_conf,
-    cluster,
-    daemon,
-    daemons,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    daemon_types,
     managed_file,
-    mon_store,
-    our_files,
-    prepare_records,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    ManagedFile,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import (
+    ceph_conf,
+    conf_record,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
+    daemon_description,
+    found_daemons,
     removal,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import ManagedFile
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import (
+    client_keyrings,
+    file_paths,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_records
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -101,9 +101,10 @@ _SYSTEMD = Path("/etc/systemd/system")
 
 @dataclass(frozen=True)
 class State:
-    """What is there of the cluster; `conf` is ceph.conf's text, `whose` the fsid in it.
+    """The cluster's files on this host.
 
-    `shared` tells that another cluster has data here.
+    `conf` is the text of ceph.conf, and `whose` is the fsid in this text. `shared` is true if
+    another cluster has data here.
     """
 
     conf: str = ""
@@ -118,7 +119,10 @@ class State:
 
 @dataclass(frozen=True)
 class Changes:
-    """What goes, in the order of the fields."""
+    """What to remove from the host.
+
+    `conf` is ceph.conf without our lines. If no other text is left, the file is removed.
+    """
 
     folders: tuple[str, ...] = ()
     keyrings: tuple[str, ...] = ()
@@ -126,6 +130,7 @@ class Changes:
     records: tuple[prepare_records.Record, ...] = ()
     tools: tuple[str, ...] = ()
     conf: ManagedFile | None = None
+    note: str = ""  # the record of our lines in ceph.conf
 
     def removed(self) -> list[str]:
         records = [str(record.path) for record in self.records]
@@ -136,9 +141,9 @@ class Changes:
         return [self.conf.path] if self.conf else []
 
 
-def observe(fsid: str, given: list[daemon.Daemon]) -> State:
+def observe(fsid: str, given: list[daemon_description.Daemon]) -> State:
     text = managed_file.read(cluster.CONF)
-    aside = daemons.DATA.glob(f"*/{daemons.ASIDE_PREFIX}*-{fsid}-*")
+    aside = found_daemons.DATA.glob(f"*/{found_daemons.ASIDE_PREFIX}*-{fsid}-*")
     folders = [Path(one.data_dir) for one in given] + sorted(aside)
     in_use = any(_SYSTEMD.glob(_DROP_INS))
     return State(
@@ -146,28 +151,38 @@ def observe(fsid: str, given: list[daemon.Daemon]) -> State:
         whose=ceph_conf.parse(text).get("global", {}).get("fsid", "").lower(),
         shared=any(other not in ("", fsid) for other in _clusters()),
         folders=tuple(str(path) for path in folders if path.is_symlink() or path.exists()),
-        keyrings=tuple(path for path in our_files.KEYRINGS if Path(path).exists()),
-        crashes=tuple(our_files.crash_dumps()),
-        tools=tuple(path for path in our_files.TOOLS if Path(path).exists() and not in_use),
+        keyrings=tuple(path for path in _keyrings() if Path(path).exists()),
+        crashes=tuple(file_paths.crash_dumps()),
+        tools=tuple(path for path in file_paths.TOOLS if Path(path).exists() and not in_use),
         records=tuple(one for one in prepare_records.all_records() if one.fsid == fsid),
     )
 
 
+def _keyrings() -> list[str]:
+    """List the keyrings of the cluster and of applications.
+
+    The list also has the file in which the applications' keyrings are recorded.
+    """
+    return [*file_paths.KEYRINGS, *client_keyrings.whole(), str(client_keyrings.RECORD)]
+
+
 def _clusters() -> Iterator[str]:
-    """Name the clusters that have data here; "" where it does not tell."""
+    """Give the fsid of each cluster with data here, "" if it is unknown."""
     yield from (store.fsid for store in mon_store.observe())
-    for path in daemons.DATA.glob("osd/*/ceph_fsid"):
+    for path in found_daemons.DATA.glob("osd/*/ceph_fsid"):
         with contextlib.suppress(OSError):
             yield path.read_text("utf-8", "replace").strip()
 
 
 def difference(state: State, fsid: str, *, data: bool) -> Changes:
-    """Keyrings and crashes name no cluster: the host's ceph.conf tells whose they are.
+    """Decide what to remove.
 
-    Without one they are ours, unless another cluster has data here.
+    Keyrings and crash reports don't name their cluster, but ceph.conf does. If ceph.conf has no
+    fsid, the keyrings and crash reports count as ours, unless another cluster has data here. The
+    record of the lines that we wrote into ceph.conf stays as long as ceph.conf exists.
     """
     mine = state.whose == fsid or (not state.whose and not state.shared)
-    left = our_files.conf_without(state.conf) if mine else state.conf
+    left = conf_record.without(state.conf) if mine else state.conf
     changed = left != state.conf
     return Changes(
         folders=state.folders if data else (),
@@ -176,6 +191,7 @@ def difference(state: State, fsid: str, *, data: bool) -> Changes:
         records=state.records if data else (),
         tools=state.tools,
         conf=ManagedFile(cluster.CONF, left, keep=True) if changed else None,
+        note=conf_record.PATH if mine and not left else "",
     )
 
 
@@ -186,18 +202,20 @@ def apply(changes: Changes) -> None:
         Path(path).unlink(missing_ok=True)
     for record in changes.records:
         prepare_records.forget(record)
-    for folder in (str(prepare_records.FOLDER), our_files.RECORDS):
-        with contextlib.suppress(OSError):
-            Path(folder).rmdir()  # only when nothing is left in it
     if changes.conf and changes.conf.content:
         managed_file.write(changes.conf)
     elif changes.conf:
         Path(changes.conf.path).unlink(missing_ok=True)
+    if changes.note:
+        Path(changes.note).unlink(missing_ok=True)
+    for folder in (str(prepare_records.FOLDER), file_paths.RECORDS):
+        with contextlib.suppress(OSError):
+            Path(folder).rmdir()  # this fails if anything is left in it
 
 
-def _daemon(entry: dict[str, Any]) -> daemon.Daemon:
-    path = str(daemons.data_dir(entry["type"], entry["id"]))
-    return daemon.Daemon(entry["type"], entry["id"], "", "", path, data=removal.DELETE)
+def _daemon(entry: dict[str, Any]) -> daemon_description.Daemon:
+    path = str(found_daemons.data_dir(entry["type"], entry["id"]))
+    return daemon_description.Daemon(entry["type"], entry["id"], "", "", path, data=removal.DELETE)
 
 
 def _reconciled(module: AnsibleModule) -> dict[str, Any]:
@@ -216,7 +234,7 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
 
 def main() -> None:
     entry = {
-        "type": {"type": "str", "choices": ["mon", "mgr", "osd"], "required": True},
+        "type": {"type": "str", "choices": list(daemon_types.TYPES), "required": True},
         "id": {"type": "str", "required": True},
     }
     module = AnsibleModule(

@@ -1,57 +1,60 @@
-"""Facts flow back from here: one look at a host, and at the cluster where its mon leads."""
+"""Gathers facts about a host for planning.
+
+If the host's mon is the leader, facts about the whole cluster are added.
+"""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_host_info
-short_description: Look at a Ceph host and, on the leading mon's host, at the cluster
+short_description: Gather facts about a Ceph host and, on the leading mon's host, the cluster
 version_added: 0.1.0
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 description:
-  - Gathers in one call all that is needed to plan for a host. It changes nothing.
-  - Finds Ceph's daemons by their data, by the records of what was set up and by their systemd
-    units.
-  - Lists every block device with its stable name and the BlueStore label that it carries.
-  - On the host whose mon leads a quorum, and on no other, gives Ceph's own view of the cluster,
-    unless another one is asked to speak.
-  - Everything that could hang (devices, the resolver, the cluster) has a deadline, after which it
-    becomes an error in the result.
-  - Keys are never part of the result. Values of options that hold secrets come as their digest.
+  - Gathers all facts about a host in one call. It changes nothing.
+  - Finds Ceph's daemons by their data, their records and their systemd units.
+  - Lists every block device with its stable name and its BlueStore label.
+  - Also describes the cluster if the host's mon leads a quorum. With O(speaks) a mon that follows
+    the leader is enough.
+  - Devices, the resolver and the cluster may hang, so each has a time limit. If it is exceeded, the
+    result has an error.
+  - The result never has keys. Secret values of options are shown as digests.
 extends_documentation_fragment: [ceph_orchestrator.ceph.reading]
 options:
   device_timeout:
-    description: Seconds that looking into one device may take.
+    description: Seconds that reading one device may take.
     type: float
     default: 5.0
   cluster_timeout:
-    description: Seconds that connecting to the cluster may take, and again all questions to it.
+    description:
+      - Seconds for connecting to the cluster. All questions together get the same time again.
     type: float
     default: 10.0
   digests:
     description:
       - Digests of secrets by name and key, as the filter P(ceph_orchestrator.ceph.digests#filter)
-        makes them. They are given back, and settings that have such a value show its digest.
+        makes them. They are returned unchanged. A setting with such a value shows its digest.
     type: dict
     default: {}
   restarting_osds:
     description:
-      - OSDs that are to be restarted. Ceph is asked about one after the other, in this order, until
-        it allows one to be stopped.
+      - OSDs that need a restart. Ceph is asked about one after the other, in this order, until it
+        allows one to be stopped.
     type: list
     elements: int
     default: []
   restarting_at_once:
-    description: How many of them at most may be restarted together.
+    description: The highest number of OSDs that may be restarted together.
     type: int
     default: 20
   grown_osds:
-    description: Whether to ask which OSDs are larger than their weight in the CRUSH map says.
+    description: Whether to list OSDs that are larger than their CRUSH weight says.
     type: bool
     default: false
   speaks:
     description:
-      - Whether Ceph's view is also given on a host whose mon follows a leader. The host of the
-        leading mon may not answer, or be none of the inventory.
+      - Whether to describe the cluster also if the host's mon follows a leader. This helps if the
+        leader's host does not answer or is not in the inventory.
     type: bool
     default: false
 requirements:
@@ -59,7 +62,7 @@ requirements:
 """
 
 EXAMPLES = r"""
-- name: Look at the host
+- name: Gather facts about the host
   ceph_orchestrator.ceph.ceph_host_info:
   register: looked
 
@@ -71,25 +74,42 @@ EXAMPLES = r"""
 
 RETURN = r"""
 host:
-  description: What was seen on the host itself.
+  description: Facts about the host itself.
   returned: always
   type: dict
   contains:
     hostname:
-      description: The name that the kernel knows.
+      description: The host name in the kernel.
       type: str
       sample: ceph-1
     fqdn:
-      description: The full name; the same as I(hostname) when the resolver does not answer.
+      description: The full name. It is the same as I(hostname) if the resolver does not answer.
       type: str
       sample: ceph-1.example.com
     addresses:
       description: Addresses with prefix, without loopback and link-local ones.
       type: list
       elements: str
-      sample: [10.1.2.3/24]
+      sample: [10.1.2.3/24, 10.1.2.9/24]
+    moving_addresses:
+      description:
+        - Those of I(addresses) that may move to another host or disappear, such as secondary,
+          temporary and deprecated ones.
+      type: list
+      elements: str
+      sample: [10.1.2.9/24]
+    reached_at:
+      description:
+        - The address to which Ansible connected. Without a network connection it is the address of
+          the default route. It is empty if neither is known.
+      type: str
+      sample: 10.1.2.3
+    boot_id:
+      description: The kernel's id of this boot. It changes with every reboot.
+      type: str
+      sample: 7f1c2b1e-5f0e-4a53-9c3b-0d8f2f5f6a11
     ceph_version:
-      description: The installed release, empty when there is none.
+      description: The installed release, or an empty text if Ceph is not installed.
       type: str
       sample: 20.2.4
     binaries:
@@ -99,39 +119,44 @@ host:
       sample: [ceph, ceph-mon, ceph-mgr, ceph-osd, ceph-volume]
     conf:
       description:
-        - What /etc/ceph/ceph.conf says of the cluster, and of where the OSDs of the host are.
-        - A crush_location that is not in the file is empty; one that could not be read is null.
+        - The content of /etc/ceph/ceph.conf.
+        - C(crush_location) is empty if the file does not have it, and null if the file cannot be
+          read.
+        - C(ours) says how much of the file the roles wrote, V(all), some V(lines) or V(nothing).
+        - C(sections) has all options of the file. A secret is shown as its digest.
       type: dict
       sample:
         crush_location: root=default host=ceph-1
         fsid: 0a1b2c3d-1111-4222-8333-444455556666
         mon_host: "[v2:10.1.2.3:3300,v1:10.1.2.3:6789]"
+        ours: lines
         present: true
+        sections: {osd: {crush_location: root=default host=ceph-1}}
     mgr_modules:
       description: The mgr modules that are installed.
       type: list
       elements: str
       sample: [balancer, dashboard, prometheus]
     secrets:
-      description: The digests that were given, of the secrets that the inventory has.
+      description: The digests from O(digests).
       type: dict
       sample:
         rook-ceph-dashboard-password:
           password: sha256:f52fbd32b2b3b86ff88ef6c490628285f482af15ddcb29541f94bcf526a3f6c7
     admin_keyring:
-      description: Whether the keyring of client.admin is there.
+      description: Whether the host has the keyring of client.admin.
       type: bool
       sample: true
     put_aside:
       description:
-        - Daemons that were here and whose data was put aside. C(fsid) is their cluster, empty where
-          the name of the folder does not tell it.
+        - Removed daemons whose data was put aside. C(fsid) is their cluster. It is empty if the
+          folder's name does not have it.
       type: list
       elements: dict
       sample:
         - {type: mon, id: d, fsid: 0a1b2c3d-1111-4222-8333-444455556666}
     crash_dumps:
-      description: How many dumps of crashed daemons there are, handed in or not.
+      description: The number of crash reports, whether the cluster has received them or not.
       type: int
       sample: 0
     memory_bytes:
@@ -140,14 +165,19 @@ host:
       sample: 25769803776
     daemons:
       description:
-        - Every mon, mgr and osd of which there is data, a record or a unit.
-        - C(active) is systemd's state, or C(unknown) when systemd could not be asked.
-        - C(record) is what was written down when the daemon was last set up; C(drifted) names the
-          files of that record which are missing or changed.
-        - Mons also have C(mon_state), C(monmap) and C(monmap_epoch) (0 was never in a quorum, -1
-          is unknown), from the running mon or else from its store. C(running_seconds) is how long
-          their process has run, and C(monmap_age) how long ago the map changed last by the word of
-          the running mon; both are -1 where that is not known.
+        - Every mon, mgr and OSD that has data, a record or a systemd unit.
+        - C(active) is systemd's state, or C(unknown) if systemd does not answer.
+        - C(record) is the hash of the description with which the daemon was last set up. C(drifted)
+          lists files that are missing or have changed since then.
+        - Mons also have C(mon_state), C(monmap) and C(monmap_epoch), from the running mon or else
+          from its store. The epoch is 0 if the mon was never in a quorum, and -1 if it is unknown.
+        - C(running_seconds) says how long a mon's process has run, and C(monmap_age) how many
+          seconds ago the map changed. Both are -1 if unknown.
+        - C(unreached) lists members to which a running mon without a quorum cannot connect.
+        - OSDs also have C(key_digest), the digest of their key. It shows whether the key has
+          changed.
+        - C(problem) says why neither a mon nor its store could be read. C(store) is then C(refused)
+          if the store can be repaired, C(broken) if it cannot, and otherwise empty.
       type: list
       elements: dict
       sample:
@@ -166,6 +196,9 @@ host:
           monmap: [{name: a, addr: 10.1.2.3, addrs: ["v2:10.1.2.3:3300/0"]}]
           running_seconds: 86400.5
           monmap_age: 86412.8
+          unreached: []
+          problem: ""
+          store: ""
         - type: osd
           id: "0"
           data: true
@@ -176,20 +209,45 @@ host:
           drifted: ["/etc/systemd/system/ceph-osd@0.service.d/orchestrator.conf: missing"]
           fsid: 0a1b2c3d-1111-4222-8333-444455556666
           osd_uuid: 11111111-0000-4000-8000-000000000001
+    other_clusters:
+      description:
+        - Clusters with daemons on this host that Ceph's packaged units don't run. C(keeper) is
+          C(cephadm), C(ceph-ansible) (in containers) or C(Rook). For a packaged cluster with
+          another name than C(ceph) it is C(another name).
+        - C(fsid) is empty if it is unknown.
+      type: list
+      elements: dict
+      sample:
+        - fsid: 9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff
+          keeper: cephadm
+          path: /var/lib/ceph/9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff
+          daemons: [mon.ceph-1, osd.3]
+          running: true
+    mon_ports:
+      description:
+        - Programs that listen on the mons' ports, if no packaged mon runs here.
+        - C(program) is empty if it is unknown.
+      type: list
+      elements: dict
+      sample: [{address: 10.1.2.3, port: 3300, program: ceph-mon}]
+    closed_ports:
+      description: Ports of Ceph's daemons that firewalld closes.
+      type: list
+      elements: str
+      sample: [3300/tcp]
     devices:
       description:
-        - Every block device but RAM disks. C(osd) is its BlueStore label, with id -1 when that
-          names no OSD. C(error) says why a device could not be looked at; it is then to be left
-          alone.
-        - C(by_id) is the name to remember the device by, or its path when it has no stable one.
-        - C(signatures) is all that the content shows, read from devices only that nothing else is
-          known of. C(filesystem) and C(partition_table) hold the first of them.
-        - C(udev_partition_scheme) is the table that a partition is an entry of.
-        - C(unfinished) tells that a preparation of ours was cut off there. The module
-          M(ceph_orchestrator.ceph.ceph_osd) clears it away, and makes the OSD anew when the device
-          is wanted again.
-        - A device without a label at its head, but with a copy of one further in, has an C(error)
-          that names the OSD.
+        - Every block device except RAM disks.
+        - C(osd) is its BlueStore label. The id is -1 if the label names no OSD.
+        - C(error) says why a device could not be read. Such a device must be left alone.
+        - C(by_id) is a name that stays the same after a reboot, or the path if there is none.
+        - C(signatures) lists what was found on the device. It is read only if nothing else is known
+          about the device. C(filesystem) and C(partition_table) have the first one of each kind.
+        - C(udev_partition_scheme) is the type of the table that lists a partition.
+        - C(unfinished) means that making an OSD was interrupted there. The module
+          M(ceph_orchestrator.ceph.ceph_osd) cleans it up, and makes the OSD again if the device is
+          still wanted.
+        - If the label is overwritten but a copy of it exists, C(error) names the OSD.
       type: list
       elements: dict
       sample:
@@ -224,10 +282,10 @@ host:
           error: ""
     osds_lvm:
       description:
-        - OSDs on logical volumes, of any cluster, as the tags on the volumes say. Asked for only
-          where there is a volume that may be an OSD's.
-        - C(path) is the data volume, C(devices) are the disks below it, C(db) and C(wal) the other
-          volumes of the OSD.
+        - OSDs of any cluster on logical volumes, according to the volumes' tags. They are read only
+          if a volume may belong to an OSD.
+        - C(path) is the data volume, and C(devices) are the disks that hold it. C(db) and C(wal)
+          are the OSD's other volumes.
       type: list
       elements: dict
       sample:
@@ -241,10 +299,17 @@ host:
           db: /dev/ceph-bb22/osd-db-1
           db_devices: [/dev/nvme0n1]
           wal: ""
+    volumes_error:
+      description: Why C(osds_lvm) is unknown. It is empty if the list could be read.
+      type: str
+      sample: ""
     services:
       description:
-        - What the host runs beside its daemons. C(crash) is Ceph's collector of crashes, which
-          needs its C(keyring) to hand them in; C(logrotate) is ours.
+        - Services that the host runs beside its daemons. C(crash) is Ceph's service that sends
+          crash reports to the cluster, for which it needs its C(keyring). C(logrotate) rotates
+          Ceph's logs.
+        - C(stays) names what others had before the service was set up. It stays when the service is
+          removed.
       type: list
       elements: dict
       sample:
@@ -255,10 +320,22 @@ host:
           keyring: true
           record: 5f1d0c2a
           drifted: []
+          stays: [ceph-crash.service]
+    keyrings:
+      description:
+        - Keyrings that the role C(clients) has written for applications. C(keys) has a digest of
+          each user's key. It is empty if the file is gone.
+      type: list
+      elements: dict
+      sample:
+        - path: /etc/ceph/ceph.client.app.keyring
+          keys:
+            client.app: sha256:f52fbd32b2b3b86ff88ef6c490628285f482af15ddcb29541f94bcf526a3f6c7
     unfinished:
       description:
-        - Preparations of ours that were cut off, also of disks that are gone since. The module
-          M(ceph_orchestrator.ceph.ceph_osd) brings them to an end, whatever devices it is given.
+        - Interrupted attempts to make an OSD, also on disks that were removed since. The module
+          M(ceph_orchestrator.ceph.ceph_osd) completes them or cleans them up, whatever devices it
+          gets.
       type: list
       elements: dict
       sample:
@@ -271,30 +348,34 @@ host:
           uuids: [11111111-0000-4000-8000-000000000003]
     lock:
       description:
-        - Who works on the cluster, by the lock file of this host. C(seconds_left) is how long it
-          counts unless it is renewed. Null when nobody does.
+        - Who holds the cluster's lock, according to the lock file of this host. The lock ends after
+          C(seconds_left) unless it is renewed. It is null if nobody holds the lock.
       type: dict
       sample: {owner: root@admin-1, id: 4f0c1d2e3a4b, seconds_left: 287.4}
     errors:
-      description: What could not be found out, and why.
+      description: The facts that could not be gathered, and why.
       type: list
       elements: str
       sample: []
 cluster:
   description:
-    - Ceph's view. Null unless this host's mon leads a quorum, or follows in one and O(speaks).
-    - A section whose command failed is absent, and C(errors) names the command.
-    - C(status) and C(versions) are Ceph's own JSON, C(df) is the part C(stats) of it with the pools
-      of users that hold objects.
-    - C(owned) is the record of what we set, C(dashboard) what the dashboard has; it is null while
-      that is off. C(password) is the digest of the password that we keep for it.
-    - C(safe_to_destroy) are OSDs that are down and out, and that Ceph can do without. It is null
-      where no mgr could tell.
-    - C(grown_osds) are OSDs that are larger than their weight in the CRUSH map says, both in TiB.
-      It is there when it was asked for, and null where no mgr could tell.
-    - C(full_ratios) are those at which OSDs count as full, C(required_osd_release) is the oldest
-      release that they may have.
-    - C(ok_to_stop) is there when it was asked for. C(osds) are those that may be stopped together
+    - Ceph's view of the cluster. It is null unless this host's mon leads a quorum, or follows the
+      leader and O(speaks) is set.
+    - If a command fails, its section is missing and C(errors) names the command.
+    - C(status) and C(versions) are Ceph's own JSON. C(df) is its part C(stats), with the number of
+      objects in each pool of the users that has any.
+    - C(auth) has users without their keys. OSDs and clients have the digest of their key as
+      C(key_digest).
+    - C(owned) is the record of the settings, mutes and users that the roles changed.
+    - C(dashboard) describes the dashboard, and is null while that is off. C(password) is the digest
+      of the password that the roles set.
+    - C(safe_to_destroy) lists OSDs that are down and out and that Ceph no longer needs. It is null
+      if no mgr answers.
+    - C(grown_osds) lists OSDs that are larger than their CRUSH weight says, both in TiB. It needs
+      O(grown_osds), and is null if no mgr answers.
+    - C(full_ratios) has the limits at which OSDs count as full. C(required_osd_release) is the
+      oldest release that OSDs may have.
+    - C(ok_to_stop) has Ceph's answers about O(restarting_osds). C(osds) may be stopped together
       with C(osd).
   returned: always
   type: dict
@@ -317,7 +398,34 @@ cluster:
         host: ceph-1
         device_class: hdd
     crush_hosts: {ceph-1: {rack: r1, root: default}}
+    crush_weights: {"0": 0.4366}
     failure_domains: [host]
+    crush_rules: [{name: images, root: default, device_class: ssd, failure_domain: host}]
+    pools:
+      - id: 2
+        name: images
+        erasure_coded: false
+        size: 3
+        min_size: 2
+        pg_num: 32
+        rule: images
+        profile: ""
+        applications: [rbd]
+        max_bytes: 0
+        max_objects: 0
+        parameters: {pg_autoscale_mode: "on", pg_num: "32"}
+        stored: 4096
+    filesystems:
+      - id: 1
+        name: files
+        metadata_pool: files-metadata
+        data_pools: [files-data0]
+        max_mds: 1
+        standby_replay: true
+        standbys_wanted: 1
+        ranks: 1
+        active: [files-a]
+    made: {CephObjectStoreUser/objects/alice: 41f484b412b23624}
     safe_to_destroy: [7]
     grown_osds: [{id: 0, weight: 0.4366, size: 0.8732}]
     full_ratios: {nearfull: 0.85, backfillfull: 0.9, full: 0.95}
@@ -347,22 +455,28 @@ import time
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster_view,
+    locks,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import found_daemons
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import devices, lvm_list
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import (
     addresses,
     ceph_install,
-    cluster_view,
-    daemons,
-    devices,
-    locks,
-    lvm_list,
-    monmap,
-    our_files,
-    prepare_records,
-    services,
+    client_keyrings,
+    file_paths,
+    firewall,
+    found_services,
+    listeners,
+    other_clusters,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_records
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
 
 
 _NAMES_SECONDS = 1.0
@@ -373,27 +487,39 @@ def observe(
     device_timeout: float,
     cluster_timeout: float,
     digests: Mapping[str, Any] | None = None,
-    waiting: cluster_view.Waiting = cluster_view.NOBODY,
+    waiting: cluster_view.Waiting = cluster_view.NONE_WAITING,
     *,
     speaks: bool = False,
 ) -> dict[str, Any]:
-    """Look at everything; only a host whose disks cannot be listed at all is an error."""
+    """Gather all facts about the host and its cluster.
+
+    This fails only if the host's disks cannot be listed.
+    """
     errors: list[str] = []
-    found, views = daemons.collect(errors)
+    found, views = found_daemons.collect(errors)
     disks = devices.collect(device_timeout, errors)
     unfinished = _unfinished(disks)
     conf = ceph_install.conf(errors)
     labels = [device.osd for device in disks if device.osd]
-    daemons.complete_osds(found, labels, conf["fsid"])
+    found_daemons.complete_osds(found, labels, conf["fsid"])
+    on_volumes, unlisted = _on_volumes(disks)
+    errors += unlisted
+    machine = _machine(errors)
+    unknown = bool(unlisted) and not on_volumes and "ceph-volume" in machine["binaries"]
     host = {
-        **_machine(errors),
+        **machine,
         "secrets": digests or {},
         "conf": conf,
         "daemons": [daemon.result() for daemon in found],
+        "other_clusters": other_clusters.collect(errors),
+        "mon_ports": [] if _has_mon(found) else listeners.collect(),
+        "closed_ports": firewall.closed(errors),
         "devices": [device.result() for device in disks],
-        "osds_lvm": [osd.result() for osd in _on_volumes(disks, errors)],
+        "osds_lvm": [osd.result() for osd in on_volumes],
+        "volumes_error": "; ".join(unlisted) if unknown else "",
         "unfinished": unfinished,
-        "services": services.collect(errors),
+        "services": found_services.collect(errors),
+        "keyrings": client_keyrings.collect(),
         "lock": locks.on_host(time.time()),
         "errors": errors,
     }
@@ -403,8 +529,12 @@ def observe(
     return {"host": host, "cluster": _cluster(speaking, cluster_timeout, digests or {}, waiting)}
 
 
+def _has_mon(found: Sequence[found_daemons.Daemon]) -> bool:
+    return any(daemon.type == "mon" and daemon.active == "active" for daemon in found)
+
+
 def _unfinished(disks: Sequence[devices.Device]) -> list[dict[str, Any]]:
-    """List preparations of ours that were cut off, and mark the disks that bear their traces."""
+    """List interrupted attempts to make an OSD, and mark the disks that show traces of them."""
     records = [record.result() for record in prepare_records.all_records()]
     begun = {uuid for record in records for uuid in record["uuids"]}
     for disk in disks:
@@ -412,23 +542,32 @@ def _unfinished(disks: Sequence[devices.Device]) -> list[dict[str, Any]]:
     return records
 
 
-def _on_volumes(disks: Sequence[devices.Device], errors: list[str]) -> list[lvm_list.LvmOsd]:
-    """Ask ceph-volume, which takes its time, only where it can know more than the labels."""
-    return lvm_list.ask(_LVM_SECONDS, errors) if lvm_list.may_hold_osds(disks) else []
+def _on_volumes(disks: Sequence[devices.Device]) -> tuple[list[lvm_list.LvmOsd], list[str]]:
+    """List the OSDs on logical volumes, and the errors.
+
+    ceph-volume is slow, so it is asked only if it may know more than the labels on the disks.
+    """
+    errors: list[str] = []
+    found = lvm_list.ask(_LVM_SECONDS, errors) if lvm_list.may_hold_osds(disks) else []
+    return found, errors
 
 
 def _machine(errors: list[str]) -> dict[str, Any]:
     hostname, fqdn = addresses.names(_NAMES_SECONDS)
+    known = addresses.collect()
     return {
         "hostname": hostname,
         "fqdn": fqdn,
-        "addresses": addresses.collect(),
+        "addresses": sorted({one.text for one in known}),
+        "moving_addresses": sorted({one.text for one in known if one.moves}),
+        "reached_at": addresses.reached(known),
+        "boot_id": addresses.boot_id(),
         "ceph_version": ceph_install.version(errors),
         "binaries": ceph_install.programs(),
         "mgr_modules": ceph_install.mgr_modules(),
         "admin_keyring": ceph_install.ADMIN_KEYRING.is_file(),
-        "put_aside": daemons.put_aside(),
-        "crash_dumps": len(our_files.crash_dumps()),
+        "put_aside": found_daemons.put_aside(),
+        "crash_dumps": len(file_paths.crash_dumps()),
         "memory_bytes": os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE"),
     }
 
@@ -447,10 +586,14 @@ def _cluster(
 
 
 def _keyrings(mon_id: str) -> list[tuple[str, str]]:
-    """Come as client.admin, or as the mon itself where that keyring was lost or is not valid."""
+    """List the keyrings with which the cluster can be asked.
+
+    The keyring of client.admin comes first. The mon's own keyring is used if the first is not
+    valid.
+    """
     known = {
         "client.admin": ceph_install.ADMIN_KEYRING,
-        "mon.": daemons.data_dir("mon", mon_id) / "keyring",
+        "mon.": found_daemons.data_dir("mon", mon_id) / "keyring",
     }
     return [(name, str(keyring)) for name, keyring in known.items() if keyring.is_file()]
 

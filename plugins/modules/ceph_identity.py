@@ -1,6 +1,6 @@
-"""Writes a cluster's identity on a mon host before its first mon is made.
+"""Writes a cluster's identity on a mon host before the first mon is made.
 
-An interrupted creation then goes on with the same fsid and the same keys.
+If the creation is interrupted, the next run continues with the same fsid and the same keys.
 """
 
 from __future__ import annotations
@@ -12,12 +12,12 @@ version_added: 0.1.0
 description:
   - Writes the fsid into C(/etc/ceph/ceph.conf).
   - Writes the keys into C(/etc/ceph/ceph.client.admin.keyring) and C(/etc/ceph/ceph.mon.keyring),
-    both of mode 0600.
-  - Never replaces another fsid or another key.
+    both with mode 0600.
+  - Fails if a file already has another fsid or another key.
 extends_documentation_fragment: [ceph_orchestrator.ceph.identity, ceph_orchestrator.ceph.changing]
 attributes:
   diff_mode:
-    description: Keys are hidden in it.
+    description: Shows the files without their keys.
     support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
@@ -44,22 +44,20 @@ written:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    ceph_conf,
-    cluster,
-    keyring,
-    managed_file,
-)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
 
 
 def observe() -> dict[str, str]:
-    """Read the three files."""
+    """Read ceph.conf, the admin's keyring and the mons' keyring."""
     paths = (cluster.CONF, cluster.ADMIN_KEYRING, cluster.MON_KEYRING)
     return {path: managed_file.read(path) for path in paths}
 
 
 def refusal(current: dict[str, str], fsid: str, keys: dict[str, tuple[str, str]]) -> str:
-    """Say which file holds another value, without showing a key."""
+    """Say which file has another fsid or key than the wanted one, without showing the key."""
     held = ceph_conf.parse(current[cluster.CONF]).get("global", {}).get("fsid", "").lower()
     if held and held != fsid:
         return f"{cluster.CONF} belongs to the cluster {held}, not to {fsid}: refused"
@@ -72,10 +70,13 @@ def refusal(current: dict[str, str], fsid: str, keys: dict[str, tuple[str, str]]
 def wanted(
     current: dict[str, str], fsid: str, keys: dict[str, tuple[str, str]]
 ) -> list[managed_file.ManagedFile]:
-    """Give the files as they must be, the fsid first: a key without it would be nobody's."""
+    """Give the files with their wanted content.
+
+    ceph.conf with the fsid is written first, because keyrings don't name their cluster.
+    """
     admin, mon = keys[cluster.ADMIN_KEYRING], keys[cluster.MON_KEYRING]
     admin_text = keyring.render(*admin, dict.fromkeys(("mds", "mgr", "mon", "osd"), "allow *"))
-    # A mon's first store takes all its users from the keyring: without client.admin it has none.
+    # A mon's new store gets its users from this keyring, so client.admin must be in it.
     mon_text = keyring.render(*mon, {"mon": "allow *"}) + admin_text
     return [
         managed_file.conf_file(cluster.CONF, {"global": {"fsid": fsid}}),
@@ -87,7 +88,7 @@ def wanted(
 def _file(
     path: str, current: dict[str, str], users: list[tuple[str, str]], text: str
 ) -> managed_file.ManagedFile:
-    """Leave a file as it is when all its keys are right."""
+    """Give the file with the new `text`, or with its present text if all keys in it are right."""
     held = all(keyring.key_of(current[path], entity) == key for entity, key in users)
     return managed_file.ManagedFile(path, current[path] if held else text, 0o600)
 

@@ -1,4 +1,4 @@
-"""Reads whose cluster a mon host belongs to: the question before anything may be made."""
+"""Finds out to which cluster a mon host belongs. This is asked before anything is made there."""
 
 from __future__ import annotations
 
@@ -7,20 +7,20 @@ module: ceph_identity_info
 short_description: Read which Ceph cluster a mon host belongs to
 version_added: 0.1.0
 description:
-  - Reads the fsid and the keys of C(mon.) and C(client.admin) that a mon host holds, from
-    C(ceph.conf), the data of its mons and its keyrings.
-  - Refuses a host that belongs to another cluster than the wanted one, or to two at once.
-  - Offers a fresh identity, which means nothing until the module
-    M(ceph_orchestrator.ceph.ceph_identity) is given it.
+  - Reads the fsid and the keys of C(mon.) and C(client.admin) on a mon host, from C(ceph.conf), the
+    data of its mons and its keyrings.
+  - Fails if the host belongs to another cluster than the wanted one, or to two clusters.
+  - Offers a new identity. It has no effect until the module
+    M(ceph_orchestrator.ceph.ceph_identity) writes it.
   - The result holds keys. Use it with C(no_log).
 extends_documentation_fragment: [ceph_orchestrator.ceph.reading]
 options:
   fsid:
-    description: The cluster that is meant, empty when it is not known yet.
+    description: The fsid of the expected cluster. It is empty if that is not known yet.
     type: str
     default: ""
   programs:
-    description: Programs that the host must have; one that is missing is named with its package.
+    description: Programs that the host must have. The error for a missing one names its package.
     type: list
     elements: str
     default: [ceph-mon, ceph-authtool, monmaptool]
@@ -28,7 +28,7 @@ author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 
 EXAMPLES = r"""
-- name: Read whose cluster the mon hosts belong to
+- name: Read to which cluster the mon hosts belong
   ceph_orchestrator.ceph.ceph_identity_info:
     fsid: 0a1b2c3d-1111-4222-8333-444455556666
   register: held
@@ -37,22 +37,23 @@ EXAMPLES = r"""
 
 RETURN = r"""
 fsid:
-  description: The cluster that this host belongs to, empty on an empty host.
+  description: The fsid of the cluster to which this host belongs. It is empty on a new host.
   returned: always
   type: str
   sample: 0a1b2c3d-1111-4222-8333-444455556666
 mon_key:
-  description: The key of C(mon.), if the host holds it.
+  description: The key of C(mon.), if the host has it.
   returned: always
   type: str
   sample: VALUE_SPECIFIED_IN_NO_LOG_PARAMETER
 admin_key:
-  description: The key of C(client.admin), if the host holds it.
+  description: The key of C(client.admin), if the host has it.
   returned: always
   type: str
   sample: VALUE_SPECIFIED_IN_NO_LOG_PARAMETER
 mons:
-  description: Mons whose data is on this host. Epoch 0 never had a quorum, -1 could not be read.
+  description:
+    - Mons with data on this host. The epoch is 0 if a mon never had a quorum, -1 if unknown.
   returned: always
   type: list
   elements: dict
@@ -74,8 +75,16 @@ osd_fsids:
   type: list
   elements: str
   sample: [0a1b2c3d-1111-4222-8333-444455556666]
+other_clusters:
+  description:
+    - The fsids of clusters with daemons on this host that Ceph's packaged units don't run. An fsid
+      that cannot be found is C(unknown).
+  returned: always
+  type: list
+  elements: str
+  sample: [9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff]
 offer:
-  description: A fresh fsid, and fresh keys in place of those that the host does not hold.
+  description: A new fsid, and a new key for each one that the host does not have.
   returned: always
   type: dict
   sample: {fsid: 9c0d3c54-6d3c-4b0a-8a1e-0a8f0a3c2b11, mon_key: "********", admin_key: "********"}
@@ -87,20 +96,23 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    bluestore_label,
-    ceph_conf,
-    cluster,
-    devices,
-    keyring,
-    managed_file,
-    mon_store,
-    program,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephClient,
     CephError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    managed_file,
+    program,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
+    bluestore_label,
+    devices,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import other_clusters
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store
 
 _DEVICE_SECONDS = 2.0
 _MON_KEY_SECONDS = 5.0
@@ -108,17 +120,18 @@ _MON_KEY_SECONDS = 5.0
 
 @dataclass(frozen=True)
 class Held:
-    """What the host holds, and where."""
+    """The identity that the host has, and where it was found."""
 
     conf_fsid: str = ""
     mons: tuple[mon_store.MonStore, ...] = ()
     mon_key: str = field(default="", repr=False)
     admin_key: str = field(default="", repr=False)
     osd_fsids: tuple[str, ...] = ()
+    other_clusters: tuple[str, ...] = ()
 
     @property
     def places(self) -> dict[str, str]:
-        """Map each place that names a cluster to its fsid."""
+        """Map each path that names a cluster to that cluster's fsid."""
         places = {mon.path: mon.fsid for mon in self.mons if mon.fsid}
         if self.conf_fsid:
             places[cluster.CONF] = self.conf_fsid
@@ -138,6 +151,7 @@ def observe() -> Held:
         mon_key=_mon_key(mons),
         admin_key=_admin_key(mons),
         osd_fsids=_osd_fsids(),
+        other_clusters=tuple(one["fsid"] or "unknown" for one in other_clusters.collect([])),
     )
 
 
@@ -148,7 +162,10 @@ def _mon_key(mons: tuple[mon_store.MonStore, ...]) -> str:
 
 
 def _admin_key(mons: tuple[mon_store.MonStore, ...]) -> str:
-    """Read the keyring; without it a mon of this host may ask its own cluster."""
+    """Read the admin's key from its keyring.
+
+    If the keyring is missing, ask the cluster for the key, with the key of a mon on this host.
+    """
     key = keyring.key_of(managed_file.read(cluster.ADMIN_KEYRING), "client.admin")
     paths = [f"{mon.path}/keyring" for mon in mons if mon.epoch > 0]
     if key or not paths or not Path(paths[0]).exists():
@@ -170,9 +187,13 @@ def _osd_fsids() -> tuple[str, ...]:
 
 
 def conflict(held: Held, wanted: str) -> str:
-    """Say why this host must not be touched: it, or a part of it, is another cluster's."""
+    """Say why this host must not be changed, "" if it may be changed.
+
+    It must not be changed if any part of it belongs to another cluster. A mon that cannot be read
+    is accepted if ceph.conf names the wanted cluster.
+    """
     unread = [f"{mon.path}: {mon.problem}" for mon in held.mons if mon.problem]
-    if unread:
+    if unread and (not wanted or held.conf_fsid != wanted):
         return f"cluster state unknown: {'; '.join(unread)}"
     expected = wanted or held.fsid
     foreign = {place: fsid for place, fsid in held.places.items() if fsid != expected}
@@ -180,8 +201,8 @@ def conflict(held: Held, wanted: str) -> str:
         return ""
     named = ", ".join(f"{place} belongs to {fsid}" for place, fsid in sorted(foreign.items()))
     return (
-        f"this host is not the cluster {expected}'s: {named}. Nothing was changed. If that cluster "
-        f"is gone, remove {', '.join(sorted(foreign))} by hand and run again"
+        f"this host does not belong to the cluster {expected}: {named}. Nothing was changed. If "
+        f"that cluster is gone, remove {', '.join(sorted(foreign))} by hand and run again"
     )
 
 
@@ -193,6 +214,7 @@ def result(held: Held) -> dict[str, Any]:
         "mons": [asdict(mon) for mon in held.mons],
         "formed": any(mon.formed for mon in held.mons),
         "osd_fsids": list(held.osd_fsids),
+        "other_clusters": list(held.other_clusters),
         "offer": keyring.offer(held.mon_key, held.admin_key),
     }
 

@@ -1,4 +1,4 @@
-"""Writes daemons' keyrings, and never shows a key."""
+"""Writes daemons' keyring files without showing their keys."""
 
 from __future__ import annotations
 
@@ -8,11 +8,13 @@ short_description: Write Ceph keyring files
 version_added: 0.1.0
 extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
 description:
-  - Writes keyring files of mode 0600, and the folder of each if it is missing.
-  - An existing file that holds the right key is left as it is.
+  - Writes keyring files with mode 0600, and makes their folders if they are missing.
+  - An existing file with the right key stays as it is.
+  - If an entry has a O(keyrings[].service), the module stores in C(/var/lib/ceph-orchestrator) what
+    the file was before. When the service is removed, a file that others wrote stays or comes back.
 options:
   keyrings:
-    description: The files. None of them is shown in a diff or a result with its key.
+    description: The files. Diffs and results don't show their keys.
     type: list
     elements: dict
     required: true
@@ -22,30 +24,43 @@ options:
         type: path
         required: true
       entity:
-        description: The name in it, such as C(mgr.a).
+        description: The user whose key it has, such as C(mgr.a).
         type: str
         required: true
       key:
-        description: The key. It may be left out of an entry whose O(keyrings[].state) is V(absent).
+        description: The key. It is not needed if O(keyrings[].state) is V(absent).
         type: str
         default: ""
       owner:
-        description: User and group of the file, and of its folder if that is made.
+        description: User and group of the file, and of its folder if the module makes it.
         type: str
         default: ceph
       state:
-        description: Whether the file must be there.
+        description: Whether the file must exist.
         type: str
         choices: [present, absent]
         default: present
+      service:
+        description: The service that reads it, if no daemon does.
+        type: str
+        default: ""
   programs:
-    description: Programs that the host must have; one that is missing is named with its package.
+    description: Programs that the host must have. The error for a missing one names its package.
     type: list
     elements: str
     default: []
+  noted:
+    description:
+      - Whether the host's record names the files, as those of applications. Then
+        M(ceph_orchestrator.ceph.ceph_host_info) reports them, and they are removed with the keys of
+        the cluster.
+      - Such a file keeps the keys of other users. It also keeps its owner and mode, unless
+        everybody could read it.
+    type: bool
+    default: false
 attributes:
   diff_mode:
-    description: Keys are hidden in it.
+    description: Shows the files without their keys.
     support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
@@ -80,17 +95,25 @@ from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    keyring,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    keyring_record,
     managed_file,
     program,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import client_keyrings
 
 _FOLDER_MODE = 0o750
+_SHARED_FOLDER_MODE = 0o755
+_EVERYBODY = 0o007
 
 
 def wanted(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
-    """Give the files as they must be; text around the right key stays."""
+    """Give the files with their wanted content.
+
+    If a file already has the right key, its other text stays too.
+    """
     return [_file(entry) for entry in entries if entry["state"] == "present"]
 
 
@@ -101,14 +124,70 @@ def _file(entry: dict[str, Any]) -> managed_file.ManagedFile:
     return managed_file.ManagedFile(entry["path"], text, 0o600, entry["owner"])
 
 
+def shared(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
+    """Give the keyring files of applications, with their wanted content.
+
+    Several users may be in one file. The file may belong to an application's account.
+    """
+    files: dict[str, managed_file.ManagedFile] = {}
+    for entry in entries:
+        path, entity = entry["path"], entry["entity"]
+        if entry["state"] == "present" or Path(path).exists():
+            text = files[path].content if path in files else managed_file.read(path)
+            if entry["state"] == "absent":
+                text = ceph_conf.without(text, {entity: ceph_conf.parse(text).get(entity, {})})
+            elif keyring.key_of(text, entity) != entry["key"]:
+                text = ceph_conf.edit(text, {entity: {"key": entry["key"]}})
+            closed = Path(path).exists() and not Path(path).stat().st_mode & _EVERYBODY
+            files[path] = managed_file.ManagedFile(path, text, 0o600, entry["owner"], keep=closed)
+    return list(files.values())
+
+
+def notes(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
+    """Give the records of what was in the services' keyring files before we wrote them."""
+    kept = [entry for entry in entries if entry["state"] == "present"]
+    found = [
+        keyring_record.noted(
+            service, [_file(entry) for entry in kept if entry["service"] == service]
+        )
+        for service in sorted({entry["service"] for entry in kept} - {""})
+    ]
+    return [note for note in found if note]
+
+
+def restored(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
+    """Give the keyring files that stay on the host when their service is removed.
+
+    These are files that somebody else made before us or has changed since. They get or keep the
+    text that this person wrote.
+    """
+    texts = {
+        entry["path"]: keyring_record.without(entry["service"], entry["path"])
+        for entry in entries
+        if entry["state"] == "absent" and entry["service"] and Path(entry["path"]).exists()
+    }
+    return [
+        managed_file.ManagedFile(path, text, keep=True)
+        for path, text in texts.items()
+        if text is not None
+    ]
+
+
 def unwanted(entries: list[dict[str, Any]]) -> list[str]:
+    """List the files to remove.
+
+    The record about them stays until the service is gone, because this step may run again.
+    """
+    staying = {file.path for file in restored(entries)}
     paths = [entry["path"] for entry in entries if entry["state"] == "absent"]
-    return [path for path in paths if Path(path).exists()]
+    return [path for path in paths if path not in staying and Path(path).exists()]
 
 
-def apply(changes: list[managed_file.ManagedFile], removals: list[str]) -> None:
+def apply(
+    changes: list[managed_file.ManagedFile], removals: list[str], folder_mode: int = _FOLDER_MODE
+) -> None:
     for file in changes:
-        managed_file.make_folder(str(Path(file.path).parent), file.owner, _FOLDER_MODE)
+        managed_file.make_folder(str(Path(file.path).parent), file.owner, folder_mode)
         managed_file.write(file)
     for path in removals:
         Path(path).unlink()
@@ -121,6 +200,7 @@ def main() -> None:
         "key": {"type": "str", "default": "", "no_log": True},
         "owner": {"type": "str", "default": "ceph"},
         "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+        "service": {"type": "str", "default": ""},
     }
     module = AnsibleModule(
         argument_spec={
@@ -132,24 +212,33 @@ def main() -> None:
                 "no_log": False,
             },
             "programs": {"type": "list", "elements": "str", "default": []},
+            "noted": {"type": "bool", "default": False},
         },
         supports_check_mode=True,
     )
-    entries = module.params["keyrings"]
+    entries, noted = module.params["keyrings"], module.params["noted"]
     empty = [one["path"] for one in entries if one["state"] == "present" and not one["key"]]
     if empty and not module.check_mode:
         module.fail_json(msg=f"no key given for {', '.join(empty)}")
     try:
         program.require(module.params["programs"])
-        changes, removals = managed_file.difference(wanted(entries)), unwanted(entries)
+        records = managed_file.difference(notes(entries))
+        files = shared(entries) if noted else wanted(entries)
+        emptied = [one.path for one in files if noted and not ceph_conf.parse(one.content)]
+        files = [one for one in files if one.path not in emptied]
+        changes = managed_file.difference([*files, *restored(entries)])
+        removals = emptied if noted else unwanted(entries)
         diff = managed_file.diff(changes)
         if not module.check_mode:
-            apply(changes, removals)
+            if noted:
+                client_keyrings.note(file.path for file in files)
+            mode = _SHARED_FOLDER_MODE if noted else _FOLDER_MODE
+            apply([*records, *changes], removals, mode)
     except managed_file.HostError as error:
         module.fail_json(msg=str(error))
     module.exit_json(
-        changed=bool(changes or removals),
-        written=[file.path for file in changes],
+        changed=bool(records or changes or removals),
+        written=[file.path for file in (*records, *changes)],
         removed=removals,
         diff=diff,
     )

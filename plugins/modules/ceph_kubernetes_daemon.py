@@ -1,18 +1,17 @@
-"""Keeps Ceph daemons of a node as Rook's Deployments, or takes them away."""
+"""Runs a node's Ceph daemons as Deployments with Rook's names, or removes them."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_kubernetes_daemon
-short_description: Keep Ceph daemons as Deployments
+short_description: Run Ceph daemons as Deployments
 version_added: 0.1.0
 extends_documentation_fragment: [ceph_orchestrator.ceph.kubernetes, ceph_orchestrator.ceph.changing]
 description:
-  - Writes the Deployment of each daemon as Rook makes it, and the Services and disruption budgets
-    of its kind. Objects that were deleted or edited by hand are repaired; what is as it should be
-    is not written.
-  - A Deployment that Rook made is adopted. It gets this module's annotations, and its pods go on
-    running. Where they are otherwise than the manifest asks, new ones come as after an edit.
+  - Writes the Deployment of each daemon in Rook's form, and the Services and disruption budgets of
+    its type. Objects that were deleted or edited by hand are repaired.
+  - A Deployment that Rook made is adopted. It gets this module's annotations, and its pods keep
+    running. If they differ from the manifest, later runs replace them, as after an edit by hand.
   - A Deployment with the label or annotation C(ceph.rook.io/do-not-reconcile) is left alone.
 options:
   node:
@@ -20,36 +19,43 @@ options:
     type: str
     required: true
   fsid:
-    description: The cluster's fsid. It may be left out where O(conf) has it.
+    description: The cluster's fsid. It is not needed if O(conf) has it.
     type: str
     default: ""
   conf:
-    description: Settings by section. Only C(fsid) and C(crush_location) are of interest here.
+    description: Settings by section. Only C(fsid) and C(crush_location) are used.
     type: dict
     default: {}
   daemons:
     description:
       - The daemons, as the module M(ceph_orchestrator.ceph.ceph_systemd_daemon) documents them.
-        The C(about) of an OSD tells its C(uuid), C(path) and C(device_class).
+        The C(about) of an OSD tells its C(uuid), C(path) and C(device_class), and as
+        M(ceph_orchestrator.ceph.ceph_osd) gives them its C(mode), C(metadata_device),
+        C(wal_device), C(encrypted) and C(device_type), by which Rook can go on with it.
+      - A daemon of an object such as a CephFilesystem has an C(object), with its C(kind), C(name)
+        and C(uid), and C(settings) for the pods as in its manifest. C(staying) says how many of the
+        object's daemons must run while nodes are drained. Kubernetes chooses the nodes of such
+        daemons, and deletes them with their object.
     type: list
     elements: dict
     required: true
   files:
     description:
-      - Files that all these daemons need, as that module documents them. A program among them is
-        run by the steps that name it.
+      - Files that all these daemons need, as that module documents them. A file that is a program
+        is run by the steps that name it.
     type: list
     elements: dict
     default: []
   wait:
     description:
-      - Seconds to wait until changed daemons run in their new pods, and until those of absent
-        daemons are gone. Of new daemons only the mons' steps before the start are waited for.
+      - Seconds to wait until changed daemons run in their new pods, and until the pods of absent
+        daemons are gone. For new mons it only waits until the steps before their start are done. It
+        does not wait for other new daemons.
     type: float
     default: 60.0
 attributes:
   diff_mode:
-    description: It names the fields that would change.
+    description: Names the fields that would change.
     support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
@@ -71,13 +77,13 @@ actions:
   elements: str
   sample: [create Deployment rook-ceph-mgr-a]
 daemons:
-  description: The daemons, and which of them have new pods though they ran before.
+  description: The daemons. C(restarted) is true if a running daemon gets a new pod.
   returned: always
   type: list
   elements: dict
   sample: [{name: mgr.a, unit: rook-ceph-mgr-a, active: true, restarted: false}]
 waiting:
-  description: Daemons that need new pods and may not be stopped now.
+  description: Daemons that need new pods but must not be stopped now.
   returned: always
   type: list
   elements: str
@@ -89,19 +95,46 @@ import re
 import secrets
 import string
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_absence,
-    kubernetes_adoption,
-    kubernetes_api,
-    kubernetes_cluster,
-    kubernetes_desired,
-    kubernetes_drift,
-    kubernetes_identity,
-    kubernetes_pod,
-    managed_file,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    absence as kubernetes_absence,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    adoption as kubernetes_adoption,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    desired as kubernetes_desired,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    maintenance as kubernetes_maintenance,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    renewal as kubernetes_renewal,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    rgw as kubernetes_rgw,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    versions as kubernetes_versions,
 )
 
 if TYPE_CHECKING:
@@ -113,7 +146,7 @@ _ADDRESS = re.compile(r"v[12]:(\[[^\]]+\]|[^:,\[\]]+):")
 
 @dataclass
 class Run:
-    """What was found and done."""
+    """What one run of this module has found and changed."""
 
     actions: list[str] = field(default_factory=list)
     before: dict[str, str] = field(default_factory=dict)
@@ -132,7 +165,7 @@ def address(daemon: Mapping[str, Any]) -> str:
 
 
 class Keeper:
-    """Brings the daemons of one node to their descriptions."""
+    """Makes the daemons of one node match their descriptions."""
 
     def __init__(self, parameters: Mapping[str, Any], *, check: bool) -> None:
         self._check, self._wait = check, float(parameters["wait"])
@@ -152,12 +185,18 @@ class Keeper:
         )
         self.run = Run()
 
+    @cached_property
+    def _versions(self) -> dict[str, str]:
+        detected = self._api.get("ConfigMap", kubernetes_versions.DETECTED)
+        return kubernetes_versions.labels(self._cluster.image, detected)
+
     def _override(self) -> str:
         name = kubernetes_cluster.named(kubernetes_pod.CONF_MAP_OF_NODE, self._node)
         there = [name] if self._api.get("ConfigMap", name) else []
         return kubernetes_pod.conf_map(self._node, there)
 
-    def present(self, daemons: Sequence[Mapping[str, Any]]) -> None:
+    def present(self, given: Sequence[Mapping[str, Any]]) -> None:
+        daemons = [self._certified(one) for one in given]
         kinds = {str(one["type"]) for one in daemons}
         version = self._api.newest(kubernetes_cluster.BUDGET)
         for body in kubernetes_desired.shared(self._cluster, kinds, version):
@@ -167,19 +206,61 @@ class Keeper:
                 self.run.actions.append(f"delete Service {name}")
         if "mgr" in kinds and self._cluster.section("dashboard").get("enabled"):
             self._dashboard_password()
+        self._beside(daemons)
         status = None if self._check else self._known.status_map(daemons)
         if status:
             self._api.ensure(status)
         for daemon in daemons:
-            self._daemon(daemon)
+            if self._may_go_on(daemon):
+                self._daemon(daemon)
+            else:
+                self.run.waiting.append(f"{daemon['type']}.{daemon['id']}")
         if status:
             self._api.delete("ConfigMap", status["metadata"]["name"])
         if not self._check:
             kubernetes_api.until(self._settled, self._wait)
             self._accepted()
 
+    def _certified(self, daemon: Mapping[str, Any]) -> Mapping[str, Any]:
+        """Add the form of the certificate's Secret to the description of gateways with TLS."""
+        name = kubernetes_rgw.certificate(daemon)
+        secret = self._api.get("Secret", name) if name else None
+        return kubernetes_rgw.certified(daemon, secret) if name else daemon
+
+    def _may_go_on(self, daemon: Mapping[str, Any]) -> bool:
+        """Wait until the last changed daemon of an object runs again, before the next one stops.
+
+        The daemons of an object replace each other. If the new pod does not run, the others stay as
+        they are.
+        """
+        if not self.run.rolling or daemon["type"] not in kubernetes_cluster.OF_OBJECTS:
+            return True
+        return kubernetes_api.until(self._settled, self._wait)
+
+    def _beside(self, daemons: Sequence[Mapping[str, Any]]) -> None:
+        """Write what the daemons of each object share, and remove a budget that is not wanted."""
+        objects = {(one["type"], one["object"]["name"]): one for one in daemons if "object" in one}
+        for (kind, name), daemon in objects.items():
+            version = self._api.newest(kubernetes_cluster.BUDGET)
+            wanted = self._known.beside(daemon, version)
+            for body in wanted:
+                # A ConfigMap is the user's once it is there.
+                if body["kind"] != "ConfigMap" or not self._is_there(body):
+                    self._shared(body)
+            budget = f"{kubernetes_cluster.app(kind)}-{name}"
+            there = any(one["kind"] == kubernetes_cluster.BUDGET for one in wanted)
+            if (
+                not there
+                and not self._check
+                and self._api.delete(kubernetes_cluster.BUDGET, budget)
+            ):
+                self.run.actions.append(f"delete {kubernetes_cluster.BUDGET} {budget}")
+
+    def _is_there(self, body: Mapping[str, Any]) -> bool:
+        return self._api.get(body["kind"], body["metadata"]["name"]) is not None
+
     def _dashboard_password(self) -> None:
-        """Make one up, unless somebody made the Secret before: then its value counts."""
+        """Make a random password for the dashboard, unless its Secret already exists."""
         if self._check or self._api.get("Secret", _DASHBOARD):
             return
         letters = string.ascii_letters + string.digits + "!#$%()*+,-./:;<=>?@[]^_|~"
@@ -196,16 +277,21 @@ class Keeper:
 
     def _daemon(self, daemon: Mapping[str, Any]) -> None:
         wanted = self._known.deployment(daemon)
+        wanted["metadata"]["labels"].update(self._versions)
         name = wanted["metadata"]["name"]
         live = self._api.get("Deployment", name)
-        if kubernetes_cluster.is_left_alone(live):
+        if kubernetes_cluster.is_left_alone(live) or self._is_held(daemon):
             return
-        if daemon["type"] == "mon":  # no other daemon has a step that may refuse
+        if daemon["type"] == "mon":  # only a mon has a step that may refuse to start
             self.run.mons.append(name)
         if live and kubernetes_adoption.is_strange(live):
             self._adopt(live, wanted, str(daemon["type"]))
             return
-        keep = ("selector",)
+        if live:
+            wanted = kubernetes_renewal.noted(live, wanted, self._cluster, str(daemon["type"]))
+        keep: tuple[str, ...] = ("selector",)
+        if live and not kubernetes_renewal.is_asked(live, wanted):
+            wanted, keep = kubernetes_renewal.kept(live, wanted), ("selector", "template")
         body = (
             kubernetes_api.merged(live, kubernetes_drift.marked(wanted), keep) if live else wanted
         )
@@ -224,18 +310,23 @@ class Keeper:
             self._api.ensure(wanted, keep=keep)
             (self.run.rolling if live else self.run.made).append(name)
 
+    def _is_held(self, daemon: Mapping[str, Any]) -> bool:
+        """Say whether another Deployment shows that somebody is repairing this daemon."""
+        return (daemon["type"], str(daemon["id"])) in kubernetes_maintenance.told(self._api)
+
     def _adopt(self, live: dict[str, Any], wanted: dict[str, Any], kind: str) -> None:
-        """Note that it is kept from now on; whatever else it needs, the next look tells."""
+        """Mark the Deployment as ours. The next run notices what else must change."""
         self.run.actions.append(f"adopt Deployment {wanted['metadata']['name']}")
         if not self._check:
             self._api.replace(kubernetes_adoption.adopted(live, wanted, kind))
 
     def _settled(self) -> bool:
-        """New pods run and the old ones are gone: only then may another daemon be stopped.
+        """Say whether the module can stop waiting for the pods.
 
-        A daemon that had none before is waited for until its steps before the start are done: Ceph
-        itself tells soon after whether it works, and the probes of its pod only much later. One
-        that refuses to start is not waited for.
+        This is so when the new pods run and the old ones are gone, because only then may another
+        daemon be stopped. For a new mon, it is enough that the steps before its start are done:
+        Ceph soon shows whether the mon works, but its pod's probes show it much later. The wait
+        also ends if a daemon refuses to start.
         """
         found = [live for name in self.run.rolling if (live := self._api.get("Deployment", name))]
         waiting = [live for live in found if not kubernetes_desired.rolled_out(live)]
@@ -248,7 +339,10 @@ class Keeper:
         return live is None or kubernetes_desired.begun(self._pods(live))
 
     def _accepted(self) -> None:
-        """Fail with the words of a daemon that refuses to start, whoever made its Deployment."""
+        """Fail if a daemon refuses to start, and give the daemon's message.
+
+        Daemons whose Deployments were made by Rook are checked too.
+        """
         mons = [self._api.get("Deployment", name) for name in self.run.mons]
         refused = self._refusals([one for one in mons if one])
         if refused:
@@ -267,6 +361,8 @@ class Keeper:
         self.run.actions += kubernetes_absence.take_away(
             self._api, self._cluster, daemons, self._wait, check=self._check
         )
+        if all(one["type"] in kubernetes_cluster.OF_OBJECTS for one in daemons):
+            return  # the node's own services belong to the CephCluster
         self.run.actions += kubernetes_absence.beside(
             self._api, self._cluster, self._node, check=self._check
         )

@@ -1,15 +1,14 @@
-"""Reads how daemons fare in Kubernetes: the words to a daemon that does not come up."""
+"""Explains why a daemon in Kubernetes does not start: what its pods wait for, and their logs."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_kubernetes_daemon_info
-short_description: Read how Ceph daemons fare in Kubernetes
+short_description: Read the state of Ceph daemons in Kubernetes
 version_added: 0.1.0
 extends_documentation_fragment: [ceph_orchestrator.ceph.kubernetes, ceph_orchestrator.ceph.reading]
 description:
-  - Gives what the pods of each daemon wait for and the last lines of their logs, in which keys are
-    hidden.
+  - Says what the pods of each daemon wait for, and gives the last lines of their logs without keys.
 options:
   daemons:
     description: The daemons, each with its C(type) and C(id).
@@ -20,7 +19,7 @@ author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 
 EXAMPLES = r"""
-- name: Read why the mgr is not there
+- name: Read why the mgr does not run
   ceph_orchestrator.ceph.ceph_kubernetes_daemon_info:
     cluster: "{{ daemon_cluster }}"
     daemons: [{type: mgr, id: a}]
@@ -38,10 +37,12 @@ text:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_api,
-    kubernetes_cluster,
-    redact,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import redact
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
 )
 
 if TYPE_CHECKING:
@@ -52,7 +53,10 @@ _LINES = 3
 
 
 def words(pod: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    """Give each container that does not run, and why; one that cannot be placed has none."""
+    """Give the name of each container that does not run, and the reason.
+
+    A pod without a node has no containers yet. The reason is then given with an empty name.
+    """
     status = pod.get("status") or {}
     for condition in status.get("conditions") or []:
         if condition.get("type") == "PodScheduled" and condition.get("status") != "True":

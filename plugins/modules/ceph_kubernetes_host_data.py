@@ -1,4 +1,4 @@
-"""Removes what a deleted cluster kept in the folder that its daemons had of a node."""
+"""Removes the data of a deleted cluster from a node's folder."""
 
 from __future__ import annotations
 
@@ -8,15 +8,15 @@ short_description: Remove a Ceph cluster's data from a node
 version_added: 0.1.0
 extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
 description:
-  - Removes the stores of the cluster's mons, the folders of its OSDs, its logs and crash dumps from
-    the node's C(dataDirHostPath), as it is mounted where the module runs.
-  - A mon's store goes only if its keyring holds the cluster's own key, an OSD's folder only if its
-    name begins with the cluster's fsid. What else is there stays.
-  - Logs, crash dumps and records name no cluster. They stay where another cluster has a store or a
-    folder of an OSD below the same root.
+  - Removes the stores of the cluster's mons, the folders of its OSDs, its logs and crash reports
+    from the node's C(dataDirHostPath).
+  - Removes a mon's store only if its keyring has the cluster's key, and an OSD's folder only if its
+    name begins with the cluster's fsid. Everything else stays.
+  - Logs, crash reports and records don't name their cluster. They stay if another cluster has a mon
+    or an OSD below the same root.
 options:
   root:
-    description: Where C(dataDirHostPath) is.
+    description: The path where C(dataDirHostPath) is mounted.
     type: path
     required: true
   namespace:
@@ -33,13 +33,13 @@ options:
     required: true
 attributes:
   diff_mode:
-    description: RV(removed) says it all.
+    description: RV(removed) lists the same.
     support: none
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 
 EXAMPLES = r"""
-- name: Remove what the cluster left on the node
+- name: Remove the cluster's data from the node
   ceph_orchestrator.ceph.ceph_kubernetes_host_data:
     root: /rook-data
     namespace: rook-ceph
@@ -56,7 +56,7 @@ removed:
   elements: str
   sample: [/rook-data/mon-a, /rook-data/rook-ceph/log]
 kept:
-  description: Stores of mons that hold another key, and folders of other clusters' OSDs.
+  description: Stores of mons with another key, and folders of other clusters' OSDs.
   returned: always
   type: list
   elements: str
@@ -69,7 +69,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import keyring, managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -80,15 +81,16 @@ _MON = re.compile(r"mon-[a-z]+")
 
 
 def stores(root: Path) -> list[Path]:
-    """List the folders of mons."""
+    """List the folders that contain mons' stores."""
     found = root.iterdir() if root.is_dir() else iter(())
     return sorted(path for path in found if _MON.fullmatch(path.name) and path.is_dir())
 
 
 def is_ours(store: Path, key: str) -> bool:
-    """Say whether a store is this cluster's: its keyring has the key; an empty one is nobody's.
+    """Say whether a mon's store belongs to this cluster.
 
-    A key that nobody knows is no key: a keyring without one would have the same.
+    It does if its keyring has the mons' `key`, or if the store is empty. If `key` is "", a store
+    with a keyring does not count as ours.
     """
     text = managed_file.read(str(store / "data" / "keyring"))
     if not text:
@@ -101,7 +103,7 @@ def _folders(home: Path) -> list[Path]:
 
 
 def _osds(home: Path, fsid: str) -> tuple[list[Path], list[Path]]:
-    """The folders of OSDs, this cluster's and others'."""
+    """Give the folders of this cluster's OSDs, and the folders of other clusters' OSDs."""
     found = [path for path in _folders(home) if _OSD.fullmatch(path.name)]
     ours = [path for path in found if path.name.startswith(f"{fsid}_")]
     return ours, [path for path in found if path not in ours]

@@ -1,4 +1,4 @@
-"""Writes a cluster's identity into its namespace, and gives every mon its address."""
+"""Writes a cluster's identity into its namespace, and gives each mon its address."""
 
 from __future__ import annotations
 
@@ -14,12 +14,13 @@ description:
   - Writes Rook's Secrets C(rook-ceph-mon), C(rook-ceph-mons-keyring), C(rook-ceph-admin-keyring)
     and C(rook-ceph-config), the ConfigMap C(rook-ceph-mon-endpoints), and C(rook-config-override)
     if it is missing.
-  - Makes a Service for each mon that has no address yet, whose ClusterIP is the mon's address for
-    all its life. One that was lost is made again with the same ClusterIP.
-  - Never replaces another fsid or another key.
+  - Makes a Service for each mon that has no address yet. Its ClusterIP is the mon's permanent
+    address. A lost Service is made again with the same ClusterIP.
+  - If a mon's address has changed, the CephConnection for CSI drivers gets it too.
+  - Fails if the namespace already has another fsid or another key.
 options:
   mons:
-    description: All mons that the cluster has or is to have.
+    description: All present and new mons of the cluster.
     type: list
     elements: dict
     required: true
@@ -29,16 +30,17 @@ options:
         type: str
         required: true
       host:
-        description: Its node, by the label C(kubernetes.io/hostname); empty when it is not known.
+        description:
+          - Its node, by the label C(kubernetes.io/hostname). It is empty if that is not known.
         type: str
         default: ""
       address:
-        description: Its IP address, empty as long as it has none.
+        description: Its IP address. It is empty if the mon has none yet.
         type: str
         default: ""
 attributes:
   diff_mode:
-    description: It names objects only; keys are never shown.
+    description: The result only names the objects, because they have keys.
     support: none
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
@@ -73,27 +75,38 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_api,
-    kubernetes_client_conf,
-    kubernetes_cluster,
-    kubernetes_identity,
-    kubernetes_mon,
-    managed_file,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_identity import Mon
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    client_conf as kubernetes_client_conf,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    csi_objects as kubernetes_csi_objects,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mon as kubernetes_mon,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.identity import Mon
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_api import Api
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_cluster import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import Api
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
         Cluster,
     )
 
 
 def refusal(stored: Mapping[str, Any] | None, parameters: Mapping[str, Any]) -> str:
-    """Say which value the namespace holds otherwise, without showing a key."""
+    """Say which fsid or key in the namespace is not the given one, without showing the key."""
     held = kubernetes_identity.read_identity(stored)
     where = f"the Secret {kubernetes_identity.MON}"
     if held.fsid and held.fsid != parameters["fsid"].lower():
@@ -108,17 +121,19 @@ def refusal(stored: Mapping[str, Any] | None, parameters: Mapping[str, Any]) -> 
 
 
 class Writer:
-    """Writes objects, or notes what it would write."""
+    """Writes objects. In check mode it only lists them."""
 
     def __init__(self, api: Api, *, check: bool) -> None:
         self._api, self._check = api, check
         self.written: list[str] = []
 
     def once(self, body: dict[str, Any], *, users: bool = False) -> None:
-        """Make an object, or what it lacks: a value that is there is not ours to change.
+        """Create an object, or add what an existing one lacks. Existing values never change.
 
-        One that nobody owns, as it was restored by hand, goes with the cluster from now on, and one
-        of Rook's gets the label by which changes of it are seen; unless it may be the `users` own.
+        An object that was restored by hand may have no owner. It then gets the cluster as its
+        owner, and is later removed with the cluster. A ConfigMap that Rook made gets the label
+        through which we notice changes. If `users` is true, the object belongs to the users, and a
+        missing owner or label is no reason to change it.
         """
         live = self._api.get(body["kind"], body["metadata"]["name"]) or {}
         held = live.get("data") or {}
@@ -136,7 +151,10 @@ class Writer:
             self._note(body)
 
     def config(self, body: dict[str, Any]) -> None:
-        """Keep the Secret of the mons' addresses; its lists have no order."""
+        """Write the Secret with the mons' addresses if it must change.
+
+        Another order of the addresses is not a change.
+        """
         live = self._api.get("Secret", body["metadata"]["name"])
         held, wanted = kubernetes_identity.values(live), kubernetes_identity.values(body)
         same = kubernetes_identity.same_config(held, wanted)
@@ -148,10 +166,14 @@ class Writer:
 
 
 def _unmarked(live: Mapping[str, Any], body: Mapping[str, Any]) -> bool:
-    """Say whether an object lacks an owner, or a label, that those of ours have."""
+    """Say whether an object lacks the owner or a label that our objects have.
+
+    The labels of Secrets don't count, because Rook restarts a daemon when its Secret changes.
+    """
     held, ours = (one["metadata"] for one in (live, body))
     owned = bool(held.get("ownerReferences")) or not ours.get("ownerReferences")
-    return not owned or not ours["labels"].items() <= (held.get("labels") or {}).items()
+    labelled = ours["labels"].items() <= (held.get("labels") or {}).items()
+    return not owned or not (labelled or body["kind"] == "Secret")
 
 
 def addressed(
@@ -161,7 +183,7 @@ def addressed(
     mons: Sequence[Mapping[str, Any]],
     known: kubernetes_identity.MonMap,
 ) -> dict[str, Mon]:
-    """Give every mon with its address; on the pods' network the address is its Service's."""
+    """Give each mon with its address. On the pod network this is the address of its Service."""
     nodes = api.nodes(cluster.hostname_label)
     found = {}
     for mon in mons:
@@ -217,9 +239,13 @@ def _written(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
         writer.kept(endpoints)
     writer.config(kubernetes_identity.config(cluster, wanted))
     if not check:
+        if wanted != known:
+            listed = kubernetes_identity.mon_endpoints(wanted)
+            kubernetes_csi_objects.follow(api, cluster, listed)
         hosts = kubernetes_identity.mon_host(wanted)
         fsid, admin = parameters["fsid"].lower(), parameters["admin_key"]
-        kubernetes_client_conf.write(fsid, hosts, kubernetes_identity.ADMIN, admin)
+        user = kubernetes_identity.ADMIN
+        kubernetes_client_conf.write(fsid, hosts, user, admin, cluster.namespace)
     told = {name: {"address": mon.address, "addrs": mon.addrs} for name, mon in mons.items()}
     return {"changed": bool(writer.written), "mons": told, "written": writer.written}
 

@@ -1,33 +1,33 @@
-"""Reads whose cluster a namespace is: the question before anything may be made."""
+"""Finds out to which cluster a namespace belongs. This is asked before anything is made there."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_kubernetes_identity_info
-short_description: Read which Ceph cluster a namespace holds
+short_description: Read which Ceph cluster a namespace belongs to
 version_added: 0.1.0
 extends_documentation_fragment: [ceph_orchestrator.ceph.kubernetes, ceph_orchestrator.ceph.reading]
 description:
   - Reads the fsid and the keys of C(mon.) and C(client.admin) from the Secret C(rook-ceph-mon), and
     the mons of a node from the ConfigMap C(rook-ceph-mon-endpoints).
-  - Refuses a namespace that belongs to another cluster than the wanted one.
-  - Offers a fresh identity, which means nothing until the module
-    M(ceph_orchestrator.ceph.ceph_kubernetes_identity) is given it.
+  - Fails if the namespace belongs to another cluster than the wanted one.
+  - Offers a new identity. It has no effect until the module
+    M(ceph_orchestrator.ceph.ceph_kubernetes_identity) writes it.
   - The result holds keys. Use it with C(no_log).
 options:
   node:
-    description: The node whose mons are asked for.
+    description: The node whose mons are listed.
     type: str
     required: true
   fsid:
-    description: The cluster that is meant, empty when it is not known yet.
+    description: The fsid of the expected cluster. It is empty if that is not known yet.
     type: str
     default: ""
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 
 EXAMPLES = r"""
-- name: Read whose cluster the namespace is
+- name: Read to which cluster the namespace belongs
   ceph_orchestrator.ceph.ceph_kubernetes_identity_info:
     cluster: "{{ daemon_cluster }}"
     node: node-1
@@ -37,22 +37,22 @@ EXAMPLES = r"""
 
 RETURN = r"""
 fsid:
-  description: The cluster of the namespace, empty when there is none.
+  description: The fsid of the namespace's cluster. It is empty if there is none.
   returned: always
   type: str
   sample: 0a1b2c3d-1111-4222-8333-444455556666
 mon_key:
-  description: The key of C(mon.), if the namespace holds it.
+  description: The key of C(mon.), if the namespace has it.
   returned: always
   type: str
   sample: VALUE_SPECIFIED_IN_NO_LOG_PARAMETER
 admin_key:
-  description: The key of C(client.admin), if the namespace holds it.
+  description: The key of C(client.admin), if the namespace has it.
   returned: always
   type: str
   sample: VALUE_SPECIFIED_IN_NO_LOG_PARAMETER
 mons:
-  description: Mons of the node. Epoch 0 never had a quorum.
+  description: Mons of the node. The epoch is 0 if the cluster never had a quorum.
   returned: always
   type: list
   elements: dict
@@ -63,13 +63,13 @@ formed:
   type: bool
   sample: true
 osd_fsids:
-  description: Nothing; disks are not looked at here.
+  description: Always empty, because this module does not read disks.
   returned: always
   type: list
   elements: str
   sample: []
 offer:
-  description: A fresh fsid, and fresh keys in place of those that the namespace does not hold.
+  description: A new fsid, and a new key for each one that the namespace does not have.
   returned: always
   type: dict
   sample: {fsid: 9c0d3c54-6d3c-4b0a-8a1e-0a8f0a3c2b11, mon_key: "********", admin_key: "********"}
@@ -79,13 +79,19 @@ offer:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    keyring,
-    kubernetes_api,
-    kubernetes_client_conf,
-    kubernetes_cluster,
-    kubernetes_identity,
-    managed_file,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    client_conf as kubernetes_client_conf,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
 )
 
 
@@ -93,7 +99,7 @@ def conflict(held: kubernetes_identity.Identity, wanted: str) -> str:
     if not wanted or held.fsid in ("", wanted):
         return ""
     return (
-        f"the Secret {kubernetes_identity.MON} is the cluster {held.fsid}'s and not {wanted}'s. "
+        f"the Secret {kubernetes_identity.MON} belongs to {held.fsid}, not to {wanted}. "
         "Nothing was changed. If that cluster is gone, remove the Secret by hand"
     )
 

@@ -1,51 +1,60 @@
-"""Keeps daemons' keyrings as Secrets, and never shows a key."""
+"""Stores daemons' keyrings as Secrets without showing their keys."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_kubernetes_keyring
-short_description: Keep Ceph keyrings as Secrets
+short_description: Store Ceph keyrings as Secrets
 version_added: 0.1.0
 extends_documentation_fragment: [ceph_orchestrator.ceph.kubernetes, ceph_orchestrator.ceph.changing]
 description:
-  - Writes the Secret of each entity's keyring, named as Rook names it. Users of CSI drivers have
-    their name and key in it instead.
-  - A Secret that holds the right key is left as it is. The keys of C(mon.) and C(client.admin), and
-    those that all nodes share, are the cluster's own and are never removed here, nor is a Secret
+  - Writes a Secret with Rook's name for each entity's keyring. The Secret of a CSI driver's user
+    has the user's name and key instead of a keyring.
+  - A Secret with the right key stays as it is.
+  - Never removes the keys of C(mon.) and C(client.admin), keys that all nodes share, or a Secret
     that the CephCluster does not own.
 options:
   keyrings:
-    description: The keyrings. None of them is shown in a result with its key.
+    description: The keyrings. Results don't show their keys.
     type: list
     elements: dict
     required: true
     suboptions:
       path:
-        description: Where a host would have it. It says nothing here.
+        description: The file on a host. It has no effect in Kubernetes.
         type: path
         default: ""
+      service:
+        description: Who reads it on a host. It says nothing here.
+        type: str
+        default: ""
       entity:
-        description: The name in it, such as C(mgr.a).
+        description: The user whose key it has, such as C(mgr.a).
         type: str
         required: true
       key:
-        description: The key. It may be left out of an entry whose O(keyrings[].state) is V(absent).
+        description: The key. It is not needed if O(keyrings[].state) is V(absent).
         type: str
         default: ""
+      object:
+        description:
+          - The object whose daemon uses the key, such as a CephFilesystem, with its C(kind),
+            C(name) and C(uid). It owns the Secret. By default the CephCluster does.
+        type: dict
       state:
-        description: Whether the Secret must be there.
+        description: Whether the Secret must exist.
         type: str
         choices: [present, absent]
         default: present
 attributes:
   diff_mode:
-    description: Keys are never shown.
+    description: There is no diff, because it would show keys.
     support: none
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 
 EXAMPLES = r"""
-- name: Keep the mgr's keyring
+- name: Store the mgr's keyring
   ceph_orchestrator.ceph.ceph_kubernetes_keyring:
     cluster: "{{ daemon_cluster }}"
     keyrings: [{entity: mgr.a, key: "{{ mgr_keys['mgr.a'] }}"}]
@@ -71,21 +80,28 @@ removed:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    keyring,
-    kubernetes_api,
-    kubernetes_cluster,
-    kubernetes_csi,
-    kubernetes_identity,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    csi as kubernetes_csi,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
 )
 
 _KEPT = ("mon.", "client.admin", "client.crash", "client.ceph-exporter")
-"""The cluster's own, and those that pods elsewhere may still need: they go with their owner."""
+"""The Secrets of these users stay until the whole cluster is removed.
+
+They belong to the cluster itself, or pods on other nodes need them.
+"""
 
 
 class Keyrings:
-    """The Secrets of one namespace."""
-
     def __init__(self, cluster: kubernetes_cluster.Cluster, *, check: bool) -> None:
         self._cluster, self._check = cluster, check
         self._api = kubernetes_api.Api(cluster.namespace)
@@ -97,12 +113,13 @@ class Keyrings:
         drivers = bool(kubernetes_csi.secret_name(entity))
         if kubernetes_csi.is_held(held, entity, key) if drivers else _has(held, entity, key):
             return False
+        cluster = self._cluster.seen_by({"type": "", "object": entry.get("object")})
         if drivers:
             values = kubernetes_csi.user(entity, key)
             wanted = kubernetes_identity.secret(self._cluster, name, values)
         else:
             text = keyring.render(entity, key)
-            wanted = kubernetes_identity.keyring_secret(self._cluster, name, text)
+            wanted = kubernetes_identity.keyring_secret(cluster, name, text)
         if not self._check:
             self._api.ensure(wanted)
         return True
@@ -144,8 +161,10 @@ def _all(parameters: dict[str, Any]) -> list[dict[str, Any]]:
 def main() -> None:
     entry = {
         "path": {"type": "path", "default": ""},
+        "service": {"type": "str", "default": ""},
         "entity": {"type": "str", "required": True},
         "key": {"type": "str", "default": "", "no_log": True},
+        "object": {"type": "dict"},
         "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
     }
     module = AnsibleModule(

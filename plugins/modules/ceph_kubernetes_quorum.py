@@ -1,15 +1,18 @@
-"""Notes in the namespace that mons are in quorum: from then on it holds a cluster to keep."""
+"""Records in the namespace that mons are in quorum.
+
+From then on, the namespace contains a cluster that must be protected.
+"""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_kubernetes_quorum
-short_description: Note that mons are in quorum
+short_description: Record that mons are in quorum
 version_added: 0.1.0
 extends_documentation_fragment: [ceph_orchestrator.ceph.kubernetes]
 description:
-  - Raises C(maxMonId) in the ConfigMap C(rook-ceph-mon-endpoints) to the last id that came into
-    quorum. No id is ever used again, and a namespace with C(-1) never had a quorum.
+  - Raises C(maxMonId) in the ConfigMap C(rook-ceph-mon-endpoints) to the highest id that was in
+    quorum, so that no id is used twice. With C(-1) there was never a quorum.
 options:
   mons:
     description: Ids of mons that are in quorum.
@@ -18,16 +21,16 @@ options:
     required: true
 attributes:
   check_mode:
-    description: It says whether it would write.
+    description: Shows whether the ConfigMap would change.
     support: full
   diff_mode:
-    description: There is nothing to show but a number.
+    description: RV(highest) has the only value that changes.
     support: none
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 
 EXAMPLES = r"""
-- name: Note that the mons are in quorum
+- name: Record that the mons are in quorum
   ceph_orchestrator.ceph.ceph_kubernetes_quorum:
     cluster: "{{ daemon_cluster }}"
     mons: [a, b, c]
@@ -35,7 +38,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 highest:
-  description: The index of the last id; 0 is a.
+  description: The index of the highest id. 0 stands for C(a).
   returned: always
   type: int
   sample: 2
@@ -46,11 +49,15 @@ from dataclasses import replace
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_api,
-    kubernetes_cluster,
-    kubernetes_identity,
-    letters,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import letters
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
 )
 
 

@@ -1,15 +1,15 @@
-"""Starts Ceph daemons again: their pods go, and their Deployments make others."""
+"""Restarts Ceph daemons in Kubernetes: it deletes their pods, and the Deployments make new ones."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_kubernetes_restart
-short_description: Start Ceph daemons again by new pods
+short_description: Restart Ceph daemons in new pods
 version_added: 0.1.0
 extends_documentation_fragment: [ceph_orchestrator.ceph.kubernetes, ceph_orchestrator.ceph.changing]
 description:
-  - Deletes the pods of daemons, waits until others run in their places, and leaves their
-    Deployments as they are. Whether a daemon may be stopped is for the caller to know.
+  - Deletes the pods of the daemons and waits until new ones run. The Deployments stay as they are.
+  - Does not check whether the daemons may be stopped. Check that before.
 options:
   daemons:
     description: The daemons, each with its C(type) and C(id).
@@ -22,13 +22,13 @@ options:
     default: 60.0
 attributes:
   diff_mode:
-    description: There is nothing to show.
+    description: Nothing changes except the pods.
     support: none
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 
 EXAMPLES = r"""
-- name: Start a mon again
+- name: Restart a mon
   ceph_orchestrator.ceph.ceph_kubernetes_restart:
     cluster: "{{ daemon_cluster }}"
     daemons: [{type: mon, id: a}]
@@ -47,10 +47,17 @@ actions:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_api,
-    kubernetes_cluster,
-    kubernetes_desired,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    desired as kubernetes_desired,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    maintenance as kubernetes_maintenance,
 )
 
 if TYPE_CHECKING:
@@ -60,7 +67,8 @@ if TYPE_CHECKING:
 def _restarted(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
-    names = [_of(one) for one in parameters["daemons"]]
+    held = kubernetes_maintenance.told(api)
+    names = [name for name in map(_of, parameters["daemons"]) if name not in held]
     pods = {one["metadata"]["name"] for name in names for one in _pods(api, cluster, *name)}
     if not check:
         for pod in sorted(pods):
@@ -86,7 +94,7 @@ def _is_new(
     names: Sequence[tuple[str, str]],
     old: set[str],
 ) -> bool:
-    """Say whether the old pods are gone and every Deployment has its new one."""
+    """Say whether the old pods are gone and every Deployment has a new pod that runs."""
     for name in names:
         if old & {one["metadata"]["name"] for one in _pods(api, cluster, *name)}:
             return False

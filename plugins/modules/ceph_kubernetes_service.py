@@ -1,18 +1,21 @@
-"""Keeps what a node runs beside its daemons as Rook's Deployments, or takes it away."""
+"""Runs a node's services, such as the crash collector, as Deployments with Rook's names.
+
+Also removes these services.
+"""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_kubernetes_service
-short_description: Keep services beside Ceph's daemons as Deployments
+short_description: Run services beside Ceph's daemons in Kubernetes
 version_added: 0.1.0
 extends_documentation_fragment: [ceph_orchestrator.ceph.kubernetes, ceph_orchestrator.ceph.changing]
 description:
-  - Writes the Deployment of Ceph's collector of crashes, or of its exporter of metrics, for a node,
-    and the Service of all exporters, or for the namespace what CSI drivers read of its mons, the
-    disruption budgets of its OSDs, the ServiceMonitors that lead Prometheus to its metrics, and the
-    CronJob that removes old reports of crashes. But for the budgets all of it follows from the
-    CephCluster.
+  - For a node, writes the Deployment of Ceph's crash collector or of its metrics exporter, and the
+    Service of all exporters.
+  - For the namespace, writes the mons' addresses for CSI drivers, the OSDs' disruption budgets, the
+    ServiceMonitors for Prometheus, or the CronJob that removes old crash reports.
+  - The CephCluster has all settings for these objects, except for the disruption budgets.
   - A Deployment with the label or annotation C(ceph.rook.io/do-not-reconcile) is left alone.
 options:
   node:
@@ -22,14 +25,14 @@ options:
   services:
     description:
       - The services, as the module M(ceph_orchestrator.ceph.ceph_systemd_service) documents them.
-        Their C(name), C(state) and C(record) are of interest here, and of C(budgets) what is to be
-        so in C(about).
+        Only C(name), C(state) and C(record) are used here. The service C(budgets) also needs the
+        wanted budgets in C(about).
     type: list
     elements: dict
     required: true
 attributes:
   diff_mode:
-    description: It names the fields that would change.
+    description: Names the fields that would change.
     support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
@@ -56,17 +59,38 @@ from datetime import datetime, timezone
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_api,
-    kubernetes_budgets,
-    kubernetes_cluster,
-    kubernetes_csi,
-    kubernetes_drift,
-    kubernetes_identity,
-    kubernetes_monitors,
-    kubernetes_pruner,
-    kubernetes_services,
-    kubernetes_slices,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    budgets as kubernetes_budgets,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    csi as kubernetes_csi,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    csi_objects as kubernetes_csi_objects,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    monitors as kubernetes_monitors,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pruner as kubernetes_pruner,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    services as kubernetes_services,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    slices as kubernetes_slices,
 )
 
 if TYPE_CHECKING:
@@ -74,7 +98,7 @@ if TYPE_CHECKING:
 
 
 class Keeper:
-    """Brings the services of one node to what the manifest asks for."""
+    """Makes the services of one node match the manifest."""
 
     def __init__(self, parameters: Mapping[str, Any], *, check: bool) -> None:
         self._check, self._node = check, str(parameters["node"])
@@ -104,7 +128,11 @@ class Keeper:
             self._kept(wanted)
 
     def _clients(self, record: str) -> None:
-        """What clients read of the mons; the note of it is last."""
+        """Write the objects from which clients learn the mons' addresses.
+
+        The object that has our record is written last. If this work is interrupted, the record is
+        therefore not up to date, and the next run does the work again.
+        """
         stored = self._api.get("ConfigMap", kubernetes_identity.ENDPOINTS) or {}
         mons = kubernetes_identity.read_map(stored.get("data"))
         version = self._api.newest(kubernetes_slices.KIND)
@@ -114,10 +142,18 @@ class Keeper:
         for name in set(kubernetes_slices.names()) - {one["metadata"]["name"] for one in wanted}:
             self._gone(kubernetes_slices.KIND, name)
         listed = kubernetes_identity.mon_endpoints(mons)
-        self._kept(kubernetes_csi.config(self._cluster, listed, record))
+        self.actions += kubernetes_csi_objects.write(
+            self._api, self._cluster, listed, check=self._check
+        )
+        live = self._api.get("ConfigMap", kubernetes_csi.CONFIG)
+        self._kept(kubernetes_csi.config(self._cluster, listed, record, live))
 
     def _budgets(self, asked: Mapping[str, Any], record: str) -> None:
-        """What holds OSDs back comes before what let them go is taken away; the note is last."""
+        """Write the disruption budgets that protect OSDs, then remove the other budgets of OSDs.
+
+        The object that has our record is written last. If this work is interrupted, the record is
+        therefore not up to date, and the next run does the work again.
+        """
         version = self._api.newest(kubernetes_cluster.BUDGET)
         wanted = kubernetes_budgets.budgets(self._cluster, version, asked)
         for one in wanted:
@@ -147,9 +183,10 @@ class Keeper:
             self._api.ensure(wanted, keep=_KEPT.get(kind, ()))
 
     def absent(self, name: str) -> None:
-        """Take it off this node; the last one takes with it what all of them share.
+        """Remove a service from this node. On the last node, also remove what all nodes share.
 
-        Its own goes first: of two nodes at the same time one is then surely the last.
+        The node's own Deployment is removed first. If two nodes do this at the same time, at least
+        one of them then sees that no other node is left.
         """
         if name == kubernetes_budgets.NAME:
             self._no_budgets(set())

@@ -1,17 +1,17 @@
-"""Lets one orchestrator at a time work on a cluster."""
+"""Makes sure that only one orchestrator at a time works on a cluster."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_lock
-short_description: Hold or release the lock of who works on a cluster
+short_description: Take or release the lock for work on a cluster
 version_added: 0.1.0
 description:
-  - Takes a lock that has an owner and ends by itself, takes it for longer when it is held already,
-    and takes over one that has ended.
-  - It is a file on the host, and with O(in_cluster) also a key in the mons' store.
-  - A lock of somebody else is no failure of the module. It is named in the result, and nothing is
-    taken then.
+  - Takes a lock with an owner and a time limit. If this owner already has the lock, its time limit
+    is extended. An expired lock of somebody else is taken over.
+  - The lock is a file on the host, and with O(in_cluster) also a key in the mons' store.
+  - If somebody else has the lock, the module takes nothing and does not fail. The result names the
+    holder.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster]
 options:
   owner:
@@ -19,38 +19,38 @@ options:
     type: str
     required: true
   id:
-    description: What tells this owner from all others.
+    description: A text that no other owner has.
     type: str
     required: true
   seconds:
-    description: How long the lock is respected unless it is taken again.
+    description: Seconds after which the lock ends, unless it is taken again.
     type: float
     default: 300.0
   renew:
-    description: Take a lock for longer only where it is held already.
+    description: Whether to only extend a lock that this owner already has.
     type: bool
     default: false
   in_cluster:
-    description: Whether the lock is in the cluster as well. That needs a quorum.
+    description: Whether to take the lock in the cluster too. That needs a quorum.
     type: bool
     default: false
   state:
-    description: Whether the lock is held or released.
+    description: Whether to take or to release the lock.
     type: str
     choices: [present, absent]
     default: present
 attributes:
   check_mode:
-    description: It says who holds the lock, and takes nothing.
+    description: Shows who has the lock, and takes nothing.
     support: full
   diff_mode:
-    description: It shows the owner before and after.
+    description: Shows the owner before and after.
     support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 
 EXAMPLES = r"""
-- name: Hold the lock
+- name: Take the lock
   ceph_orchestrator.ceph.ceph_lock:
     owner: root@admin-1
     id: 4f0c1d2e3a4b
@@ -63,7 +63,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 holder:
-  description: The lock of somebody else that was met. Null when there is none.
+  description: The lock of somebody else, or null if there is none.
   returned: always
   type: dict
   sample: {owner: root@admin-2, id: 0a1b2c3d4e5f, seconds_left: 217.5}
@@ -76,16 +76,20 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import claims, cluster, locks
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    claims,
+    cluster,
+    locks,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.claims import Claim
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.claims import Claim
 
 
 class Locks:
-    """The lock's places, seen from one host: its file, and the mons' store if that is asked for."""
+    """The lock on a cluster: a file on this host and, if asked for, an entry in the mons' store."""
 
     def __init__(self, mine: Claim, store: claims.Store | None) -> None:
         self._here = locks.HostStore(locks.FILE)
@@ -93,13 +97,17 @@ class Locks:
         self.mine = mine
 
     def observe(self) -> dict[str, Claim]:
-        """Map id to claim."""
+        """Read who holds the lock or asks for it. Map the id of each claim to the claim."""
         here = self._here.claim()
         stored = self._store.claims() if self._store else {}
         return {**stored, **({here.id: here} if here else {})}
 
     def take(self) -> Claim | None:
-        """Take all places, or none and give the claim that is in the way."""
+        """Take the lock on this host and, if asked for, in the mons' store.
+
+        If somebody else's claim blocks the lock in one of these places, give that claim and do not
+        keep the lock.
+        """
         with self._here.alone():
             found = self._here.claim()
             holder = claims.rival([found] if found else [], self.mine.id, time.time())
@@ -128,9 +136,10 @@ class Locks:
 
 @contextmanager
 def opened(parameters: Mapping[str, Any], *, check: bool) -> Iterator[Locks]:
-    """Connect to the cluster if its store is asked for.
+    """Give the lock, with a connection to the cluster if the lock is also in the mons' store.
 
-    A check may come before there is a cluster, and a release after it is gone.
+    If this host lacks the files for a connection, check mode and the release of the lock use only
+    the file on this host.
     """
     mine = claims.Claim(parameters["owner"], parameters["id"], parameters["seconds"], 0.0)
     optional = check or parameters["state"] == "absent"
@@ -142,7 +151,10 @@ def opened(parameters: Mapping[str, Any], *, check: bool) -> Iterator[Locks]:
 
 
 def difference(seen: Mapping[str, Claim], mine: Claim, state: str, now: float) -> dict[str, str]:
-    """Name the owner before and after; they are the same when nothing changes hands."""
+    """Name the lock's owner before and after the task.
+
+    Both names are the same if the lock keeps its owner.
+    """
     held = claims.rival(seen.values(), mine.id, now)
     ours = mine.owner if mine.id in seen and claims.seconds_left(seen[mine.id], now) else ""
     if held:
@@ -171,7 +183,10 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
 
 
 def _held(holder: Claim | None) -> bool:
-    """Say whether somebody works; who merely asks, as we do, may step back."""
+    """Say whether somebody else really has the lock.
+
+    `holder` may also be somebody who has only asked for the lock, and may still step back.
+    """
     return holder is not None and holder.held
 
 

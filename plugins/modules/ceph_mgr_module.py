@@ -1,4 +1,4 @@
-"""Turns modules of the mgr on and off, also before any mgr runs."""
+"""Turns mgr modules on and off, even before the first mgr runs."""
 
 from __future__ import annotations
 
@@ -7,13 +7,13 @@ module: ceph_mgr_module
 short_description: Turn modules of the Ceph mgr on and off
 version_added: 0.1.0
 description:
-  - Turns on the modules that are off and turns off those that are on. Others stay as they are.
-  - On a cluster that has no mgr yet it turns them on all the same, so that the first mgr starts
-    with them and need not start again.
-  - A mgr that has just become active may not have told its modules yet. It is asked again for a
-    while.
-  - A module that is on and serves elsewhere than it must is turned off and on again, as most read
-    their options only when they start.
+  - Turns mgr modules on or off as listed. Modules that are not listed stay as they are.
+  - Modules can be turned on before the cluster has a mgr. The first mgr then starts with them and
+    needs no restart.
+  - A mgr that has just become active may not know its modules yet. The module then tries again for
+    up to O(patience) seconds.
+  - A module that listens on another address than O(modules[].serves) is turned off and on again,
+    because most modules read their options only when they start.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
 options:
   modules:
@@ -32,11 +32,11 @@ options:
         default: true
       serves:
         description:
-          - Where a module that is on must serve, with any of C(port), C(scheme) and C(path). A
-            module that serves nowhere is only starting, and is left alone.
+          - The address on which the module must listen, as any of C(port), C(scheme) and C(path). A
+            module without an address is still starting, and is left alone.
         type: dict
       restart:
-        description: Whether a module that is on is turned off and on again in any case.
+        description: Whether to turn an active module off and on again in any case.
         type: bool
         default: false
   patience:
@@ -45,7 +45,7 @@ options:
     default: 20.0
 attributes:
   diff_mode:
-    description: It shows the modules that would change.
+    description: Shows the modules that would change.
     support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
@@ -85,11 +85,11 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from urllib.parse import urlsplit
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephClient,
     CephError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -100,7 +100,10 @@ _MOVING_SECONDS = 8.0
 
 
 class Modules(NamedTuple):
-    """What the mgr map says; `available` is whether a mgr is active, which one, and its URLs."""
+    """The state of the mgr modules.
+
+    `available` says whether a mgr is active, and `active` is the id of this mgr.
+    """
 
     available: bool
     enabled: frozenset[str]
@@ -125,7 +128,10 @@ def _name(entry: Any) -> str:  # noqa: ANN401 - a name, or an object that has on
 
 
 def difference(current: Modules, wanted: Sequence[Mapping[str, Any]]) -> dict[str, bool]:
-    """Give the modules to turn on (True) and off (False); one that is always on needs neither."""
+    """Say for each module that must change whether to turn it on (True) or off (False).
+
+    Modules that are always on are left out.
+    """
     on = {str(module["name"]): bool(module["enabled"]) for module in wanted}
     return {
         name: enabled
@@ -135,7 +141,7 @@ def difference(current: Modules, wanted: Sequence[Mapping[str, Any]]) -> dict[st
 
 
 def misplaced(current: Modules, wanted: Sequence[Mapping[str, Any]]) -> list[str]:
-    """Give the modules that are on and must start anew."""
+    """Name the modules that must be restarted: on request, or because they have a wrong address."""
     on = [module for module in wanted if module["enabled"] and module["name"] in current.enabled]
     return [str(module["name"]) for module in on if _must_restart(current, module)]
 
@@ -154,7 +160,10 @@ def _is_at(url: str, place: Mapping[str, Any]) -> bool:
 
 
 def settled(client: CephClient, wanted: Sequence[Mapping[str, Any]]) -> Modules:
-    """Look, for a few seconds, until no module serves elsewhere: some move by themselves."""
+    """Wait a few seconds until every module has the right address, and give the modules' state.
+
+    The wait is useful because some modules correct their address themselves.
+    """
     until = time.monotonic() + _MOVING_SECONDS
     current = observe(client)
     while time.monotonic() < until and misplaced(current, _moving(wanted)):
@@ -182,13 +191,16 @@ def restart(client: CephClient, names: Sequence[str], before: Modules, *, patien
 
 
 def _back(client: CephClient, names: Sequence[str], before: Modules) -> bool:
-    """Whether a mgr is active again and those that served something serve it."""
+    """Say whether a mgr is active and the modules have their addresses again."""
     now = observe(client)
     return now.available and all(name in now.services for name in names if name in before.services)
 
 
 def _unnoticed(client: CephClient, names: Sequence[str], before: Modules) -> bool:
-    """A mgr that notices starts anew, with another number."""
+    """Say whether the mgr still runs the modules that were turned off.
+
+    When the mgr notices the change, it restarts with a new id.
+    """
     now = observe(client)
     same = now.available and now.active == before.active
     return same and any(name in now.services for name in names)
@@ -211,7 +223,7 @@ def _force(client: CephClient, name: str) -> None:
     except CephError as error:
         if error.errno != errno.EINVAL:
             raise
-        # Until Quincy the option is a word, not a boolean.
+        # Before Quincy the option is a text, not a boolean.
         client.command("mgr module enable", module=name, force="--force")
 
 
@@ -221,7 +233,10 @@ def _enable(client: CephClient, name: str, until: float) -> None:
 
 
 def _known(client: CephClient, name: str, *, last: bool) -> bool:
-    """Turn it on; not yet, if no mgr has told of such a module and it is not the last try."""
+    """Turn the module on, and say whether the mgr knows it.
+
+    On the last try an unknown module is an error.
+    """
     try:
         client.command("mgr module enable", module=name)
     except CephError as error:

@@ -1,20 +1,20 @@
-"""Takes mons out of the monmap and changes their addresses, and never loses the quorum."""
+"""Removes mons from the monmap and changes their addresses without losing the quorum."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_mon
-short_description: Keep the members of a Ceph cluster's monmap
+short_description: Manage the members of a Ceph cluster's monmap
 version_added: 0.1.0
 description:
-  - Removes mons from the monmap. A mon leaves the map before its daemon is stopped, as one that is
-    stopped first counts against the majority.
-  - Changes the addresses of members. A mon whose addresses change starts again by itself.
-  - Refused, with the names, when those that stay would have no majority in quorum, and when fewer
-    than two would stay.
-  - Waits until the others are in quorum again, and for a shorter time for a mon with new addresses.
-    Its peers may hold on to their connection to the former ones, so that it does not come back
-    before they are restarted. No other address is changed then.
+  - Removes mons from the monmap. Remove a mon here before you stop its daemon. A stopped mon that
+    is still in the map counts against the majority.
+  - Changes the addresses of mons. A mon with new addresses restarts by itself.
+  - Refuses a removal if fewer than two mons would stay, or if the remaining ones would have no
+    majority in quorum.
+  - Waits until the other mons are in quorum again, and for a shorter time until a mon with new
+    addresses is. Its peers may keep their connection to the old address. The mon then returns only
+    after they are restarted, and no other address is changed before that.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster]
 options:
   mons:
@@ -29,13 +29,13 @@ options:
         required: true
       state:
         description:
-          - Whether the mon may be in the map. A mon adds itself when it starts, so one that is to
-            be present and is not there is left alone.
+          - Whether the mon may be in the map. A missing mon is not added, because mons add
+            themselves when they start.
         type: str
         choices: [absent, present]
         default: absent
       addrs:
-        description: All addresses of a mon that is present, in Ceph's own form. Empty leaves them.
+        description: All addresses of a present mon in Ceph's own form. If it is empty, they stay.
         type: str
         default: ""
   wait:
@@ -44,21 +44,21 @@ options:
     default: 60.0
 attributes:
   check_mode:
-    description: It says what it would change, and refuses what it would refuse.
+    description: Shows what would change. Fails if the change would be refused.
     support: full
   diff_mode:
-    description: It shows the members of the map.
+    description: Shows the members of the map.
     support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 
 EXAMPLES = r"""
-- name: Take a mon out of the monmap
+- name: Remove a mon from the monmap
   ceph_orchestrator.ceph.ceph_mon:
     mons:
       - name: d
 
-- name: Take the old messenger from a mon
+- name: Turn off the old protocol of a mon
   ceph_orchestrator.ceph.ceph_mon:
     mons:
       - name: a
@@ -80,7 +80,7 @@ readdressed:
   elements: str
   sample: [a]
 outside:
-  description: The mon that got other addresses and is not back in quorum yet.
+  description: The mon with new addresses that is not in quorum again yet.
   returned: always
   type: list
   elements: str
@@ -88,15 +88,17 @@ outside:
 """
 
 
+import errno
 import re
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import cluster, readiness
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephClient,
     CephError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import readiness
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -108,7 +110,7 @@ _ADDRESS = re.compile(r"(v[12]|any):(\[[^\[\]]+\]|[^:,\[\]]+):(\d+)")
 
 
 class Members(NamedTuple):
-    """The names in the monmap, those of them that are in quorum, and the addresses of each."""
+    """The names of all mons in the monmap, the names of the mons in quorum, and all addresses."""
 
     all: list[str]
     quorum: list[str]
@@ -136,7 +138,10 @@ def _addresses(mon: Mapping[str, Any]) -> frozenset[str]:
 
 
 def parse(addrs: str) -> frozenset[str]:
-    """Read `[v2:[fd00::1]:3300,v1:[fd00::1]:6789]`; the order says nothing."""
+    """Read addresses in a form like `[v2:[fd00::1]:3300,v1:[fd00::1]:6789]`.
+
+    The order of the addresses does not matter.
+    """
     return frozenset(":".join(found) for found in _ADDRESS.findall(addrs))
 
 
@@ -154,7 +159,7 @@ def difference(current: Members, mons: Sequence[Mapping[str, Any]]) -> Changes:
 
 
 def refusal(current: Members, changes: Changes) -> str:
-    """Say why these must not be made, "" when they may."""
+    """Say why the changes are not allowed, "" if they are."""
     return _refused_removal(current, changes.removals) or _refused_restart(current, changes)
 
 
@@ -175,7 +180,10 @@ def _refused_removal(current: Members, removals: Sequence[str]) -> str:
 
 
 def _refused_restart(current: Members, changes: Changes) -> str:
-    """One or two mons cannot do without any; they are away for the moment of their start."""
+    """Say why the mons' addresses must not change now. Give "" if they may change.
+
+    A mon restarts when its addresses change, so all mons must be in quorum before that.
+    """
     outside = [name for name in current.all if name not in current.quorum]
     if not changes.addresses or not outside:
         return ""
@@ -186,7 +194,10 @@ def _refused_restart(current: Members, changes: Changes) -> str:
 def apply(
     client: CephClient, changes: Changes, current: Members, seconds: float
 ) -> tuple[list[str], list[str]]:
-    """Give the mons that got other addresses, and who of them is not back."""
+    """Make the changes.
+
+    Name the mons that got new addresses, and a mon that is not back in time.
+    """
     staying, done = set(current.quorum), []
     for name in changes.removals:
         staying.discard(name)
@@ -203,12 +214,17 @@ def apply(
 def _settled(
     client: CephClient, command: str, arguments: dict[str, Any], voters: set[str], seconds: float
 ) -> int:
-    """Change the map, which calls an election, and wait until that has ended well.
+    """Change the monmap, which starts an election, and wait until `voters` are in the new quorum.
 
-    Gives the epoch of the election before.
+    Give the epoch of the election before the change.
     """
     before = int(client.command("quorum_status")["election_epoch"])
-    client.command(command, **arguments)
+    try:
+        client.command(command, **arguments)
+    except CephError as error:
+        # The mon may join the election before it answers. The new quorum shows whether it worked.
+        if error.errno != errno.ETIMEDOUT:
+            raise
     missing = _missing(client, before, voters, seconds)
     if missing:
         raise CephError(0, f"after {command} {arguments['name']} not in quorum: {missing}")
@@ -216,7 +232,7 @@ def _settled(
 
 
 def _missing(client: CephClient, before: int, voters: set[str], seconds: float) -> list[str]:
-    """Name those who do not come to the quorum of a later election within the time."""
+    """Wait for a new election, and name the `voters` that are not in quorum when the time is up."""
 
     def look() -> readiness.Look:
         try:

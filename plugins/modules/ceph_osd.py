@@ -1,4 +1,4 @@
-"""Makes OSDs on blank devices of a host and lists all OSDs there. Anything not blank is refused."""
+"""Makes OSDs on blank devices of a host, refuses all other devices, and lists the host's OSDs."""
 
 from __future__ import annotations
 
@@ -7,23 +7,23 @@ module: ceph_osd
 short_description: Make OSDs on blank devices
 version_added: 0.1.0
 description:
-  - Prepares an OSD on each wanted device that is blank. A device that already holds an OSD of this
-    cluster is left as it is.
-  - A device that shows anything else (a filesystem, a partition table, any signature, a mount, a
-    holder, another cluster's label) or cannot be read is refused with the reason and never written.
-  - What an earlier run was cut off from, or what failed, is finished or cleared away first, by the
-    record that was written before the device was. Nothing is cleared that has no such record.
-  - As Rook, it uses C(ceph-volume raw) unless an OSD is encrypted, shares its device, has a
-    metadata device or lies on a logical volume. Then it uses C(ceph-volume lvm), whose report is
-    compared with what is wanted before anything is written.
-  - Gives all OSDs of this cluster on the host, found by their labels, old ones and new ones.
+  - Makes an OSD on each wanted device that is blank. A device that already holds an OSD of this
+    cluster stays as it is.
+  - Refuses any other device and names the reason, such as a filesystem, a partition table, a mount,
+    another cluster's label or a read error. A refused device is never written.
+  - First completes or cleans up earlier attempts that failed or were interrupted. Only devices with
+    a record of such an attempt are cleared.
+  - Uses C(ceph-volume raw) like Rook, unless an OSD is encrypted, shares its device, has a metadata
+    device or uses a logical volume. Then it uses C(ceph-volume lvm), and compares its report with
+    the wanted OSDs before anything is written.
+  - Returns all OSDs of this cluster on the host, old and new ones.
 options:
   fsid:
-    description: The cluster.
+    description: The cluster's fsid.
     type: str
     required: true
   conf:
-    description: Settings for C(/etc/ceph/ceph.conf) by section, which must lead to the cluster.
+    description: Settings for C(/etc/ceph/ceph.conf) by section. They must lead to the cluster.
     type: dict
     default: {}
   devices:
@@ -38,21 +38,22 @@ options:
         required: true
       size:
         description:
-          - Its size in bytes. One of another size is refused, for its name has become another's.
-          - By default it may have any.
+          - Its size in bytes. A device of another size is refused, because its name now belongs to
+            another disk.
+          - By default any size is accepted.
         type: int
         default: 0
       device_class:
-        description: Its CRUSH device class, by default what Ceph finds.
+        description: Its CRUSH device class. By default Ceph detects it.
         type: str
         default: ""
       mode:
-        description: The mode of ceph-volume, by default the one that the other options need.
+        description: The mode of ceph-volume. By default the other options decide.
         type: str
         choices: [raw, lvm, ""]
         default: ""
       osds_per_device:
-        description: How many OSDs the device is to hold in all; those that are missing are made.
+        description: How many OSDs the device should hold in total. Missing ones are made.
         type: int
         default: 1
       encrypted:
@@ -66,37 +67,37 @@ options:
         type: str
         default: ""
       database_size_mb:
-        description: The size of each DB; by default the metadata device is shared evenly.
+        description: The size of each DB. By default the metadata device is shared evenly.
         type: int
         default: 0
       initial_weight:
-        description: The CRUSH weight to begin with. It is only handed through to the result.
+        description: The first CRUSH weight. The module only copies it to the result.
         type: str
         default: ""
       primary_affinity:
-        description: The primary affinity. It is only handed through to the result.
+        description: The primary affinity. The module only copies it to the result.
         type: str
         default: ""
   bootstrap_key:
-    description: The key of C(client.bootstrap-osd), needed when a device is to be prepared.
+    description: The key of C(client.bootstrap-osd). It is needed to make an OSD.
     type: str
     default: ""
   cleaner_key:
     description:
-      - The key of C(client.ceph-orchestrator-osd), which may give back numbers of OSDs that never
-        ran. Needed as well; ceph-volume never sees it.
+      - The key of C(client.ceph-orchestrator-osd), which may remove OSDs that never came up. It is
+        needed to make an OSD, too. ceph-volume never sees it.
     type: str
     default: ""
   allow_loop_devices:
-    description: Whether loop devices may be taken.
+    description: Whether loop devices may be used.
     type: bool
     default: false
 attributes:
   check_mode:
-    description: It says which devices it would prepare and which it refuses.
+    description: Shows which devices would be prepared and which are refused.
     support: full
   diff_mode:
-    description: It shows the devices that would be prepared.
+    description: Shows the devices that would be prepared.
     support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
@@ -122,7 +123,12 @@ osds:
     - id: 0
       uuid: 0b7e9a53-7d0c-4d0e-8f5b-9f6f8f1c7a11
       path: /dev/disk/by-id/wwn-0x5000c500a1b2c3d4
+      mode: raw
+      metadata_device: ""
+      wal_device: ""
+      encrypted: false
       device_class: hdd
+      device_type: hdd
       rotational: true
       initial_weight: ""
       primary_affinity: ""
@@ -135,13 +141,13 @@ blank:
   elements: str
   sample: [/dev/disk/by-id/wwn-0x5000c500a1b2c3d4]
 refused:
-  description: Wanted devices that were not touched, and those whose preparation failed.
+  description: Wanted devices that were refused, and those on which making an OSD failed.
   returned: always
   type: list
   elements: dict
   sample: [{path: /dev/sdb, reason: it holds ext4}]
 unfinished:
-  description: Attempts that were cut off, as far as they could not be brought to an end.
+  description: Interrupted attempts that could not be completed or cleaned up.
   returned: always
   type: list
   elements: dict
@@ -154,7 +160,7 @@ unfinished:
       mode: raw
       uuids: [0b7e9a53-7d0c-4d0e-8f5b-9f6f8f1c7a11]
 settled:
-  description: What was found of earlier attempts, and what became of it.
+  description: What was found of earlier attempts, and what was done about it.
   returned: always
   type: list
   elements: str
@@ -166,19 +172,23 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
     blank,
     devices,
     lvm_list,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
+    ceph_volume_commands,
     osd_listing,
     osd_prepare,
-    prepare_commands,
     prepare_orders,
     prepare_records,
     prepare_recovery,
-    program,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import HostError
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -186,7 +196,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class Plan:
-    """What is to be done with the wanted devices."""
+    """The devices to prepare, and the devices that are refused, each with the reason."""
 
     prepare: tuple[Mapping[str, Any], ...] = ()
     refused: tuple[tuple[str, str], ...] = ()
@@ -204,7 +214,10 @@ def difference(
     allow_loop: bool,
     on_volumes: Sequence[lvm_list.LvmOsd] = (),
 ) -> Plan:
-    """Choose the devices that lack an OSD; two names of one device are one."""
+    """Choose the devices that need an OSD, and refuse devices that cannot be used.
+
+    A device that is listed under two names is prepared once.
+    """
     prepare: dict[str, Mapping[str, Any]] = {}
     refused = []
     for entry in wanted:
@@ -213,7 +226,7 @@ def difference(
         if osd_prepare.is_ours(look.label, fsid) or there >= (entry.get("osds_per_device") or 1):
             continue
         reason = "" if there else blank.refusal(look, allow_loop=allow_loop)
-        reason = reason or prepare_commands.problem(entry, look.type, look.size)
+        reason = reason or ceph_volume_commands.problem(entry, look.type, look.size)
         if reason and not osd_prepare.is_unfinished(look):
             refused.append((entry["path"], reason))
         else:
@@ -222,7 +235,10 @@ def difference(
 
 
 def _on_volumes(seen: Mapping[str, blank.Look]) -> list[lvm_list.LvmOsd]:
-    """Ask for OSDs on volumes, which takes its time, only when a wanted device has volumes."""
+    """List the OSDs on logical volumes.
+
+    This is slow, so ceph-volume is asked only if a wanted device has logical volumes.
+    """
     marks = {"LVM2_member", "crypto_LUKS"}
     if any(marks & set(look.signatures) or look.type == "lvm" for look in seen.values()):
         return prepare_orders.listed()
@@ -255,7 +271,7 @@ def _settled(parameters: Mapping[str, Any]) -> list[str]:
     records = prepare_records.all_records()
     if not records:
         return []
-    with osd_prepare.asked(parameters) as osds:
+    with osd_prepare.connected(parameters) as osds:
         return prepare_recovery.recover(parameters["fsid"], osds, records)
 
 
@@ -266,7 +282,7 @@ def _prepared(plan: Plan, parameters: Mapping[str, Any], lock: int) -> list[osd_
         raise HostError(
             "no keys of client.bootstrap-osd and client.ceph-orchestrator-osd were given"
         )
-    with osd_prepare.asked(parameters) as osds:
+    with osd_prepare.connected(parameters) as osds:
         return osd_prepare.prepare_all(plan.prepare, parameters, osds, lock)
 
 

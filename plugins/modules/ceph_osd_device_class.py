@@ -1,4 +1,4 @@
-"""Sets the CRUSH device class of OSDs whose class is another one."""
+"""Sets the CRUSH device class of OSDs whose present class is not the wanted one."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ short_description: Set the CRUSH device class of OSDs
 version_added: 0.1.0
 description:
   - Sets the device class of the OSDs whose class differs.
-  - Data moves when a pool's rule uses classes.
+  - This moves data if a pool's CRUSH rule uses device classes.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
 options:
   osds:
@@ -27,7 +27,7 @@ options:
         required: true
 attributes:
   diff_mode:
-    description: It shows the classes that differ.
+    description: Shows the classes that differ.
     support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
@@ -51,18 +51,22 @@ classes:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import cluster, readiness
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import readiness
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
         CephClient,
     )
 
 
 def difference(current: Mapping[int, str], osds: Sequence[Mapping[str, Any]]) -> dict[int, str]:
-    """Choose OSDs of another class; one that is not in the CRUSH map yet cannot have any."""
+    """Give the wanted device class of each OSD whose present class is another one.
+
+    OSDs that are not in the CRUSH map are left out, because they cannot have a class.
+    """
     return {
         osd["id"]: osd["device_class"]
         for osd in osds

@@ -1,4 +1,4 @@
-"""Clears the disks of one cluster's OSDs, and touches no other."""
+"""Clears the disks of one cluster's OSDs, and no other disks."""
 
 from __future__ import annotations
 
@@ -7,14 +7,14 @@ module: ceph_osd_disk
 short_description: Clear the disks of a Ceph cluster's OSDs
 version_added: 0.1.0
 description:
-  - Overwrites devices whose own label says that they hold an OSD of the given cluster. The label is
-    read again on the device that is about to be written, while nobody else can open it for itself.
-  - A device that is clear already is left alone. Any other one, be it another cluster's, mounted or
-    in use, is refused and named; all others are cleared nevertheless.
-  - The label goes last, so that a clearing that was cut off goes on.
+  - Overwrites devices whose label says that they hold an OSD of the given cluster. The label is
+    read again right before the write, while no other program can use the device.
+  - A blank device is left alone. A device that is in use, is mounted or belongs to another cluster
+    is refused, and the others are still cleared.
+  - The label is cleared last. If the module is interrupted, the next run continues.
 options:
   fsid:
-    description: The cluster.
+    description: The cluster's fsid.
     type: str
     required: true
   devices:
@@ -24,13 +24,13 @@ options:
     default: []
   osds:
     description:
-      - OSDs in logical volumes, by their uuid. Their volumes, and those of their databases, are
-        removed by C(ceph-volume) once its tags say that they are of the cluster, and no OSD runs.
+      - OSDs on logical volumes, by their uuid. C(ceph-volume) removes their volumes, including
+        those of their databases. The volumes' tags must name the cluster, and the OSD must not run.
     type: list
     elements: str
     default: []
   method:
-    description: V(quick) clears labels and signatures, V(complete) all of a device.
+    description: V(quick) clears labels and signatures, V(complete) clears the whole device.
     type: str
     choices: [quick, complete]
     default: quick
@@ -40,21 +40,21 @@ options:
     choices: [zero, random]
     default: zero
   iteration:
-    description: How many times V(complete) writes it.
+    description: How many times V(complete) overwrites the device.
     type: int
     default: 1
 attributes:
   check_mode:
-    description: It says what it would clear.
+    description: Shows what would be cleared.
     support: full
   diff_mode:
-    description: Content is not shown.
+    description: The content of devices is not shown.
     support: none
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 
 EXAMPLES = r"""
-- name: Clear the disks of a cluster that is gone
+- name: Clear the disks of a removed cluster
   ceph_orchestrator.ceph.ceph_osd_disk:
     fsid: 0a1b2c3d-1111-4222-8333-444455556666
     devices: [/dev/disk/by-id/wwn-0x5000c500a1b2c3d4]
@@ -81,17 +81,21 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    managed_file,
+    program,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
     blank,
     device_lock,
     lvm_list,
-    managed_file,
-    prepare_records,
-    program,
     sanitize,
-    systemd,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import HostError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_records
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -103,7 +107,7 @@ _ZAP_SECONDS = 24 * 3600.0
 
 
 class Done(NamedTuple):
-    """What became of one device or OSD; `reason` is empty when it was cleared."""
+    """The result for one device or OSD. `reason` says why it was refused."""
 
     path: str
     changed: bool = False
@@ -116,13 +120,20 @@ def observe(owner: sanitize.Owner, devices: Sequence[str]) -> list[sanitize.Verd
 
 
 def owner_of(fsid: str) -> sanitize.Owner:
-    """Tell whose labels may go; a preparation that was cut off may have left one without fsid."""
+    """Say which labels on disks may be cleared: those with our fsid, or with a uuid in our records.
+
+    An interrupted preparation may have left a label without an fsid. Our records have the uuid in
+    this label.
+    """
     records = [record for record in prepare_records.all_records() if record.fsid == fsid]
     return sanitize.Owner(fsid, frozenset(uuid for one in records for uuid in one.uuids()))
 
 
 def of_volumes(uuids: Sequence[str], fsid: str, known: Sequence[lvm_list.LvmOsd]) -> list[Done]:
-    """Pure: which OSDs in volumes may go, by the tags on their volumes; a missing one is gone."""
+    """Decide which of the OSDs on logical volumes may be removed.
+
+    The volumes' tags must name this cluster. An OSD that is not found counts as already removed.
+    """
     by_uuid = {osd.uuid: osd for osd in known}
     found = []
     for uuid in dict.fromkeys(uuids):
@@ -139,7 +150,7 @@ def of_volumes(uuids: Sequence[str], fsid: str, known: Sequence[lvm_list.LvmOsd]
 def apply(
     verdicts: Sequence[sanitize.Verdict], owner: sanitize.Owner, way: sanitize.Way
 ) -> list[Done]:
-    """Clear all disks of the host side by side: each is as slow as it is large."""
+    """Clear all disks of the host at the same time, because large ones take long."""
     with ThreadPoolExecutor(max_workers=_AT_ONCE) as pool:
         return list(pool.map(lambda verdict: _cleared(verdict, owner, way), verdicts))
 
@@ -155,13 +166,14 @@ def _cleared(verdict: sanitize.Verdict, owner: sanitize.Owner, way: sanitize.Way
 
 
 def _zapped(osd: lvm_list.LvmOsd, way: sanitize.Way) -> Done:
-    """By its uuid: a number alone may be another cluster's OSD as well.
+    """Remove an OSD's logical volumes.
 
-    An encrypted one loses its keys by that, and with them its content.
+    The OSD is named by its uuid, because two clusters may have the same OSD number. An encrypted
+    OSD loses its keys, so its content can no longer be read.
     """
     command = ["ceph-volume", "lvm", "zap", "--destroy", "--osd-fsid", osd.uuid]
     try:
-        _make_sure_it_stands(osd)
+        _refuse_running(osd)
         if way.method == sanitize.COMPLETE and blank.look(osd.path).label:
             sanitize.clear(osd.path, sanitize.Owner(osd.fsid), way)
         program.run(command, _ZAP_SECONDS)
@@ -170,18 +182,20 @@ def _zapped(osd: lvm_list.LvmOsd, way: sanitize.Way) -> Done:
     return Done(osd.uuid, changed=True)
 
 
-def _make_sure_it_stands(osd: lvm_list.LvmOsd) -> None:
-    """Refuse an OSD that runs: ceph-volume asks for that only when it is given the number.
+def _refuse_running(osd: lvm_list.LvmOsd) -> None:
+    """Fail if the OSD runs.
 
-    One that is encrypted runs on the mapping, for which the kernel keeps the volume itself.
+    ceph-volume does not check this here, because it would need the OSD's number and gets only the
+    uuid. Our check also works for an encrypted OSD. Such an OSD opens a mapped device and not its
+    volume, but the kernel then keeps the volume in use.
     """
     try:
         paths = filter(None, (osd.path, osd.db, osd.wal))
         running = [path for path in paths if device_lock.is_running(path)]
     except OSError as error:
-        raise HostError(f"{osd.path}: cannot be looked at: {error.strerror}") from None
+        raise HostError(f"{osd.path}: cannot be read: {error.strerror}") from None
     if running:
-        raise HostError(f"an OSD runs on {', '.join(running)}, so it stays")
+        raise HostError(f"an OSD runs on {', '.join(running)}, so it is left alone")
 
 
 def _reconciled(module: AnsibleModule) -> dict[str, Any]:
@@ -214,9 +228,9 @@ def _listed(module: AnsibleModule) -> list[lvm_list.LvmOsd]:
 
 
 def _settle(devices: Sequence[str]) -> None:
-    """Let udev look again, as whoever lists disks next reads what it wrote down."""
+    """Let udev read the devices again, because the next list of disks uses udev's data."""
     if devices:
-        systemd.triggered(devices, _LIST_SECONDS)
+        systemctl.triggered(devices, _LIST_SECONDS)
 
 
 def main() -> None:

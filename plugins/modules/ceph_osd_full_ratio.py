@@ -1,29 +1,29 @@
-"""Keeps the ratios at which OSDs count as full."""
+"""Sets the ratios at which OSDs count as full."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_osd_full_ratio
-short_description: Keep the ratios at which OSDs count as full
+short_description: Set the ratios at which OSDs count as full
 version_added: 0.1.0
 description:
-  - Sets those of a cluster's ratios that are named and differ. The others stay.
-  - They are changed in an order in which none is ever above the next one, which Ceph calls an
-    error.
+  - Sets the given ratios if they differ. Others stay as they are.
+  - Ceph reports an error if a ratio is above the next higher one. The ratios are therefore changed
+    in an order that avoids this.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
 options:
   nearfull:
-    description: From which part of its capacity on Ceph warns of an OSD.
+    description: Ceph warns when an OSD has used this part of its capacity.
     type: float
   backfillfull:
-    description: From which part on no data is moved to an OSD.
+    description: No data is moved to an OSD that has used this part of its capacity.
     type: float
   full:
-    description: From which part on clients may no longer write.
+    description: Clients can no longer write when an OSD has used this part of its capacity.
     type: float
 attributes:
   diff_mode:
-    description: It shows the ratios.
+    description: Shows the ratios.
     support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
@@ -41,7 +41,7 @@ ratios:
   type: dict
   sample: {nearfull: 0.7, backfillfull: 0.9, full: 0.95}
 set:
-  description: Those that were set, in their order.
+  description: The ratios that were set, in this order.
   returned: always
   type: list
   elements: str
@@ -52,17 +52,18 @@ set:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import cluster, full_ratios
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import full_ratios
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
         CephClient,
     )
 
-_FRESH = {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
-"""Ceph's own, of a cluster that is yet to be made."""
+_DEFAULTS = {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
+"""Ceph's defaults, for a cluster that does not exist yet."""
 
 
 def observe(client: CephClient) -> dict[str, float]:
@@ -70,7 +71,10 @@ def observe(client: CephClient) -> dict[str, float]:
 
 
 def difference(current: Mapping[str, float], wanted: Mapping[str, float]) -> list[str]:
-    """Give what is to be set: first what rises, the highest first, then what falls."""
+    """List the ratios to set, in the order in which Ceph accepts them.
+
+    Ratios that rise come first, beginning with the highest. Ratios that fall come after them.
+    """
     differing = [
         kind for kind in full_ratios.KINDS if kind in wanted and wanted[kind] != current[kind]
     ]
@@ -87,7 +91,7 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
     given = {kind: module.params[kind] for kind in full_ratios.KINDS}
     wanted = {kind: full_ratios.exact(value) for kind, value in given.items() if value is not None}
     if module.check_mode and cluster.is_unknown():
-        return result(_FRESH, difference(_FRESH, wanted), wanted)
+        return result(_DEFAULTS, difference(_DEFAULTS, wanted), wanted)
     with cluster.connected(module.params) as client:
         current = observe(client)
         kinds = difference(current, wanted)

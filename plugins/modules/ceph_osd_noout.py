@@ -1,42 +1,41 @@
-"""Keeps the flag noout on parts of the CRUSH map, and takes it away."""
+"""Sets and removes the flag noout on parts of the CRUSH map."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_osd_noout
-short_description: Keep the flag noout on parts of the CRUSH map
+short_description: Set the flag noout on parts of the CRUSH map
 version_added: 0.1.0
 description:
-  - While a bucket has the flag, its OSDs that are down are not counted out, so their data is not
-    moved elsewhere.
+  - While a bucket has the flag, Ceph does not move the data of its OSDs that are down.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
 options:
   present:
-    description: Buckets that must have it, such as a host.
+    description: Buckets that must have the flag, such as a host.
     type: list
     elements: str
     default: []
   absent:
-    description: Buckets that must not have it. One that does not exist has none.
+    description: Buckets that must not have the flag. They need not exist.
     type: list
     elements: str
     default: []
 attributes:
   diff_mode:
-    description: It shows the buckets with the flag.
+    description: Shows the buckets with the flag.
     support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 
 EXAMPLES = r"""
-- name: Leave the data of a host in its place for a while
+- name: Keep the data of a host in its place for a while
   ceph_orchestrator.ceph.ceph_osd_noout:
     present: [node-1]
 """
 
 RETURN = r"""
 fsid:
-  description: The cluster.
+  description: The cluster's fsid.
   returned: always
   type: str
   sample: 0a1b2c3d-1111-4222-8333-444455556666
@@ -52,12 +51,12 @@ flagged:
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
         CephClient,
     )
 
@@ -70,7 +69,7 @@ class Changes(NamedTuple):
 
 
 def observe(client: CephClient) -> set[str]:
-    """Read which buckets have the flag."""
+    """Name the parts of the CRUSH map that have the flag noout."""
     flags: Mapping[str, Any] = client.command("osd dump").get("crush_node_flags") or {}
     return {name for name, held in flags.items() if _FLAG in held}
 

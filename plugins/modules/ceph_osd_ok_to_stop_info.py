@@ -1,4 +1,4 @@
-"""Asks Ceph whether OSDs may be stopped together, at the moment before they are."""
+"""Asks Ceph right before a stop whether OSDs may be stopped together."""
 
 from __future__ import annotations
 
@@ -7,8 +7,7 @@ module: ceph_osd_ok_to_stop_info
 short_description: Ask Ceph whether OSDs may be stopped together
 version_added: 0.1.0
 description:
-  - Asks C(ceph osd ok-to-stop) about all given OSDs together. A no, an answer that is not
-    understood and no answer at all are the same.
+  - Asks C(ceph osd ok-to-stop) about all given OSDs together. Only a clear yes counts.
   - It changes nothing.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.reading]
 options:
@@ -29,17 +28,17 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ok:
-  description: Whether all of them may be stopped together.
+  description: Whether all these OSDs may be stopped together.
   returned: success
   type: bool
   sample: false
 reason:
-  description: What speaks against it, in words.
+  description: Why they must not be stopped.
   returned: success
   type: str
   sample: pg 11.3 would become inactive
 booted:
-  description: The epoch since which each of them is up, so that a later boot can be told from it.
+  description: The epoch of each OSD's last boot. After a restart it is higher.
   returned: success
   type: dict
   sample: {"26": 117, "28": 120}
@@ -49,12 +48,15 @@ booted:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import cluster, stoppable
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    stoppable,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
         CephClient,
     )
 

@@ -1,16 +1,16 @@
-"""Lets no OSD of an older release into a cluster any more."""
+"""Keeps OSDs of older releases out of a cluster."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_osd_release
-short_description: Let no OSD of an older release into a Ceph cluster
+short_description: Keep OSDs of older releases out of a Ceph cluster
 version_added: 0.1.0
 description:
-  - Ends an upgrade. Once all OSDs run a release, the cluster may use what only that release has,
-    and older OSDs cannot come up any more.
-  - A cluster that asks for that release or a newer one is left as it is, for there is no way back.
-    Ceph itself refuses while an OSD that is up, or a mon, runs an older one.
+  - Completes an upgrade after all OSDs run the new release. The cluster may then use its new
+    features, and OSDs of older releases can no longer join.
+  - The required release is only ever raised, because this cannot be undone. Ceph refuses it while a
+    mon or a running OSD has an older release.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
 options:
   release:
@@ -19,13 +19,13 @@ options:
     required: true
 attributes:
   diff_mode:
-    description: It shows the release.
+    description: Shows the release.
     support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 
 EXAMPLES = r"""
-- name: End the upgrade
+- name: Complete the upgrade
   ceph_orchestrator.ceph.ceph_osd_release:
     release: tentacle
 """
@@ -42,10 +42,10 @@ release:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
 
 if TYPE_CHECKING:
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
         CephClient,
     )
 
@@ -55,7 +55,10 @@ def observe(client: CephClient) -> str:
 
 
 def difference(current: str, wanted: str) -> bool:
-    """Say whether it rises: the names of Ceph's releases are in the order of the alphabet."""
+    """Say whether the required release must be raised.
+
+    The names of Ceph's releases are in alphabetical order, so they can be compared as text.
+    """
     return wanted > current
 
 

@@ -1,4 +1,4 @@
-"""Gives OSDs their weights, and how much they are wanted as primaries."""
+"""Sets the weights and the primary affinities of OSDs."""
 
 from __future__ import annotations
 
@@ -7,13 +7,14 @@ module: ceph_osd_weight
 short_description: Set weights and primary affinities of OSDs
 version_added: 0.1.0
 description:
-  - Puts an OSD that is not in the CRUSH map yet into it with the given weight. An OSD that is there
-    keeps its weight, which may have been changed since for a reason, unless a C(weight) is named.
-  - Sets the primary affinity of the OSDs whose affinity differs.
+  - Adds an OSD to the CRUSH map with its O(osds[].initial_weight) if it is not there yet.
+  - An OSD in the CRUSH map keeps its weight, because somebody may have changed it on purpose. Only
+    O(osds[].weight) replaces it.
+  - Sets primary affinities that differ.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
 options:
   osds:
-    description: The OSDs. An empty value leaves what is there.
+    description: The OSDs. An empty value changes nothing.
     type: list
     elements: dict
     required: true
@@ -23,11 +24,11 @@ options:
         type: int
         required: true
       initial_weight:
-        description: The CRUSH weight to begin with.
+        description: The CRUSH weight of a new OSD.
         type: str
         default: ""
       weight:
-        description: The weight of an OSD that is in the CRUSH map. Data moves when it changes.
+        description: The weight of an OSD in the CRUSH map. A change moves data.
         type: str
         default: ""
       primary_affinity:
@@ -36,13 +37,13 @@ options:
         default: ""
   crush_location:
     description:
-      - Where new OSDs are in the CRUSH map, such as C(root=default host=ceph-1).
-      - Without it none is put there.
+      - The place of new OSDs in the CRUSH map, such as C(root=default host=ceph-1).
+      - Without it no OSD is added to the map.
     type: str
     default: ""
 attributes:
   diff_mode:
-    description: It shows what differs.
+    description: Shows the values that differ.
     support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
@@ -54,7 +55,7 @@ EXAMPLES = r"""
       - {id: 3, initial_weight: "0.1", primary_affinity: "0.5"}
     crush_location: root=default host=ceph-1
 
-- name: Let an OSD on a larger disk take its share
+- name: Raise the weight of an OSD on a larger disk
   ceph_orchestrator.ceph.ceph_osd_weight:
     osds:
       - {id: 3, weight: "1.8"}
@@ -62,7 +63,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 weights:
-  description: The weights that were given, by the OSD's number.
+  description: The weights that were set, by the OSD's number.
   returned: always
   type: dict
   sample: {"3": 0.1}
@@ -78,11 +79,11 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephClient,
     CephError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -93,7 +94,7 @@ _SAME = 1e-4  # Ceph stores both as fractions of 65536
 
 @dataclass(frozen=True)
 class Current:
-    """What Ceph has: the weights of OSDs in the CRUSH map, and the affinity of each."""
+    """The present weights of OSDs in the CRUSH map, and the affinity of each OSD."""
 
     weights: Mapping[int, float]
     affinities: Mapping[int, float]
@@ -101,7 +102,11 @@ class Current:
 
 @dataclass(frozen=True)
 class Changes:
-    """What is to be set, by the OSD's number: of `weights` those of OSDs that are `placed`."""
+    """The values to set, by the OSD's number.
+
+    `weights` has all weights to set. `placed` has only the weights of OSDs that are already in the
+    CRUSH map.
+    """
 
     placed: Mapping[int, float]
     weights: Mapping[int, float]
@@ -124,7 +129,10 @@ def observe(client: CephClient) -> Current:
 def difference(
     current: Current, osds: Sequence[Mapping[str, Any]], *, placing: bool = True
 ) -> Changes:
-    """Choose OSDs that Ceph knows: one of another number would be made by the command."""
+    """Choose the weights and affinities to set.
+
+    OSDs that Ceph does not know are left out, because the command would create them.
+    """
     known = [osd for osd in osds if osd["id"] in current.affinities]
     affinities = {
         osd["id"]: float(osd["primary_affinity"]) for osd in known if osd["primary_affinity"]

@@ -1,4 +1,4 @@
-"""Waits, for a bounded time, until daemons do their work; names those that do not."""
+"""Waits for a limited time until daemons are ready, and names the daemons that are not ready."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ module: ceph_ready_info
 short_description: Wait until mons, mgrs and OSDs of a Ceph cluster are ready
 version_added: 0.1.0
 description:
-  - Waits until all named daemons are ready, and fails with the names of the others when the time
-    is up.
-  - Mons are ready when they are in quorum, mgrs when one is active and the others stand by, OSDs
-    when they are up.
-  - With nothing to wait for it makes sure that there is a quorum.
+  - Waits until all listed daemons are ready. When the time is up, it fails and names those that are
+    not.
+  - Mons are ready when they are in quorum, and OSDs when they are up. Mgrs are ready when one is
+    active and the others are standbys.
+  - Without any daemon it only checks that there is a quorum.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.reading]
 options:
   mons:
@@ -20,7 +20,7 @@ options:
     elements: str
     default: []
   mgrs:
-    description: Mgrs of which one must be active and all must be known.
+    description: Mgrs that the cluster must know. One mgr must be active.
     type: list
     elements: str
     default: []
@@ -35,28 +35,28 @@ options:
         type: int
         required: true
       uuid:
-        description: The OSD's uuid; another OSD of the same number does not count.
+        description: The OSD's uuid. Another OSD with the same number does not count.
         type: str
         default: ""
       joined:
-        description: Whether it must be in as well, which an OSD that is being drained is not.
+        description: Whether the OSD must also be C(in). An OSD that is being drained is C(out).
         type: bool
         default: false
       booted_after:
         description:
-          - The epoch after which it must have come up, for an OSD that was stopped a moment ago is
-            still up in the map.
+          - The epoch after which the OSD must have come up. An OSD that has just been stopped may
+            still be up in the map.
         type: int
         default: -1
   first_quorum:
     description:
-      - Whether a first election that hangs is begun anew.
-      - Mons that start at the same moment may miss each other's votes and would wait five seconds.
-        Only for a cluster that is being made.
+      - Whether to restart a first election that hangs.
+      - Mons that start at the same moment may miss each other's votes, and then wait five seconds.
+        Use this only for a new cluster.
     type: bool
     default: false
   fail:
-    description: Whether it is a failure when the time is up.
+    description: Whether to fail when the time is up.
     type: bool
     default: true
   wait:
@@ -65,7 +65,7 @@ options:
     default: 120.0
 attributes:
   check_mode:
-    description: It only reads, and does not wait.
+    description: The module only reads. In check mode it does not wait.
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 
@@ -78,7 +78,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 fsid:
-  description: The cluster, empty in check mode before there is one.
+  description: The cluster's fsid. It is empty in check mode if the cluster does not exist yet.
   returned: success
   type: str
   sample: 0a1b2c3d-1111-4222-8333-444455556666
@@ -90,7 +90,7 @@ mons:
   sample:
     - {name: a, addrs: ["v2:192.0.2.1:3300", "v1:192.0.2.1:6789"], in_quorum: true}
 osds:
-  description: The OSDs that were asked for, as the cluster knows them.
+  description: The state of the listed OSDs in the cluster.
   returned: success
   type: list
   elements: dict
@@ -98,20 +98,19 @@ osds:
     - {id: 0, uuid: 0b7e9a53-7d0c-4d0e-8f5b-9f6f8f1c7a11, up: true, in: true, device_class: hdd}
 unknown_osds:
   description:
-    - OSDs that were asked for and that the cluster does not have, such as purged ones whose disk
-      was not wiped.
+    - Listed OSDs that the cluster does not have, such as purged ones whose disk was not cleared.
   returned: success
   type: list
   elements: dict
   sample: [{id: 7, uuid: 0b7e9a53-7d0c-4d0e-8f5b-9f6f8f1c7a11}]
 missing:
-  description: Who is not ready.
+  description: Daemons that are not ready.
   returned: success
   type: list
   elements: str
   sample: []
 waited:
-  description: Seconds that it took.
+  description: Seconds that the module waited.
   returned: always
   type: float
   sample: 4.2
@@ -124,16 +123,14 @@ import time
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    cluster,
-    mon_store,
-    readiness,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephClient,
     CephError,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.readiness import Look
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import readiness
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon.readiness import Look
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping
@@ -144,7 +141,7 @@ _PAUSE = 0.5
 
 
 def observe(client: CephClient, parameters: Mapping[str, Any]) -> Look:
-    """Take one look at all that was asked for; nothing is read that was not."""
+    """Check the daemons that `parameters` names, and read nothing else."""
     looks = [readiness.mons(client.command("mon dump"), parameters["mons"])]
     if parameters["mgrs"]:
         looks.append(readiness.mgrs(client.command("mgr dump"), parameters["mgrs"]))
@@ -169,7 +166,10 @@ def _local_mons(parameters: Mapping[str, Any]) -> Callable[[], Look]:
 
 @contextlib.contextmanager
 def _connected(parameters: Mapping[str, Any], seconds: float) -> Iterator[CephClient]:
-    """Try for so long: mons that are waited for from elsewhere answer nobody before a quorum."""
+    """Try to connect until the time is up.
+
+    Mons on other hosts don't answer before there is a quorum.
+    """
     until = time.monotonic() + seconds
     while True:
         with contextlib.ExitStack() as stack:
@@ -206,8 +206,11 @@ def _wait(parameters: Mapping[str, Any], seconds: float) -> tuple[Look, float]:
 _NOTHING: dict[str, Any] = {"fsid": "", "mons": [], "osds": [], "unknown_osds": []}
 
 
-def _is_no_quorum(parameters: Mapping[str, Any], error: CephError) -> bool:
-    """Mons that were waited for and gave no answer are missing: no failure where none is asked."""
+def _is_missing_quorum(parameters: Mapping[str, Any], error: CephError) -> bool:
+    """Say whether the task reports the mons as missing instead of failing.
+
+    This is so if the mons gave no answer and the option `fail` is off.
+    """
     return bool(parameters["mons"]) and not parameters["fail"] and error.errno in _NOT_YET
 
 
@@ -236,7 +239,7 @@ def main() -> None:
     try:
         look, waited = _wait(module.params, seconds)
     except CephError as error:
-        if _is_no_quorum(module.params, error):
+        if _is_missing_quorum(module.params, error):
             names = [f"mon.{name}" for name in module.params["mons"]]
             module.exit_json(changed=False, waited=seconds, missing=names, **_NOTHING)
         module.fail_json(msg=error.message, errno=error.errno)

@@ -1,4 +1,7 @@
-"""Keeps Ceph daemons under systemd: the only module that knows this supervisor."""
+"""Runs Ceph daemons as units of systemd.
+
+Roles describe a daemon without details of systemd, and this module adds these details.
+"""
 
 from __future__ import annotations
 
@@ -6,18 +9,22 @@ DOCUMENTATION = r"""
 module: ceph_systemd_daemon
 short_description: Keep Ceph daemons running under systemd
 version_added: 0.1.0
-extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
+extends_documentation_fragment:
+  - ceph_orchestrator.ceph.changing
+  - ceph_orchestrator.ceph.daemons.described
 description:
-  - For all given daemons of a host at once, writes C(ceph.conf), makes their data, writes a drop-in
-    for Ceph's packaged unit, enables and starts them, and waits until they run.
-  - A running daemon is started again only when its environment changed, never because of
-    C(ceph.conf).
-  - Leaves a record of what it set up in C(/var/lib/ceph-orchestrator).
-  - A daemon that must be absent is stopped and disabled, and its drop-in, its settings in
-    C(ceph.conf) and its record are removed. Its data stays unless O(daemons[].data) says otherwise.
+  - Writes C(ceph.conf), makes the daemons' data, writes a drop-in for Ceph's packaged units,
+    enables and starts them, and waits until they run. One task covers all daemons of a host.
+  - A running daemon is restarted only if its environment or O(daemons[].restart_on) changes, never
+    because of C(ceph.conf).
+  - Stores a record of each daemon in C(/var/lib/ceph-orchestrator).
+  - An absent daemon is stopped and disabled. Its drop-in, its settings in C(ceph.conf) and its
+    record are removed. O(daemons[].data) says what happens to its data.
 options:
   fsid:
-    description: The cluster that absent daemons must belong to. Empty does not look.
+    description:
+      - The fsid of the cluster to which absent daemons must belong. If it is empty, any is
+        accepted.
     type: str
     default: ""
   conf:
@@ -25,117 +32,18 @@ options:
     type: dict
     default: {}
   conf_defaults:
-    description: Settings that are written only where the section has no such line.
+    description: Settings that are written only if the section does not have them.
     type: dict
     default: {}
   daemons:
     description: The daemons.
-    type: list
-    elements: dict
     required: true
-    suboptions:
-      type:
-        description: The kind of daemon, as in the name of the unit.
-        type: str
-        choices: [mon, mgr, osd]
-        required: true
-      id:
-        description: The daemon's id, as in the name of the unit.
-        type: str
-        required: true
-      record:
-        description: A text to keep with the daemon, so that its owner knows what was set up.
-        type: str
-        default: ""
-      program:
-        description: The program that must be installed, by default that of the type.
-        type: str
-        default: ""
-      data_dir:
-        description: The folder of its data.
-        type: path
-        required: true
-      owner:
-        description: User and group of the data.
-        type: str
-        default: ceph
-      init:
-        description: Commands that make the data, in order.
-        type: list
-        elements: dict
-        default: []
-        suboptions: &step
-          argv:
-            description: The command.
-            type: list
-            elements: str
-            required: true
-          creates:
-            description: The path that it makes. The command runs when this is missing.
-            type: path
-            required: true
-          staging:
-            description: A folder that the command fills and whose entries are then moved beside it.
-            type: path
-            default: ""
-      before_start:
-        description:
-          - Commands that the supervisor runs before each start.
-          - One whose path went missing under a running daemon runs at once.
-        type: list
-        elements: dict
-        default: []
-        suboptions: *step
-      environment:
-        description: Environment of the process. A change of it starts the daemon again.
-        type: dict
-        default: {}
-      settings:
-        description: Settings for the daemon's own section of C(ceph.conf).
-        type: dict
-        default: {}
-      resources:
-        description:
-          - What the daemon may use of the host. A change of it alone restarts nothing.
-        type: dict
-        default: {}
-        suboptions:
-          memory_limit:
-            description: Bytes of memory; 0 is not limited.
-            type: int
-            default: 0
-          cpu_limit:
-            description: Thousandths of a CPU; 0 is not limited.
-            type: int
-            default: 0
-      state:
-        description: Whether the daemon must be there.
-        type: str
-        choices: [present, absent]
-        default: present
-      data:
-        description:
-          - What becomes of an absent daemon's data directory. It stays, or is renamed beside its
-            place, or is deleted. One that lies in memory is unmounted in any case.
-        type: str
-        choices: [keep, aside, delete]
-        default: keep
-      restart:
-        description:
-          - Whether the daemon may be started again while it runs. One that would have to be and may
-            not is left as it is, with its record, and given as waiting.
-        type: bool
-        default: true
-      restart_on:
-        description:
-          - What the daemon reads when it starts, besides its environment. A change of it starts the
-            daemon again.
-        type: str
-        default: ""
-      about:
-        description: What other supervisors show of the daemon. It changes nothing here.
-        type: dict
-        default: {}
+  enabled:
+    description:
+      - Whether present daemons start with the host. Mons of a new cluster should do so only after
+        they have a quorum. Otherwise mons of a failed creation would start again after a reboot.
+    type: bool
+    default: true
   files:
     description: Files that all these daemons need.
     type: list
@@ -155,12 +63,14 @@ options:
         type: str
         default: "0644"
   wait:
-    description: Seconds to wait until all daemons run, and that stopping the absent ones may take.
+    description:
+      - Seconds to wait until all daemons run, and until absent ones have stopped.
+      - The time does not count while O(daemons[].before_start) still runs for one of them.
     type: float
     default: 60.0
 attributes:
   diff_mode:
-    description: It shows files and states that would change, without keys.
+    description: Shows files and states that would change, without keys.
     support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
@@ -175,7 +85,7 @@ EXAMPLES = r"""
         id: a
         data_dir: /var/lib/ceph/mgr/ceph-a
 
-- name: Take a mgr away
+- name: Remove a mgr
   ceph_orchestrator.ceph.ceph_systemd_daemon:
     fsid: 0a1b2c3d-1111-4222-8333-444455556666
     daemons:
@@ -194,13 +104,13 @@ actions:
   elements: str
   sample: ["write /etc/ceph/ceph.conf", "enable ceph-mgr@a.service", "start ceph-mgr@a.service"]
 daemons:
-  description: The daemons as they are afterwards.
+  description: The state of the daemons after the run.
   returned: always
   type: list
   elements: dict
   sample: [{name: mgr.a, unit: ceph-mgr@a.service, active: true, restarted: false}]
 waiting:
-  description: Daemons that wait until they may be started again.
+  description: Daemons that need a restart that is not allowed now.
   returned: always
   type: list
   elements: str
@@ -211,12 +121,15 @@ waiting:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    daemon,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    daemon_types,
     managed_file,
     program,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
+    daemon_description,
+    daemon_setup,
     removal,
-    supervision,
 )
 
 _LISTS = ("actions", "daemons", "diff")
@@ -231,7 +144,7 @@ _FILE = {
     "mode": {"type": "str", "default": "0644"},
 }
 _DAEMON: dict[str, dict[str, Any]] = {
-    "type": {"type": "str", "choices": ["mon", "mgr", "osd"], "required": True},
+    "type": {"type": "str", "choices": list(daemon_types.TYPES), "required": True},
     "id": {"type": "str", "required": True},
     "record": {"type": "str", "default": ""},
     "program": {"type": "str", "default": ""},
@@ -241,7 +154,7 @@ _DAEMON: dict[str, dict[str, Any]] = {
     "before_start": {"type": "list", "elements": "dict", "default": [], "options": _STEP},
     "environment": {"type": "dict", "default": {}},
     "settings": {"type": "dict", "default": {}},
-    "resources": {"type": "dict", "default": {}, "options": daemon.LIMITS},
+    "resources": {"type": "dict", "default": {}, "options": daemon_description.LIMITS},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
     "data": {"type": "str", "choices": ["keep", "aside", "delete"], "default": "keep"},
     "restart": {"type": "bool", "default": True},
@@ -251,10 +164,12 @@ _DAEMON: dict[str, dict[str, Any]] = {
 
 
 def _reconciled(module: AnsibleModule) -> dict[str, Any]:
-    files = [daemon.file(entry) for entry in module.params["files"]]
+    files = [daemon_description.file(entry) for entry in module.params["files"]]
     entries = module.params["daemons"]
-    gone = [daemon.parse(entry) for entry in entries if entry["state"] == "absent"]
-    given = [daemon.parse(entry, files) for entry in entries if entry["state"] == "present"]
+    gone = [daemon_description.parse(entry) for entry in entries if entry["state"] == "absent"]
+    given = [
+        daemon_description.parse(entry, files) for entry in entries if entry["state"] == "present"
+    ]
     taken = _taken_away(module, gone) if gone else {}
     kept = _kept(module, given) if given or not gone else {}
     return {
@@ -264,7 +179,7 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
     }
 
 
-def _taken_away(module: AnsibleModule, daemons: list[daemon.Daemon]) -> dict[str, Any]:
+def _taken_away(module: AnsibleModule, daemons: list[daemon_description.Daemon]) -> dict[str, Any]:
     removal.check(daemons, module.params["fsid"])
     state = removal.observe(daemons)
     changes = removal.difference(state, daemons)
@@ -282,18 +197,18 @@ def _taken_away(module: AnsibleModule, daemons: list[daemon.Daemon]) -> dict[str
     }
 
 
-def _kept(module: AnsibleModule, given: list[daemon.Daemon]) -> dict[str, Any]:
-    known = [supervision.keeping_record(one) for one in given]
-    waiting = supervision.waiting(known)
+def _kept(module: AnsibleModule, given: list[daemon_description.Daemon]) -> dict[str, Any]:
+    known = [daemon_setup.keeping_record(one) for one in given]
+    waiting = daemon_setup.waiting(known)
     daemons = [one for one in known if one not in waiting]
     program.require(sorted({one.program for one in daemons}))
-    conf = supervision.Conf(module.params["conf"], module.params["conf_defaults"])
-    state = supervision.observe(conf, daemons)
-    supervision.check(state, daemons)
-    changes = supervision.difference(state, daemons)
-    shown = supervision.diff(state, changes)
+    conf = daemon_setup.Conf(module.params["conf"], module.params["conf_defaults"])
+    state = daemon_setup.observe(conf, daemons)
+    daemon_setup.check(state, daemons)
+    changes = daemon_setup.difference(state, daemons, enabled=module.params["enabled"])
+    shown = daemon_setup.diff(state, changes)
     if not module.check_mode:
-        supervision.apply(changes, daemons, module.params["wait"])
+        daemon_setup.apply(changes, daemons, module.params["wait"])
     restarted = set() if module.check_mode else set(changes.restart)
     started = restarted | (set() if module.check_mode else set(changes.start))
     return {
@@ -320,6 +235,7 @@ def main() -> None:
             "conf_defaults": {"type": "dict", "default": {}},
             "fsid": {"type": "str", "default": ""},
             "daemons": {"type": "list", "elements": "dict", "required": True, "options": _DAEMON},
+            "enabled": {"type": "bool", "default": True},
             "files": {"type": "list", "elements": "dict", "default": [], "options": _FILE},
             "wait": {"type": "float", "default": 60.0},
         },

@@ -1,36 +1,23 @@
-"""Reads how daemons fare under systemd: the words to a daemon that does not come up."""
+"""Explains why a daemon under systemd does not start: its state and the end of its journal."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_systemd_daemon_info
-short_description: Read how Ceph daemons fare under systemd
+short_description: Read the state of Ceph daemons under systemd
 version_added: 0.1.0
 description:
-  - Gives the state of each daemon's unit and the last lines of its journal, in which keys are
-    hidden.
-extends_documentation_fragment: [ceph_orchestrator.ceph.reading]
+  - Gives the state of each daemon's unit and the last lines of its journal, without keys.
+extends_documentation_fragment: [ceph_orchestrator.ceph.reading, ceph_orchestrator.ceph.daemons]
 options:
   daemons:
     description: The daemons.
-    type: list
-    elements: dict
     required: true
-    suboptions:
-      type:
-        description: The kind of daemon, as in the name of the unit.
-        type: str
-        choices: [mon, mgr, osd]
-        required: true
-      id:
-        description: The daemon's id, as in the name of the unit.
-        type: str
-        required: true
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
 
 EXAMPLES = r"""
-- name: Read why the mgr is not there
+- name: Read why the mgr does not run
   ceph_orchestrator.ceph.ceph_systemd_daemon_info:
     daemons:
       - {type: mgr, id: a}
@@ -54,19 +41,23 @@ text:
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import managed_file, systemd
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    daemon_types,
+    managed_file,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
 
-def observe(daemons: list[dict[str, Any]]) -> dict[str, systemd.Unit]:
-    return systemd.show([f"ceph-{one['type']}@{one['id']}.service" for one in daemons])
+def observe(daemons: list[dict[str, Any]]) -> dict[str, systemctl.Unit]:
+    return systemctl.show([daemon_types.of(one["type"]).unit(one["id"]) for one in daemons])
 
 
-def explanation(units: Mapping[str, systemd.Unit]) -> str:
+def explanation(units: Mapping[str, systemctl.Unit]) -> str:
     return "; ".join(
-        f"{name} ({unit.active}, started again {unit.restarts} times): {systemd.last_words(name)}"
+        f"{name} ({unit.active}, started again {unit.restarts} times): {systemctl.last_words(name)}"
         for name, unit in units.items()
     )
 
@@ -82,7 +73,7 @@ def _answer(module: AnsibleModule) -> dict[str, Any]:
 
 def main() -> None:
     daemon = {
-        "type": {"type": "str", "choices": ["mon", "mgr", "osd"], "required": True},
+        "type": {"type": "str", "choices": list(daemon_types.TYPES), "required": True},
         "id": {"type": "str", "required": True},
     }
     module = AnsibleModule(

@@ -1,17 +1,18 @@
-"""Keeps services of a host under systemd that are no daemons of Ceph's map."""
+"""Runs other services of a host under systemd, such as the collector of crash reports."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ceph_systemd_service
-short_description: Keep services beside Ceph's daemons under systemd
+short_description: Run services beside Ceph's daemons under systemd
 version_added: 0.1.0
 extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
 description:
-  - Enables and starts a packaged unit, or makes a timer that runs a command every so often, with
-    the files that it needs.
-  - A service that must be absent is stopped and disabled, and all that was written for it goes.
-  - Leaves a record of what it set up in C(/var/lib/ceph-orchestrator).
+  - Enables and starts a packaged unit, or makes a timer that runs a command at intervals. Also
+    writes the files that the service needs.
+  - An absent service is stopped and disabled, and its files are removed. With
+    O(services[].as_found) a packaged unit stays on if it was on before.
+  - Stores a record of each service in C(/var/lib/ceph-orchestrator).
 options:
   services:
     description: The services.
@@ -20,7 +21,7 @@ options:
     required: true
     suboptions:
       name:
-        description: Its name, from which those of its own units and of its record are made.
+        description: Its name. The names of its units and of its record contain it.
         type: str
         required: true
       state:
@@ -28,16 +29,22 @@ options:
         type: str
         choices: [present, absent]
         default: present
+      as_found:
+        description:
+          - Whether an absent service that was on before stays on. It is stopped if that is unknown.
+        type: bool
+        default: false
       record:
-        description: A text to keep with it, so that its owner knows what was set up.
+        description:
+          - A text that is stored with the service. Later runs compare it to notice changes.
         type: str
         default: ""
       unit:
-        description: The packaged unit. Without one there is a O(services[].command).
+        description: The packaged unit. Give either this or O(services[].command).
         type: str
         default: ""
       command:
-        description: The command that runs every so often.
+        description: The command that runs at intervals.
         type: list
         elements: str
         default: []
@@ -50,20 +57,20 @@ options:
         type: str
         default: ""
       resources:
-        description: What it may use of the host. A change of it restarts nothing.
+        description: Limits for the service. A change does not restart it.
         type: dict
         default: {}
         suboptions:
           memory_limit:
-            description: Bytes of memory; 0 is not limited.
+            description: Bytes of memory. 0 means no limit.
             type: int
             default: 0
           cpu_limit:
-            description: Thousandths of a CPU; 0 is not limited.
+            description: Thousandths of a CPU. 0 means no limit.
             type: int
             default: 0
       files:
-        description: Files that it needs, which go with it.
+        description: Files that the service needs. They are removed with it.
         type: list
         elements: dict
         default: []
@@ -81,13 +88,13 @@ options:
             type: str
             default: "0644"
       folders:
-        description: Folders that must be the user ceph's.
+        description: Folders that must belong to the user C(ceph).
         type: list
         elements: path
         default: []
 attributes:
   diff_mode:
-    description: It shows files and states that would change.
+    description: Shows files and states that would change.
     support: full
 author: The ceph-orchestrator authors (@ceph-orchestrator)
 """
@@ -114,25 +121,27 @@ actions:
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    daemon,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
     managed_file,
     program,
-    service,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
+    daemon_description,
+    service_setup,
 )
 
 
 def _reconciled(module: AnsibleModule) -> dict[str, Any]:
     entries = module.params["services"]
-    services = [service.parse(entry) for entry in entries]
+    services = [service_setup.parse(entry) for entry in entries]
     wanted = {one["program"] for one in entries if one["state"] == "present" and one["program"]}
     program.require(sorted(wanted))
-    state = service.observe(services)
-    service.check(state, services)
-    changes = service.difference(state, services)
-    shown = service.diff(changes)
+    state = service_setup.observe(services)
+    service_setup.check(state, services)
+    changes = service_setup.difference(state, services)
+    shown = service_setup.diff(changes)
     if not module.check_mode:
-        service.apply(changes)
+        service_setup.apply(changes)
     return {"changed": bool(changes.actions()), "actions": changes.actions(), "diff": shown}
 
 
@@ -145,12 +154,13 @@ def main() -> None:
     entry = {
         "name": {"type": "str", "required": True},
         "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+        "as_found": {"type": "bool", "default": False},
         "record": {"type": "str", "default": ""},
         "unit": {"type": "str", "default": ""},
         "command": {"type": "list", "elements": "str", "default": []},
         "every": {"type": "int", "default": 900},
         "program": {"type": "str", "default": ""},
-        "resources": {"type": "dict", "default": {}, "options": daemon.LIMITS},
+        "resources": {"type": "dict", "default": {}, "options": daemon_description.LIMITS},
         "files": {"type": "list", "elements": "dict", "default": [], "options": file},
         "folders": {"type": "list", "elements": "path", "default": []},
     }

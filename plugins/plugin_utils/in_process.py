@@ -1,8 +1,9 @@
-"""Runs modules in Ansible's own process, where the environment asks for it.
+"""Runs modules without starting another Python, if CEPH_ORCHESTRATOR_IN_PROCESS is set.
 
-Beside Ansible itself a short task is mostly the start of one more Python and of all that it
-imports. The operator has nearly all its tasks there. Ansible forks for each task, so a module has a
-process of its own as ever, and what its code imports is read once for a whole run.
+Usually Ansible starts a new Python for each task, and this Python imports all packages again. For a
+short task on the local machine, this takes most of the time. Nearly all tasks of the operator are
+short and local. With this plugin, a module runs in the process that Ansible forks for each task
+anyway. The packages are imported only once for the whole run, in the parent process.
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ from typing import Any
 from ansible.module_utils import basic
 from ansible.plugins.action.normal import ActionModule as Normal
 
-ASKED = "CEPH_ORCHESTRATOR_IN_PROCESS"
+VARIABLE = "CEPH_ORCHESTRATOR_IN_PROCESS"
 
 _MODULES = "ansible_collections.ceph_orchestrator.ceph.plugins.modules"
 _PROFILE = "legacy"
@@ -25,17 +26,23 @@ _CLIENTS = {True: "kubernetes.dynamic", False: "rados"}
 
 
 def action(name: str) -> type[Normal]:
-    """Give the action plugin of a module; without the wish, Ansible's own way of running it."""
-    return type("ActionModule", (_Action,), {"code": _code(name) if _is_asked() else None})
+    """Give the action plugin of a module.
+
+    If the environment variable is not set, Ansible runs the module as usual.
+    """
+    return type("ActionModule", (_Action,), {"code": _code(name) if _is_wanted() else None})
 
 
-def _is_asked() -> bool:
-    """Ansible before 2.19 hands modules their parameters otherwise."""
-    return bool(os.environ.get(ASKED)) and hasattr(basic, "_ANSIBLE_PROFILE")
+def _is_wanted() -> bool:
+    """Say whether modules must run without another Python.
+
+    This needs Ansible 2.19 or later, because earlier versions pass parameters in another way.
+    """
+    return bool(os.environ.get(VARIABLE)) and hasattr(basic, "_ANSIBLE_PROFILE")
 
 
 def _code(name: str) -> Any:  # noqa: ANN401 - a module
-    with contextlib.suppress(ImportError):  # whoever needs it says so
+    with contextlib.suppress(ImportError):  # the module itself reports a missing package
         importlib.import_module(_CLIENTS[name.startswith("ceph_kubernetes_")])
     return importlib.import_module(f"{_MODULES}.{name}")
 
@@ -50,15 +57,15 @@ class _Action(Normal):  # type: ignore[misc]  # Ansible has no types
             return found
         given = dict(self._task.args)
         self._update_module_args(self._task.action, given, options.get("task_vars") or {})
-        answer = {"stdout": self._said(given), "stderr": ""}
-        told: Any = self._parse_returned_data(answer, _PROFILE)
-        if hasattr(told, "as_result_dict"):  # since 2.21
-            told = told.as_result_dict(for_round_trip=True)
-        return dict(told)
+        answer = {"stdout": self._output_of(given), "stderr": ""}
+        result: Any = self._parse_returned_data(answer, _PROFILE)
+        if hasattr(result, "as_result_dict"):  # since 2.21
+            result = result.as_result_dict(for_round_trip=True)
+        return dict(result)
 
-    def _said(self, given: dict[str, Any]) -> str:
-        """Give what the module prints; its own process, this fork, ends with the task."""
-        from ansible.module_utils.common import json as profiles  # noqa: PLC0415 - not in old ones
+    def _output_of(self, given: dict[str, Any]) -> str:
+        """Run the module and give its output. This process is a fork, which ends with the task."""
+        from ansible.module_utils.common import json as profiles  # noqa: PLC0415 - may be missing
 
         encoder = profiles.get_module_encoder(_PROFILE, profiles.Direction.CONTROLLER_TO_MODULE)
         text = json.dumps({"ANSIBLE_MODULE_ARGS": given}, cls=encoder)

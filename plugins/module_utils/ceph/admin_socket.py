@@ -1,4 +1,7 @@
-"""Questions to one local daemon over its admin socket: answered without quorum, key or network."""
+"""Sends a command to one daemon on this host over its admin socket.
+
+This works without a quorum, a key or a network.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +12,7 @@ import struct
 import time
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
     decoded,
 )
@@ -22,7 +25,10 @@ _REFUSED = b"ERROR:"
 
 
 def ask(path: str, command: Mapping[str, Any], timeout: float = 2.0) -> Any:  # noqa: ANN401 - JSON
-    """Give the daemon's JSON answer (its text when it is not JSON), or raise CephError."""
+    """Send a command to a daemon and give its answer.
+
+    JSON is parsed, and any other answer is given as text. Raise CephError if the command fails.
+    """
     until = time.monotonic() + timeout
     try:
         with socket.socket(socket.AF_UNIX, socket.SOCK_STREAM) as connection:

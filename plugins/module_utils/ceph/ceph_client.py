@@ -1,6 +1,7 @@
-"""Commands to a Ceph cluster over librados: one connect, no `ceph` process for each question.
+"""Sends commands to a Ceph cluster over one librados connection.
 
-librados can block in spite of all its timeouts, so it lives in a child process: every wait ends.
+The program `ceph` is not started for this. librados can block for longer than its own timeouts, so
+it runs in a child process, which can be killed.
 """
 
 from __future__ import annotations
@@ -8,24 +9,33 @@ from __future__ import annotations
 import errno
 import json
 import os
+import re
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import child, redact
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child, redact
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
     from types import TracebackType
 
-# What the hard limit adds to librados' own timeouts, so that the better message wins.
+    _Order = tuple[str, str, bytes]
+
+# So many commands are sent at the same time. Together they have the time limit of one command.
+_AT_ONCE = 32
+# The child is killed this much later than librados should time out: its message says more.
 _GRACE_SECONDS = 3.0
-# Nobody knows whether a command that ended so was carried out.
-_UNTOLD = (errno.ETIMEDOUT, errno.EPIPE, errno.ENOTCONN, errno.EINTR, errno.EIO)
+# After one of these errors it is unknown whether the cluster ran the command.
+_OUTCOME_UNKNOWN = (errno.ETIMEDOUT, errno.EPIPE, errno.ENOTCONN, errno.EINTR, errno.EIO)
+# The lines by which a ceph.conf says where the mons are.
+_MONS = re.compile(r"mon[ _-](?:host|initial[ _-]members|dns[ _-]srv[ _-]name)|\[mon\.")
 _TIMEOUTS = ("client_mount_timeout", "rados_mon_op_timeout", "rados_osd_op_timeout")
 
 
 class CephError(Exception):
-    """A cluster that could not be reached, or a command that it refused, in Ceph's own words.
+    """The cluster could not be reached, or it refused a command.
 
-    `output` is what the refused command gave all the same, such as the reasons in full.
+    The message is in Ceph's own words. `output` is what a refused command printed in addition, such
+    as the full list of reasons.
     """
 
     def __init__(self, number: int, message: str, output: str = "") -> None:
@@ -36,18 +46,18 @@ class CephError(Exception):
 
     @property
     def refused(self) -> bool:
-        """Whether the cluster said no, so that nothing of the command was done."""
-        return self.errno not in _UNTOLD
+        """Whether the cluster refused the command. A refused command has changed nothing."""
+        return self.errno not in _OUTCOME_UNKNOWN
 
     def __reduce__(self) -> tuple[type[CephError], tuple[int, str, str]]:
         return CephError, (self.errno, self.message, self.output)
 
 
 class CephClient:
-    """A connection to the cluster, as a context manager.
+    """A connection to the cluster, for use in a `with` statement.
 
-    Without `conf` it is Ceph's own variable CEPH_CONF that says where the configuration is, or else
-    Ceph's own place.
+    If `conf` is empty, the configuration file is the one that the variable CEPH_CONF names, or else
+    /etc/ceph/ceph.conf. Give `mon_host` if that file is missing or does not name the mons.
     """
 
     def __init__(
@@ -56,9 +66,16 @@ class CephClient:
         conf: str = "",
         keyring: str = "",
         timeout: float = 15.0,
+        mon_host: str = "",
     ) -> None:
         conf = conf or os.environ.get("CEPH_CONF") or "/etc/ceph/ceph.conf"
-        self._settings = {"name": name, "conf": conf, "keyring": keyring, "timeout": timeout}
+        self._settings = {
+            "name": name,
+            "conf": conf,
+            "keyring": keyring,
+            "timeout": timeout,
+            "mon_host": mon_host,
+        }
         self._timeout = timeout
         self._child: child.Child | None = None
 
@@ -92,23 +109,44 @@ class CephClient:
         target: str = "mon",
         **arguments: Any,  # noqa: ANN401 - each command has its own
     ) -> Any:  # noqa: ANN401 - JSON
-        """Give a command's JSON answer (its text when it is not JSON), or raise CephError.
+        """Send a command to the cluster and give its answer.
 
-        `target` "mgr" sends it to the active manager.
+        JSON is parsed, and any other answer is given as text. Raise CephError if the command fails.
+        The command goes to a mon, or to the active mgr if `target` is "mgr".
         """
+        given = {"inbuf": inbuf, "target": target, **arguments}
+        (answer,) = self.together([(prefix, given)])
+        if isinstance(answer, CephError):
+            raise answer
+        return answer
+
+    def together(self, commands: Sequence[tuple[str, Mapping[str, Any]]]) -> list[Any]:
+        """Send commands at the same time. Give the answer of each, or its CephError.
+
+        Each command is a pair: its prefix, and the other arguments of `command`. Mons write changes
+        of pools about once a second. So ten changes that arrive together take as long as one.
+
+        Raise CephError if the connection is lost. Then nobody knows which commands were executed.
+        """
+        waves = (commands[at : at + _AT_ONCE] for at in range(0, len(commands), _AT_ONCE))
+        return [answer for wave in waves for answer in self._sent(wave)]
+
+    def _sent(self, commands: Sequence[tuple[str, Mapping[str, Any]]]) -> Iterator[Any]:
         if not self._child:
             raise CephError(errno.ENOTCONN, "not connected to the cluster")
-        text = json.dumps({"prefix": prefix, "format": "json", **arguments})
+        names = ", ".join(dict.fromkeys(prefix for prefix, _ in commands))
         try:
-            self._child.channel.send((target, text, inbuf))
+            self._child.channel.send([_order(prefix, **given) for prefix, given in commands])
+            answers = self._answer()
         except child.ChildGoneError as error:
-            raise CephError(errno.EPIPE, f"{prefix}: {error}") from error
-        try:
-            return decoded(self._answer())
+            raise CephError(errno.EPIPE, f"{names}: {error}") from error
         except CephError as error:
-            raise CephError(error.errno, f"{prefix}: {error.message}", error.output) from error
+            raise _named(names, error) from error
+        for (prefix, _), answer in zip(commands, answers):
+            failed = isinstance(answer, CephError)
+            yield _named(prefix, answer) if failed else decoded(answer)
 
-    def _answer(self) -> bytes:
+    def _answer(self) -> Any:  # noqa: ANN401 - whatever the child sends
         if not self._child:
             raise CephError(errno.ENOTCONN, "not connected to the cluster")
         try:
@@ -121,7 +159,20 @@ class CephClient:
             raise CephError(errno.EPIPE, f"librados failed: {error}") from error
         if isinstance(answer, CephError):
             raise answer
-        return bytes(answer)
+        return answer
+
+
+def _named(prefix: str, error: CephError) -> CephError:
+    return CephError(error.errno, f"{prefix}: {error.message}", error.output)
+
+
+def _order(
+    prefix: str,
+    inbuf: bytes = b"",
+    target: str = "mon",
+    **arguments: Any,  # noqa: ANN401 - each command has its own
+) -> _Order:
+    return target, json.dumps({"prefix": prefix, "format": "json", **arguments}), inbuf
 
 
 def decoded(output: bytes) -> Any:  # noqa: ANN401 - JSON
@@ -133,7 +184,7 @@ def decoded(output: bytes) -> Any:  # noqa: ANN401 - JSON
 
 
 def _serve(channel: child.Channel, settings: dict[str, Any]) -> None:
-    """Answer one command after another, in the child, until the parent closes."""
+    """Execute the parent's commands in the child process until the parent closes the channel."""
     try:
         cluster = _connect(settings)
     except CephError as error:
@@ -141,12 +192,25 @@ def _serve(channel: child.Channel, settings: dict[str, Any]) -> None:
         return
     channel.send(b"")
     while True:
-        target, text, inbuf = channel.receive()
-        send = cluster.mgr_command if target == "mgr" else cluster.mon_command
-        channel.send(_result(send, text, inbuf))
+        channel.send(_results(cluster, channel.receive()))
 
 
-def _result(send: Any, text: str, inbuf: bytes) -> bytes | CephError:  # noqa: ANN401
+def _results(cluster: Any, orders: Sequence[_Order]) -> list[bytes | CephError]:  # noqa: ANN401
+    if len(orders) == 1:
+        return [_result(cluster, *orders[0])]
+    from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - few modules need it
+
+    with ThreadPoolExecutor(len(orders)) as threads:
+        return list(threads.map(lambda order: _result(cluster, *order), orders))
+
+
+def _result(
+    cluster: Any,  # noqa: ANN401 - rados.Rados
+    target: str,
+    text: str,
+    inbuf: bytes,
+) -> bytes | CephError:
+    send = cluster.mgr_command if target == "mgr" else cluster.mon_command
     try:
         code, output, message = send(text, inbuf)
     except Exception as error:  # noqa: BLE001 - rados' tree of errors is only known after its import
@@ -166,13 +230,13 @@ def _connect(settings: dict[str, Any]) -> Any:  # noqa: ANN401 - rados.Rados
             errno.ENOPKG,
             "Python's binding of librados is missing: install the package python3-rados",
         ) from None
-    if not os.path.exists(settings["conf"]):  # noqa: PTH110
+    conf: str | None = settings["conf"] if os.path.exists(settings["conf"]) else None  # noqa: PTH110
+    if not conf and not settings["mon_host"]:
         raise CephError(errno.ENOENT, f"{settings['conf']} does not exist")
     options = {option: str(max(1, round(settings["timeout"]))) for option in _TIMEOUTS}
-    if settings["keyring"]:
-        options["keyring"] = settings["keyring"]
+    options |= {name: settings[name] for name in ("keyring", "mon_host") if settings[name]}
     try:
-        cluster = rados.Rados(name=settings["name"], conffile=settings["conf"], conf=options)
+        cluster = rados.Rados(name=settings["name"], conffile=conf, conf=options)
         cluster.connect(timeout=max(1, round(settings["timeout"])))
     except Exception as error:  # noqa: BLE001 - rados' tree of errors is only known after its import
         number = abs(getattr(error, "errno", 0) or errno.EIO)
@@ -181,15 +245,30 @@ def _connect(settings: dict[str, Any]) -> Any:  # noqa: ANN401 - rados.Rados
 
 
 def _why(number: int, text: str, settings: dict[str, Any]) -> str:
-    """Say what librados' bare numbers mean for the reader."""
+    """Explain librados' error number to the user."""
     name, conf = settings["name"], settings["conf"]
     if number == errno.ETIMEDOUT:
         return _no_answer(settings["timeout"])
     if number == errno.ENOENT:
+        lack = _lack(conf)
+        if lack:
+            return f"{conf} {lack}: copy the file from another host of the cluster, and run again"
         return f"no key found for {name} (keyring of {conf}), or no mon_host in it: {text}"
     if number in (errno.EACCES, errno.EPERM):
         return f"the cluster refuses the key of {name}: {text}"
     return text
+
+
+def _lack(conf: str) -> str:
+    """Say what is wrong with this ceph.conf. Give "" if no fault is found."""
+    try:
+        with open(conf, encoding="utf-8", errors="replace") as file:  # noqa: PTH123
+            text = file.read()
+    except OSError:
+        return ""
+    if not text.strip():
+        return "is empty"
+    return "" if _MONS.search(text) else "names no mon"
 
 
 def _no_answer(seconds: float) -> str:

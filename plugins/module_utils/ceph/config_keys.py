@@ -1,4 +1,4 @@
-"""Documents in the mons' key-value store: `ceph config-key`."""
+"""Reads and writes documents in the mons' key-value store, as `ceph config-key` does."""
 
 from __future__ import annotations
 
@@ -6,16 +6,21 @@ import errno
 import json
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
 
 if TYPE_CHECKING:
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
         CephClient,
     )
 
 
 def get(client: CephClient, key: str) -> Any:  # noqa: ANN401 - JSON
-    """Give the document, its text when it is not JSON, or None when there is no such key."""
+    """Give the document that is stored under `key`, or None if the key does not exist.
+
+    JSON is parsed, and any other document is given as text.
+    """
     try:
         return client.command("config-key get", key=key)
     except CephError as error:
@@ -25,7 +30,11 @@ def get(client: CephClient, key: str) -> Any:  # noqa: ANN401 - JSON
 
 
 def put(client: CephClient, key: str, document: Any) -> None:  # noqa: ANN401 - JSON
-    """Write the document beside the command and not in it, so that no log of commands has it."""
+    """Store the document under `key`.
+
+    The document is sent as the command's input and not as an argument, because Ceph's logs show
+    arguments.
+    """
     text = json.dumps(document, sort_keys=True)
     client.command("config-key set", inbuf=text.encode(), key=key)
 

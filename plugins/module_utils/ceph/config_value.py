@@ -1,4 +1,4 @@
-"""Compares values of Ceph's options: `1G`, `1Gi` and 1073741824 are one value to Ceph."""
+"""Compares values of Ceph's options. For Ceph, `1G`, `1Gi` and 1073741824 can be the same value."""
 
 from __future__ import annotations
 
@@ -13,19 +13,22 @@ _SECONDS = {"s": 1, "m": 60, "h": 3600, "d": 86400, "w": 604800}
 
 
 def text(value: Any) -> str:  # noqa: ANN401 - whatever YAML gave
-    """Write a value as Ceph does: booleans in lower case."""
+    """Give a value as Ceph writes it: true and false are in lower case."""
     return str(value).lower() if isinstance(value, bool) else str(value)
 
 
 def same(current: str, wanted: str) -> bool:
-    """Say whether the cluster would store `wanted` as `current`."""
+    """Say whether Ceph takes both texts for the same value."""
     if current == wanted:
         return True
     return any(_normal(current, form) & _normal(wanted, form) for form in (1000, 1024))
 
 
 def _normal(value: str, base: int) -> set[object]:
-    """Give what a value may mean, with `base` for the suffixes that have no i."""
+    """Give every meaning that Ceph may see in a value: `1` can be a number or "true".
+
+    `base` is the number that K stands for: 1000 or 1024.
+    """
     word = value.strip().lower()
     meanings: set[object] = set()
     if word in (*_TRUE, "1"):

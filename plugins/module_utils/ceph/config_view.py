@@ -1,19 +1,19 @@
-"""A cluster's settings, what of them is ours, and its dashboard; never a secret among them."""
+"""Describes a cluster's settings and its dashboard, and says which settings are ours.
+
+Secrets are never shown, only their digests.
+"""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    config_keys,
-    owned,
-    redact,
-)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys, owned
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import redact
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import ceph_client
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client
 
 DASHBOARD = "mgr/dashboard/"
 
@@ -21,7 +21,11 @@ DASHBOARD = "mgr/dashboard/"
 def config(
     dump: list[Mapping[str, Any]], written: object, secrets: Collection[str]
 ) -> list[dict[str, str]]:
-    """Give all settings; `written` is our record, `secrets` are digests of values to hide."""
+    """List all settings of the cluster, with a digest in place of each secret value.
+
+    `written` is our record of what we set. `secrets` are digests of other values that must be
+    hidden.
+    """
     names = owned.Owned(written).secret_names()
     return [_setting(one, names, secrets) for one in dump]
 
@@ -29,7 +33,11 @@ def config(
 def _setting(
     one: Mapping[str, Any], names: Collection[tuple[str, str]], secrets: Collection[str]
 ) -> dict[str, str]:
-    """Give a setting; of a secret only its digest, enough to compare it with a wanted one."""
+    """Describe one setting.
+
+    A secret value is replaced by its digest, which can still be compared with the digest of a
+    wanted value.
+    """
     section, mask, name = str(one["section"]), str(one.get("mask") or ""), str(one["name"])
     value = str(one["value"])
     who = f"{section}/{mask}" if mask else section
@@ -39,12 +47,12 @@ def _setting(
 
 
 def record(written: object) -> dict[str, Any]:
-    """Give our record; it is empty before there is one."""
+    """Give our record of what we set in the cluster. It is empty if nothing was recorded yet."""
     return owned.Owned(written).document()
 
 
 def dashboard(seen: Mapping[str, Any] | None) -> dict[str, Any] | None:
-    """Say what the dashboard has; the users without their passwords."""
+    """Describe the dashboard: its certificate, its users and the digest of our password."""
     if seen is None:
         return None
     accounts, login = seen["accounts"] or {}, seen["login"] or {}
@@ -56,7 +64,10 @@ def dashboard(seen: Mapping[str, Any] | None) -> dict[str, Any] | None:
 
 
 def ask_dashboard(client: ceph_client.CephClient, dump: object) -> dict[str, Any] | None:
-    """Ask what the dashboard has, of the mons alone: it may hang itself. None while it is off."""
+    """Ask the mons about the dashboard, because the dashboard itself may hang.
+
+    Give None if the dashboard is off.
+    """
     if not isinstance(dump, dict) or "dashboard" not in (dump.get("modules") or ()):
         return None
     certificate = any(

@@ -1,4 +1,4 @@
-"""The ratios at which OSDs count as full, as the OSD map has them."""
+"""Reads from the OSD map the ratios at which OSDs count as full."""
 
 from __future__ import annotations
 
@@ -9,16 +9,16 @@ if TYPE_CHECKING:
     from typing import Any
 
 KINDS = ("nearfull", "backfillfull", "full")
-"""From the lowest to the highest; Ceph calls any other order an error."""
+"""The kinds of ratios, the lowest first. Ceph reports an error for any other order."""
 
 _DIGITS = 6
 
 
 def ratios(dump: Mapping[str, Any]) -> dict[str, float]:
-    """Give them as they were set."""
+    """Map `nearfull`, `backfillfull` and `full` to their ratios."""
     return {kind: exact(dump[f"{kind}_ratio"]) for kind in KINDS}
 
 
 def exact(value: Any) -> float:  # noqa: ANN401 - JSON
-    """Round off what Ceph's short numbers add: 0.85 comes back as 0.8500000238418579."""
+    """Round a ratio, because Ceph prints 0.85 as 0.8500000238418579."""
     return round(float(value), _DIGITS)

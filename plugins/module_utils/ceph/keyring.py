@@ -1,11 +1,15 @@
-"""Ceph keyrings and keys: no key is ever an argument of a process."""
+"""Makes and reads Ceph's keyrings and keys.
+
+A key is never an argument of a process, because all users of a host can see arguments.
+"""
 
 from __future__ import annotations
 
 import uuid
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import ceph_conf, program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -14,12 +18,16 @@ _SECONDS = 20.0
 
 
 def new_key() -> str:
-    """Have Ceph make a key: which cipher a new cluster accepts differs between its releases."""
+    """Make a key with Ceph's own tool, which knows the type of key that its release needs."""
     return program.run(["ceph-authtool", "--gen-print-key"], _SECONDS).strip()
 
 
 def offer(mon_key: str, admin_key: str) -> dict[str, str]:
-    """Give a fresh fsid, and a fresh key for each that is "": only what lacks can be needed."""
+    """Propose a new fsid and new keys for a cluster: one for the mons and one for the admin.
+
+    If a key is given, it exists already. Then no new key is made, and its field in the result is
+    "".
+    """
     return {
         "fsid": str(uuid.uuid4()),
         "mon_key": "" if mon_key else new_key(),
@@ -28,7 +36,7 @@ def offer(mon_key: str, admin_key: str) -> dict[str, str]:
 
 
 def key_of(text: str, entity: str) -> str:
-    """Give the entity's key in a keyring's text, "" when it is not there."""
+    """Find the key of `entity` in the text of a keyring. Give "" if the key is not there."""
     return ceph_conf.parse(text).get(entity, {}).get("key", "")
 
 

@@ -1,8 +1,8 @@
-"""What was set in a cluster by us, written down in the cluster itself.
+"""Our record of what we set in a cluster. The cluster itself stores this record.
 
-Whoever looks at the cluster learns from it, on any workstation, which settings and mutes may be
-taken back when the manifest no longer asks for them. A secret is known by digests alone: of the
-value as it was given, and of the value as the cluster stores it.
+When the manifest no longer asks for a setting or a mute, we remove it only if the record says that
+it was ours. Any workstation can read the record. For each secret the record has only two digests:
+one of the value as it was given, and one of the value as the cluster stores it.
 """
 
 from __future__ import annotations
@@ -11,10 +11,10 @@ import copy
 import hashlib
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import config_keys
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
 
 if TYPE_CHECKING:
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
         CephClient,
     )
 
@@ -28,28 +28,47 @@ def digest(value: str) -> str:
 
 
 class Owned:
-    """The record: `settings` and `secrets` by section and name, and the codes of `mutes`.
+    """The record of what we set in a cluster.
 
-    A damaged document counts as none: what cannot be known to be ours is not.
+    - `settings`: the values that we set, by section and name
+    - `secrets`: the same for secret values, but with their digests
+    - `replaced`: values that somebody else had set before us
+    - `mutes`: codes of the health warnings that we muted
+    - `users`: the former caps of users that are not ours, but whose caps we changed for a while
+    - `clients`: users of applications that we made
+
+    A damaged record counts as empty, so that we remove only what is surely ours.
     """
 
     def __init__(self, document: object = None) -> None:
         given = document if isinstance(document, dict) else {}
         self.settings = _sections(given.get("settings"))
         self.secrets = _sections(given.get("secrets"))
-        mutes = given.get("mutes")
-        self.mutes = {str(code) for code in mutes} if isinstance(mutes, list) else set()
+        self.replaced = _sections(given.get("replaced"))
+        self.users = _sections(given.get("users"))
+        self.mutes = _names(given.get("mutes"))
+        self.clients = _names(given.get("clients"))
 
     def document(self) -> dict[str, Any]:
         return {
             "mutes": sorted(self.mutes),
             "secrets": copy.deepcopy(self.secrets),
             "settings": copy.deepcopy(self.settings),
+            **{name: copy.deepcopy(kept) for name, kept in self._more().items() if kept},
         }
 
-    def keep(self, section: str, name: str, value: str) -> None:
+    def _more(self) -> dict[str, Any]:
+        return {"replaced": self.replaced, "users": self.users, "clients": sorted(self.clients)}
+
+    def keep(self, section: str, name: str, value: str, before: str | None = None) -> None:
+        """Record a setting as ours; `before` is the value that somebody else had set, if any."""
+        first = self.replaced.get(section, {}).get(name)
+        if name not in self.settings.get(section, {}):
+            first = before
         self.forget(section, name)
         self.settings.setdefault(section, {})[name] = value
+        if first is not None:
+            self.replaced.setdefault(section, {})[name] = first
 
     def keep_secret(self, section: str, name: str, given: str, stored: str) -> None:
         self.forget(section, name)
@@ -57,20 +76,32 @@ class Owned:
         self.secrets.setdefault(section, {})[name] = entry
 
     def forget(self, section: str, name: str) -> None:
-        for kept in (self.settings, self.secrets):
+        for kept in (self.settings, self.secrets, self.replaced):
             kept.get(section, {}).pop(name, None)
             if not kept.get(section, True):
                 del kept[section]
 
     def take_back(self, section: str, name: str, before: Owned) -> None:
-        """Have of one setting what `before` had."""
+        """Undo what this record notes about one setting.
+
+        Afterwards it has the same entry for this setting as the older record `before`, or none.
+        """
         self.forget(section, name)
-        for kept, had in ((self.settings, before.settings), (self.secrets, before.secrets)):
+        pairs = (
+            (self.settings, before.settings),
+            (self.secrets, before.secrets),
+            (self.replaced, before.replaced),
+        )
+        for kept, had in pairs:
             if name in had.get(section, {}):
                 kept.setdefault(section, {})[name] = had[section][name]
 
     def secret_names(self) -> set[tuple[str, str]]:
         return {(section, name) for section, names in self.secrets.items() for name in names}
+
+
+def _names(given: object) -> set[str]:
+    return {str(name) for name in given} if isinstance(given, list) else set()
 
 
 def _sections(given: object) -> dict[str, dict[str, Any]]:
@@ -88,6 +119,6 @@ def read(client: CephClient) -> Owned:
 
 
 def write(client: CephClient, before: Owned, after: Owned) -> None:
-    """Write the record, unless it is the same."""
+    """Write the record if it has changed."""
     if before.document() != after.document():
         config_keys.put(client, KEY, after.document())

@@ -1,8 +1,9 @@
-"""Who may work on a cluster: claims with an owner and an end, and the way to hold the only one.
+"""A lock for work on a cluster. Several owners may claim the lock, but only one can hold it.
 
-A store that cannot compare and swap, as Ceph's, still allows for one holder: whoever writes a claim
-and only then reads all of them sees each rival who wrote before. Two may both step back and try
-again; two can never both hold. The clock is that of the hosts, which mons need to agree anyway.
+Ceph's store cannot compare and write in one step. An owner therefore writes its claim first and
+then reads all claims, so that it sees every rival that wrote earlier. Two rivals may both give up
+and try again, but they can never both hold the lock. The hosts' clocks decide when a claim ends.
+These clocks must agree anyway, because mons need that.
 """
 
 from __future__ import annotations
@@ -23,7 +24,12 @@ _PAUSE_SECONDS = 0.4
 
 @dataclass(frozen=True)
 class Claim:
-    """`id` tells owners apart, `owner` is for people. It is `held` once no rival was seen."""
+    """An owner's claim to the lock.
+
+    `id` identifies the owner, and `owner` describes the owner to people. The claim lasts for
+    `seconds`, until the time `expires`. `held` is false while the owner only asks for the lock, and
+    true when the owner holds the lock.
+    """
 
     owner: str
     id: str
@@ -36,7 +42,10 @@ class Claim:
 
 
 class Store(Protocol):
-    """A place for claims by id, in which what was written is seen by all who read later."""
+    """A place that stores claims by their id.
+
+    A read must show all claims that were written before. Otherwise two owners could get the lock.
+    """
 
     def claims(self) -> Mapping[str, Claim]: ...
 
@@ -46,7 +55,7 @@ class Store(Protocol):
 
 
 def parsed(text: str) -> Claim | None:
-    """Read a claim; what is none, nobody can hold."""
+    """Read a claim from its text. Give None if the text is not a claim."""
     try:
         found = json.loads(text)
         return Claim(
@@ -61,13 +70,20 @@ def parsed(text: str) -> Claim | None:
 
 
 def seconds_left(claim: Claim, now: float) -> float:
-    """Give for how long others respect it: 0 when it is over, or when the clock was set back."""
+    """Say for how many seconds others must still respect a claim.
+
+    Give 0 if the claim has ended, or if the clock was set back since the claim was written.
+    """
     left = claim.expires + SKEW_SECONDS - now
     return left if 0.0 < left <= claim.seconds + 2 * SKEW_SECONDS else 0.0
 
 
 def rival(claims: Iterable[Claim], own_id: str, now: float) -> Claim | None:
-    """Choose the claim of somebody else that stands in the way for longest."""
+    """Find the claim of another owner that blocks us. Give None if no claim blocks us.
+
+    If several claims block us, prefer a claim that holds the lock, and then the claim that ends
+    last.
+    """
     others = [one for one in claims if one.id != own_id and seconds_left(one, now)]
     return max(others, key=lambda one: (one.held, one.expires), default=None)
 
@@ -83,9 +99,10 @@ def shown(claim: Claim, now: float) -> dict[str, object]:
 def take(
     store: Store, mine: Claim, clock: Callable[[], float], pause: Callable[[float], None]
 ) -> Claim | None:
-    """Hold the lock for `mine.seconds` from now, or give the claim of who does.
+    """Try to take the lock for `mine.seconds`.
 
-    Rivals who only ask as well are not waited for long: each steps back for a random while.
+    Give None after a success, or else the claim that blocks us. If a rival asks for the lock at the
+    same time, both wait for a short random time and try again.
     """
     for attempt in range(1, _TRIES + 1):
         found = _attempt(store, mine, clock)
@@ -109,7 +126,7 @@ def _attempt(store: Store, mine: Claim, clock: Callable[[], float]) -> Claim | N
         store.remove(mine.id)
         return found
     if mine.id not in seen:
-        return _attempt(store, mine, clock)  # swept away as an old one: nothing was held
+        return _attempt(store, mine, clock)  # a rival has removed our claim as expired
     if not seen[mine.id].held:
         store.put(_lasting(mine, clock(), held=True))
     for other in seen.values():
@@ -121,13 +138,20 @@ def _attempt(store: Store, mine: Claim, clock: Callable[[], float]) -> Claim | N
 def _in_the_way(
     seen: Mapping[str, Claim], own_id: str, now: float, held: Claim | None
 ) -> Claim | None:
-    """Ignore who only asks as long as our older lock lives: they see it, and step back."""
+    """Find the claim that blocks ours.
+
+    While we hold the lock, claims that only ask for the lock don't count, because their owners see
+    our claim and wait.
+    """
     others = [one for one in seen.values() if one.held or not _lives(held, now)]
     return rival(others, own_id, now)
 
 
 def _lives(held: Claim | None, now: float) -> bool:
-    """Say whether it is still ours: others wait a little longer, as clocks differ."""
+    """Say whether we still hold the lock.
+
+    Others respect our claim a little longer than we do, because the hosts' clocks may differ.
+    """
     return held is not None and 0.0 < held.expires - now <= held.seconds + SKEW_SECONDS
 
 

@@ -1,4 +1,4 @@
-"""The way of the modules into the cluster: the right one, within a bounded time, or a clear no."""
+"""Connects a module to the right cluster within a time limit, or fails with a clear error."""
 
 from __future__ import annotations
 
@@ -9,23 +9,24 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import env_fallback
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephClient,
     CephError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import own_mon
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping
 
     from ansible.module_utils.basic import AnsibleModule
 
-CONF = "/etc/ceph/ceph.conf"
-ADMIN_KEYRING = "/etc/ceph/ceph.client.admin.keyring"
+CONF = own_mon.CONF
+ADMIN_KEYRING = own_mon.ADMIN_KEYRING
 MON_KEYRING = "/etc/ceph/ceph.mon.keyring"
 
 SECONDS = "CEPH_ORCHESTRATOR_COMMAND_SECONDS"
 
-# Options that each module which speaks to the cluster has; documented in doc_fragments/cluster.py.
+# Options of every module that talks to the cluster; doc_fragments/cluster.py documents them.
 ARGUMENTS: dict[str, dict[str, Any]] = {
     "fsid": {"type": "str", "default": ""},
     "timeout": {"type": "float", "default": 15.0, "fallback": (env_fallback, [SECONDS])},
@@ -34,8 +35,8 @@ ARGUMENTS: dict[str, dict[str, Any]] = {
 
 @contextmanager
 def connected(parameters: Mapping[str, Any]) -> Iterator[CephClient]:
-    """Connect as client.admin and make sure that this is the cluster that was meant."""
-    with CephClient(timeout=parameters["timeout"]) as client:
+    """Connect as client.admin, and refuse a cluster whose fsid is not the expected one."""
+    with CephClient(timeout=parameters["timeout"], **own_mon.way_in()) as client:
         wanted, found = parameters["fsid"], fsid_of(client)
         if wanted and wanted != found:
             raise CephError(
@@ -51,14 +52,17 @@ def fsid_of(client: CephClient) -> str:
 
 
 def is_unknown() -> bool:
-    """Say whether this host cannot know any cluster yet: before the mons are made."""
+    """Say whether this host lacks the files that are needed to connect to a cluster.
+
+    This is normal before the first mon is made.
+    """
     own = os.environ.get("CEPH_CONF")
     needed = [own] if own else [CONF, ADMIN_KEYRING]
     return not all(Path(path).exists() for path in needed)
 
 
 def finish(module: AnsibleModule, reconciled: Callable[[AnsibleModule], dict[str, Any]]) -> None:
-    """End the module with what `reconciled` gives, or with Ceph's own text and number."""
+    """Run `reconciled` and end the module with its result, or with Ceph's error text and number."""
     try:
         module.exit_json(**reconciled(module))
     except CephError as error:

@@ -1,7 +1,8 @@
-"""Ceph's own view of the cluster, in the small shape that planning needs.
+"""Asks Ceph about the cluster, and keeps only what planning needs.
 
-Every command can fail alone: it is named in `errors` and its section is left out, so that an absent
-section is always "not known" and an empty one "nothing there". Keys and secrets never get in.
+If a command fails, its error is added to `errors` and its section is left out. A missing section
+thus means "not known", and an empty section means "there is nothing". Keys and secrets are never
+included.
 """
 
 from __future__ import annotations
@@ -12,22 +13,30 @@ from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import (
     ceph_client,
+    cephx_keys,
+    config_dump,
     config_keys,
     config_view,
     full_ratios,
+    owned,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    filesystems,
     grown_osds,
     locks,
-    owned,
+    made_objects,
+    pools,
     spare_osds,
     stoppable,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import own_mon
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.monmap import MonView
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon.monmap import MonView
 
 _LOCKS = "config-key dump"
 _ARGUMENTS: Mapping[str, Mapping[str, Any]] = {_LOCKS: {"key": locks.PREFIX}}
@@ -38,14 +47,15 @@ _COMMANDS = (
     "osd dump",
     "osd tree",
     "osd crush rule dump",
+    "fs dump",
     "mgr dump",
-    "config dump",
     "auth ls",
     _LOCKS,
 )
 SECRETS = "secrets"
 SPARE = "spare osds"
 GROWN = "grown osds"
+MADE = "made objects"
 OWNED = f"config-key get {owned.KEY}"
 _REFUSED = (errno.EACCES, errno.EPERM, errno.ENOENT)
 _LOST = (errno.ETIMEDOUT, errno.EPIPE, errno.ENOTCONN)
@@ -53,9 +63,9 @@ _LOST = (errno.ETIMEDOUT, errno.EPIPE, errno.ENOTCONN)
 
 @dataclass(frozen=True)
 class Waiting:
-    """OSDs that are to be restarted, in order, and how many at most at a time.
+    """OSDs that wait for a restart, in order. Up to `most` of them may restart at the same time.
 
-    With `grown` those are asked for as well that are larger than their weight.
+    If `grown` is true, Ceph is also asked for OSDs that have become larger than their CRUSH weight.
     """
 
     osds: Sequence[int] = ()
@@ -63,7 +73,7 @@ class Waiting:
     grown: bool = False
 
 
-NOBODY = Waiting()
+NONE_WAITING = Waiting()
 
 
 def collect(
@@ -71,19 +81,23 @@ def collect(
     timeout: float,
     keyrings: Sequence[tuple[str, str]],
     secrets: Collection[str] = (),
-    waiting: Waiting = NOBODY,
+    waiting: Waiting = NONE_WAITING,
 ) -> dict[str, Any]:
-    """Ask the cluster whose leading mon gave `view`; an answer always comes, with its errors.
+    """Describe the cluster of the mon that gave `view`. Errors are listed in the result.
 
-    `keyrings` (name, file) are tried in order, as long as the cluster refuses the one before.
-    `secrets` are digests of values that must not be shown, whatever option has them.
+    `keyrings` are pairs of a user's name and its keyring file. If the cluster refuses a user, the
+    next pair is tried. `secrets` are digests of values that must not be shown, whichever option has
+    them.
     """
     errors: list[str] = []
     answers: dict[str, Any] = {}
     stops: list[dict[str, Any]] = []
+    mons = own_mon.mons()
     for name, keyring in keyrings:
         try:
-            with ceph_client.CephClient(name=name, keyring=keyring, timeout=timeout) as client:
+            with ceph_client.CephClient(
+                name=name, keyring=keyring, timeout=timeout, **mons
+            ) as client:
                 answers = ask(client, errors, timeout, grown=waiting.grown)
                 stops = stoppable.first(client, waiting.osds, waiting.most, timeout)
             break
@@ -98,10 +112,10 @@ def collect(
 def ask(
     client: ceph_client.CephClient, errors: list[str], timeout: float, *, grown: bool = False
 ) -> dict[str, Any]:
-    """Give the answers that came within the time.
+    """Ask the cluster for everything that planning needs. Give the answers that came in time.
 
-    What only a mgr can tell is asked last, and where nobody needs it not at all: one that was lost
-    a moment ago does not answer.
+    Questions that only a mgr can answer come last, because a mgr that has just failed does not
+    answer. Ceph is asked for grown OSDs only if `grown` is true.
     """
     answers: dict[str, Any] = {}
     until = time.monotonic() + timeout
@@ -109,6 +123,8 @@ def ask(
         command: partial(client.command, command, **_ARGUMENTS.get(command, {}))
         for command in _COMMANDS
     }
+    questions[config_dump.COMMAND] = partial(config_dump.ask, client)
+    questions[MADE] = partial(made_objects.ask, client)
     questions[OWNED] = partial(config_keys.get, client, owned.KEY)
     questions["dashboard"] = lambda: config_view.ask_dashboard(client, answers.get("mgr dump"))
     questions[SPARE] = lambda: spare_osds.ask(
@@ -131,13 +147,21 @@ def ask(
 
 def from_mon(view: MonView) -> dict[str, Any]:
     members = [{"name": m.name, "rank": m.rank, "addrs": list(m.addrs)} for m in view.members]
-    return {"fsid": view.fsid, "quorum_names": view.quorum_names, "mons": members}
+    return {
+        "fsid": view.fsid,
+        "quorum_names": view.quorum_names,
+        "mons": members,
+        **({"ciphers": list(view.ciphers)} if view.ciphers else {}),
+    }
 
 
 def shape(
     answers: Mapping[str, Any], errors: list[str], secrets: Collection[str] = ()
 ) -> dict[str, Any]:
-    """Turn answers into sections; an odd answer costs its own section alone."""
+    """Turn Ceph's answers into the sections of the result.
+
+    If an answer cannot be read, only the sections that are made from it are missing.
+    """
     answers = {**answers, SECRETS: frozenset(secrets)}
     sections = {}
     for section, (commands, make) in _SECTIONS.items():
@@ -156,16 +180,21 @@ def document(answer: Any) -> dict[str, Any]:  # noqa: ANN401 - JSON
 
 
 def capacity(answer: Mapping[str, Any]) -> dict[str, Any]:
-    """Give the totals, and which pools of users hold how many objects.
+    """Give the cluster's total and used space, and the number of objects in each pool.
 
-    Without pools where that cannot be read: a pool that is passed over could be destroyed.
+    Empty pools and Ceph's own pools are left out. If the pools cannot be read, `pools` is missing.
+    An empty `pools` would mean that the cluster has no data and may be deleted.
     """
     pools = _filled_pools(answer.get("pools"))
     return {**document(answer["stats"]), **({} if pools is None else {"pools": pools})}
 
 
 def _filled_pools(pools: Any) -> dict[str, int] | None:  # noqa: ANN401 - whatever Ceph printed
-    """Ceph's own pools, whose names begin with a dot, are nobody's data."""
+    """Map each pool that has objects to the number of its objects.
+
+    Ceph's own pools are left out: their names begin with a dot. Give None if `pools` cannot be
+    read.
+    """
     try:
         counts = {str(pool["name"]): pool["stats"] for pool in pools}
         theirs = {name: stats for name, stats in counts.items() if not name.startswith(".")}
@@ -192,7 +221,7 @@ def _osd(one: Mapping[str, Any], host: str, device_class: str) -> dict[str, Any]
 
 
 def places(tree: Mapping[str, Any]) -> dict[int, tuple[str, str]]:
-    """Map OSD id to CRUSH host and device class."""
+    """Map each OSD's id to its host in the CRUSH map and to its device class."""
     nodes = tree["nodes"]
     hosts = {
         child: str(node["name"])
@@ -208,7 +237,7 @@ def places(tree: Mapping[str, Any]) -> dict[int, tuple[str, str]]:
 
 
 def crush_hosts(tree: Mapping[str, Any]) -> dict[str, dict[str, str]]:
-    """Map the hosts of the CRUSH map to the buckets above them, each one's type and name."""
+    """Map each host in the CRUSH map to the buckets above it, such as {"rack": "r1"}."""
     parents = {child: node for node in tree["nodes"] for child in node.get("children", ())}
     return {
         str(node["name"]): {str(one["type"]): str(one["name"]) for one in _above(node, parents)}
@@ -217,10 +246,22 @@ def crush_hosts(tree: Mapping[str, Any]) -> dict[str, dict[str, str]]:
     }
 
 
+def crush_weights(tree: Mapping[str, Any]) -> dict[str, float]:
+    """Map the id of each OSD to its CRUSH weight. The ids are strings, as JSON requires."""
+    return {
+        str(node["id"]): float(node.get("crush_weight") or 0)
+        for node in tree["nodes"]
+        if node.get("type") == "osd"
+    }
+
+
 def _above(
     node: Mapping[str, Any], parents: Mapping[int, Mapping[str, Any]]
 ) -> Iterator[Mapping[str, Any]]:
-    """Walk up from a bucket; a tree that leads back to where it was is no tree."""
+    """Give all buckets above a node of the CRUSH map, the nearest first.
+
+    Raise ValueError if a bucket is above itself.
+    """
     seen = {node["id"]}
     while node["id"] in parents:
         node = parents[node["id"]]
@@ -234,12 +275,12 @@ def required_release(dump: Mapping[str, Any]) -> str:
     return str(dump["require_osd_release"])
 
 
-def told(found: Any) -> Any:  # noqa: ANN401 - who asked has given it its shape
+def unchanged(found: Any) -> Any:  # noqa: ANN401 - it already has its final shape
     return found
 
 
 def failure_domains(dump: Mapping[str, Any], rules: Any) -> list[str]:  # noqa: ANN401 - JSON
-    """List the levels of which the pools can lose a bucket each, by the rules that they have."""
+    """List the bucket types over which the pools' CRUSH rules spread copies, such as `host`."""
     used = {pool["crush_rule"] for pool in dump["pools"]}
     return sorted(
         {
@@ -263,12 +304,12 @@ def mgr(dump: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _bare(address: str) -> str:
-    """Give the IP of an address in Ceph's form, such as 10.1.2.3:6800/7 or [fd00::1]:6800/7."""
+    """Give only the IP of an address that Ceph printed, such as 10.1.2.3:6800/7."""
     found = address.rpartition(":")[0].strip("[]")
     return "" if found in _NO_ADDRESS else found
 
 
-_NO_ADDRESS = ("", ":", "-", "0.0.0.0", "::")  # noqa: S104 - Ceph's words where no mgr is active
+_NO_ADDRESS = ("", ":", "-", "0.0.0.0", "::")  # noqa: S104 - Ceph's output without a mgr
 
 
 def _standby(one: Any) -> str:  # noqa: ANN401 - an object, or in some builds its name alone
@@ -290,15 +331,32 @@ def mutes(status: Mapping[str, Any]) -> list[dict[str, Any]]:
 
 
 def auth(listed: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """List who may do what; the key of an entity is never copied."""
+    """List the cluster's users with their caps and the types of their keys.
+
+    The keys themselves are never shown. If hosts may have copies of a key, its digest is shown too.
+    """
     return [
-        {"entity": str(one["entity"]), "caps": {k: str(v) for k, v in one["caps"].items()}}
+        {
+            "entity": str(one["entity"]),
+            "caps": {k: str(v) for k, v in one["caps"].items()},
+            **({"key_type": key_type} if key_type else {}),
+            **({"key_digest": owned.digest(str(one["key"]))} if _has_copies(one) else {}),
+        }
         for one in listed["auth_dump"]
+        for key_type in [cephx_keys.type_of(str(one.get("key") or ""))]
     ]
 
 
+def _has_copies(one: Mapping[str, Any]) -> bool:
+    """Say whether hosts may have copies of this user's key.
+
+    The digest of a copy can then be compared with the digest of the cluster's key.
+    """
+    return str(one["entity"]).startswith(("osd.", "client.")) and bool(one.get("key"))
+
+
 def held(dump: Any) -> list[dict[str, object]]:  # noqa: ANN401 - JSON
-    """List who works on the cluster, by the clock of this host."""
+    """List who holds a lock on the cluster. This host's clock decides which locks have expired."""
     return locks.in_cluster(dump, time.time())
 
 
@@ -307,18 +365,23 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "versions": (("versions",), document),
     "df": (("df",), capacity),
     "osds": (("osd dump", "osd tree"), osds),
-    "safe_to_destroy": ((SPARE,), told),
-    "grown_osds": ((GROWN,), told),
+    "safe_to_destroy": ((SPARE,), unchanged),
+    "grown_osds": ((GROWN,), unchanged),
     "full_ratios": (("osd dump",), full_ratios.ratios),
     "required_osd_release": (("osd dump",), required_release),
     "crush_hosts": (("osd tree",), crush_hosts),
+    "crush_weights": (("osd tree",), crush_weights),
     "failure_domains": (("osd dump", "osd crush rule dump"), failure_domains),
+    "crush_rules": (("osd crush rule dump",), pools.rules),
+    "pools": (("osd dump", "osd crush rule dump", "df"), pools.pools),
+    "filesystems": (("fs dump", "osd dump"), filesystems.filesystems),
     "mutes": (("status",), mutes),
     "mgr": (("mgr dump",), mgr),
     "mgr_modules": (("mgr dump",), mgr_modules),
     "owned": ((OWNED,), config_view.record),
-    "config": (("config dump", OWNED, SECRETS), config_view.config),
+    "config": ((config_dump.COMMAND, OWNED, SECRETS), config_view.config),
     "dashboard": (("dashboard",), config_view.dashboard),
     "auth": (("auth ls",), auth),
     "locks": ((_LOCKS,), held),
+    "made": ((MADE,), made_objects.listed),
 }

@@ -1,27 +1,35 @@
-"""OSDs that are larger than their weight in the CRUSH map says, as their disk or volume has grown.
+"""Finds OSDs that have grown: their disk or volume is now larger than their CRUSH weight says.
 
-Only these are told: a cluster has thousands of others.
+Other OSDs are not listed, because a cluster can have thousands of them.
 """
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
 
 if TYPE_CHECKING:
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
         CephClient,
     )
 
 _COMMAND = "osd df"
 _KIB_OF_TIB = 1024**3
 _GROWN = 1.01
-"""Rook's measure: by less nothing is moved. Ceph's weights are rounded, too."""
+"""An OSD has grown if it is more than 1 % larger than its CRUSH weight. Rook has the same rule.
+
+For a smaller difference hardly any data would move, and Ceph rounds the weights.
+"""
 
 
 def ask(client: CephClient, mgrs: object) -> list[dict[str, Any]] | None:
-    """Give each with its weight and its size in TiB; None where nobody can tell."""
+    """List the OSDs that have grown, with their CRUSH weight and their size in TiB.
+
+    Give None if no mgr answers.
+    """
     if not isinstance(mgrs, dict) or not mgrs.get("available"):
         return None
     try:
@@ -33,9 +41,10 @@ def ask(client: CephClient, mgrs: object) -> list[dict[str, Any]] | None:
 
 
 def shaped(nodes: list[object]) -> list[dict[str, Any]]:
-    """Choose them; anything odd costs its own OSD alone.
+    """Find the OSDs that have grown. `nodes` is the list in the output of `ceph osd df`.
 
-    One that never came up has no size, and one whose weight is 0 was taken out of use by hand.
+    An entry is skipped if it cannot be read, if the OSD has no size because it has never come up,
+    or if its weight is 0 because somebody took it out of use.
     """
     found = (_osd(one) for one in nodes if isinstance(one, dict))
     return [one for one in found if one and 0 < one["weight"] * _GROWN < one["size"]]
@@ -43,6 +52,6 @@ def shaped(nodes: list[object]) -> list[dict[str, Any]]:
 
 def _osd(node: dict[str, Any]) -> dict[str, Any] | None:
     osd, kib, weight = (node.get(name) for name in ("id", "kb", "crush_weight"))
-    if not isinstance(osd, int) or not isinstance(kib, int) or not isinstance(weight, int | float):
+    if not isinstance(osd, int) or not isinstance(kib, int) or not isinstance(weight, (int, float)):
         return None
     return {"id": osd, "weight": float(weight), "size": kib / _KIB_OF_TIB}

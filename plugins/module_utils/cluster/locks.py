@@ -1,4 +1,4 @@
-"""Where claims on a cluster lie: a file on each host, and the mons' own store once there is one."""
+"""Stores locks on a cluster: in a file on each host, and in the mons' store once there are mons."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ import fcntl
 import os
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    claims,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import claims
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
     managed_file,
     records,
 )
@@ -17,10 +17,10 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
     from pathlib import Path
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
         CephClient,
     )
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.claims import Claim
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.claims import Claim
 
 FILE = records.FOLDER / "lock"
 PREFIX = "ceph-orchestrator/lock/"
@@ -28,7 +28,7 @@ _FILE_MODE = 0o600
 
 
 class HostStore:
-    """One file, so one claim: only while `alone` is it read and then written."""
+    """Stores one claim in a file on this host. Read and write the claim only inside `alone()`."""
 
     def __init__(self, path: Path = FILE) -> None:
         self._path = path
@@ -50,14 +50,17 @@ class HostStore:
         managed_file.write(managed_file.ManagedFile(str(self._path), claim.text(), _FILE_MODE))
 
     def remove(self) -> None:
-        """Remove the file, and the folder of a host from which a whole cluster was taken."""
+        """Remove the file, and its folder if nothing else is in it."""
         self._path.unlink(missing_ok=True)
         with contextlib.suppress(OSError):
             self._path.parent.rmdir()
 
 
 class CephStore:
-    """A key of the mons' store for each owner. Mons answer with nothing older than they wrote."""
+    """Stores claims in the mons' store. Each owner has one key there.
+
+    Every mon answers with the latest data.
+    """
 
     def __init__(self, client: CephClient) -> None:
         self._client = client
@@ -73,19 +76,22 @@ class CephStore:
 
 
 def listed(answer: Any) -> dict[str, Claim]:  # noqa: ANN401 - JSON
-    """Map id to claim, from the answer to `config-key dump`."""
+    """Map each claim's id to the claim. `answer` is the output of `ceph config-key dump`."""
     texts = answer if isinstance(answer, dict) else {}
     found = [claims.parsed(str(text)) for text in texts.values()]
     return {claim.id: claim for claim in found if claim}
 
 
 def on_host(now: float) -> dict[str, object] | None:
-    """Show the lock on this host, if one is held."""
+    """Describe the lock on this host. Give None if nobody holds it."""
     claim = HostStore(FILE).claim()
     return claims.shown(claim, now) if claim and claims.seconds_left(claim, now) else None
 
 
 def in_cluster(answer: Any, now: float) -> list[dict[str, object]]:  # noqa: ANN401 - JSON
-    """Show the locks that are held in the mons' store; at most one, unless clocks went wrong."""
+    """List the locks that somebody holds in the mons' store.
+
+    There is at most one, unless the hosts' clocks are wrong.
+    """
     held = [one for one in listed(answer).values() if one.held and claims.seconds_left(one, now)]
     return [claims.shown(one, now) for one in held]

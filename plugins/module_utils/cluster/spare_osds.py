@@ -1,10 +1,13 @@
-"""OSDs that Ceph can do without: down, out, and safe to destroy by its own word."""
+"""Finds OSDs that the cluster no longer needs.
+
+Such OSDs are down and out, and Ceph says that they are safe to destroy.
+"""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
     decoded,
 )
@@ -12,17 +15,17 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
         CephClient,
     )
 
 _COMMAND = "osd safe-to-destroy"
 _NEW = "new"
-"""The state of an OSD that never came up: it has no data yet, and is no spare."""
+"""The state of an OSD that never came up. It has no data yet, and the cluster may still need it."""
 
 
 def candidates(dump: Mapping[str, Any]) -> list[int]:
-    """Give the OSDs that are down and out, of those that once were up."""
+    """Give the OSDs that are down and out but were up before."""
     return [
         int(one["osd"])
         for one in dump["osds"]
@@ -31,9 +34,9 @@ def candidates(dump: Mapping[str, Any]) -> list[int]:
 
 
 def ask(client: CephClient, dump: object, mgrs: object) -> list[int] | None:
-    """Give the spare OSDs, by their numbers; None where nobody can tell.
+    """List the ids of the OSDs that the cluster no longer needs.
 
-    Most clusters have no candidate, and are asked nothing.
+    Give None if no mgr answers. Ceph is asked only if some OSDs are down and out, which is rare.
     """
     if not isinstance(dump, dict):
         return None
@@ -47,7 +50,10 @@ def ask(client: CephClient, dump: object, mgrs: object) -> list[int] | None:
 
 
 def _safe(client: CephClient, osds: Sequence[int]) -> list[int] | None:
-    """Ceph calls it an error when one of them is not safe, and names the others all the same."""
+    """Ask Ceph which of these OSDs are safe to destroy.
+
+    If some are not safe, Ceph gives an error. The output of this error still lists the safe OSDs.
+    """
     try:
         found = client.command(_COMMAND, target="mgr", ids=[str(one) for one in osds])
     except CephError as error:

@@ -1,6 +1,7 @@
-"""Whether OSDs may be stopped: Ceph's own ok-to-stop, asked and read.
+"""Asks Ceph whether OSDs may be stopped (`ok-to-stop`).
 
-A no, an answer that is not understood and no answer at all are the same: the OSD keeps running.
+Only a clear yes counts. If Ceph does not answer, or if the answer cannot be read, the OSD keeps
+running.
 """
 
 from __future__ import annotations
@@ -9,7 +10,7 @@ import time
 from dataclasses import asdict, dataclass
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
     decoded,
 )
@@ -17,7 +18,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
         CephClient,
     )
 
@@ -30,12 +31,18 @@ _OBJECTIONS = {
     "bad_already_inactive": "already inactive",
     "bad_become_inactive": "would become inactive",
 }
-"""How the lists of placement groups begin that speak against it, and what they say."""
+"""When an OSD must keep running, Ceph lists the placement groups that need the OSD.
+
+Each key is the beginning of a list's name. The value says what is wrong with its placement groups.
+"""
 
 
 @dataclass(frozen=True)
 class Answer:
-    """What Ceph said of the OSD that was asked about; `osds` may be stopped together with it."""
+    """Ceph's answer to the question whether one OSD may be stopped.
+
+    `osds` lists all OSDs that may be stopped together, including this one.
+    """
 
     osd: int
     ok: bool
@@ -49,9 +56,9 @@ class Answer:
 def first(
     client: CephClient, waiting: Sequence[int], most: int, seconds: float
 ) -> list[dict[str, Any]]:
-    """Ask about one after the other until one may be stopped; gives every answer.
+    """Ask about the waiting OSDs one by one until one may be stopped. Give all answers.
 
-    Those after it, or after the time is up, are not asked about.
+    If the time is up before that, the remaining OSDs are not asked about.
     """
     answers: list[dict[str, Any]] = []
     until = time.monotonic() + seconds
@@ -64,7 +71,10 @@ def first(
 
 
 def ask(client: CephClient, osds: Sequence[int], most: int = 0) -> Answer:
-    """Ask whether all of `osds` may be stopped together; with `most`, which others besides."""
+    """Ask Ceph whether all of `osds` may be stopped together.
+
+    Ceph may add other OSDs that can be stopped with them, up to `most` OSDs in total.
+    """
     more: dict[str, Any] = {"max": most} if most > 1 else {}
     try:
         found = client.command(_COMMAND, target="mgr", ids=[str(osd) for osd in osds], **more)
@@ -79,7 +89,7 @@ def _refusal(error: CephError) -> str:
 
 
 def answer(asked: Sequence[int], found: object) -> Answer:
-    """Read an answer that came without an error."""
+    """Read Ceph's answer to the question whether the OSDs `asked` may be stopped."""
     if not isinstance(found, dict):
         return Answer(asked[0], ok=False, reason=_NOT_UNDERSTOOD)
     listed = found.get("osds")

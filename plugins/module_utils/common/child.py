@@ -1,8 +1,8 @@
-"""Work that may hang, done in a forked process that can be left behind.
+"""Runs work that may hang. The work is done in a child process, which can be killed.
 
-A thread stuck inside librados, or in an uninterruptible read of a broken disk, keeps its whole
-process (and Ansible's connection) alive. A child can be killed, and when even that does not help,
-it can be forgotten: it holds none of the parent's streams.
+If a thread is stuck inside librados or reads a broken disk, its whole process cannot end, and
+Ansible's connection stays open. A child process can be killed. If even that fails, the parent can
+go on without the child, because the child does not hold the parent's streams.
 """
 
 from __future__ import annotations
@@ -34,11 +34,11 @@ _ENVIRONMENT = {
 
 
 class ChildGoneError(Exception):
-    """The other side ended without an answer."""
+    """The other process ended without an answer."""
 
 
 class Channel:
-    """Whole Python values over one end of a socket pair."""
+    """Sends and receives Python values over one end of a socket pair."""
 
     def __init__(self, end: socket.socket) -> None:
         self.end = end
@@ -51,7 +51,7 @@ class Channel:
             raise ChildGoneError("the worker process ended") from error
 
     def receive(self, seconds: float | None = None) -> Any:  # noqa: ANN401 - whatever was sent
-        """Give the next value; TimeoutError when it does not come in time."""
+        """Wait for the next value and give it. Raise TimeoutError after `seconds`."""
         until = None if seconds is None else time.monotonic() + seconds
         (length,) = _LENGTH.unpack(self._exactly(_LENGTH.size, until))
         return pickle.loads(self._exactly(length, until))  # noqa: S301 - sent by our own fork
@@ -72,7 +72,11 @@ class Channel:
         self.end.close()
 
     def close_others(self) -> None:
-        """Drop every inherited descriptor, or a sibling would not see its parent go."""
+        """Close all inherited descriptors except this channel and the standard streams.
+
+        This runs in a child process. If the child kept them open, other child processes would not
+        notice the end of the parent.
+        """
         keep = {0, 1, 2, self.end.fileno()}
         for descriptor in {int(name) for name in os.listdir("/proc/self/fd")} - keep:  # noqa: PTH208
             with contextlib.suppress(OSError):
@@ -80,7 +84,7 @@ class Channel:
 
 
 class Child:
-    """A forked process that runs `work(channel)`; `channel` is the parent's end."""
+    """A child process that runs `work(channel)`. The parent talks to it through `self.channel`."""
 
     def __init__(self, work: Callable[[Channel], None]) -> None:
         ours, theirs = socket.socketpair()
@@ -92,7 +96,7 @@ class Child:
         self.channel = Channel(ours)
 
     def stop(self) -> None:
-        """Kill it, and wait only as long as a process that can die needs to die."""
+        """Kill the process and wait briefly for its end. If it does not end, go on without it."""
         self.channel.close()
         with contextlib.suppress(ProcessLookupError):
             os.kill(self.pid, signal.SIGKILL)
@@ -103,7 +107,10 @@ class Child:
 
 
 def _become(work: Callable[[Channel], None], channel: Channel) -> None:
-    """Be the child, to the end: nothing may return into the parent's code."""
+    """Run `work` in the new child process, and then end this process.
+
+    The function never returns. Otherwise the child would continue with the parent's code.
+    """
     try:
         null = os.open(os.devnull, os.O_RDWR)
         for stream in (0, 1, 2):
@@ -116,7 +123,10 @@ def _become(work: Callable[[Channel], None], channel: Channel) -> None:
 
 
 def call(function: Callable[[], Any], seconds: float) -> Any:  # noqa: ANN401 - what it gives
-    """Give `function()`, raising what it raises, or TimeoutError."""
+    """Run `function` in a child process. Give its result or raise its exception.
+
+    Raise TimeoutError if the function takes longer than `seconds`.
+    """
     answer = each([""], lambda _item: function(), seconds)[""]
     if isinstance(answer, Exception):
         raise answer
@@ -124,27 +134,32 @@ def call(function: Callable[[], Any], seconds: float) -> Any:  # noqa: ANN401 - 
 
 
 def output(command: Sequence[str], seconds: float) -> tuple[int, str, str]:
-    """Run a command that may hang; give its exit code, output and errors as clean text."""
+    """Run a command that may hang. Give its exit code, its output and its error output."""
     return call(lambda: run(command), seconds)  # type: ignore[no-any-return]
 
 
 def run(command: Sequence[str]) -> tuple[int, str, str]:
-    """Run a command without a limit: for work that is inside of a child already."""
+    """Run a command without a time limit.
+
+    Use this function only inside a child process, which has its own time limit.
+    """
     done = subprocess.run(command, check=False, capture_output=True, env=_ENVIRONMENT)
     return done.returncode, text(done.stdout), text(done.stderr)
 
 
 def text(raw: bytes) -> str:
-    """Bytes of unknown make as text that any encoder accepts."""
+    """Turn UTF-8 bytes into text. A byte that is not valid becomes an escape sequence."""
     return raw.decode("utf-8", "backslashreplace")
 
 
 def each(
     items: Iterable[str], function: Callable[[str], Any], seconds: float, at_once: int = 1
 ) -> dict[str, Any]:
-    """Map every item to `function(item)`, or to its exception: TimeoutError after `seconds`.
+    """Run `function` for every item in child processes, and map each item to its result.
 
-    So many children as `at_once` do it as long as none is slow; each slow item costs one more.
+    If `function` fails, the result is its exception. If it takes longer than `seconds`, the result
+    is a TimeoutError. `at_once` child processes share the work. For each slow item, one more child
+    process is started.
     """
     return _Pool(items, function, seconds, at_once).run()
 

@@ -1,15 +1,15 @@
-"""Names of daemons by their place, as Rook counts: a ... z, aa, ab ..."""
+"""Names daemons with letters, as Rook does: a to z, then aa, ab and so on."""
 
 from __future__ import annotations
 
 NO_PLACE = -1
-"""What a name that is not made of letters has."""
+"""The position of a name that is not made of letters."""
 
 _LETTERS = "abcdefghijklmnopqrstuvwxyz"
 
 
 def letter(index: int) -> str:
-    """Give the name at a place: 0 is a, 25 is z, 26 is aa."""
+    """Give the name at a position: 0 is a, 25 is z, 26 is aa."""
     name = ""
     index += 1
     while index > 0:
@@ -19,7 +19,7 @@ def letter(index: int) -> str:
 
 
 def place(name: str) -> int:
-    """Give the place of a name, and `NO_PLACE` for one that nobody here gives."""
+    """Give the position of a name; `NO_PLACE` if it has other characters than a to z."""
     found = 0
     for one in name:
         if one not in _LETTERS:

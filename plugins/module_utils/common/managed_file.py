@@ -1,4 +1,7 @@
-"""Files that a module owns as a whole: compared, written in one rename, and shown without keys."""
+"""Reads, compares and writes files that a module manages as a whole.
+
+A file is replaced in one step. Diffs hide the keys in a file.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +15,11 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import ceph_conf, redact
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import redact
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import (
+    ceph_conf,
+    conf_record,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping
@@ -21,18 +28,23 @@ if TYPE_CHECKING:
 
 
 class HostError(Exception):
-    """The host is not as it must be, or refuses a change: the text says what to do."""
+    """The host is not ready, or it refuses a change. The text says what to do."""
 
 
 @dataclass(frozen=True)
 class ManagedFile:
-    """Mode and owner are as given; `keep` leaves those of an existing file as they are."""
+    """A file as it should be on the host.
+
+    If `keep` is true and the file exists, it keeps its present mode and owner. `note` is a record
+    of the file's former content. The record is written before the file itself.
+    """
 
     path: str
     content: str = field(repr=False)
     mode: int = 0o644
     owner: str = "root"
     keep: bool = False
+    note: ManagedFile | None = None
 
     @property
     def sha256(self) -> str:
@@ -40,7 +52,7 @@ class ManagedFile:
 
 
 def read(path: str) -> str:
-    """Give the file's text, "" when it is missing."""
+    """Give the file's text, or "" if the file is missing."""
     try:
         return Path(path).read_text(encoding="utf-8", errors="surrogateescape")
     except FileNotFoundError:
@@ -48,12 +60,17 @@ def read(path: str) -> str:
 
 
 def difference(files: Iterable[ManagedFile]) -> list[ManagedFile]:
-    """Choose the files whose text, mode or owner is not as wanted."""
+    """Choose the files that must be written.
+
+    On the host they are missing, or have another text, mode or owner.
+    """
     return [file for file in files if not _is_same(file)]
 
 
 def write(file: ManagedFile) -> None:
-    """Replace the file at once: a reader, or a power cut, sees the old text or the new."""
+    """Replace the file in one step: after a power cut it has either the old text or the new one."""
+    if file.note:
+        write(file.note)
     target = Path(file.path)
     target.parent.mkdir(parents=True, exist_ok=True)
     descriptor, name = tempfile.mkstemp(dir=target.parent, prefix=f".{target.name}.")
@@ -73,7 +90,7 @@ def write(file: ManagedFile) -> None:
 
 
 def make_folder(path: str, owner: str, mode: int) -> None:
-    """Make the folder if it is missing; an existing one is its owner's affair."""
+    """Make the folder if it is missing. An existing one keeps its mode and owner."""
     if Path(path).is_dir():
         return
     Path(path).mkdir(parents=True, exist_ok=True)
@@ -82,7 +99,7 @@ def make_folder(path: str, owner: str, mode: int) -> None:
 
 
 def diff(files: Iterable[ManagedFile]) -> list[dict[str, str]]:
-    """Describe what writing these files would change, without any key or other secret."""
+    """Describe how these files would change. Keys and other secrets are hidden."""
     return [
         {
             "before_header": file.path,
@@ -95,7 +112,10 @@ def diff(files: Iterable[ManagedFile]) -> list[dict[str, str]]:
 
 
 def ids(owner: str) -> tuple[int, int]:
-    """Give the user's and the group's number; Ceph's packages make the user `ceph`."""
+    """Give the numbers of the user `owner` and of the group with the same name.
+
+    Raise HostError if this user does not exist. Ceph's packages make the user `ceph`.
+    """
     try:
         return pwd.getpwnam(owner).pw_uid, grp.getgrnam(owner).gr_gid
     except KeyError:
@@ -105,10 +125,10 @@ def ids(owner: str) -> tuple[int, int]:
 def conf_file(
     path: str, settings: Mapping[str, Any], defaults: Mapping[str, Any] | None = None
 ) -> ManagedFile:
-    """Give ceph.conf with these settings in it and all other lines as they are.
+    """Give ceph.conf with these settings. All other lines stay as they are.
 
-    A setting without a value was not given: its line, if there is one, is its owner's. So is the
-    line of an option that has a default.
+    A setting with an empty value changes nothing. `defaults` are written only if the file lacks
+    them.
     """
     text = read(path)
     there = ceph_conf.parse(text)
@@ -121,11 +141,13 @@ def conf_file(
         }
         for section, options in _given(defaults or {}).items()
     }
-    return ManagedFile(path, ceph_conf.edit(wanted, lacking), keep=True)
+    content = ceph_conf.edit(wanted, lacking)
+    note = ManagedFile(conf_record.PATH, conf_record.noted(text, content))
+    return ManagedFile(path, content, keep=True, note=None if content == text else note)
 
 
 def finish(module: AnsibleModule, reconciled: Callable[[AnsibleModule], dict[str, Any]]) -> None:
-    """End the module with what `reconciled` gives, or with what is wrong with the host."""
+    """Run `reconciled` and end the module with its result, or with the text of its HostError."""
     try:
         module.exit_json(**reconciled(module))
     except HostError as error:

@@ -1,4 +1,7 @@
-"""Ceph's programs: found or named with the package to install, always with a time limit."""
+"""Runs Ceph's programs with a time limit.
+
+If a program is missing, the error names the package that has it.
+"""
 
 from __future__ import annotations
 
@@ -8,23 +11,40 @@ import shutil
 import subprocess
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import redact
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import HostError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import redact
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
 
 _PATH = f"{os.environ.get('PATH', '')}:/usr/sbin:/usr/bin:/sbin:/bin"
 _PACKAGES = {
+    "ceph": "ceph-common",
+    "crushtool": "ceph-base",
     "monmaptool": "ceph-base",
+    "rados": "ceph-common",
+    "rbd": "ceph-common",
     "ceph-bluestore-tool": "ceph-osd",
     "ceph-authtool": "ceph-common",
+    "ceph-crash": "ceph-base",
+    "ceph-volume": "ceph-volume (until Ceph 16 it is in ceph-osd)",
+    "lvs": "lvm2",
+    "pvs": "lvm2",
+    "systemctl": "systemd",
+    "udevadm": "udev (systemd-udev on Red Hat and its relatives)",
+    "umount": "mount (util-linux on Red Hat and its relatives)",
+    "wipefs": "util-linux",
 }
 _SHOWN_LINES = 12
 
 
 class ProgramError(HostError):
-    """A program that failed; `output` is all that it wrote, for the caller alone."""
+    """A program failed.
+
+    `output` is everything that the program printed. It may contain keys, so users must not see it.
+    """
 
     def __init__(self, message: str, output: str) -> None:
         super().__init__(message)
@@ -32,7 +52,7 @@ class ProgramError(HostError):
 
 
 def require(programs: Iterable[str]) -> None:
-    """Refuse a host that lacks a program, in one message for all of them."""
+    """Raise HostError if any of these programs is missing. It names every missing program."""
     missing = [name for name in programs if not shutil.which(name, path=_PATH)]
     if missing:
         packages = sorted({_PACKAGES.get(name, name) for name in missing})
@@ -47,7 +67,10 @@ def run(
     seconds: float,
     environment: Mapping[str, str] | None = None,
 ) -> str:
-    """Run a program to its end; a failure carries the program's own last words, without keys."""
+    """Run a program and give its output.
+
+    If the program fails, the error has the last lines that it printed, without keys.
+    """
     name = argv[0]
     require([name])
     try:
@@ -57,7 +80,7 @@ def run(
             capture_output=True,
             stdin=subprocess.DEVNULL,
             timeout=seconds,
-            env=surroundings(environment or {}),
+            env=environment_with(environment or {}),
         )
     except subprocess.TimeoutExpired:
         raise HostError(f"{shlex.join(argv)}: not finished after {seconds:g} s") from None
@@ -68,8 +91,12 @@ def run(
     return out
 
 
-def surroundings(environment: Mapping[str, str]) -> dict[str, str]:
-    """Give the environment in which programs run here."""
+def environment_with(environment: Mapping[str, str]) -> dict[str, str]:
+    """Give the environment for a program: this process's own variables and those in `environment`.
+
+    PATH and the language are always the same, so that programs are found and their output can be
+    read.
+    """
     return {**os.environ, "PATH": _PATH, "LC_ALL": "C.UTF-8", **environment}
 
 

@@ -1,4 +1,4 @@
-"""The record of what was set up for a daemon here, and what changed since behind its back."""
+"""Reads our records of how daemons were set up on this host, and finds what has changed since."""
 
 from __future__ import annotations
 
@@ -8,16 +8,27 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+
 FOLDER = Path("/var/lib/ceph-orchestrator")
+SYS = Path("/sys/class/block")
+_PREPARES_OSD, _HAS_TIMEOUT = b"\nExecStartPre=", b"\nTimeoutStartSec="
+_TIMEOUT_TOO_SHORT = "gives the start of an OSD 90 s, and opening volumes can take longer"
 
 
 @dataclass(frozen=True)
 class Record:
-    """`text` is the opaque hash of the description that was applied; empty: never by us."""
+    """What we recorded when we set up a daemon or a service.
+
+    `text` is the hash of its description, or "" if we never set it up. `files` maps the files that
+    we wrote to their digests. `damage` says why the record cannot be read. `was_on` says whether a
+    packaged service was on before we set it up. None means that this is unknown.
+    """
 
     text: str = ""
     files: dict[str, str] = field(default_factory=dict)
     damage: str = ""
+    was_on: bool | None = None
 
     def drifted(self) -> list[str]:
         found = [f"{path}: {state}" for path, state in _states(self.files) if state]
@@ -29,9 +40,9 @@ def path_of(kind: str, daemon_id: str) -> Path:
 
 
 def identities() -> set[tuple[str, str]]:
-    """List type and id of every record."""
+    """List the type and id of every daemon that has a record."""
     found = {path.name[: -len(".json")].partition(".")[::2] for path in FOLDER.glob("*.*.json")}
-    return {(kind, daemon_id) for kind, daemon_id in found if kind in ("mon", "mgr", "osd")}
+    return {(kind, daemon_id) for kind, daemon_id in found if kind in daemon_types.TYPES}
 
 
 def read(kind: str, daemon_id: str) -> Record:
@@ -46,9 +57,14 @@ def read(kind: str, daemon_id: str) -> Record:
 
 def _parsed(document: Any) -> Record:  # noqa: ANN401 - JSON
     if not isinstance(document, dict) or not isinstance(document.get("files", {}), dict):
-        raise ValueError("not a record")  # noqa: TRY004 - damaged content, as broken JSON is
+        raise ValueError("not a record")  # noqa: TRY004 - the content is damaged, like broken JSON
     files = {str(path): str(digest) for path, digest in document.get("files", {}).items()}
-    return Record(text=str(document.get("record") or ""), files=files)
+    was_on = document.get("was_on")
+    return Record(
+        text=str(document.get("record") or ""),
+        files=files,
+        was_on=was_on if isinstance(was_on, bool) else None,
+    )
 
 
 def _states(files: dict[str, str]) -> list[tuple[str, str]]:
@@ -62,4 +78,17 @@ def _state(path: Path, digest: str) -> str:
         return "missing"
     except OSError as error:
         return f"unreadable ({error.strerror})"
-    return "" if hashlib.sha256(content).hexdigest() == digest else "changed"
+    if hashlib.sha256(content).hexdigest() != digest:
+        return "changed"
+    return _TIMEOUT_TOO_SHORT if _needs_timeout(content) else ""
+
+
+def _needs_timeout(content: bytes) -> bool:
+    """Say whether an OSD's drop-in file for systemd lacks a timeout that it needs.
+
+    If the host has logical volumes, the OSD needs a longer start timeout, because opening them can
+    take long.
+    """
+    if _PREPARES_OSD not in content or _HAS_TIMEOUT in content:
+        return False
+    return any(mark.read_text().startswith("LVM-") for mark in SYS.glob("*/dm/uuid"))

@@ -1,4 +1,4 @@
-"""Reads and edits ceph.conf: all lines that were not asked for stay as their owner wrote them."""
+"""Reads and edits ceph.conf. Lines that need no change stay exactly as they are."""
 
 from __future__ import annotations
 
@@ -14,7 +14,10 @@ _COMMENT = re.compile(r"(?<!\\)\s*[#;].*$")
 
 
 class Entry(NamedTuple):
-    """One logical line: physical lines joined by a closing backslash."""
+    """One option, heading or other line of ceph.conf.
+
+    If a line ends with a backslash, the next line belongs to the same entry.
+    """
 
     text: str
     section: str
@@ -23,12 +26,15 @@ class Entry(NamedTuple):
 
 
 def option_name(name: str) -> str:
-    """`mon host`, `mon-host` and `mon_host` are one option to Ceph."""
+    """Give the option's normal name: `mon host`, `mon-host` and `mon_host` are the same to Ceph."""
     return re.sub(r"[\s_-]+", "_", name.strip()).lower()
 
 
 def parse(text: str) -> dict[str, dict[str, str]]:
-    """Give section → option → value; the last of several wins, as in Ceph."""
+    """Map each section to its options and their values.
+
+    If an option is set several times, the last value counts.
+    """
     sections: dict[str, dict[str, str]] = {}
     for entry in _entries(text):
         if entry.section:
@@ -39,7 +45,7 @@ def parse(text: str) -> dict[str, dict[str, str]]:
 
 
 def edit(text: str, settings: Mapping[str, Mapping[str, str | None]]) -> str:
-    """Set options (None removes one) and leave everything else byte for byte."""
+    """Set options, or remove those whose value is None. All other text stays exactly as it is."""
     wanted = {
         section: {option_name(name): value for name, value in options.items()}
         for section, options in settings.items()
@@ -58,20 +64,43 @@ def edit(text: str, settings: Mapping[str, Mapping[str, str | None]]) -> str:
 
 
 def without(text: str, settings: Mapping[str, Iterable[str]]) -> str:
-    """Remove these options of these sections, and the head of one that has nothing else left."""
-    shorter = edit(text, {name: dict.fromkeys(options) for name, options in settings.items()})
+    """Remove options from sections, and also a section's heading if nothing else is left in it."""
+    return with_lines(text, {name: dict.fromkeys(options) for name, options in settings.items()})
+
+
+def lines(text: str) -> dict[tuple[str, str], str]:
+    """Map each section and option to the line that sets the option."""
+    return {(entry.section, entry.name): entry.text for entry in _entries(text) if entry.name}
+
+
+def with_lines(text: str, settings: Mapping[str, Mapping[str, str | None]]) -> str:
+    """Replace the lines that set these options. If the new line is None, remove the old one.
+
+    Sections that become empty are removed too.
+    """
+    wanted = {
+        (section, option_name(name)): line or ""
+        for section, options in settings.items()
+        for name, line in options.items()
+    }
+    shorter = "".join(
+        wanted.get((entry.section, entry.name), entry.text) for entry in _entries(text)
+    )
     if shorter == text:
         return text
     held = {entry.section for entry in _entries(shorter) if _says_something(entry)}
-    return "".join(
+    left = [
         entry.text
         for entry in _entries(shorter)
         if entry.section not in settings or entry.section in held
-    )
+    ]
+    if left and not left[-1].strip() and text.splitlines()[-1].strip():
+        left.pop()  # the blank line before a removed section
+    return "".join(left)
 
 
 def says_something(text: str) -> bool:
-    """Say whether there is more than heads of sections and blank lines."""
+    """Say whether the text has more than headings of sections and blank lines."""
     return any(_says_something(entry) for entry in _entries(text))
 
 

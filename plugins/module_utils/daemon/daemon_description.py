@@ -1,4 +1,7 @@
-"""A daemon as the roles describe it, and what systemd needs to have for it: pure."""
+"""The description that a role gives of a daemon, and the files that systemd needs for the daemon.
+
+The functions are pure: they read and write no file.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +11,10 @@ from dataclasses import dataclass
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import ManagedFile
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    ManagedFile,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -19,7 +25,13 @@ LIMITS = {
     "memory_limit": {"type": "int", "default": 0},
     "cpu_limit": {"type": "int", "default": 0},
 }
-"""What modules take for `limits`."""
+"""The arguments of modules that set memory and CPU limits. The function `limits` reads them."""
+
+PATIENCE = "TimeoutStartSec=10000"
+"""The longest time that a start may take. Ceph's own units for logical volumes use the same value.
+
+With many disks, systemd's default of 90 s is too short.
+"""
 
 _DROP_IN = """\
 # Written by the role ceph_orchestrator.ceph.daemon: what is changed here by hand is undone.
@@ -34,10 +46,11 @@ StartLimitBurst=100
 
 @dataclass(frozen=True)
 class Step:
-    """A command; it is due as long as the path that it `creates` is missing.
+    """A command that makes the path `creates`. It runs only if this path is missing.
 
-    With `staging` the command writes into that folder, whose entries are then moved beside it, the
-    one that the step `creates` last: a step that was cut off is due again.
+    If `staging` is given, the command writes into this folder. The new files are then moved to the
+    parent folder, and `creates` is moved last. If the step is interrupted, `creates` is therefore
+    still missing, and the step runs again.
     """
 
     argv: tuple[str, ...]
@@ -47,7 +60,10 @@ class Step:
 
 @dataclass(frozen=True)
 class Daemon:
-    """What a role says of one daemon; nothing in it knows the supervisor."""
+    """A role's description of one daemon.
+
+    Roles need not know whether systemd or Kubernetes runs the daemon.
+    """
 
     type: str
     id: str
@@ -70,12 +86,16 @@ class Daemon:
         return f"{self.type}.{self.id}"
 
     @property
+    def entity(self) -> str:
+        return daemon_types.of(self.type).entity(self.id)
+
+    @property
     def unit(self) -> str:
-        return f"ceph-{self.type}@{self.id}.service"
+        return daemon_types.of(self.type).unit(self.id)
 
     @property
     def target(self) -> str:
-        return f"ceph-{self.type}.target"
+        return daemon_types.of(self.type).target
 
     @property
     def record_path(self) -> str:
@@ -83,7 +103,7 @@ class Daemon:
 
     @property
     def process(self) -> str:
-        """Give a hash of all that only a restart brings into the running process."""
+        """Give a hash of all settings that take effect only after a restart."""
         more = (self.restart_on,) if self.restart_on else ()
         return hashlib.sha256(repr((*self.environment, *more)).encode()).hexdigest()
 
@@ -94,13 +114,13 @@ class Daemon:
         lines = [f'Environment="{quoted(f"{name}={value}")}"' for name, value in self.environment]
         lines += limits(dict(self.resources))
         if self.before_start:
-            # The package's own check fails while the data that these put there is missing.
-            lines += ["ExecStartPre=", *(_exec(step.argv) for step in self.before_start)]
+            # The package's own check would fail, because only these commands make the data.
+            lines += [PATIENCE, "ExecStartPre=", *(_exec(step.argv) for step in self.before_start)]
         path = f"{_UNITS}/{self.unit}.d/orchestrator.conf"
         return ManagedFile(path, _DROP_IN + "".join(f"{line}\n" for line in lines))
 
     def record_file(self) -> ManagedFile:
-        """Give the note by which a later look tells what was set up here."""
+        """Give the file that records this description, so that later runs know what was set up."""
         content = {
             "record": self.record,
             "process": self.process,
@@ -113,9 +133,10 @@ class Daemon:
 
 
 def limits(resources: Mapping[str, str]) -> list[str]:
-    """Give systemd's settings for what a daemon may use: bytes, and thousandths of a CPU.
+    """Give systemd's settings that limit the memory and the CPU of a daemon.
 
-    They hold for the running process as soon as systemd has read them: no restart is needed.
+    `memory_limit` is in bytes, and `cpu_limit` is in thousandths of a CPU. The limits apply to the
+    running process as soon as systemd has read them, without a restart.
     """
     memory, cpu = int(resources.get("memory_limit", 0)), int(resources.get("cpu_limit", 0))
     return [
@@ -125,12 +146,12 @@ def limits(resources: Mapping[str, str]) -> list[str]:
 
 
 def parse(entry: Mapping[str, Any], files: Sequence[ManagedFile] = ()) -> Daemon:
-    """Read one description as the module was given it; `files` are common to all of them."""
+    """Read a daemon's description from the module's arguments. All daemons share `files`."""
     return Daemon(
         type=entry["type"],
         id=entry["id"],
         record=entry["record"],
-        program=entry["program"] or f"ceph-{entry['type']}",
+        program=entry["program"] or daemon_types.of(entry["type"]).program,
         data_dir=entry["data_dir"],
         owner=entry["owner"],
         init=tuple(_step(step) for step in entry["init"]),
@@ -156,13 +177,16 @@ def _step(step: Mapping[str, Any]) -> Step:
 
 
 def pairs(values: Any) -> tuple[tuple[str, str], ...]:  # noqa: ANN401 - what a record held
-    """Sort names and values; what is no mapping has none."""
+    """Turn a mapping into sorted pairs of a name and a value.
+
+    If `values` is not a mapping, the result is empty.
+    """
     entries = values.items() if isinstance(values, dict) else ()
     return tuple(sorted((str(name), str(value)) for name, value in entries))
 
 
 def _exec(argv: tuple[str, ...]) -> str:
-    # In a command, unlike in a value, systemd replaces what follows a dollar.
+    # In commands systemd replaces variables after a dollar sign, in values it does not.
     return "ExecStartPre=" + " ".join('"' + quoted(word).replace("$", "$$") + '"' for word in argv)
 
 

@@ -1,4 +1,4 @@
-"""From descriptions of daemons to running units: look, compare (pure), bring about."""
+"""Sets up daemons as systemd units: looks at the host, compares, and makes the changes."""
 
 from __future__ import annotations
 
@@ -9,17 +9,20 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    cluster,
-    daemon,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    daemon_types,
     managed_file,
     program,
-    systemd,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
     ManagedFile,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
+    daemon_description,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -31,7 +34,7 @@ _ROOT_TARGET = "ceph.target"
 
 @dataclass(frozen=True)
 class Conf:
-    """Settings for ceph.conf by section; `defaults` count only where the file says nothing."""
+    """Settings for ceph.conf by section. `defaults` are used only if the file lacks the option."""
 
     settings: Mapping[str, Any]
     defaults: Mapping[str, Any] = field(default_factory=dict)
@@ -39,24 +42,25 @@ class Conf:
 
 @dataclass(frozen=True)
 class State:
-    """What the host has."""
-
-    units: Mapping[str, systemd.Unit]
-    files: Sequence[ManagedFile]  # those that differ from the wanted ones
+    units: Mapping[str, systemctl.Unit]
+    files: Sequence[ManagedFile]  # only those that must be written
     records: Sequence[ManagedFile]
-    processes: Mapping[str, str]  # of each daemon's record
-    missing: frozenset[str]  # paths that are not there
+    processes: Mapping[str, str]  # the hash in each daemon's record
+    missing: frozenset[str]  # paths that don't exist
 
 
 @dataclass
 class Changes:
-    """What has to be done, in the order of the fields."""
+    """The changes to make on the host. They are made in the order of the fields."""
 
     files: list[ManagedFile] = field(default_factory=list)
-    folders: list[daemon.Daemon] = field(default_factory=list)
-    steps: list[tuple[daemon.Daemon, daemon.Step]] = field(default_factory=list)
+    folders: list[daemon_description.Daemon] = field(default_factory=list)
+    steps: list[tuple[daemon_description.Daemon, daemon_description.Step]] = field(
+        default_factory=list
+    )
     reload: bool = False
     enable: list[str] = field(default_factory=list)
+    disable: list[str] = field(default_factory=list)
     reset: list[str] = field(default_factory=list)
     start: list[str] = field(default_factory=list)
     restart: list[str] = field(default_factory=list)
@@ -68,19 +72,20 @@ class Changes:
             *(f"make {one.data_dir}" for one in self.folders),
             *(f"make {step.creates}" for _one, step in self.steps),
             *(f"enable {unit}" for unit in self.enable),
+            *(f"disable {unit}" for unit in self.disable),
             *(f"start {unit}" for unit in self.start),
             *(f"restart {unit}" for unit in self.restart),
             *(f"write {file.path}" for file in self.records),
         ]
 
 
-def observe(conf: Conf, daemons: Sequence[daemon.Daemon]) -> State:
+def observe(conf: Conf, daemons: Sequence[daemon_description.Daemon]) -> State:
     wanted = {file.path: file for one in daemons for file in one.owned_files()}
     steps = [step for one in daemons for step in (*one.init, *one.before_start)]
     paths = [one.data_dir for one in daemons] + [step.creates for step in steps]
     names = [one.unit for one in daemons] + sorted({one.target for one in daemons})
     return State(
-        units=systemd.show([*names, _ROOT_TARGET] if names else []),
+        units=systemctl.show([*names, _ROOT_TARGET] if names else []),
         files=managed_file.difference([_conf(conf, daemons), *wanted.values()]),
         records=managed_file.difference([one.record_file() for one in daemons]),
         processes={one.name: _recorded_process(one) for one in daemons},
@@ -88,19 +93,19 @@ def observe(conf: Conf, daemons: Sequence[daemon.Daemon]) -> State:
     )
 
 
-def _conf(conf: Conf, daemons: Sequence[daemon.Daemon]) -> ManagedFile:
+def _conf(conf: Conf, daemons: Sequence[daemon_description.Daemon]) -> ManagedFile:
     settings = {section: dict(options or {}) for section, options in conf.settings.items()}
     for one in daemons:
         if one.settings:
-            settings.setdefault(one.name, {}).update(one.settings)
+            settings.setdefault(one.entity, {}).update(one.settings)
     return managed_file.conf_file(cluster.CONF, settings, conf.defaults)
 
 
-def _recorded_process(one: daemon.Daemon) -> str:
+def _recorded_process(one: daemon_description.Daemon) -> str:
     return str(_recorded(one).get("process", ""))
 
 
-def _recorded(one: daemon.Daemon) -> dict[str, Any]:
+def _recorded(one: daemon_description.Daemon) -> dict[str, Any]:
     try:
         found = json.loads(managed_file.read(one.record_path))
     except ValueError:
@@ -108,40 +113,48 @@ def _recorded(one: daemon.Daemon) -> dict[str, Any]:
     return found if isinstance(found, dict) else {}
 
 
-def waiting(daemons: Sequence[daemon.Daemon]) -> list[daemon.Daemon]:
-    """Give those that run, would have to be started again, and may not be now.
+def waiting(daemons: Sequence[daemon_description.Daemon]) -> list[daemon_description.Daemon]:
+    """Give the daemons that need a restart but must not be restarted now.
 
-    Nothing of them is touched, their record least of all: it is what tells that they wait.
+    These daemons are not changed at all. They keep their old record, so that later runs see that
+    they still need the restart.
     """
     doubtful = [
         one
         for one in daemons
         if not one.restart and _recorded_process(one) not in ("", one.process)
     ]
-    units = systemd.show([one.unit for one in doubtful])
+    units = systemctl.show([one.unit for one in doubtful])
     return [one for one in doubtful if units[one.unit].running]
 
 
-def keeping_record(one: daemon.Daemon) -> daemon.Daemon:
-    """Take over what is noted with the record when none is given: by hand nothing is taken away.
+def keeping_record(one: daemon_description.Daemon) -> daemon_description.Daemon:
+    """Keep the orchestrator's settings for a daemon when a person runs the role by hand.
 
-    What is given all the same counts. The record stands for something else then, so it is dropped,
-    and whoever wrote it sees that.
+    Such a run gives no record. The daemon then keeps its present settings, except those for which
+    the run gives a value. If no setting changes, the daemon also keeps its record. Otherwise its
+    record becomes empty, so that the orchestrator notices the change.
     """
     found = _recorded(one)
     if one.record or not found.get("record"):
         return one
     known = {
         "restart_on": str(found.get("restart_on", "")),
-        "environment": daemon.pairs(found.get("environment")),
-        "resources": daemon.pairs(found.get("resources")),
+        "environment": daemon_description.pairs(found.get("environment")),
+        "resources": daemon_description.pairs(found.get("resources")),
     }
     given = {name: getattr(one, name) for name in known if getattr(one, name)}
     record = str(found["record"]) if given.items() <= known.items() else ""
     return replace(one, record=record, **{**known, **given})
 
 
-def difference(state: State, daemons: Sequence[daemon.Daemon]) -> Changes:
+def difference(
+    state: State, daemons: Sequence[daemon_description.Daemon], *, enabled: bool = True
+) -> Changes:
+    """Compare the host with the descriptions, and give the changes that are needed.
+
+    If `enabled` is false, the daemons run only until the next reboot.
+    """
     changes = Changes(files=list(state.files), records=list(state.records))
     drop_ins = {one.drop_in().path for one in daemons}
     changes.reload = any(file.path in drop_ins for file in state.files) or any(
@@ -149,20 +162,20 @@ def difference(state: State, daemons: Sequence[daemon.Daemon]) -> Changes:
     )
     for one in daemons:
         _add(changes, state, one)
+        if state.units[one.unit].enabled != enabled:
+            (changes.enable if enabled else changes.disable).append(one.unit)
     targets = [*sorted({one.target for one in daemons}), _ROOT_TARGET] if daemons else []
     changes.enable += [name for name in targets if not state.units[name].enabled]
     return changes
 
 
-def _add(changes: Changes, state: State, one: daemon.Daemon) -> None:
+def _add(changes: Changes, state: State, one: daemon_description.Daemon) -> None:
     unit = state.units[one.unit]
     if one.data_dir in state.missing:
         changes.folders.append(one)
-    # The supervisor itself runs the other ones when it starts the daemon.
+    # systemd runs `before_start` itself when it starts the daemon.
     due = (*one.init, *one.before_start) if unit.running else one.init
     changes.steps += [(one, step) for step in due if step.creates in state.missing]
-    if not unit.enabled:
-        changes.enable.append(one.unit)
     if unit.active == "failed":
         changes.reset.append(one.unit)
     if not unit.running:
@@ -171,7 +184,7 @@ def _add(changes: Changes, state: State, one: daemon.Daemon) -> None:
         changes.restart.append(one.unit)
 
 
-def apply(changes: Changes, daemons: Sequence[daemon.Daemon], seconds: float) -> None:
+def apply(changes: Changes, daemons: Sequence[daemon_description.Daemon], seconds: float) -> None:
     for file in changes.files:
         managed_file.write(file)
     for one in changes.folders:
@@ -186,7 +199,7 @@ def apply(changes: Changes, daemons: Sequence[daemon.Daemon], seconds: float) ->
         managed_file.write(file)
 
 
-def _run(one: daemon.Daemon, step: daemon.Step) -> None:
+def _run(one: daemon_description.Daemon, step: daemon_description.Step) -> None:
     if not step.staging:
         program.run(step.argv, _INIT_SECONDS)
         return
@@ -201,7 +214,7 @@ def _run(one: daemon.Daemon, step: daemon.Step) -> None:
     Path(step.staging).rmdir()
 
 
-def _is_last(path: Path, step: daemon.Step) -> bool:
+def _is_last(path: Path, step: daemon_description.Step) -> bool:
     return path.name == Path(step.creates).name
 
 
@@ -213,27 +226,47 @@ def _chown(folder: str, owner: str) -> None:
 
 def _supervise(changes: Changes) -> None:
     if changes.enable:
-        systemd.tell("enable", changes.enable)  # it reloads the units as well
+        _enable(changes.enable)  # it reloads the units as well
     elif changes.reload:
-        systemd.tell("daemon-reload")
-    systemd.tell("reset-failed", changes.reset)
-    systemd.tell("start", changes.start, "--no-block")
-    systemd.tell("restart", changes.restart, "--no-block")
+        systemctl.tell("daemon-reload")
+    systemctl.tell("disable", changes.disable)
+    systemctl.tell("reset-failed", changes.reset)
+    systemctl.tell("start", changes.start, "--no-block")
+    systemctl.tell("restart", changes.restart, "--no-block")
+
+
+def _enable(units: Sequence[str]) -> None:
+    """Let these units start when the host starts.
+
+    `systemctl enable` refuses units that have an alias. For these, `systemctl add-wants` makes the
+    same link.
+    """
+    found = {unit: daemon_types.of_unit(unit) for unit in units}
+    kinds = {unit: daemon_types.of(one[0]) for unit, one in found.items() if one}
+    aliased = [unit for unit, kind in kinds.items() if kind.aliased]
+    for target in sorted({kinds[unit].target for unit in aliased}):
+        systemctl.tell(
+            "add-wants", [unit for unit in aliased if kinds[unit].target == target], target
+        )
+    systemctl.tell("enable", [unit for unit in units if unit not in aliased])
 
 
 def _wait(units: Sequence[str], seconds: float) -> None:
-    idle = systemd.wait_running(units, seconds)
+    idle = systemctl.wait_running(units, seconds)
     if idle:
         raise HostError(
             "; ".join(
-                f"{name} does not run ({unit.active}, {unit.result}): {systemd.last_words(name)}"
+                f"{name} does not run ({unit.active}, {unit.result}): {systemctl.last_words(name)}"
                 for name, unit in idle.items()
             )
         )
 
 
-def check(state: State, daemons: Sequence[daemon.Daemon]) -> None:
-    """Refuse before anything is changed."""
+def check(state: State, daemons: Sequence[daemon_description.Daemon]) -> None:
+    """Raise HostError if a program or a unit is missing.
+
+    This is called before anything is changed.
+    """
     program.require(sorted({one.program for one in daemons}))
     missing = sorted({one.unit for one in daemons if not state.units[one.unit].loaded})
     if missing:

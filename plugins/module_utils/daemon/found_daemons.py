@@ -1,42 +1,53 @@
-"""The Ceph daemons of a host: the union of data directories, our records and systemd's units.
+"""Finds the Ceph daemons of a host in data directories, in our records and among systemd's units.
 
-Each of the three can be lost or left behind alone, and each alone is a reason to look closer.
+Each of these three sources may be incomplete or out of date. A daemon is listed if at least one
+source names it.
 """
 
 from __future__ import annotations
 
 import errno
 import re
-from dataclasses import asdict, dataclass
+import time
+from dataclasses import asdict, dataclass, field
 from datetime import datetime, timezone
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    monmap,
-    records,
-    units,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring, owned
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    daemon_types,
+    records,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import (
+    mon_reach,
+    monmap,
+    store_problem,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import unit_states
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
 DATA = Path("/var/lib/ceph")
 ASIDE_PREFIX = "removed-"
-"""How removal names a data directory that it puts aside: with its cluster and a number."""
-TYPES = ("mon", "mgr", "osd")
-_CLUSTER = "ceph"
+"""When a daemon is removed, its data directory may be kept under a new name.
+
+The new name begins with this text. The old name, the cluster's fsid and a number follow.
+"""
 _UNKNOWN = "unknown"
-_PUT_ASIDE = re.compile(
-    rf"{ASIDE_PREFIX}{_CLUSTER}-(.+?)(?:-([0-9a-f]{{8}}(?:-[0-9a-f]{{4,12}}){{4}}))?-\d+"
-)
+_PUT_ASIDE = re.compile(rf"{ASIDE_PREFIX}(.+?)(?:-([0-9a-f]{{8}}(?:-[0-9a-f]{{4,12}}){{4}}))?-\d+")
 _STOPPED = ("inactive", "failed", _UNKNOWN)
+_STARTING_SECONDS, _PAUSE = 20.0, 0.5
+_NOBODY_LISTENS = (errno.ENOENT, errno.ECONNREFUSED)
 
 
 @dataclass
 class Daemon:
-    """One entry of the module's `daemons`; the names are those of its RETURN."""
+    """A daemon in the result of the module ceph_host_info. The module documents the fields."""
 
     type: str
     id: str
@@ -60,43 +71,101 @@ class Mon(Daemon):
     monmap: tuple[dict[str, Any], ...] = ()
     running_seconds: float = -1.0
     monmap_age: float = -1.0
+    unreached: list[str] = field(default_factory=list)
+    problem: str = ""
+    store: str = ""
+
+
+@dataclass
+class Osd(Daemon):
+    key_digest: str = ""
+
+
+_MORE: dict[str, type[Daemon]] = {"mon": Mon, "osd": Osd}
+"""Entries for these types of daemons have additional fields."""
 
 
 def data_dir(kind: str, daemon_id: str) -> Path:
-    return DATA / kind / f"{_CLUSTER}-{daemon_id}"
+    known = daemon_types.of(kind)
+    return DATA / known.folder / known.data(daemon_id)
 
 
 def collect(errors: list[str]) -> tuple[list[Daemon], dict[str, monmap.MonView]]:
-    """List all daemons, and the views of the mons that run here."""
+    """List all daemons of this host. Also give what each running mon says about its cluster."""
     known = _with_data() | records.identities()
-    names = {units.name(*identity) for identity in known} | units.enabled_names()
+    names = {unit_states.name(*identity) for identity in known} | unit_states.enabled_names()
     try:
-        states: Mapping[str, units.Unit] | None = units.show(names)
-    except units.UnitsError as error:
+        states: Mapping[str, unit_states.Unit] | None = _show_after_start(names)
+    except unit_states.UnitsError as error:
         errors.append(str(error))
         states = None
     daemons = [_daemon(kind, daemon_id, states) for kind, daemon_id in _all(known, states)]
-    views = {mon.id: _look(mon, errors) for mon in daemons if isinstance(mon, Mon)}
+    idle = _idle(daemons, states)
+    views = {mon.id: _look(mon, idle, errors) for mon in daemons if isinstance(mon, Mon)}
     return daemons, {mon_id: view for mon_id, view in views.items() if view.state}
 
 
-def _with_data() -> set[tuple[str, str]]:
-    prefix = f"{_CLUSTER}-"
+def _show_after_start(names: set[str]) -> dict[str, unit_states.Unit]:
+    """Give the states of the units once no mon is in the middle of its start.
+
+    A mon with a damaged store fails some seconds after each start, and systemd starts it again and
+    again. Between two starts its store can be read, and the damage is found.
+    """
+    limit = time.monotonic() + _STARTING_SECONDS
+    states = unit_states.show(names)
+    while any(map(_is_starting, states.items())) and time.monotonic() < limit:
+        time.sleep(_PAUSE)
+        states = unit_states.show(names)
+    return states
+
+
+def _is_starting(found: tuple[str, unit_states.Unit]) -> bool:
+    """Say whether this unit runs a mon that has just been started and does not answer yet."""
+    kind, daemon_id = unit_states.identity(found[0]) or ("", "")
+    if kind != "mon" or not 0 <= found[1].running_seconds() < _STARTING_SECONDS:
+        return False
+    try:
+        monmap.running(daemon_id)
+    except CephError as error:
+        return error.errno in _NOBODY_LISTENS
+    return False
+
+
+def _idle(daemons: Iterable[Daemon], states: Mapping[str, unit_states.Unit] | None) -> set[str]:
+    """Give the ids of the mons that have no process.
+
+    The store of any other mon must not be opened.
+    """
+    pausing = {name for name, unit in (states or {}).items() if unit.pausing}
     return {
-        (kind, folder.name[len(prefix) :])
-        for kind in TYPES
-        for folder in (DATA / kind).glob(f"{prefix}*")
+        one.id
+        for one in daemons
+        if one.type == "mon"
+        and (one.active in _STOPPED or unit_states.name(one.type, one.id) in pausing)
+    }
+
+
+def _with_data() -> set[tuple[str, str]]:
+    return {
+        (one.name, daemon_types.id_in(folder.name, pattern))
+        for one in daemon_types.TYPES.values()
+        for pattern in [one.data(daemon_types.ANY)]
+        for folder in (DATA / one.folder).glob(pattern)
         if _filled(folder)
     }
 
 
 def put_aside() -> list[dict[str, str]]:
-    """Name each daemon whose data was put aside here once, with its cluster if the name has it."""
+    """List the removed daemons whose data was kept on this host under a new name.
+
+    Each entry also has the fsid of the daemon's cluster, if it is known.
+    """
     found = {
-        (kind, match[1], match[2] or "")
-        for kind in TYPES
-        for folder in (DATA / kind).glob(f"{ASIDE_PREFIX}*")
+        (one.name, daemon_id, match[2] or "")
+        for one in daemon_types.TYPES.values()
+        for folder in (DATA / one.folder).glob(f"{ASIDE_PREFIX}*")
         if (match := _PUT_ASIDE.fullmatch(folder.name))
+        and (daemon_id := daemon_types.id_in(match[1], one.data(daemon_types.ANY)))
     }
     return [{"type": kind, "id": name, "fsid": fsid} for kind, name, fsid in sorted(found)]
 
@@ -106,25 +175,33 @@ def _filled(folder: Path) -> bool:
         return any(folder.iterdir())
     except (FileNotFoundError, NotADirectoryError):
         return False
-    except OSError:  # not to be read is not the same as empty
+    except OSError:  # an unreadable folder may have data
         return True
 
 
+def _is_unmade(folder: Path) -> bool:
+    """Say whether a mon was only partly created, because its creation was interrupted.
+
+    The mon's store is moved into its place last, so it is missing then.
+    """
+    return (folder / ".mkfs").is_dir() and not (folder / "store.db").exists()
+
+
 def _all(
-    known: Iterable[tuple[str, str]], states: Mapping[str, units.Unit] | None
+    known: Iterable[tuple[str, str]], states: Mapping[str, unit_states.Unit] | None
 ) -> list[tuple[str, str]]:
-    loaded = {units.identity(name) for name, unit in (states or {}).items() if unit.wanted}
+    loaded = {unit_states.identity(name) for name, unit in (states or {}).items() if unit.wanted}
     return sorted({*known, *(identity for identity in loaded if identity)})
 
 
-def _daemon(kind: str, daemon_id: str, states: Mapping[str, units.Unit] | None) -> Daemon:
+def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | None) -> Daemon:
     folder, record = data_dir(kind, daemon_id), records.read(kind, daemon_id)
-    unknown = units.Unit(active=_UNKNOWN if states is None else "inactive", enabled=False)
-    unit = (states or {}).get(units.name(kind, daemon_id), unknown)
-    daemon = (Mon if kind == "mon" else Daemon)(
+    unknown = unit_states.Unit(active=_UNKNOWN if states is None else "inactive", enabled=False)
+    unit = (states or {}).get(unit_states.name(kind, daemon_id), unknown)
+    daemon = _MORE.get(kind, Daemon)(
         type=kind,
         id=daemon_id,
-        data=_filled(folder),
+        data=_filled(folder) and not _is_unmade(folder),
         keyring=(folder / "keyring").is_file(),
         active=unit.active or _UNKNOWN,
         enabled=unit.enabled,
@@ -133,8 +210,10 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, units.Unit] | None) 
     )
     if isinstance(daemon, Mon):
         daemon.running_seconds = unit.running_seconds()
-    if kind == "osd":
+    if isinstance(daemon, Osd):
         daemon.fsid, daemon.osd_uuid = _line(folder / "ceph_fsid"), _line(folder / "fsid")
+        key = keyring.key_of(_line(folder / "keyring"), f"osd.{daemon_id}")
+        daemon.key_digest = owned.digest(key) if key else ""
     return daemon
 
 
@@ -145,14 +224,19 @@ def _line(path: Path) -> str:
         return ""
 
 
-def _look(mon: Mon, errors: list[str]) -> monmap.MonView:
-    """Fill in what the mon or its store says; what cannot be read stays unknown and is named."""
+def _look(mon: Mon, idle: set[str], errors: list[str]) -> monmap.MonView:
+    """Ask the mon or read its store, and write the answer into the fields of `mon`.
+
+    If neither is possible, the fields keep the values that mean "unknown".
+    """
     try:
-        view = _view(mon)
+        view = _view(mon, idle)
     except CephError as error:
         errors.append(error.message)
+        mon.problem, mon.store = error.message, store_problem.state(error.errno)
         return monmap.MonView()
     mon.fsid, mon.mon_state, mon.monmap_epoch = view.fsid, view.state, view.epoch
+    mon.unreached = mon_reach.unreached(mon.id, view)
     mon.monmap_age = view.age(datetime.now(timezone.utc))
     mon.monmap = tuple(
         {"name": one.name, "addr": one.address, "addrs": list(one.addrs)} for one in view.members
@@ -160,12 +244,11 @@ def _look(mon: Mon, errors: list[str]) -> monmap.MonView:
     return view
 
 
-def _view(mon: Mon) -> monmap.MonView:
+def _view(mon: Mon, idle: set[str]) -> monmap.MonView:
     try:
         return monmap.running(mon.id)
     except CephError as error:
-        gone = error.errno in (errno.ENOENT, errno.ECONNREFUSED)
-        if not gone or mon.active not in _STOPPED:
+        if error.errno not in _NOBODY_LISTENS or mon.id not in idle:
             raise
     if not (data_dir("mon", mon.id) / "store.db").is_dir():
         return monmap.MonView()
@@ -175,9 +258,11 @@ def _view(mon: Mon) -> monmap.MonView:
 def complete_osds(
     daemons: Iterable[Daemon], labels: Iterable[Mapping[str, Any]], fsid: str
 ) -> None:
-    """Name OSDs whose directory is gone (a tmpfs after a reboot) by the labels on the disks.
+    """Fill in the missing uuids of OSDs from the labels on the disks.
 
-    Two clusters may both have an osd.0 here: only a single label of this cluster is proof.
+    A uuid is missing if the OSD's directory is empty, for example after a reboot. Two clusters on a
+    host may both have an osd.0. A uuid is therefore used only if the labels show exactly one OSD of
+    this cluster with that id.
     """
     found = list(labels)
     for daemon in daemons:

@@ -1,4 +1,4 @@
-"""Whether daemons do their work: one look at the mons, mgrs and OSDs of a cluster at a time."""
+"""Checks whether the mons, mgrs and OSDs of a cluster work."""
 
 from __future__ import annotations
 
@@ -6,17 +6,16 @@ import contextlib
 import time
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    admin_socket,
-    mon_store,
-    monmap,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import admin_socket
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store, monmap
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
         CephClient,
     )
 
@@ -28,14 +27,17 @@ _FLAGS = ("noup", "noin", "pauserd")
 
 
 class Look(NamedTuple):
-    """One look: who is not ready yet, and what to give back when all are."""
+    """The result of one check.
+
+    `missing` names the daemons that are not ready. `found` is the data for the module's result.
+    """
 
     missing: list[str]
     found: dict[str, Any]
 
 
 def until_ready(look: Callable[[], Look], seconds: float) -> tuple[Look, float]:
-    """Look again, at growing intervals, until nothing is missing or the time is up."""
+    """Repeat the check, at growing intervals, until nothing is missing or the time is up."""
     start, pause = time.monotonic(), _FIRST_PAUSE
     while True:
         seen = look()
@@ -47,7 +49,10 @@ def until_ready(look: Callable[[], Look], seconds: float) -> tuple[Look, float]:
 
 
 def local_quorum(names: Sequence[str], fsid: str) -> Look:
-    """Ask this host's own mons, which answer without a quorum."""
+    """Ask the mons on this host whether the mons `names` are in the quorum.
+
+    A mon answers this question even if there is no quorum.
+    """
     views = [view for view in map(_view, mon_store.local_ids()) if view]
     mine = [view for view in views if fsid in ("", view.fsid)]
     if not mine:
@@ -63,9 +68,11 @@ def _view(mon_id: str) -> monmap.MonView | None:
 
 
 class Hastener:
-    """Begins an election of a new cluster anew when it hangs: mons that just started lose votes.
+    """Starts the mons' election again if it hangs in a new cluster.
 
-    The first one is followed at once by another, in which they agree on their release's features.
+    An election can hang because mons that have just started lose votes. This may happen twice,
+    because a new cluster needs two elections. In the second one, the mons agree on the features of
+    their release.
     """
 
     def __init__(self) -> None:
@@ -117,7 +124,10 @@ def _name(standby: Any) -> str:  # noqa: ANN401 - an object, or in some builds i
 
 
 def osds(dump: Mapping[str, Any], wanted: Sequence[Mapping[str, Any]]) -> Look:
-    """Find the wanted OSDs; one that the cluster does not have cannot be waited for."""
+    """Check whether the wanted OSDs are ready.
+
+    OSDs that the cluster does not know are listed in the result, but they do not count as missing.
+    """
     known = {int(osd["osd"]): osd for osd in dump["osds"]}
     here = [one for one in wanted if _is_known(known.get(one["id"]), one)]
     missing = [f"osd.{one['id']}" for one in here if not _is_ready(known[one["id"]], one)]
@@ -152,7 +162,7 @@ def _osd(osd: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def device_classes(client: CephClient) -> dict[int, str]:
-    """Give the class of each OSD in the CRUSH map."""
+    """Map each OSD's id to its device class in the CRUSH map."""
     nodes = client.command("osd tree")["nodes"]
     return {
         int(node["id"]): str(node.get("device_class") or "")

@@ -1,6 +1,7 @@
-"""From daemons that a host has to none: look, compare (pure), take away.
+"""Removes daemons from a host: looks at the host, compares, and makes the changes.
 
-The record goes last: as long as it is there, a later look finds a daemon of ours to take away.
+A daemon's record is removed last. If the work is interrupted, the next run finds the record and
+continues.
 """
 
 from __future__ import annotations
@@ -12,41 +13,47 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    ceph_conf,
-    cluster,
-    managed_file,
-    mon_store,
-    mounts,
-    systemd,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemons import ASIDE_PREFIX
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
     ManagedFile,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import (
+    ceph_conf,
+    conf_record,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon.found_daemons import (
+    ASIDE_PREFIX,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import mounts
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import daemon
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
+        daemon_description,
+    )
 
 KEEP, ASIDE, DELETE = "keep", "aside", "delete"
 
 
 @dataclass(frozen=True)
 class State:
-    """What the host has of daemons that are to go."""
+    """The units, files and settings of the daemons that will be removed."""
 
-    units: Mapping[str, systemd.Unit] = field(default_factory=dict)
-    paths: frozenset[str] = frozenset()  # of those below, the ones that are there
-    temporary: frozenset[str] = frozenset()  # data directories in memory, made from a disk's label
-    conf: tuple[str, str] = ("", "")  # ceph.conf as it is, and without these daemons
+    units: Mapping[str, systemctl.Unit] = field(default_factory=dict)
+    paths: frozenset[str] = frozenset()  # files and folders that exist
+    temporary: frozenset[str] = frozenset()  # data directories in memory, which can be made again
+    conf: tuple[str, str] = ("", "")  # ceph.conf as it is, and as it will be
 
 
 @dataclass
 class Changes:
-    """What has to be done, in the order of the fields."""
+    """The changes to make on the host. They are made in the order of the fields."""
 
     stop: list[str] = field(default_factory=list)
     disable: list[str] = field(default_factory=list)
@@ -71,52 +78,66 @@ class Changes:
         ]
 
 
-def observe(daemons: Sequence[daemon.Daemon]) -> State:
+def observe(daemons: Sequence[daemon_description.Daemon]) -> State:
     if not daemons:
         return State()
     paths = [path for one in daemons for path in _paths(one)]
     text = managed_file.read(cluster.CONF)
     return State(
-        units=systemd.show([one.unit for one in daemons]),
+        units=systemctl.show([one.unit for one in daemons]),
         paths=frozenset(path for path in paths if os.path.lexists(path)),
         temporary=frozenset(one.data_dir for one in daemons if mounts.is_tmpfs(one.data_dir)),
-        conf=(text, ceph_conf.without(text, _settings(daemons))),
+        conf=(text, conf_record.without_daemons(text, _settings(daemons))),
     )
 
 
-def _paths(one: daemon.Daemon) -> tuple[str, str, str]:
+def _paths(one: daemon_description.Daemon) -> tuple[str, str, str]:
     return one.drop_in().path, one.data_dir, one.record_path
 
 
-def _settings(daemons: Sequence[daemon.Daemon]) -> dict[str, list[str]]:
-    return {one.name: [name for name, _value in one.settings] for one in daemons if one.settings}
+def _settings(daemons: Sequence[daemon_description.Daemon]) -> dict[str, list[str]]:
+    return {one.entity: [name for name, _value in one.settings] for one in daemons if one.settings}
 
 
-def check(daemons: Sequence[daemon.Daemon], fsid: str) -> None:
-    """Refuse a daemon of another cluster, and data of which nobody can tell whose it is."""
+def check(daemons: Sequence[daemon_description.Daemon], fsid: str) -> None:
+    """Raise HostError if a daemon belongs to another cluster, or if a mon's cluster is unknown."""
     stores = {store.id: store for store in mon_store.observe()} if _has_mons(daemons) else {}
     for one in daemons:
         found = _owner(one, stores)
         if fsid and found and found != fsid:
             raise HostError(f"{one.name} belongs to the cluster {found}, not to {fsid}: refused")
         store = stores.get(one.id) if one.type == "mon" else None
-        if store and not found and one.data != KEEP:
+        if store and not found and one.data != KEEP and not _may_go(one, fsid):
             raise HostError(
                 f"{one.data_dir}: its fsid cannot be read ({store.problem}), so it is left alone"
             )
 
 
-def _has_mons(daemons: Sequence[daemon.Daemon]) -> bool:
+def _may_go(one: daemon_description.Daemon, fsid: str) -> bool:
+    """Say whether a mon's damaged data may be put aside, because it surely belongs to our cluster.
+
+    The fsid in ceph.conf and the mons' key are compared. One of them may be unknown, but what is
+    known must match.
+    """
+    conf = ceph_conf.parse(managed_file.read(cluster.CONF)).get("global", {})
+    own = keyring.key_of(managed_file.read(f"{one.data_dir}/keyring"), "mon.")
+    known = keyring.key_of(managed_file.read(cluster.MON_KEYRING), "mon.")
+    proofs = {(conf.get("fsid", "").lower(), fsid), (known, own)}
+    told = [held == wanted for held, wanted in proofs if held and wanted]
+    return one.data == ASIDE and bool(told) and all(told)
+
+
+def _has_mons(daemons: Sequence[daemon_description.Daemon]) -> bool:
     return any(one.type == "mon" for one in daemons)
 
 
-def _owner(one: daemon.Daemon, stores: Mapping[str, mon_store.MonStore]) -> str:
+def _owner(one: daemon_description.Daemon, stores: Mapping[str, mon_store.MonStore]) -> str:
     if one.type == "mon":
         return stores[one.id].fsid if one.id in stores else ""
     return managed_file.read(str(Path(one.data_dir) / "ceph_fsid")).strip()
 
 
-def difference(state: State, daemons: Sequence[daemon.Daemon]) -> Changes:
+def difference(state: State, daemons: Sequence[daemon_description.Daemon]) -> Changes:
     changes = Changes()
     for one in daemons:
         unit = state.units[one.unit]
@@ -138,7 +159,7 @@ def difference(state: State, daemons: Sequence[daemon.Daemon]) -> Changes:
     return changes
 
 
-def _add_data(changes: Changes, state: State, one: daemon.Daemon, path: str) -> None:
+def _add_data(changes: Changes, state: State, one: daemon_description.Daemon, path: str) -> None:
     if path in state.temporary:
         changes.unmount.append(path)
     elif path in state.paths and one.data == ASIDE:
@@ -148,14 +169,14 @@ def _add_data(changes: Changes, state: State, one: daemon.Daemon, path: str) -> 
 
 
 def apply(changes: Changes, seconds: float, fsid: str = "") -> None:
-    systemd.tell("stop", changes.stop, seconds=seconds)
+    systemctl.tell("stop", changes.stop, seconds=seconds)
     _make_sure(changes.stop)
-    systemd.tell("disable", changes.disable)
-    systemd.tell("reset-failed", changes.reset)
+    systemctl.tell("disable", changes.disable)
+    systemctl.tell("reset-failed", changes.reset)
     for path in changes.files:
         _remove(Path(path))
     if changes.files:
-        systemd.tell("daemon-reload")
+        systemctl.tell("daemon-reload")
     for file in changes.conf:
         managed_file.write(file)
     for path in changes.unmount:
@@ -169,22 +190,27 @@ def apply(changes: Changes, seconds: float, fsid: str = "") -> None:
 
 
 def _make_sure(units: Sequence[str]) -> None:
-    states = systemd.show(list(units))
+    states = systemctl.show(list(units))
     up = [name for name, unit in states.items() if unit.active not in ("inactive", "failed")]
     if up:
         raise HostError(f"{', '.join(up)}: still there after it was stopped; nothing was removed")
-    systemd.tell("reset-failed", [name for name, unit in states.items() if unit.active == "failed"])
+    systemctl.tell(
+        "reset-failed", [name for name, unit in states.items() if unit.active == "failed"]
+    )
 
 
 def _remove(path: Path) -> None:
-    """Remove a file, and the folder that was made for it alone."""
+    """Remove a file, and also its folder if the folder is empty then."""
     path.unlink(missing_ok=True)
     with contextlib.suppress(OSError):
         path.parent.rmdir()
 
 
 def _put_aside(path: Path, fsid: str) -> None:
-    """Rename it within its folder: nothing is copied, no daemon looks there, and it says whose."""
+    """Give a daemon's data folder a new name, so that no daemon uses the data any more.
+
+    The new name contains the cluster's fsid.
+    """
     name, number = "-".join(filter(None, (f"{ASIDE_PREFIX}{path.name}", fsid))), 1
     while os.path.lexists(target := path.parent / f"{name}-{number}"):
         number += 1
@@ -195,7 +221,10 @@ def _put_aside(path: Path, fsid: str) -> None:
 
 
 def delete_tree(path: Path) -> None:
-    """Delete a directory; what a link leads to goes with it, what is mounted in it is refused."""
+    """Delete a folder. If `path` is a link, delete both the link and the folder.
+
+    Raise HostError if something is mounted in the folder.
+    """
     inside = mounts.below(str(path.resolve()))
     if inside:
         raise HostError(f"{path}: {', '.join(inside)} is mounted there, so it is left alone")

@@ -1,7 +1,7 @@
-"""Services that a host runs beside its daemons: look, compare (pure), bring about.
+"""Sets up the services that a host needs in addition to its daemons, such as log rotation.
 
-Either a packaged unit, or a command that is to run every so often. Nothing in a description knows
-the supervisor; what systemd needs for it is here.
+A service is either a packaged unit or a command that runs at intervals. Roles describe a service
+without details of systemd. This file adds these details.
 """
 
 from __future__ import annotations
@@ -12,22 +12,25 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    daemon,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    keyring_record,
     managed_file,
     records,
-    systemd,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
     ManagedFile,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
+    daemon_description,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 KIND = "service"
-"""The first part of the names of their records."""
+"""The names of the services' records begin with this word."""
 
 UNITS = "/etc/systemd/system"
 _HEAD = "# Written by ceph_orchestrator.ceph: what is changed here by hand is undone.\n"
@@ -36,10 +39,16 @@ _FOLDER_MODE = 0o750
 
 @dataclass(frozen=True)
 class Service:
-    """What a role says of one service. `every` is in seconds."""
+    """A role's description of one service.
+
+    The service is the packaged unit `unit`, or else `command`, which runs every `every` seconds. If
+    `present` is false, the service is removed. If `as_found` is true, the removal does not stop a
+    unit that was on before we set it up.
+    """
 
     name: str
     present: bool
+    as_found: bool = False
     record: str = ""
     unit: str = ""
     command: tuple[str, ...] = ()
@@ -54,19 +63,26 @@ class Service:
 
     @property
     def main(self) -> str:
-        """The unit that is enabled and started."""
+        """The name of the unit that is enabled and started: `unit`, or else our own timer."""
         return self.unit or f"{self.own}.timer"
 
     @property
     def record_path(self) -> str:
         return str(records.path_of(KIND, self.name))
 
+    @property
+    def record_paths(self) -> tuple[str, ...]:
+        """The paths of the service's record and of the record of its keyring."""
+        return self.record_path, str(keyring_record.path_of(self.name))
+
     def units(self) -> tuple[ManagedFile, ...]:
-        limits = "".join(f"{line}\n" for line in daemon.limits(self.resources))
+        limits = "".join(f"{line}\n" for line in daemon_description.limits(self.resources))
         if self.unit:
             text = f"{_HEAD}[Service]\n{limits}"
             return (ManagedFile(self.drop_in, text),) if limits else ()
-        command = " ".join(f'"{daemon.quoted(word).replace("$", "$$")}"' for word in self.command)
+        command = " ".join(
+            f'"{daemon_description.quoted(word).replace("$", "$$")}"' for word in self.command
+        )
         return (
             ManagedFile(
                 f"{UNITS}/{self.own}.service",
@@ -87,16 +103,21 @@ class Service:
         return (*self.files, *self.units())
 
     def unwanted(self) -> tuple[str, ...]:
-        """Files of ours that must not be there, now or at all."""
+        """Give the paths of our files that must be removed from the host.
+
+        If the service stays, this can only be the file with its limits, when it has no limits any
+        more.
+        """
         ours = [self.drop_in] if self.unit else [file.path for file in self.units()]
         if self.present:
             return tuple(path for path in ours if path not in {file.path for file in self.units()})
         return (*(file.path for file in self.files), *ours)
 
-    def record_file(self) -> ManagedFile:
+    def record_file(self, *, was_on: bool | None = None) -> ManagedFile:
         content = {
             "record": self.record,
             "files": {file.path: file.sha256 for file in self.wanted()},
+            **({} if was_on is None else {"was_on": was_on}),
         }
         return ManagedFile(self.record_path, json.dumps(content, indent=1, sort_keys=True) + "\n")
 
@@ -105,35 +126,40 @@ def parse(entry: Mapping[str, Any]) -> Service:
     return Service(
         name=entry["name"],
         present=entry["state"] == "present",
+        as_found=bool(entry.get("as_found")),
         record=entry["record"],
         unit=entry["unit"],
         command=tuple(entry["command"]),
         every=entry["every"],
         resources={name: str(value) for name, value in (entry["resources"] or {}).items()},
-        files=tuple(daemon.file(one) for one in entry["files"]),
+        files=tuple(daemon_description.file(one) for one in entry["files"]),
         folders=tuple(entry["folders"]),
     )
 
 
 @dataclass(frozen=True)
 class State:
-    """What the host has."""
-
-    units: Mapping[str, systemd.Unit]
-    files: Sequence[ManagedFile] = ()  # those that differ from the wanted ones
-    present: frozenset[str] = frozenset()  # of the unwanted paths and the records, those there
-    foreign: frozenset[str] = frozenset()  # folders that are missing or somebody else's
+    units: Mapping[str, systemctl.Unit]
+    files: Sequence[ManagedFile] = ()  # only those that must be written
+    present: frozenset[str] = frozenset()  # existing records and unwanted files
+    foreign: frozenset[str] = frozenset()  # folders that are missing or have another owner
+    was_on: Mapping[str, bool | None] = field(default_factory=dict)  # as the records say
 
 
 @dataclass
 class Changes:
-    """What has to be done, in the order of the fields."""
+    """The changes to make on the host. They are made in the order of the fields.
+
+    `notes` are the first records of packaged units. They say whether a unit was on before, so they
+    are written before the unit is changed.
+    """
 
     stop: list[str] = field(default_factory=list)
     remove: list[str] = field(default_factory=list)
     files: list[ManagedFile] = field(default_factory=list)
     folders: list[str] = field(default_factory=list)
     reload: bool = False
+    notes: list[ManagedFile] = field(default_factory=list)
     enable: list[str] = field(default_factory=list)
     restart: list[str] = field(default_factory=list)
     records: list[ManagedFile] = field(default_factory=list)
@@ -145,6 +171,7 @@ class Changes:
             *(f"remove {path}" for path in self.remove),
             *(f"write {file.path}" for file in self.files),
             *(f"own {path}" for path in self.folders),
+            *(f"write {file.path}" for file in self.notes),
             *(f"enable {unit}" for unit in self.enable),
             *(f"start {unit}" for unit in self.restart),
             *(f"write {file.path}" for file in self.records),
@@ -154,12 +181,13 @@ class Changes:
 
 def observe(services: Sequence[Service]) -> State:
     kept = [one for one in services if one.present]
-    paths = {path for one in services for path in (*one.unwanted(), one.record_path)}
+    paths = {path for one in services for path in (*one.unwanted(), *one.record_paths)}
     return State(
-        units=systemd.show([one.main for one in services]),
+        units=systemctl.show([one.main for one in services]),
         files=managed_file.difference([file for one in kept for file in one.wanted()]),
         present=frozenset(path for path in paths if os.path.lexists(path)),
         foreign=frozenset(path for one in kept for path in one.folders if not _is_cephs(path)),
+        was_on={one.name: records.read(KIND, one.name).was_on for one in services},
     )
 
 
@@ -183,7 +211,7 @@ def difference(state: State, services: Sequence[Service]) -> Changes:
 
 
 def _kept(changes: Changes, state: State, one: Service) -> None:
-    unit = state.units.get(one.main, systemd.Unit(one.main))
+    unit = state.units.get(one.main, systemctl.Unit(one.main))
     differing = [file for file in state.files if file in one.wanted()]
     changes.files += differing
     changes.remove += [path for path in one.unwanted() if path in state.present]
@@ -192,20 +220,30 @@ def _kept(changes: Changes, state: State, one: Service) -> None:
         changes.enable.append(one.main)
     if unit.active != "active" or f"{UNITS}/{one.main}" in {file.path for file in differing}:
         changes.restart.append(one.main)
-    changes.records += managed_file.difference([one.record_file()])
+    if one.unit and one.record_path not in state.present:
+        changes.notes.append(one.record_file(was_on=_is_on(unit)))
+    else:
+        record = one.record_file(was_on=state.was_on.get(one.name))
+        changes.records += managed_file.difference([record])
+
+
+def _is_on(unit: systemctl.Unit) -> bool:
+    return unit.loaded and (unit.enabled or unit.active not in ("inactive", "failed"))
 
 
 def _gone(changes: Changes, state: State, one: Service) -> None:
-    unit = state.units.get(one.main, systemd.Unit(one.main))
-    if unit.loaded and (unit.enabled or unit.active not in ("inactive", "failed")):
+    unit = state.units.get(one.main, systemctl.Unit(one.main))
+    if _is_on(unit) and not (one.as_found and state.was_on.get(one.name)):
         changes.stop.append(one.main)
     changes.remove += [path for path in one.unwanted() if path in state.present]
-    if one.record_path in state.present:
-        changes.forget.append(one.record_path)
+    changes.forget += [path for path in one.record_paths if path in state.present]
 
 
 def check(state: State, services: Sequence[Service]) -> None:
-    """Refuse before anything is changed."""
+    """Raise HostError if a packaged unit is missing.
+
+    This is called before anything is changed.
+    """
     missing = [
         one.unit
         for one in services
@@ -219,7 +257,7 @@ def check(state: State, services: Sequence[Service]) -> None:
 
 def apply(changes: Changes) -> None:
     if changes.stop:
-        systemd.tell("disable", changes.stop, "--now")
+        systemctl.tell("disable", changes.stop, "--now")
     for path in changes.remove:
         Path(path).unlink(missing_ok=True)
     for file in changes.files:
@@ -228,10 +266,12 @@ def apply(changes: Changes) -> None:
         managed_file.make_folder(path, "ceph", _FOLDER_MODE)
         os.chown(path, *managed_file.ids("ceph"))
     if changes.reload:
-        systemd.tell("daemon-reload")
-    systemd.tell("enable", changes.enable)
-    systemd.tell("reset-failed", changes.restart)
-    systemd.tell("restart", changes.restart)
+        systemctl.tell("daemon-reload")
+    for file in changes.notes:
+        managed_file.write(file)
+    systemctl.tell("enable", changes.enable)
+    systemctl.tell("reset-failed", changes.restart)
+    systemctl.tell("restart", changes.restart)
     for file in changes.records:
         managed_file.write(file)
     for path in changes.forget:
@@ -239,7 +279,9 @@ def apply(changes: Changes) -> None:
 
 
 def diff(changes: Changes) -> list[dict[str, Any]]:
-    shown: list[dict[str, Any]] = [*managed_file.diff([*changes.files, *changes.records])]
+    shown: list[dict[str, Any]] = [
+        *managed_file.diff([*changes.files, *changes.notes, *changes.records])
+    ]
     if changes.remove or changes.forget:
         paths = [*changes.remove, *changes.forget]
         shown.append(

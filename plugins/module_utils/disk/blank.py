@@ -1,7 +1,8 @@
-"""Decides whether a device may be written: only one that is blank in every way one can ask."""
+"""Decides whether we may write to a device. Every check must find that the device is blank."""
 
 from __future__ import annotations
 
+import contextlib
 import errno
 import json
 import os
@@ -10,16 +11,17 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child, program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
     bluestore_label,
-    child,
     device_head,
     device_lock,
     label_copies,
     probe,
-    program,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import HostError
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping
@@ -28,23 +30,24 @@ _SECONDS = 30.0
 _LOOK_SECONDS = 60.0
 _AT_ONCE = 8
 _SYS = Path("/sys/class/block")
+_MAPPER = Path("/dev/mapper")
 _TYPES = frozenset({"disk", "part", "mpath", "loop", "crypt", "linear", "lvm"})
 _COLUMNS = "NAME,TYPE,SIZE,RO,FSTYPE,PTTYPE,MOUNTPOINT"
 
 
 @dataclass(frozen=True)
 class Look:
-    """What a device shows. `problem` is set when it could not be looked at."""
+    """What was found on a device. `problem` says why it could not be examined."""
 
-    path: str  # as it was asked for
-    device: str = ""  # what the path leads to
+    path: str  # as the caller gave it
+    device: str = ""  # the device node, with links followed
     problem: str = ""
     type: str = ""
     size: int = 0
     read_only: bool = False
     in_use: bool = False
     signatures: tuple[str, ...] = ()
-    around: tuple[str, ...] = ()  # what the disk around a partition holds, as a whole
+    around: tuple[str, ...] = ()  # signatures of the whole disk, if this is a partition
     mountpoint: str = ""
     children: tuple[str, ...] = ()
     label: bluestore_label.Label | None = None
@@ -52,17 +55,27 @@ class Look:
 
 
 def resolve(path: str) -> str:
-    """Follow links to the device itself."""
+    """Follow links, and give the path of the device itself."""
     return os.path.realpath(path)
 
 
+def called(device: str) -> str:
+    """Give the name that LVM and ceph-volume use: /dev/mapper/NAME and not /dev/dm-3."""
+    mark = _SYS / Path(device).name / "dm" / "name"
+    with contextlib.suppress(FileNotFoundError):
+        name = _MAPPER / mark.read_text("utf-8").strip()
+        if resolve(str(name)) == device:
+            return str(name)
+    return device
+
+
 def look(path: str) -> Look:
-    """Read all that is to be known; nothing is written, and a device that hangs is a problem."""
+    """Examine a device without writing to it. If it hangs or fails, `problem` says so."""
     return looks([path])[path]
 
 
 def looks(paths: Iterable[str]) -> dict[str, Look]:
-    """Look at several side by side: one that hangs costs its deadline once, and nobody else."""
+    """Examine several devices at the same time. A device that hangs does not delay the others."""
     seen = child.each(dict.fromkeys(paths), _look, _LOOK_SECONDS, _AT_ONCE)
     return {path: _seen(path, one) for path, one in seen.items()}
 
@@ -103,7 +116,10 @@ def _look(path: str) -> Look:
 
 
 def refusal(seen: Look, *, allow_loop: bool) -> str:
-    """Say why a device must not be written, "" when it is blank; the surest reason first."""
+    """Say why we must not write to a device. Give "" if the device is blank.
+
+    If there are several reasons, give the most certain one.
+    """
     if seen.problem:
         return seen.problem
     if seen.label:
@@ -112,7 +128,10 @@ def refusal(seen: Look, *, allow_loop: bool) -> str:
 
 
 def taken(seen: Look) -> Iterator[str]:
-    """Say what keeps a device from being written, whatever it holds."""
+    """List what keeps us from writing to a device, apart from its content.
+
+    The device may be read-only or mounted, or it may have partitions or holders.
+    """
     if seen.read_only:
         yield "it is read-only"
     if seen.mountpoint:
@@ -136,7 +155,7 @@ def _reasons(seen: Look, *, allow_loop: bool) -> Iterator[str]:
     if seen.copies:
         yield f"it holds an OSD whose head is damaged: {'; '.join(seen.copies)}"
     if seen.in_use:
-        yield "something on the machine has it open for itself"
+        yield "another program uses it"
 
 
 def _owner(label: bluestore_label.Label) -> str:
@@ -153,15 +172,19 @@ def _forget(device: str) -> None:
 
 
 def _label_of_disk(device: str) -> bluestore_label.Label | None:
-    """Read the disk around a partition: the kernel sees partitions inside of some raw OSDs."""
+    """Read the BlueStore label of the disk to which a partition belongs.
+
+    If an OSD uses the whole disk, the kernel may see partitions that don't really exist.
+    """
     disk = _disk_of(device)
     return bluestore_label.read(disk) if disk else None
 
 
 def _around(device: str) -> tuple[str, ...]:
-    """Name what the disk around a partition is part of: the mark of a RAID may be at its end alone.
+    """Give the signatures on the disk to which a partition belongs, except partition tables.
 
-    The kernel sees the partitions of what the RAID holds then, and one that is blank is the RAID's.
+    The mark of a RAID may be only at the end of the disk. The kernel then also shows the partitions
+    inside the RAID. Such a partition may look blank, but it belongs to the RAID.
     """
     disk = _disk_of(device)
     return tuple(sorted(set(_signatures(disk)) - probe.TABLES)) if disk else ()
@@ -192,22 +215,24 @@ def _content(device: str, node: Mapping[str, Any]) -> tuple[str, ...]:
 def _named(node: Mapping[str, Any]) -> Iterator[str]:
     if node.get("fstype"):
         yield str(node["fstype"])
-    # Of a partition this is the table that it is an entry of: an Atari's is none at all.
+    # For a partition, lsblk gives the partition table of its disk, which does not matter here. But
+    # if that is an Atari table, other data was misread, and the partition does not really exist.
     if node.get("pttype") and (node.get("type") != "part" or node["pttype"] == "atari"):
         yield f"a partition table ({node['pttype']})"
 
 
 def _signatures(device: str) -> Iterator[str]:
-    """Probe the content itself: udev's data may be old."""
+    """Read signatures from the device itself, because udev's data may be old."""
     listed = program.run(["wipefs", "--no-act", "--json", device], _SECONDS).strip()
     for signature in (json.loads(listed).get("signatures") or ()) if listed else ():
         yield str(signature.get("type") or "an unknown signature")
 
 
 def _in_use(device: str) -> bool:
-    """Ask the kernel for the device alone; it refuses while anything, anywhere, holds it.
+    """Say whether a program uses the device.
 
-    An OSD may hold no more than its lock, whatever is left of its label.
+    If a program has opened the device exclusively, the kernel does not allow this a second time. An
+    OSD may hold only Ceph's own lock on the device, so this lock is checked too.
     """
     try:
         descriptor = os.open(device, os.O_RDONLY | os.O_EXCL | os.O_CLOEXEC)

@@ -1,8 +1,8 @@
-"""The label at the head of BlueStore's devices: the only proof of whose OSD a disk holds.
+"""Reads the label at the start of a BlueStore device.
 
-Layout: a line `bluestore block device`, a line with the uuid, then Ceph's encoding of
-bluestore_bdev_label_t. Read here without Ceph's tools, which take a lock, need the release's own
-version and cost a process for each disk.
+Only this label proves to which OSD a disk belongs. It has a line `bluestore block device`, a line
+with the uuid, and then Ceph's encoding of bluestore_bdev_label_t. We don't read it with Ceph's
+tools, because they take a lock, must match the release, and need one process for each disk.
 """
 
 from __future__ import annotations
@@ -21,7 +21,10 @@ _SECRETS = frozenset({"osd_key"})
 
 
 class LabelError(ValueError):
-    """The head says BlueStore but the label cannot be read: something lives there."""
+    """The device starts like a BlueStore device, but its label cannot be read.
+
+    It may hold an OSD.
+    """
 
 
 @dataclass(frozen=True)
@@ -37,25 +40,34 @@ class Label:
 
     @property
     def osd_id(self) -> int:
-        """Give the OSD's number, -1 when the label names none (a db or wal device, a cut mkfs)."""
+        """Give the OSD's number. Give -1 if the label does not have it.
+
+        The number is missing on a DB device, and if the OSD's mkfs was interrupted.
+        """
         whoami = self.meta.get("whoami", "")
         return int(whoami) if whoami.isdecimal() else -1
 
     @property
     def finished(self) -> bool:
-        """Say whether the OSD's mkfs came to its end: this is the last that it writes."""
+        """Say whether the OSD's mkfs was completed. The last thing that mkfs writes is `ready`."""
         return self.meta.get("ready") == "ready"
 
 
 def read(path: str) -> Label | None:
-    """Read a device or file: None when it has no label, OSError when it cannot be read."""
+    """Read the label of a device or file. Give None if there is no label.
+
+    Raise LabelError if the label is damaged, and OSError if the device cannot be read.
+    """
     with open(path, "rb", buffering=0) as device:  # noqa: PTH123 - this may run in a bare child
         head = device.read(BLOCK)
     return parse(head)
 
 
 def uuid_of(head: bytes) -> str:
-    """Give the uuid that stands in the head as text, even of a damaged label; "" without one."""
+    """Give the uuid from the text at the start of a label. The rest of the label may be damaged.
+
+    Give "" if there is no label.
+    """
     if not head.startswith(MAGIC):
         return ""
     return head[len(MAGIC) :][:_UUID_TEXT].decode("ascii", "replace")
@@ -80,7 +92,7 @@ def _check(cursor: _Cursor, summed: bytes) -> None:
 
 
 def _crc32c(data: bytes) -> int:
-    """Sum as Ceph does: Castagnoli's polynomial from all ones, not inverted at the end."""
+    """Compute Ceph's checksum: CRC-32C that starts with all ones and is not inverted at the end."""
     crc = 0xFFFFFFFF
     for byte in data:
         crc ^= byte
@@ -91,7 +103,7 @@ def _crc32c(data: bytes) -> int:
 
 def _decode(cursor: _Cursor) -> Label:
     _version, compat, length = cursor.unpack("<BBI")
-    if compat > 2:  # noqa: PLR2004 - the struct_v that this text was written for
+    if compat > 2:  # noqa: PLR2004 - the newest format that this code can read
         raise LabelError(f"unknown version {compat}")
     end = cursor.position + length
     osd_uuid = cursor.take(16).hex()
@@ -114,7 +126,7 @@ def _dashed(digits: str) -> str:
 
 
 class _Cursor:
-    """A place in the bytes that never reads past their end."""
+    """Reads values from bytes, one after the other. Raises LabelError when no bytes are left."""
 
     def __init__(self, data: bytes, position: int) -> None:
         self._data = data

@@ -1,11 +1,11 @@
-"""Both ends of a device: where whatever uses it leaves its mark, whether a tool knows that or not.
+"""Checks the start and the end of a device, where programs leave their marks.
 
-A device without a known signature may still hold something: a database on a raw disk, a file system
-of another system, a container with a hidden header. Only zeros are blank at its beginning.
-ceph-volume's own zap clears more than this.
+The first 4 MiB must be zeros. A device without a known signature may still hold a raw database, an
+unknown file system or a container with a hidden header. ceph-volume's command `zap` clears more
+than 4 MiB, so a device passes this check after a `zap`.
 
-At its end RAID, ZFS and GPT keep what tells of them. Tools that cannot read it find nothing there
-and call that success, so it is read here: what it holds is theirs to say, but it must be readable.
+The last MiB must be readable. RAID, ZFS and GPT keep data there. Other tools recognise this data,
+but if they cannot read it, they report a blank device.
 """
 
 from __future__ import annotations
@@ -20,16 +20,16 @@ _CHUNK = 1 << 18
 
 
 def forget(descriptor: int) -> None:
-    """Have the next read come from the device, not from what the kernel remembers of it.
+    """Drop the kernel's cached data of a device, so that the next read comes from the disk.
 
-    It remembers as long as anybody has the device open, and does not hear what is written beneath:
-    by another path to the same disk, by another host, by LVM.
+    The kernel keeps this cache while a program has the device open. It does not notice if the disk
+    is changed over another path, from another host or through LVM.
     """
     os.posix_fadvise(descriptor, 0, 0, os.POSIX_FADV_DONTNEED)
 
 
 def is_zero(path: str) -> bool:
-    """Tell whether nothing but zeros is there; OSError when it cannot be read."""
+    """Say whether the first 4 MiB are all zeros. Raise OSError if they cannot be read."""
     zeros = bytes(_CHUNK)
     with open(path, "rb", buffering=0) as stream:  # noqa: PTH123 - unbuffered
         for _turn in range(SIZE // _CHUNK):
@@ -40,7 +40,7 @@ def is_zero(path: str) -> bool:
 
 
 def read_end(path: str) -> None:
-    """Read what is there once; OSError when any of it cannot be read."""
+    """Check that the last MiB of a device can be read. Raise OSError if any part cannot."""
     descriptor = os.open(path, os.O_RDONLY | os.O_CLOEXEC)
     try:
         size = os.lseek(descriptor, 0, os.SEEK_END)
@@ -55,7 +55,10 @@ def read_end(path: str) -> None:
 
 
 def clear(descriptor: int) -> None:
-    """Write zeros over it; whoever calls has proven that what is there is its own."""
+    """Write zeros over the first 4 MiB of a device.
+
+    Before that, the caller must make sure that the data there may be deleted.
+    """
     end = min(SIZE, os.lseek(descriptor, 0, os.SEEK_END))
     position = 0
     while position < end:

@@ -1,7 +1,7 @@
-"""Devices that are about to be written by their names, kept as what they were seen to be.
+"""Makes sure that a device name still means the same disk when ceph-volume writes to it.
 
-Between a look and the first byte written there is ceph-volume, which takes its time to start, and
-with LVM its report. Meanwhile a disk can be pulled out and another one get its name.
+ceph-volume takes some time to start, and with LVM it first makes a report. Meanwhile somebody may
+pull out the disk, and another disk may get its name.
 """
 
 from __future__ import annotations
@@ -10,8 +10,10 @@ import contextlib
 import os
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import blank, device_head
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import HostError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import blank, device_head
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -19,10 +21,11 @@ if TYPE_CHECKING:
 
 @contextlib.contextmanager
 def unchanged(seen: Sequence[blank.Look]) -> Iterator[None]:
-    """Keep devices open, and look again; HostError when one shows anything else than before.
+    """Check that the devices have not changed, and keep them open while the caller works.
 
-    As long as it is open the kernel gives the name of a device to no other one. It is not opened
-    for itself alone, as whoever is to write it does that.
+    Raise HostError if a device has changed. While a device is open, the kernel does not give its
+    name to another device. The devices are not opened exclusively, because ceph-volume must do
+    that.
     """
     with contextlib.ExitStack() as stack:
         descriptors = [_opened(one.device, stack) for one in seen]

@@ -1,8 +1,8 @@
-"""Locks of devices as BlueStore takes them: an OSD that runs is known by the one that it holds.
+"""Checks and takes the locks that BlueStore takes on its devices. They show whether an OSD runs.
 
-Not every release of Ceph opens its devices with O_EXCL, by which the kernel keeps others away. The
-lock is one of the open file (OFD), in older releases one of flock(2). Of the latter a shared one is
-taken here: udev may have that at any time, and an OSD never.
+It is not enough to open a device exclusively, because some releases of Ceph open their devices
+without O_EXCL. These releases take an OFD lock, and older releases take an exclusive flock. We take
+only a shared flock, because udev may hold a shared flock at the same time.
 """
 
 from __future__ import annotations
@@ -13,20 +13,22 @@ import fcntl
 import os
 import struct
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import HostError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
 
-_GETLK, _SETLK = 36, 37  # F_OFD_*: Python has the names since 3.9
+_GETLK, _SETLK = 36, 37  # F_OFD_GETLK and F_OFD_SETLK, which not every Python names
 _FLOCK = struct.Struct("hhqqi4x")  # struct flock: type, whence, start, length, pid
 _HELD = frozenset({errno.EAGAIN, errno.EACCES})
 
 
 def opened(device: str) -> int:
-    """Open a device to write it, with nobody else at it; HostError when that cannot be had."""
+    """Open a device exclusively for writing. Raise HostError if another program uses it."""
     try:
         descriptor = os.open(device, os.O_RDWR | os.O_EXCL | os.O_CLOEXEC)
     except OSError as error:
         if error.errno == errno.EBUSY:
-            raise HostError(f"{device}: something has it open for itself, so it stays") from None
+            raise HostError(f"{device}: another program uses it, so it is left alone") from None
         raise HostError(f"{device}: cannot be opened: {error.strerror}") from None
     try:
         _lock(descriptor, device)
@@ -37,18 +39,18 @@ def opened(device: str) -> int:
 
 
 def _lock(descriptor: int, device: str) -> None:
-    """Take the locks that an OSD would need; they end with the descriptor."""
+    """Take the locks that an OSD would need. Closing the descriptor releases them."""
     try:
         fcntl.fcntl(descriptor, _SETLK, _whole_device())
         fcntl.flock(descriptor, fcntl.LOCK_SH | fcntl.LOCK_NB)
     except OSError as error:
         if error.errno in _HELD:
-            raise HostError(f"{device}: an OSD runs on it, so it stays") from None
+            raise HostError(f"{device}: an OSD runs on it, so it is left alone") from None
         raise HostError(f"{device}: cannot be locked: {error.strerror}") from None
 
 
 def is_held(descriptor: int) -> bool:
-    """Say whether somebody else has locked it as an OSD does."""
+    """Say whether somebody else holds the locks that an OSD takes."""
     answer = fcntl.fcntl(descriptor, _GETLK, _whole_device())
     if _FLOCK.unpack(answer)[0] != fcntl.F_UNLCK:
         return True
@@ -61,7 +63,7 @@ def is_held(descriptor: int) -> bool:
 
 
 def is_running(device: str) -> bool:
-    """Say whether an OSD runs on a device; on one that is not there none does."""
+    """Say whether an OSD runs on this device. Give false if the device is missing."""
     with contextlib.suppress(FileNotFoundError):
         descriptor = os.open(device, os.O_RDONLY | os.O_CLOEXEC)
         try:

@@ -1,16 +1,16 @@
-"""Every block device of a host and whose it is: the list, udev's names and the device's content.
+"""Lists every block device of a host, with its links from udev and with what was found on it.
 
-The content is read with a deadline for each device, so that one broken disk is one entry with an
-error and never a host that cannot be looked at.
+Each device has its own time limit. If a disk is broken, its entry has an error, and the rest of the
+host is still listed.
 """
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
     bluestore_label,
-    child,
     label_copies,
     lsblk,
     probe,
@@ -32,7 +32,7 @@ _OPINION_SHARE = 0.8
 
 
 class Head(NamedTuple):
-    """What reading a device gave; without a label, what else its content shows."""
+    """What was read from a device: its BlueStore label, or else other signs of what it holds."""
 
     label: bluestore_label.Label | None = None
     content: probe.Content = probe.Content()
@@ -40,7 +40,7 @@ class Head(NamedTuple):
 
 
 def collect(seconds: float, errors: list[str] | None = None) -> list[Device]:
-    """List all devices; looking into any one takes at most `seconds`."""
+    """List all devices of this host. Reading one device takes at most `seconds`."""
     devices = lsblk.collect([] if errors is None else errors)
     records = {device.name: udev.record(device.number) for device in devices}
     _name(devices, records)
@@ -67,9 +67,10 @@ def _name(devices: Sequence[Device], records: Mapping[str, udev.Record]) -> None
 
 
 def _look_inside(devices: Sequence[Device], seconds: float) -> None:
-    """Read from the top of the tree down: below an OSD nothing is touched.
+    """Read the disks first, and then the partitions and volumes on them.
 
-    On a large raw OSD the kernel may see a partition table that is not there.
+    The partitions of a disk that holds an OSD are not read. On such a disk the kernel may see
+    partitions that don't really exist.
     """
     by_name = {device.name: device for device in devices}
     level = [device for device in devices if not device.parent]
@@ -88,15 +89,15 @@ def _readable(device: Device, parent: Device | None) -> bool:
 
 
 def _closed(disk: Device, scheme: str) -> str:
-    """Say why the partitions of a disk stay unread."""
+    """Say why the partitions of this disk must not be read. Give "" if they may be read."""
     if disk.osd or disk.filesystem == _BLUESTORE:
         return f"not looked at: {disk.path} as a whole holds an OSD"
     if disk.error:
         return f"not looked at: {disk.path}: {disk.error}"
     if _ATARI in (scheme, disk.partition_table):
         return (
-            f"not looked at: the kernel takes {disk.path} for partitioned by an Atari, as it does "
-            "with the data of some OSDs"
+            f"not looked at: the kernel sees an Atari partition table on {disk.path}, which is "
+            "a known misreading of an OSD's data"
         )
     return ""
 
@@ -112,13 +113,13 @@ def _read(devices: Sequence[Device], seconds: float) -> None:
 
 
 def _recognised(device: Device) -> bool:
-    """Say whether it is known to be in use: then no more than its head is read."""
+    """Say whether the device is already known to be in use. Then only its label is read."""
     in_use = device.children or device.mountpoints or device.multipath_member
     return bool(device.filesystem or device.partition_table or in_use)
 
 
 def _looked(path: str, probe_it: bool, seconds: float) -> Head:  # noqa: FBT001 - for the child alone
-    """Look into one device; a label that cannot be read here is shown to Ceph in the same time."""
+    """Read one device. If its label is damaged, ask ceph-volume too, within the same time limit."""
     try:
         return _head(path, probe_it)
     except bluestore_label.LabelError as error:
@@ -126,7 +127,10 @@ def _looked(path: str, probe_it: bool, seconds: float) -> Head:  # noqa: FBT001 
 
 
 def _second_opinion(path: str, seconds: float) -> str:
-    """Have ceph-volume read the label too; what it says is told, not acted upon."""
+    """Ask ceph-volume which OSD it finds on a device whose label we cannot read.
+
+    The answer is only shown to the user. It changes nothing else.
+    """
     try:
         return f"ceph-volume sees {raw_list.ask(path, seconds * _OPINION_SHARE) or 'no OSD'}"
     except raw_list.RawListError as error:

@@ -1,7 +1,7 @@
-"""Copies of BlueStore's label: since Ceph 19 a large OSD has them at 1, 10, 100 and 1000 GiB.
+"""Finds the copies of BlueStore's label on a device.
 
-A disk whose head was overwritten looks blank to everything else; the copies tell that an OSD lives
-on it.
+Since Ceph 19 a large OSD has copies at 1, 10, 100 and 1000 GiB. If the start of a disk was
+overwritten, only these copies show that the disk holds an OSD.
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ import os
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import bluestore_label
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import bluestore_label
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -20,7 +20,7 @@ POSITIONS = tuple(gib << 30 for gib in (1, 10, 100, 1000))
 
 @dataclass(frozen=True)
 class Copy:
-    """A place that carries the mark of a label; `label` is None when the rest is not readable."""
+    """A copy of BlueStore's label. `label` is None if the copy is damaged."""
 
     position: int
     label: bluestore_label.Label | None
@@ -36,7 +36,7 @@ class Copy:
 
 
 def find(path: str) -> Iterator[Copy]:
-    """Give the copies that are on a device or file; OSError when it cannot be read."""
+    """Find the copies of the label on a device or file. Raise OSError if it cannot be read."""
     descriptor = os.open(path, os.O_RDONLY | os.O_CLOEXEC)
     try:
         for position in POSITIONS:

@@ -1,7 +1,7 @@
-"""The block devices of a host as a flat list: from lsblk, or from sysfs when lsblk cannot tell.
+"""Lists the block devices of a host: with lsblk, or from sysfs if lsblk fails.
 
-lsblk may itself read the devices (where udev is missing) and so may hang with one of them; the
-kernel's own list never does.
+Without udev, lsblk reads the devices itself and may hang if a device is broken. Reading sysfs never
+hangs.
 """
 
 from __future__ import annotations
@@ -11,7 +11,8 @@ import re
 from dataclasses import asdict, dataclass, field
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import child, sysfs
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import sysfs
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -25,12 +26,12 @@ _SECONDS = 5.0
 
 
 class DeviceError(Exception):
-    """The devices of this host could not be listed at all."""
+    """Neither lsblk nor the kernel gave a list of this host's devices."""
 
 
 @dataclass
 class Device:
-    """One entry of the module's `devices`; the names are those of its RETURN."""
+    """A device in the result of the module ceph_host_info. The module documents the fields."""
 
     name: str
     path: str
@@ -68,7 +69,7 @@ class Device:
 
 
 def collect(errors: list[str]) -> list[Device]:
-    """List all devices; DeviceError when neither lsblk nor the kernel gives a list."""
+    """List all devices. Raise DeviceError if both lsblk and sysfs fail."""
     try:
         return parse(_lsblk())
     except DeviceError as error:
@@ -80,9 +81,13 @@ def collect(errors: list[str]) -> list[Device]:
 
 
 def _lsblk() -> str:
-    """Run lsblk; targets with an older util-linux lack two of the columns.
+    """Run lsblk and give its output.
 
-    Its exit code says that some device could not be looked at, not that the list is worthless.
+    An older util-linux does not know two of the columns. If there is no output, lsblk is therefore
+    run again without these columns.
+
+    The exit code is ignored, because lsblk reports an error even if only one device could not be
+    read.
     """
     failures = []
     for columns in (_COLUMNS, _OLD_COLUMNS):
@@ -98,7 +103,10 @@ def _lsblk() -> str:
 
 
 def parse(text: str) -> list[Device]:
-    """Flatten lsblk's tree; a device below several others (multipath, RAID) comes once."""
+    """Turn lsblk's tree into a list.
+
+    A device on top of several others (multipath, RAID) appears once.
+    """
     devices: dict[str, Device] = {}
     for node, parent in _walk(_loads(text).get("blockdevices") or (), ""):
         name = _text(node, "kname") or _text(node, "name")
@@ -110,7 +118,7 @@ def parse(text: str) -> list[Device]:
 def _loads(text: str) -> dict[str, Any]:
     try:
         document = json.loads(text, strict=False)
-    except ValueError:  # some releases print \\x20 of a model as it stands
+    except ValueError:  # some releases print a model's \\x20 unescaped
         try:
             document = json.loads(re.sub(r"\\x", r"\\\\x", text), strict=False)
         except ValueError as error:
@@ -124,7 +132,7 @@ def _walk(
     nodes: Sequence[Mapping[str, Any]], parent: str
 ) -> Iterator[tuple[Mapping[str, Any], str]]:
     for node in nodes:
-        if not isinstance(node, dict):  # an empty line of the list
+        if not isinstance(node, dict):  # lsblk printed an empty entry
             continue
         yield node, parent
         yield from _walk(_below(node), _text(node, "kname") or _text(node, "name"))
@@ -151,7 +159,7 @@ def _device(node: Mapping[str, Any], name: str, parent: str) -> Device:
         vendor=_text(node, "vendor"),
         wwn=_text(node, "wwn"),
         filesystem=_text(node, "fstype"),
-        # Of a partition this is the table that it is an entry of, not one that it holds.
+        # For a partition, lsblk gives the partition table of its disk.
         partition_table="" if is_partition else table,
         udev_partition_scheme=table if is_partition else "",
         mountpoints=_mountpoints(node),

@@ -1,21 +1,24 @@
-"""OSDs on logical volumes, as the tags say that ceph-volume put on them.
+"""Finds OSDs on logical volumes by the tags that ceph-volume gave to the volumes.
 
-The tags tell what no label can: OSDs behind encryption, OSDs whose volumes are not active, and
-which volume holds the DB of which OSD.
+Only these tags show encrypted OSDs, OSDs whose volumes are inactive, and the OSD to which a DB
+volume belongs. BlueStore's labels don't show them.
 """
 
 from __future__ import annotations
 
-import json
 from dataclasses import asdict, dataclass
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import child, redact
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    answer,
+    child,
+    redact,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import lsblk
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import lsblk
 
 _UNSET = "None"
 _MEMBER = "LVM2_member"
@@ -25,7 +28,7 @@ _NAMES = ("osd--block--", "osd--db--", "osd--wal--")
 
 @dataclass(frozen=True)
 class LvmOsd:
-    """One OSD: `path` is its data volume, `devices` are the disks below that."""
+    """An OSD on logical volumes. `path` is its data volume, and `devices` are its disks."""
 
     id: int
     uuid: str
@@ -43,7 +46,10 @@ class LvmOsd:
 
 
 def may_hold_osds(devices: Iterable[lsblk.Device]) -> bool:
-    """Say whether asking can bring anything: a volume that might be an OSD's, or a sleeping one."""
+    """Say whether one of these devices may hold an OSD on a logical volume.
+
+    A disk whose volumes are inactive counts too, because `devices` does not list these volumes.
+    """
     return any(
         (
             device.type == "lvm"
@@ -59,7 +65,7 @@ def _is_named(path: str) -> bool:
 
 
 def ask(seconds: float, errors: list[str]) -> list[LvmOsd]:
-    """Have ceph-volume list them; what it cannot tell becomes an error of the result."""
+    """List the OSDs that ceph-volume finds. If ceph-volume fails, add its message to `errors`."""
     try:
         code, out, said = child.output(["ceph-volume", "lvm", "list", "--format", "json"], seconds)
     except (OSError, TimeoutError, child.ChildGoneError) as error:
@@ -75,13 +81,15 @@ def ask(seconds: float, errors: list[str]) -> list[LvmOsd]:
 
 
 def parse(text: str) -> tuple[list[LvmOsd], list[str]]:
-    """Read the list: an OSD is its uuid, whatever number it is listed under and in which order."""
+    """Read the output of `ceph-volume lvm list`. Give the OSDs, and messages about wrong entries.
+
+    The volumes of one OSD are found by its uuid and not by its number, because two clusters may
+    both have an osd.0.
+    """
     try:
-        document = json.loads(text) if text.strip() else {}
-    except ValueError as error:
-        return [], [f"ceph-volume lvm list: not JSON: {error}"]
-    if not isinstance(document, dict):
-        return [], ["ceph-volume lvm list: not an object"]
+        document = answer.find(text, dict)
+    except answer.AnswerError as error:
+        return [], [f"ceph-volume lvm list: {error}"]
     messages: list[str] = []
     by_uuid: dict[str, list[Mapping[str, Any]]] = {}
     for key, volumes in document.items():
@@ -99,7 +107,7 @@ def parse(text: str) -> tuple[list[LvmOsd], list[str]]:
 
 
 def of_cluster(osds: Iterable[LvmOsd], fsid: str) -> list[LvmOsd]:
-    """Choose the OSDs of one cluster: two clusters on a host may both have an osd.0."""
+    """Choose the OSDs of one cluster."""
     return [osd for osd in osds if fsid and osd.fsid == fsid]
 
 
@@ -108,7 +116,7 @@ def _osd(uuid: str, volumes: Sequence[Mapping[str, Any]], messages: list[str]) -
     numbers = {_tag(volume, "osd_id") for volume in blocks}
     if len(blocks) != 1 or not all(number.isdecimal() for number in numbers):
         names = ", ".join(sorted(_path(volume) for volume in volumes))
-        messages.append(f"ceph-volume lvm list: {uuid} has not one data volume: {names}")
+        messages.append(f"ceph-volume lvm list: {uuid} must have exactly one data volume: {names}")
         return None
     (block,) = blocks
     fast = {_kind(volume): volume for volume in volumes}

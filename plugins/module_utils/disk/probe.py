@@ -1,6 +1,7 @@
-"""What the content of a device itself shows: udev's data may be old, or missing.
+"""Reads the signatures on a device itself, because udev's data may be old or missing.
 
-Runs in a child with a deadline, for devices only that nothing else is known of.
+This is done in a child process with a time limit, and only for devices about which nothing else is
+known.
 """
 
 from __future__ import annotations
@@ -8,7 +9,8 @@ from __future__ import annotations
 import json
 from dataclasses import dataclass
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import child, device_head
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import device_head
 
 TABLES = frozenset({"dos", "gpt", "PMBR", "atari", "mac", "sun", "sgi", "bsd"})
 _NOTHING_FOUND, _AMBIVALENT = 2, 8
@@ -17,7 +19,7 @@ _UNKNOWN = "an unknown signature"
 
 @dataclass(frozen=True)
 class Content:
-    """Names as libblkid has them: ext4, LVM2_member, crypto_LUKS, zfs_member, gpt and so on."""
+    """What was found, with libblkid's names: ext4, LVM2_member, crypto_LUKS, gpt and so on."""
 
     filesystem: str = ""
     partition_table: str = ""
@@ -25,7 +27,10 @@ class Content:
 
 
 def look(path: str) -> Content:
-    """Ask both programs, one names what wins, the other all that is there; then look oneself."""
+    """Ask blkid for the main signature on a device, and wipefs for all signatures.
+
+    If neither finds a signature, check whether the device holds any other data.
+    """
     probed = _blkid(path)
     found = {*_wipefs(path), *(probed[key] for key in ("TYPE", "PTTYPE") if probed.get(key))}
     if not found:

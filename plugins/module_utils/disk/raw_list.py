@@ -1,15 +1,20 @@
-"""`ceph-volume raw list`: asked only of a device whose label cannot be read here.
+"""Asks `ceph-volume raw list` about a device whose label we cannot read ourselves.
 
-Of a readable label it says nothing that the label does not, and it costs a second for each host.
+For other devices this command would tell us nothing new, and it takes a second on each host.
 """
 
 from __future__ import annotations
 
-import json
+import os
+import time
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import child, redact
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    answer,
+    child,
+    redact,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -23,7 +28,10 @@ class RawListError(Exception):
 
 @dataclass(frozen=True)
 class RawOsd:
-    """An OSD as `raw list` describes it; `db` and `wal` are devices, or empty."""
+    """An OSD in the list of `ceph-volume raw list`.
+
+    `db` and `wal` are the devices for its database and its log. They are "" if it has none.
+    """
 
     id: int
     uuid: str
@@ -37,28 +45,44 @@ class RawOsd:
 
 
 def ask(path: str, seconds: float) -> RawOsd | None:
-    """Give the OSD that ceph-volume finds on a device, None when it finds none."""
+    """Give the OSD that ceph-volume finds on a device. Give None if it finds no OSD.
+
+    In Ceph 17.2.7 ceph-volume crashes for some devices if it is asked about only one device. It is
+    then asked about all devices.
+    """
+    until = time.monotonic() + seconds
     try:
-        code, out, errors = child.output(
-            ["ceph-volume", "raw", "list", "--format", "json", path], seconds
-        )
+        return next(iter(_listed([path], seconds)), None)
+    except RawListError:
+        left = until - time.monotonic()
+        if left <= 0:
+            raise
+        device = os.path.realpath(path)
+        every = _listed([], left)
+        return next((osd for osd in every if os.path.realpath(osd.device) == device), None)
+
+
+def _listed(devices: list[str], seconds: float) -> list[RawOsd]:
+    command = ["ceph-volume", "raw", "list", "--format", "json", *devices]
+    try:
+        code, out, errors = child.output(command, seconds)
     except (OSError, TimeoutError, child.ChildGoneError) as error:
         raise RawListError(f"ceph-volume raw list: {error}") from error
     if code:
         last = errors.strip().splitlines()[-1:] or [f"rc {code}"]
         raise RawListError(f"ceph-volume raw list: {redact.redact(last[0])}")
-    return next(iter(parse(out)), None)
+    return parse(out)
 
 
 def parse(text: str) -> list[RawOsd]:
-    """Read the list; entries that lack an OSD's id, uuid or device are none of an OSD."""
+    """Read the output of `ceph-volume raw list`.
+
+    An entry without an OSD's id, uuid or device is ignored.
+    """
     try:
-        document = json.loads(text) if text.strip() else {}
-    except ValueError as error:
-        raise RawListError(f"ceph-volume raw list: not JSON: {error}") from error
-    if not isinstance(document, dict):
-        raise RawListError("ceph-volume raw list: not an object")
-    return list(_entries(document))
+        return list(_entries(answer.find(text, dict)))
+    except answer.AnswerError as error:
+        raise RawListError(f"ceph-volume raw list: {error}") from error
 
 
 def _entries(document: dict[str, Any]) -> Iterator[RawOsd]:

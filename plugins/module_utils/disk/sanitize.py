@@ -1,9 +1,9 @@
-"""Clears a device that holds an OSD of one cluster, and no other: Rook's sanitizeDisks.
+"""Clears a device that holds an OSD of the given cluster, as Rook's sanitizeDisks does.
 
-The label at the head is the proof whose data this is, so it goes last: a clearing that was cut off
-anywhere is begun again by whoever finds the label. It is read on the very descriptor that is then
-written, which nobody else gets meanwhile: the kernel keeps off who asks for the device alone, and
-BlueStore's own lock an OSD.
+No other device is cleared. The label at the start proves who owns the data, so it is cleared last.
+If the work is interrupted, the next run still finds the label and starts again. The device stays
+open from the check of the label to the last write. Meanwhile the kernel keeps other programs away,
+and BlueStore's lock keeps OSDs away.
 """
 
 from __future__ import annotations
@@ -12,13 +12,15 @@ import os
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
     blank,
     bluestore_label,
     device_lock,
     label_copies,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import HostError
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -32,20 +34,27 @@ _CHUNK = 4 << 20
 
 @dataclass(frozen=True)
 class Owner:
-    """Whose labels may be cleared: those of a cluster, and half-made ones that name none yet."""
+    """The cluster whose OSDs may be cleared.
+
+    `unfinished` has the uuids of OSDs that we began to make. Their labels don't name a cluster yet.
+    """
 
     fsid: str
-    unfinished: frozenset[str] = frozenset()  # uuids that our own preparations asked Ceph for
+    unfinished: frozenset[str] = frozenset()  # uuids that our own preparations created
 
     def owns(self, label: bluestore_label.Label) -> bool:
-        if not label.fsid:  # as of a DB's device: to have no fsid is nobody's mark
+        if not label.fsid:  # such as the label of any DB device
             return label.osd_uuid in self.unfinished
         return label.fsid == self.fsid
 
 
 @dataclass(frozen=True)
 class Way:
-    """How a device is cleared: as a whole or where it matters, with what, how many times."""
+    """How to clear a device.
+
+    The method `quick` clears only labels and signatures. The method `complete` also overwrites the
+    whole device, `iteration` times.
+    """
 
     method: str = QUICK
     data_source: str = ZERO
@@ -54,7 +63,11 @@ class Way:
 
 @dataclass(frozen=True)
 class Verdict:
-    """What is to be done with a device: cleared, nothing (it is clear), or why not."""
+    """The decision about one device.
+
+    `clear` is true if the device must be cleared. `refusal` says why the device must not be
+    cleared. If neither is set, the device is already blank.
+    """
 
     path: str
     device: str
@@ -63,7 +76,10 @@ class Verdict:
 
 
 def judge(seen: blank.Look, owner: Owner) -> Verdict:
-    """Pure: only a device that says itself that it is an OSD of the owner is cleared."""
+    """Decide whether a device must be cleared.
+
+    A device may be cleared only if its label names an OSD that belongs to `owner`.
+    """
     if seen.problem:
         return Verdict(seen.path, seen.device, refusal=seen.problem)
     if seen.label is None:
@@ -82,7 +98,7 @@ def _hindrances(seen: blank.Look, owner: Owner) -> Iterator[str]:
 
 
 def clear(device: str, owner: Owner, way: Way) -> None:
-    """Overwrite the device; HostError when it is not what it was judged to be, or is in use."""
+    """Overwrite the device. Raise HostError if its label has changed or if a program uses it."""
     descriptor = device_lock.opened(device)
     try:
         _make_sure(descriptor, device, owner)
@@ -103,14 +119,19 @@ def _make_sure(descriptor: int, device: str, owner: Owner) -> None:
     try:
         label = bluestore_label.parse(os.pread(descriptor, bluestore_label.BLOCK, 0))
     except bluestore_label.LabelError as error:
-        raise HostError(f"{device}: {error}, so it stays") from None
+        raise HostError(f"{device}: {error}, so it is left alone") from None
     if label is None or not owner.owns(label):
         found = f"is of {label.fsid or 'no cluster'}" if label else "is gone"
-        raise HostError(f"{device}: its label {found} now, not of {owner.fsid}, so it stays")
+        raise HostError(
+            f"{device}: its label {found} now, not of {owner.fsid}, so it is left alone"
+        )
 
 
 def _marks(size: int) -> Iterator[tuple[int, int]]:
-    """Where signatures and labels stand, but for the first of them."""
+    """Give the start and end of each range that may contain labels or signatures.
+
+    The first label is left out, because it is cleared last.
+    """
     for position in label_copies.POSITIONS:
         if position < size:
             yield position, min(position + bluestore_label.BLOCK, size)

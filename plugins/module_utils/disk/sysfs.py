@@ -1,6 +1,6 @@
-"""The kernel's own list of block devices, in the shape of lsblk's: for when lsblk hangs.
+"""Reads the kernel's list of block devices, in the format of lsblk. It is used when lsblk hangs.
 
-Nothing here opens a device. What is on them has to be found out by looking at each.
+No device is opened here, so the content of the devices stays unknown.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ _ROM = "5"
 
 
 def tree() -> list[dict[str, Any]]:
-    """List the devices that are below no other one, each with what is below it."""
+    """List the disks. Each entry also lists the partitions and other devices on this disk."""
     mounts = _mounts()
     nodes = {name: _node(name, mounts) for name in _names()}
     lower: set[str] = set()
@@ -43,7 +43,7 @@ def _names() -> list[str]:
 
 
 def _above(name: str) -> list[str]:
-    """Name what is made of a device: its partitions, and the holders of it."""
+    """Name the devices that are built on a device: its partitions and its holders."""
     folder = (BLOCK / name).resolve()
     partitions = [path.parent.name for path in sorted(folder.glob("*/partition"))]
     holders = [path.name for path in sorted(folder.glob("holders/*"))]
@@ -88,7 +88,7 @@ def _type(name: str, folder: Path) -> str:
 
 
 def _mounts() -> dict[str, list[str]]:
-    """Map device numbers to where they are mounted, and to [SWAP]."""
+    """Map device numbers to their mount points; for swap space the mount point is [SWAP]."""
     found: dict[str, list[str]] = {}
     for line in _read(MOUNTS).splitlines():
         fields = line.split(" ")

@@ -1,6 +1,7 @@
-"""Names that stay: the links udev made for a device, and which of them is safe to remember.
+"""Finds the links that udev made for a device, and chooses one that a reboot does not change.
 
-Read from /dev/disk and udev's own database, without a process; a missing database is missing data.
+The links are read from /dev/disk and from udev's database, without starting a process. The database
+may be missing.
 """
 
 from __future__ import annotations
@@ -17,15 +18,15 @@ if TYPE_CHECKING:
 DATABASE = Path("/run/udev/data")
 DEV = Path("/dev")
 BY_ID = "/dev/disk/by-id/"
-# Best first: what the drive itself was born with, then what its bus says. Links made from the
-# content (lvm-pv-uuid) change when the content does, so they come after all others.
+# Best first: names from the drive itself, then names from its bus. Links made from the content
+# (lvm-pv-uuid) come last, because they change with the content.
 _PREFERENCE = ("wwn-", "nvme-eui.", "ata-", "scsi-", "nvme-", "virtio-", "dm-uuid-", "")
 _FROM_CONTENT = "lvm-pv-uuid-"
 
 
 @dataclass(frozen=True)
 class Record:
-    """What udev knows of one device; `known` is false when it never saw it."""
+    """What udev knows about a device; `known` is false if udev has no entry for it."""
 
     known: bool = False
     links: tuple[str, ...] = ()
@@ -33,7 +34,7 @@ class Record:
 
 
 def record(number: str) -> Record:
-    """Read the database entry of a device number such as 8:16."""
+    """Read udev's entry for a device number such as 8:16."""
     try:
         raw = (DATABASE / f"b{number}").read_bytes()
     except OSError:
@@ -76,13 +77,16 @@ def _printable(link: str) -> bool:
 
 
 def contested(records: Iterable[Record]) -> frozenset[str]:
-    """Links that several devices claim: udev may turn them to another device at any event."""
+    """Give the links that several devices claim.
+
+    At any time udev may change such a link, so that it leads to another of these devices.
+    """
     claims = Counter(link for entry in records for link in set(entry.links))
     return frozenset(link for link, count in claims.items() if count > 1)
 
 
 def stable_name(path: str, links: Iterable[str], unsafe: frozenset[str] = frozenset()) -> str:
-    """Give the link by which a device is found again after a reboot; its path when it has none."""
+    """Give a link that still leads to the device after a reboot, or else the device's path."""
     safe = [link for link in links if link.startswith(BY_ID) and link not in unsafe]
     return min(safe, key=_rank, default=path)
 

@@ -1,4 +1,4 @@
-"""What of Ceph is installed on a host: release, programs, and which cluster its ceph.conf names."""
+"""Finds Ceph on a host: its release, its programs, and the cluster that ceph.conf names."""
 
 from __future__ import annotations
 
@@ -7,7 +7,12 @@ import shutil
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import ceph_conf, child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child, redact
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import (
+    ceph_conf,
+    conf_record,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -28,14 +33,15 @@ def programs() -> list[str]:
 
 
 def mgr_modules() -> list[str]:
-    """Name the modules that a mgr on this host could load, by their folders."""
+    """List the modules that a mgr on this host could load."""
     return sorted(path.parent.name for path in MGR_MODULES.glob("*/module.py"))
 
 
 def version(errors: list[str]) -> str:
-    """Give the installed release, "" when there is none or, with an error, none that tells.
+    """Give the release of Ceph on this host. Give "" if Ceph is missing or its release is unknown.
 
-    The `ceph` script carries it in its head; starting a daemon's program costs a tenth of a second.
+    The script `ceph` names the release near its beginning, and reading it is fast. If that fails, a
+    daemon's program is asked, which takes a tenth of a second.
     """
     script = shutil.which("ceph", path=_PATH)
     if script:
@@ -60,7 +66,10 @@ def _asked() -> str:
 
 
 def conf(errors: list[str]) -> dict[str, Any]:
-    """Give what ceph.conf says of the cluster; a file that cannot be read is not an absent one."""
+    """Give what ceph.conf says about the cluster.
+
+    If the file exists but cannot be read, `present` is still true.
+    """
     try:
         text = CONF.read_bytes().decode("utf-8", "backslashreplace")
     except FileNotFoundError:
@@ -68,7 +77,13 @@ def conf(errors: list[str]) -> dict[str, Any]:
     except OSError as error:
         errors.append(f"{CONF}: {error.strerror}")
         return {**_conf({}, present=True), "crush_location": None}
-    return _conf(ceph_conf.parse(text), present=True)
+    return {**_conf(ceph_conf.parse(text), present=True), "ours": _ours(text)}
+
+
+def _ours(text: str) -> str:
+    """Say how much of ceph.conf we wrote: `nothing`, `lines` or `all`."""
+    left = conf_record.without(text)
+    return "nothing" if left == text else "lines" if left else "all"
 
 
 def _conf(sections: Mapping[str, Mapping[str, str]], *, present: bool) -> dict[str, Any]:
@@ -78,4 +93,16 @@ def _conf(sections: Mapping[str, Mapping[str, str]], *, present: bool) -> dict[s
         "mon_host": options.get("mon_host", ""),
         "crush_location": sections.get("osd", {}).get("crush_location", ""),
         "present": present,
+        "ours": "nothing",
+        "sections": {section: _shown(values) for section, values in sections.items() if values},
+    }
+
+
+def _shown(options: Mapping[str, str]) -> dict[str, str]:
+    """Give all options. A secret value is replaced by its digest, which can still be compared."""
+    return {
+        name: owned.digest(value)
+        if redact.is_secret(name) or redact.redact(value) != value
+        else value
+        for name, value in options.items()
     }

@@ -1,25 +1,13 @@
-"""What the roles leave on a host beside the daemons' own data: one list for who takes it away."""
+"""Lists what the roles leave on a host besides the daemons' data. Removal needs this list."""
 
 from __future__ import annotations
 
-import re
 from pathlib import Path
-from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import ceph_conf, cluster
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-CONF: Mapping[str, tuple[str, ...]] = {
-    "global": ("fsid", "mon_host", "public_network", "cluster_network"),
-    "osd": ("crush_location",),
-    "mon.*": ("public_addr", "public_addrv"),
-}
-"""Options that roles write into ceph.conf, by section; `mon.*` stands for each mon's own."""
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
 
 TOOLS = ("/usr/local/libexec/ceph-orchestrator",)
-"""Folders of programs that roles bring along."""
+"""Folders with programs that the roles install."""
 
 RECORDS = "/var/lib/ceph-orchestrator"
 CRASHES = Path("/var/lib/ceph/crash")
@@ -27,20 +15,10 @@ POSTED = "posted"
 KEYRINGS = (cluster.ADMIN_KEYRING, cluster.MON_KEYRING)
 
 
-def conf_without(text: str) -> str:
-    """Give a ceph.conf without what roles wrote into it, "" when that leaves nothing."""
-    sections = ceph_conf.parse(text)
-    ours = {
-        section: CONF[pattern]
-        for section in sections
-        for pattern in CONF
-        if re.fullmatch(pattern.replace("*", ".+"), section)
-    }
-    left = ceph_conf.without(text, ours)
-    return left if ceph_conf.says_something(left) else ""
-
-
 def crash_dumps() -> list[str]:
-    """List what crashed daemons wrote; the folder of those that were handed in is Ceph's own."""
+    """List the reports of crashed daemons, including those that were already sent.
+
+    Sent reports are in the folder `posted`. The folder itself is not listed, because it is Ceph's.
+    """
     found = [*CRASHES.glob("*"), *(CRASHES / POSTED).glob("*")]
     return sorted(str(path) for path in found if path != CRASHES / POSTED)

@@ -1,4 +1,7 @@
-"""The services of ours that a host runs beside its daemons, as a look at it finds them."""
+"""Finds the services that we set up on a host in addition to its daemons.
+
+They collect crash reports and rotate logs.
+"""
 
 from __future__ import annotations
 
@@ -7,7 +10,11 @@ from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import child, records
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    child,
+    keyring_record,
+    records,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -21,7 +28,7 @@ _SECONDS = 10.0
 
 @dataclass
 class Service:
-    """One entry of the module's `services`; the names are those of its RETURN."""
+    """A service in the result of the module ceph_host_info. The module documents the fields."""
 
     name: str
     installed: bool
@@ -30,10 +37,14 @@ class Service:
     keyring: bool = False
     record: str = ""
     drifted: list[str] = field(default_factory=list)
+    stays: list[str] = field(default_factory=list)
 
 
 def collect(errors: list[str]) -> list[dict[str, Any]]:
-    """List both services; a supervisor that cannot be asked leaves them out, and says so."""
+    """Describe our services `crash` and `logrotate` on this host.
+
+    If systemd does not answer, the list is empty and `errors` says why.
+    """
     command = ["systemctl", "show", "--property", _PROPERTIES, "--", *UNITS.values()]
     try:
         code, out, said = child.output(command, _SECONDS)
@@ -56,12 +67,18 @@ def _has(program: str) -> bool:
 
 def _service(name: str, unit: Mapping[str, str]) -> Service:
     record = records.read(_KIND, name)
+    keyring = name == "crash" and CRASH_KEYRING.is_file()
+    others = keyring and keyring_record.without(name, str(CRASH_KEYRING)) is not None
     return Service(
         name=name,
         installed=unit.get("LoadState") == "loaded" or _has(name),
         active=unit.get("ActiveState", ""),
         enabled=unit.get("UnitFileState", "").startswith("enabled"),
-        keyring=name == "crash" and CRASH_KEYRING.is_file(),
+        keyring=keyring,
         record=record.text,
         drifted=record.drifted(),
+        stays=[
+            *([UNITS[name]] if record.was_on else []),
+            *([str(CRASH_KEYRING)] if others else []),
+        ],
     )

@@ -1,4 +1,4 @@
-"""What is mounted on and below a folder, from the kernel's own list."""
+"""Finds out what is mounted on a folder and inside it. The kernel's list of mounts is used."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import re
 from pathlib import Path
 from typing import NamedTuple
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
 
 MOUNTS = Path("/proc/self/mounts")
 _SECONDS = 30.0
@@ -19,7 +19,7 @@ class Mount(NamedTuple):
 
 
 def observe() -> list[Mount]:
-    """List all mounts in the order in which they were made."""
+    """List all mounts, the oldest first."""
     lines = (line.split() for line in MOUNTS.read_text("utf-8", "surrogateescape").splitlines())
     return [Mount(_plain(words[1]), words[2]) for words in lines if len(words) > 2]  # noqa: PLR2004
 
@@ -29,13 +29,13 @@ def _plain(text: str) -> str:
 
 
 def is_tmpfs(folder: str) -> bool:
-    """Say whether what the folder shows lies in memory and is gone after a reboot anyway."""
+    """Say whether the folder's content is in memory, so that a reboot removes it."""
     kinds = [mount.kind for mount in observe() if mount.folder == folder]
     return bool(kinds) and kinds[-1] == "tmpfs"
 
 
 def below(folder: str) -> list[str]:
-    """Name what is mounted on the folder or anywhere in it."""
+    """List what is mounted on the folder or anywhere inside it."""
     prefix = f"{folder.rstrip('/')}/"
     return [mount.folder for mount in observe() if f"{mount.folder}/".startswith(prefix)]
 

@@ -1,22 +1,31 @@
-"""Takes daemons out of a namespace: their Deployments, and what belongs to them alone."""
+"""Removes daemons from a namespace: their Deployments, and the objects that only they use."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_api,
-    kubernetes_cluster,
-    kubernetes_identity,
-    kubernetes_mgr,
-    kubernetes_services,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    csi_objects as kubernetes_csi_objects,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    services as kubernetes_services,
 )
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_api import Api
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_cluster import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import Api
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
         Cluster,
     )
 
@@ -31,9 +40,10 @@ def take_away(
     *,
     check: bool = False,
 ) -> list[str]:
-    """Delete the objects of these daemons, wait until their pods are gone, say what was done.
+    """Delete the daemons' objects, wait until their pods are gone, and list what was done.
 
-    A mon whose data is kept is only stopped: its Service and its place stay, for it may come back.
+    A mon whose data is kept is only stopped. Its Service and its entry in the map of mons stay,
+    because the mon may come back.
     """
     wanted = [one for daemon in daemons for one in _objects(daemon)]
     there = [(kind, name) for kind, name in wanted if api.get(kind, name) is not None]
@@ -50,7 +60,10 @@ def take_away(
 
 
 def beside(api: Api, cluster: Cluster, node: str, *, check: bool = False) -> list[str]:
-    """Delete what a node of a deleted cluster runs beside its daemons; say what was done."""
+    """If the cluster is being deleted, delete the node's crash collector and metrics exporter too.
+
+    The result lists what was done.
+    """
     if not cluster.deleting:
         return []
     names = [kubernetes_services.deployment_name(one, node) for one in kubernetes_services.NAMES]
@@ -71,8 +84,8 @@ def _objects(daemon: Mapping[str, Any]) -> list[tuple[str, str]]:
     found = [("Deployment", name)]
     if kind == "mon" and not _is_kept(daemon):
         found.append(("Service", name))
-    if kind == "mgr":
-        found.append(("Secret", kubernetes_mgr.keyring(daemon_id)))
+    if secret := daemon_types.of(kind).secret(daemon_id):
+        found.append(("Secret", secret))
     return found
 
 
@@ -86,7 +99,8 @@ def _forget_mons(api: Api, cluster: Cluster, names: Sequence[str]) -> list[str]:
         return []
     api.ensure(kubernetes_identity.endpoints(cluster, wanted))
     api.ensure(kubernetes_identity.config(cluster, wanted))
-    return [f"change ConfigMap {kubernetes_identity.ENDPOINTS}"]
+    told = kubernetes_csi_objects.follow(api, cluster, kubernetes_identity.mon_endpoints(wanted))
+    return [f"change ConfigMap {kubernetes_identity.ENDPOINTS}", *told]
 
 
 def _pods(api: Api, cluster: Cluster, daemons: Sequence[Mapping[str, Any]]) -> list[Any]:

@@ -1,16 +1,21 @@
-"""Deployments that Rook made: are they as the manifest asks, and the note that says so: pure.
+"""Takes over Deployments that Rook made.
 
-Their pods run the same daemons, so they go on running. What shapes them is compared once; from then
-on a change of the manifest, or an edit by hand, is told as it is for our own.
+Their pods run the same daemons as ours would, so the pods keep running. Each Deployment is compared
+with the manifest once. From then on, a change of the manifest or an edit by hand is noticed as in
+our own Deployments.
+
+Pure: nothing is read or written here.
 """
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_drift,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
 )
 
 if TYPE_CHECKING:
@@ -19,23 +24,27 @@ if TYPE_CHECKING:
     Object = dict[str, Any]
 
 OTHER = "another"
-"""Stands for the settings of pods that the manifest asks to be otherwise: the next look tells."""
+"""This text takes the place of the settings' hash if the pods differ from the manifest.
+
+So the next run notices the difference.
+"""
 
 _POD = ("hostNetwork", "priorityClassName", "nodeSelector", "topologySpreadConstraints")
 _CONTAINER = ("image", "resources")
 
 
 def is_strange(live: Mapping[str, Any]) -> bool:
-    """Say whether nobody of ours ever wrote this Deployment."""
+    """Say whether this Deployment was made by somebody else, and we have not taken it over yet."""
     notes = live["metadata"].get("annotations") or {}
     return kubernetes_cluster.RECORD not in notes
 
 
 def adopted(live: Mapping[str, Any], wanted: Object, kind: str) -> Object:
-    """Give the live Deployment with our notes and nothing else changed, so that no pod restarts.
+    """Give the live Deployment with our annotations. Nothing else changes, so no pod restarts.
 
-    Where its pods are otherwise than the manifest asks, the note says so, and new ones come as
-    after an edit of the manifest: one mon or mgr after the other, OSDs as Ceph allows it.
+    If the Deployment's pods differ from the manifest, an annotation says so. These pods are then
+    replaced as after an edit of the manifest: mons and mgrs one after the other, OSDs when Ceph
+    allows it.
     """
     notes = dict(wanted["metadata"]["annotations"])
     if differences(live, wanted, kind):
@@ -61,9 +70,9 @@ def _note(marked: Object) -> Object:
 
 
 def differences(live: Mapping[str, Any], wanted: Object, kind: str) -> list[str]:
-    """Name what the manifest asks of the pods and what Rook's do not have.
+    """Name the settings in which Rook's pods differ from what the manifest wants.
 
-    What Rook adds of its own, such as tolerations, is no difference.
+    Settings that Rook adds by itself, such as tolerations, do not count.
     """
     held, asked = (one["spec"]["template"]["spec"] for one in (live, wanted))
     daemons = [_container(one, kind) for one in (held, asked)]

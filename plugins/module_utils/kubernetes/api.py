@@ -1,16 +1,22 @@
-"""The API server as the modules need it: one namespace, plain dictionaries, clear errors."""
+"""A simple client for the Kubernetes API: one namespace, plain dictionaries, clear errors."""
 
 from __future__ import annotations
 
+import copy
 import json
 import os
 import time
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_drift,
-    managed_file,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    merging as kubernetes_merging,
 )
 
 if TYPE_CHECKING:
@@ -23,38 +29,52 @@ if TYPE_CHECKING:
 
 KUBECONFIG = "K8S_AUTH_KUBECONFIG"
 SERVICE_KEEPS = ("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy", "sessionAffinity")
-"""What the API server gives a Service once, for its life."""
+"""Fields that the API server sets once for a Service and that cannot change."""
 
-_LIMITS = (5.0, 20.0)  # seconds until there is a connection, and until there is an answer
+FIELD_MANAGER = "ceph-orchestrator"
+"""The name of the writer that `kubectl get --show-managed-fields` shows."""
+
+_LIMITS = (5.0, 20.0)  # seconds to wait for a connection, and for an answer
 _PAUSE = 0.5
-_REFUSED, _GONE, _CONFLICT = 403, 404, 409
+_PAGE = 500  # the same as kubectl's
+_REFUSED, _GONE, _CONFLICT, _EXPIRED = 403, 404, 409, 410
 _TRIES = 5
 _LOG_BYTES = 20_000
-_NO_CACHE = "/dev/null/none"  # a file of a name that anyone can guess is no place for it
+_NO_CACHE = "/dev/null/none"  # no cache: others could guess the file's name
 _VERSIONS = {
     "Deployment": "apps/v1",
     "Job": "batch/v1",
     "ServiceMonitor": "monitoring.coreos.com/v1",
+    "CephConnection": "csi.ceph.io/v1",
+    "ClientProfile": "csi.ceph.io/v1",
 }
 _GROUPS = {
     kubernetes_cluster.BUDGET: "policy",
     kubernetes_cluster.CRON_JOB: "batch",
     "EndpointSlice": "discovery.k8s.io",
 }
-"""Kinds of which old servers have an older version alone."""
+"""API groups of kinds that old servers have only in an older version."""
+
+merged = kubernetes_merging.merged
 
 
 class KubernetesError(Exception):
-    """An answer of the API server that is no success, in its own words."""
+    """An error from the API server, with the server's own message."""
 
 
 class Api:
-    """The objects of one namespace."""
+    """Reads and writes the objects of one namespace."""
 
     def __init__(self, namespace: str) -> None:
         self._namespace = namespace
         self._client = _client()
         self._newest: dict[str, str] = {}
+
+    def elsewhere(self, namespace: str) -> Api:
+        """Give access to the objects of another namespace, over the same connection."""
+        other = copy.copy(self)
+        other._namespace = namespace  # noqa: SLF001 - its own kind
+        return other
 
     def get(self, kind: str, name: str) -> Object | None:
         try:
@@ -65,17 +85,24 @@ class Api:
             raise _failed(f"get {kind} {name}", error) from error
         return _plain(found)
 
-    def list(self, kind: str, selector: str = "") -> Objects:
+    def list(self, kind: str, selector: str = "", fields: str = "") -> Objects:
+        """List the objects of one kind.
+
+        `selector` chooses objects by their labels. `fields` chooses them by other fields, if the
+        API server supports this for the kind.
+        """
+        asked = {"label_selector": selector, "field_selector": fields}
+        given = {name: value for name, value in asked.items() if value}
         try:
-            found = self._resource(kind).get(
-                namespace=self._namespace, **({"label_selector": selector} if selector else {})
-            )
+            return _paged(self._resource(kind).get, namespace=self._namespace, **given)
         except Exception as error:
             raise _failed(f"list {kind}", error) from error
-        return [_plain(one) for one in found.items]
 
     def custom(self, version: str, plural: str, selector: str) -> Objects | None:
-        """List custom resources; None where the server has no such, or does not show them."""
+        """List custom resources.
+
+        Give None if the server lacks this kind or does not let us read it.
+        """
         path = f"/apis/{version}/namespaces/{self._namespace}/{plural}"
         query = [("labelSelector", selector)]
         try:
@@ -87,9 +114,12 @@ class Api:
         return list(json.loads(answer.data).get("items") or ())
 
     def nodes(self, label: str) -> dict[str, str]:
-        """Give the address of each node by its host name, which its `label` has."""
+        """Map the host name of each node to the node's address.
+
+        The host name is the value of the node's label `label`.
+        """
         try:
-            found = [_plain(one) for one in self._resource("Node").get().items]
+            found = _paged(self._resource("Node").get)
         except Exception as error:
             raise _failed("list Node", error) from error
         return {hostname(node, label): internal_address(node) for node in found}
@@ -97,21 +127,23 @@ class Api:
     def create(self, body: Object) -> Object:
         kind, name = body["kind"], body["metadata"]["name"]
         try:
-            return _plain(self._resource(kind).create(body=body, namespace=self._namespace))
+            return _plain(self._resource(kind).create(body=body, **self._writing))
         except Exception as error:
             raise _failed(f"create {kind} {name}", error) from error
 
     def replace(self, body: Object) -> Object:
         kind, name = body["kind"], body["metadata"]["name"]
         try:
-            return _plain(
-                self._resource(kind).replace(body=body, name=name, namespace=self._namespace)
-            )
+            return _plain(self._resource(kind).replace(body=body, name=name, **self._writing))
         except Exception as error:
             raise _failed(f"replace {kind} {name}", error) from error
 
+    @property
+    def _writing(self) -> dict[str, str]:
+        return {"namespace": self._namespace, "field_manager": FIELD_MANAGER}
+
     def delete(self, kind: str, name: str, uid: str = "") -> bool:
-        """Delete an object with all that it owns; say whether it was there."""
+        """Delete an object and everything that it owns. Say whether the object existed."""
         options: Object = {"propagationPolicy": "Background"}
         if uid:
             options["preconditions"] = {"uid": uid}
@@ -124,9 +156,10 @@ class Api:
         return True
 
     def ensure(self, wanted: Object, *, keep: Iterable[str] = ()) -> str:
-        """Have the object as it is wanted: give "created", "changed" or "".
+        """Create or change an object so that it matches `wanted`.
 
-        Fields of `keep` below its spec stay as the live object has them: they cannot be changed.
+        The result is "created", "changed" or "". Fields of the object's spec that are listed in
+        `keep` stay as they are, because Kubernetes does not let them change.
         """
         marked = kubernetes_drift.marked(wanted)
         for attempt in range(_TRIES):
@@ -150,16 +183,16 @@ class Api:
         return "changed"
 
     def log(self, pod: str, container: str, lines: int) -> str:
-        """Give the last words of a container, nothing where there are none."""
+        """Give the end of a container's log, "" if there is none."""
         path = f"/api/v1/namespaces/{self._namespace}/pods/{pod}/log"
         query = [("container", container), ("tailLines", lines), ("limitBytes", _LOG_BYTES)]
         try:
             return str(self._client.request("get", path, query_params=query, serialize=False).data)
-        except Exception:  # noqa: BLE001 - the words are a kindness, their absence no error
+        except Exception:  # noqa: BLE001 - the log only explains another error
             return ""
 
     def newest(self, kind: str) -> str:
-        """Give the newest version of such objects that this server has."""
+        """Give the newest API version that the server has for this kind."""
         if kind not in self._newest:
             group = _GROUPS[kind]
             listed = self._client.resources.search(group=group, kind=kind)
@@ -169,48 +202,47 @@ class Api:
 
     def _resource(self, kind: str) -> Any:  # noqa: ANN401 - kubernetes.dynamic's
         version = self.newest(kind) if kind in _GROUPS else _VERSIONS.get(kind, "v1")
-        # Without its prefix each group would be asked for what it has in a version of that name.
+        # Without the prefix the client would ask every group of the API.
         place = {} if "/" in version else {"prefix": "api"}
         return self._client.resources.get(api_version=version, kind=kind, **place)
 
 
 def hostname(node: Mapping[str, Any], label: str) -> str:
-    """Give the name by which manifests and nodeSelectors know a node."""
+    """Give the name that manifests and nodeSelectors use for this node."""
     labels = node["metadata"].get("labels") or {}
     return str(labels.get(label) or node["metadata"]["name"])
 
 
 def internal_address(node: Mapping[str, Any]) -> str:
-    """Give Rook's choice of a node's addresses: the internal one, or else the external one."""
+    """Give the address that Rook would choose: the internal one, or else the external one."""
     listed = (node.get("status") or {}).get("addresses") or []
     found = {one["type"]: str(one["address"]) for one in reversed(listed)}
     return found.get("InternalIP") or found.get("ExternalIP") or ""
 
 
-def merged(live: Mapping[str, Any], wanted: Object, keep: Iterable[str] = ()) -> Object:
-    """Give what to write over a live object: others' labels, annotations and finalizers stay."""
-    ours, theirs = wanted["metadata"], live["metadata"]
-    metadata = {
-        **theirs,
-        **ours,
-        **{
-            part: {**(theirs.get(part) or {}), **(ours.get(part) or {})}
-            for part in ("labels", "annotations")
-        },
-        "finalizers": list(
-            dict.fromkeys([*(theirs.get("finalizers") or []), *(ours.get("finalizers") or [])])
-        ),
-        "ownerReferences": ours.get("ownerReferences") or theirs.get("ownerReferences") or [],
-    }
-    metadata.pop("managedFields", None)
-    body = {**wanted, "metadata": metadata}
-    held = live.get("spec") or {}
-    kept = {name: held[name] for name in keep if name in held}
-    return {**body, "spec": {**wanted["spec"], **kept}} if kept else body
+def _paged(get: Callable[..., Any], **given: Any) -> Objects:  # noqa: ANN401 - the client's own
+    """Read a long list in pages.
+
+    The server may forget the list before the last page. The whole list is then read at once.
+    """
+    found: Objects = []
+    mark = ""
+    while True:
+        try:
+            more = {"_continue": mark} if mark else {}
+            answer = _plain(get(limit=_PAGE, **more, **given))
+        except Exception as error:
+            if _status(error) != _EXPIRED or not mark:
+                raise
+            return list(_plain(get(**given))["items"])
+        found += answer["items"]
+        mark = str((answer.get("metadata") or {}).get("continue") or "")
+        if not mark:
+            return found
 
 
 def finish(module: AnsibleModule, reconciled: Callable[..., dict[str, Any]]) -> None:
-    """End the module with what `reconciled` gives for its parameters, or with what went wrong."""
+    """End the module with the result of `reconciled`, or with its error."""
     try:
         module.exit_json(**reconciled(module.params, check=module.check_mode))
     except (managed_file.HostError, KubernetesError) as error:
@@ -218,7 +250,7 @@ def finish(module: AnsibleModule, reconciled: Callable[..., dict[str, Any]]) -> 
 
 
 def until(done: Callable[[], bool], seconds: float) -> bool:
-    """Wait until something is so; say whether it came to that in time."""
+    """Wait until `done` gives true, but not longer than `seconds`. Say whether it gave true."""
     end = time.monotonic() + seconds
     while not done():
         if time.monotonic() >= end:
@@ -228,14 +260,17 @@ def until(done: Callable[[], bool], seconds: float) -> bool:
 
 
 def _client() -> Any:  # noqa: ANN401 - kubernetes.dynamic's
-    """Connect as the pod's own account, or as the file says that the environment names."""
+    """Connect to the API server.
+
+    The environment may name a kubeconfig file. Without such a file, use the pod's own account.
+    """
     try:
         import kubernetes.dynamic  # noqa: PLC0415 - only where it is needed
     except ImportError:
         raise KubernetesError(
             "Python's client of Kubernetes is missing: install the package kubernetes"
         ) from None
-    library: Any = kubernetes  # its own hints are not complete
+    library: Any = kubernetes  # its type hints are incomplete
     settings = library.client.Configuration()
     path = os.environ.get(KUBECONFIG) or os.environ.get("KUBECONFIG")
     try:
@@ -251,7 +286,10 @@ def _client() -> Any:  # noqa: ANN401 - kubernetes.dynamic's
 
 
 def limited(request: Callable[..., Any]) -> Callable[..., Any]:
-    """Wait for no answer for ever: the client would, for one that was lost on its way."""
+    """Give the function `request` with a time limit for each call.
+
+    Without a limit, the client would wait forever for a lost answer.
+    """
 
     def asked(*arguments: Any, **named: Any) -> Any:  # noqa: ANN401 - the client's own
         limit = named.pop("_request_timeout", None) or _LIMITS

@@ -1,20 +1,31 @@
-"""The disruption budgets of OSDs, and Rook's note of which failure domain is drained: pure."""
+"""Builds disruption budgets: of OSDs, and of the daemons of an object such as a CephFilesystem.
+
+It also builds Rook's ConfigMap that names the drained domain.
+
+Pure: nothing is read or written here.
+"""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_drift,
-    kubernetes_mon,
-    kubernetes_report,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mon as kubernetes_mon,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    report as kubernetes_report,
 )
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_cluster import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
         Cluster,
     )
 
@@ -33,12 +44,32 @@ _LONGEST = 253
 
 
 def budgets(cluster: Cluster, version: str, asked: Mapping[str, Any]) -> list[Object]:
-    """Give the one budget of all OSDs, or while a domain is drained one for each of the others."""
+    """Give one budget for all OSDs.
+
+    While one failure domain is drained, give a separate budget for each other domain instead.
+    """
     if not asked.get("draining"):
         most = int(asked.get("most") or 0)
         return [kubernetes_mon.disruption_budget(cluster, version, "osd", most)]
     level = str(asked["level"])
     return [_blocking(cluster, version, level, str(one)) for one in asked.get("domains") or ()]
+
+
+def of_object(cluster: Cluster, version: str, daemon: Mapping[str, Any]) -> Object:
+    """Give the budget for all daemons of an object, such as the MDS of a CephFilesystem.
+
+    `cluster` is the result of `seen_by` for this daemon. In the daemon's `object`, `staying` says
+    how many of the daemons must always run.
+    """
+    return {
+        "apiVersion": version,
+        "kind": kubernetes_cluster.BUDGET,
+        "metadata": cluster.metadata(f"{kubernetes_cluster.app(daemon['type'])}-{cluster.name}"),
+        "spec": {
+            "minAvailable": int(daemon["object"].get("staying") or 0),
+            "selector": {"matchLabels": kubernetes_cluster.of_object(cluster)},
+        },
+    }
 
 
 def _blocking(cluster: Cluster, version: str, level: str, domain: str) -> Object:
@@ -52,7 +83,10 @@ def _blocking(cluster: Cluster, version: str, level: str, domain: str) -> Object
 
 
 def _name(level: str, domain: str) -> str:
-    """Give the name of the budget of a domain, which Ceph may call what no object can be called."""
+    """Give the name of a domain's budget.
+
+    Ceph allows domain names that Kubernetes does not allow. A hash then replaces the domain's name.
+    """
     low, template = domain.lower(), f"{DEFAULT}-{level}-{{}}"
     return kubernetes_cluster.named(template, low, _LONGEST)
 
@@ -68,7 +102,10 @@ def state(
     live: Mapping[str, Any] | None,
     now: str,
 ) -> Object:
-    """Give the note; since when a domain is drained stays as it was first noted."""
+    """Give the ConfigMap that says which failure domain is drained, and since when.
+
+    The time comes from `live` if the same domain was already drained, otherwise it is `now`.
+    """
     draining = str(asked.get("draining") or "")
     before = (live or {}).get("data") or {}
     same = before.get(_DRAINING) == draining
@@ -90,7 +127,10 @@ def state(
 def told(
     live: Mapping[str, Any] | None, budgets: Mapping[str, Mapping[str, Any]], now: float
 ) -> Object:
-    """Tell how the budgets are; `live` is the note, and `budgets` are all that there are."""
+    """Report the state of the budgets.
+
+    `live` is the ConfigMap about drains. `budgets` has the existing budgets by name.
+    """
     held = (live or {}).get("data") or {}
     names = [name for name in str(held.get(_MADE) or "").split(",") if name]
     complaints = kubernetes_drift.complaints(kubernetes_cluster.BUDGET, names, budgets)

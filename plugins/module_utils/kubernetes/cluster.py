@@ -1,12 +1,15 @@
-"""A CephCluster as the builders of its Kubernetes objects read it: names, labels, owner: pure."""
+"""The parts of a CephCluster from which its Kubernetes objects are built: names, labels, owner."""
 
 from __future__ import annotations
 
 import hashlib
+import os
 import re
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -19,6 +22,12 @@ APPLIED = f"{GROUP}/last-applied"
 SETTINGS = f"{GROUP}/settings"
 HOST = f"{GROUP}/host"
 RESTART_ON = f"{GROUP}/restart-on"
+BESIDE = f"{GROUP}/beside"
+"""This annotation of a Deployment lists other objects that its daemon needs.
+
+An example is `PodDisruptionBudget/NAME`, which all MDS of a CephFilesystem share.
+"""
+
 LEFT_ALONE = "ceph.rook.io/do-not-reconcile"
 
 SECRET_TYPE = "kubernetes.io/rook"  # noqa: S105 - a type, no secret
@@ -26,6 +35,14 @@ HOSTNAME = "kubernetes.io/hostname"
 BUDGET = "PodDisruptionBudget"
 CRON_JOB = "CronJob"
 
+OBJECTS = {"CephFilesystem": "rook_file_system", "CephObjectStore": "rook_object_store"}
+"""The kinds of objects that have their own daemons. The value is the label that names the object.
+"""
+
+OF_OBJECTS = ("mds", "rgw")
+"""Daemons of these types belong to such an object, not to the CephCluster."""
+
+_PROBES = ("livenessProbe", "readinessProbe", "startupProbe")
 _NAME_LIMIT = 63
 _HASH_BYTES = 16
 _PART = "[a-z0-9]([-a-z0-9]*[a-z0-9])?"
@@ -36,17 +53,56 @@ _MANAGER = "rook-ceph-operator"
 
 @dataclass(frozen=True)
 class Cluster:
-    """What of the CephCluster the objects are made of, and of the settings of its `operator`."""
+    """The parts of a CephCluster from which Kubernetes objects are built.
+
+    `operator` has the operator's settings. `kind`, `name` and `uid` name the owner of the objects
+    that are built. Usually this is the CephCluster itself. `seen_by` replaces it.
+    """
 
     name: str
     namespace: str
+    kind: str = "CephCluster"
     uid: str = ""
     deleting: bool = False
     spec: Mapping[str, Any] = field(default_factory=dict)
     operator: Mapping[str, Any] = field(default_factory=dict)
 
+    def seen_by(self, daemon: Mapping[str, Any]) -> Cluster:
+        """Give the cluster with the right owner and settings for one daemon.
+
+        An MDS belongs to a CephFilesystem, and a gateway to a CephObjectStore. This object is then
+        the owner, and its settings for pods replace those of the CephCluster. The daemon's `object`
+        has its kind, name, uid and settings. A daemon without an `object` belongs to the
+        CephCluster.
+        """
+        found = daemon.get("object")
+        if not found:
+            return self
+        return replace(
+            self,
+            kind=str(found["kind"]),
+            name=str(found["name"]),
+            uid=str(found.get("uid") or ""),
+            spec={**self.spec, **self._sections(str(daemon["type"]), found.get("settings") or {})},
+        )
+
+    def _sections(self, kind: str, given: Mapping[str, Any]) -> Object:
+        """Write an object's settings for pods in the form that the spec of a CephCluster has."""
+        own = {
+            section: {kind: given.get(name) or {}}
+            for section, name in (
+                ("placement", "placement"),
+                ("labels", "labels"),
+                ("annotations", "annotations"),
+                ("priorityClassNames", "priorityClassName"),
+            )
+        }
+        resources = {**self.section("resources"), kind: given.get("resources") or {}}
+        probes = {name: {kind: given.get(name) or {}} for name in _PROBES}
+        return {**own, "resources": resources, "healthCheck": probes}
+
     def section(self, *path: str) -> Mapping[str, Any]:
-        """Give a part of the spec, empty where the manifest does not have it."""
+        """Give a part of the spec. The result is empty if the manifest does not have this part."""
         found: Any = self.spec
         for name in path:
             found = (found or {}).get(name)
@@ -70,13 +126,18 @@ class Cluster:
         return network.get("provider") == "host" or bool(network.get("hostNetwork"))
 
     @property
+    def operator_namespace(self) -> str:
+        """Give the namespace of the operator's pod. The modules run in this pod."""
+        return os.environ.get("POD_NAMESPACE") or self.namespace
+
+    @property
     def hostname_label(self) -> str:
-        """Give the label by which nodes are known."""
+        """Give the name of the node label that has the node's host name."""
         return str(self.operator.get("hostnameLabel") or HOSTNAME)
 
     @property
     def revisions(self) -> int:
-        """Give how many old templates of a Deployment Kubernetes keeps."""
+        """Give the number of old versions that Kubernetes keeps of each Deployment."""
         return int(self.operator.get("revisionHistoryLimit") or 0)
 
     @property
@@ -89,10 +150,13 @@ class Cluster:
         return int(self.section(kind).get("count") or default)
 
     def owner(self, *, controller: bool = True) -> Object:
-        """Refer to the CephCluster, so that its objects go with it."""
+        """Give the reference that makes the CephCluster, or one of its objects, an owner.
+
+        When the owner is deleted, Kubernetes also deletes the objects that it owns.
+        """
         return {
             "apiVersion": "ceph.rook.io/v1",
-            "kind": "CephCluster",
+            "kind": self.kind,
             "name": self.name,
             "uid": self.uid,
             "blockOwnerDeletion": True,
@@ -107,7 +171,7 @@ class Cluster:
         *,
         controller: bool = True,
     ) -> Object:
-        """Give the metadata of an object of the cluster's own."""
+        """Give the metadata for an object of this cluster."""
         return {
             "name": name,
             "namespace": self.namespace,
@@ -118,7 +182,10 @@ class Cluster:
 
 
 def parse(raw: Mapping[str, Any]) -> Cluster:
-    """Read a CephCluster as the API server gives it, and what stands beside it in `operator`."""
+    """Read a CephCluster in the API server's form.
+
+    `raw` also has the operator's settings, under the key `operator`.
+    """
     metadata = raw["metadata"]
     return Cluster(
         name=str(metadata["name"]),
@@ -131,26 +198,32 @@ def parse(raw: Mapping[str, Any]) -> Cluster:
 
 
 def pinned(pod: Mapping[str, Any]) -> str:
-    """Give the node that the spec of a pod names, by whatever label; empty where it names none."""
+    """Give the node that a pod's nodeSelector names, whichever label it uses.
+
+    The result is "" if the pod has no nodeSelector.
+    """
     selector = pod.get("nodeSelector") or {}
     return str(selector.get(HOSTNAME) or next(iter(selector.values()), ""))
 
 
 def record(live: Mapping[str, Any] | None) -> str:
-    """Give what an object notes of how it was set up; empty where it is none or not of ours."""
+    """Give our record from an object's annotations.
+
+    The result is "" if the annotation or the whole object is missing.
+    """
     metadata = (live or {}).get("metadata") or {}
     return str((metadata.get("annotations") or {}).get(RECORD) or "")
 
 
 def is_left_alone(live: Mapping[str, Any] | None) -> bool:
-    """Say whether an object has Rook's label, or annotation, that says hands off."""
+    """Say whether an object has Rook's label or annotation that forbids changes."""
     metadata = (live or {}).get("metadata") or {}
     marks = {**(metadata.get("labels") or {}), **(metadata.get("annotations") or {})}
     return LEFT_ALONE in marks
 
 
 def moment(text: object) -> float:
-    """Read the API server's time as seconds of the epoch; 0 where it is none."""
+    """Convert the API server's time to seconds since 1970. The result is 0 for any other text."""
     try:
         return datetime.strptime(str(text), _TIME).timestamp()  # noqa: DTZ007 - _TIME has a zone
     except ValueError:
@@ -158,7 +231,7 @@ def moment(text: object) -> float:
 
 
 def as_text(labels: Mapping[str, str]) -> str:
-    """Give a selector of labels as the API server reads it."""
+    """Write a label selector as text, in the form that the API server needs."""
     return ",".join(f"{key}={value}" for key, value in sorted(labels.items()))
 
 
@@ -167,13 +240,14 @@ def app(kind: str) -> str:
 
 
 def deployment_name(kind: str, daemon_id: str) -> str:
-    return f"rook-ceph-{kind}-{daemon_id}"
+    return daemon_types.of(kind).deployment(daemon_id)
 
 
 def named(template: str, node: str, limit: int = _NAME_LIMIT) -> str:
-    """Put a node's name into the name of an object; where it is too long, Rook's hash of it.
+    """Make an object's name from `template` and a node's name.
 
-    So is one that no name may hold: labels, by which nodes may be known, may have capitals and _.
+    If the result is too long, or Kubernetes does not allow it, use Rook's hash of the node's name
+    instead. Nodes' names may come from labels, which can have capitals and underscores.
     """
     name = template.format(node)
     if len(name) <= limit and _VALID.fullmatch(name):
@@ -182,26 +256,52 @@ def named(template: str, node: str, limit: int = _NAME_LIMIT) -> str:
 
 
 def selector(cluster: Cluster, kind: str, daemon_id: str) -> dict[str, str]:
-    """Give the labels by which a daemon's pods are found; they can never change."""
-    own = {"mon": "mon", "mgr": "mgr", "osd": "ceph-osd-id"}.get(kind, kind)
-    more = {
-        "mon": {"ceph_daemon_id": daemon_id, "mon_cluster": cluster.namespace},
-        "mgr": {"ceph_daemon_id": daemon_id, "instance": daemon_id},
-    }.get(kind, {})
-    return {"app": app(kind), "rook_cluster": cluster.namespace, own: daemon_id, **more}
+    """Give the labels by which a daemon's pods are found. Kubernetes never lets them change."""
+    found = {"app": app(kind), "rook_cluster": cluster.namespace}
+    daemon_id = label(kind, daemon_id)
+    if kind == "osd":
+        return {**found, "ceph-osd-id": daemon_id}
+    more = {"mon": {"mon_cluster": cluster.namespace}, "mgr": {"instance": daemon_id}}
+    return {
+        **found,
+        kind: daemon_id,
+        "ceph_daemon_id": daemon_id,
+        **more.get(kind, {}),
+        **of_object(cluster),
+    }
+
+
+def label(kind: str, daemon_id: str) -> str:
+    """Give the value of the labels that name a daemon.
+
+    This is its id. But the gateways of an object store have the store's name there, as in Rook. For
+    the store `my-store` their id is `my.store.a`.
+    """
+    return daemon_id.rpartition(".")[0].replace(".", "-") if kind == "rgw" else daemon_id
+
+
+def labelled(kind: str, name: str) -> str:
+    """Give the id of the daemon whose labels have this `name`."""
+    return f"{name.replace('-', '.')}.a" if kind == "rgw" and name else name
+
+
+def of_object(cluster: Cluster) -> dict[str, str]:
+    """Give the label by which all daemons of an object are found, such as those of a filesystem."""
+    return {OBJECTS[cluster.kind]: cluster.name} if cluster.kind in OBJECTS else {}
 
 
 def labels(cluster: Cluster, kind: str, daemon_id: str) -> dict[str, str]:
-    """Give all labels that every daemon has, without those that its own kind adds."""
+    """Give the labels that all daemons have. Some types add more."""
+    name = label(kind, daemon_id)
     return {
         **selector(cluster, kind, daemon_id),
-        "ceph_daemon_id": daemon_id,
+        "ceph_daemon_id": name,
         "ceph_daemon_type": kind,
-        kind: daemon_id,
-        "rook.io/operator-namespace": cluster.namespace,
+        kind: name,
+        "rook.io/operator-namespace": cluster.operator_namespace,
         "app.kubernetes.io/name": f"ceph-{kind}",
-        "app.kubernetes.io/instance": daemon_id,
-        "app.kubernetes.io/component": "cephclusters.ceph.rook.io",
+        "app.kubernetes.io/instance": name,
+        "app.kubernetes.io/component": f"{cluster.kind.lower()}s.ceph.rook.io",
         "app.kubernetes.io/part-of": cluster.name,
         "app.kubernetes.io/managed-by": _MANAGER,
         "app.kubernetes.io/created-by": _MANAGER,
@@ -209,6 +309,9 @@ def labels(cluster: Cluster, kind: str, daemon_id: str) -> dict[str, str]:
 
 
 def given(cluster: Cluster, section: str, kind: str) -> dict[str, str]:
-    """Give the manifest's labels or annotations for one kind: its own go before those of all."""
+    """Give the labels or annotations that the manifest has for one type of daemon.
+
+    A value for this type replaces the value for all types.
+    """
     found = cluster.section(section)
     return {**(found.get("all") or {}), **(found.get(kind) or {})}

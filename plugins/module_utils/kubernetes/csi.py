@@ -1,20 +1,28 @@
-"""What Ceph's CSI drivers need of a cluster, by Rook's names: users' Secrets and mons: pure."""
+"""Builds what Ceph's CSI drivers need, as in Rook: the users' Secrets and the mons' addresses.
+
+Pure: nothing is read or written here.
+"""
 
 from __future__ import annotations
 
 import json
+import re
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_drift,
-    kubernetes_report,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    report as kubernetes_report,
 )
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_cluster import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
         Cluster,
     )
 
@@ -30,37 +38,54 @@ SECRETS = (
     "rook-csi-cephfs-node",
 )
 _PREFIX = "client.csi-"
+_GENERATION = re.compile(r"\.\d+$")
 
 
 def secret_name(entity: str) -> str:
-    """Give the name of the Secret of a driver's user, "" for any other entity."""
-    return entity.replace("client.", "rook-", 1) if entity.startswith(_PREFIX) else ""
+    """Give the name of the Secret for a driver's user, "" for any other user."""
+    base = _GENERATION.sub("", entity)
+    return base.replace("client.", "rook-", 1) if base.startswith(_PREFIX) else ""
 
 
 def user(entity: str, key: str) -> dict[str, str]:
-    """Give the values of that Secret."""
+    """Give the content of the Secret for a driver's user."""
     return {"userID": entity.replace("client.", "", 1), "userKey": key}
 
 
 def is_held(held: Mapping[str, str], entity: str, key: str) -> bool:
-    """Say whether a Secret has this user; a name with a generation is one that Rook rotated."""
+    """Say whether the Secret's content `held` already has this user.
+
+    Rook may have replaced the user with a newer one. This newer user counts too.
+    """
     wanted = user(entity, key)
     return held == wanted or held.get("userID", "").startswith(f"{wanted['userID']}.")
 
 
 def entries(cluster: Cluster, mons: Sequence[str]) -> str:
-    """Give what drivers read of the cluster, with its mons as `host:port`."""
+    """Give the JSON text that tells the drivers how to reach the cluster.
+
+    `mons` has the mons' addresses in the form `host:port`.
+    """
     entry: Object = {
         "clusterID": cluster.namespace,
         "monitors": list(mons),
         "namespace": cluster.namespace,
-        "cephFS": _mounting(cluster),
+        "cephFS": mounting(cluster),
     }
-    affinity = cluster.section("csi", "readAffinity")
-    if affinity.get("enabled"):
-        labels = list(affinity.get("crushLocationLabels") or _LABELS)
-        entry["readAffinity"] = {"enabled": True, "crushLocationLabels": labels}
+    affinity = read_affinity(cluster)
+    if affinity:
+        entry["readAffinity"] = {"enabled": True, **affinity}
     return json.dumps([entry], separators=(",", ":"), sort_keys=True)
+
+
+def read_affinity(cluster: Cluster) -> Object:
+    """Give the node labels with which drivers find a copy of the data that is near to them.
+
+    The result is empty if the manifest does not ask for this.
+    """
+    asked = cluster.section("csi", "readAffinity")
+    labels = list(asked.get("crushLocationLabels") or _LABELS)
+    return {"crushLocationLabels": labels} if asked.get("enabled") else {}
 
 
 _LABELS = (
@@ -75,11 +100,15 @@ _LABELS = (
     "topology.rook.io/room",
     "topology.rook.io/datacenter",
 )
-"""Rook's labels of nodes that stand for levels of the CRUSH map."""
+"""Rook's node labels for levels of the CRUSH map."""
 
 
-def _mounting(cluster: Cluster) -> dict[str, str]:
-    """A kernel tries the old messenger unless it is told; there it finds none."""
+def mounting(cluster: Cluster) -> dict[str, str]:
+    """Give the options with which the drivers mount filesystems.
+
+    If the mons speak only the new protocol, an option must choose this protocol. Without the
+    option, a kernel uses the old protocol and gets no answer.
+    """
     asked = cluster.section("csi", "cephfs")
     kernel = str(asked.get("kernelMountOptions") or "")
     if not kernel and cluster.msgr2_only:
@@ -92,14 +121,42 @@ def _mounting(cluster: Cluster) -> dict[str, str]:
     return {name: value for name, value in found.items() if value}
 
 
-def config(cluster: Cluster, mons: Sequence[str], record: str = "") -> Object:
-    """Give the ConfigMap that drivers have mounted."""
+def _with_others(cluster: Cluster, mons: Sequence[str], live: Mapping[str, Any] | None) -> str:
+    """Give the JSON text for the ConfigMap, with the entries that Rook has made for parts of pools.
+
+    Volumes with the clusterID of such an entry could not be mounted without it. The entries of this
+    cluster get the present mons. Those of other clusters stay as they are.
+    """
+    own = json.loads(entries(cluster, mons))
+    others = [
+        {**one, "monitors": list(mons)} if one.get("namespace") == cluster.namespace else one
+        for one in _read((live or {}).get("data") or {})
+        if one.get("clusterID") != cluster.namespace
+    ]
+    return json.dumps([*own, *others], separators=(",", ":"), sort_keys=True)
+
+
+def _read(data: Mapping[str, str]) -> list[Object]:
+    try:
+        found = json.loads(data.get(KEY) or "[]")
+    except ValueError:
+        return []
+    return [one for one in found if hasattr(one, "items")] if isinstance(found, list) else []
+
+
+def config(
+    cluster: Cluster, mons: Sequence[str], record: str = "", live: Mapping[str, Any] | None = None
+) -> Object:
+    """Give the ConfigMap that tells the drivers' pods how to reach the cluster.
+
+    `live` is the present ConfigMap.
+    """
     notes = {kubernetes_cluster.RECORD: record}
     return {
         "apiVersion": "v1",
         "kind": "ConfigMap",
         "metadata": cluster.metadata(CONFIG, annotations=notes),
-        "data": {KEY: entries(cluster, mons)},
+        "data": {KEY: _with_others(cluster, mons, live)},
     }
 
 
@@ -108,17 +165,18 @@ def told(
     mons: Sequence[str],
     live: Mapping[str, Any] | None,
     secrets: Collection[str],
-    slices: Sequence[str] = (),
+    others: Sequence[str] = (),
 ) -> Object:
-    """Tell how what drivers need is there; `live` is the ConfigMap, `secrets` names those held.
+    """Report the state of the drivers' objects. `live` is the ConfigMap.
 
-    `slices` say what is wrong with the EndpointSlices, which are made with it.
+    `secrets` has the names of existing Secrets. `others` lists problems of related objects:
+    EndpointSlices, and the objects for the drivers' own operator.
     """
     record = kubernetes_cluster.record(live)
     drifted = []
     if live and record and not kubernetes_cluster.is_left_alone(live):
-        differing = kubernetes_drift.unlike(live, config(cluster, mons, record))
+        differing = kubernetes_drift.unlike(live, config(cluster, mons, record, live))
         drifted = [f"ConfigMap {CONFIG} differs: {', '.join(differing)}"] if differing else []
-        drifted += slices
+        drifted += others
     keyring = all(name in secrets for name in SECRETS)
     return kubernetes_report.service(NAME, live, drifted, keyring=keyring)

@@ -1,19 +1,44 @@
-"""The daemons of each node, from the objects of their namespace: pure."""
+"""Finds each node's daemons from the objects in their namespace.
+
+Pure: nothing is read or written here.
+"""
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_desired,
-    kubernetes_drift,
-    kubernetes_identity,
-    kubernetes_mgr,
-    kubernetes_mon,
-    kubernetes_pod,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    daemon_types,
     letters,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    desired as kubernetes_desired,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    maintenance as kubernetes_maintenance,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mgr as kubernetes_mgr,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mon as kubernetes_mon,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    osd as kubernetes_osd,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pod as kubernetes_pod,
 )
 
 if TYPE_CHECKING:
@@ -21,19 +46,24 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
 
-KINDS = ("mon", "mgr", "osd")
+kind_of, id_of = kubernetes_maintenance.kind_of, kubernetes_maintenance.id_of
 MISSING = "inactive"
 STALE = "stale"
-"""Stands behind the dot of an OSD's record when only new pods bring in what is to be changed."""
+"""The record of an OSD ends with this word if the OSD only needs a new pod."""
+
+_DIGEST = re.compile(r"sha256:[0-9a-f]{64}")
 
 
 @dataclass(frozen=True)
 class Known:
-    """All that was read; `members` are those of the monmap, as Ceph's view has them.
+    """Everything that was read from Kubernetes and Ceph.
 
-    `monitors` is None where the server has none. `maps` names the ConfigMaps of the cluster's own
-    that are there, `overrides` those that single nodes have for ceph.conf. `monmap_age` is in
-    seconds, and -1 where nobody told; `now` is by the clock of whoever looked.
+    - `members`: the mons in Ceph's monmap
+    - `monitors`: the ServiceMonitors; None if the server does not have this kind
+    - `maps`: the names of the cluster's own ConfigMaps that exist
+    - `overrides`: the names of the ConfigMaps with a ceph.conf for a single node
+    - `monmap_age`: in seconds, and -1 if unknown
+    - `now`: the time when the objects were read
     """
 
     cluster: kubernetes_cluster.Cluster
@@ -46,6 +76,7 @@ class Known:
     maps: frozenset[str] = frozenset((kubernetes_identity.ENDPOINTS, kubernetes_identity.OVERRIDE))
     overrides: frozenset[str] = frozenset()
     csi: Mapping[str, Any] | None = None
+    csi_objects: Mapping[str, Any] = field(default_factory=dict)
     drains: Mapping[str, Any] | None = None
     pruner: Mapping[str, Any] | None = None
     monitors: Sequence[Mapping[str, Any]] | None = None
@@ -57,30 +88,32 @@ class Known:
     now: float = 0.0
     version: str = ""
     programs: Sequence[str] | None = None
+    nodes: Collection[str] = ()
 
     @property
     def formed(self) -> bool:
-        """Say whether the cluster ever had a quorum: mgrs and OSDs come after the first one."""
-        later = any(kind_of(one) in ("mgr", "osd") for one in self.deployments)
+        """Say whether the cluster ever had a quorum.
+
+        Daemons other than mons prove this, because they are made only after the first quorum.
+        """
+        later = any(kind_of(one) not in ("", "mon") for one in self.deployments)
         return self.mons.formed or later or bool(self.members)
 
+    def has_alone(self, kind: str, name: str) -> bool:
+        """Say whether any Deployment of this daemon is marked to be left alone."""
+        return (kind, name) in kubernetes_maintenance.held(self.deployments)
 
-def kind_of(deployment: Mapping[str, Any]) -> str:
-    labels = deployment["metadata"].get("labels") or {}
-    found = str(labels.get("app", "")).replace("rook-ceph-", "", 1)
-    return found if found in KINDS else ""
-
-
-def id_of(deployment: Mapping[str, Any]) -> str:
-    labels = deployment["metadata"].get("labels") or {}
-    return str(labels.get("ceph-osd-id") or labels.get("ceph_daemon_id") or "")
+    @property
+    def daemons(self) -> Sequence[Mapping[str, Any]]:
+        """Give one Deployment for each daemon."""
+        return kubernetes_maintenance.daemons(self.deployments)
 
 
 def of_node(known: Known, node: str, *, first: bool) -> list[Object]:
-    """List the daemons of a node; those that have none yet count as of the `first`."""
+    """List the daemons of a node. The `first` node also gets the daemons that have no node."""
     found = [
         _daemon(known, kind, one)
-        for one in known.deployments
+        for one in known.daemons
         for kind in [kind_of(one)]
         if kind and (_node(known, one, kind) or (node if first else "")) == node
     ]
@@ -90,13 +123,16 @@ def of_node(known: Known, node: str, *, first: bool) -> list[Object]:
 
 
 def stranded(known: Known, nodes: Collection[str]) -> list[Object]:
-    """List the OSDs that are pinned to nodes other than `nodes`, which are all that tell."""
-    found = [one for one in known.deployments if kind_of(one) == "osd"]
+    """List the OSDs on nodes that are not in `nodes`. `nodes` has all nodes that are reported."""
+    found = [one for one in known.daemons if kind_of(one) == "osd"]
     return [_daemon(known, "osd", one) for one in found if _node(known, one, "osd") not in nodes]
 
 
 def data_dirs(known: Known) -> list[str]:
-    """List the folders of nodes below which mons have their stores, as their Deployments say."""
+    """List the folders on nodes that contain mons' stores.
+
+    The mons' Deployments name these folders.
+    """
     found = set()
     for one in known.deployments:
         end = f"/mon-{id_of(one)}/data"
@@ -107,7 +143,10 @@ def data_dirs(known: Known) -> list[str]:
 
 
 def _node(known: Known, deployment: Mapping[str, Any], kind: str) -> str:
-    """Mons and OSDs belong where they are pinned, a mgr where its pod is."""
+    """Give the daemon's node.
+
+    A mon or an OSD always stays on one node. A mgr belongs to the node where its pod runs now.
+    """
     pinned = kubernetes_cluster.pinned(_pod_spec(deployment))
     if pinned:
         return pinned
@@ -117,12 +156,19 @@ def _node(known: Known, deployment: Mapping[str, Any], kind: str) -> str:
     wanted = deployment["spec"]["selector"]["matchLabels"]
     placed = [one for one in known.pods if _matches(one, wanted) and _placed(one)]
     running = sorted(placed, key=_is_going)
+    if kind in kubernetes_cluster.OF_OBJECTS:
+        # Without a node it counts for the first one. It must not seem to be missing with its node.
+        found = _placed(running[0]) if running else ""
+        return found if found in known.nodes else ""
     notes = deployment["metadata"].get("annotations") or {}
     return _placed(running[0]) if running else str(notes.get(kubernetes_cluster.HOST) or "")
 
 
 def _is_going(pod: Mapping[str, Any]) -> bool:
-    """Say whether it was asked to end: on a lost node it stays so, while another has its place."""
+    """Say whether Kubernetes is ending this pod.
+
+    On a lost node the pod stays in this state, while another pod already replaces it.
+    """
     return "deletionTimestamp" in pod["metadata"]
 
 
@@ -141,9 +187,10 @@ def _pod_spec(deployment: Mapping[str, Any]) -> Mapping[str, Any]:
 
 
 def _lost_mons(known: Known, node: str) -> Iterator[Object]:
-    """Mons of the node whose Deployment is gone: their place and their store are there.
+    """Report the node's mons that have no Deployment, but are still in the map of mons.
 
-    Those that never had a quorum are only planned, but a cluster that goes may have their stores.
+    Mons that were never in quorum are reported only if the cluster is being deleted, because they
+    may have left stores on the node.
     """
     made = {id_of(one) for one in known.deployments if kind_of(one) == "mon"}
     for mon in known.mons.mons.values():
@@ -153,9 +200,11 @@ def _lost_mons(known: Known, node: str) -> Iterator[Object]:
 
 
 def _has_been(known: Known, mon: str) -> bool:
-    """Whether it was ever in quorum: places are given to all mons before the first of them is made.
+    """Say whether a mon was ever in quorum, or may have been.
 
-    While nobody answers and nothing was noted, any of a cluster that was formed may have been.
+    The map of mons alone does not show this, because all mons are in it before the first one is
+    made. If Ceph does not answer and no quorum was recorded, the answer is yes for every mon of an
+    existing cluster.
     """
     if _is_member(known, mon) or letters.place(mon) <= known.mons.highest:
         return True
@@ -167,7 +216,10 @@ def _is_member(known: Known, mon: str) -> bool:
 
 
 def _unnoted(known: Known, mon: str) -> list[str]:
-    """A run that was cut off before it noted the quorum has left its name to be given again."""
+    """Report a mon in Ceph's monmap whose id is higher than the highest recorded id.
+
+    This happens after an interruption. Without the report, the id could be used again.
+    """
     noted = letters.place(mon) <= known.mons.highest
     if noted or not _is_member(known, mon):
         return []
@@ -179,8 +231,9 @@ def _daemon(known: Known, kind: str, deployment: Mapping[str, Any]) -> Object:
     notes = deployment["metadata"].get("annotations") or {}
     edited = kubernetes_drift.edited(deployment)
     settings = notes.get(kubernetes_cluster.SETTINGS)
-    wanted = kubernetes_pod.settings(known.cluster, kind)
+    wanted = kubernetes_pod.settings(known.cluster, kind, held=str(settings or ""))
     outdated = settings is not None and settings != wanted
+    alone = known.has_alone(kind, name)
     found = {
         **_empty(kind, name),
         "data": True,
@@ -188,9 +241,13 @@ def _daemon(known: Known, kind: str, deployment: Mapping[str, Any]) -> Object:
         "active": "active",
         "enabled": True,
         "record": kubernetes_cluster.record(deployment),
-        "drifted": [*_told(deployment, edited), *_shared(known, kind, name)],
-        "left_alone": kubernetes_cluster.is_left_alone(deployment),
-        "running_seconds": _running_seconds(known, kind, deployment),
+        "drifted": [
+            *_told(deployment, edited),
+            *_shared(known, kind, name),
+            *_beside(known, str(notes.get(kubernetes_cluster.BESIDE) or "")),
+        ],
+        "left_alone": alone,
+        "running_seconds": -1.0 if alone else _running_seconds(known, kind, deployment),
         "made_seconds": _made_seconds(known, deployment),
     }
     if kind == "mon":
@@ -217,7 +274,7 @@ def _empty(kind: str, name: str) -> Object:
 
 
 def _restarting(found: Object, *, outdated: bool) -> Object:
-    """The manifest shapes the pods otherwise now: that is a change of the description."""
+    """Mark the daemon's record as outdated if the manifest now wants other pods."""
     return {**found, "record": f"{found['record']}.{STALE}"} if outdated else found
 
 
@@ -235,19 +292,22 @@ def _mon(found: Object, known: Known) -> Object:
 
 
 def _may_have_joined(known: Known, mon: str) -> bool:
-    """Only those in quorum can tell that a mon was never one of them."""
+    """Say whether the mon may ever have been in quorum.
+
+    If Ceph does not answer, this is true for every mon of a cluster that had a quorum.
+    """
     return known.formed and (not known.members or _has_been(known, mon))
 
 
 def _mon_state(known: Known, name: str, *, runs: bool) -> str:
-    """Ceph's word for it, as far as those in quorum let it be told."""
+    """Give the mon's state in Ceph's words: leader, peon or probing. It is "" if unknown."""
     if name in known.quorum:
         return "leader" if name == known.quorum[0] else "peon"
     return "probing" if known.quorum and runs else ""
 
 
 def _running_seconds(known: Known, kind: str, deployment: Mapping[str, Any]) -> float:
-    """Give how long the daemon's process has run, -1 where it does not."""
+    """Give how long the daemon's process has run, -1 if it does not run."""
     wanted = deployment["spec"]["selector"]["matchLabels"]
     pods = (one for one in known.pods if _matches(one, wanted) and not _is_going(one))
     statuses = (
@@ -264,13 +324,13 @@ def _running_seconds(known: Known, kind: str, deployment: Mapping[str, Any]) -> 
 
 
 def _made_seconds(known: Known, deployment: Mapping[str, Any]) -> float:
-    """Give how long ago the Deployment was made, -1 where it does not tell."""
+    """Give the age of the Deployment in seconds, -1 if it is unknown."""
     made = kubernetes_cluster.moment(deployment["metadata"].get("creationTimestamp"))
     return max(0.0, known.now - made) if made else -1.0
 
 
 def _monmap(known: Known) -> list[Object]:
-    """The map as Ceph has it, or else as it was last noted."""
+    """Give the monmap from Ceph, or else the last recorded one."""
     if known.members:
         return [
             {
@@ -292,7 +352,11 @@ def _bare(addrs: Sequence[str]) -> str:
 
 
 def _osd(found: Object, known: Known, deployment: Mapping[str, Any], *, stale: bool) -> Object:
-    """Its own word of the record stays in front of the dot, so that only a restart is asked for."""
+    """Add to the report `found` what only OSDs have.
+
+    If the OSD is `stale`, its record gets the ending `.stale`. This means that the OSD needs a
+    restart and nothing else.
+    """
     environment = environment_of(deployment)
     record = found["record"]
     return {
@@ -301,18 +365,40 @@ def _osd(found: Object, known: Known, deployment: Mapping[str, Any], *, stale: b
         "drifted": [] if stale else found["drifted"],
         "fsid": known.identity.fsid,
         "osd_uuid": environment.get("ROOK_OSD_UUID", ""),
+        "key_digest": _key_digest(known, deployment),
     }
 
 
+def _key_digest(known: Known, deployment: Mapping[str, Any]) -> str:
+    """Give the digest of the key with which the OSD started, "" if it is unknown.
+
+    The activation step writes this digest as its last message. Pods that Rook or an earlier release
+    made do not have this message.
+    """
+    wanted = deployment["spec"]["selector"]["matchLabels"]
+    pods = [one for one in known.pods if _matches(one, wanted) and not _is_going(one)]
+    ended = [
+        (one.get("state") or {}).get("terminated") or {}
+        for pod in pods
+        for one in (pod.get("status") or {}).get("initContainerStatuses") or []
+        if one.get("name") == kubernetes_osd.ACTIVATION
+    ]
+    told = {str(one.get("message") or "").strip() for one in ended}
+    return told.pop() if len(told) == 1 and all(map(_DIGEST.fullmatch, told)) else ""
+
+
 def environment_of(deployment: Mapping[str, Any]) -> dict[str, str]:
-    """Give the plain variables of the first container."""
+    """Map the environment variables of a Deployment's first container to their values.
+
+    Variables that Kubernetes fills in when the pod starts are left out.
+    """
     containers = _pod_spec(deployment).get("containers") or [{}]
     listed = containers[0].get("env") or []
     return {str(one["name"]): str(one["value"]) for one in listed if "value" in one}
 
 
 def _other_conf(known: Known, deployment: Mapping[str, Any]) -> bool:
-    """Say whether its node was given a ceph.conf of its own since it started, or has lost it."""
+    """Say whether the node's own ceph.conf was added or removed since the OSD started."""
     pod = _pod_spec(deployment)
     node, mounted = kubernetes_cluster.pinned(pod), kubernetes_pod.mounted_conf(pod)
     return bool(mounted and node) and mounted != kubernetes_pod.conf_map(node, known.overrides)
@@ -328,15 +414,13 @@ def _told(deployment: Mapping[str, Any], edited: list[str]) -> list[str]:
 
 
 def _keyring(known: Known, kind: str, name: str) -> bool:
-    needed = {
-        "mon": [kubernetes_mon.KEYRING, kubernetes_identity.ADMIN_KEYRING],
-        "mgr": [kubernetes_mgr.keyring(name)],
-    }
-    return all(one in known.keyrings for one in needed.get(kind, []))
+    shared = [kubernetes_mon.KEYRING, kubernetes_identity.ADMIN_KEYRING] if kind == "mon" else []
+    own = daemon_types.of(kind).secret(name)
+    return all(one in known.keyrings for one in (*shared, *([own] if own else [])))
 
 
 def _shared(known: Known, kind: str, name: str) -> list[str]:
-    """Objects that belong to a daemon, or to all of its kind, and are gone or edited."""
+    """List missing or edited objects that belong to a daemon or to all daemons of its type."""
     wanted: list[str] = []
     noted = _unnoted(known, name) if kind == "mon" else []
     if kind == "mon" and not known.cluster.host_network:
@@ -354,22 +438,57 @@ def _shared(known: Known, kind: str, name: str) -> list[str]:
     return [*found, *wrong, *_lost(known, kind)]
 
 
+def shared_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
+    """Name the ConfigMaps that the daemons of objects share."""
+    notes = (one["metadata"].get("annotations") or {} for one in deployments)
+    listed = (str(one.get(kubernetes_cluster.BESIDE) or "").split(",") for one in notes)
+    pairs = (one.partition("/") for names in listed for one in names)
+    return [name for kind, _, name in pairs if kind == "ConfigMap"]
+
+
+def _beside(known: Known, listed: str) -> list[str]:
+    """List missing or edited objects that the daemons of an object share.
+
+    `listed` is the daemon's annotation that names them.
+    """
+    held: dict[str, Mapping[str, Mapping[str, Any]]] = {
+        "Service": known.services,
+        kubernetes_cluster.BUDGET: known.budgets,
+        "ConfigMap": {name: {"metadata": {}} for name in known.maps},  # their text is the user's
+    }
+    return [
+        complaint
+        for one in filter(None, listed.split(","))
+        for kind, _, name in [one.partition("/")]
+        for complaint in kubernetes_drift.complaints(kind, [name], held.get(kind, {}))
+    ]
+
+
 def _first(known: Known, kind: str) -> str:
-    """The daemon that tells of what all of its kind share; none that is left alone is asked."""
-    kept = (one for one in known.deployments if not kubernetes_cluster.is_left_alone(one))
-    ids = [id_of(one) for one in kept if kind_of(one) == kind]
+    """Give the id of the one daemon of this type whose report also has the shared objects.
+
+    A daemon that must be left alone is not chosen.
+    """
+    there = {id_of(one) for one in known.daemons if kind_of(one) == kind}
+    ids = [one for one in there if not known.has_alone(kind, one)]
     return min(ids, key=lambda one: (len(one), one), default="")
 
 
 def _lost(known: Known, kind: str) -> list[str]:
-    """The mons' step makes the ConfigMaps that no daemon starts without."""
+    """List missing ConfigMaps that all daemons need.
+
+    Only the reports of mons have them, because these ConfigMaps are made together with the mons.
+    """
     needed = (kubernetes_identity.ENDPOINTS, kubernetes_identity.OVERRIDE)
     lost = [name for name in needed if name not in known.maps] if kind == "mon" else []
     return [f"ConfigMap {name}: missing" for name in lost]
 
 
 def put_aside(known: Known) -> list[Object]:
-    """Name the mons that were, by the highest id that ever was: none is used again."""
+    """List the former mons, so that their ids are not used again.
+
+    Former ids are all ids up to the highest recorded one, except for the ids of present mons.
+    """
     ids = [letters.letter(place) for place in range(known.mons.highest + 1)]
     gone = [name for name in ids if name not in known.mons.mons]
     return [{"type": "mon", "id": name} for name in gone]

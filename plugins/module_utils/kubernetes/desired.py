@@ -1,16 +1,39 @@
-"""From a role's description of a daemon to the objects that it is in Kubernetes: pure."""
+"""Turns a role's description of a daemon into its Kubernetes objects.
+
+Pure: nothing is read or written here.
+"""
 
 from __future__ import annotations
 
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_mgr,
-    kubernetes_mon,
-    kubernetes_osd,
-    kubernetes_pod,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    budgets as kubernetes_budgets,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mds as kubernetes_mds,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mgr as kubernetes_mgr,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mon as kubernetes_mon,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    osd as kubernetes_osd,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    rgw as kubernetes_rgw,
 )
 
 if TYPE_CHECKING:
@@ -21,7 +44,10 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class Daemons:
-    """What the daemons of one node have in common; OSDs have their ceph.conf of `override`."""
+    """What the daemons of one node share.
+
+    `override` is the name of the ConfigMap that has the ceph.conf for the node's OSDs.
+    """
 
     cluster: kubernetes_cluster.Cluster
     fsid: str
@@ -32,18 +58,48 @@ class Daemons:
     override: str = kubernetes_pod.CONF_MAP
 
     def deployment(self, daemon: Mapping[str, Any]) -> Object:
-        """Give the Deployment of a daemon as a role describes it."""
+        """Give the Deployment for a daemon that a role describes."""
+        if daemon["type"] in kubernetes_cluster.OF_OBJECTS:
+            built = self._of_object(self.cluster.seen_by(daemon), daemon)
+            beside = [f"{one['kind']}/{one['metadata']['name']}" for one in self.beside(daemon)]
+            built["metadata"]["annotations"][kubernetes_cluster.BESIDE] = ",".join(beside)
+            return built
         if daemon["type"] == "mon":
             address = self.mons.get(str(daemon["id"]), "")
             return kubernetes_mon.deployment(self.cluster, daemon, self.fsid, address, self.node)
         if daemon["type"] == "mgr":
             watch = self.programs.get(WATCHER, "")
             return kubernetes_mgr.deployment(self.cluster, daemon, self.fsid, self.node, watch)
-        told = self._told(daemon)
-        return kubernetes_osd.deployment(self.cluster, told, self.fsid, self.node, self.programs)
+        if daemon["type"] == "osd":
+            told, programs = self._told(daemon), self.programs
+            return kubernetes_osd.deployment(self.cluster, told, self.fsid, self.node, programs)
+        raise _unknown(daemon)
+
+    def _of_object(self, cluster: kubernetes_cluster.Cluster, daemon: Mapping[str, Any]) -> Object:
+        """Give the Deployment for a daemon of an object, such as the MDS of a CephFilesystem.
+
+        `cluster` is the result of `seen_by` for this daemon.
+        """
+        if daemon["type"] == "mds":
+            return kubernetes_mds.deployment(cluster, daemon, self.fsid)
+        if daemon["type"] == "rgw":
+            return kubernetes_rgw.deployment(cluster, daemon, self.fsid)
+        raise _unknown(daemon)
+
+    def beside(self, daemon: Mapping[str, Any], version: str = "") -> list[Object]:
+        """Give what the daemons of an object share, such as their disruption budget."""
+        cluster = self.cluster.seen_by(daemon)
+        found = kubernetes_rgw.beside(cluster, daemon) if daemon["type"] == "rgw" else []
+        wanted = self.cluster.section("disruptionManagement").get("managePodBudgets")
+        if wanted and (daemon.get("object") or {}).get("staying"):
+            found.append(kubernetes_budgets.of_object(cluster, version, daemon))
+        return found
 
     def status_map(self, daemons: Sequence[Mapping[str, Any]]) -> Object | None:
-        """Give what Rook's readers learn of the node's OSDs, None where there are none."""
+        """Give the ConfigMap that lists the node's OSDs for Rook's tools.
+
+        None if there is no OSD.
+        """
         osds = [self._told(one) for one in daemons if one["type"] == "osd"]
         return kubernetes_osd.status_map(self.cluster, self.node, osds) if osds else None
 
@@ -59,14 +115,18 @@ class Daemons:
 WATCHER = "watch-active"
 
 
+def _unknown(daemon: Mapping[str, Any]) -> HostError:
+    return HostError(f"{daemon['type']}.{daemon['id']}: no Deployment is made of this type yet")
+
+
 def shared(cluster: kubernetes_cluster.Cluster, kinds: set[str], version: str) -> list[Object]:
-    """Give what all daemons of these kinds have together: Services and disruption budgets."""
+    """Give the objects that all daemons of these types share: Services and disruption budgets."""
     services = kubernetes_mgr.services(cluster) if "mgr" in kinds else []
     return [*services, *budgets(cluster, kinds, version)]
 
 
 def budgets(cluster: kubernetes_cluster.Cluster, kinds: set[str], version: str) -> list[Object]:
-    """Give the disruption budgets of mons and mgrs, where the manifest asks for them."""
+    """Give the disruption budgets of mons and mgrs, if the manifest wants them."""
     if not cluster.section("disruptionManagement").get("managePodBudgets"):
         return []
     found: list[Object] = []
@@ -79,7 +139,7 @@ def budgets(cluster: kubernetes_cluster.Cluster, kinds: set[str], version: str) 
 
 
 def unwanted(cluster: kubernetes_cluster.Cluster, kinds: set[str]) -> list[str]:
-    """Name the Services that must not be there."""
+    """Name the Services to remove: the dashboard's Service, if the dashboard is off."""
     return kubernetes_mgr.unwanted_services(cluster) if "mgr" in kinds else []
 
 
@@ -95,14 +155,20 @@ def rolled_out(live: Mapping[str, Any]) -> bool:
 
 
 def begun(pods: Sequence[Mapping[str, Any]]) -> bool:
-    """Say whether a pod is through its steps before the start, or one of them refused."""
+    """Say whether the steps that run before the daemon's start have come to an end.
+
+    This is so if all steps are done, or if one of them refused to start the daemon.
+    """
     conditions = (one for pod in pods for one in (pod.get("status") or {}).get("conditions") or [])
     through = any(one["type"] == "Initialized" and one["status"] == "True" for one in conditions)
     return through or bool(refusals(pods))
 
 
 def refusals(pods: Sequence[Mapping[str, Any]]) -> list[str]:
-    """Give the words of init steps that will never succeed, however often they are tried again."""
+    """Give the messages of the steps that refused to start a daemon.
+
+    Such a step would refuse again if it were repeated.
+    """
     return [
         f"{pod['metadata']['name']}: {ended.get('message') or 'refused'}".strip()
         for pod in pods
@@ -113,6 +179,6 @@ def refusals(pods: Sequence[Mapping[str, Any]]) -> list[str]:
 
 
 def _ended(status: Mapping[str, Any]) -> Mapping[str, Any]:
-    """How a container ended, or how it did before it was started again."""
+    """Say how a container ended the last time, even if it has been started again since."""
     now, last = (status.get(name) or {} for name in ("state", "lastState"))
     return now.get("terminated") or last.get("terminated") or {}

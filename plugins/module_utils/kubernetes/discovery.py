@@ -1,8 +1,8 @@
-"""Tells a node's disks in a ConfigMap, as Rook's discovery daemon does, whenever they change.
+"""Lists a node's disks in a ConfigMap, like Rook's discovery daemon, and keeps the list current.
 
-Nothing here opens a device: what the kernel and udev say is enough to know that there is another
-one. Run as a program it stays and looks every few seconds, for which it loads next to nothing; what
-writes to the API server is a short process of its own, because its client takes much memory.
+No device is opened here, because the kernel and udev show when a device is new. This module can run
+as a program, which checks the disks every few seconds. To save memory, this program does not load
+the client for the API server. A separate short process loads the client and writes the ConfigMap.
 """
 
 from __future__ import annotations
@@ -15,10 +15,9 @@ import sys
 import threading
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    sysfs,
-    udev,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import sysfs, udev
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
 )
 
 if TYPE_CHECKING:
@@ -26,24 +25,30 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
 
-MODULE = "ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_discovery"
+MODULE = "ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.discovery"
 APP = "rook-discover"
 PUBLISH = "publish"
 NODE, NAMESPACE = "NODE_NAME", "POD_NAMESPACE"
 
 LOOK_SECONDS = 5.0
 SETTLE_SECONDS = 2.0
-"""A disk that comes makes several events: the last of them counts."""
+"""A new disk causes several events. Wait this long, so that the last one is included."""
 
 WHOLE_SECONDS = 3600.0
-"""What no event tells is found after this at the latest; Rook's ROOK_DISCOVER_DEVICES_INTERVAL."""
+"""All disks are read at least this often, in case an event was missed.
+
+This is Rook's ROOK_DISCOVER_DEVICES_INTERVAL.
+"""
 
 _IGNORED = ("rom", "dm")
 _CONTENT = ("ID_FS_TYPE", "ID_PART_TABLE_TYPE")
 
 
 def fingerprint() -> tuple[Any, ...]:
-    """Give what moves with every event of a block device: names, and the ages of udev's notes."""
+    """Give a value that changes with every event of a block device.
+
+    The value consists of the devices' names and the times of udev's files.
+    """
     try:
         notes = [
             (entry.name, entry.stat().st_mtime_ns)
@@ -57,7 +62,7 @@ def fingerprint() -> tuple[Any, ...]:
 
 def _names() -> list[str]:
     try:
-        return os.listdir(sysfs.BLOCK)  # noqa: PTH208 - names are all that is asked for
+        return os.listdir(sysfs.BLOCK)  # noqa: PTH208 - only the names are needed
     except OSError:
         return []
 
@@ -103,7 +108,7 @@ def _told(node: Mapping[str, Any], parent: str) -> Object:
 
 
 def config_map(node: str, namespace: str, found: Sequence[Mapping[str, Any]]) -> Object:
-    """Give Rook's ConfigMap of a node."""
+    """Give the ConfigMap in which Rook lists a node's disks."""
     return {
         "apiVersion": "v1",
         "kind": "ConfigMap",
@@ -117,7 +122,7 @@ def config_map(node: str, namespace: str, found: Sequence[Mapping[str, Any]]) ->
 
 
 def published(node: str, namespace: str, found: Sequence[Mapping[str, Any]]) -> str:
-    """Write the ConfigMap; an empty text, or why that was not possible."""
+    """Write the ConfigMap in a separate process. Give the error, "" if there was none."""
     done = subprocess.run(
         [sys.executable, "-m", MODULE, PUBLISH],
         input=json.dumps(config_map(node, namespace, found)),
@@ -130,9 +135,9 @@ def published(node: str, namespace: str, found: Sequence[Mapping[str, Any]]) -> 
 
 
 def publish() -> None:
-    """Write the ConfigMap that comes on the input."""
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (  # noqa: PLC0415
-        kubernetes_api,
+    """Write the ConfigMap that is read from standard input."""
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (  # noqa: PLC0415 - only this process needs Ansible
+        api as kubernetes_api,
     )
 
     body = json.load(sys.stdin)
@@ -145,7 +150,7 @@ def publish() -> None:
 
 
 class Discovery:
-    """Looks until it is stopped, and writes what is other than what it wrote last."""
+    """Checks the disks until it is stopped, and writes the list if it has changed."""
 
     def __init__(self, node: str, namespace: str, whole: float = WHOLE_SECONDS) -> None:
         self._node, self._namespace = node, namespace
@@ -155,21 +160,24 @@ class Discovery:
         self._written: list[Object] | None = None
 
     def look(self) -> bool:
-        """Say whether a whole look is due: something moved, or the last one is long ago."""
+        """Say whether all disks must be read again.
+
+        This is so after a change, or if the last full reading was long ago.
+        """
         now, self._left = fingerprint(), self._left - 1
         due = now != self._seen or self._left <= 0
         self._seen = now
         return due
 
     def tell(self) -> str:
-        """Write what there is, unless that is written; an empty text, or what went wrong."""
+        """Write the list of disks if it has changed. Give the error, "" if there was none."""
         found = devices()
         self._left = self._whole_looks
         if found == self._written:
             return ""
         problem = published(self._node, self._namespace, found)
         if problem:
-            self._left = 1  # the next look tries again
+            self._left = 1  # try again with the next check
         else:
             self._written = found
         return problem
@@ -180,12 +188,15 @@ class Discovery:
                 stopped.wait(SETTLE_SECONDS if self._written is not None else 0.0)
                 problem = self.tell()
                 if problem:
-                    sys.stderr.write(f"the disks could not be told: {problem}\n")
+                    sys.stderr.write(f"the list of disks could not be written: {problem}\n")
             stopped.wait(LOOK_SECONDS)
 
 
 def main(arguments: Sequence[str]) -> None:
-    """Publish once, or look until SIGTERM; an argument is the seconds between whole looks."""
+    """Write the ConfigMap once if the argument is `publish`. Otherwise check disks until SIGTERM.
+
+    Any other argument is the number of seconds between full checks.
+    """
     if list(arguments) == [PUBLISH]:
         publish()
         return

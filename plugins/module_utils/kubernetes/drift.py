@@ -1,13 +1,17 @@
-"""What a live object lacks of the wanted one: the API server's defaults are no difference: pure."""
+"""Compares live objects with the wanted ones. Defaults that the API server adds do not count.
+
+Pure: nothing is read or written here.
+"""
 
 from __future__ import annotations
 
 import json
-import re
-from decimal import Decimal, InvalidOperation
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_cluster import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    quantities as kubernetes_quantities,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
     APPLIED,
 )
 
@@ -16,22 +20,17 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
 
-_FACTORS: dict[str, Decimal] = {
-    "": Decimal(1),
-    "m": Decimal("0.001"),
-    "k": Decimal(1000),
-    **{unit: Decimal(1000) ** (power + 2) for power, unit in enumerate("MGTPE")},
-    **{f"{unit}i": Decimal(1024) ** (power + 1) for power, unit in enumerate("KMGTPE")},
-}
-_QUANTITY = re.compile(r"([0-9.]+)([A-Za-z]*)")
 _LISTED = 3
+
+quantity = kubernetes_quantities.quantity
 
 
 def marked(wanted: Object) -> Object:
-    """Give the object with a note of all that it is to be, as Rook notes what it last applied.
+    """Add an annotation that contains the whole wanted object, as Rook does.
 
-    By it a later look tells what was edited by hand, and what the object no longer is to have. A
-    Secret gets no such note: annotations are shown where its data is not.
+    From this annotation, later runs see edits by hand and fields that are no longer wanted. A
+    Secret gets no such annotation, because annotations are shown in places where a Secret's data is
+    hidden.
     """
     if wanted["kind"] == "Secret":
         return wanted
@@ -42,13 +41,16 @@ def marked(wanted: Object) -> Object:
 
 
 def _noted(wanted: Object) -> Object:
-    """An address is only asked for where it was lost: it is no part of what a Service is to be."""
+    """Give the wanted object without clusterIP, for the annotation.
+
+    clusterIP is only set to restore a lost address, so a later run must not compare it.
+    """
     spec = {key: value for key, value in (wanted.get("spec") or {}).items() if key != "clusterIP"}
     return {**wanted, "spec": spec} if spec else wanted
 
 
 def applied(live: Mapping[str, Any]) -> Object | None:
-    """Give what we last applied to an object, None where somebody else made it."""
+    """Give the object as we last wrote it, None if somebody else made the live object."""
     text = (live["metadata"].get("annotations") or {}).get(APPLIED)
     try:
         found = json.loads(text or "null")
@@ -58,7 +60,7 @@ def applied(live: Mapping[str, Any]) -> Object | None:
 
 
 def edited(live: Mapping[str, Any]) -> list[str]:
-    """Name the fields that somebody changed since we last applied them."""
+    """Name the fields that somebody has changed since we wrote them."""
     wanted = applied(live)
     if wanted is None:
         return []
@@ -70,29 +72,37 @@ def edited(live: Mapping[str, Any]) -> list[str]:
 
 
 def differences(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]:
-    """Name the fields of a `marked` object that are not so in the live one."""
+    """Name the wanted fields that differ in the live object."""
     return list(_differences(live, wanted, ""))
 
 
 def unlike(live: Mapping[str, Any], wanted: Object) -> list[str]:
-    """Name what a live object has otherwise than it is to be now, our note of it put last.
+    """Name the fields of a live object that must change now.
 
-    What it is no longer to have shows in that note alone. A selector can never be changed.
+    Two differences do not count: a quantity that is only written in another form, and a selector,
+    which can never change. If a field is no longer wanted, only our own annotation shows this. The
+    annotation is therefore named if no other field differs.
     """
     found = differences(live, marked(wanted))
     note = f".metadata.annotations.{APPLIED}"
+    before, now = applied(live), applied(marked(wanted))
+    if before and kubernetes_quantities.plain(before) == kubernetes_quantities.plain(now):
+        found = [path for path in found if path != note]
     shown = [path for path in found if path != note and not path.startswith(".spec.selector")]
     return shown or [path for path in found if path == note]
 
 
 def template_differs(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]:
-    """Name what only new pods bring in."""
+    """Name the differing fields whose change needs new pods."""
     theirs, ours = (one["spec"]["template"] for one in (live, wanted))
     return [f"spec.template{path}" for path in _differences(theirs, ours, "")]
 
 
 def complaints(kind: str, names: Sequence[str], live: Mapping[str, Mapping[str, Any]]) -> list[str]:
-    """Say which objects are gone or were edited by hand; `live` are those that there are."""
+    """Say which of the objects `names` are missing or were edited by hand.
+
+    `live` has the existing objects by name.
+    """
     found = []
     for name in names:
         if name not in live:
@@ -133,15 +143,3 @@ def _same(live: Any, wanted: Any) -> bool:  # noqa: ANN401 - JSON
     if wanted is None or live is None:
         return live in (None, "", False, 0) and not wanted
     return quantity(live) is not None and quantity(live) == quantity(wanted)
-
-
-def quantity(value: Any) -> Decimal | None:  # noqa: ANN401 - JSON
-    """Give the number that a quantity means, such as 0.5 or 500m; None for any other text."""
-    found = _QUANTITY.fullmatch(str(value))
-    unit = _FACTORS.get(found[2]) if found else None
-    if found is None or unit is None:
-        return None
-    try:
-        return Decimal(found[1]) * unit
-    except InvalidOperation:
-        return None

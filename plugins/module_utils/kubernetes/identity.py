@@ -1,4 +1,7 @@
-"""A cluster's identity in Kubernetes: Rook's Secrets and its map of mons: pure."""
+"""Builds and reads a cluster's identity in Kubernetes: Rook's Secrets and its map of mons.
+
+Pure: nothing is read or written here.
+"""
 
 from __future__ import annotations
 
@@ -7,18 +10,22 @@ import json
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    keyring,
-    kubernetes_cluster,
-    kubernetes_csi,
-    kubernetes_mon,
-    letters,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import letters
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    csi as kubernetes_csi,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mon as kubernetes_mon,
 )
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_cluster import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
         Cluster,
     )
 
@@ -44,7 +51,7 @@ _ADMIN_CAPS = dict.fromkeys(("mds", "mgr", "mon", "osd"), "allow *")
 
 @dataclass(frozen=True)
 class Mon:
-    """A mon as the map has it; `node` is empty where Rook does not pin it."""
+    """A mon in the map of mons. `node` is "" if Rook lets the mon run on any node."""
 
     name: str
     address: str
@@ -55,7 +62,10 @@ class Mon:
 
     @property
     def addrs(self) -> str:
-        """Give all its addresses in Ceph's form; port 3300 tells that it has no old messenger."""
+        """Give all addresses of the mon in Ceph's form.
+
+        If the mon's port is 3300, the mon speaks only the new protocol.
+        """
         host = f"[{self.address}]" if ":" in self.address else self.address
         new = f"v2:{host}:{kubernetes_mon.MSGR2}"
         only = self.port == kubernetes_mon.MSGR2
@@ -64,7 +74,10 @@ class Mon:
 
 @dataclass(frozen=True)
 class MonMap:
-    """The ConfigMap of the mons; `highest` is the index of the last id that was ever in quorum."""
+    """The content of the ConfigMap that lists the mons.
+
+    `highest` is the index of the highest id that was ever in quorum.
+    """
 
     mons: Mapping[str, Mon] = field(default_factory=dict)
     highest: int = letters.NO_PLACE
@@ -82,7 +95,7 @@ class MonMap:
 
 
 def read_map(data: Mapping[str, str] | None) -> MonMap:
-    """Read the ConfigMap's data, Rook's own or ours."""
+    """Read the ConfigMap's data, whether Rook or we wrote it."""
     given = data or {}
     nodes = _nodes(given.get("mapping") or "")
     mons = {}
@@ -108,9 +121,9 @@ def read_map(data: Mapping[str, str] | None) -> MonMap:
 
 
 def recovered(deployments: Sequence[Mapping[str, Any]]) -> MonMap:
-    """Give the map as the Deployments of the mons tell it, for when its ConfigMap was lost.
+    """Rebuild the map of mons from their Deployments, after the map's ConfigMap was lost.
 
-    The highest id that ever was is lost with it: that of the mons that are left takes its place.
+    The highest id that was ever used is lost too. The highest present id replaces it.
     """
     found = (_deployed(one) for one in deployments)
     mons = {mon.name: mon for mon in found if mon.name and mon.address}
@@ -152,7 +165,10 @@ def _listed(text: str | None) -> tuple[str, ...]:
 
 
 def endpoints(cluster: Cluster, found: MonMap) -> Object:
-    """Give the ConfigMap of the mons; the order of its lists says nothing, so it is kept sorted."""
+    """Give the ConfigMap that lists the mons.
+
+    The lists in it are sorted, so that the same mons always give the same text.
+    """
     mons = _ordered(found)
     listed = mon_endpoints(found)
     places = {mon.name: _place(mon) for mon in mons}
@@ -203,7 +219,10 @@ def config(cluster: Cluster, found: MonMap) -> Object:
 
 
 def same_config(held: Mapping[str, str], wanted: Mapping[str, str]) -> bool:
-    """Compare two of those Secrets: Rook writes their lists in any order."""
+    """Say whether two Secrets have the same mons and addresses.
+
+    Their order does not count, because Rook writes the lists in any order.
+    """
     return all(
         sorted(str(held.get(key, "")).replace("],[", "]\n[").split("\n"))
         == sorted(str(value).replace("],[", "]\n[").split("\n"))
@@ -214,13 +233,16 @@ def same_config(held: Mapping[str, str], wanted: Mapping[str, str]) -> bool:
 
 
 def override(cluster: Cluster) -> Object:
-    """Give the user's own ceph.conf, empty: it is only made, and never written again."""
+    """Give an empty ConfigMap for the user's own ceph.conf.
+
+    It is created once and never changed.
+    """
     metadata = cluster.metadata(OVERRIDE)
     return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"config": ""}}
 
 
 def identity(cluster: Cluster, fsid: str, mon_key: str, admin_key: str) -> list[Object]:
-    """Give the Secrets of a new cluster, the one that tells of a cluster first."""
+    """Give the Secrets of a new cluster. The first Secret shows that the namespace is in use."""
     admin = keyring.render(ADMIN, admin_key, _ADMIN_CAPS)
     mons = keyring.render("mon.", mon_key, {"mon": "allow *"}) + admin
     own = {
@@ -251,7 +273,8 @@ def keyring_name(entity: str) -> str:
     if entity == ADMIN:
         return ADMIN_KEYRING
     known = _SECRET_NAMES.get(entity) or kubernetes_csi.secret_name(entity)
-    return known or f"rook-ceph-{entity.replace('.', '-')}-keyring"
+    daemon = entity.replace("client.rgw.", "rgw.", 1)
+    return known or f"rook-ceph-{daemon.replace('.', '-')}-keyring"
 
 
 def secret(cluster: Cluster, name: str, values: Mapping[str, str]) -> Object:
@@ -278,7 +301,10 @@ def values(stored: Mapping[str, Any] | None) -> dict[str, str]:
 
 @dataclass(frozen=True)
 class Identity:
-    """Who the cluster is, as the Secrets say; the keys never get into a text of it."""
+    """The cluster's identity from its Secrets.
+
+    If this object is printed, its keys are not shown.
+    """
 
     fsid: str = ""
     mon_key: str = field(default="", repr=False)
@@ -291,7 +317,7 @@ class Identity:
 
 
 def read_identity(stored: Mapping[str, Any] | None) -> Identity:
-    """Read Rook's Secret, also the old form, which has the admin's key alone."""
+    """Read the cluster's identity from Rook's Secret. Old Secrets have only the admin's key."""
     held = values(stored)
     old = held.get("admin-secret", "")
     key = held.get("ceph-secret") or ("" if old == "admin-secret" else old)
@@ -305,7 +331,10 @@ def read_identity(stored: Mapping[str, Any] | None) -> Identity:
 
 
 def with_credentials(held: Identity, stored: Mapping[str, Any] | None) -> Identity:
-    """Complete an identity without a key by the Secret that older imports have for it."""
+    """If `held` has no user's key, take the user and the key from the Secret `stored`.
+
+    An external cluster that was imported by an older version of Rook's script has this Secret.
+    """
     given = values(stored)
     user, key = given.get("userID", ""), given.get("userKey", "")
     if held.user_key or not (user and key):
@@ -314,6 +343,6 @@ def with_credentials(held: Identity, stored: Mapping[str, Any] | None) -> Identi
 
 
 def conf(fsid: str, hosts: str, keyring_path: str) -> str:
-    """Give the ceph.conf by which the operator's own clients find the cluster."""
+    """Give the ceph.conf with which the operator's own clients reach the cluster."""
     lines = [f"fsid = {fsid}", f"mon_host = {hosts}", f"keyring = {keyring_path}"]
     return "[global]\n" + "".join(f"{line}\n" for line in lines)

@@ -1,19 +1,27 @@
-"""A mgr as Rook runs it in Kubernetes, and the Services that lead to the active one: pure."""
+"""Builds the Deployment of a mgr, as in Rook, and the Services that lead to the active mgr.
+
+Pure: nothing is read or written here.
+"""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_pod,
-    kubernetes_scheduling,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    scheduling as kubernetes_scheduling,
 )
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_cluster import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
         Cluster,
     )
 
@@ -26,15 +34,16 @@ _SEVERAL = 2
 
 
 def keyring(mgr: str) -> str:
-    return f"rook-ceph-mgr-{mgr}-keyring"
+    return daemon_types.of("mgr").secret(mgr)
 
 
 def deployment(
     cluster: Cluster, daemon: Mapping[str, Any], fsid: str, node: str, watch: str = ""
 ) -> Object:
-    """Give the Deployment of a mgr; `watch` is the program that labels the active one's pod.
+    """Give the Deployment of a mgr. `watch` is the program that labels the active mgr's pod.
 
-    `node` is where it was planned to run: Kubernetes may move it, for it keeps nothing there.
+    `node` is the node that was planned for the mgr. Kubernetes may move the mgr to another node,
+    because the mgr stores nothing on its node.
     """
     mgr = str(daemon["id"])
     data = f"/var/lib/ceph/mgr/ceph-{mgr}"
@@ -46,7 +55,9 @@ def deployment(
         **kubernetes_pod.network(cluster, own),
         **kubernetes_scheduling.priority(cluster, "mgr"),
         "serviceAccountName": "rook-ceph-mgr",
-        "initContainers": [kubernetes_pod.chown(cluster, mounted, [data])],
+        "initContainers": [
+            kubernetes_pod.chown(cluster, mounted, [data], kubernetes_pod.resources(cluster, "mgr"))
+        ],
         "containers": [
             _container(cluster, mgr, fsid, mounted),
             *([_watcher(cluster, mgr, fsid, mounted, watch)] if several and watch else []),
@@ -67,7 +78,7 @@ def deployment(
         annotations={kubernetes_cluster.HOST: node},
         pod_annotations=_scraping(cluster),
     )
-    # Kubernetes makes pods by the template alone: the watcher, or we, then say which is active.
+    # All pods start with the label of the template. The watcher then corrects it on the active one.
     role = {"mgr_role": "standby" if several else "active"}
     built["spec"]["template"]["metadata"]["labels"].update(role)
     return built
@@ -77,7 +88,7 @@ _DATA = "ceph-daemon-data"
 
 
 def _scraping(cluster: Cluster) -> dict[str, str]:
-    """Tell Prometheus where to ask, unless the manifest has annotations of its own."""
+    """Give the annotations for Prometheus, unless the manifest has its own annotations."""
     if kubernetes_cluster.given(cluster, "annotations", "mgr"):
         return {}
     return {"prometheus.io/scrape": "true", "prometheus.io/port": str(METRICS)}
@@ -115,7 +126,11 @@ def _watcher(cluster: Cluster, mgr: str, fsid: str, mounted: list[Object], progr
 
 
 def dashboard_port(cluster: Cluster) -> int:
-    """Give the port inside the pod: one below 1024 is only the Service's."""
+    """Give the port on which the dashboard listens in its pod.
+
+    This is the manifest's port, or the default port if the manifest's port is below 1024. In that
+    case only the Service uses the manifest's port.
+    """
     asked = cluster.section("dashboard")
     default = SECURE_DASHBOARD if asked.get("ssl") else PLAIN_DASHBOARD
     port = int(asked.get("port") or 0)
@@ -123,7 +138,7 @@ def dashboard_port(cluster: Cluster) -> int:
 
 
 def services(cluster: Cluster) -> list[Object]:
-    """Give the Services that there are to be."""
+    """Give the Services for the mgr's metrics and, if it is enabled, for the dashboard."""
     asked = cluster.section("dashboard")
     found = [_service(cluster, "rook-ceph-mgr", "http-metrics", METRICS, METRICS)]
     if asked.get("enabled"):

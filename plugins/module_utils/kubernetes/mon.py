@@ -1,20 +1,24 @@
-"""A mon as Rook runs it in Kubernetes: its Service, by which it is known, and its Deployment."""
+"""Builds a mon's Deployment, as in Rook, and the Service that gives the mon its address."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_pod,
-    kubernetes_scheduling,
-    mon_election,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    scheduling as kubernetes_scheduling,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_election
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_cluster import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
         Cluster,
     )
 
@@ -25,15 +29,14 @@ MSGR2, MSGR1 = 3300, 6789
 _DATA = "ceph-daemon-data"
 _FIVE = 5
 REFUSED = 77
-"""What an init step ends with when it will never succeed: its words say what a person must do."""
+"""The exit code of an init step that can never succeed. Its message says what a person must do."""
 
-# Ceph takes a store whose making was cut off for a whole one, so it is made beside its place. One
-# that is there already must be this cluster's: by its key, or else, for keys may be rotated, by the
-# map in it, which is read from a copy, since to open a store is to write to it.
+# A new store is made in another folder and then moved, because Ceph would use an incomplete one. An
+# existing store must belong to this cluster. Its key proves that, or the map in it if the key was
+# changed. The map is read from a copy, because opening a store writes to it.
 #
-# Mons that know one another by address alone change their ranks while they elect for the first
-# time, and each change costs them an election that nobody wins. So a new one gets a map with all
-# names, if their addresses are known.
+# A new mon gets a map with the names of all mons, if their addresses are known. Mons that only know
+# addresses change their ranks during the first election, and each change causes another election.
 _MKFS = """set -eu
 data=$1 fsid=$2 where=$3 keyring=$4 mon=$5 wait=$6; shift 6
 key() { ceph-authtool "$1" --name=mon. --print-key 2>/dev/null || true; }
@@ -72,7 +75,10 @@ rmdir "$data/.mkfs"
 
 
 def service(cluster: Cluster, mon: str, cluster_ip: str = "") -> Object:
-    """Give the Service whose ClusterIP the mon is known by, the same again when it was lost."""
+    """Give the Service whose ClusterIP is the mon's address.
+
+    If the Service was lost, `cluster_ip` gives the same address to the new Service.
+    """
     old = [] if cluster.msgr2_only else [_port("tcp-msgr1", MSGR1)]
     labels = {**kubernetes_cluster.labels(cluster, "mon", mon), "mon_daemon": "true"}
     name = kubernetes_cluster.deployment_name("mon", mon)
@@ -96,7 +102,7 @@ def _port(name: str, number: int) -> Object:
 def deployment(
     cluster: Cluster, daemon: Mapping[str, Any], fsid: str, address: str, node: str
 ) -> Object:
-    """Give the Deployment of a mon that lives on one node, where its store is."""
+    """Give the Deployment of a mon. It always runs on the node that has its store."""
     mon = str(daemon["id"])
     data = f"/var/lib/ceph/mon/ceph-{mon}"
     mounted = [*kubernetes_pod.mounts(KEYRING), {"name": _DATA, "mountPath": data}]
@@ -109,7 +115,9 @@ def deployment(
         "serviceAccountName": "rook-ceph-default",
         "nodeSelector": {cluster.hostname_label: node},
         "initContainers": [
-            kubernetes_pod.chown(cluster, mounted, [data]),
+            kubernetes_pod.chown(
+                cluster, mounted, [data], kubernetes_pod.resources(cluster, "mon")
+            ),
             {
                 **kubernetes_pod.container(cluster, "init-mon-fs", mounted),
                 "command": ["sh", "-c", _MKFS, "init-mon-fs"],
@@ -126,7 +134,12 @@ def deployment(
             {
                 **kubernetes_pod.container(cluster, "mon", mounted),
                 "command": ["ceph-mon"],
-                "args": [*arguments, "--foreground", *_addresses(cluster, address), _match(data)],
+                "args": [
+                    *arguments,
+                    "--foreground",
+                    *_addresses(cluster, daemon, address),
+                    _match(data),
+                ],
                 "ports": _ports(cluster),
                 "resources": kubernetes_pod.resources(cluster, "mon"),
                 **kubernetes_pod.probes(cluster, "mon", mon),
@@ -162,10 +175,30 @@ def _arguments(cluster: Cluster, mon: str, fsid: str, address: str) -> list[str]
     ]
 
 
-def _addresses(cluster: Cluster, address: str) -> list[str]:
-    """On the pods' network the mon is known by its Service and listens at its pod's address."""
-    inside = [] if cluster.host_network else ["--public-bind-addr=$(ROOK_POD_IP)"]
-    return [f"--public-addr={address}", *inside]
+def _addresses(cluster: Cluster, daemon: Mapping[str, Any], address: str) -> list[str]:
+    """Give the command-line arguments that set the mon's addresses.
+
+    On the host's network, the mon has one address. On the pod network it has two: others reach the
+    mon at the address of its Service, but the mon listens at the address of its pod. If the mon
+    speaks only the new protocol, the port of this protocol is added to the pod's address. With IPv4
+    and IPv6 together no port is added, because no form for this is known.
+    """
+    own = f"--public-addr={address}"
+    if cluster.host_network:
+        return [own]
+    bound = "$(ROOK_POD_IP)"
+    if _speaks_new_alone(cluster, daemon) and not cluster.section("network").get("dualStack"):
+        bound = f"[{bound}]:{MSGR2}" if ":" in address else f"{bound}:{MSGR2}"
+    return [own, f"--public-bind-addr={bound}"]
+
+
+def _speaks_new_alone(cluster: Cluster, daemon: Mapping[str, Any]) -> bool:
+    """Say whether the mon needs only the new protocol.
+
+    A mon that has both protocols in the monmap still needs both.
+    """
+    known = str((daemon.get("settings") or {}).get("public_addrv") or "")
+    return cluster.msgr2_only and "v1:" not in known
 
 
 def _match(data: str) -> str:
@@ -179,7 +212,7 @@ def _ports(cluster: Cluster) -> list[Object]:
 
 
 def budget(cluster: Cluster, version: str, count: int) -> Object | None:
-    """Give the budget that keeps drains from the quorum, where the manifest asks for budgets."""
+    """Give the budget that protects the quorum during drains, if the manifest wants budgets."""
     managed = cluster.section("disruptionManagement").get("managePodBudgets")
     if not managed or count <= 2:  # noqa: PLR2004 - two mons can lose none
         return None

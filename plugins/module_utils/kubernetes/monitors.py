@@ -1,20 +1,29 @@
-"""What tells the Prometheus operator where a cluster's metrics are, as Rook makes it: pure."""
+"""Builds the objects that lead the Prometheus operator to a cluster's metrics, as in Rook.
+
+Pure: nothing is read or written here.
+"""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_drift,
-    kubernetes_report,
-    kubernetes_services,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    report as kubernetes_report,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    services as kubernetes_services,
 )
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_cluster import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
         Cluster,
     )
 
@@ -24,26 +33,30 @@ NAME = "monitors"
 KIND, VERSION, PLURAL = "ServiceMonitor", "monitoring.coreos.com/v1", "servicemonitors"
 MGR, EXPORTER = kubernetes_cluster.app("mgr"), kubernetes_services.APPS["exporter"]
 PORTS = {MGR: "http-metrics", EXPORTER: kubernetes_services.PORT_NAME}
-"""The Service of each, by its name and label `app`, and the port that has the metrics."""
+"""For each Service, the name of the port that has its metrics."""
 
 _INTERVAL = "10s"
 _MANAGED_BY = "rook.io/managedBy"
 
 
 def monitors(cluster: Cluster, record: str = "") -> list[Object]:
-    """Give one for the mgrs and one for the exporters."""
+    """Give one ServiceMonitor for the mgrs and one for the metrics exporters."""
     return [_monitor(cluster, name, port, record) for name, port in PORTS.items()]
 
 
 def _monitor(cluster: Cluster, name: str, port: str, record: str) -> Object:
     theirs = cluster.section("labels").get("monitoring") or {}
     managed = theirs.get(_MANAGED_BY)
-    relabelings = [{"targetLabel": "managedBy", "replacement": managed}] if managed else []
+    told = {"cluster": cluster.namespace, **({"managedBy": managed} if managed else {})}
     endpoint = {
         "port": port,
         "path": "/metrics",
         "interval": str(cluster.section("monitoring").get("interval") or _INTERVAL),
-        **({"relabelings": relabelings} if relabelings else {}),
+        # Ceph's alerts and dashboards need its own labels, and the label of the cluster.
+        "honorLabels": True,
+        "relabelings": [
+            {"targetLabel": label, "replacement": value} for label, value in told.items()
+        ],
     }
     labels = {"app": name, "rook_cluster": cluster.namespace}
     return {
@@ -61,7 +74,10 @@ def _monitor(cluster: Cluster, name: str, port: str, record: str) -> Object:
 
 
 def told(cluster: Cluster, live: Sequence[Mapping[str, Any]] | None) -> Object:
-    """Tell how they are; `live` are those that there are, None where the server has no such."""
+    """Report the state of the ServiceMonitors.
+
+    `live` has the existing ServiceMonitors. It is None if the server does not have this kind.
+    """
     held = {one["metadata"]["name"]: one for one in live or ()}
     made = held.get(MGR)
     record = kubernetes_cluster.record(made)
@@ -70,7 +86,7 @@ def told(cluster: Cluster, live: Sequence[Mapping[str, Any]] | None) -> Object:
 
 
 def _drifted(cluster: Cluster, held: Mapping[str, Mapping[str, Any]], record: str) -> list[str]:
-    """Compare with what there would be now: all of it follows from the manifest."""
+    """List the ServiceMonitors that are missing or differ from what the manifest would give now."""
     found = []
     for wanted in monitors(cluster, record):
         name = wanted["metadata"]["name"]

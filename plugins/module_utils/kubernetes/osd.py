@@ -1,27 +1,37 @@
-"""An OSD as Rook runs it in Kubernetes, and what Rook reads of a node's OSDs: pure."""
+"""Builds an OSD's Deployment, as in Rook, and the ConfigMap that tells Rook about a node's OSDs.
+
+Pure: nothing is read or written here.
+"""
 
 from __future__ import annotations
 
 import json
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_pod,
-    kubernetes_scheduling,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    scheduling as kubernetes_scheduling,
 )
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_cluster import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
         Cluster,
     )
 
     Object = dict[str, Any]
 
-# An OSD that went down too often ends by itself, without an error; started again at once it would
-# go on so. Whoever stops the pod is heard meanwhile.
+# An OSD that went down too often ends without an error. It waits here, because it would go down
+# again after an immediate restart. The pod can still be stopped during this time.
 _FLAPPING = """stopped=
 trap 'stopped=1; kill -TERM $!' TERM
 ceph-osd "$@" &
@@ -32,9 +42,13 @@ exit $ended
 """
 
 ENVIRONMENT = {"configMapRef": {"name": "rook-ceph-osd-env-override", "optional": True}}
-"""Rook's ConfigMap of variables for all OSDs; a container reads it when it starts."""
+"""Rook's ConfigMap with variables for all OSDs. A container reads it when it starts."""
+
+ACTIVATION = "activate"
+"""The step that finds the OSD's disk. At its end it prints a digest of the OSD's key."""
 
 _DATA, _DEVICES, _UDEV = "activate-osd", "devices", "run-udev"
+_ADMIN = kubernetes_identity.ADMIN_KEYRING
 
 
 def deployment(
@@ -44,13 +58,15 @@ def deployment(
     node: str,
     programs: Mapping[str, str],
 ) -> Object:
-    """Give the Deployment of an OSD; `programs` are the texts of those that its steps name.
+    """Give the Deployment of an OSD.
 
-    The ConfigMap that is the daemon's `conf_map` has its ceph.conf.
+    `programs` maps the programs that run before the OSD's start to their code. In `daemon`, the
+    field `conf_map` names the ConfigMap that has the OSD's ceph.conf.
     """
     osd, uuid = str(daemon["id"]), str(daemon["osd_uuid"])
     data = f"/var/lib/ceph/osd/ceph-{osd}"
     mounted = [*kubernetes_pod.mounts(), *_mounts(data)]
+    amounts = _resources(cluster, daemon, node)
     pod = {
         **kubernetes_scheduling.placement(cluster, "osd"),
         **kubernetes_pod.network(cluster),
@@ -62,8 +78,8 @@ def deployment(
                 _step(cluster, daemon, step, mounted, programs, node)
                 for step in daemon["before_start"]
             ),
-            _expand(cluster, mounted, data),
-            kubernetes_pod.chown(cluster, mounted, [data]),
+            {**_expand(cluster, mounted, data), "resources": amounts},
+            kubernetes_pod.chown(cluster, mounted, [data], amounts),
         ],
         "containers": [
             _container(cluster, daemon, fsid, mounted, node),
@@ -73,6 +89,7 @@ def deployment(
             *kubernetes_pod.volumes(
                 cluster, conf=daemon.get("conf_map") or kubernetes_pod.CONF_MAP
             ),
+            {"name": _ADMIN, "secret": {"secretName": _ADMIN, "optional": True}},
             kubernetes_pod.host_path(_DEVICES, "/dev", "Directory"),
             kubernetes_pod.host_path(_UDEV, "/run/udev", "DirectoryOrCreate"),
             kubernetes_pod.host_path(_DATA, f"{cluster.namespace_dir}/{fsid}_{uuid}"),
@@ -90,7 +107,10 @@ def deployment(
 
 
 def _restarted_on(daemon: Mapping[str, Any]) -> dict[str, str]:
-    """Make new pods when what the OSD reads at its start is another."""
+    """Give an annotation with the settings that the OSD reads only at its start.
+
+    If these settings change, the annotation changes too, and Kubernetes makes a new pod.
+    """
     read = daemon.get("restart_on")
     return {kubernetes_cluster.RESTART_ON: str(read)} if read else {}
 
@@ -109,16 +129,29 @@ def _labels(cluster: Cluster, daemon: Mapping[str, Any]) -> dict[str, str]:
     return {
         "failure-domain": levels.get("host", ""),
         "portable": "false",
-        "device-class": str(daemon.get("device_class") or ""),
-        "device-type": str(daemon.get("device_class") or ""),
+        "device-class": _class(daemon),
+        "device-type": _type(daemon),
         "osd-store": str(store),
-        "encrypted": "false",
+        "encrypted": "true" if _is_encrypted(daemon) else "false",
         **{f"topology-location-{level}": name for level, name in levels.items()},
     }
 
 
+def _type(daemon: Mapping[str, Any]) -> str:
+    return str(daemon.get("device_type") or daemon.get("device_class") or "")
+
+
+def _class(daemon: Mapping[str, Any]) -> str:
+    """Give the device class. If the manifest names none, Ceph and Rook use the type of the disk."""
+    return str(daemon.get("device_class") or _type(daemon))
+
+
+def _is_encrypted(daemon: Mapping[str, Any]) -> bool:
+    return str(daemon.get("encrypted")).lower() == "true"
+
+
 def location(daemon: Mapping[str, Any]) -> dict[str, str]:
-    """Give the levels of a CRUSH location, such as `root=default host=node-1`."""
+    """Split a CRUSH location, such as `root=default host=node-1`, into its levels."""
     text = str(daemon.get("crush_location") or "")
     return dict(word.split("=", 1) for word in text.split() if "=" in word)
 
@@ -131,17 +164,28 @@ def _step(  # noqa: PLR0913, PLR0917 - what an init container is made of
     programs: Mapping[str, str],
     node: str,
 ) -> Object:
-    """Turn a step before the start into an init container: activate, from the device's label."""
+    """Give the init container for a step that runs before the OSD starts.
+
+    The first of these steps activates the OSD.
+    """
     argv = [str(word) for word in step["argv"]]
     text = programs.get(argv[0])
     command = ["python3", "-c", text] if text else argv[:1]
     return {
-        **_privileged(cluster, "activate", mounted),
+        **_privileged(cluster, ACTIVATION, [*mounted, _admin_mount()]),
         "envFrom": [ENVIRONMENT],
         "command": command,
         "args": argv[1:],
         "resources": _resources(cluster, daemon, node),
     }
+
+
+def _admin_mount() -> Object:
+    """Mount the admin's keyring into the step that activates the OSD.
+
+    This step asks Ceph for the OSD's key, which may be newer than the key on the OSD's disk.
+    """
+    return {"name": _ADMIN, "mountPath": "/etc/ceph/admin-keyring-store/", "readOnly": True}
 
 
 def _expand(cluster: Cluster, mounted: Sequence[Object], data: str) -> Object:
@@ -158,9 +202,9 @@ def _privileged(cluster: Cluster, name: str, mounted: Sequence[Object]) -> Objec
 
 
 def _resources(cluster: Cluster, daemon: Mapping[str, Any], node: str) -> Object:
-    """Give what the manifest allows to this device class, or else to any OSD.
+    """Give the resources that the manifest has for this device class, or else for all OSDs.
 
-    The amounts that it has for this node go before those, each by itself, as with Rook.
+    If the manifest has an amount for this node, that amount replaces the general one, as in Rook.
     """
     kind = f"osd-{daemon.get('device_class') or ''}"
     every, here = kubernetes_pod.resources(cluster, kind, "osd"), _of_node(cluster, node)
@@ -172,7 +216,10 @@ def _resources(cluster: Cluster, daemon: Mapping[str, Any], node: str) -> Object
 
 
 def _of_node(cluster: Cluster, node: str) -> Object:
-    """Give the node's own resources; its name may be short or full, in any case."""
+    """Give the resources that the manifest has for this node alone.
+
+    The manifest may use the node's short or full name, with any capitals.
+    """
     storage = cluster.section("storage")
     listed = [] if storage.get("useAllNodes") else storage.get("nodes") or []
     names = [(str(one.get("name") or ""), one) for one in listed]
@@ -226,21 +273,24 @@ def _pause(cluster: Cluster) -> list[Object]:
 
 
 def _known(daemon: Mapping[str, Any], node: str) -> list[Object]:
-    """Give what Rook builds its own picture of the OSD from."""
+    """Give the environment variables from which Rook learns about the OSD and how to activate it.
+
+    ROOK_PVC_BACKED_OSD must be missing. With any value, Rook would look for the OSD on a volume
+    claim.
+    """
     values = {
         "ROOK_NODE_NAME": node,
         "ROOK_OSD_ID": daemon["id"],
         "ROOK_OSD_UUID": daemon["osd_uuid"],
         "ROOK_BLOCK_PATH": daemon.get("path") or "",
         "ROOK_METADATA_DEVICE": daemon.get("metadata_device") or "",
-        "ROOK_WAL_DEVICE": "",
+        "ROOK_WAL_DEVICE": daemon.get("wal_device") or "",
         "ROOK_CV_MODE": daemon.get("mode") or "raw",
-        "ROOK_OSD_DEVICE_CLASS": daemon.get("device_class") or "",
+        "ROOK_OSD_DEVICE_CLASS": _class(daemon),
         "ROOK_OSD_PVC_SIZE": "",
-        "ROOK_PVC_BACKED_OSD": "false",
         "ROOK_LV_BACKED_PV": "false",
         "ROOK_TOPOLOGY_AFFINITY": "",
-        "ROOK_OSD_CRUSH_DEVICE_CLASS": daemon.get("device_class") or "",
+        "ROOK_OSD_CRUSH_DEVICE_CLASS": _class(daemon),
     }
     return [{"name": name, "value": str(value)} for name, value in values.items()]
 
@@ -253,7 +303,7 @@ def _given(daemon: Mapping[str, Any]) -> list[Object]:
 def status_map(
     cluster: Cluster, node: str, osds: Sequence[Mapping[str, Any]], message: str = ""
 ) -> Object:
-    """Give the ConfigMap that tells Rook's readers what a node's preparation found."""
+    """Give the ConfigMap that tells Rook's tools which OSDs were prepared on a node."""
     name = kubernetes_cluster.named("rook-ceph-osd-{}-status", node)
     listed = [_told(one, node) for one in osds]
     status = {
@@ -280,16 +330,16 @@ def _told(daemon: Mapping[str, Any], node: str) -> Object:
         "device-class": str(daemon.get("device_class") or ""),
         "lv-path": str(daemon.get("path") or ""),
         "metadata-path": str(daemon.get("metadata_device") or ""),
-        "wal-path": "",
+        "wal-path": str(daemon.get("wal_device") or ""),
         "skip-lv-release": True,
         "location": str(daemon.get("crush_location") or ""),
         "lv-backed-pv": False,
         "lv-mode": str(daemon.get("mode") or "raw"),
         "store": "bluestore",
         "topologyAffinity": "",
-        "encrypted": False,
+        "encrypted": _is_encrypted(daemon),
         "exportService": False,
         "nodeName": node,
         "pvcName": "",
-        "device-type": str(daemon.get("device_class") or ""),
+        "device-type": _type(daemon),
     }

@@ -1,4 +1,7 @@
-"""What the pods of all Ceph daemons have in common, as Rook makes them: pure."""
+"""Builds the parts that the pods of all Ceph daemons share, as in Rook.
+
+Pure: nothing is read or written here.
+"""
 
 from __future__ import annotations
 
@@ -6,16 +9,23 @@ import hashlib
 import json
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_drift,
-    kubernetes_scheduling,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    quantities as kubernetes_quantities,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    scheduling as kubernetes_scheduling,
 )
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_cluster import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
         Cluster,
     )
 
@@ -44,10 +54,11 @@ _ASK = (
     "s.sendall(json.dumps({'prefix':sys.argv[2]}).encode()+b'\\0')\n"
     "sys.exit(not int.from_bytes(s.recv(4),'big'))\n"
 )
-"""Asks what `ceph --admin-daemon SOCKET status` asks, without half a second of CPU each time."""
+"""This program does the same as `ceph --admin-daemon SOCKET status`, but needs far less CPU time.
+"""
 
 _PERIODS = {"1h": "hourly", "24h": "daily", "1d": "daily", "": "daily"}
-"""Rook's other words for logrotate's."""
+"""Periods that Rook accepts, and logrotate's names for them."""
 
 _KEPT_LOGS = 7
 _ROTATION = """set -eu
@@ -61,17 +72,23 @@ while :; do
   sleep 900 & wait $!
 done
 """
-"""Whoever rotates asks the daemon for a new file by its socket: no signal crosses containers."""
+"""This script rotates a daemon's log. Then it tells the daemon over its socket to open a new file.
+
+A signal would not reach a process in another container.
+"""
 
 
 def conf_map(node: str, there: Collection[str]) -> str:
-    """Give the ConfigMap with ceph.conf for OSDs of a node: its own if that is `there`."""
+    """Give the name of the ConfigMap that has the ceph.conf for a node's OSDs.
+
+    This is the node's own ConfigMap if its name is in `there`, otherwise the one for all daemons.
+    """
     own = kubernetes_cluster.named(CONF_MAP_OF_NODE, node)
     return own if own in there else CONF_MAP
 
 
 def mounted_conf(pod: Mapping[str, Any]) -> str:
-    """Give the ConfigMap that the spec of a pod has for ceph.conf, empty where it has none."""
+    """Give the name of the ConfigMap from which a pod gets its ceph.conf, "" if there is none."""
     for volume in pod.get("volumes") or ():
         if volume.get("name") == CONF_MAP:
             sources = (volume.get("projected") or {}).get("sources") or [volume]
@@ -81,7 +98,7 @@ def mounted_conf(pod: Mapping[str, Any]) -> str:
 
 
 def volumes(cluster: Cluster, keyring: str = "", conf: str = CONF_MAP) -> list[Object]:
-    """Give Rook's volumes of a daemon: configuration, keyring, sockets, logs and crashes.
+    """Give a daemon's volumes, as in Rook: configuration, keyring, sockets, logs and crash reports.
 
     The ConfigMap `conf` has the text of ceph.conf.
     """
@@ -153,7 +170,10 @@ def environment(cluster: Cluster) -> list[Object]:
 
 
 def arguments(cluster: Cluster) -> list[str]:
-    """Give what all daemons are told: a file of their own they write where it is rotated."""
+    """Give the arguments that all daemons have.
+
+    The daemons write log files only if the manifest wants log files to be rotated.
+    """
     to_file = "true" if _collected(cluster) else "false"
     return [*_ARGUMENTS, f"--default-log-to-file={to_file}"]
 
@@ -165,7 +185,10 @@ def _collected(cluster: Cluster) -> bool:
 def log_collector(
     cluster: Cluster, kind: str, daemon_id: str, mounted: Sequence[Object]
 ) -> list[Object]:
-    """Give the container that rotates a daemon's log, none where the manifest asks for none."""
+    """Give the container that rotates a daemon's log.
+
+    The list is empty if the manifest does not want this container.
+    """
     if not _collected(cluster):
         return []
     name, socket = f"{kind}.{daemon_id}", f"/run/ceph/ceph-{kind}.{daemon_id}.asok"
@@ -180,7 +203,10 @@ def log_collector(
 
 
 def _rotated(cluster: Cluster) -> tuple[str, int, str]:
-    """Give how often, how many are kept and from what size on; logrotate counts in powers of 2."""
+    """Give logrotate's settings: the period, the number of old files and the largest size.
+
+    For logrotate, M means 1024 * 1024 bytes.
+    """
     asked = cluster.section("logCollector")
     period = str(asked.get("periodicity") or "")
     size = kubernetes_drift.quantity(asked.get("maxLogSize") or "500M")
@@ -200,10 +226,17 @@ def _mon_host(key: str) -> Object:
     return {"secretKeyRef": {"name": MON_HOST_SECRET, "key": key}}
 
 
-def chown(cluster: Cluster, mounted: Sequence[Object], paths: Sequence[str]) -> Object:
-    """Give the init step that makes the daemon's folders Ceph's own."""
+def chown(
+    cluster: Cluster, mounted: Sequence[Object], paths: Sequence[str], amounts: Object | None = None
+) -> Object:
+    """Give the init step that makes the user ceph the owner of the daemon's folders.
+
+    The step gets the same resources as the daemon, in `amounts`. If a namespace has a quota,
+    Kubernetes refuses a pod when one of its containers has no resources.
+    """
     return {
         **container(cluster, "chown-container-data-dir", mounted),
+        **({"resources": amounts} if amounts else {}),
         "command": ["chown"],
         "args": [
             "--verbose",
@@ -218,7 +251,7 @@ def chown(cluster: Cluster, mounted: Sequence[Object], paths: Sequence[str]) -> 
 
 
 def container(cluster: Cluster, name: str, mounted: Sequence[Object]) -> Object:
-    """Give a container of Ceph's image; who calls adds what it runs."""
+    """Give a container with Ceph's image. The caller adds the command."""
     policy = cluster.section("cephVersion").get("imagePullPolicy") or "IfNotPresent"
     return {
         "name": name,
@@ -231,13 +264,13 @@ def container(cluster: Cluster, name: str, mounted: Sequence[Object]) -> Object:
 
 
 def resources(cluster: Cluster, *keys: str) -> Object:
-    """Give what the manifest allows, by the first of these keys that it has."""
+    """Look for `keys` in the manifest's resources, and give the first entry that exists."""
     found = cluster.section("resources")
     return next((dict(found[key]) for key in keys if found.get(key)), {})
 
 
 def probes(cluster: Cluster, kind: str, daemon_id: str) -> Object:
-    """Give the liveness and the startup probe, unless the manifest turns them off."""
+    """Give the liveness and startup probes, unless the manifest turns them off."""
     command = "mon_status" if kind == "mon" else "status"
     socket = f"/run/ceph/ceph-{kind}.{daemon_id}.asok"
     asked = {"exec": {"command": ["python3", "-S", "-c", _ASK, socket, command]}}
@@ -260,22 +293,45 @@ def probes(cluster: Cluster, kind: str, daemon_id: str) -> Object:
 
 
 def network(cluster: Cluster, own: Any = None) -> Object:  # noqa: ANN401 - from the manifest
-    """Give the host's network where it is asked for; a kind's `own` word goes first."""
+    """Give the pod's settings for the host's network. They are empty if the pod does not use it.
+
+    `own` is the manifest's setting for this type of daemon. It replaces the setting for the
+    cluster.
+    """
     if not (cluster.host_network if own is None else own):
         return {}
     return {"hostNetwork": True, "dnsPolicy": "ClusterFirstWithHostNet"}
 
 
-def settings(cluster: Cluster, kind: str) -> str:
-    """Give a hash of all in the manifest that shapes the pods of a kind of daemon.
+def settings(cluster: Cluster, kind: str, held: str = "") -> str:
+    """Give a hash of all settings in the manifest that affect the pods of this daemon type.
 
-    Another hash on a live Deployment tells that its pods are not as the manifest says now.
+    If a live Deployment has another hash, its pods differ from the manifest. `held` is the live
+    Deployment's hash. Earlier releases made the hash without converting quantities. If `held` is
+    such a hash and the settings are the same, the result is `held`.
     """
+    shape = _shape(cluster, kind)
+    return held if held == _hash(shape) else _hash(kubernetes_quantities.plain(shape))
+
+
+def _hash(shape: Object) -> str:
+    text = json.dumps(shape, sort_keys=True, default=str)
+    return hashlib.sha256(text.encode()).hexdigest()[:16]
+
+
+def _shape(cluster: Cluster, kind: str) -> Object:
     network_ = cluster.section("network")
-    shape = {
+    shared = {
         "image": [cluster.image, cluster.section("cephVersion").get("imagePullPolicy")],
         "data": cluster.data_dir,
         "network": [network(cluster), cluster.msgr2_only, network_.get("dualStack")],
+        **_logged(cluster),
+    }
+    if kind in kubernetes_cluster.OF_OBJECTS:  # the daemon's record has the object's own settings
+        budgets = cluster.section("disruptionManagement").get("managePodBudgets")
+        return {**shared, "budgets": bool(budgets)}
+    return {
+        **shared,
         "placement": kubernetes_scheduling.placement(cluster, kind),
         "priority": kubernetes_scheduling.priority(cluster, kind),
         "probes": probes(cluster, kind, ""),
@@ -287,10 +343,7 @@ def settings(cluster: Cluster, kind: str) -> str:
             if key.split("-")[0] == kind
         },
         "own": _own_settings(cluster, kind),
-        **_logged(cluster),
     }
-    text = json.dumps(shape, sort_keys=True, default=str)
-    return hashlib.sha256(text.encode()).hexdigest()[:16]
 
 
 def _logged(cluster: Cluster) -> Object:
@@ -323,7 +376,7 @@ def deployment(  # noqa: PLR0913 - one keyword for each part of a Deployment
     annotations: Mapping[str, str] | None = None,
     pod_annotations: Mapping[str, str] | None = None,
 ) -> Object:
-    """Give the Deployment of one daemon around the spec of its pod."""
+    """Give the Deployment of one daemon for the given pod."""
     own = {**kubernetes_cluster.labels(cluster, kind, daemon_id), **(labels or {})}
     theirs = kubernetes_cluster.given(cluster, "labels", kind)
     noted = kubernetes_cluster.given(cluster, "annotations", kind)

@@ -1,23 +1,38 @@
-"""The CronJob that removes reports of crashes which are old enough, as Rook makes it: pure."""
+"""Builds the CronJob that removes old crash reports, as in Rook.
+
+Pure: nothing is read or written here.
+"""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_drift,
-    kubernetes_identity,
-    kubernetes_pod,
-    kubernetes_report,
-    kubernetes_scheduling,
-    kubernetes_services,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    report as kubernetes_report,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    scheduling as kubernetes_scheduling,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    services as kubernetes_services,
 )
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_cluster import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
         Cluster,
     )
 
@@ -30,11 +45,11 @@ _USER = kubernetes_services.USERS[kubernetes_services.CRASH]
 _SECTION = kubernetes_services.SECTIONS[kubernetes_services.CRASH]
 _MIDNIGHT = "0 0 * * *"
 _LATE_SECONDS = 60
-"""A run that could not begin in time is left out; the next one removes the same."""
+"""If a run cannot start within this time, it is left out. The next run removes the same reports."""
 
 
 def job(cluster: Cluster, version: str, record: str = "") -> Object:
-    """Give the CronJob in a version that the server has."""
+    """Give the CronJob that removes old crash reports. `version` is the API version to use."""
     theirs = kubernetes_cluster.given(cluster, "labels", _SECTION)
     labels = {**theirs, "app": OBJECT, "rook_cluster": cluster.namespace}
     noted = kubernetes_cluster.given(cluster, "annotations", _SECTION)
@@ -53,7 +68,7 @@ def job(cluster: Cluster, version: str, record: str = "") -> Object:
 
 
 def _pod(cluster: Cluster) -> Object:
-    """It only speaks to the cluster: it has nothing of the node on which it happens to be."""
+    """Give the CronJob's pod. It only talks to the cluster, so it mounts nothing from its node."""
     keyring = kubernetes_identity.keyring_name(_USER)
     volumes = [one for one in kubernetes_pod.volumes(cluster, keyring) if "hostPath" not in one]
     names = {one["name"] for one in volumes}
@@ -83,7 +98,7 @@ def _container(cluster: Cluster, mounted: list[Object]) -> Object:
 
 
 def told(cluster: Cluster, live: Mapping[str, Any] | None) -> Object:
-    """Tell how it is; `live` is the one that there is."""
+    """Report the state of the CronJob. `live` is the existing CronJob."""
     record = kubernetes_cluster.record(live)
     alone = kubernetes_cluster.is_left_alone(live)
     drifted = _drifted(cluster, live, record) if live and record and not alone else []
@@ -91,7 +106,7 @@ def told(cluster: Cluster, live: Mapping[str, Any] | None) -> Object:
 
 
 def _drifted(cluster: Cluster, live: Mapping[str, Any], record: str) -> list[str]:
-    """Compare with what there would be now: all of it follows from the manifest."""
+    """Say how the existing CronJob differs from what the present manifest would give."""
     differing = kubernetes_drift.unlike(live, job(cluster, str(live["apiVersion"]), record))
     if not differing:
         return []

@@ -1,10 +1,12 @@
-"""Tells of services as the report of a host does, where an object in Kubernetes stands for one."""
+"""Reports services that are objects in Kubernetes, in the same form as services of a host."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import kubernetes_cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -18,7 +20,10 @@ def service(
     installed: bool = True,
     keyring: bool = True,
 ) -> dict[str, Any]:
-    """Tell how it is; `live` is the object that has its record, if there is one."""
+    """Report one service.
+
+    `live` is the object that has the service's record, None if it does not exist.
+    """
     return {
         "name": name,
         "installed": installed,

@@ -1,13 +1,18 @@
-"""Where the pods of a kind may run, and which of them go first, as the manifest says: pure."""
+"""Decides where pods may run and which priority they have, according to the manifest.
+
+Pure: nothing is read or written here.
+"""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import kubernetes_cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
 
 if TYPE_CHECKING:
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_cluster import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
         Cluster,
     )
 
@@ -19,11 +24,17 @@ _UNREACHABLE = {
     "effect": "NoExecute",
     "tolerationSeconds": 5,
 }
-"""Rook's ROOK_UNREACHABLE_NODE_TOLERATION_SECONDS; Kubernetes by itself waits five minutes."""
+"""With this toleration, a pod leaves a lost node after 5 seconds, as in Rook.
+
+Kubernetes would wait five minutes.
+"""
 
 
 def placement(cluster: Cluster, kind: str) -> Object:
-    """Give the manifest's placement: a kind's own terms go before those of all, tolerations add."""
+    """Give the placement that the manifest has for this type of daemon.
+
+    A term for this type replaces the same term for all types. For tolerations, both lists count.
+    """
     found = cluster.section("placement")
     general, own = found.get("all") or {}, found.get(kind) or {}
     merged = {**general, **{name: value for name, value in own.items() if value}}
@@ -42,9 +53,10 @@ def placement(cluster: Cluster, kind: str) -> Object:
 
 
 def leaving(placement: Object) -> Object:
-    """Give a placement with which a pod that can run anywhere leaves a lost node as soon as Rook's.
+    """Let a pod leave a lost node after a few seconds, as in Rook.
 
-    What the manifest says of lost nodes counts.
+    This is for pods that can run on any node. If the manifest has its own toleration for lost
+    nodes, nothing changes.
     """
     given = placement.get("tolerations") or []
     if any(one.get("key") == _UNREACHABLE["key"] for one in given):
@@ -53,9 +65,18 @@ def leaving(placement: Object) -> Object:
 
 
 def apart(cluster: Cluster, spec: Object, kind: str, *, required: bool) -> Object:
-    """Add to a pod's placement that daemons of its kind keep to different nodes."""
+    """Add a rule to the pod's placement: daemons of this type run on different nodes.
+
+    Without `required` the rule is only a preference. For the daemons of an object, such as a
+    CephFilesystem, only those of the same object count.
+    """
     term = {
-        "labelSelector": {"matchLabels": {"app": kubernetes_cluster.app(kind)}},
+        "labelSelector": {
+            "matchLabels": {
+                "app": kubernetes_cluster.app(kind),
+                **kubernetes_cluster.of_object(cluster),
+            }
+        },
         "topologyKey": cluster.hostname_label,
     }
     affinity = spec.get("affinity") or {}

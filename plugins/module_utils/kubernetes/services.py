@@ -1,22 +1,36 @@
-"""What a node runs beside its daemons, as Rook makes it: crash collector and exporter: pure."""
+"""Builds the crash collector and the metrics exporter of a node, as in Rook.
+
+Pure: nothing is read or written here.
+"""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_drift,
-    kubernetes_identity,
-    kubernetes_pod,
-    kubernetes_report,
-    kubernetes_scheduling,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    report as kubernetes_report,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    scheduling as kubernetes_scheduling,
 )
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_cluster import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
         Cluster,
     )
 
@@ -27,11 +41,10 @@ NAMES = (CRASH, EXPORTER)
 APPS = {CRASH: "rook-ceph-crashcollector", EXPORTER: "rook-ceph-exporter"}
 USERS = {CRASH: "client.crash", EXPORTER: "client.ceph-exporter"}
 SECTIONS = {CRASH: "crashcollector", EXPORTER: "exporter"}
-"""Rook's key of each in `resources`, `labels`, `annotations` and `priorityClassNames`."""
+"""The name of each service in sections of the manifest, such as `resources` and `labels`."""
 
 PORT, PORT_NAME = 9926, "ceph-exporter-http-metrics"
 _PRIORITY, _PERIOD = 5, 5
-_DAEMONS = ("all", "mon", "mgr", "osd")
 
 
 def deployment(cluster: Cluster, name: str, node: str, record: str = "") -> Object:
@@ -81,7 +94,7 @@ def _labels(cluster: Cluster, name: str, node: str) -> dict[str, str]:
 
 
 def _scraping(cluster: Cluster, name: str) -> dict[str, str]:
-    """Tell Prometheus where to ask, unless the manifest has annotations of its own."""
+    """Give the annotations for Prometheus. Only the metrics exporter has them."""
     if name != EXPORTER:
         return {}
     return {"prometheus.io/scrape": "true", "prometheus.io/port": str(port(cluster))}
@@ -108,10 +121,13 @@ def _pod(cluster: Cluster, name: str, node: str) -> Object:
 
 
 def tolerations(cluster: Cluster, name: str) -> Object:
-    """It goes wherever a daemon is, so it bears what any of them bears."""
+    """Give the tolerations of all types of daemons together.
+
+    The service needs them, because it runs on every node that has a daemon.
+    """
     placement = cluster.section("placement")
     found: list[Object] = []
-    for kind in (*_DAEMONS, SECTIONS[name]):
+    for kind in ("all", *daemon_types.TYPES, SECTIONS[name]):
         listed = (placement.get(kind) or {}).get("tolerations") or []
         found += [dict(one) for one in listed if one not in found]
     return {"tolerations": found} if found else {}
@@ -124,7 +140,7 @@ def _own_network(cluster: Cluster, name: str) -> Any:  # noqa: ANN401 - from the
 
 
 def _folder(cluster: Cluster, mounted: list[Object]) -> Object:
-    """Give the init step that makes the folder of what was handed in."""
+    """Give the init step that makes the folder for crash reports that were already sent."""
     return {
         **kubernetes_pod.container(cluster, "make-container-crash-dir", mounted),
         "command": ["mkdir", "-p"],
@@ -134,7 +150,7 @@ def _folder(cluster: Cluster, mounted: list[Object]) -> Object:
 
 def _container(cluster: Cluster, name: str, mounted: list[Object]) -> Object:
     built = kubernetes_pod.container(cluster, f"ceph-{name}", mounted)
-    # It drops root by itself: which number the user ceph has, only the image knows.
+    # It drops root by itself, because only the image knows the number of the user ceph.
     arguments = f"-m $(ROOK_CEPH_MON_HOST) -k {kubernetes_pod.KEYRING}"
     if name == CRASH:
         known = [*built["env"], {"name": "CEPH_ARGS", "value": arguments}]
@@ -173,7 +189,7 @@ def port(cluster: Cluster) -> int:
 
 
 def services(cluster: Cluster, name: str) -> list[Object]:
-    """Give the Services that lead to all pods of a service."""
+    """Give the Kubernetes Services that lead to the pods of the service `name`."""
     if name != EXPORTER:
         return []
     labels = {"app": APPS[name], "rook_cluster": cluster.namespace}
@@ -201,9 +217,9 @@ def of_node(
     keyrings: frozenset[str],
     programs: Collection[str] | None = None,
 ) -> Iterator[Object]:
-    """Tell how the services of a node are; `live` has objects by kind and name.
+    """Report the services of a node. `live` has the existing objects by kind and name.
 
-    `programs` are those in the cluster's image, None where that is not known.
+    `programs` has the names of the programs in the cluster's image. It is None if they are unknown.
     """
     for name in NAMES:
         made = live.get(("Deployment", deployment_name(name, node)))
@@ -220,7 +236,7 @@ def of_node(
 def _drifted(
     cluster: Cluster, name: str, node: str, live: Mapping[tuple[str, str], Mapping[str, Any]]
 ) -> list[str]:
-    """Compare with what there would be now: all of it follows from the manifest."""
+    """List the objects that are missing or differ from what the manifest would give now."""
     made = live[("Deployment", deployment_name(name, node))]
     record = made["metadata"]["annotations"][kubernetes_cluster.RECORD]
     found = []

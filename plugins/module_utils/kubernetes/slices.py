@@ -1,22 +1,27 @@
-"""The EndpointSlices by which clients find the mons behind one headless Service: pure."""
+"""Builds the EndpointSlices of a headless Service, through which clients find all mons.
+
+Pure: nothing is read or written here.
+"""
 
 from __future__ import annotations
 
 import ipaddress
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_drift,
-    kubernetes_mon,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mon as kubernetes_mon,
 )
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_cluster import (
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
         Cluster,
     )
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_identity import (  # noqa: E501 - the path is that long
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.identity import (  # noqa: E501 - a name cannot be broken
         MonMap,
     )
 
@@ -27,7 +32,10 @@ FAMILIES = {4: "IPv4", 6: "IPv6"}
 
 
 def slices(cluster: Cluster, found: MonMap, version: str) -> list[Object]:
-    """Give one for each family that mons have addresses of; those out of quorum are in none."""
+    """Give one EndpointSlice for the mons' IPv4 addresses and one for their IPv6 addresses.
+
+    An EndpointSlice without addresses is left out. Mons out of quorum are left out too.
+    """
     active = [mon.address for name, mon in sorted(found.mons.items()) if name not in found.out]
     families = {number: [one for one in active if _family(one) == number] for number in FAMILIES}
     return [
@@ -38,7 +46,10 @@ def slices(cluster: Cluster, found: MonMap, version: str) -> list[Object]:
 
 
 def _family(address: str) -> int:
-    """Give 4 or 6, and 0 for what is no address: a mon of an external cluster may have a name."""
+    """Give the IP version of an address: 4 or 6.
+
+    The result is 0 for a host name, which mons of an external cluster may have.
+    """
     try:
         return ipaddress.ip_address(address).version
     except ValueError:
@@ -65,7 +76,10 @@ def _slice(cluster: Cluster, number: int, addresses: list[str], version: str) ->
 
 
 def wrong(cluster: Cluster, found: MonMap, live: Mapping[str, Mapping[str, Any]]) -> list[str]:
-    """Say what differs; where the API server's versions differ the form does not."""
+    """List the EndpointSlices that are missing or differ from the wanted ones.
+
+    Another version of the API is not a difference.
+    """
     told = []
     for wanted in slices(cluster, found, ""):
         name = wanted["metadata"]["name"]

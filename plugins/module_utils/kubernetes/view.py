@@ -1,7 +1,8 @@
-"""What a namespace tells of its cluster: the reports of all nodes, and Ceph's own view.
+"""Reports a cluster in Kubernetes: the facts of all nodes, and Ceph's own view.
 
-The same shape as `ceph_host_info` gives, so whoever plans need not know where a daemon runs. Run as
-a program it reads one JSON object on its input and prints one: a look costs no run of Ansible.
+The result has the same form as that of `ceph_host_info`, so planning does not depend on where
+daemons run. If this module runs as a program, it reads one JSON object and prints another. This
+needs no run of Ansible.
 """
 
 from __future__ import annotations
@@ -15,23 +16,55 @@ from datetime import datetime, timezone
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    ceph_client,
-    cluster_view,
-    kubernetes_api,
-    kubernetes_budgets,
-    kubernetes_client_conf,
-    kubernetes_cluster,
-    kubernetes_csi,
-    kubernetes_daemons,
-    kubernetes_identity,
-    kubernetes_monitors,
-    kubernetes_pod,
-    kubernetes_pruner,
-    kubernetes_services,
-    kubernetes_slices,
-    monmap,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster_view
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    budgets as kubernetes_budgets,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    client_conf as kubernetes_client_conf,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    csi as kubernetes_csi,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    csi_objects as kubernetes_csi_objects,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    daemons as kubernetes_daemons,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mon as kubernetes_mon,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    monitors as kubernetes_monitors,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pruner as kubernetes_pruner,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    services as kubernetes_services,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    slices as kubernetes_slices,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    user_secrets as kubernetes_user_secrets,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
@@ -44,7 +77,10 @@ PROGRAMS = ["ceph", "ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume"]
 
 @dataclass(frozen=True)
 class Asked:
-    """Ceph's view, None where nobody gave it, and the seconds since the monmap changed, or -1."""
+    """What Ceph answered. `cluster` is None if there was no answer.
+
+    `monmap_age` is the number of seconds since the monmap changed, -1 if unknown.
+    """
 
     cluster: Object | None = None
     monmap_age: float = -1.0
@@ -52,7 +88,7 @@ class Asked:
 
 @dataclass(frozen=True)
 class Objects:
-    """The objects of a namespace as they are now, read once each."""
+    """The present objects of a namespace. Each kind is read from the server only once."""
 
     cluster: kubernetes_cluster.Cluster
     api: kubernetes_api.Api = field(repr=False)
@@ -76,13 +112,23 @@ class Objects:
 
     @cached_property
     def maps(self) -> frozenset[str]:
-        """Names of the ConfigMaps that the cluster cannot do without; Rook's have no label."""
-        needed = (kubernetes_identity.ENDPOINTS, kubernetes_identity.OVERRIDE)
+        """The names of the existing ConfigMaps that the cluster needs.
+
+        They are read by their names, because Rook's ConfigMaps have no label that selects them.
+        """
+        needed = (
+            kubernetes_identity.ENDPOINTS,
+            kubernetes_identity.OVERRIDE,
+            *kubernetes_daemons.shared_maps(self.deployments),
+        )
         return frozenset(name for name in needed if self.api.get("ConfigMap", name))
 
     @cached_property
     def overrides(self) -> frozenset[str]:
-        """Names of ConfigMaps that users made for single nodes; those of disks are many."""
+        """The names of ConfigMaps in which users have a ceph.conf for a single node.
+
+        ConfigMaps with lists of disks are not read, because there may be many.
+        """
         if not self.deployments:
             return frozenset()
         found = self.api.list("ConfigMap", f"app notin ({','.join(_OF_DISKS)})")
@@ -93,6 +139,10 @@ class Objects:
     @cached_property
     def csi(self) -> Object | None:
         return self.api.get("ConfigMap", kubernetes_csi.CONFIG)
+
+    @cached_property
+    def csi_objects(self) -> kubernetes_csi_objects.Held:
+        return kubernetes_csi_objects.held(self.api, self.cluster)
 
     @cached_property
     def slices(self) -> Mapping[str, Object]:
@@ -113,10 +163,36 @@ class Objects:
         return self.api.get("ConfigMap", kubernetes_budgets.STATE)
 
     @cached_property
+    def secrets(self) -> list[Object]:
+        """The Secrets of Rook's type. Secrets of other programs are not read."""
+        return self.api.list("Secret", fields=f"type={kubernetes_cluster.SECRET_TYPE}")
+
+    @cached_property
     def keyrings(self) -> frozenset[str]:
-        """Names of Secrets that hold a key of a user."""
-        found = self.api.list("Secret")
-        return frozenset(one["metadata"]["name"] for one in found if _has_keyring(one))
+        """The names of Secrets that have a user's key.
+
+        A Secret that was restored by hand may lack Rook's type. The Secrets that daemons need are
+        therefore also read by their names.
+        """
+        found = {one["metadata"]["name"]: one for one in self.secrets}
+        asked = {name: self.api.get("Secret", name) for name in self._needed - set(found)}
+        found |= {name: one for name, one in asked.items() if one}
+        return frozenset(name for name, one in found.items() if _has_keyring(one))
+
+    @property
+    def _needed(self) -> set[str]:
+        """The names of the Secrets that daemons and services need."""
+        kinds = kubernetes_daemons
+        daemons = ((kinds.kind_of(one), kinds.id_of(one)) for one in self.deployments)
+        own = (daemon_types.of(kind).secret(name) for kind, name in daemons if kind)
+        users = kubernetes_services.USERS.values()
+        return {
+            kubernetes_mon.KEYRING,
+            kubernetes_identity.ADMIN_KEYRING,
+            *filter(None, own),
+            *map(kubernetes_identity.keyring_name, users),
+            *kubernetes_csi.SECRETS,
+        }
 
     @property
     def _ours(self) -> str:
@@ -129,9 +205,10 @@ def _has_keyring(secret: Mapping[str, Any]) -> bool:
 
 
 def collect(parameters: Mapping[str, Any]) -> Object:
-    """Give `hosts` (a report for each node that was named) and `cluster` (None without quorum).
+    """Give `hosts`, with a report for each node, and `cluster`, with Ceph's view.
 
-    With `stored`, the Secret and the ConfigMap of the mons, only Ceph is asked.
+    `cluster` is None without a quorum. `parameters` may have `stored`, which contains the Secret
+    and the ConfigMap of the mons. Then only Ceph is asked, and `hosts` is empty.
     """
     if "stored" in parameters:
         stored = kubernetes_client_conf.Stored(parameters["stored"])
@@ -152,6 +229,7 @@ def collect(parameters: Mapping[str, Any]) -> Object:
         maps=objects.maps,
         overrides=objects.overrides,
         csi=objects.csi,
+        csi_objects=objects.csi_objects,
         slices=objects.slices,
         drains=objects.drains,
         pruner=objects.pruner,
@@ -163,11 +241,17 @@ def collect(parameters: Mapping[str, Any]) -> Object:
         now=time.time(),
         version=str((parameters.get("image") or {}).get("version") or ""),
         programs=(parameters.get("image") or {}).get("programs"),
+        nodes=frozenset(parameters.get("nodes") or ()),
     )
     config = _config(api)
     nodes = parameters.get("nodes") or {}
+    once = {"user_secrets": kubernetes_user_secrets.told(objects.secrets)}
     hosts = {
-        name: {**report(known, name, node, config), **stranded(known, nodes, first=node["first"])}
+        name: {
+            **report(known, name, node, config),
+            **stranded(known, nodes, first=node["first"]),
+            **(once if node["first"] else {}),
+        }
         for name, node in nodes.items()
     }
     return {"hosts": hosts, "cluster": seen}
@@ -176,7 +260,10 @@ def collect(parameters: Mapping[str, Any]) -> Object:
 def stranded(
     known: kubernetes_daemons.Known, nodes: Collection[str], *, first: bool
 ) -> dict[str, Any]:
-    """Tell with the first node of OSDs on nodes that tell nothing, and of all mons' folders."""
+    """Report OSDs on nodes that are not in `nodes`, and the folders that contain mons' stores.
+
+    Only the `first` node's report has them, so that they are reported once.
+    """
     if not first:
         return {}
     return {
@@ -209,8 +296,8 @@ def _config(api: kubernetes_api.Api) -> Mapping[str, str]:
 def report(
     known: kubernetes_daemons.Known, name: str, node: Mapping[str, Any], config: Mapping[str, str]
 ) -> Object:
-    """Give what there is on one node; its devices are told by whoever looked into them."""
-    # What is the namespace's own goes with its owner: no node has anything of it to clean.
+    """Report one node. Its devices are read elsewhere."""
+    # Kubernetes deletes the namespace's objects with their owner, so no node must clean them up.
     staying = not known.cluster.deleting
     mon_host = config.get("mon_host", "") if staying else ""
     return {
@@ -240,9 +327,10 @@ def report(
 
 
 def services(known: kubernetes_daemons.Known, node: str, *, first: bool) -> list[Object]:
-    """Tell of what a node runs beside its daemons; of a cluster that goes, it goes with these.
+    """Report a node's services that are not Ceph daemons, such as the crash collector.
 
-    What the namespace has once counts as of the first node.
+    Services of the whole namespace are reported with the `first` node. If the cluster is being
+    deleted, the list is empty, because Kubernetes removes the services with the cluster.
     """
     if known.cluster.deleting:
         return []
@@ -252,9 +340,12 @@ def services(known: kubernetes_daemons.Known, node: str, *, first: bool) -> list
     live |= {("Service", name): one for name, one in known.services.items()}
     found = kubernetes_services.of_node(known.cluster, node, live, known.keyrings, known.programs)
     mons = kubernetes_identity.mon_endpoints(known.mons)
-    slices = kubernetes_slices.wrong(known.cluster, known.mons, known.slices)
+    others = [
+        *kubernetes_slices.wrong(known.cluster, known.mons, known.slices),
+        *kubernetes_csi_objects.told(known.cluster, mons, known.csi_objects),
+    ]
     once = [
-        kubernetes_csi.told(known.cluster, mons, known.csi, known.keyrings, slices),
+        kubernetes_csi.told(known.cluster, mons, known.csi, known.keyrings, others),
         kubernetes_budgets.told(known.drains, known.budgets, known.now),
         kubernetes_monitors.told(known.cluster, known.monitors),
         kubernetes_pruner.told(known.cluster, known.pruner),
@@ -265,10 +356,10 @@ def services(known: kubernetes_daemons.Known, node: str, *, first: bool) -> list
 def ask(
     user: str, timeout: float, waiting: cluster_view.Waiting, hidden: Sequence[str] = ()
 ) -> Asked:
-    """Give Ceph's view, nothing without a quorum or where nobody answers.
+    """Ask Ceph for its view of the cluster. The result is empty without a quorum or an answer.
 
-    `hidden` are digests of values that must not be shown. Raises KubernetesError where Ceph cannot
-    even be asked: that is no answer of the mons.
+    `hidden` has digests of values that must not be shown. If librados is missing, Ceph cannot be
+    asked at all, which raises KubernetesError.
     """
     try:
         with ceph_client.CephClient(name=user, timeout=timeout) as client:

@@ -1,15 +1,18 @@
-"""In which order the mons of a new cluster start, so that they elect a leader once and at once.
+"""Makes the mon with the lowest rank start last, so that a new cluster elects a leader quickly.
 
-As soon as most of them have found one another, each proposes itself to all, and the lowest rank
-wins. A mon that starts a moment later missed that: the others wait for its answer for 5 seconds,
-then do without, and elect again with it, which takes as long. Where the lowest rank starts last,
-all others hear it and agree.
+Mons begin an election as soon as most of them have found each other, and the mon with the lowest
+rank wins. If this mon starts during the election, the others wait 5 seconds for its answer, and
+then a second election takes another 5 seconds. If this mon starts when all others are ready, they
+elect it at once.
 """
 
 from __future__ import annotations
 
 SECONDS = 10
-"""How long it waits for the others; two elections without it take as long."""
+"""The mon waits at most this long for the others.
+
+If it did not wait, a new cluster would need two elections, which take just as long.
+"""
 
 LOWEST_LAST = r"""set -eu
 monmaptool --print "$2" | grep -q "^0: .* mon\.$1\$" || exit 0
@@ -18,12 +21,17 @@ monmaptool --print "$2" | sed -nE 's/^[1-9][0-9]*: \[v2:\[?([^],]*)\]?:([0-9]+)\
     until (: < "/dev/tcp/$host/$port") 2> /dev/null; do sleep 0.1; done
   done' || :
 """
-"""Ends when all others listen, if the mon `$1` has the lowest rank in the map `$2`.
+"""Wait until all other mons listen, if the mon `$1` has the lowest rank in the map `$2`.
 
-It waits for `$3` seconds at most, and never fails: a mon that is alone must start as well.
+The wait ends after `$3` seconds and never fails, because a mon must also start when it is alone.
 """
 
 
 def words(mon: str, monmap: str) -> list[str]:
-    """Give the command that a new mon waits with before its first start."""
+    """Give the command that a new mon runs before its first start.
+
+    If `mon` has the lowest rank in the file `monmap`, the command waits up to 10 seconds for the
+    other mons. A new cluster then elects its leader faster. For any other mon, the command ends at
+    once.
+    """
     return ["bash", "-c", LOWEST_LAST, "lowest-last", mon, monmap, str(SECONDS)]

@@ -1,12 +1,14 @@
-"""The mons whose data is on this host: of which cluster, and whether they ever had a quorum."""
+"""Finds the mons that have data on this host, and the clusters to which they belong."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from pathlib import Path
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import monmap
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
 
 DATA = Path("/var/lib/ceph/mon")
 _PREFIX = "ceph-"
@@ -14,7 +16,11 @@ _PREFIX = "ceph-"
 
 @dataclass(frozen=True)
 class MonStore:
-    """One mon's data; epoch 0 was never in quorum, -1 is not known."""
+    """What is known about one mon that has data on this host.
+
+    `epoch` is the version of the map of the mons. It is 0 if the mon was never in a quorum, and -1
+    if this is unknown.
+    """
 
     id: str
     path: str
@@ -25,17 +31,17 @@ class MonStore:
 
     @property
     def formed(self) -> bool:
-        """Say whether the mon belongs, or may belong, to a cluster that lives."""
+        """Say whether the mon belongs, or may belong, to an existing cluster."""
         return self.epoch != 0
 
 
 def local_ids() -> list[str]:
-    """Name the mons that have data here."""
+    """List the mons that have data here."""
     return sorted(store.parent.name[len(_PREFIX) :] for store in DATA.glob(f"{_PREFIX}*/store.db"))
 
 
 def observe() -> list[MonStore]:
-    """Look at every mon of this host."""
+    """Describe every mon that has data on this host."""
     return [_look(mon_id) for mon_id in local_ids()]
 
 
@@ -50,7 +56,7 @@ def _look(mon_id: str) -> MonStore:
 
 
 def _view(mon_id: str) -> monmap.MonView:
-    """Ask the mon if it runs, and its store if it does not."""
+    """Ask the mon if it runs; otherwise read its store."""
     try:
         return monmap.running(mon_id)
     except CephError:

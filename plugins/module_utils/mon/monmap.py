@@ -1,7 +1,8 @@
-"""What a mon on this host knows of its cluster, whether it runs or not.
+"""Reads what a mon on this host knows about its cluster, whether the mon runs or not.
 
-A running mon tells over its admin socket. From a stopped one the map is extracted by Ceph's own
-tool, as Ceph's own user, so that no file in the store changes hands.
+A running mon answers over its admin socket. If the mon is stopped, Ceph's own tool extracts the map
+of the mons from its store. The tool runs as the user `ceph`, so that the store's files keep their
+owner.
 """
 
 from __future__ import annotations
@@ -17,16 +18,24 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import admin_socket, child
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import (
+    admin_socket,
+    cephx_keys,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import store_problem
 
 RUN = Path("/run/ceph")
-_ASK_SECONDS = 2.0
-_EXTRACT_SECONDS = 5.0
+DATA = Path("/var/lib/ceph/mon")
+_ASK_SECONDS = 10.0  # a mon with a slow disk answers late
+_EXTRACT_SECONDS = 30.0  # after a power cut the tool first replays the store's log
 _USER = "ceph"
 _TIME = "%Y-%m-%dT%H:%M:%S.%f%z"
 _BARE_ADDRESS = re.compile(r"^(?:v\d:|any:)?\[?([^\[\]]+?)\]?:\d+(?:/\d+)?$")
-_PRINTED_MON = re.compile(r"^(\d+): (\S+) mon\.(.+)$", re.MULTILINE)
+_PRINTED_MON = re.compile(r"^(\d+): (\S+) mon\.([^;\n]+)", re.MULTILINE)  # `; crush_location {…}`
 _PRINTED_FSID = re.compile(r"^fsid (\S+)$", re.MULTILINE)
 _PRINTED_EPOCH = re.compile(r"^epoch (\d+)$", re.MULTILINE)
 
@@ -39,13 +48,18 @@ class Member:
 
     @property
     def address(self) -> str:
-        """Give the bare IP."""
+        """Give the IP without port."""
         return bare(self.addrs[0]) if self.addrs else ""
 
 
 @dataclass(frozen=True)
 class MonView:
-    """One mon's view; the epoch is 0 as long as it was never in a quorum, -1 when unknown."""
+    """What one mon knows about its cluster.
+
+    `epoch` is the version of the map of the mons. It is 0 if this mon was never in a quorum, and -1
+    if it is unknown. `ciphers` are the types of keys that the mons accept. It is empty on a release
+    of Ceph that has only one type.
+    """
 
     fsid: str = ""
     epoch: int = -1
@@ -53,6 +67,7 @@ class MonView:
     state: str = ""
     quorum: tuple[int, ...] = ()
     modified: str = ""
+    ciphers: tuple[str, ...] = ()
 
     @property
     def leads(self) -> bool:
@@ -63,7 +78,7 @@ class MonView:
         return self.state == "peon" and bool(self.quorum)
 
     def age(self, now: datetime) -> float:
-        """Give the seconds since the map changed last, -1 when that is not known."""
+        """Give the seconds since the map of the mons last changed. Give -1 if this is unknown."""
         try:
             changed = datetime.strptime(self.modified, _TIME)  # noqa: DTZ007 - _TIME has a zone
         except ValueError:
@@ -76,7 +91,7 @@ class MonView:
 
 
 def bare(address: str) -> str:
-    """Strip protocol, port and nonce: v2:[fd00::1]:3300/0 is fd00::1."""
+    """Give only the IP of an address: v2:[fd00::1]:3300/0 becomes fd00::1."""
     found = _BARE_ADDRESS.match(address)
     return found.group(1) if found else address
 
@@ -86,7 +101,7 @@ def socket_of(mon_id: str) -> Path:
 
 
 def running(mon_id: str) -> MonView:
-    """Ask a running mon; CephError when nothing answers."""
+    """Ask a running mon what it knows. Raise CephError if it does not answer."""
     status = admin_socket.ask(str(socket_of(mon_id)), {"prefix": "mon_status"}, _ASK_SECONDS)
     try:
         return parse_status(status)
@@ -104,6 +119,7 @@ def parse_status(status: dict[str, Any]) -> MonView:
         state=str(status.get("state", "")),
         quorum=tuple(status.get("quorum") or ()),
         modified=str(monmap.get("modified", "")),
+        ciphers=tuple(cephx_keys.accepted(monmap)),
     )
 
 
@@ -119,7 +135,7 @@ def _member(mon: dict[str, Any]) -> Member:
 
 
 def stopped(mon_id: str) -> MonView:
-    """Read the map in the store of a mon that does not run; CephError when that fails."""
+    """Read the map of the mons from a stopped mon's store. Raise CephError if this fails."""
     try:
         user, group = pwd.getpwnam(_USER), grp.getgrnam(_USER)
     except KeyError as error:
@@ -136,14 +152,24 @@ def stopped(mon_id: str) -> MonView:
 def _extract(mon_id: str, target: Path) -> None:
     who = ["--id", mon_id, "--setuser", _USER, "--setgroup", _USER]
     quiet = ["--log-to-file=false", "--log-to-stderr=false", "--mon-cluster-log-to-file=false"]
-    _tool(["ceph-mon", *who, *quiet, "--extract-monmap", str(target)], mon_id)
+    command = ["ceph-mon", *who, *quiet, "--extract-monmap", str(target)]
+    code, out, errors = _ran(command, mon_id)
+    if code:
+        number, cause = store_problem.explained(
+            errors or out or f"exit code {code}", f"{DATA}/ceph-{mon_id}"
+        )
+        raise CephError(number, f"mon.{mon_id}: {cause}")
+
+
+def _ran(command: list[str], mon_id: str) -> tuple[int, str, str]:
+    try:
+        return child.output(command, _EXTRACT_SECONDS)
+    except (OSError, child.ChildGoneError) as error:
+        raise CephError(errno.EIO, f"mon.{mon_id}: {command[0]}: {error}") from error
 
 
 def _tool(command: list[str], mon_id: str) -> str:
-    try:
-        code, out, errors = child.output(command, _EXTRACT_SECONDS)
-    except (OSError, child.ChildGoneError) as error:
-        raise CephError(errno.EIO, f"mon.{mon_id}: {command[0]}: {error}") from error
+    code, out, errors = _ran(command, mon_id)
     if code:
         reason = (errors or out).strip()[-500:]
         raise CephError(errno.EIO, f"mon.{mon_id}: {command[0]} failed ({code}): {reason}")
@@ -151,7 +177,7 @@ def _tool(command: list[str], mon_id: str) -> str:
 
 
 def parse_printed(text: str) -> MonView:
-    """Read what `monmaptool --print` writes."""
+    """Read the output of `monmaptool --print`."""
     fsid, epoch = _PRINTED_FSID.search(text), _PRINTED_EPOCH.search(text)
     return MonView(
         fsid=fsid.group(1) if fsid else "",

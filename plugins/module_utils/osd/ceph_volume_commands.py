@@ -1,14 +1,18 @@
-"""The command lines of ceph-volume, and the check of what it reports before it writes: all pure.
+"""Makes ceph-volume's command lines, and checks what ceph-volume plans before it writes.
 
-Rook's choice: raw, unless an OSD is encrypted, shares its device, has a metadata device or lies on
-a logical volume. Each command names one data device, so that it can never pick another.
+As in Rook the mode is raw, unless an OSD is encrypted, shares its device, has a metadata device or
+uses a logical volume. Each command names one data device, so that ceph-volume cannot choose another
+one.
+
+Pure: nothing is read or written here.
 """
 
 from __future__ import annotations
 
-import json
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import answer
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -17,15 +21,16 @@ _MIB = 1 << 20
 
 
 class ReportError(Exception):
-    """What ceph-volume would do is not what is wanted: nothing may be written."""
+    """ceph-volume plans something else than what was ordered, so it must not run."""
 
 
 @dataclass(frozen=True)
 class Order:
-    """What is to be made of one data device. Paths are of devices, `volume` is vg/lv.
+    """The OSDs to make on one data device.
 
-    `count` OSDs are still missing of the `total` that the device is to have; `slots` is how many
-    OSDs share the metadata device in the end.
+    `total` is how many OSDs the device should have, and `count` is how many of them are missing.
+    `slots` is how many OSDs will share the metadata device in the end. `volume` names a logical
+    volume as group/name. `device` and `metadata` are paths of devices.
     """
 
     device: str
@@ -53,7 +58,7 @@ def mode(entry: Mapping[str, Any], kind: str) -> str:
 
 
 def problem(entry: Mapping[str, Any], kind: str, size: int) -> str:
-    """Say why a device cannot be prepared as wanted: it is another one, or Rook refuses it too."""
+    """Say why the device cannot be prepared as wanted, "" if it can. Rook has the same limits."""
     if entry.get("size") and entry["size"] != size:
         return f"it has {size} bytes and not {entry['size']}: another device has its name now"
     if entry.get("mode") == "raw" and mode(entry, kind) != "raw":
@@ -71,7 +76,11 @@ def raw(order: Order) -> list[str]:
 
 
 def volume(order: Order) -> list[str]:
-    """Prepare on a logical volume, or with a partition for metadata: one OSD, no report to ask."""
+    """Give the command that makes one OSD from the devices that `order` names.
+
+    This is for data on a logical volume, or metadata on a partition. The command names every
+    device, so ceph-volume's plan is not checked first.
+    """
     command = ["lvm", "prepare", "--bluestore", "--data", order.volume or order.device]
     command += _class(order) + (["--dmcrypt"] if order.encrypted else [])
     if order.metadata:
@@ -84,7 +93,10 @@ def volume(order: Order) -> list[str]:
 
 
 def batch(order: Order, *, report: bool) -> list[str]:
-    """Prepare one data device; `report` only asks what would be done."""
+    """Give the command that prepares one data device.
+
+    With `report`, ceph-volume only reports what it would do.
+    """
     command = ["lvm", "batch", "--prepare", "--bluestore", "--no-auto"]
     command += ["--report", "--format", "json"] if report else ["--yes"]
     command += ["--osds-per-device", str(order.total), *_class(order)]
@@ -106,7 +118,7 @@ def database_bytes(megabytes: int) -> int:
 
 
 def check_report(text: str, order: Order, resolve: Callable[[str], str]) -> None:
-    """Compare the report with the order, row by row; ReportError says what differs."""
+    """Compare each row of ceph-volume's report with the order. Raise ReportError if they differ."""
     rows = _rows(text)
     if len(rows) != order.count:
         raise ReportError(
@@ -121,14 +133,13 @@ def check_report(text: str, order: Order, resolve: Callable[[str], str]) -> None
 
 
 def _rows(text: str) -> list[Mapping[str, Any]]:
-    start = text.find("[{")  # warnings may stand before it
     try:
-        rows = json.loads(text[start:] if start >= 0 else text or "[]")
-    except ValueError:
-        raise ReportError(f"ceph-volume's report is not JSON: {text.strip()[:200]}") from None
-    if not isinstance(rows, list) or not all(isinstance(row, dict) for row in rows):
-        raise ReportError("ceph-volume's report is not a list: is it older than Ceph 16?")
-    return rows
+        rows = answer.find(text, list)
+    except answer.AnswerError as error:
+        raise ReportError(f"ceph-volume gave no report: {error}") from None
+    if not all(isinstance(row, dict) for row in rows):
+        raise ReportError("ceph-volume's report is not a list of OSDs: is it older than Ceph 16?")
+    return rows  # type: ignore[no-any-return]
 
 
 def _check_device(
@@ -144,10 +155,10 @@ def _check_device(
 
 
 def conflicts(entries: Iterable[tuple[Mapping[str, Any], str, str]]) -> dict[str, str]:
-    """Name data devices whose metadata device cannot serve them, with the reason.
+    """Say for each data device why it cannot use its metadata device.
 
-    `entries` are of wanted devices, each with the device and the metadata device that its links
-    lead to.
+    Devices without such a conflict are left out. Each of the `entries` has a wanted device, the
+    real path of its data device, and the real path of its metadata device.
     """
     every = list(entries)
     return {

@@ -1,7 +1,8 @@
-"""Runs ceph-volume so that it can be cut off anywhere: what it says is on the disk at once.
+"""Runs ceph-volume and keeps its output on the disk, even if this process is interrupted.
 
-Its output goes to a file, not to a pipe that would break with this process. Its own log, which has
-the keys of OSDs in it, is kept in a private folder; without them it is added to Ceph's log.
+The output goes to a file, because a pipe would break if this process ended. ceph-volume's own log
+contains the keys of OSDs. That log is therefore written to a private folder, and then added to
+Ceph's log without the keys.
 """
 
 from __future__ import annotations
@@ -16,12 +17,14 @@ from collections import Counter
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
     managed_file,
     program,
     redact,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import HostError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -39,11 +42,14 @@ _PAUSE = 0.02
 
 
 class CephVolumeError(HostError):
-    """It failed; the text has its own words, up to the rollback that it is not allowed to do."""
+    """ceph-volume failed.
+
+    The message has ceph-volume's own error text, without the output of the rollback that follows.
+    """
 
 
 def report(arguments: Sequence[str], environment: Mapping[str, str]) -> str:
-    """Run a command that only asks; give its standard output."""
+    """Run a command that writes nothing to devices, and give its output."""
     with _private_log() as folder:
         command = ["ceph-volume", "--log-path", str(folder), *arguments]
         return program.run(command, _REPORT_SECONDS, environment)
@@ -52,9 +58,10 @@ def report(arguments: Sequence[str], environment: Mapping[str, str]) -> str:
 def prepare(
     arguments: Sequence[str], environment: Mapping[str, str], output: Path, held: Sequence[int]
 ) -> None:
-    """Run a command that writes; it says to the file `output` what it does, before it does it.
+    """Run a command that writes to devices, and write its output to the file `output`.
 
-    It inherits the descriptors `held`: a lock on one of them lasts as long as it runs.
+    ceph-volume announces each action in this output before the action happens. It inherits the file
+    descriptors `held`, so a lock on one of them lasts until ceph-volume ends.
     """
     with _private_log() as folder, _no_mount_left(), output.open("ab") as stream:
         output.chmod(0o600)
@@ -70,7 +77,7 @@ def prepare(
 
 
 def essence(said: str) -> str:
-    """Give the last command and what went wrong with it, without the commands before."""
+    """Give the last command that the output `said` contains, and its error messages."""
     lines = [line for line in said.splitlines() if line.strip()]
     commands = [at for at, line in enumerate(lines) if line.startswith("Running command: ")]
     return program.last_words("\n".join(lines[commands[-1] if commands else 0 :]))
@@ -84,9 +91,9 @@ def _run(
         stdin=subprocess.DEVNULL,
         stdout=stream,
         stderr=stream,
-        env=program.surroundings(environment),
+        env=program.environment_with(environment),
         pass_fds=held,
-        start_new_session=True,  # whoever ends the connection does not cut it off in the middle
+        start_new_session=True,  # a lost connection must not interrupt it
     )
     until, written = time.monotonic() + _SECONDS, 0
     while running.poll() is None:
@@ -101,7 +108,10 @@ def _run(
 
 
 def _synced(stream: int, written: int) -> int:
-    """Bring what is new to the disk: after a power cut it tells which OSD was being made."""
+    """Write new output through to the disk, and give the size of the output.
+
+    After a power cut, the output then shows which OSD was being made.
+    """
     size = os.fstat(stream).st_size
     if size != written:
         os.fsync(stream)
@@ -110,7 +120,7 @@ def _synced(stream: int, written: int) -> int:
 
 @contextlib.contextmanager
 def _private_log() -> Iterator[Path]:
-    """Give a folder for the log, for as long as the program runs."""
+    """Give a private folder for ceph-volume's log, and remove the folder at the end."""
     _PRIVATE.mkdir(mode=0o700, parents=True, exist_ok=True)
     _PRIVATE.chmod(0o700)
     folder = Path(tempfile.mkdtemp(prefix=_LOGS, dir=_PRIVATE))
@@ -121,7 +131,10 @@ def _private_log() -> Iterator[Path]:
 
 
 def sweep() -> None:
-    """Add to Ceph's log what is no secret of our logs, also of runs that were cut off."""
+    """Add the logs in our private folders to Ceph's log, without the secrets.
+
+    Logs of interrupted runs are included.
+    """
     for folder in _PRIVATE.glob(f"{_LOGS}*"):
         for log in sorted(folder.glob("*.log")):
             _append(redact.redact(log.read_text("utf-8", "backslashreplace")))
@@ -140,22 +153,23 @@ def _append(text: str) -> None:
 
 @contextlib.contextmanager
 def _no_mount_left() -> Iterator[None]:
-    """Unmount the tmpfs in which ceph-volume makes an OSD's folder.
+    """At the end, unmount each tmpfs that ceph-volume has mounted on an OSD's folder.
 
-    It hides what an older OSD of the same number has left there, but is gone after a reboot. Each
-    start makes the folder again from the label, so that it is the same before and after one.
+    A tmpfs is gone after a reboot, and then files of an older OSD with the same number may appear
+    in the folder. Without the tmpfs, the folder is the same before and after a reboot. The OSD does
+    not need the tmpfs, because each start makes the folder's content again from the device's label.
     """
     before = mounts()
     try:
         yield
     finally:
-        for folder in (mounts() - before).elements():  # one may lie on another
+        for folder in (mounts() - before).elements():  # several may be mounted on one folder
             with contextlib.suppress(HostError):
                 unmount(folder, "--lazy")
 
 
 def mounts() -> Counter[str]:
-    """Count the tmpfs on each folder of an OSD."""
+    """Count how many tmpfs are mounted on each OSD's folder."""
     lines = (line.split() for line in managed_file.read("/proc/mounts").splitlines())
     return Counter(
         words[1] for words in lines if words[1].startswith(_OSDS) and words[2] == "tmpfs"

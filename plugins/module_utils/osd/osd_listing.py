@@ -1,17 +1,17 @@
-"""The OSDs of a cluster that are on this host: by their labels, and by the tags of volumes."""
+"""Lists a cluster's OSDs on this host, from the labels of devices and the tags of volumes."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
     blank,
     devices,
     lvm_list,
-    managed_file,
-    prepare_orders,
-    systemd,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_orders
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -20,7 +20,10 @@ _SECONDS = 5.0
 
 
 def collect(parameters: Mapping[str, Any], prepared: Collection[str]) -> list[dict[str, Any]]:
-    """List them, each with what was wanted of its device, and whether it was made just now."""
+    """List the cluster's OSDs on this host, with the settings that are wanted for their devices.
+
+    `prepared` has the devices on which this run made OSDs. The field `new` marks these OSDs.
+    """
     found = devices.collect(_SECONDS)
     on_volumes = prepare_orders.listed() if lvm_list.may_hold_osds(found) else []
     listed = osds(found, on_volumes, parameters["fsid"])
@@ -36,29 +39,42 @@ def collect(parameters: Mapping[str, Any], prepared: Collection[str]) -> list[di
             initial_weight=entry.get("initial_weight") or "",
             primary_affinity=entry.get("primary_affinity") or "",
             rotational=bool(rotating.intersection(below)),
+            device_type=_type(below, rotates=bool(rotating.intersection(below))),
             new=bool(new.intersection(below)),
             running=units[_unit(osd)].running and _folder_uuid(osd) == osd["uuid"],
         )
     return listed
 
 
-def _units(names: Sequence[str]) -> Mapping[str, systemd.Unit]:
-    """Ask systemd; where it is not what runs here, nothing that it would know of runs either."""
+def _type(devices: Iterable[str], *, rotates: bool) -> str:
+    """Give Rook's name for the type of the disk: hdd, ssd or nvme.
+
+    The name does not depend on the OSD's device class.
+    """
+    fast = "nvme" if any("nvme" in path for path in devices) else "ssd"
+    return "hdd" if rotates else fast
+
+
+def _units(names: Sequence[str]) -> Mapping[str, systemctl.Unit]:
+    """Ask systemd for the state of these units. On a host without systemd, no unit runs."""
     try:
-        return systemd.show(names)
+        return systemctl.show(names)
     except managed_file.HostError:
-        if systemd.booted():
+        if systemctl.booted():
             raise
-        return {name: systemd.Unit(name) for name in names}
+        return {name: systemctl.Unit(name) for name in names}
 
 
 def osds(
     found: Iterable[devices.Device], on_volumes: Sequence[lvm_list.LvmOsd], fsid: str
 ) -> list[dict[str, Any]]:
-    """Put both together; of a device under another one (multipath) the upper one counts."""
-    below = {osd.uuid: list(osd.devices) for osd in on_volumes}
+    """List the cluster's OSDs on devices and on logical volumes.
+
+    If a disk belongs to a multipath device, only the multipath device counts.
+    """
+    volumes = {osd.uuid: osd for osd in on_volumes}
     listed = {
-        osd.uuid: {"id": osd.id, "uuid": osd.uuid, "path": osd.path, "below": below[osd.uuid]}
+        osd.uuid: {"id": osd.id, "uuid": osd.uuid, "path": osd.path, **_made(osd)}
         for osd in lvm_list.of_cluster(on_volumes, fsid)
     }
     for device in found:
@@ -66,13 +82,23 @@ def osds(
         if osd and osd["fsid"] == fsid and osd["id"] >= 0 and not device.holders:
             path = device.by_id or device.path
             uuid = osd["uuid"]
-            listed[uuid] = {
-                "id": osd["id"],
-                "uuid": uuid,
-                "path": path,
-                "below": below.get(uuid, []),
-            }
+            made = _made(volumes.get(uuid))
+            listed[uuid] = {"id": osd["id"], "uuid": uuid, "path": path, **made}
     return sorted(listed.values(), key=lambda osd: int(osd["id"]))
+
+
+def _made(osd: lvm_list.LvmOsd | None) -> dict[str, Any]:
+    """Say how an OSD is built.
+
+    If `osd` is None, the OSD uses its device without logical volumes.
+    """
+    return {
+        "below": list(osd.devices) if osd else [],
+        "mode": "lvm" if osd else "raw",
+        "metadata_device": osd.db if osd else "",
+        "wal_device": osd.wal if osd else "",
+        "encrypted": bool(osd and osd.encrypted),
+    }
 
 
 def _unit(osd: Mapping[str, Any]) -> str:
@@ -80,5 +106,8 @@ def _unit(osd: Mapping[str, Any]) -> str:
 
 
 def _folder_uuid(osd: Mapping[str, Any]) -> str:
-    """Give the uuid for which the folder was made: two disks may bear one number."""
+    """Give the uuid that is written in the folder for this OSD's number.
+
+    It may be the uuid of another OSD, because two disks may have the same OSD number.
+    """
     return managed_file.read(f"/var/lib/ceph/osd/ceph-{osd['id']}/fsid").strip()

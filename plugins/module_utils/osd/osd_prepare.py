@@ -1,7 +1,7 @@
 """Makes OSDs on blank devices with ceph-volume, one device after the other.
 
-Before a device is written a record says so (`prepare_records`). An attempt that failed, or that an
-earlier run was cut off from, is brought to an end first (`prepare_recovery`).
+Before ceph-volume gets a device, `prepare_records` writes a record about the device. If an attempt
+fails or is interrupted, `prepare_recovery` cleans up what the attempt left.
 """
 
 from __future__ import annotations
@@ -14,25 +14,29 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephClient,
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
     blank,
     bluestore_label,
-    ceph_volume,
-    cluster,
     device_hold,
-    keyring,
-    managed_file,
-    prepare_commands,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
+    ceph_volume_commands,
+    ceph_volume_run,
     prepare_orders,
     prepare_records,
     prepare_recovery,
     prepare_verdict,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import (
-    CephClient,
-    CephError,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import HostError
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -41,7 +45,7 @@ _BOOTSTRAP = "client.bootstrap-osd"
 _CLEANER = "client.ceph-orchestrator-osd"
 _KEYRING = "/var/lib/ceph/bootstrap-osd/ceph.keyring"
 _OURS = "# For one preparation; removed at its end.\n"
-# Pods have a /run of their own; /dev is the machine's, as all devices are.
+# Each pod has its own /run, but all of them share the machine's /dev.
 _LOCK = Path("/dev/.ceph-orchestrator-osd")
 _LOCK_SECONDS = 600.0
 _LOCK_PAUSE = 0.5
@@ -50,7 +54,7 @@ _CLIENT_SECONDS = 10.0
 
 @dataclass(frozen=True)
 class Attempt:
-    """What came of one device; `reason` says why it failed."""
+    """The result for one device. `reason` says why it failed, and is "" after a success."""
 
     path: str
     reason: str = ""
@@ -58,10 +62,11 @@ class Attempt:
 
 @contextlib.contextmanager
 def alone() -> Iterator[int]:
-    """Let one preparation run on this machine at a time: an earlier run may still be at it.
+    """Let only one preparation run on this machine at a time.
 
-    So may that of another cluster, which finds the same disk blank. Gives the lock's descriptor: a
-    program that inherits it keeps the lock when this process ends.
+    Another run may still be working, perhaps for another cluster, and would see the same blank
+    disk. The result is the file descriptor of the lock. A program that inherits this descriptor
+    keeps the lock after this process has ended.
     """
     with _LOCK.open("w", encoding="utf-8") as lock:
         until = time.monotonic() + _LOCK_SECONDS
@@ -81,7 +86,7 @@ def _locked(descriptor: int) -> bool:
 
 
 class Osds:
-    """Ceph's map of OSDs, asked with a user that may do no more than give back new numbers."""
+    """Ceph's list of OSDs. The Ceph user of `client` may only remove OSDs that were never up."""
 
     def __init__(self, client: CephClient) -> None:
         self._client = client
@@ -103,13 +108,16 @@ class Osds:
 
 
 def _is_new(osd: Mapping[str, Any]) -> bool:
-    """Say whether it has never been up: Ceph keeps the state `new` until it is."""
+    """Say whether the OSD has never been up. Until its first start, an OSD has the state `new`."""
     return "new" in osd["state"] and not osd["up"] and not osd["up_from"]
 
 
 @contextlib.contextmanager
-def asked(parameters: Mapping[str, Any]) -> Iterator[Osds]:
-    """Connect for the settling of attempts; the key is never where ceph-volume could find it."""
+def connected(parameters: Mapping[str, Any]) -> Iterator[Osds]:
+    """Connect to the cluster as the user that cleans up earlier attempts.
+
+    The user's key is written to a temporary folder, where ceph-volume does not look for keys.
+    """
     managed_file.write(managed_file.conf_file(cluster.CONF, parameters["conf"]))
     with tempfile.TemporaryDirectory(prefix="ceph-orchestrator-") as folder:
         path = f"{folder}/keyring"
@@ -125,16 +133,17 @@ def asked(parameters: Mapping[str, Any]) -> Iterator[Osds]:
 def prepare_all(
     entries: Sequence[Mapping[str, Any]], parameters: Mapping[str, Any], osds: Osds, lock: int
 ) -> list[Attempt]:
-    """Prepare one device after the other; one that fails does not keep the next from its turn."""
+    """Prepare one device after the other. If one fails, go on with the next device."""
     orders = prepare_orders.Orders(parameters)
     with _bootstrap_keyring(parameters["bootstrap_key"]):
         return [Attempt(entry["path"], _failure(entry, orders, osds, lock)) for entry in entries]
 
 
 def _failure(entry: Mapping[str, Any], orders: prepare_orders.Orders, osds: Osds, lock: int) -> str:
-    """Prepare one device, looked at once more: time has passed since the list was made.
+    """Prepare one device. Give the reason if this failed, otherwise "".
 
-    And again right before it is written, with its name held.
+    The device is checked again first, because it may have changed since it was chosen. The last
+    check comes right before ceph-volume writes to the device.
     """
     try:
         seen = blank.look(entry["path"])
@@ -147,7 +156,7 @@ def _failure(entry: Mapping[str, Any], orders: prepare_orders.Orders, osds: Osds
         if failure:
             return f"{failure} ({prepare_recovery.settle(record, osds)})"
         prepare_records.forget(record)
-    except (HostError, prepare_commands.ReportError) as error:
+    except (HostError, ceph_volume_commands.ReportError) as error:
         return str(error)
     return ""
 
@@ -156,15 +165,18 @@ def _prepare(
     plan: prepare_orders.Plan, record: prepare_records.Record, fsid: str, lock: int
 ) -> str:
     try:
-        ceph_volume.prepare(plan.command, plan.environment, record.output, [lock])
-    except ceph_volume.CephVolumeError as error:
+        ceph_volume_run.prepare(plan.command, plan.environment, record.output, [lock])
+    except ceph_volume_run.CephVolumeError as error:
         return str(error)
     missing = _missing(plan, record, fsid)
     return f"ceph-volume left {missing}" if missing else ""
 
 
 def _missing(plan: prepare_orders.Plan, record: prepare_records.Record, fsid: str) -> str:
-    """Look for what was made: as Rook, not to find it is a failure."""
+    """Say which OSDs ceph-volume did not make, "" if all are there.
+
+    As in Rook, an OSD that cannot be found afterwards is a failure.
+    """
     if plan.mode == "raw":
         return "" if _is_whole(record.device, fsid) else "no finished OSD of this cluster on it"
     made = prepare_orders.on_device(prepare_orders.listed(), record.device, fsid)
@@ -180,12 +192,12 @@ def _is_whole(device: str, fsid: str) -> bool:
 
 
 def is_ours(label: bluestore_label.Label | None, fsid: str) -> bool:
-    """Say whether it is a whole OSD of this cluster."""
+    """Say whether this label belongs to a finished OSD of this cluster."""
     return label is not None and label.fsid == fsid != "" and label.osd_id >= 0 and label.finished
 
 
 def is_unfinished(seen: blank.Look) -> bool:
-    """Say whether it is what an attempt of ours left on a device that was blank before."""
+    """Say whether the device holds an unfinished OSD that one of our own attempts left."""
     label = seen.label
     if label is None or label.finished:
         return False
@@ -194,7 +206,7 @@ def is_unfinished(seen: blank.Look) -> bool:
 
 @contextlib.contextmanager
 def _bootstrap_keyring(key: str) -> Iterator[None]:
-    """Put the key where ceph-volume looks for it, for as long as it runs."""
+    """Put the key where ceph-volume looks for it, and remove it at the end."""
     before = managed_file.read(_KEYRING)
     text = _OURS + keyring.render(_BOOTSTRAP, key)
     managed_file.write(managed_file.ManagedFile(_KEYRING, text, 0o600))
@@ -208,7 +220,7 @@ def _bootstrap_keyring(key: str) -> Iterator[None]:
 
 
 def sweep() -> None:
-    """Remove the secrets that a run may have left that was cut off."""
-    ceph_volume.sweep()
+    """Remove secrets that an interrupted run may have left."""
+    ceph_volume_run.sweep()
     if managed_file.read(_KEYRING).startswith(_OURS):
         Path(_KEYRING).unlink()

@@ -1,7 +1,7 @@
-"""From a wanted device and what is on it to the command that makes its OSDs, or to a refusal.
+"""Chooses the command with which ceph-volume prepares a device, or refuses the device.
 
-For Rook's LVM mode the disk may already hold some of its OSDs, and a metadata device the DBs of
-others: both only of this cluster, and nothing else.
+With LVM a disk may already hold some of its OSDs, and a metadata device may hold databases of other
+OSDs. All these OSDs must belong to this cluster, and nothing else may be on the devices.
 """
 
 from __future__ import annotations
@@ -10,14 +10,15 @@ import os
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    blank,
-    ceph_volume,
-    lvm_list,
-    prepare_commands,
-    program,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import HostError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import blank, lvm_list
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
+    ceph_volume_commands,
+    ceph_volume_run,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -28,9 +29,10 @@ _LOOP = {"CEPH_VOLUME_ALLOW_LOOP_DEVICES": "1"}
 
 @dataclass(frozen=True)
 class Plan:
-    """How one device is prepared: `mode` is raw, batch or volume, `count` the OSDs it makes.
+    """How to prepare one device. `mode` is raw, batch or volume.
 
-    `seen` is what the devices showed that the command writes.
+    `count` is the number of OSDs to make. `seen` is the state that the devices had when the plan
+    was made.
     """
 
     mode: str
@@ -41,7 +43,7 @@ class Plan:
 
 
 def listed() -> list[lvm_list.LvmOsd]:
-    """List the OSDs on volumes; not to know them is an error here."""
+    """List the OSDs on logical volumes. Raise HostError if they cannot be listed."""
     errors: list[str] = []
     found = lvm_list.ask(_SECONDS, errors)
     if errors and not found:
@@ -52,7 +54,10 @@ def listed() -> list[lvm_list.LvmOsd]:
 def on_device(
     osds: Sequence[lvm_list.LvmOsd], device: str, fsid: str, *, database: bool = False
 ) -> list[lvm_list.LvmOsd]:
-    """Choose the cluster's OSDs that have their data, or their DB, on a device."""
+    """List the cluster's OSDs that have their data on this device.
+
+    With `database`, list the OSDs that have their database on this device instead.
+    """
     return [
         osd
         for osd in lvm_list.of_cluster(osds, fsid)
@@ -61,29 +66,32 @@ def on_device(
 
 
 class Orders:
-    """Makes the plans of all wanted devices of a host: devices may share a metadata device."""
+    """Plans all wanted devices of a host together, because they may share a metadata device."""
 
     def __init__(self, parameters: Mapping[str, Any]) -> None:
         self.fsid: str = parameters["fsid"]
         self._allow_loop: bool = parameters["allow_loop_devices"]
         self._entries: Sequence[Mapping[str, Any]] = parameters["devices"]
-        self._conflicts = prepare_commands.conflicts(
+        self._conflicts = ceph_volume_commands.conflicts(
             (entry, blank.resolve(entry["path"]), _metadata(entry)) for entry in self._entries
         )
         self._slots: dict[str, int] = {}
 
     def plan(self, entry: Mapping[str, Any], seen: blank.Look) -> Plan:
-        """Check everything and give the command; HostError or ReportError when it may not run."""
-        wrong = prepare_commands.problem(entry, seen.type, seen.size)
+        """Check the device and plan how to prepare it.
+
+        Raise HostError or ReportError if something is wrong.
+        """
+        wrong = ceph_volume_commands.problem(entry, seen.type, seen.size)
         wrong = wrong or self._conflicts.get(seen.device, "")
         if wrong:
             raise HostError(wrong)
-        mode = prepare_commands.mode(entry, seen.type)
+        mode = ceph_volume_commands.mode(entry, seen.type)
         environment = _LOOP if seen.type == "loop" else {}
         if mode == "raw":
             self._refuse(seen)
-            order = prepare_commands.Order(seen.device, entry["device_class"])
-            return Plan(mode, 1, tuple(prepare_commands.raw(order)), environment, (seen,))
+            order = ceph_volume_commands.Order(blank.called(seen.device), entry["device_class"])
+            return Plan(mode, 1, tuple(ceph_volume_commands.raw(order)), environment, (seen,))
         return self._with_lvm(entry, seen, mode, environment)
 
     def _refuse(self, seen: blank.Look) -> None:
@@ -106,10 +114,10 @@ class Orders:
         order = self._order(entry, seen, fast, osds, total - len(there))
         looks = (seen, fast) if fast else (seen,)
         if mode == "volume" or order.metadata_is_partition:
-            return Plan("volume", 1, tuple(prepare_commands.volume(order)), environment, looks)
-        said = ceph_volume.report(prepare_commands.batch(order, report=True), environment)
-        prepare_commands.check_report(said, order, blank.resolve)
-        command = prepare_commands.batch(order, report=False)
+            return Plan("volume", 1, tuple(ceph_volume_commands.volume(order)), environment, looks)
+        said = ceph_volume_run.report(ceph_volume_commands.batch(order, report=True), environment)
+        ceph_volume_commands.check_report(said, order, blank.resolve)
+        command = ceph_volume_commands.batch(order, report=False)
         return Plan(mode, order.count, tuple(command), environment, looks)
 
     def _order(
@@ -119,28 +127,30 @@ class Orders:
         fast: blank.Look | None,
         osds: Sequence[lvm_list.LvmOsd],
         count: int,
-    ) -> prepare_commands.Order:
+    ) -> ceph_volume_commands.Order:
         partition = self._check_metadata(entry, fast, osds) if fast else False
         metadata = fast.device if fast else ""
-        return prepare_commands.Order(
-            device=seen.device,
+        return ceph_volume_commands.Order(
+            device=blank.called(seen.device),
             device_class=entry["device_class"],
             encrypted=bool(entry.get("encrypted")),
             total=entry.get("osds_per_device") or 1,
             count=count,
-            metadata=metadata,
+            metadata=blank.called(metadata) if metadata else "",
             metadata_is_partition=partition,
             slots=self._slots.get(metadata, 0),
-            database_bytes=prepare_commands.database_bytes(entry.get("database_size_mb") or 0),
+            database_bytes=ceph_volume_commands.database_bytes(entry.get("database_size_mb") or 0),
             volume=volume_name(seen.device) if seen.type == "lvm" else "",
         )
 
     def _check_metadata(
         self, entry: Mapping[str, Any], seen: blank.Look, osds: Sequence[lvm_list.LvmOsd]
     ) -> bool:
-        """Refuse a metadata device that holds anything but DBs of ours; say if it is a partition.
+        """Check that the metadata device can be used, and say whether it is a partition.
 
-        How many OSDs share it in the end is settled when it is first seen.
+        Raise HostError if the device holds anything else than databases of our OSDs, or if several
+        OSDs would share a partition. The first call for a metadata device also counts how many OSDs
+        will share it.
         """
         named = f"its metadata device {entry['metadata_device']}"
         metadata = seen.device
@@ -164,13 +174,16 @@ class Orders:
 
 
 def _metadata(entry: Mapping[str, Any]) -> str:
-    """Follow the metadata device's link; Rook takes bare kernel names too."""
+    """Give the real path of the metadata device.
+
+    Like Rook, accept a kernel name such as nvme0n1.
+    """
     name = str(entry.get("metadata_device") or "")
     return blank.resolve(name if name.startswith("/") else f"/dev/{name}") if name else ""
 
 
 def _refuse_others(seen: blank.Look, ours: int) -> None:
-    """Refuse a disk with volumes that are none of our OSDs': the rest of its content is LVM's."""
+    """Refuse a disk that holds anything besides the volumes of our OSDs."""
     if seen.problem:
         raise HostError(seen.problem)
     if seen.label or len(seen.children) != ours or set(seen.signatures) - {"LVM2_member"}:
@@ -179,9 +192,9 @@ def _refuse_others(seen: blank.Look, ours: int) -> None:
 
 
 def volume_name(device: str) -> str:
-    """Give a logical volume as group/name, as `lvm prepare` wants it."""
+    """Give a logical volume as group/name, the form that `lvm prepare` needs."""
     options = ["--noheadings", "--separator", "/", "--options", "vg_name,lv_name"]
-    name = program.run(["lvs", *options, device], _SECONDS).strip()
+    name = program.run(["lvs", *options, blank.called(device)], _SECONDS).strip()
     if name.count("/") != 1 or name.startswith("/") or name.endswith(os.sep):
         raise HostError(f"{device} is no logical volume that lvs knows")
     return name

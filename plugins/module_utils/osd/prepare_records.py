@@ -1,7 +1,8 @@
-"""What was written down before a device was given to ceph-volume: the proof that we made it.
+"""Writes a record before ceph-volume gets a device, to prove later what we made on the device.
 
-A record says that the device was blank, and the program's output beside it which OSDs it then asked
-Ceph for. Both outlive a cut at any point; they are removed when nothing half-made is left.
+A record says that the device was blank. A second file has ceph-volume's output, which names the
+OSDs that ceph-volume then created in Ceph. Both files survive an interruption at any point. They
+are removed when nothing unfinished is left.
 """
 
 from __future__ import annotations
@@ -15,7 +16,7 @@ from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -28,7 +29,10 @@ _NEW_VOLUME = re.compile(r"\blvcreate .*?-n (osd-[a-z]+-[0-9a-f-]{36}) (\S+)")
 
 @dataclass(frozen=True)
 class Record:
-    """One attempt on one device: `by_id` and `size` must be the same again."""
+    """One attempt to make OSDs on one device.
+
+    A later run recognizes the device by `by_id` and `size`.
+    """
 
     name: str
     by_id: str
@@ -46,20 +50,26 @@ class Record:
         return FOLDER / f"{self.name}.out"
 
     def uuids(self) -> tuple[str, ...]:
-        """Name the OSDs that ceph-volume said it asks Ceph for; it says so before it asks."""
+        """Give the uuids of the OSDs that ceph-volume announced in its output.
+
+        ceph-volume announces each OSD before it creates the OSD in Ceph.
+        """
         return tuple(dict.fromkeys(_NEW_UUID.findall(managed_file.read(str(self.output)))))
 
     def groups(self) -> tuple[str, ...]:
-        """Name the volume groups that ceph-volume said it makes."""
+        """Give the volume groups that ceph-volume announced."""
         return tuple(dict.fromkeys(_NEW_GROUP.findall(managed_file.read(str(self.output)))))
 
     def volumes(self) -> tuple[str, ...]:
-        """Name the volumes, as group/name, that ceph-volume said it makes."""
+        """Give the volumes, as group/name, that ceph-volume announced."""
         made = _NEW_VOLUME.findall(managed_file.read(str(self.output)))
         return tuple(dict.fromkeys(f"{group}/{name}" for name, group in made))
 
     def device_now(self) -> str:
-        """Give the device that the lasting name leads to now: kernel names move."""
+        """Give the device's present path.
+
+        The kernel may rename devices, but `by_id` stays the same.
+        """
         return os.path.realpath(self.by_id)
 
     def result(self) -> dict[str, Any]:
@@ -67,7 +77,7 @@ class Record:
 
 
 def write(by_id: str, device: str, size: int, fsid: str, mode: str) -> Record:
-    """Write a new record, on the disk before this returns."""
+    """Write a new record. When this function returns, the record is safely on the disk."""
     record = Record(str(uuid.uuid4()), by_id, device, size, fsid, mode)
     managed_file.write(
         managed_file.ManagedFile(str(record.path), json.dumps(asdict(record)), 0o600)
@@ -77,7 +87,10 @@ def write(by_id: str, device: str, size: int, fsid: str, mode: str) -> Record:
 
 
 def forget(record: Record) -> None:
-    """Remove the record last: as long as it is there the output is needed."""
+    """Remove a record and its output.
+
+    The output is removed first, because it can only be found through the record.
+    """
     for path in (record.output, record.path):
         with contextlib.suppress(FileNotFoundError):
             path.unlink()
@@ -85,7 +98,7 @@ def forget(record: Record) -> None:
 
 
 def all_records() -> list[Record]:
-    """Read every record; what is no record of ours says nothing."""
+    """Read all records. Files that are not records are skipped."""
     return [record for path in sorted(FOLDER.glob("*.json")) for record in _read(path)]
 
 

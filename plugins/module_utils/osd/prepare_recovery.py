@@ -1,7 +1,8 @@
-"""Finishes or clears away a preparation that was cut off, or that failed.
+"""Completes or cleans up a preparation that failed or was interrupted.
 
-The verdict is `prepare_verdict`'s; this looks, and acts in an order that can be cut off again: the
-number is given back first, the head of the device goes after its copies, the record goes last.
+`prepare_verdict` decides what to do, and this module does it. The steps have a fixed order, so that
+they can be interrupted too: first the OSD's number is given back to Ceph, then the copies of the
+label are removed, then the label itself, and at last the record.
 """
 
 from __future__ import annotations
@@ -14,20 +15,26 @@ import time
 from pathlib import Path
 from typing import TYPE_CHECKING, Protocol
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    managed_file,
+    program,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
     blank,
     bluestore_label,
-    ceph_volume,
     device_head,
     device_lock,
     label_copies,
-    managed_file,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
+    ceph_volume_run,
     prepare_records,
     prepare_verdict,
     prepare_volumes,
-    program,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import HostError
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Sequence
@@ -41,17 +48,17 @@ _UDEV_SECONDS = 10.0
 
 
 class Map(Protocol):
-    """Ceph's map of OSDs, as far as it matters here."""
+    """The part of Ceph's OSD map that is needed here."""
 
     def known(self) -> dict[str, prepare_verdict.Known]:
-        """Give the OSDs by uuid."""
+        """Map the uuid of each OSD to what Ceph knows about the OSD."""
 
     def purge_new(self, osd_id: int) -> None:
-        """Give back a number; Ceph refuses it for an OSD that has ever been up."""
+        """Give back an OSD's number. Ceph refuses this if the OSD has ever been up."""
 
 
 def settle(record: prepare_records.Record, osds: Map) -> str:
-    """Bring one attempt to an end; give what was found, in words."""
+    """Complete or clean up one attempt, and say in words what was found."""
     uuids = record.uuids()
     _wait_for_processes(uuids)
     known = _known(uuids, osds)
@@ -70,7 +77,10 @@ def settle(record: prepare_records.Record, osds: Map) -> str:
 
 
 def _known(uuids: Collection[str], osds: Map) -> dict[str, prepare_verdict.Known]:
-    """Ask again when one is missing: what was asked for last may not be in the map yet."""
+    """Give all OSDs that Ceph knows.
+
+    If one of `uuids` is missing, ask again a second later, because Ceph's map may be late.
+    """
     known = osds.known()
     if all(uuid in known for uuid in uuids):
         return known
@@ -79,7 +89,10 @@ def _known(uuids: Collection[str], osds: Map) -> dict[str, prepare_verdict.Known
 
 
 def look(record: prepare_records.Record) -> prepare_verdict.Found:
-    """See what is on the record's device; the device is the same if its link and size are."""
+    """Examine the record's device.
+
+    A device of another size is not the recorded one. The recorded device then counts as missing.
+    """
     device = record.device_now()
     try:
         if not stat.S_ISBLK(Path(device).stat().st_mode) or _size(device) != record.size:
@@ -99,7 +112,10 @@ def _size(device: str) -> int:
 
 
 def _label(device: str) -> tuple[str, bool]:
-    """Give the uuid of the label, or else of a copy, and whether mkfs was finished."""
+    """Give the uuid from the device's label or from a copy of it.
+
+    Also say if mkfs was completed.
+    """
     with open(device, "rb", buffering=0) as stream:  # noqa: PTH123 - unbuffered
         head = stream.read(bluestore_label.BLOCK)
     uuid = bluestore_label.uuid_of(head)
@@ -115,39 +131,40 @@ def _label(device: str) -> tuple[str, bool]:
 
 
 def wipe(device: str, uuids: Collection[str]) -> None:
-    """Remove labels that bear one of our uuids; the head last, as it is the proof for the rest.
+    """Remove the labels that have one of our `uuids`.
 
-    With the head goes what mkfs wrote behind it, or the device would not be blank again.
+    The first label is removed last, because it proves that the device is ours. The data that mkfs
+    wrote behind this label is removed too. Otherwise the device would not count as blank.
     """
     descriptor = device_lock.opened(device)
     try:
         for position in reversed(label_copies.POSITIONS):
-            if _bears(descriptor, position, uuids):
+            if _has_uuid(descriptor, position, uuids):
                 os.pwrite(descriptor, bytes(bluestore_label.BLOCK), position)
                 os.fsync(descriptor)
-        if _bears(descriptor, 0, uuids):
+        if _has_uuid(descriptor, 0, uuids):
             device_head.clear(descriptor)
     finally:
         os.close(descriptor)
-    with contextlib.suppress(HostError):  # or the next look sees what udev remembers
+    with contextlib.suppress(HostError):  # udev must notice, or it reports the old content
         program.run(["udevadm", "trigger", "--settle", device], _UDEV_SECONDS)
 
 
-def _bears(descriptor: int, position: int, uuids: Collection[str]) -> bool:
+def _has_uuid(descriptor: int, position: int, uuids: Collection[str]) -> bool:
     block = os.pread(descriptor, bluestore_label.BLOCK, position)
     return bluestore_label.uuid_of(block) in uuids
 
 
 def clear_folders(uuids: Collection[str], dead: Collection[str], device: str) -> None:
-    """Remove what attempts left under /var/lib/ceph/osd; a tmpfs there hides the real folder.
+    """Remove the folders of failed attempts in /var/lib/ceph/osd, and unmount each tmpfs on them.
 
-    Of an OSD that is whole only the tmpfs goes, unless the OSD runs in it already.
+    For a finished OSD only the tmpfs is unmounted, unless the OSD already runs and uses it.
     """
     for folder in _folders():
-        for _turn in range(ceph_volume.mounts()[str(folder)]):
+        for _turn in range(ceph_volume_run.mounts()[str(folder)]):
             if _is_of_attempt(folder, uuids, device):
                 with contextlib.suppress(HostError):
-                    ceph_volume.unmount(str(folder))
+                    ceph_volume_run.unmount(str(folder))
     for folder in _folders():
         if not os.path.ismount(folder) and dead and _is_of_attempt(folder, dead, device):
             shutil.rmtree(folder)
@@ -158,7 +175,11 @@ def _folders() -> Iterator[Path]:
 
 
 def _is_of_attempt(folder: Path, uuids: Collection[str], device: str) -> bool:
-    """Tell by the uuid that mkfs wrote; before that, by the device that it leads to."""
+    """Say whether the attempt made this folder.
+
+    mkfs writes the OSD's uuid into the folder, and this uuid must be in `uuids`. If there is no
+    uuid yet, the folder's link `block` must lead to `device`.
+    """
     uuid = managed_file.read(str(folder / "fsid")).strip()
     if uuid:
         return uuid in uuids
@@ -167,7 +188,10 @@ def _is_of_attempt(folder: Path, uuids: Collection[str], device: str) -> bool:
 
 
 def _wait_for_processes(uuids: Collection[str]) -> None:
-    """Wait for what the attempt left running: `ceph` or mkfs may outlive a killed ceph-volume."""
+    """Wait until the attempt's processes end.
+
+    `ceph` or mkfs may still run after ceph-volume was killed.
+    """
     until = time.monotonic() + _BUSY_SECONDS
     while running := list(_processes(uuids)):
         if time.monotonic() > until:
@@ -176,7 +200,10 @@ def _wait_for_processes(uuids: Collection[str]) -> None:
 
 
 def _processes(uuids: Collection[str]) -> Iterator[str]:
-    """Find programs that name one of the OSDs, but not the OSDs themselves."""
+    """List the running programs that have one of `uuids` among their arguments.
+
+    OSDs that already run are not listed, because their arguments have no uuid.
+    """
     for path in _PROC.glob("[0-9]*/cmdline"):
         with contextlib.suppress(OSError):
             words = path.read_bytes().decode("utf-8", "replace").split("\0")
@@ -185,7 +212,10 @@ def _processes(uuids: Collection[str]) -> Iterator[str]:
 
 
 def recover(fsid: str, osds: Map, names: Sequence[prepare_records.Record]) -> list[str]:
-    """Settle every attempt for this cluster; one that cannot be settled is told and left."""
+    """Complete or clean up all attempts for this cluster, and say what was found.
+
+    If this fails for one attempt, report the error and go on with the next attempt.
+    """
     told = []
     for record in names:
         if record.fsid != fsid:

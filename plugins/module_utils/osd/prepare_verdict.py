@@ -1,8 +1,10 @@
-"""What is to become of a preparation that was cut off: pure, one table for every point of a cut.
+"""Decides what to do after a preparation was interrupted at any point.
 
-A number is given back only when its OSD has our uuid and has never been up. A device is reset only
-when its label bears a uuid that our own attempt on this very device announced, and lacks the word
-that mkfs ends with: such an OSD cannot have held data.
+An OSD's number is given back only if the OSD has our uuid and has never been up. A device is reset
+only if two things are true: its label has a uuid that our own attempt announced for this device,
+and mkfs was not completed. Such an OSD cannot have held data.
+
+Pure: nothing is read or written here.
 """
 
 from __future__ import annotations
@@ -16,9 +18,10 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class Found:
-    """What is on the record's device now. `uuid` is that of the label, "" when there is none.
+    """What is on the record's device now.
 
-    `finished` says that mkfs came to its end; `blank` that nothing at all is on it.
+    `uuid` comes from the device's label, and is "" if there is no label. `finished` says that mkfs
+    was completed. `blank` says that the device is empty.
     """
 
     present: bool = True
@@ -29,7 +32,7 @@ class Found:
 
 @dataclass(frozen=True)
 class Known:
-    """An OSD of Ceph's map; `new` as long as it has never been up."""
+    """An OSD that Ceph knows. `new` is true until the OSD has been up for the first time."""
 
     id: int
     new: bool
@@ -37,9 +40,11 @@ class Known:
 
 @dataclass(frozen=True)
 class Verdict:
-    """What to do, in this order. `keep` leaves the record for another time; `why` is for people.
+    """What to do after an attempt, in the order of the fields.
 
-    `dead` names the OSDs whose folders may go.
+    `purge` has the numbers of OSDs to remove from Ceph. `dead` has the uuids of OSDs whose folders
+    may be removed. With `wipe`, the device's labels are removed. With `keep`, the record stays for
+    a later run. `why` explains the decision to people.
     """
 
     purge: tuple[int, ...] = ()
@@ -50,9 +55,9 @@ class Verdict:
 
 
 def decide(uuids: Sequence[str], found: Found, known: Mapping[str, Known]) -> Verdict:
-    """Judge an attempt on one device that was to become one OSD."""
+    """Decide what to do after an attempt to make one OSD on one device."""
     if not uuids:
-        return Verdict(why="nothing had been asked of Ceph")
+        return Verdict(why="it had made no OSD yet")
     if not found.present:
         return Verdict(keep=True, why="its device is not here")
     if found.uuid in uuids:
@@ -67,7 +72,7 @@ def decide(uuids: Sequence[str], found: Found, known: Mapping[str, Known]) -> Ve
 def _without_label(uuids: Sequence[str], known: Mapping[str, Known], state: str) -> Verdict:
     dead = tuple(uuid for uuid in uuids if uuid not in known or known[uuid].new)
     started = [f"osd.{known[uuid].id}" for uuid in uuids if uuid not in dead]
-    also = f"; {', '.join(started)} has run since: left to Ceph" if started else ""
+    also = f"; {', '.join(started)} has run since and is left alone" if started else ""
     return Verdict(purge=_new_ids(dead, known), dead=dead, why=f"its device {state}{also}")
 
 
@@ -77,7 +82,7 @@ def _with_our_label(uuids: Sequence[str], found: Found, known: Mapping[str, Know
     if osd and (found.finished or not osd.new):
         return Verdict(purge=_new_ids(others, known), dead=others, why=f"osd.{osd.id} is complete")
     if found.finished:
-        why = f"the OSD {found.uuid} is whole, but Ceph does not know it: left alone"
+        why = f"the OSD {found.uuid} is complete, but Ceph does not know it: left alone"
         return Verdict(purge=_new_ids(others, known), dead=others, why=why)
     return Verdict(
         purge=_new_ids(uuids, known),
@@ -94,11 +99,11 @@ def _new_ids(uuids: Sequence[str], known: Mapping[str, Known]) -> tuple[int, ...
 def decide_volumes(
     uuids: Sequence[str], finished: Mapping[str, bool | None], known: Mapping[str, Known]
 ) -> tuple[tuple[str, ...], tuple[int, ...]]:
-    """Judge an attempt with logical volumes: give the OSDs to destroy, and the numbers to purge.
+    """Give the uuids of the OSDs to destroy, and the numbers of the OSDs to remove from Ceph.
 
-    `finished` has the OSDs that have volumes on this host, and whether their mkfs came to its end,
-    None when nobody can tell. What Ceph does not know may have run before Ceph forgot it, so it is
-    destroyed only if mkfs was cut off.
+    This is for an attempt that used logical volumes. `finished` says for each OSD on this host
+    whether mkfs was completed, with None for unknown. An OSD that Ceph does not know may have run
+    before somebody removed it from Ceph. Such an OSD is destroyed only if its mkfs was interrupted.
     """
     open_ = [uuid for uuid in uuids if not _is_complete(uuid, finished, known)]
     destroy = tuple(

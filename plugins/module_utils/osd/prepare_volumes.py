@@ -1,22 +1,24 @@
-"""Clears away what a cut-off attempt with LVM made: only what its own output names."""
+"""Removes what an interrupted attempt with LVM made. ceph-volume's output says what that was."""
 
 from __future__ import annotations
 
 import json
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
     bluestore_label,
     lvm_list,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
     prepare_orders,
     prepare_verdict,
-    program,
 )
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
 
-    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import prepare_records
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_records
 
 _SECONDS = 120.0
 _TAG = "ceph.osd_fsid="
@@ -25,7 +27,7 @@ _TAG = "ceph.osd_fsid="
 def settled(
     record: prepare_records.Record, known: Mapping[str, prepare_verdict.Known]
 ) -> prepare_verdict.Verdict:
-    """Destroy the volumes of OSDs that are not whole; give the numbers that are to be purged."""
+    """Destroy the volumes of unfinished OSDs, and say which OSDs must be removed from Ceph."""
     uuids = record.uuids()
     finished = {osd.uuid: _finished(osd) for osd in prepare_orders.listed() if osd.uuid in uuids}
     destroy, purge = prepare_verdict.decide_volumes(uuids, finished, known)
@@ -36,12 +38,12 @@ def settled(
     kept = [uuid for uuid in uuids if uuid not in destroy]
     for argv in leftovers(record.volumes(), record.groups(), kept, volumes(), members()):
         program.run(argv, _SECONDS)
-    words = f"{len(kept)} of {len(uuids)} OSDs are whole" if uuids else "nothing had been asked"
+    words = f"{len(kept)} of {len(uuids)} OSDs are complete" if uuids else "it had made no OSD yet"
     return prepare_verdict.Verdict(purge=purge, dead=destroy, why=words)
 
 
 def _finished(osd: lvm_list.LvmOsd) -> bool | None:
-    """Read the label; of one that cannot be read, as behind encryption, nobody can tell."""
+    """Read from the OSD's label whether mkfs was completed. None if the label cannot be read."""
     if osd.encrypted:
         return None
     try:
@@ -66,7 +68,7 @@ def parse(text: str) -> dict[str, list[str]]:
 
 
 def members() -> dict[str, list[str]]:
-    """Map every volume group to its disks as they are called now."""
+    """Map every volume group to the present paths of its disks."""
     options = ["--reportformat", "json", "--options", "pv_name,vg_name"]
     return parse_members(program.run(["pvs", *options], _SECONDS))
 
@@ -86,9 +88,9 @@ def leftovers(
     existing_volumes: Mapping[str, Sequence[str]],
     disks: Mapping[str, Sequence[str]],
 ) -> list[list[str]]:
-    """Give the commands that remove what was made and belongs to no OSD that is whole.
+    """Give the commands that remove what the attempt made, except for finished OSDs.
 
-    A group goes when nothing else is in it, and only one that the attempt made itself.
+    A volume group is removed only if the attempt made it and nothing else is in it.
     """
     gone = [
         name

@@ -1,4 +1,4 @@
-"""Ceph's packaged units, asked and told through one systemctl for all of them."""
+"""Controls Ceph's packaged units. One call of systemctl covers all units."""
 
 from __future__ import annotations
 
@@ -8,8 +8,10 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import program, redact
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import HostError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program, redact
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -19,13 +21,16 @@ _BOOTED = Path("/run/systemd/system")
 _JOURNAL_LINES = 8
 _PROPERTIES = "Id,LoadState,ActiveState,SubState,UnitFileState,NeedDaemonReload,NRestarts,Result"
 _PAUSE = 0.15
-# The unit's own patience: one failed start may be bad luck, a second one is an answer.
+# systemd tries again after a failed start. Only a second failure counts.
 _RESTARTS = 2
+# Commands before a start may open the volumes of many disks. That takes long but is no failure.
+_PREPARING = "start-pre"
+_PREPARING_SECONDS = 1800.0
 
 
 @dataclass(frozen=True)
 class Unit:
-    """What systemd says of one unit."""
+    """What systemd reports about one unit."""
 
     name: str
     loaded: bool = False
@@ -42,15 +47,16 @@ class Unit:
 
 
 def booted() -> bool:
-    """Say whether systemd runs here: in a container it does not."""
+    """Say whether systemd runs here. In a container it does not."""
     return _BOOTED.is_dir()
 
 
 def triggered(devices: Sequence[str], seconds: float) -> None:
-    """Have udev look at devices again, and wait for it.
+    """Let udev read the devices again, and wait until it has done so.
 
-    In a container the kernel may refuse it: there the host's udev, which watches who closes a
-    device that was written, has seen it already.
+    In a container the kernel may refuse this. The error is then ignored: the host's udev has
+    already read the devices, because it notices when a program has written to a device and closes
+    it.
     """
     try:
         program.run(["udevadm", "trigger", "--settle", *devices], seconds)
@@ -92,13 +98,20 @@ def wait_running(
     seconds: float,
     look: Callable[[Sequence[str]], Mapping[str, Unit]] = show,
 ) -> dict[str, Unit]:
-    """Give the units that do not run when all have come to rest, or the time is up."""
-    until, first = time.monotonic() + seconds, dict(look(units))
-    state = first
+    """Wait until every unit runs or has failed, or until the time is up.
+
+    Give the units that don't run. Some units first run other commands, which may take long. The
+    time starts when these commands have ended.
+    """
+    begun, first = time.monotonic(), dict(look(units))
+    until, state = begun + seconds, first
     while True:
+        now = time.monotonic()
         waiting = {name: unit for name, unit in state.items() if not unit.running}
+        if any(unit.sub == _PREPARING for unit in waiting.values()):
+            until = min(now, begun + _PREPARING_SECONDS) + seconds
         hopeless = all(_gave_up(unit, first[name]) for name, unit in waiting.items())
-        if hopeless or time.monotonic() > until:
+        if hopeless or now > until:
             return waiting
         time.sleep(_PAUSE)
         state = dict(look(units))
@@ -109,7 +122,7 @@ def _gave_up(unit: Unit, first: Unit) -> bool:
 
 
 def last_words(unit: str) -> str:
-    """Give the end of the unit's journal; the error of a daemon stands there."""
+    """Give the end of the unit's journal, which has the daemon's error message."""
     lines = str(_JOURNAL_LINES)
     command = ["journalctl", "--unit", unit, "--lines", lines, "--no-pager", "--output", "cat"]
     try:

@@ -1,87 +1,110 @@
-"""The state of Ceph's systemd units on this host: one `systemctl show` for all of them."""
+"""Reads the state of Ceph's systemd units on this host with one `systemctl show`."""
 
 from __future__ import annotations
 
-import re
 import time
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    child,
+    daemon_types,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
 ETC = Path("/etc/systemd/system")
-_NAME = re.compile(r"^ceph-(mon|mgr|osd)@(.+)\.service$")
 _STARTED = "ExecMainStartTimestampMonotonic"
-_PROPERTIES = f"Id,LoadState,ActiveState,UnitFileState,{_STARTED}"
+_PROPERTIES = f"Id,LoadState,ActiveState,SubState,UnitFileState,{_STARTED}"
 _SECONDS = 10.0
 _IDLE = ("inactive", "")
 
 
 class UnitsError(Exception):
-    """Nobody could be asked: the states are unknown, not inactive."""
+    """systemd did not answer, so the states of the units are unknown."""
 
 
 @dataclass(frozen=True)
 class Unit:
-    """`started` is when its process began by the kernel's monotonic clock, 0 when unknown."""
+    """The state of one systemd unit.
+
+    `started` is the time when its process started, on the kernel's monotonic clock. 0 means that
+    this is unknown. `pausing` is true while systemd waits before it starts an ended process again.
+    """
 
     active: str
     enabled: bool
     started: float = 0.0
+    pausing: bool = False
 
     @property
     def wanted(self) -> bool:
-        """Tell whether there is more to it than a name."""
+        """Say whether the unit is enabled or in use. systemd also lists units that are neither."""
         return self.enabled or self.active not in _IDLE
 
     def running_seconds(self) -> float:
-        """Say for how long the process has run, -1 when it does not, or that is not known."""
+        """Say for how many seconds the unit's process has run.
+
+        Give -1 if it does not run, or if its start time is unknown.
+        """
         known = self.active == "active" and self.started > 0
         return round(time.monotonic() - self.started, 1) if known else -1.0
 
 
 def name(kind: str, daemon_id: str) -> str:
-    return f"ceph-{kind}@{daemon_id}.service"
+    return daemon_types.of(kind).unit(daemon_id)
 
 
 def identity(unit: str) -> tuple[str, str] | None:
-    """Give type and id of a Ceph unit's name, None for any other."""
-    found = _NAME.match(unit)
-    return (found.group(1), found.group(2)) if found else None
+    """Give the type and the id of the daemon that a unit runs. Give None for any other unit."""
+    return daemon_types.of_unit(unit)
 
 
 def enabled_names() -> set[str]:
-    """List the units that targets want, loaded or not."""
+    """List the names of all enabled Ceph units, even if systemd has not loaded them."""
     links = ETC.glob("*.wants/ceph-*@*.service")
-    return {link.name for link in links if _NAME.match(link.name)}
+    return {link.name for link in links if identity(link.name)}
 
 
 def show(names: Iterable[str]) -> dict[str, Unit]:
-    """Ask systemd for these units and for all that it has loaded."""
-    patterns = [name(kind, "*") for kind in ("mon", "mgr", "osd")]
-    command = ["systemctl", "show", "--property", _PROPERTIES, "--", *sorted(names), *patterns]
+    """Give the states of the units `names`, and of all Ceph units that systemd has loaded."""
+    patterns = [one.unit(daemon_types.ANY) for one in daemon_types.TYPES.values()]
+    return parse(_shown([*sorted(names), *patterns]))
+
+
+def active(patterns: Iterable[str]) -> list[str]:
+    """List the units that match one of these patterns and that run or are starting."""
+    found = (_values(block) for block in _shown(patterns).split("\n\n"))
+    return [one["Id"] for one in found if one.get("ActiveState") not in (None, *_IDLE, "failed")]
+
+
+def _shown(names: Iterable[str]) -> str:
+    command = ["systemctl", "show", "--property", _PROPERTIES, "--", *names]
     try:
         code, out, errors = child.output(command, _SECONDS)
     except (OSError, child.ChildGoneError) as error:
         raise UnitsError(f"systemctl: {error}") from error
     if code:
         raise UnitsError(f"systemctl show failed ({code}): {errors.strip()[-500:]}")
-    return parse(out)
+    return out
+
+
+def _values(block: str) -> dict[str, str]:
+    return dict(line.partition("=")[::2] for line in block.splitlines())
 
 
 def parse(text: str) -> dict[str, Unit]:
     units = {}
     for block in text.split("\n\n"):
-        values = dict(line.partition("=")[::2] for line in block.splitlines())
-        if _NAME.match(values.get("Id", "")):
+        values = _values(block)
+        if identity(values.get("Id", "")):
             units[values["Id"]] = Unit(
                 active=values.get("ActiveState", ""),
                 enabled=values.get("UnitFileState", "").startswith("enabled"),
                 started=_seconds(values.get(_STARTED, "")),
+                pausing=values.get("SubState", "").startswith("auto-restart"),
             )
     return units
 

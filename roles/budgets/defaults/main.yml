@@ -1,20 +1,20 @@
 ---
-# Whether there are budgets.
+# Whether the budgets exist.
 budgets_state: present
 
-# A text that is kept with them.
+# A text that is stored with them. Later runs compare it to notice changes.
 budgets_record: ""
 
-# The level of the CRUSH map that the pools can lose one of.
+# The level of the CRUSH map at which pools can lose one bucket, such as `host`.
 budgets_level: host
 
-# The bucket of that level that is drained, and the other ones, which must lose nothing.
+# The bucket of that level that is drained, and the other ones. None of their OSDs may be evicted meanwhile.
 budgets_draining: ""
 budgets_domains: []
 
-# Whether the data of the drained bucket stays in its place, and buckets whose data need not any more.
+# Whether the data of the drained bucket stays where it is, and buckets whose data may be moved again.
 budgets_noout: false
 budgets_released: []
 
-# OSDs that may be evicted together while nothing is drained.
+# The number of OSDs that may be evicted together while no bucket is drained.
 budgets_most: 1

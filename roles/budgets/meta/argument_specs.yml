@@ -1,27 +1,28 @@
 ---
 argument_specs:
   main:
-    short_description: Say in Kubernetes which OSDs may be evicted
+    short_description: Limit in Kubernetes how many OSDs may be evicted
     description:
-      - Keeps the disruption budgets of OSDs and Rook's note of what is drained, and the flag noout while it is.
+      - Writes the disruption budgets of OSDs, and Rook's ConfigMap about the drained failure domain. Sets the flag
+        noout during the drain.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
         type: str
       ceph_admin_host:
-        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       budgets_state:
-        description: Whether there are budgets.
+        description: Whether the budgets exist.
         type: str
         choices: [present, absent]
         default: present
       budgets_record:
-        description: A text that is kept with them.
+        description: A text that is stored with them. Later runs compare it to notice changes.
         type: str
         default: ""
       budgets_level:
-        description: The level of the CRUSH map that the pools can lose one of.
+        description: The level of the CRUSH map at which pools can lose one bucket, such as C(host).
         type: str
         default: host
       budgets_draining:
@@ -29,20 +30,20 @@ argument_specs:
         type: str
         default: ""
       budgets_domains:
-        description: The other buckets of that level, which must lose nothing meanwhile.
+        description: The other buckets of that level. None of their OSDs may be evicted meanwhile.
         type: list
         elements: str
         default: []
       budgets_noout:
-        description: Whether the data of the drained bucket stays in its place.
+        description: Whether the data of the drained bucket stays where it is.
         type: bool
         default: false
       budgets_released:
-        description: Buckets whose data need not stay in its place any more.
+        description: Buckets whose data may be moved again.
         type: list
         elements: str
         default: []
       budgets_most:
-        description: OSDs that may be evicted together while nothing is drained.
+        description: The number of OSDs that may be evicted together while no bucket is drained.
         type: int
         default: 1

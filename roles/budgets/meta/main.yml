@@ -2,11 +2,11 @@
 galaxy_info:
   role_name: budgets
   author: The ceph-orchestrator authors
-  description: Says in Kubernetes which OSDs may be evicted
+  description: Limits in Kubernetes how many OSDs may be evicted
   license: Apache-2.0
   min_ansible_version: "2.16"
   platforms:
     - name: Debian
-      versions: [all]
+      versions: [bookworm, trixie, forky]
   galaxy_tags: [ceph, storage]
 dependencies: []

@@ -1,4 +1,4 @@
 ---
-- name: Say what may be evicted
+- name: Write the disruption budgets
   ansible.builtin.import_tasks: run.yml
   tags: budgets_run

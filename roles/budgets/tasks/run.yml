@@ -1,5 +1,5 @@
 ---
-- name: Keep data where it is while its place is drained
+- name: Set noout while a failure domain is drained
   ceph_orchestrator.ceph.ceph_osd_noout:
     fsid: "{{ ceph_fsid | default('') }}"
     present: "{{ _budgets_flagged }}"
@@ -7,7 +7,7 @@
   delegate_to: "{{ _budgets_admin_host }}"
   when: (_budgets_flagged + budgets_released) | length > 0
 
-- name: Keep the budgets, or take them away
+- name: Write or remove the disruption budgets
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     tasks_from: services

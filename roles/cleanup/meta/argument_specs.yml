@@ -1,27 +1,28 @@
 ---
 argument_specs:
   main:
-    short_description: Take what is left of a Ceph cluster off a host
+    short_description: Remove the rest of a Ceph cluster from a host
     description:
-      - Removes the configuration that the roles wrote. Disks, stores and keys only with cleanup_data.
-      - Its daemons are to be taken away before.
+      - Removes the configuration that the roles wrote. With cleanup_data it also clears disks and removes stores and
+        keys.
+      - Remove the cluster's daemons before.
     options:
       ceph_fsid:
-        description: The cluster. What belongs to another one stays as it is.
+        description: The cluster's fsid. Everything that belongs to another cluster stays.
         type: str
         required: true
       cleanup_data:
-        description: Whether data and keys go as well. Without it the cluster can come back as it was.
+        description: Whether to remove data and keys too. After that the cluster cannot be restored.
         type: bool
         default: false
       cleanup_services:
-        description: What the host runs beside its daemons and is to run no more.
+        description: Other services of the host to remove.
         type: list
         elements: str
         choices: [crash, logrotate]
         default: []
       cleanup_daemons:
-        description: Daemons of this host whose data goes, if cleanup_data is set.
+        description: Daemons of this host whose data is removed if cleanup_data is set.
         type: list
         elements: dict
         default: []
@@ -29,33 +30,33 @@ argument_specs:
           type:
             description: The kind of daemon.
             type: str
-            choices: [mon, mgr, osd]
+            choices: [mon, mgr, osd, mds, rgw]
             required: true
           id:
             description: The daemon's id.
             type: str
             required: true
       cleanup_devices:
-        description: Devices that hold OSDs of the cluster, to be cleared if cleanup_data is set.
+        description: Devices with OSDs of the cluster. They are cleared if cleanup_data is set.
         type: list
         elements: str
         default: []
       cleanup_osds:
-        description: The uuids of OSDs in logical volumes, to be removed if cleanup_data is set.
+        description: The uuids of OSDs on logical volumes. They are removed if cleanup_data is set.
         type: list
         elements: str
         default: []
       cleanup_method:
-        description: Whether labels and signatures are cleared, or all of each disk.
+        description: Whether to clear only labels and signatures, or the complete disk.
         type: str
         choices: [quick, complete]
         default: quick
       cleanup_data_source:
-        description: What is written all over a disk.
+        description: The data that overwrites a complete disk.
         type: str
         choices: [zero, random]
         default: zero
       cleanup_iteration:
-        description: How many times it is written.
+        description: How many times a complete disk is overwritten.
         type: int
         default: 1

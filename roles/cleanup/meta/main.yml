@@ -2,11 +2,11 @@
 galaxy_info:
   role_name: cleanup
   author: The ceph-orchestrator authors
-  description: Takes what is left of a Ceph cluster off a host
+  description: Removes the rest of a Ceph cluster from a host
   license: Apache-2.0
   min_ansible_version: "2.16"
   platforms:
     - name: Debian
-      versions: [all]
+      versions: [bookworm, trixie, forky]
   galaxy_tags: [ceph, storage]
 dependencies: []

@@ -1,4 +1,4 @@
 ---
-- name: Take the cluster off this host
+- name: Remove the cluster from this host
   ansible.builtin.import_tasks: run.yml
   tags: cleanup_run

@@ -10,28 +10,29 @@
   register: _cleanup_disks
   when: cleanup_data and (cleanup_devices + cleanup_osds) | length > 0
 
-# Before ceph.conf goes: as long as it is there, the next run knows that this host is not clean.
-- name: Make sure that no disk was left
+# Before ceph.conf is removed: as long as it exists, the next run continues with this host.
+- name: Make sure that all disks were cleared
   ansible.builtin.assert:
     that: _cleanup_problems | length == 0
     fail_msg: "{{ _cleanup_problems | join('; ') }}"
     quiet: true
 
-- name: Collect no more crashes
+- name: Stop collecting crash reports
   ansible.builtin.include_role:
     name: ceph_orchestrator.ceph.crash
   vars:
     crash_state: absent
+    crash_as_found: true
   when: "'crash' in cleanup_services"
 
-- name: Rotate no more logs
+- name: Stop rotating logs
   ansible.builtin.include_role:
     name: ceph_orchestrator.ceph.logrotate
   vars:
     logrotate_state: absent
   when: "'logrotate' in cleanup_services"
 
-- name: Take the files of the cluster off this host
+- name: Remove the cluster's files from this host
   ansible.builtin.include_role:
     name: ceph_orchestrator.ceph.daemon
     tasks_from: cleanup

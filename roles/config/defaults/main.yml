@@ -2,38 +2,38 @@
 # Settings that the cluster's configuration database must have: `section`, `name` and `value`.
 config_settings: []
 
-# Settings whose values are secrets: `section`, `name` and `secret`, which names an entry of `ceph_secrets`
-# by `name` and `key`; or a `value`.
+# Settings whose values are secrets: `section`, `name`, and either a `value` or a `secret`. The `secret` has the
+# `name` and `key` of an entry in `ceph_secrets`.
 config_secret_settings: []
 
-# Settings that it must not have: `section` and `name`.
+# Settings that the database must not have: `section` and `name`.
 config_removed: []
 
-# Settings that stay as they are, and are no longer taken for ours: `section` and `name`.
+# Settings that stay as they are, but are no longer recorded as ours: `section` and `name`.
 config_released: []
 
 # Codes of health checks that must be muted, and of those that must not.
 config_muted: []
 config_unmuted: []
 
-# The ratios at which OSDs count as full: `nearfull`, `backfillfull` and `full`. What is not named stays.
+# The ratios at which OSDs count as full: `nearfull`, `backfillfull` and `full`. Others stay as they are.
 config_full_ratios: {}
 
-# The release that all OSDs run, such as `tentacle`: none of an older one may come up any more.
-# Empty leaves it as it is.
+# The release that all OSDs run, such as `tentacle`. OSDs of older releases can then no longer join. An empty text
+# changes nothing.
 config_osd_release: ""
 
-# OSDs that are to have another device class: `id` and `device_class`. Data moves where a rule names classes.
+# OSDs that get another device class: `id` and `device_class`. This moves data if a CRUSH rule uses classes.
 config_osd_classes: []
 
-# OSDs that are to have another weight in the CRUSH map: `id` and `weight`. Data moves.
+# OSDs that get another weight in the CRUSH map: `id` and `weight`. This moves data.
 config_osd_weights: []
 
-# Modules of the mgr that are turned off and on again, as their options changed.
+# Mgr modules that are turned off and on again because their options changed.
 config_restarted_modules: []
 
-# Users with all the caps that they must have: `entity` and `caps`. Their keys stay.
+# Users with all their wanted caps: `entity` and `caps`. Their keys stay.
 config_users: []
 
-# Users that must not be there.
+# Users to remove.
 config_removed_users: []

@@ -1,15 +1,15 @@
 ---
 argument_specs:
   main:
-    short_description: Keep settings in a Ceph cluster's configuration database
+    short_description: Manage settings in a Ceph cluster's configuration database
     description:
-      - Sets settings that differ and removes those that must not be there. Others stay as they are.
+      - Makes settings that differ and removes unwanted ones. Others stay as they are.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
         type: str
       ceph_mons:
-        description: All mons that the cluster has or is to have. By hand one on each host of the group mons.
+        description: All present and new mons of the cluster. By default there is one on each host of the group mons.
         type: list
         elements: dict
         options:
@@ -18,7 +18,7 @@ argument_specs:
             type: str
             required: true
           host:
-            description: Its inventory host; empty when it is not known.
+            description: Its inventory host. It is empty if that is unknown.
             type: str
             required: true
           address:
@@ -26,10 +26,10 @@ argument_specs:
             type: str
             required: true
           addrs:
-            description: All its addresses in Ceph's own form; by default both messengers with their own ports.
+            description: All its addresses in Ceph's own form. By default it has both protocols with their usual ports.
             type: str
       ceph_admin_host:
-        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       config_settings:
         description: Settings that the database must have.
@@ -38,7 +38,7 @@ argument_specs:
         default: []
         options:
           section:
-            description: Who it is for.
+            description: The daemons to which it applies.
             type: str
             required: true
           name:
@@ -50,17 +50,17 @@ argument_specs:
             type: raw
             required: true
           owned:
-            description: Whether it goes into the record of what we set.
+            description: Whether the record in the cluster lists the setting.
             type: bool
       config_secret_settings:
         description:
-          - Settings whose values are secrets. They are set in a task that shows nothing.
+          - Settings whose values are secrets. They are never shown.
         type: list
         elements: dict
         default: []
         options:
           section:
-            description: Who it is for.
+            description: The daemons to which it applies.
             type: str
             required: true
           name:
@@ -68,19 +68,19 @@ argument_specs:
             type: str
             required: true
           secret:
-            description: Which value of O(ceph_secrets) it has, by I(name) and I(key).
+            description: The I(name) and I(key) of its value in O(ceph_secrets).
             type: dict
           value:
-            description: The value, when it is not in O(ceph_secrets).
+            description: The value, if it is not in O(ceph_secrets).
             type: str
       config_removed:
-        description: Settings that it must not have.
+        description: Settings that the database must not have.
         type: list
         elements: dict
         default: []
         options:
           section:
-            description: Who it is for.
+            description: The daemons to which it applies.
             type: str
             required: true
           name:
@@ -88,13 +88,13 @@ argument_specs:
             type: str
             required: true
       config_released:
-        description: Settings that stay as they are, and are no longer taken for ours.
+        description: Settings that stay as they are, but are no longer recorded as ours.
         type: list
         elements: dict
         default: []
         options:
           section:
-            description: Who it is for.
+            description: The daemons to which it applies.
             type: str
             required: true
           name:
@@ -112,25 +112,27 @@ argument_specs:
         elements: str
         default: []
       config_full_ratios:
-        description: The ratios at which OSDs count as full. What is not named stays.
+        description: The ratios at which OSDs count as full. Others stay as they are.
         type: dict
         default: {}
         options:
           nearfull:
-            description: From which part of its capacity on Ceph warns of an OSD.
+            description: Ceph warns when an OSD has used this part of its capacity.
             type: float
           backfillfull:
-            description: From which part on no data is moved to an OSD.
+            description: No data is moved to an OSD that has used this part of its capacity.
             type: float
           full:
-            description: From which part on clients may no longer write.
+            description: Clients can no longer write when an OSD has used this part of its capacity.
             type: float
       config_osd_release:
-        description: The release that all OSDs run. None of an older one may come up any more. Empty leaves it as it is.
+        description:
+          - The release that all OSDs run. OSDs of older releases can then no longer join. An empty text changes
+            nothing.
         type: str
         default: ""
       config_osd_classes:
-        description: OSDs that are to have another device class. Data moves where a rule names classes.
+        description: OSDs that get another device class. This moves data if a CRUSH rule uses classes.
         type: list
         elements: dict
         default: []
@@ -144,7 +146,7 @@ argument_specs:
             type: str
             required: true
       config_osd_weights:
-        description: OSDs that are to have another weight in the CRUSH map. Data moves.
+        description: OSDs that get another weight in the CRUSH map. This moves data.
         type: list
         elements: dict
         default: []
@@ -154,16 +156,16 @@ argument_specs:
             type: int
             required: true
           weight:
-            description: Its weight, as a rule its size in TiB.
+            description: Its weight, usually its size in TiB.
             type: str
             required: true
       config_restarted_modules:
-        description: Modules of the mgr that are turned off and on again, when they are on.
+        description: Active mgr modules that are turned off and on again.
         type: list
         elements: str
         default: []
       config_users:
-        description: Users with all the caps that they must have. Their keys stay.
+        description: Users with all their wanted caps. Their keys stay.
         type: list
         elements: dict
         default: []
@@ -177,10 +179,10 @@ argument_specs:
             type: dict
             required: true
       ceph_secrets:
-        description: Secrets by name and key, as Kubernetes has them; best in an encrypted file (Ansible Vault).
+        description: Secrets by name and key, as in Kubernetes. Keep them in an encrypted file (Ansible Vault).
         type: dict
       config_removed_users:
-        description: Users that must not be there.
+        description: Users to remove.
         type: list
         elements: str
         default: []

@@ -2,11 +2,11 @@
 galaxy_info:
   role_name: config
   author: The ceph-orchestrator authors
-  description: Keeps settings in a Ceph cluster's configuration database
+  description: Manages settings in a Ceph cluster's configuration database
   license: Apache-2.0
   min_ansible_version: "2.16"
   platforms:
     - name: Debian
-      versions: [all]
+      versions: [bookworm, trixie, forky]
   galaxy_tags: [ceph, storage]
 dependencies: []

@@ -9,11 +9,11 @@
   when: _config_all | length > 0
   tags: config_run
 
-- name: Keep secrets and users
+- name: Set secret settings and users
   when: _config_hidden | length > 0
   tags: config_run
   block:
-    - name: Keep the settings that are secrets
+    - name: Set the secret settings
       ceph_orchestrator.ceph.ceph_config:
         fsid: "{{ ceph_fsid | default('') }}"
         settings: "{{ config_secret_settings | ceph_orchestrator.ceph.with_secrets(ceph_secrets | default({})) }}"
@@ -23,7 +23,7 @@
       no_log: true
       when: config_secret_settings | length > 0
 
-    - name: Repair the users' caps and remove users that were made for a while
+    - name: Correct users' caps and remove unwanted users
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
         users: "{{ _config_users }}"
@@ -32,7 +32,7 @@
       no_log: true
       when: _config_users | length > 0
   rescue:
-    - name: Say what could not be kept
+    - name: Report what could not be set
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg }}"
 
@@ -46,7 +46,7 @@
   when: (config_muted + config_unmuted) | length > 0
   tags: config_run
 
-- name: Keep when OSDs count as full
+- name: Set the ratios at which OSDs count as full
   ceph_orchestrator.ceph.ceph_osd_full_ratio:
     fsid: "{{ ceph_fsid | default('') }}"
     nearfull: "{{ config_full_ratios.nearfull | default(omit) }}"
@@ -57,7 +57,7 @@
   when: config_full_ratios | length > 0
   tags: config_run
 
-- name: Let no older OSD into the cluster
+- name: Keep OSDs of older releases out of the cluster
   ceph_orchestrator.ceph.ceph_osd_release:
     fsid: "{{ ceph_fsid | default('') }}"
     release: "{{ config_osd_release }}"
@@ -84,7 +84,7 @@
   when: config_osd_weights | length > 0
   tags: config_run
 
-- name: Start modules anew whose options changed
+- name: Restart mgr modules whose options changed
   ceph_orchestrator.ceph.ceph_mgr_module:
     fsid: "{{ ceph_fsid | default('') }}"
     modules: "{{ config_restarted_modules | ceph_orchestrator.ceph.restarted }}"

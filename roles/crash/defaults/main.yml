@@ -1,9 +1,12 @@
 ---
-# Whether the host collects crashes.
+# Whether the host collects crash reports.
 crash_state: present
 
-# A text that is kept with it.
+# With crash_state absent: whether a collector that ran before this role stays on.
+crash_as_found: false
+
+# A text that is stored with it. Later runs compare it to notice changes.
 crash_record: ""
 
-# What it may use of the host.
+# Its resource limits.
 crash_resources: {}

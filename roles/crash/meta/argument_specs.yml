@@ -1,26 +1,32 @@
 ---
 argument_specs:
   main:
-    short_description: Hand the crashes of a host's daemons to the Ceph cluster
+    short_description: Send reports of crashed daemons to the Ceph cluster
     description:
-      - Makes the collector's user and its keyring, and keeps Ceph's packaged collector running, or takes it away.
+      - Makes the collector's user and its keyring, and runs or removes Ceph's packaged collector.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
         type: str
       ceph_admin_host:
-        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       crash_state:
-        description: Whether the host collects crashes.
+        description: Whether the host collects crash reports.
         type: str
         choices: [present, absent]
         default: present
+      crash_as_found:
+        description:
+          - With an absent state, whether a collector that ran before this role stays on. A keyring that others wrote
+            always stays.
+        type: bool
+        default: false
       crash_record:
-        description: A text that is kept with it.
+        description: A text that is stored with it. Later runs compare it to notice changes.
         type: str
         default: ""
       crash_resources:
-        description: What it may use of the host, as the module ceph_systemd_service documents it.
+        description: Its resource limits, as documented for the module ceph_systemd_service.
         type: dict
         default: {}

@@ -1,7 +1,7 @@
 ---
 - name: Make the key
   block:
-    # Needs a quorum, and says so when there is none: nothing is done without one.
+    # This fails without a quorum, before anything is changed.
     - name: Make the collector's user
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
@@ -12,7 +12,7 @@
       no_log: true
       when: _crash_wanted
 
-    - name: Write its keyring, or remove it
+    - name: Write or remove its keyring
       ansible.builtin.import_role:
         name: ceph_orchestrator.ceph.daemon
         tasks_from: keyrings

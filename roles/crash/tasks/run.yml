@@ -1,5 +1,5 @@
 ---
-- name: Keep the collector running, or take it away
+- name: Run or remove the crash collector
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     tasks_from: services

@@ -2,11 +2,11 @@
 _crash_group: "{{ groups['mons'] | default([inventory_hostname]) }}"
 _crash_admin_host: "{{ ceph_admin_host | default(_crash_group[0]) }}"
 
-# What the collector may do, as in Rook.
-_crash_user: {entity: client.crash, caps: {mon: allow profile crash, mgr: allow rw}}
+# The same caps as in Rook. An existing user keeps its caps, because somebody may have changed them.
+_crash_user: {entity: client.crash, caps: {mon: allow profile crash, mgr: allow rw}, keep_caps: true}
 
-# Asked once for all hosts, and the first of them may be one that loses it. What a host says of itself is not
-# what others are by default.
+# The user is made once for all hosts, if any of them needs it. The first host may have `absent`. If the value is
+# set for this host alone, the default of the others is `present`.
 _crash_others: "{{ 'present' if 'crash_state' in hostvars[inventory_hostname] else crash_state }}"
 _crash_wanted: >-
   {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='crash_state', default=_crash_others)
@@ -17,11 +17,13 @@ _crash_keyring:
   path: /etc/ceph/ceph.client.crash.keyring
   key: "{{ _crash_auth['keys'][_crash_user.entity] | default('') if crash_state == 'present' else '' }}"
   state: "{{ crash_state }}"
+  service: crash
 
-# It hands crashes in as the user ceph, and puts them into the second folder then.
+# It runs as the user ceph, and moves reports that were sent to the second folder.
 _crash_service:
   name: crash
   state: "{{ crash_state }}"
+  as_found: "{{ crash_as_found }}"
   record: "{{ crash_record }}"
   unit: ceph-crash.service
   program: ceph-crash

@@ -3,19 +3,40 @@ argument_specs:
   main:
     short_description: Give Ceph's CSI drivers in Kubernetes their users and the cluster's mons
     description:
-      - Makes the drivers' users and their Secrets, or removes the Secrets, and keeps the ConfigMap that drivers read.
+      - Makes the drivers' users and their Secrets, or removes the Secrets. Writes the ConfigMap that the drivers read.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
         type: str
       ceph_admin_host:
-        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       csi_users:
-        description: Whether the drivers have users, and their Secrets.
+        description: Whether the drivers get users and Secrets.
         type: bool
         default: true
+      csi_key_type:
+        description:
+          - The type of new keys. Any kernel can use C(aes). For C(aes256k) all nodes need Linux 7.0.
+          - If it is empty, Ceph chooses. Ceph before 19.2.6 and 20.2.4 has only C(aes).
+        type: str
+        choices: [aes, aes256k, ""]
+        default: ""
+      csi_keys_renewed:
+        description:
+          - Whether to make newer users, such as C(client.csi-rbd-node.1), if the present users' keys have another type.
+          - The present users stay, so that mounted volumes keep working.
+        type: bool
+        default: false
+      csi_ciphers:
+        description:
+          - Types of keys that the mons should accept. A type that a user still has stays accepted.
+          - An empty list changes nothing.
+        type: list
+        elements: str
+        choices: [aes, aes256k]
+        default: []
       csi_record:
-        description: A text that is kept with what the drivers read.
+        description: A text that is stored with what the drivers read. Later runs compare it to notice changes.
         type: str
         default: ""

@@ -3,6 +3,6 @@
   ansible.builtin.import_tasks: prepare.yml
   tags: csi_prepare
 
-- name: Tell the drivers of the cluster
+- name: Give the drivers the mons' addresses
   ansible.builtin.import_tasks: run.yml
   tags: csi_run

@@ -1,5 +1,5 @@
 ---
-- name: Keep what the drivers read
+- name: Write what the drivers read
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     tasks_from: services

@@ -1,33 +1,36 @@
 ---
-# Who keeps the daemons alive.
+# The supervisor that runs the daemons.
 daemon_supervisor: systemd
 
-# Settings for ceph.conf by section; its other lines stay as they are.
+# Settings for ceph.conf by section. Its other lines stay as they are.
 daemon_conf: {}
 
-# Settings that are written only where ceph.conf says nothing of them.
+# Settings that are written only if ceph.conf does not have them.
 daemon_conf_defaults: {}
 
 # The daemons of this host (see meta/argument_specs.yml).
 daemon_instances: []
 
+# Whether they start with their host.
+daemon_enabled: true
+
 # Files that all these daemons need: `path`, `content` and `mode` of each.
 daemon_files: []
 
-# Seconds to wait until all of them run.
+# Seconds to wait until all of them run. The time of commands before a start does not count.
 daemon_start_timeout: 60
 
-# Taking daemons away: the cluster that they must belong to, and the daemons.
+# Daemons to remove, and the fsid of the cluster to which they must belong.
 daemon_fsid: ""
 daemon_removed: []
 
-# Whether what a deleted cluster left goes with its data (entry point cleanup).
+# Whether to remove a deleted cluster's data too (entry point cleanup).
 daemon_data_removed: false
 
-# Seconds that stopping them may take.
+# Seconds to wait until removed daemons have stopped.
 daemon_stop_timeout: 120
 
-# What the host runs beside its daemons (entry point services).
+# Other services of the host (entry point services).
 daemon_services: []
 
 # The identity to write: the cluster's keys, and all its mons with name, host and address.
@@ -38,6 +41,9 @@ daemon_mons: []
 # Keyrings (path, entity, key, state), and programs that the host must have for them.
 daemon_keyrings: []
 daemon_programs: []
+
+# In Kubernetes: the Secrets of applications (name, owner, texts, keys, labels, state).
+daemon_secrets: []
 
 # In Kubernetes: the CephCluster that the daemons belong to, with its metadata and spec.
 daemon_cluster: {}

@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
-"""Labels the pod of a mgr with its role, so that the mgr's Services lead to the active one.
+"""Labels a mgr's pod with its role, so that the mgr's Services lead to the active mgr.
 
-Runs beside each mgr in its pod, as that mgr's user, and asks the mons now and then.
+This program runs beside each mgr in the mgr's pod. It connects to the cluster as the mgr's own
+user, and asks the mons every few seconds which mgr is active.
 """
 
 import argparse
@@ -22,7 +23,7 @@ TIMEOUT_SECONDS = "10"
 
 
 def active(cluster: rados.Rados) -> str:
-    """Give the id of the active mgr, nothing while there is none."""
+    """Give the id of the active mgr, "" if there is none."""
     code, answer, message = cluster.mon_command('{"prefix": "mgr stat", "format": "json"}', b"")
     if code:
         raise OSError(message)
@@ -30,7 +31,7 @@ def active(cluster: rados.Rados) -> str:
 
 
 def label(role: str) -> None:
-    """Write the role on this pod."""
+    """Write the role as a label of this pod."""
     host, port = os.environ["KUBERNETES_SERVICE_HOST"], os.environ["KUBERNETES_SERVICE_PORT"]
     host = f"[{host}]" if ":" in host else host
     pod = f"namespaces/{os.environ['POD_NAMESPACE']}/pods/{os.environ['POD_NAME']}"
@@ -44,7 +45,7 @@ def label(role: str) -> None:
         },
     )
     context = ssl.create_default_context(cafile=str(ACCOUNT / "ca.crt"))
-    context.verify_flags &= ~ssl.VERIFY_X509_STRICT  # older authorities lack what it asks for
+    context.verify_flags &= ~ssl.VERIFY_X509_STRICT  # older certificates don't pass this check
     urllib.request.urlopen(request, timeout=10, context=context).close()  # noqa: S310
 
 
@@ -66,7 +67,7 @@ def main() -> None:
     for option in ("--id", "--fsid", "--keyring"):
         parser.add_argument(option, required=True)
     options = parser.parse_args()
-    # A container's first process gets no signal that it did not ask for: the pod would wait.
+    # Without a handler the signal does not end a container's first process, and the pod would wait.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit())
     cluster, known = None, ""
     while True:

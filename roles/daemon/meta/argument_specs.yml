@@ -1,12 +1,12 @@
 ---
 argument_specs:
   main:
-    short_description: Hand Ceph daemons to the supervisor that keeps them alive
+    short_description: Run Ceph daemons under their supervisor
     description:
-      - Takes descriptions of the daemons of a host, which do not know their supervisor.
+      - Takes descriptions of a host's daemons that don't depend on the supervisor.
     options:
       daemon_supervisor:
-        description: Who keeps the daemons alive.
+        description: The supervisor that runs the daemons.
         type: str
         choices: [systemd, kubernetes]
         default: systemd
@@ -15,14 +15,18 @@ argument_specs:
         type: dict
         default: {}
       ceph_admin_host:
-        description: In Kubernetes, the inventory host from which its API server is told.
+        description: In Kubernetes, the inventory host that connects to its API server.
         type: str
+      ceph_firewall:
+        description: Whether to open the daemons' ports if firewalld runs.
+        type: str
+        choices: [managed, unmanaged]
       daemon_conf:
-        description: Settings for ceph.conf by section; its other lines stay as they are.
+        description: Settings for ceph.conf by section. Its other lines stay as they are.
         type: dict
         default: {}
       daemon_conf_defaults:
-        description: Settings that are written only where ceph.conf says nothing of them.
+        description: Settings that are written only if ceph.conf does not have them.
         type: dict
         default: {}
       daemon_files:
@@ -45,19 +49,26 @@ argument_specs:
       daemon_instances:
         description:
           - The daemons of this host, each with type, id, record, data_dir, init, before_start, environment,
-            settings and about, as the module ceph_systemd_daemon documents them.
+            settings and about, as documented for the module ceph_systemd_daemon.
         type: list
         elements: dict
         default: []
+      daemon_enabled:
+        description:
+          - Whether they start with their host. The entry point quorum later turns this on for those that don't.
+        type: bool
+        default: true
       daemon_start_timeout:
-        description: Seconds to wait until all of them run.
+        description:
+          - Seconds to wait until all of them run.
+          - The time does not count while commands before a start still run, such as opening volumes.
         type: int
         default: 60
   absent:
-    short_description: Take Ceph daemons from the supervisor that keeps them alive
+    short_description: Remove Ceph daemons from their supervisor
     options:
       daemon_supervisor:
-        description: Who keeps the daemons alive.
+        description: The supervisor that runs the daemons.
         type: str
         choices: [systemd, kubernetes]
         default: systemd
@@ -66,30 +77,30 @@ argument_specs:
         type: dict
         default: {}
       ceph_admin_host:
-        description: In Kubernetes, the inventory host from which its API server is told.
+        description: In Kubernetes, the inventory host that connects to its API server.
         type: str
       daemon_fsid:
-        description: The cluster that they must belong to; empty does not look.
+        description: The fsid of the cluster to which they must belong. If it is empty, any is accepted.
         type: str
         default: ""
       daemon_removed:
         description:
-          - The daemons to take away, each with type, id, data_dir and settings, data (keep, aside or delete)
-            and state C(absent), as the module ceph_systemd_daemon documents them.
+          - The daemons to remove, each with type, id, data_dir and settings, data (keep, aside or delete)
+            and state C(absent), as documented for the module ceph_systemd_daemon.
         type: list
         elements: dict
         default: []
       daemon_stop_timeout:
-        description: Seconds that stopping them may take.
+        description: Seconds to wait until they have stopped.
         type: int
         default: 120
   explain:
-    short_description: Ask the supervisor how daemons fare that are not ready
+    short_description: Ask the supervisor why daemons are not ready
     description:
-      - Registers daemon_explained, whose text holds the last words of those that do not run.
+      - Registers daemon_explained. Its text has the last messages of daemons that don't run.
     options:
       daemon_supervisor:
-        description: Who keeps the daemons alive.
+        description: The supervisor that runs the daemons.
         type: str
         choices: [systemd, kubernetes]
         default: systemd
@@ -98,7 +109,7 @@ argument_specs:
         type: dict
         default: {}
       ceph_admin_host:
-        description: In Kubernetes, the inventory host from which its API server is told.
+        description: In Kubernetes, the inventory host that connects to its API server.
         type: str
       daemon_instances:
         description: The daemons, each with type and id.
@@ -106,10 +117,10 @@ argument_specs:
         elements: dict
         default: []
   restart:
-    short_description: Have the supervisor start running daemons again
+    short_description: Restart running daemons
     options:
       daemon_supervisor:
-        description: Who keeps the daemons alive.
+        description: The supervisor that runs the daemons.
         type: str
         choices: [systemd, kubernetes]
         default: systemd
@@ -119,10 +130,10 @@ argument_specs:
         elements: dict
         default: []
   services:
-    short_description: Hand services beside the daemons to the supervisor, or take them from it
+    short_description: Run or remove other services under the supervisor
     options:
       daemon_supervisor:
-        description: Who keeps the daemons alive.
+        description: The supervisor that runs the daemons.
         type: str
         choices: [systemd, kubernetes]
         default: systemd
@@ -131,10 +142,10 @@ argument_specs:
         type: dict
         default: {}
       ceph_admin_host:
-        description: In Kubernetes, the inventory host from which its API server is told.
+        description: In Kubernetes, the inventory host that connects to its API server.
         type: str
       daemon_services:
-        description: The services, as the module ceph_systemd_service documents them.
+        description: The services, as documented for the module ceph_systemd_service.
         type: list
         elements: dict
         default: []
@@ -144,7 +155,7 @@ argument_specs:
       - Registers daemon_identity on each host, and daemon_admin_identity if the admin host is not one of them.
     options:
       daemon_supervisor:
-        description: Who keeps the daemons alive.
+        description: The supervisor that runs the daemons.
         type: str
         choices: [systemd, kubernetes]
         default: systemd
@@ -153,23 +164,23 @@ argument_specs:
         type: dict
         default: {}
       ceph_admin_host:
-        description: In Kubernetes, the inventory host from which its API server is told.
+        description: In Kubernetes, the inventory host that connects to its API server.
         type: str
       daemon_fsid:
-        description: The cluster that is meant, empty when it is not known yet.
+        description: The fsid of the expected cluster. It is empty if that is not known yet.
         type: str
         default: ""
       daemon_admin_host:
-        description: The inventory host on which the cluster is asked and told.
+        description: The inventory host on which cluster commands run.
         type: str
         required: true
   identity:
     short_description: Write the cluster's identity
     description:
-      - Registers daemon_addresses where the supervisor gives the mons their addresses.
+      - Registers daemon_addresses if the supervisor gives the mons their addresses.
     options:
       daemon_supervisor:
-        description: Who keeps the daemons alive.
+        description: The supervisor that runs the daemons.
         type: str
         choices: [systemd, kubernetes]
         default: systemd
@@ -178,7 +189,7 @@ argument_specs:
         type: dict
         default: {}
       ceph_admin_host:
-        description: In Kubernetes, the inventory host from which its API server is told.
+        description: In Kubernetes, the inventory host that connects to its API server.
         type: str
       daemon_fsid:
         description: The cluster's fsid.
@@ -193,15 +204,15 @@ argument_specs:
         type: str
         default: ""
       daemon_mons:
-        description: All mons that the cluster has or is to have, each with name, host and address.
+        description: All present and new mons of the cluster, each with name, host and address.
         type: list
         elements: dict
         default: []
   keyrings:
-    short_description: Write keyrings, or remove them
+    short_description: Write or remove keyrings
     options:
       daemon_supervisor:
-        description: Who keeps the daemons alive.
+        description: The supervisor that runs the daemons.
         type: str
         choices: [systemd, kubernetes]
         default: systemd
@@ -210,23 +221,43 @@ argument_specs:
         type: dict
         default: {}
       ceph_admin_host:
-        description: In Kubernetes, the inventory host from which its API server is told.
+        description: In Kubernetes, the inventory host that connects to its API server.
         type: str
       daemon_keyrings:
-        description: The keyrings, as the module ceph_keyring documents them.
+        description: The keyrings, as documented for the module ceph_keyring.
         type: list
         elements: dict
         default: []
       daemon_programs:
-        description: Programs that the host must have for them.
+        description: Programs that the host must have.
         type: list
         elements: str
+        default: []
+  secrets:
+    short_description: Write or remove the Secrets of applications
+    options:
+      daemon_supervisor:
+        description: The supervisor that runs the daemons. Hosts have no Secrets, so nothing happens with systemd.
+        type: str
+        choices: [systemd, kubernetes]
+        default: systemd
+      daemon_cluster:
+        description: The CephCluster to which the users belong.
+        type: dict
+        default: {}
+      ceph_admin_host:
+        description: The inventory host that connects to the API server.
+        type: str
+      daemon_secrets:
+        description: The Secrets, as documented for the module ceph_kubernetes_secret.
+        type: list
+        elements: dict
         default: []
   quorum:
     short_description: Tell the supervisor that mons are in quorum
     options:
       daemon_supervisor:
-        description: Who keeps the daemons alive.
+        description: The supervisor that runs the daemons.
         type: str
         choices: [systemd, kubernetes]
         default: systemd
@@ -235,18 +266,22 @@ argument_specs:
         type: dict
         default: {}
       ceph_admin_host:
-        description: In Kubernetes, the inventory host from which its API server is told.
+        description: In Kubernetes, the inventory host that connects to its API server.
         type: str
+      daemon_enabled:
+        description: Whether the mons already start with their host. If not, they will from now on.
+        type: bool
+        default: true
       daemon_mons:
-        description: The mons that are in quorum, each with its name.
+        description: The mons that are in quorum, each with its name and host.
         type: list
         elements: dict
         default: []
   unmapped:
-    short_description: Tell the supervisor that mons are out of the monmap
+    short_description: Tell the supervisor that mons were removed from the monmap
     options:
       daemon_supervisor:
-        description: Who keeps the daemons alive.
+        description: The supervisor that runs the daemons.
         type: str
         choices: [systemd, kubernetes]
         default: systemd
@@ -255,18 +290,18 @@ argument_specs:
         type: dict
         default: {}
       ceph_admin_host:
-        description: In Kubernetes, the inventory host from which its API server is told.
+        description: In Kubernetes, the inventory host that connects to its API server.
         type: str
       daemon_mons:
-        description: The mons that left it, each with its name.
+        description: The removed mons, each with its name.
         type: list
         elements: dict
         default: []
   cleanup:
-    short_description: Take off a host what a deleted cluster left there
+    short_description: Remove the rest of a deleted cluster from a host
     options:
       daemon_supervisor:
-        description: Who keeps the daemons alive.
+        description: The supervisor that runs the daemons.
         type: str
         choices: [systemd, kubernetes]
         default: systemd
@@ -275,18 +310,18 @@ argument_specs:
         type: dict
         default: {}
       ceph_admin_host:
-        description: In Kubernetes, the inventory host from which its API server is told.
+        description: In Kubernetes, the inventory host that connects to its API server.
         type: str
       daemon_fsid:
         description: The cluster's fsid.
         type: str
         default: ""
       daemon_data_removed:
-        description: Whether its data goes as well.
+        description: Whether to remove its data too.
         type: bool
         default: false
       daemon_removed:
-        description: Daemons of this host whose data goes, each with type and id.
+        description: Daemons of this host whose data is removed, each with type and id.
         type: list
         elements: dict
         default: []

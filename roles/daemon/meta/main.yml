@@ -2,11 +2,11 @@
 galaxy_info:
   role_name: daemon
   author: The ceph-orchestrator authors
-  description: Hands Ceph daemons to the supervisor that keeps them alive
+  description: Runs Ceph daemons under their supervisor
   license: Apache-2.0
   min_ansible_version: "2.16"
   platforms:
     - name: Debian
-      versions: [all]
+      versions: [bookworm, trixie, forky]
   galaxy_tags: [ceph, storage]
 dependencies: []

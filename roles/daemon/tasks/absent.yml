@@ -1,3 +1,3 @@
 ---
-- name: Take the daemons from their supervisor
+- name: Remove the daemons
   ansible.builtin.include_tasks: "{{ daemon_supervisor }}_absent.yml"

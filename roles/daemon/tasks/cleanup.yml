@@ -1,3 +1,3 @@
 ---
-- name: Take what the supervisor's daemons left
+- name: Remove what the daemons left
   ansible.builtin.include_tasks: "{{ daemon_supervisor }}_cleanup.yml"

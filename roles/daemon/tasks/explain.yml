@@ -1,3 +1,3 @@
 ---
-- name: Ask the supervisor how the daemons fare
+- name: Ask the supervisor why daemons are not ready
   ansible.builtin.include_tasks: "{{ daemon_supervisor }}_explain.yml"

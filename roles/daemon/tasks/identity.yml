@@ -1,3 +1,3 @@
 ---
-- name: Write the identity where the supervisor's daemons find it
+- name: Write the cluster's identity
   ansible.builtin.include_tasks: "{{ daemon_supervisor }}_identity.yml"

@@ -1,3 +1,3 @@
 ---
-- name: Read which cluster the supervisor's place belongs to
+- name: Read the cluster's identity
   ansible.builtin.include_tasks: "{{ daemon_supervisor }}_identity_info.yml"

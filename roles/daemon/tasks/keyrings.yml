@@ -1,3 +1,3 @@
 ---
-- name: Write keyrings where the supervisor's daemons find them
+- name: Write or remove the keyrings
   ansible.builtin.include_tasks: "{{ daemon_supervisor }}_keyrings.yml"

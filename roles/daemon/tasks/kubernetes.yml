@@ -1,5 +1,5 @@
 ---
-- name: Keep the daemons as Deployments
+- name: Run the daemons as Deployments
   ceph_orchestrator.ceph.ceph_kubernetes_daemon:
     cluster: "{{ daemon_cluster }}"
     node: "{{ inventory_hostname }}"

@@ -1,5 +1,5 @@
 ---
-- name: Take the daemons' Deployments away
+- name: Remove the daemons' Deployments
   ceph_orchestrator.ceph.ceph_kubernetes_daemon:
     cluster: "{{ daemon_cluster }}"
     node: "{{ inventory_hostname }}"

@@ -1,8 +1,8 @@
 ---
-- name: Take the data of the cluster off this node
+- name: Remove the cluster's data from this node
   when: daemon_data_removed
   block:
-    - name: Read whose data it must be
+    - name: Read the identity that the data must have
       ceph_orchestrator.ceph.ceph_kubernetes_identity_info:
         cluster: "{{ daemon_cluster }}"
         node: "{{ inventory_hostname }}"
@@ -11,7 +11,7 @@
       delegate_to: "{{ ceph_admin_host }}"
       no_log: true
 
-    # It runs on the node, where its folder is mounted.
+    # This runs on the node, because its folder is mounted there.
     - name: Remove the data of the cluster
       ceph_orchestrator.ceph.ceph_kubernetes_host_data:
         root: /rook-data
@@ -20,7 +20,7 @@
         mon_key: "{{ _daemon_whose.mon_key }}"
       no_log: true
 
-    - name: Forget the mons of this node
+    - name: Remove this node's mons from the namespace
       ceph_orchestrator.ceph.ceph_kubernetes_daemon:
         cluster: "{{ daemon_cluster }}"
         node: "{{ inventory_hostname }}"
@@ -29,6 +29,6 @@
       delegate_to: "{{ ceph_admin_host }}"
       throttle: 1
   rescue:
-    - name: Say what could not be removed
+    - name: Report what could not be removed
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg }}"

@@ -1,5 +1,5 @@
 ---
-- name: Write the identity into the namespace, and give every mon its address
+- name: Write the identity into the namespace, and give each mon its address
   ceph_orchestrator.ceph.ceph_kubernetes_identity:
     cluster: "{{ daemon_cluster }}"
     fsid: "{{ daemon_fsid }}"

@@ -1,5 +1,5 @@
 ---
-- name: Read the identity that the namespace holds
+- name: Read the identity in the namespace
   ceph_orchestrator.ceph.ceph_kubernetes_identity_info:
     cluster: "{{ daemon_cluster }}"
     node: "{{ inventory_hostname }}"

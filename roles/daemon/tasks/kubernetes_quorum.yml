@@ -1,5 +1,5 @@
 ---
-- name: Note that mons are in quorum
+- name: Record that mons are in quorum
   ceph_orchestrator.ceph.ceph_kubernetes_quorum:
     cluster: "{{ daemon_cluster }}"
     mons: "{{ daemon_mons | map(attribute='name') }}"

@@ -1,5 +1,5 @@
 ---
-- name: Start daemons again by new pods
+- name: Restart daemons in new pods
   ceph_orchestrator.ceph.ceph_kubernetes_restart:
     cluster: "{{ daemon_cluster }}"
     daemons: "{{ daemon_instances | ceph_orchestrator.ceph.filled(_daemon_name) }}"

@@ -1,5 +1,5 @@
 ---
-- name: Keep the services as Deployments
+- name: Run or remove the services in Kubernetes
   ceph_orchestrator.ceph.ceph_kubernetes_service:
     cluster: "{{ daemon_cluster }}"
     node: "{{ inventory_hostname }}"

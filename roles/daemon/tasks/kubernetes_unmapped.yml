@@ -1,6 +1,6 @@
 ---
-# Here and now, whether their nodes answer or not: a node that never comes back would keep them for ever.
-- name: Take the objects of mons away that are out of the monmap
+# This does not wait for the mons' nodes. If a node never comes back, its objects would stay forever.
+- name: Remove the objects of mons that were removed from the monmap
   ceph_orchestrator.ceph.ceph_kubernetes_daemon:
     cluster: "{{ daemon_cluster }}"
     node: "{{ inventory_hostname }}"

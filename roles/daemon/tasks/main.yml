@@ -1,3 +1,3 @@
 ---
-- name: Hand the daemons to their supervisor
+- name: Run the daemons
   ansible.builtin.include_tasks: "{{ daemon_supervisor }}.yml"

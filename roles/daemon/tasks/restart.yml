@@ -1,3 +1,3 @@
 ---
-- name: Start running daemons again
+- name: Restart running daemons
   ansible.builtin.include_tasks: "{{ daemon_supervisor }}_restart.yml"

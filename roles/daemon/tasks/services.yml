@@ -1,3 +1,3 @@
 ---
-- name: Hand the services to their supervisor
+- name: Run or remove the services
   ansible.builtin.include_tasks: "{{ daemon_supervisor }}_services.yml"

@@ -1,9 +1,15 @@
 ---
-- name: Keep the daemons under systemd
+- name: Open the ports of the daemons
+  ceph_orchestrator.ceph.ceph_firewall:
+    daemons: "{{ daemon_instances | map(attribute='type') | unique }}"
+  when: ceph_firewall | default('') == 'managed'
+
+- name: Run the daemons under systemd
   ceph_orchestrator.ceph.ceph_systemd_daemon:
     conf: "{{ daemon_conf }}"
     conf_defaults: "{{ daemon_conf_defaults }}"
     files: "{{ daemon_files }}"
     daemons: "{{ daemon_instances }}"
+    enabled: "{{ daemon_enabled }}"
     wait: "{{ daemon_start_timeout }}"
   register: daemon_kept

@@ -1,5 +1,5 @@
 ---
-- name: Take the daemons from systemd
+- name: Remove the daemons from systemd
   ceph_orchestrator.ceph.ceph_systemd_daemon:
     fsid: "{{ daemon_fsid }}"
     daemons: "{{ daemon_removed }}"

@@ -1,5 +1,5 @@
 ---
-- name: Take the files of the cluster off this host
+- name: Remove the cluster's files from this host
   ceph_orchestrator.ceph.ceph_host_files:
     fsid: "{{ daemon_fsid }}"
     data: "{{ daemon_data_removed }}"

@@ -1,11 +1,11 @@
 ---
-- name: Read the identity that each host holds
+- name: Read the identity on each host
   ceph_orchestrator.ceph.ceph_identity_info:
     fsid: "{{ daemon_fsid }}"
   register: daemon_identity
   no_log: true
 
-- name: Read the identity that the admin host holds
+- name: Read the identity on the admin host
   ceph_orchestrator.ceph.ceph_identity_info:
     fsid: "{{ daemon_fsid }}"
   register: daemon_admin_identity

@@ -1,5 +1,5 @@
 ---
-- name: Write the keyrings
+- name: Write or remove the keyring files
   ceph_orchestrator.ceph.ceph_keyring:
     programs: "{{ daemon_programs }}"
     keyrings: "{{ daemon_keyrings }}"

@@ -1,4 +1,10 @@
 ---
-# Nothing: the mons' own stores tell it.
-- name: Leave it to the mons
-  ansible.builtin.meta: noop
+# Only now: if the creation fails, its mons must not start again after a reboot.
+- name: Enable the mons of a new cluster
+  ansible.builtin.systemd_service:
+    name: "ceph-mon@{{ item.name }}.service"
+    enabled: true
+  loop: "{{ daemon_mons | selectattr('host', 'eq', inventory_hostname) }}"
+  loop_control:
+    label: "mon.{{ item.name }}"
+  when: not daemon_enabled

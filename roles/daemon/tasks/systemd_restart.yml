@@ -1,7 +1,7 @@
 ---
-- name: Start daemons again under systemd
+- name: Restart daemons under systemd
   ansible.builtin.systemd_service:
-    name: "ceph-{{ item.type }}@{{ item.id }}.service"
+    name: "{{ item.type | ceph_orchestrator.ceph.unit(item.id) }}"
     state: restarted
   loop: "{{ daemon_instances | ceph_orchestrator.ceph.filled(_daemon_name) }}"
   loop_control:

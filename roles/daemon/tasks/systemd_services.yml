@@ -1,4 +1,4 @@
 ---
-- name: Keep the services under systemd
+- name: Run or remove the services under systemd
   ceph_orchestrator.ceph.ceph_systemd_service:
     services: "{{ daemon_services }}"

@@ -1,4 +1,4 @@
 ---
-# Nothing: what they left goes when their own hosts answer.
-- name: Leave it to their hosts
+# There is nothing to do here. The mons' files are removed when their own hosts answer.
+- name: Leave the mons' files to their hosts
   ansible.builtin.meta: noop

@@ -1,3 +1,3 @@
 ---
-- name: Tell the supervisor that mons are out of the monmap
+- name: Tell the supervisor that mons were removed from the monmap
   ansible.builtin.include_tasks: "{{ daemon_supervisor }}_unmapped.yml"

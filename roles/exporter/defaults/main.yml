@@ -1,9 +1,9 @@
 ---
-# Whether the host has an exporter.
+# Whether the host runs an exporter.
 exporter_state: present
 
-# A text that is kept with it.
+# A text that is stored with it. Later runs compare it to notice changes.
 exporter_record: ""
 
-# What it may use of the host.
+# Its resource limits.
 exporter_resources: {}

@@ -2,13 +2,13 @@
 _exporter_group: "{{ groups['mons'] | default([inventory_hostname]) }}"
 _exporter_admin_host: "{{ ceph_admin_host | default(_exporter_group[0]) }}"
 
-# What the exporter may do, as in Rook.
+# The same caps as in Rook.
 _exporter_user:
   entity: client.ceph-exporter
   caps: {mon: allow profile ceph-exporter, mgr: allow r, osd: allow r, mds: allow r}
 
-# Asked once for all hosts, and the first of them may be one that loses it. What a host says of itself is not
-# what others are by default.
+# The user is made once for all hosts, if any of them needs it. The first host may have `absent`. If the value is
+# set for this host alone, the default of the others is `present`.
 _exporter_others: "{{ 'present' if 'exporter_state' in hostvars[inventory_hostname] else exporter_state }}"
 _exporter_wanted: >-
   {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='exporter_state', default=_exporter_others)

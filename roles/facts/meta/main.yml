@@ -1,14 +1,14 @@
 ---
 galaxy_info:
   author: The ceph-orchestrator authors
-  description: Looks at a Ceph host and its cluster, and changes nothing
+  description: Gathers facts about a Ceph host and its cluster
   license: Apache-2.0
   min_ansible_version: "2.16"
   platforms:
     - name: Debian
-      versions: [all]
+      versions: [bookworm, trixie, forky]
     - name: Ubuntu
-      versions: [all]
+      versions: [jammy, noble]
     - name: EL
-      versions: [all]
+      versions: ["9"]
 dependencies: []

@@ -1,4 +1,4 @@
 ---
-- name: Look
+- name: Gather facts
   ansible.builtin.import_tasks: run.yml
   tags: facts_run

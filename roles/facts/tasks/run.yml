@@ -1,5 +1,5 @@
 ---
-- name: Look at the host and, where its mon leads, at the cluster
+- name: Gather facts about the host and, on the leading mon's host, about the cluster
   ceph_orchestrator.ceph.ceph_host_info:
     device_timeout: "{{ facts_device_timeout }}"
     cluster_timeout: "{{ facts_cluster_timeout }}"

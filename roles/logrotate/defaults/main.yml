@@ -1,15 +1,15 @@
 ---
-# Whether the host rotates its logs by this role's rules.
+# Whether this role's rules rotate the host's logs.
 logrotate_state: present
 
 # How often each log is rotated.
 logrotate_periodicity: daily
 
-# A log of this size is rotated sooner.
+# A log that reaches this size is rotated sooner.
 logrotate_max_size_mb: 500
 
-# A text that is kept with it.
+# A text that is stored with it. Later runs compare it to notice changes.
 logrotate_record: ""
 
-# What it may use of the host.
+# Its resource limits.
 logrotate_resources: {}

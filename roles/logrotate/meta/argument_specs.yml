@@ -3,10 +3,10 @@ argument_specs:
   main:
     short_description: Rotate the logs of a host's Ceph daemons
     description:
-      - Rotates by time and by size, in place of what Ceph's package brings, which is left as it is.
+      - Rotates by time and by size. This replaces the rules in Ceph's package, whose file stays as it is.
     options:
       logrotate_state:
-        description: Whether the host rotates its logs by this role's rules.
+        description: Whether this role's rules rotate the host's logs.
         type: str
         choices: [present, absent]
         default: present
@@ -16,14 +16,14 @@ argument_specs:
         choices: [hourly, daily, weekly, monthly]
         default: daily
       logrotate_max_size_mb:
-        description: A log of this size is rotated sooner.
+        description: A log that reaches this size is rotated sooner.
         type: int
         default: 500
       logrotate_record:
-        description: A text that is kept with it.
+        description: A text that is stored with it. Later runs compare it to notice changes.
         type: str
         default: ""
       logrotate_resources:
-        description: What it may use of the host, as the module ceph_systemd_service documents it.
+        description: Its resource limits, as documented for the module ceph_systemd_service.
         type: dict
         default: {}

@@ -1,5 +1,19 @@
 ---
-- name: Rotate the logs every so often, or no more
+- name: Read the version of logrotate
+  ansible.builtin.command:
+    argv: [/usr/sbin/logrotate, --version]
+  register: _logrotate_said
+  changed_when: false
+  check_mode: false
+  failed_when: false
+
+- name: Remove rules that an old logrotate cannot read
+  ansible.builtin.file:
+    path: "{{ _logrotate_shared }}"
+    state: absent
+  when: not _logrotate_ignores
+
+- name: Start or stop the rotation of logs
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     tasks_from: services

@@ -1,17 +1,27 @@
 ---
-_logrotate_path: /etc/logrotate.d/00-ceph-orchestrator
+# Since 3.21 logrotate has the option ignoreduplicates. An older one reports an error each day for a file with this
+# option, or with logs that the packaged rules name too. On such a host our rules are in a file that the host's own
+# rotation does not read.
+_logrotate_shared: /etc/logrotate.d/00-ceph-orchestrator
+_logrotate_own: /var/lib/ceph-orchestrator/logrotate.conf
+_logrotate_version: >-
+  {{ (_logrotate_said.stdout | default('') ~ _logrotate_said.stderr | default(''))
+     | regex_search('[0-9]+[.][0-9]+') | default('3.21', true) }}
+_logrotate_ignores: "{{ _logrotate_version is version('3.21', '>=') }}"
+_logrotate_path: "{{ _logrotate_shared if _logrotate_ignores else _logrotate_own }}"
 
 _logrotate_daemons: [ceph-mon, ceph-mgr, ceph-mds, ceph-osd, ceph-fuse, radosgw, rbd-mirror, cephfs-mirror]
 
-# The name makes it the first to be read, and with ignoreduplicates the packaged rules for the same logs then do not
-# count: a log is never rotated twice. The packaged file is not touched.
+# The file's name makes it the first to be read. With ignoreduplicates logrotate then ignores the packaged rules for the
+# same logs, so no log is rotated twice. The packaged file is not changed. An older logrotate uses the packaged rules
+# too. Both share one state file, so a log that was already rotated today is left alone.
 _logrotate_rules: |
-  # Written by the role ceph_orchestrator.ceph.logrotate: what is changed here by hand is undone.
+  # Written by the role ceph_orchestrator.ceph.logrotate: changes by hand are overwritten.
   /var/log/ceph/*.log {
       rotate 7
       {{ logrotate_periodicity }}
       maxsize {{ logrotate_max_size_mb }}M
-      ignoreduplicates
+      {{ 'ignoreduplicates' if _logrotate_ignores else '' }}
       compress
       sharedscripts
       postrotate
@@ -23,7 +33,7 @@ _logrotate_rules: |
       su root ceph
   }
 
-# As often as in Rook: the host's own timer comes once a day, too late for a size.
+# The same interval as in Rook. The host's own timer runs once a day, which is too late for a limit of size.
 _logrotate_service:
   name: logrotate
   state: "{{ logrotate_state }}"

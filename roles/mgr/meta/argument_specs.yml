@@ -6,10 +6,10 @@ argument_specs:
       - Makes the mgrs' users and keyrings, turns modules on and off, runs the mgrs and waits for them.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
         type: str
       ceph_mons:
-        description: All mons that the cluster has or is to have. By hand one on each host of the group mons.
+        description: All present and new mons of the cluster. By default there is one on each host of the group mons.
         type: list
         elements: dict
         options:
@@ -18,7 +18,7 @@ argument_specs:
             type: str
             required: true
           host:
-            description: Its inventory host; empty when it is not known.
+            description: Its inventory host. It is empty if that is unknown.
             type: str
             required: true
           address:
@@ -26,19 +26,20 @@ argument_specs:
             type: str
             required: true
           addrs:
-            description: All its addresses in Ceph's own form; by default both messengers with their own ports.
+            description: All its addresses in Ceph's own form. By default it has both protocols with their usual ports.
             type: str
       ceph_admin_host:
-        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       ceph_public_network:
-        description: The network of mons and clients, for ceph.conf. Unset leaves its line as it is.
+        description: The network of mons and clients, for ceph.conf. By default its line stays as it is.
         type: str
       ceph_cluster_network:
-        description: The network between OSDs, for ceph.conf. Unset leaves its line as it is.
+        description: The network between OSDs, for ceph.conf. By default its line stays as it is.
         type: str
       mgr_daemons:
-        description: The mgrs of this host. By hand one on each host of the group mgrs, with letters.
+        description:
+          - The mgrs of this host. By default there is one on each host of the group mgrs, named a, b, c and so on.
         type: list
         elements: dict
         options:
@@ -47,13 +48,13 @@ argument_specs:
             type: str
             required: true
           record:
-            description: A text to keep with it.
+            description: A text that is stored with it. Later runs compare it to notice changes.
             type: str
           resources:
-            description: What it may use of the host, as the module ceph_systemd_daemon documents it.
+            description: Its resource limits, as documented for the module ceph_systemd_daemon.
             type: dict
       mgr_modules:
-        description: Modules of the mgr; those that are not named stay as they are.
+        description: Mgr modules. Modules that are not listed stay as they are.
         type: list
         elements: dict
         default:
@@ -68,38 +69,39 @@ argument_specs:
             type: bool
             default: true
           serves:
-            description: Where it must serve (I(port), I(scheme), I(path)). One that serves elsewhere starts anew.
+            description:
+              - The address that it must have (I(port), I(scheme), I(path)). A module with another address is restarted.
             type: dict
       mgr_active_timeout:
-        description: Seconds to wait for the mgrs of these hosts; 0 does not wait.
+        description: Seconds to wait for the mgrs of these hosts. With 0 the role does not wait.
         type: int
         default: 120
       mgr_dashboard:
         description:
-          - The dashboard's needs, once its module is on. Empty asks nothing.
+          - Settings for the dashboard after its module is on. An empty value changes nothing.
         type: dict
         default: {}
         options:
           certificate:
-            description: Whether it must have a certificate. An existing one is never replaced.
+            description: Whether it needs a certificate. An existing one is never replaced.
             type: bool
             default: true
           password:
-            description: Which value of O(ceph_secrets) the admin gets, by I(name) and I(key).
+            description: The I(name) and I(key) of the admin's password in O(ceph_secrets).
             type: dict
       ceph_secrets:
-        description: Secrets by name and key, as Kubernetes has them; best in an encrypted file (Ansible Vault).
+        description: Secrets by name and key, as in Kubernetes. Keep them in an encrypted file (Ansible Vault).
         type: dict
   absent:
-    short_description: Take mgrs away
+    short_description: Remove mgrs
     description:
-      - Removes their users, stops and disables them and removes what was set up for them.
+      - Removes their users, stops and disables them, and removes their files.
     options:
       ceph_fsid:
         description: The cluster's fsid. A daemon of another cluster is refused.
         type: str
       ceph_mons:
-        description: All mons that the cluster has or is to have.
+        description: All present and new mons of the cluster.
         type: list
         elements: dict
         options:
@@ -108,7 +110,7 @@ argument_specs:
             type: str
             required: true
           host:
-            description: Its inventory host; empty when it is not known.
+            description: Its inventory host. It is empty if that is unknown.
             type: str
             required: true
           address:
@@ -116,13 +118,13 @@ argument_specs:
             type: str
             required: true
           addrs:
-            description: All its addresses in Ceph's own form; by default both messengers with their own ports.
+            description: All its addresses in Ceph's own form. By default it has both protocols with their usual ports.
             type: str
       ceph_admin_host:
-        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       mgr_removed:
-        description: The mgrs of this host to take away.
+        description: The mgrs of this host to remove.
         type: list
         elements: dict
         default: []
@@ -132,12 +134,12 @@ argument_specs:
             type: str
             required: true
           data:
-            description: Whether its data directory stays, is renamed beside its place, or is deleted.
+            description: Whether its data directory stays, is renamed within its parent folder, or is deleted.
             type: str
             choices: [keep, aside, delete]
             default: keep
       mgr_removed_users:
-        description: Entities that the cluster is to forget, such as C(mgr.b).
+        description: Users to remove from the cluster, such as C(mgr.b).
         type: list
         elements: str
         default: []

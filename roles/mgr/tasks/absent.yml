@@ -1,5 +1,5 @@
 ---
-# Before it stops: a run that is cut off after this finds the mgr on its host, and takes it away.
+# This comes before the mgr is stopped. After an interruption the next run still finds the mgr and continues.
 - name: Remove the mgrs' users
   when: mgr_removed_users | length > 0
   block:
@@ -11,11 +11,11 @@
       run_once: true
       no_log: true
   rescue:
-    - name: Say why the users were not removed
+    - name: Report why the users were not removed
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg }}"
 
-- name: Take the mgrs of this host away
+- name: Remove the mgrs of this host
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     tasks_from: absent

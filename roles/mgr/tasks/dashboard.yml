@@ -1,7 +1,7 @@
 ---
-- name: Set the dashboard up where its module is on
+- name: Set up the dashboard
   block:
-    # A mgr that has just turned the module on does not know its commands for some seconds.
+    # After the module is turned on, the mgr needs some seconds to know its commands.
     - name: Make the certificate and the admin
       ceph_orchestrator.ceph.ceph_dashboard:
         fsid: "{{ _mgr_fsid }}"
@@ -11,6 +11,6 @@
       run_once: true
       no_log: true
   rescue:
-    - name: Say why the dashboard is not set up
+    - name: Report why the dashboard is not set up
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg }}"

@@ -2,7 +2,7 @@
 - name: Make the keys
   when: _mgr_daemons | length > 0
   block:
-    # Needs a quorum, and says so when there is none: nothing is done without one.
+    # This fails without a quorum, before anything is changed.
     - name: Make the mgrs' users
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
@@ -22,6 +22,6 @@
           {{ _mgr_daemons | ceph_orchestrator.ceph.filled(_mgr_keyring)
              | ceph_orchestrator.ceph.with_keys(_mgr_auth['keys']) }}
   rescue:
-    - name: Say why there are no keys
+    - name: Report why there are no keys
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg }}"

@@ -1,5 +1,5 @@
 ---
-# Before the first mgr starts, so that it starts with them.
+# This comes before the first mgr starts, so that it starts with the modules.
 - name: Turn the modules on and off
   ceph_orchestrator.ceph.ceph_mgr_module:
     fsid: "{{ _mgr_fsid }}"
@@ -42,6 +42,6 @@
     fail_msg: "not ready: {{ _mgr_missing | join(', ') }}. {{ daemon_explained.text | default('') }}"
     quiet: true
 
-- name: Set the dashboard up
+- name: Set up the dashboard
   ansible.builtin.include_tasks: dashboard.yml
   when: mgr_dashboard | length > 0

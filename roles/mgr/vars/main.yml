@@ -4,13 +4,13 @@ _mgr_by_hand: "{{ dict(_mgr_mon_group | zip(_mgr_mon_group | map('extract', host
 _mgr_mons: "{{ (ceph_mons | default(_mgr_by_hand)) | ceph_orchestrator.ceph.mon_members }}"
 _mgr_admin_host: "{{ ceph_admin_host | default(_mgr_mons[0].host) }}"
 
-# By hand: one mgr on each host of the group, with letters. An orchestrator names each of them.
+# By default each host of the group has one mgr, named a, b, c and so on. An orchestrator gives its own list.
 _mgr_group: "{{ groups['mgrs'] | default([inventory_hostname]) }}"
 _mgr_letter: "{{ _mgr_group.index(inventory_hostname) | ceph_orchestrator.ceph.letter }}"
 _mgr_daemons: "{{ mgr_daemons | default([] if ceph_targets is defined else [{'id': _mgr_letter}]) }}"
 
 
-# What a mgr may do, and where its key lies.
+# A mgr's caps, and the path of its keyring.
 _mgr_user: {entity: "mgr.{id}", caps: {mon: allow profile mgr, mds: allow *, osd: allow *}}
 _mgr_keyring: {entity: "mgr.{id}", path: "/var/lib/ceph/mgr/ceph-{id}/keyring", state: present}
 
@@ -22,7 +22,7 @@ _mgr_conf:
     public_network: "{{ ceph_public_network | default('') }}"
     cluster_network: "{{ ceph_cluster_network | default('') }}"
 
-# One description for all mgrs of a host; `{id}` is each mgr's own.
+# One description for all mgrs of a host. `{id}` is replaced by each mgr's id.
 _mgr_description:
   type: mgr
   data_dir: /var/lib/ceph/mgr/ceph-{id}

@@ -1,23 +1,23 @@
 ---
-# Options of the role; the rest comes from the inventory (see meta/argument_specs.yml).
+# Options of the role. Others come from the inventory (see meta/argument_specs.yml).
 
 # Seconds to wait for the quorum.
 mon_quorum_timeout: 120
 
-# Members of the monmap whose addresses become those of `ceph_mons`, one at a time.
+# Mons in the monmap that get their addresses from `ceph_mons`, one at a time.
 mon_readdressed: []
 
-# Mons that start again although nothing of them changed, as they keep another one out of quorum.
+# Mons to restart although nothing about them changed, because they keep another mon out of quorum.
 mon_restarts: []
 
-# Settings that a new cluster begins with, before `config_settings`; they are not kept later.
+# First settings of a new cluster, made before `config_settings`. Later runs don't restore them.
 mon_initial_settings:
   - {section: global, name: auth_allow_insecure_global_id_reclaim, value: "false"}
   - {section: global, name: mon_allow_pool_delete, value: "true"}
   - {section: global, name: mon_allow_pool_size_one, value: "true"}
 
-# Users of which nobody has need, as their keys may make daemons: those that Ceph makes with a new
-# cluster, and that of a preparation of OSDs that was cut off.
+# Users that Ceph makes with a new cluster. Nobody needs them, and their keys can make daemons, so they are removed.
+# In an existing cluster they stay, because somebody may use them.
 mon_removed_users:
   - client.bootstrap-mds
   - client.bootstrap-mgr
@@ -27,7 +27,10 @@ mon_removed_users:
   - client.bootstrap-rgw
   - client.ceph-orchestrator-osd
 
-# Mons of this host to take away, mons to take out of the monmap first, and whether the keys go.
+# The fsids of other clusters on the hosts. A new cluster is made although they are there.
+mon_new_cluster_despite: []
+
+# Mons of this host to remove, mons to remove from the monmap first, and whether to remove the cluster's keys.
 mon_removed: []
 mon_unmapped: []
 mon_keys_removed: false

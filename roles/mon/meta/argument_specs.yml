@@ -3,14 +3,14 @@ argument_specs:
   main:
     short_description: Make the identity of a Ceph cluster and run its mons
     description:
-      - Finds out which cluster the hosts belong to, or makes a new identity when all of them are empty,
-        makes the mons that are missing and waits until they are in quorum.
+      - Finds out to which cluster the hosts belong, or makes a new identity if all of them are empty.
+      - Makes missing mons, and waits until they are in quorum.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
         type: str
       ceph_mons:
-        description: All mons that the cluster has or is to have. By hand one on each host of the group mons.
+        description: All present and new mons of the cluster. By default there is one on each host of the group mons.
         type: list
         elements: dict
         options:
@@ -19,7 +19,7 @@ argument_specs:
             type: str
             required: true
           host:
-            description: Its inventory host; empty when it is not known.
+            description: Its inventory host. It is empty if that is unknown.
             type: str
             required: true
           address:
@@ -27,27 +27,33 @@ argument_specs:
             type: str
             required: true
           addrs:
-            description: All its addresses in Ceph's own form; by default both messengers with their own ports.
+            description: All its addresses in Ceph's own form. By default it has both protocols with their usual ports.
+            type: str
+          heard:
+            description: Its present addresses, for ceph.conf, if it does not have all of addrs yet.
             type: str
       ceph_admin_host:
-        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       ceph_public_network:
-        description: The network of mons and clients, for ceph.conf. Unset leaves its line as it is.
+        description: The network of mons and clients, for ceph.conf. By default its line stays as it is.
         type: str
       ceph_cluster_network:
-        description: The network between OSDs, for ceph.conf. Unset leaves its line as it is.
+        description: The network between OSDs, for ceph.conf. By default its line stays as it is.
         type: str
       ceph_mon_key:
-        description: The key of the mons for a new cluster. A key that a host holds wins. Made if neither is there.
+        description:
+          - The mons' key for a new cluster. A key on a host replaces it. If there is neither, a new key is made.
         type: str
         no_log: true
       ceph_admin_key:
-        description: The key of client.admin for a new cluster. A key that a host holds wins. Made if neither is there.
+        description:
+          - The key of client.admin for a new cluster. A key on a host replaces it. If there is neither, a new key is
+            made.
         type: str
         no_log: true
       mon_daemons:
-        description: The mons of this host. By hand those of ceph_mons whose host it is.
+        description: The mons of this host. By default these are the mons in ceph_mons with this host.
         type: list
         elements: dict
         options:
@@ -63,15 +69,15 @@ argument_specs:
             description: All its addresses in Ceph's own form.
             type: str
           record:
-            description: A text to keep with it.
+            description: A text that is stored with it. Later runs compare it to notice changes.
             type: str
           resources:
-            description: What it may use of the host, as the module ceph_systemd_daemon documents it.
+            description: Its resource limits, as documented for the module ceph_systemd_daemon.
             type: dict
       mon_new_cluster:
         description:
-          - Whether the mons begin a cluster together. Refused if one of them has been in a quorum.
-          - By hand they do as long as none has been in one.
+          - Whether the mons form a new cluster. This fails if one of them has been in a quorum.
+          - By default they do if none of them has been in a quorum.
         type: bool
       mon_quorum_timeout:
         description: Seconds to wait for the quorum.
@@ -79,20 +85,20 @@ argument_specs:
         default: 120
       mon_readdressed:
         description:
-          - Members of the monmap whose addresses become those of ceph_mons. Each starts again by itself, and
-            all others have to be in quorum.
+          - Mons in the monmap that get their addresses from ceph_mons. Each of them restarts by itself. All
+            others must be in quorum.
         type: list
         elements: str
         default: []
       mon_restarts:
         description:
-          - Mons that start again although nothing of them changed. One that has run since before another one's
-            addresses changed may keep that one out of quorum.
+          - Mons to restart although nothing about them changed. A mon that has not been restarted since another
+            mon got new addresses may keep that mon out of quorum.
         type: list
         elements: str
         default: []
       mon_initial_settings:
-        description: Settings that a new cluster begins with, before those of config_settings.
+        description: First settings of a new cluster, made before those of config_settings.
         type: list
         elements: dict
         default:
@@ -101,7 +107,7 @@ argument_specs:
           - {section: global, name: mon_allow_pool_size_one, value: "true"}
         options:
           section:
-            description: Who it is for.
+            description: The daemons to which it applies.
             type: str
             required: true
           name:
@@ -112,8 +118,18 @@ argument_specs:
             description: The value.
             type: raw
             required: true
+      mon_new_cluster_despite:
+        description:
+          - The fsids of other clusters on the hosts. A new cluster is made although they are there.
+          - Otherwise no cluster is made on hosts with another cluster's OSDs, or with daemons of cephadm, Rook or
+            ceph-ansible (in containers).
+        type: list
+        elements: str
+        default: []
       mon_removed_users:
-        description: Users that Ceph makes with a new cluster and that the role removes.
+        description:
+          - Users that Ceph makes with a new cluster and that the role removes.
+          - In an existing cluster they stay as they are.
         type: list
         elements: str
         default:
@@ -125,27 +141,27 @@ argument_specs:
           - client.bootstrap-rgw
           - client.ceph-orchestrator-osd
       config_settings:
-        description: More settings for the cluster, those of the role config.
+        description: More settings for the cluster, as for the role config.
         type: list
         elements: dict
       config_muted:
-        description: Codes of health checks to mute, those of the role config.
+        description: Codes of health checks to mute, as for the role config.
         type: list
         elements: str
       config_full_ratios:
-        description: The ratios at which OSDs count as full, those of the role config.
+        description: The ratios at which OSDs count as full, as for the role config.
         type: dict
   absent:
-    short_description: Take mons away
+    short_description: Remove mons
     description:
-      - Takes mons out of the monmap, then stops and disables them and removes what was set up for them.
-      - Refuses what would cost the quorum, and never goes from two mons to one.
+      - Removes mons from the monmap, then stops and disables them, and removes their files.
+      - Refuses a removal that would cost the quorum, or that would leave fewer than two mons.
     options:
       ceph_fsid:
         description: The cluster's fsid. A daemon of another cluster is refused.
         type: str
       ceph_mons:
-        description: All mons that the cluster has or is to have.
+        description: All present and new mons of the cluster.
         type: list
         elements: dict
         options:
@@ -154,7 +170,7 @@ argument_specs:
             type: str
             required: true
           host:
-            description: Its inventory host; empty when it is not known.
+            description: Its inventory host. It is empty if that is unknown.
             type: str
             required: true
           address:
@@ -162,13 +178,13 @@ argument_specs:
             type: str
             required: true
           addrs:
-            description: All its addresses in Ceph's own form; by default both messengers with their own ports.
+            description: All its addresses in Ceph's own form. By default it has both protocols with their usual ports.
             type: str
       ceph_admin_host:
-        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       mon_removed:
-        description: The mons of this host to take away.
+        description: The mons of this host to remove.
         type: list
         elements: dict
         default: []
@@ -178,16 +194,16 @@ argument_specs:
             type: str
             required: true
           data:
-            description: Whether its data directory stays, is renamed beside its place, or is deleted.
+            description: Whether its data directory stays, is renamed within its parent folder, or is deleted.
             type: str
             choices: [keep, aside, delete]
             default: keep
       mon_unmapped:
-        description: Mons to take out of the monmap first.
+        description: Mons to remove from the monmap first.
         type: list
         elements: str
         default: []
       mon_keys_removed:
-        description: Whether this host has no mon any more, so that it keeps no key of the cluster either.
+        description: Whether to remove the cluster's keys from this host, because it no longer has a mon.
         type: bool
         default: false

@@ -1,6 +1,6 @@
 ---
-# Before anything stops: a mon that is in the map and does not run counts against the majority.
-- name: Take the mons out of the monmap
+# This comes before a mon is stopped. A stopped mon that is still in the map counts against the majority.
+- name: Remove the mons from the monmap
   ceph_orchestrator.ceph.ceph_mon:
     fsid: "{{ ceph_fsid | default('') }}"
     mons: "{{ mon_unmapped | ceph_orchestrator.ceph.absent_mons }}"
@@ -8,7 +8,7 @@
   run_once: true
   when: mon_unmapped | length > 0
 
-- name: Tell the supervisor that they are out of it
+- name: Tell the supervisor that they were removed
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     tasks_from: unmapped
@@ -17,7 +17,7 @@
   vars:
     daemon_mons: "{{ mon_unmapped | ceph_orchestrator.ceph.absent_mons }}"
 
-- name: Take the mons of this host away
+- name: Remove the mons of this host
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     tasks_from: absent

@@ -1,9 +1,9 @@
 ---
-- name: Look before anything is changed
+- name: Check the hosts before anything is changed
   ansible.builtin.import_tasks: preflight.yml
   tags: mon_preflight
 
-- name: Establish the identity
+- name: Write the cluster's identity
   ansible.builtin.import_tasks: prepare.yml
   tags: mon_prepare
 

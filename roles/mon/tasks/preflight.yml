@@ -1,7 +1,7 @@
 ---
-- name: Read which cluster the hosts belong to
+- name: Read to which cluster the hosts belong
   block:
-    - name: Read the identity that the hosts hold
+    - name: Read the identity on the hosts
       ansible.builtin.import_role:
         name: ceph_orchestrator.ceph.daemon
         tasks_from: identity_info
@@ -10,7 +10,7 @@
         daemon_fsid: "{{ ceph_fsid | default('') }}"
         daemon_admin_host: "{{ _mon_admin_host }}"
   rescue:
-    - name: Say why the identity is not known
+    - name: Report why the identity is unknown
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg }}"
 

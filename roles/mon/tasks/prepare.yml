@@ -12,7 +12,7 @@
         daemon_admin_key: "{{ _mon_known_admin_key | default(_mon_offer.admin_key, true) }}"
         daemon_mons: "{{ _mon_members }}"
   rescue:
-    - name: Say why the identity was not written
+    - name: Report why the identity was not written
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg }}"
 

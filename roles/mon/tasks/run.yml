@@ -7,6 +7,7 @@
   vars:
     daemon_conf: "{{ _mon_conf }}"
     daemon_instances: "{{ _mon_instances }}"
+    daemon_enabled: "{{ not _mon_new }}"
 
 - name: Change the mons' addresses in the monmap
   ceph_orchestrator.ceph.ceph_mon:
@@ -18,7 +19,7 @@
   run_once: true
   when: mon_readdressed | length > 0
 
-- name: Start mons again that keep another one out
+- name: Restart mons that keep another mon out of quorum
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     tasks_from: restart
@@ -61,17 +62,26 @@
     rolespec_validate: false
   vars:
     daemon_mons: "{{ _mon_present }}"
+    daemon_enabled: "{{ not _mon_new }}"
 
-- name: Keep the first settings
-  ceph_orchestrator.ceph.ceph_config:
-    fsid: "{{ _mon_fsid }}"
-    settings: "{{ _mon_settings }}"
-    record: true
-  delegate_to: "{{ _mon_admin_host }}"
-  run_once: true
+- name: Make the first settings of a new cluster
   when: _mon_settings | length > 0
+  block:
+    - name: Make the first settings
+      ceph_orchestrator.ceph.ceph_config:
+        fsid: "{{ _mon_fsid }}"
+        settings: "{{ _mon_settings }}"
+        record: true
+      delegate_to: "{{ _mon_admin_host }}"
+      run_once: true
+  rescue:
+    # The role config tries again when the cluster is complete, and then fails with the reason.
+    - name: Continue without a setting that Ceph refuses
+      ansible.builtin.debug:
+        msg: "not set yet: {{ ansible_failed_result.msg }}"
+      run_once: true
 
-- name: Mute warnings from the beginning
+- name: Mute warnings
   ceph_orchestrator.ceph.ceph_health_mute:
     fsid: "{{ _mon_fsid }}"
     muted: "{{ config_muted }}"
@@ -79,7 +89,7 @@
   run_once: true
   when: config_muted | default([]) | length > 0
 
-- name: Say from the beginning when OSDs count as full
+- name: Set the ratios at which OSDs count as full
   ceph_orchestrator.ceph.ceph_osd_full_ratio:
     fsid: "{{ _mon_fsid }}"
     nearfull: "{{ config_full_ratios.nearfull | default(omit) }}"
@@ -89,7 +99,8 @@
   run_once: true
   when: config_full_ratios | default({}) | length > 0
 
-- name: Remove users that nobody needs
+- name: Remove users of a new cluster that nobody needs
+  when: _mon_new
   block:
     - name: Remove the users for making daemons
       ceph_orchestrator.ceph.ceph_auth:
@@ -100,6 +111,6 @@
       no_log: true
       when: mon_removed_users | length > 0
   rescue:
-    - name: Say why the users were not removed
+    - name: Report why the users were not removed
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg }}"

@@ -1,5 +1,5 @@
 ---
-# All mons that the cluster has or is to have. By hand: one on each host of the group, with letters.
+# All present and new mons of the cluster. By default each host of the group has one, named a, b, c and so on.
 _mon_group: "{{ groups['mons'] | default([]) }}"
 _mon_by_hand: "{{ dict(_mon_group | zip(_mon_group | map('extract', hostvars, 'ansible_host'))) }}"
 _mon_given: "{{ (ceph_mons | default(_mon_by_hand)) | ceph_orchestrator.ceph.mon_members }}"
@@ -8,8 +8,8 @@ _mon_here: "{{ _mon_members | selectattr('host', 'eq', inventory_hostname) | lis
 _mon_daemons: "{{ mon_daemons | default([] if ceph_targets is defined else _mon_here) }}"
 _mon_admin_host: "{{ ceph_admin_host | default(_mon_members[0].host) }}"
 
-# What the hosts said at first, the admin host last if it is not one of the play's. A host that fails
-# later stays in this list: the identity must be the same from the first task to the last.
+# The hosts' first answers. The admin host comes last if it is not in the play. A host that fails later stays in this
+# list, because the identity must be the same from the first task to the last.
 _mon_answers: >-
   {{ ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars))
      | selectattr('1.daemon_identity', 'defined') | selectattr('1.daemon_identity.mons', 'defined') }}
@@ -18,14 +18,14 @@ _mon_reports: "{{ (_mon_answers | map(attribute='1.daemon_identity') | list) + _
 _mon_reporters: >-
   {{ (_mon_answers | map('first') | list) + ([_mon_admin_host] if _mon_admin_answers else []) }}
 
-# A cluster is new as long as none of its mons was ever in quorum.
+# A cluster is new if none of its mons was ever in quorum.
 _mon_formed: "{{ _mon_reports | selectattr('formed') | length > 0 }}"
 _mon_new: "{{ mon_new_cluster | default(not _mon_formed) }}"
 _mon_first_settings: "{{ (mon_initial_settings if _mon_new else []) | ceph_orchestrator.ceph.owned_by_nobody }}"
 _mon_settings: "{{ _mon_first_settings + config_settings | default([]) }}"
 _mon_silent: "{{ _mon_members | map(attribute='host') | difference(_mon_reporters) }}"
 
-# The identity: what a host holds wins over what was given, and that over a fresh one.
+# The identity comes from a host, or else from the given options. If neither has one, a new one is made.
 _mon_offer: "{{ _mon_reports[0].offer }}"
 _mon_held_fsid: "{{ _mon_reports | map(attribute='fsid') | select | first | default('') }}"
 _mon_fsid: "{{ ceph_fsid | default(_mon_held_fsid, true) | default(_mon_offer.fsid, true) | lower }}"
@@ -36,7 +36,14 @@ _mon_known_admin_key: >-
   {{ _mon_ours | map(attribute='admin_key') | select | first | default(ceph_admin_key | default(''), true) }}
 _mon_osds: "{{ _mon_fsid in (_mon_reports | map(attribute='osd_fsids') | flatten) }}"
 
-# Why the mons must not be set up, if so.
+# Other clusters on the hosts of a new one. The orchestrator has already asked the user about them.
+_mon_others: >-
+  {{ ((_mon_reports | map(attribute='other_clusters', default=[]) | flatten)
+      + ([] if _mon_held_fsid else _mon_reports | map(attribute='osd_fsids') | flatten))
+     | unique | difference(mon_new_cluster_despite)
+     if _mon_new and ceph_targets is not defined else [] }}
+
+# The reasons why the mons must not be set up.
 _mon_problems: >-
   {{ [
     '' if ansible_version.full is version('2.16', '>=') else
@@ -46,15 +53,18 @@ _mon_problems: >-
     '' if not _mon_new or not _mon_formed else
     'refused to make a new cluster: a mon here has been in the quorum of the cluster ' ~ _mon_held_fsid,
     '' if not _mon_new or not _mon_silent else
-    'cluster state unknown: a new cluster is only made when all its mon hosts were looked at, and these were not: '
+    'cluster state unknown: a new cluster needs an answer from all its mon hosts, and these gave none: '
     ~ _mon_silent | join(', '),
     '' if not _mon_new or _mon_known_mon_key or not _mon_osds else
     'OSDs of the cluster ' ~ _mon_fsid ~ ' are on these hosts, but not its mons: refused to make new keys for it',
+    '' if not _mon_others else
+    'another Ceph cluster is on these hosts: ' ~ _mon_others | join(', ')
+    ~ '. To make a new one anyway, list it in mon_new_cluster_despite',
     '' if _mon_new or (_mon_known_mon_key and _mon_known_admin_key) else
-    'no mon host that was looked at holds the keys of the cluster ' ~ _mon_fsid
+    'no mon host that answered has the keys of the cluster ' ~ _mon_fsid
   ] | select }}
 
-# Mons that are to be made here, and the monmap that they start with.
+# Mons to make on this host, and the monmap with which they start.
 _mon_missing: "{{ _mon_daemons | map(attribute='id') | difference(daemon_identity.mons | map(attribute='id')) }}"
 _mon_joining: "{{ not _mon_new and _mon_missing | length > 0 }}"
 _mon_seed: >-
@@ -68,7 +78,7 @@ _mon_conf:
     public_network: "{{ ceph_public_network | default('') }}"
     cluster_network: "{{ ceph_cluster_network | default('') }}"
 
-# One description for all mons of a host; `{id}` and `{addrs}` are each mon's own.
+# One description for all mons of a host. `{id}` and `{addrs}` are replaced by each mon's own values.
 _mon_description:
   type: mon
   data_dir: /var/lib/ceph/mon/ceph-{id}
@@ -90,7 +100,7 @@ _mon_description:
         - --monmap=/run/ceph-mon.{id}.monmap
         - --keyring=/etc/ceph/ceph.mon.keyring
         - --mon-data=/var/lib/ceph/mon/ceph-{id}/.mkfs
-        # As root it would leave a log that is root's, into which the mon itself cannot write.
+        # This runs as root and would make a log file to which the mon itself cannot write.
         - --log-to-file=false
       creates: /var/lib/ceph/mon/ceph-{id}/store.db
       staging: /var/lib/ceph/mon/ceph-{id}/.mkfs
@@ -104,14 +114,14 @@ _mon_description:
       creates: /var/lib/ceph/mon/ceph-{id}/keyring
 
 _mon_restarted: "{{ _mon_instances | selectattr('id', 'in', mon_restarts) | list }}"
-# Those of this run: a plan may name mons on the same hosts that come later.
+# The mons of this run. A plan may have more mons on the same hosts for later.
 _mon_handled: >-
   {{ (ansible_play_hosts | map('extract', hostvars) | selectattr('mon_daemons', 'defined')
       | map(attribute='mon_daemons') | flatten | map(attribute='id') | list)
      if ceph_targets is defined else (_mon_members | map(attribute='name') | list) }}
 _mon_present: >-
   {{ _mon_members | selectattr('host', 'in', ansible_play_hosts) | selectattr('name', 'in', _mon_handled) | list }}
-# A mon with new addresses that its peers do not let in yet is seen by the next look at the hosts.
+# If a mon with new addresses is not in quorum yet, the next run notices it.
 _mon_awaited: "{{ _mon_present | map(attribute='name') | difference(_mon_spoken.outside | default([])) }}"
 _mon_outside_ids: "{{ _mon_ready.missing | map('regex_replace', '^mon\\.', '') }}"
 _mon_outside: "{{ _mon_instances | selectattr('id', 'in', _mon_outside_ids) | list }}"

@@ -1,6 +1,6 @@
 ---
-# Whether there are ServiceMonitors.
+# Whether the ServiceMonitors exist.
 monitors_state: present
 
-# A text that is kept with them.
+# A text that is stored with them. Later runs compare it to notice changes.
 monitors_record: ""

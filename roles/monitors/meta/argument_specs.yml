@@ -3,17 +3,17 @@ argument_specs:
   main:
     short_description: Tell the Prometheus operator in Kubernetes where a cluster's metrics are
     description:
-      - Keeps the ServiceMonitors of mgrs and exporters, or takes them away.
+      - Writes or removes the ServiceMonitors of mgrs and exporters.
     options:
       ceph_admin_host:
-        description: The inventory host from which the API server is asked, by default the first mon's.
+        description: The inventory host that connects to the API server. By default it is that of the first mon.
         type: str
       monitors_state:
-        description: Whether there are ServiceMonitors.
+        description: Whether the ServiceMonitors exist.
         type: str
         choices: [present, absent]
         default: present
       monitors_record:
-        description: A text that is kept with them.
+        description: A text that is stored with them. Later runs compare it to notice changes.
         type: str
         default: ""

@@ -7,6 +7,6 @@ galaxy_info:
   min_ansible_version: "2.16"
   platforms:
     - name: Debian
-      versions: [all]
+      versions: [bookworm, trixie, forky]
   galaxy_tags: [ceph, storage]
 dependencies: []

@@ -1,4 +1,4 @@
 ---
-- name: Tell Prometheus of the cluster
+- name: Tell Prometheus where the cluster's metrics are
   ansible.builtin.import_tasks: run.yml
   tags: monitors_run

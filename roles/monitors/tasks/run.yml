@@ -1,5 +1,5 @@
 ---
-- name: Keep the ServiceMonitors, or take them away
+- name: Write or remove the ServiceMonitors
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     tasks_from: services

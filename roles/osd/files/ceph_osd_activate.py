@@ -1,22 +1,25 @@
 #!/usr/bin/env python3
-"""Finds an OSD's device by its label and makes the OSD's folder ready: before every start.
+"""Finds an OSD's device by its label and prepares the OSD's folder. This runs before every start.
 
-Kernel names move between boots, so a path is only a hint. What counts is the OSD's uuid in the
-label at the head of the device. Needs nothing but Python's standard library.
+The kernel may rename devices at each boot, so a given path may be wrong. The uuid in the label
+shows which device is the OSD's. Only Python's standard library is needed.
 """
 
 from __future__ import annotations
 
 import argparse
+import contextlib
 import grp
+import hashlib
 import json
 import os
 import pwd
 import re
+import shutil
 import subprocess
 import sys
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -25,10 +28,15 @@ MAGIC = b"bluestore block device\n"
 HEAD = 4096
 FSID = re.compile(rb"ceph_fsid\x24\x00\x00\x00([0-9a-f-]{36})")
 SYS = Path("/sys/class/block")
+OSDS = Path("/var/lib/ceph/osd")
+ADMIN = Path("/etc/ceph/admin-keyring-store/keyring")
+KEY = re.compile(rb"^\s*key\s*=\s*(\S+)", re.MULTILINE)
+LAST_WORD = Path("/dev/termination-log")
+MONS = "ROOK_CEPH_MON_HOST"
 
 
 def label(path: str) -> tuple[str, str] | None:
-    """Give the uuid and the fsid in a device's label, or None."""
+    """Give the uuid and the fsid in a device's label, None if it has no label."""
     try:
         with Path(path).open("rb", buffering=0) as device:
             head = device.read(HEAD)
@@ -42,7 +50,10 @@ def label(path: str) -> tuple[str, str] | None:
 
 
 def devices() -> Iterator[str]:
-    """List the block devices that nothing else is built on (multipath, LVM and the like)."""
+    """List the block devices that are not part of another device.
+
+    A disk below a multipath device or a logical volume is left out, for example.
+    """
     for entry in sorted(SYS.iterdir()):
         holders = entry / "holders"
         if not (holders.is_dir() and any(holders.iterdir())):
@@ -50,7 +61,7 @@ def devices() -> Iterator[str]:
 
 
 def find(uuid: str, fsid: str, hint: str) -> str:
-    """Give the one device that holds this OSD."""
+    """Give the device that holds this OSD. End with an error unless there is exactly one."""
     if hint and label(hint) == (uuid, fsid):
         return hint
     found = [path for path in devices() if label(path) == (uuid, fsid)]
@@ -63,29 +74,77 @@ def find(uuid: str, fsid: str, hint: str) -> str:
     sys.exit(f"no device holds the OSD {uuid} of the cluster {fsid}{other}")
 
 
-def on_volumes(uuid: str, fsid: str) -> bool:
-    """Say whether the tags of logical volumes tell of this OSD: its DB, or encryption, needs them.
+def on_disk(uuid: str, fsid: str, hint: str) -> bool:
+    """Say whether the path `hint` is a disk with this OSD. Then other devices need no check."""
+    name = Path(os.path.realpath(hint)).name
+    return label(hint) == (uuid, fsid) and not (SYS / name / "dm").exists()
 
-    Asked only where there is a logical volume, for it takes its time.
+
+def on_volumes(uuid: str, fsid: str) -> bool:
+    """Say whether this OSD is on logical volumes, as with encryption or a separate DB.
+
+    The volumes' tags name the OSD. ceph-volume reads them slowly, so it is asked only if the host
+    has logical volumes.
     """
     if not any(mark.read_text().startswith("LVM-") for mark in SYS.glob("*/dm/uuid")):
         return False
     command = ["ceph-volume", "lvm", "list", "--format", "json"]
-    listed = json.loads(subprocess.run(command, check=True, stdout=subprocess.PIPE).stdout or b"{}")
+    said = subprocess.run(command, check=True, stdout=subprocess.PIPE).stdout
+    listed = answer(said.decode("utf-8", "replace"))
     tags = [volume.get("tags", {}) for volumes in listed.values() for volume in volumes]
     return any(
         tag.get("ceph.osd_fsid") == uuid and tag.get("ceph.cluster_fsid") == fsid for tag in tags
     )
 
 
-def activate(osd_id: str, uuid: str) -> None:
-    """Have ceph-volume open and link all volumes of the OSD."""
+def answer(said: str) -> dict[str, Any]:
+    """Find the JSON object in ceph-volume's output `said`.
+
+    The object starts at the beginning of a line. Other lines may surround it.
+    """
+    for begin in re.finditer(r"^{", said, re.MULTILINE):
+        with contextlib.suppress(ValueError):
+            listed: dict[str, Any] = json.JSONDecoder().raw_decode(said, begin.start())[0]
+            return listed
+    sys.exit(f"ceph-volume lvm list gave no list: {said.strip()[:200] or 'nothing'}")
+
+
+def activate(osd_id: str, uuid: str, folder: Path) -> None:
+    """Let ceph-volume open and link all volumes of the OSD.
+
+    For an encrypted OSD, some releases mount a tmpfs on the folder, even if told not to. The daemon
+    may not see this mount, because each command of a unit may have its own mounts. The daemon would
+    then find the folder empty. The files are therefore copied into the real folder.
+    """
+    folder.mkdir(mode=0o750, parents=True, exist_ok=True)
+    # ceph-volume writes it only if it is missing. It may belong to an older OSD with this number.
+    (folder / "lockbox.keyring").unlink(missing_ok=True)
+    below = os.open(folder, os.O_RDONLY | os.O_DIRECTORY)
     options = ["--bluestore", "--no-systemd", "--no-tmpfs"]
     subprocess.run(["ceph-volume", "lvm", "activate", *options, osd_id, uuid], check=True)
+    if not os.path.samestat(folder.stat(), os.fstat(below)):
+        keep(folder, below)
+        subprocess.run(["umount", "--lazy", str(folder)], check=True)
+    os.close(below)
+
+
+def keep(folder: Path, target: int) -> None:
+    """Copy the files of an OSD's folder into the open folder `target`, and keep the files' owners.
+
+    The copies are private, because the folder has keys in it.
+    """
+    os.umask(0o077)
+    for path in folder.iterdir():
+        copy = Path(f"/proc/self/fd/{target}", path.name)
+        copy.unlink(missing_ok=True)
+        shutil.copy2(path, copy, follow_symlinks=False)
+        owner = path.lstat()
+        os.chown(copy, owner.st_uid, owner.st_gid, follow_symlinks=False)
+    os.fchown(target, folder.stat().st_uid, folder.stat().st_gid)
 
 
 def prime(device: str, folder: Path) -> None:
-    """Fill the folder from the label and lead `block` to the device."""
+    """Fill the OSD's folder from the device's label, and link `block` to the device."""
     folder.mkdir(parents=True, exist_ok=True)
     folder.chmod(0o750)
     block = folder / "block"
@@ -111,8 +170,44 @@ def prime(device: str, folder: Path) -> None:
     os.chown(os.path.realpath(device), *ceph())
 
 
+def rekey(folder: Path, osd_id: str, uuid: str) -> None:
+    """Put the OSD's present key into the folder. The label always keeps the OSD's first key.
+
+    On a host the role wrote the new key into this folder. A pod may ask Ceph for the key, as in
+    Rook.
+    """
+    written = folder / f"keyring.{uuid}"
+    if ADMIN.is_file() and (told := ask(osd_id)):
+        written.touch(mode=0o600)
+        written.write_bytes(told)
+    if written.is_file():
+        shutil.copy2(written, folder / "keyring")
+        os.chown(folder / "keyring", *ceph())
+
+
+def ask(osd_id: str) -> bytes:
+    """Ask Ceph for the OSD's keyring. The result is empty if the mons don't answer."""
+    command = ["ceph", "--name=client.admin", f"--keyring={ADMIN}", "--connect-timeout=15"]
+    command += [f"--mon-host={os.environ.get(MONS, '')}", "auth", "get"]
+    done = subprocess.run([*command, f"osd.{osd_id}"], check=False, stdout=subprocess.PIPE)
+    return b"" if done.returncode else done.stdout
+
+
+def tell(folder: Path) -> None:
+    """Write the digest of the key with which the OSD starts into the pod's status.
+
+    Nobody else can look into the folder. If the digest cannot be written, the OSD starts all the
+    same.
+    """
+    if MONS not in os.environ or not LAST_WORD.exists():
+        return
+    with contextlib.suppress(OSError):
+        found = KEY.search((folder / "keyring").read_bytes())
+        LAST_WORD.write_text(f"sha256:{hashlib.sha256(found[1]).hexdigest()}" if found else "")
+
+
 def ceph() -> tuple[int, int]:
-    """Give the numbers of Ceph's user and group."""
+    """Give the numeric ids of the user ceph and of its group."""
     return pwd.getpwnam("ceph").pw_uid, grp.getgrnam("ceph").gr_gid
 
 
@@ -122,11 +217,14 @@ def main() -> None:
         parser.add_argument(option, required=True)
     parser.add_argument("--hint", default="")
     wanted = parser.parse_args()
-    if on_volumes(wanted.uuid, wanted.fsid):
-        activate(wanted.id, wanted.uuid)
-        return
-    device = find(wanted.uuid, wanted.fsid, wanted.hint)
-    prime(device, Path(f"/var/lib/ceph/osd/ceph-{wanted.id}"))
+    folder = OSDS / f"ceph-{wanted.id}"
+    osd = (wanted.uuid, wanted.fsid)
+    if not on_disk(*osd, wanted.hint) and on_volumes(*osd):
+        activate(wanted.id, wanted.uuid, folder)
+    else:
+        prime(find(*osd, wanted.hint), folder)
+    rekey(folder, wanted.id, wanted.uuid)
+    tell(folder)
 
 
 if __name__ == "__main__":

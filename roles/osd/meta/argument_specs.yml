@@ -3,14 +3,14 @@ argument_specs:
   main:
     short_description: Make OSDs on blank devices and run all OSDs of a host
     description:
-      - Prepares the wanted devices that are blank, refuses all others, runs every OSD of the cluster that
-        is on the host and waits until they are up.
+      - Makes OSDs on the wanted devices that are blank, and refuses all others. Runs all the cluster's OSDs on the
+        host, and waits until they are up.
     options:
       ceph_fsid:
-        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
         type: str
       ceph_mons:
-        description: All mons that the cluster has or is to have. By hand one on each host of the group mons.
+        description: All present and new mons of the cluster. By default there is one on each host of the group mons.
         type: list
         elements: dict
         options:
@@ -19,7 +19,7 @@ argument_specs:
             type: str
             required: true
           host:
-            description: Its inventory host; empty when it is not known.
+            description: Its inventory host. It is empty if that is unknown.
             type: str
             required: true
           address:
@@ -27,22 +27,22 @@ argument_specs:
             type: str
             required: true
           addrs:
-            description: All its addresses in Ceph's own form; by default both messengers with their own ports.
+            description: All its addresses in Ceph's own form. By default it has both protocols with their usual ports.
             type: str
       ceph_admin_host:
-        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
       ceph_public_network:
-        description: The network of mons and clients, for ceph.conf. Unset leaves its line as it is.
+        description: The network of mons and clients, for ceph.conf. By default its line stays as it is.
         type: str
       ceph_cluster_network:
-        description: The network between OSDs, for ceph.conf. Unset leaves its line as it is.
+        description: The network between OSDs, for ceph.conf. By default its line stays as it is.
         type: str
       ceph_allow_loop_devices:
-        description: Whether loop devices may be taken, which is for trials only.
+        description: Whether loop devices may be used. Use this only for tests.
         type: bool
       osd_devices:
-        description: Devices that are to hold an OSD. One that is not blank is refused, never written.
+        description: Devices for OSDs. A device that is not blank is refused and never written.
         type: list
         elements: dict
         default: []
@@ -52,17 +52,18 @@ argument_specs:
             type: str
             required: true
           size:
-            description: Its size in bytes; one of another size is refused, for its name has become another's.
+            description:
+              - Its size in bytes. A device of another size is refused, because its name now belongs to another disk.
             type: int
           device_class:
-            description: Its CRUSH device class, by default what Ceph finds.
+            description: Its CRUSH device class. By default Ceph detects it.
             type: str
           mode:
-            description: The mode of ceph-volume, by default the one that the other options need.
+            description: The mode of ceph-volume. By default the other options decide.
             type: str
             choices: [raw, lvm]
           osds_per_device:
-            description: How many OSDs it is to hold.
+            description: How many OSDs the device should hold.
             type: int
           encrypted:
             description: Whether the OSDs are encrypted with dm-crypt.
@@ -71,83 +72,110 @@ argument_specs:
             description: A device for the DB, by any name or link.
             type: str
           database_size_mb:
-            description: The size of each DB; by default the metadata device is shared evenly.
+            description: The size of each DB. By default the metadata device is shared evenly.
             type: int
           initial_weight:
-            description: The CRUSH weight that a new OSD begins with, by default what Ceph finds.
+            description: The first CRUSH weight of a new OSD. By default Ceph uses its size.
             type: str
           primary_affinity:
-            description: How much the OSD is wanted as primary, from 0 to 1.
+            description: How often Ceph chooses the OSD as primary, from 0 to 1.
             type: str
       osd_look_first:
         description:
-          - Whether to look at the devices before the key that makes OSDs is made.
-          - A planner that lists only devices which it found blank can do without.
+          - Whether to check the devices before the keys for making OSDs are created.
+          - A planner that lists only blank devices does not need this.
         type: bool
         default: true
       osd_record:
-        description: A text to keep with each OSD of the host.
+        description: A text that is stored with each OSD of the host. Later runs compare it to notice changes.
         type: str
         default: ""
       osd_restart_on:
-        description: What OSDs read only when they start. With a record, a change of it needs a restart.
+        description: Other content that OSDs read only when they start. With a record, a change needs a restart.
         type: str
         default: ""
       osd_resources:
         description:
-          - What OSDs may use, by device class; the empty name is for all others.
-          - Each has C(record), C(resources) and C(environment), as the module ceph_systemd_daemon documents them.
+          - Resource limits and records of OSDs, by device class. The empty name stands for all other classes.
+          - Each has C(record), C(resources) and C(environment), as documented for the module ceph_systemd_daemon.
         type: dict
         default: {}
       osd_known_classes:
-        description: Device classes by OSD number, where the cluster is to be believed and not the device.
+        description: Device classes in the cluster, by OSD number. They replace the class of the device.
         type: dict
         default: {}
       osd_crush_location:
         description:
-          - Where the OSDs of the host are in the CRUSH map; empty leaves it to Ceph.
-          - When it is not given, what ceph.conf says stays, and else it is the host in the root default.
+          - The place of the host's OSDs in the CRUSH map, as pairs of C(key=value). If it is empty, Ceph decides.
+          - Any other text is refused, because OSDs would not start with it.
+          - By default ceph.conf stays as it is, and Ceph puts the OSDs into their host in the root C(default).
+        type: str
+      osd_first_place:
+        description:
+          - The place in the CRUSH map for new OSDs that have a first weight. They are added before they start.
+          - By default it is osd_crush_location.
         type: str
       osd_ignored_uuids:
-        description: OSDs on the host that are not to run, such as purged ones whose disk is not wiped yet.
+        description: OSDs on the host that must not run, such as purged ones whose disk was not cleared yet.
         type: list
         elements: str
         default: []
       osd_restarts:
         description:
-          - OSDs of this host, by number, that are to be started again when that is what a changed
-            description needs. Any other one that runs is left as it is.
+          - The numbers of OSDs on this host that may be restarted if a changed description needs it. Other running
+            OSDs are left alone.
+        type: list
+        elements: int
+        default: []
+      osd_rekeyed:
+        description: OSDs of this host whose key was changed in Ceph. They get the new key.
+        type: list
+        elements: dict
+        default: []
+        options:
+          id:
+            description: The OSD's number.
+            type: int
+            required: true
+          restart:
+            description: Whether to restart it if it runs, because it cannot work with the old key.
+            type: bool
+            default: false
+      osd_renewed:
+        description:
+          - OSDs of this host, by number, that are started again though their description is the same,
+            because they read what changed when they start, such as their key.
         type: list
         elements: int
         default: []
       osd_restarts_need_consent:
-        description: Whether Ceph must allow that they are stopped, all of the play together.
+        description: Whether restarts need Ceph's consent to stop all these OSDs of the play together.
         type: bool
         default: true
       osd_class_update:
         description:
-          - Whether OSDs that were there before get the class of their device too, as new ones do.
-          - Data moves where a rule names classes.
+          - Whether existing OSDs get the class of their device too, like new ones.
+          - This moves data if a CRUSH rule uses classes.
         type: bool
         default: false
       osd_refused_is_failure:
-        description: Whether a refused device, or one that could not be prepared, fails the run at its end.
+        description: Whether the run fails at its end if a device was refused or could not be prepared.
         type: bool
         default: true
       osd_up_timeout:
-        description: Seconds to wait until the OSDs are up; 0 does not wait.
+        description: Seconds to wait until the OSDs are up. With 0 the role does not wait.
         type: int
         default: 180
   absent:
-    short_description: Take OSDs away
+    short_description: Remove OSDs
     description:
-      - Stops and disables them and removes what was set up for them. Their disks are not touched.
+      - Stops and disables them, and removes their files. Their disks are not changed.
     options:
       ceph_fsid:
         description: The cluster's fsid. A daemon of another cluster is refused.
         type: str
       osd_removed:
-        description: The OSDs of this host to take away.
+        description: The OSDs of this host to remove.
         type: list
         elements: dict
         default: []
@@ -157,7 +185,7 @@ argument_specs:
             type: str
             required: true
           data:
-            description: Whether its data directory stays, is renamed beside its place, or is deleted.
+            description: Whether its data directory stays, is renamed within its parent folder, or is deleted.
             type: str
             choices: [keep, aside, delete]
             default: keep

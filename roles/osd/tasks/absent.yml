@@ -1,6 +1,6 @@
 ---
-# The OSD's disk is not touched, and Ceph is told nothing: it can start again as it was.
-- name: Take the OSDs of this host away
+# The OSD's disk is not changed, and Ceph still knows the OSD, so it can be started again.
+- name: Remove the OSDs of this host
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     tasks_from: absent

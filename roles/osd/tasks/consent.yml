@@ -1,5 +1,5 @@
 ---
-- name: Ask Ceph whether they may be stopped together
+- name: Ask Ceph whether these OSDs may be stopped together
   ceph_orchestrator.ceph.ceph_osd_ok_to_stop_info:
     fsid: "{{ _osd_fsid }}"
     osds: "{{ _osd_restarts }}"
@@ -7,7 +7,7 @@
   delegate_to: "{{ _osd_admin_host }}"
   run_once: true
 
-- name: Make sure that Ceph allows it
+- name: Make sure that Ceph allows the restart
   ansible.builtin.assert:
     that: _osd_consent.ok or not osd_restarts_need_consent
     fail_msg: "no OSD is restarted: osd.{{ _osd_restarts | join(', osd.') }}: {{ _osd_consent.reason }}"

@@ -1,11 +1,16 @@
 ---
-- name: Look before anything is changed
+- name: Check the devices before anything is changed
   ansible.builtin.import_tasks: preflight.yml
   tags: osd_preflight
 
 - name: Make OSDs on blank devices
   ansible.builtin.import_tasks: prepare.yml
   tags: osd_prepare
+
+- name: Update the keys of OSDs
+  ansible.builtin.import_tasks: keys.yml
+  when: osd_rekeyed | length > 0
+  tags: osd_run
 
 - name: Run the OSDs
   ansible.builtin.import_tasks: run.yml

@@ -1,5 +1,5 @@
 ---
-- name: Read which cluster the admin host belongs to
+- name: Read to which cluster the admin host belongs
   ceph_orchestrator.ceph.ceph_ready_info:
     wait: 0
   register: _osd_cluster
@@ -7,7 +7,7 @@
   run_once: true
   when: ceph_fsid is not defined
 
-- name: Look at the devices
+- name: Check the devices
   ceph_orchestrator.ceph.ceph_osd:
     fsid: "{{ _osd_fsid }}"
     devices: "{{ osd_devices }}"

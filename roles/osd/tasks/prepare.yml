@@ -2,8 +2,8 @@
 - name: Prepare blank devices
   when: _osd_any_blank
   block:
-    # Needs a quorum, and says so when there is none: nothing is prepared without one.
-    - name: Make the keys that make OSDs
+    # This fails without a quorum, before any device is written.
+    - name: Make the keys for making OSDs
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ _osd_fsid }}"
         users: ["{{ _osd_bootstrap }}", "{{ _osd_cleaner }}"]
@@ -24,11 +24,12 @@
       no_log: true
       when: _osd_look.blank | default(['?']) | length > 0 or _osd_look.unfinished | length > 0
   rescue:
-    - name: Say why no OSD was made
+    - name: Report why no OSD was made
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg }}"
   always:
-    - name: Remove the keys that make OSDs
+    # A user that existed before stays, and gets its former caps back.
+    - name: Remove the keys for making OSDs
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ _osd_fsid }}"
         users: "{{ _osd_users | ceph_orchestrator.ceph.absent_users }}"

@@ -1,6 +1,6 @@
 ---
-# A disk whose OSD was purged and that was not wiped still looks like one, even under the same number.
-- name: Look which of the stopped OSDs the cluster has
+# If an OSD was purged but its disk was not cleared, the disk still looks like an OSD, even with the same number.
+- name: Check which stopped OSDs the cluster still has
   ceph_orchestrator.ceph.ceph_ready_info:
     fsid: "{{ _osd_fsid }}"
     osds: "{{ _osd_doubtful | ceph_orchestrator.ceph.booting | ceph_orchestrator.ceph.filled(_osd_wait) }}"
@@ -10,16 +10,16 @@
   delegate_to: "{{ _osd_admin_host }}"
   when: _osd_doubtful | length > 0
 
-# Before they start: an OSD puts itself into the CRUSH map with the weight of its size.
+# This comes before the start, because an OSD adds itself to the CRUSH map with its size as weight.
 - name: Set first weights and primary affinities
   ceph_orchestrator.ceph.ceph_osd_weight:
     fsid: "{{ _osd_fsid }}"
     osds: "{{ _osd_weighted | ceph_orchestrator.ceph.filled(_osd_weight) }}"
-    crush_location: "{{ osd_crush_location | default(_osd_own_location) }}"
+    crush_location: "{{ osd_first_place | default(osd_crush_location | default(_osd_own_location)) }}"
   delegate_to: "{{ _osd_admin_host }}"
   when: _osd_weighted | length > 0 and _osd_fsid | length > 0
 
-# Not earlier: what was looked at before may have changed since.
+# This comes right before the restart, because the cluster's state may change at any time.
 - name: Ask whether OSDs may be restarted
   ansible.builtin.import_tasks: consent.yml
   when: _osd_restarts | length > 0
@@ -31,12 +31,20 @@
   when: _osd_here | length > 0
   vars:
     daemon_conf: "{{ _osd_conf }}"
-    daemon_conf_defaults: "{{ _osd_conf_defaults }}"
     daemon_instances: "{{ _osd_described | ceph_orchestrator.ceph.daemon_descriptions(_osd_description) }}"
     daemon_files:
       - path: "{{ _osd_activate }}"
         content: "{{ lookup('ansible.builtin.file', 'ceph_osd_activate.py', rstrip=false) }}"
         mode: "0755"
+
+- name: Restart OSDs that run with an old key
+  ansible.builtin.import_role:
+    name: ceph_orchestrator.ceph.daemon
+    tasks_from: restart
+    rolespec_validate: false
+  when: _osd_in_vain | length > 0
+  vars:
+    daemon_instances: "{{ _osd_in_vain | ceph_orchestrator.ceph.daemon_descriptions(_osd_description) }}"
 
 - name: Wait for the OSDs
   ceph_orchestrator.ceph.ceph_ready_info:
@@ -64,7 +72,7 @@
   delegate_to: "{{ _osd_admin_host }}"
   when: _osd_other_classes | length > 0 and _osd_fsid | length > 0
 
-- name: Make sure that nothing was left undone
+- name: Make sure that all OSDs were made and are up
   ansible.builtin.assert:
     that: _osd_problems | length == 0
     fail_msg: "{{ _osd_problems | join('; ') }}"

@@ -1,7 +1,7 @@
 ---
 _osd_mon_group: "{{ groups['mons'] | default([]) }}"
 _osd_by_hand: "{{ dict(_osd_mon_group | zip(_osd_mon_group | map('extract', hostvars, 'ansible_host'))) }}"
-# Where their supervisor gave them their addresses, only the cluster itself knows these.
+# If the supervisor gave the mons their addresses, only the cluster knows them.
 _osd_met: "{{ _osd_cluster.mons | default([]) | ceph_orchestrator.ceph.mon_members }}"
 _osd_mons: >-
   {{ (ceph_mons | default(_osd_by_hand)) | ceph_orchestrator.ceph.mon_members
@@ -16,20 +16,18 @@ _osd_conf:
     public_network: "{{ ceph_public_network | default('') }}"
     cluster_network: "{{ ceph_cluster_network | default('') }}"
   osd:
-    crush_location: "{{ osd_crush_location | default('') }}"
+    crush_location: "{{ osd_crush_location | default('') | ceph_orchestrator.ceph.crush_location }}"
+# Ceph's default place. It is not written into ceph.conf: there it would replace settings of the mons, and a hook.
 _osd_own_location: "root=default host={{ inventory_hostname_short }}"
-_osd_conf_defaults:
-  osd:
-    crush_location: "{{ '' if osd_crush_location is defined else _osd_own_location }}"
 
-# Whether any host of the play has, or may have, a device to prepare.
+# Whether any host of the play may have a device to prepare.
 _osd_looks: "{{ ansible_play_hosts | map('extract', hostvars, '_osd_look') }}"
 _osd_blank: "{{ _osd_looks | map(attribute='blank', default=[]) | flatten }}"
 _osd_listed: "{{ ansible_play_hosts | map('extract', hostvars) | map(attribute='osd_devices', default=[]) | flatten }}"
 _osd_unfinished: "{{ _osd_looks | map(attribute='unfinished', default=[]) | flatten }}"
 _osd_any_blank: "{{ ((_osd_blank + _osd_unfinished) if osd_look_first else _osd_listed) | length > 0 }}"
 
-# What is on the host after the preparation, and what was not.
+# The OSDs on the host after the preparation, and OSDs that the cluster does not know.
 _osd_result: "{{ _osd_made if _osd_made.osds is defined else _osd_look }}"
 _osd_doubtful: "{{ _osd_result.osds | rejectattr('new') | rejectattr('running') | list }}"
 _osd_unknown_uuids: >-
@@ -39,13 +37,19 @@ _osd_not_to_run: "{{ osd_ignored_uuids + _osd_unknown_uuids }}"
 _osd_unclassed: "{{ _osd_result.osds | rejectattr('uuid', 'in', _osd_not_to_run) | list }}"
 _osd_here: "{{ _osd_unclassed | ceph_orchestrator.ceph.classed(osd_resources, osd_known_classes) }}"
 
-# Running ones start again only where that was asked for, and have to come up after it.
+# Running OSDs restart only if osd_restarts lists them. They must come up again after that.
 _osd_restarts: >-
   {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='osd_restarts', default=[]) | flatten }}
 _osd_described: >-
   {{ _osd_here | selectattr('id', 'in', osd_restarts) | map('combine', {'restart': true}) | list
      + _osd_here | rejectattr('id', 'in', osd_restarts) | map('combine', {'restart': false}) | list }}
-_osd_restarted: "{{ daemon_kept.daemons | default([]) | selectattr('restarted') | map(attribute='name') }}"
+_osd_new: "{{ daemon_kept.daemons | default([]) | selectattr('restarted') | map(attribute='name') | list }}"
+_osd_renewed: "{{ osd_renewed | map('regex_replace', '^', 'osd.') | difference(_osd_new) }}"
+_osd_in_vain: >-
+  {{ _osd_described | selectattr('running')
+     | selectattr('id', 'in', osd_rekeyed | selectattr('restart') | map(attribute='id')) | list
+     + _osd_described | selectattr('id', 'in', _osd_renewed | map('replace', 'osd.', '') | map('int')) | list }}
+_osd_restarted: "{{ _osd_new + _osd_renewed }}"
 _osd_awaited: "{{ _osd_here | ceph_orchestrator.ceph.booting(_osd_restarted, _osd_consent.booted | default({})) }}"
 _osd_weighted: >-
   {{ _osd_here | selectattr('initial_weight') | list
@@ -63,27 +67,38 @@ _osd_problems: >-
   {{ (['not up: ' ~ _osd_missing | join(', ') ~ '. ' ~ daemon_explained.text | default('')] if _osd_missing else [])
      + ((_osd_result.refused | map(attribute='path') | zip(_osd_result.refused | map(attribute='reason'))
        | map('join', ': ') | list) if osd_refused_is_failure else [])
-     + ([_osd_unknown | join(', ') ~ ': the cluster does not have the OSD (any more); wipe the disk, or name '
+     + ([_osd_unknown | join(', ') ~ ': the cluster does not have this OSD (any more). Clear the disk, or list '
          ~ 'the uuid in osd_ignored_uuids: ' ~ _osd_unknown_uuids | join(', ')] if _osd_unknown_uuids else []) }}
 
-# Enough to make an OSD, and not to take one away: after a failure ceph-volume takes the new OSD's
-# number out of the map and then wipes whatever device of this host bears that number in its label,
-# be it another cluster's. Without the right to do the first it stops before the second.
+# This user may make an OSD but not remove one. After a failure ceph-volume would remove the new OSD's number from
+# the map, and then wipe any device of this host that has this number in its label, even another cluster's. Without
+# the right to remove the number, it stops before it wipes.
+# If the user existed before, it gets its former caps back after the OSDs are made.
 _osd_bootstrap:
   entity: client.bootstrap-osd
+  temporary: true
   caps: {mon: 'allow r, allow command "osd new"'}
 
-# For the module alone: it gives back numbers by the uuid, and Ceph refuses that for any that ever ran.
+# Only the module uses this one. It removes new OSDs by their uuid. Ceph refuses that for any OSD that has ever run.
 _osd_cleaner:
   entity: client.ceph-orchestrator-osd
   caps: {mon: 'allow r, allow command "osd purge-new"'}
 _osd_users: ["{{ _osd_bootstrap.entity }}", "{{ _osd_cleaner.entity }}"]
 
+# OSDs whose key was changed in Ceph. Their caps stay.
+_osd_rekeyed: "{{ _osd_result.osds | selectattr('id', 'in', osd_rekeyed | map(attribute='id')) | list }}"
+_osd_user:
+  entity: osd.{id}
+  caps: {mon: allow profile osd, mgr: allow profile osd, osd: allow *}
+  keep_caps: true
+_osd_keyring: {entity: "osd.{id}", path: "/var/lib/ceph/osd/ceph-{id}/keyring"}
+_osd_kept_keyring: {entity: "osd.{id}", path: "/var/lib/ceph/osd/ceph-{id}/keyring.{uuid}"}
+
 _osd_class: {id: "{id}", device_class: "{device_class}"}
 _osd_weight: {id: "{id}", initial_weight: "{initial_weight}", primary_affinity: "{primary_affinity}"}
 _osd_wait: {id: "{id}", uuid: "{uuid}", joined: "{new}", booted_after: "{booted_after}"}
 
-# One description for all OSDs of a host; `{id}`, `{uuid}` and `{path}` are each OSD's own.
+# One description for all OSDs of a host. `{id}`, `{uuid}` and `{path}` are replaced by each OSD's own values.
 _osd_activate: /usr/local/libexec/ceph-orchestrator/ceph-osd-activate
 _osd_description:
   type: osd
@@ -91,7 +106,15 @@ _osd_description:
   data_dir: /var/lib/ceph/osd/ceph-{id}
   restart: "{restart}"
   restart_on: "{{ osd_restart_on }}"
-  about: {uuid: "{uuid}", path: "{path}", device_class: "{device_class}"}
+  about:
+    uuid: "{uuid}"
+    path: "{path}"
+    mode: "{mode}"
+    metadata_device: "{metadata_device}"
+    wal_device: "{wal_device}"
+    encrypted: "{encrypted}"
+    device_class: "{device_class}"
+    device_type: "{device_type}"
   before_start:
     - argv: ["{{ _osd_activate }}", "--id={id}", "--uuid={uuid}", "--fsid={{ _osd_fsid }}", "--hint={path}"]
       creates: /var/lib/ceph/osd/ceph-{id}/keyring

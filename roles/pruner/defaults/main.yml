@@ -1,6 +1,6 @@
 ---
-# Whether there is a CronJob that prunes.
+# Whether the CronJob exists.
 pruner_state: present
 
-# A text that is kept with it.
+# A text that is stored with it. Later runs compare it to notice changes.
 pruner_record: ""

@@ -1,19 +1,19 @@
 ---
 argument_specs:
   main:
-    short_description: Remove old reports of crashes in Kubernetes
+    short_description: Remove old crash reports in Kubernetes
     description:
-      - Keeps the CronJob that removes reports of crashes which are old enough, or takes it away.
+      - Writes or removes the CronJob that removes old crash reports.
     options:
       ceph_admin_host:
-        description: The inventory host from which the API server is asked, by default the first mon's.
+        description: The inventory host that connects to the API server. By default it is that of the first mon.
         type: str
       pruner_state:
-        description: Whether there is a CronJob that prunes.
+        description: Whether the CronJob exists.
         type: str
         choices: [present, absent]
         default: present
       pruner_record:
-        description: A text that is kept with it.
+        description: A text that is stored with it. Later runs compare it to notice changes.
         type: str
         default: ""

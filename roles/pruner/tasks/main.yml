@@ -1,4 +1,4 @@
 ---
-- name: Prune reports of crashes
+- name: Remove old crash reports
   ansible.builtin.import_tasks: run.yml
   tags: pruner_run

@@ -1,5 +1,5 @@
 ---
-- name: Keep the CronJob, or take it away
+- name: Write or remove the CronJob
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     tasks_from: services

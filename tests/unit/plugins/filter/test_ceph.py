@@ -1,15 +1,16 @@
 import pytest
+from ansible.errors import AnsibleFilterError
 from ansible_collections.ceph_orchestrator.ceph.plugins.filter import ceph
 
 
 @pytest.mark.parametrize(
     ("index", "name"), [(0, "a"), (25, "z"), (26, "aa"), (27, "ab"), (701, "zz"), (702, "aaa")]
 )
-def test_letters_count_as_rook_does(index: int, name: str) -> None:
+def test_names_follow_rooks_letters(index: int, name: str) -> None:
     assert ceph.letter(index) == name
 
 
-def test_hosts_of_a_group_become_mons_with_letters() -> None:
+def test_mons_of_a_mapping_are_named_with_letters() -> None:
     members = ceph.mon_members({"store-1": "192.0.2.1", "store-2": "fd00::2"})
     assert [(mon["id"], mon["host"]) for mon in members] == [("a", "store-1"), ("b", "store-2")]
     assert ceph.mon_host(members) == (
@@ -36,7 +37,7 @@ def test_ceph_s_own_addresses_are_taken_as_they_are() -> None:
     ]
 
 
-def test_a_description_is_filled_at_any_depth_and_keeps_the_instance_s_record() -> None:
+def test_a_description_is_filled_and_keeps_the_daemons_record() -> None:
     description = {"type": "mon", "init": [{"argv": ["x", "--id={id}"]}], "settings": {"{id}": 1}}
     made = ceph.daemon_descriptions([{"id": 0, "record": "r"}, {"id": "b"}], description)
     assert made[0] == {
@@ -49,7 +50,7 @@ def test_a_description_is_filled_at_any_depth_and_keeps_the_instance_s_record() 
     assert made[1]["record"] == ""
 
 
-def test_a_record_of_the_description_is_each_one_s() -> None:
+def test_all_daemons_get_the_record_of_the_description() -> None:
     made = ceph.daemon_descriptions([{"id": 0}], {"type": "osd", "record": "r"})
     assert made[0]["record"] == "r"
 
@@ -60,7 +61,7 @@ def test_a_keyring_without_a_key_yet_has_an_empty_one() -> None:
     assert [keyring["key"] for keyring in with_keys] == ["k", ""]
 
 
-def test_users_that_must_go() -> None:
+def test_users_to_remove() -> None:
     assert ceph.absent_users(["client.x"]) == [{"entity": "client.x", "state": "absent"}]
 
 
@@ -73,14 +74,14 @@ def test_every_filter_is_known_to_ansible() -> None:
 SECRETS = {"dns": {"password": "hunter2", "port": 53, "on": True}}
 
 
-def test_secrets_are_known_by_their_digests() -> None:
+def test_secrets_become_digests() -> None:
     found = ceph.digests(SECRETS)
     assert found["dns"]["password"].startswith("sha256:f52fbd32b2b3b86f")
     assert found["dns"]["on"] == ceph.digests({"x": {"y": "true"}})["x"]["y"]
     assert ceph.digests({}) == {}
 
 
-def test_a_setting_gets_the_value_that_it_names() -> None:
+def test_a_setting_gets_the_value_of_its_secret() -> None:
     named = {"section": "osd", "name": "x", "secret": {"name": "dns", "key": "port"}}
     told = {"section": "osd", "name": "y", "value": "z"}
     assert ceph.with_secrets([named, told], SECRETS) == [
@@ -89,7 +90,7 @@ def test_a_setting_gets_the_value_that_it_names() -> None:
     ]
 
 
-def test_no_secret_is_an_empty_value() -> None:
+def test_without_a_secret_the_value_is_empty() -> None:
     assert ceph.secret_value(None, SECRETS) == ""
     assert ceph.secret_value({"name": "dns", "key": "password"}, SECRETS) == "hunter2"
 
@@ -101,7 +102,7 @@ def test_a_restarted_osd_must_boot_after_its_last_boot() -> None:
     assert [osd["booted_after"] for osd in ceph.booting(osds)] == [-1, -1, -1]
 
 
-def test_an_osd_gets_what_its_class_may_use() -> None:
+def test_an_osd_gets_the_options_of_its_class() -> None:
     classes = {"": {"record": "x"}, "ssd": {"record": "y"}, "nvme": {"record": "z"}}
     osds = [
         {"id": 1, "rotational": True, "device_class": ""},
@@ -114,7 +115,7 @@ def test_an_osd_gets_what_its_class_may_use() -> None:
     assert ceph.classed(osds, {}) == osds
 
 
-def test_what_a_daemon_says_of_itself_goes_before_its_kind() -> None:
+def test_a_daemons_own_values_replace_the_common_ones() -> None:
     own = {"id": 1, "record": "r", "resources": {"cpu_limit": 5}, "environment": {"A": "1"}}
     (found,) = ceph.daemon_descriptions([own], {"type": "osd", "environment": {"B": "2"}})
     assert found == {
@@ -124,3 +125,14 @@ def test_what_a_daemon_says_of_itself_goes_before_its_kind() -> None:
         "resources": {"cpu_limit": 5},
         "environment": {"A": "1"},
     }
+
+
+@pytest.mark.parametrize("place", ["", "host=a", "root=default rack=r1 host=a", "root=b,host=a"])
+def test_a_valid_crush_location_is_unchanged(place: str) -> None:
+    assert ceph.crush_location(place) == place
+
+
+@pytest.mark.parametrize("place", [{"root": "default"}, "{'root': 'default'}", "rack1", "host=", 1])
+def test_a_crush_location_that_ceph_cannot_read_is_refused(place: object) -> None:
+    with pytest.raises(AnsibleFilterError, match="write key=value pairs, such as root=default"):
+        ceph.crush_location(place)

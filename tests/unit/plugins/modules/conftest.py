@@ -1,6 +1,6 @@
-"""Runs a module's main() as Ansible would, with a cluster that answers from a table."""
+"""Runs a module's main() as Ansible does, with a cluster that has prepared answers."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from types import ModuleType
 from typing import Any
@@ -8,8 +8,10 @@ from typing import Any
 import pytest
 from ansible.module_utils import basic
 from ansible.module_utils.testing import patch_module_args
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
 
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
 
@@ -21,7 +23,10 @@ class ModuleExit(Exception):  # noqa: N818 - it carries a result, good or bad
 
 
 class FakeCluster:
-    """Answers commands by their prefix; a list is answered one by one, the last for ever."""
+    """Finds the answer by the command's prefix.
+
+    From a list it gives one after the other, the last forever.
+    """
 
     def __init__(self) -> None:
         self.answers: dict[str, Any] = {"fsid": {"fsid": FSID}}
@@ -38,9 +43,26 @@ class FakeCluster:
             raise answer
         return answer
 
+    def together(self, commands: Sequence[tuple[str, Mapping[str, Any]]]) -> list[Any]:
+        return [self._tried(prefix, given) for prefix, given in commands]
+
+    def _tried(self, prefix: str, given: Mapping[str, Any]) -> Any:
+        try:
+            return self.command(prefix, **given)
+        except CephError as error:
+            return error
+
     def changes(self) -> list[tuple[str, dict[str, Any]]]:
         reads = ("auth get", "config dump", "fsid", "mgr module ls", "mgr stat", "osd tree")
-        more = ("mon dump", "mgr dump", "osd dump", "status", "config-key get", "config-key exists")
+        more = (
+            "mon dump",
+            "mgr dump",
+            "osd dump",
+            "status",
+            "config-key get",
+            "config-key exists",
+            "config get",
+        )
         return [sent for sent in self.sent if sent[0] not in (*reads, *more)]
 
 

@@ -1,10 +1,15 @@
+import base64
 import errno
+import json
 from collections.abc import Callable
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import cephx_keys
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_auth
 
 KEY = "AQAAexamplekeyosd3AAAAAAAAAAAAAAAAAAAA=="
@@ -20,7 +25,7 @@ def known(users: dict[str, dict[str, str]]) -> Callable[..., Any]:
     return get
 
 
-def test_caps_that_drifted_are_replaced_as_a_whole_and_the_key_stays(run, ceph) -> None:
+def test_changed_caps_are_corrected_and_the_key_stays(run, ceph) -> None:
     ceph.answers["auth get"] = known({"osd.3": {"mon": "allow profile osd", "osd": "allow *"}})
     result = run(ceph_auth, users=[{"entity": "osd.3", "caps": WANTED}])
     assert result["changed"]
@@ -36,7 +41,7 @@ def test_the_order_of_caps_does_not_count(run, ceph) -> None:
     assert ceph.changes() == []
 
 
-def test_a_missing_user_is_made_and_its_key_read(run, ceph) -> None:
+def test_a_missing_user_is_created(run, ceph) -> None:
     users: dict[str, dict[str, str]] = {}
     ceph.answers["auth get"] = known(users)
     ceph.answers["auth get-or-create"] = lambda entity, caps: users.update(
@@ -50,20 +55,101 @@ def test_a_missing_user_is_made_and_its_key_read(run, ceph) -> None:
     )
 
 
-def test_a_user_is_removed_once(run, ceph) -> None:
+def test_only_an_existing_user_is_removed(run, ceph) -> None:
     ceph.answers["auth get"] = known({"client.x": {}})
     users = [{"entity": name, "state": "absent"} for name in ("client.x", "client.y")]
     assert run(ceph_auth, users=users)["changed"]
     assert ceph.changes() == [("auth del", {"entity": "client.x"})]
 
 
-def test_a_failure_names_the_user_and_makes_no_other(run, ceph) -> None:
+class ClusterWithUser:
+    """A cluster that already had client.bootstrap-osd, with a key-value store."""
+
+    def __init__(self, ceph: Any) -> None:
+        self.caps: dict[str, str] = {"mon": "allow profile bootstrap-osd"}
+        self.note: Any = None
+        ceph.answers |= {
+            "auth get": lambda entity: [{"entity": entity, "key": KEY, "caps": dict(self.caps)}],
+            "auth caps": self.change,
+            "config-key get": lambda **_key: self.note,
+            "config-key set": self.write,
+        }
+
+    def change(self, entity: str, caps: list[str]) -> None:
+        assert entity == BOOTSTRAP["entity"]
+        assert self.note, "what is changed before it is noted is lost with a power cut"
+        self.caps = dict(zip(caps[::2], caps[1::2], strict=True))
+
+    def write(self, key: str, inbuf: bytes) -> None:
+        self.note = json.loads(inbuf)
+
+
+BOOTSTRAP = {"entity": "client.bootstrap-osd", "caps": {"mon": "allow r"}, "temporary": True}
+
+
+def test_a_user_that_existed_before_gets_its_caps_back(run, ceph) -> None:
+    somebodys = ClusterWithUser(ceph)
+    for _ in range(2):  # the first one was cut off
+        run(ceph_auth, users=[BOOTSTRAP])
+        assert somebodys.caps == {"mon": "allow r"}
+    run(ceph_auth, users=[{"entity": BOOTSTRAP["entity"], "state": "absent"}])
+    assert somebodys.caps == {"mon": "allow profile bootstrap-osd"}
+    assert somebodys.note == {"mutes": [], "secrets": {}, "settings": {}}
+    assert "auth del" not in [prefix for prefix, _ in ceph.sent]
+
+
+def test_keep_caps_keeps_the_present_caps(run, ceph) -> None:
+    ceph.answers["auth get"] = known({"client.crash": {"mon": "allow r"}})
+    result = run(ceph_auth, users=[{"entity": "client.crash", "caps": WANTED, "keep_caps": True}])
+    assert (result["changed"], result["keys"]) == (False, {"client.crash": KEY})
+
+
+def test_a_failure_names_the_user_and_ends_the_work(run, ceph) -> None:
     ceph.answers["auth get"] = known({"osd.3": {}})
     ceph.answers["auth caps"] = CephError(errno.EINVAL, "bad cap")
     result = run(ceph_auth, users=[{"entity": "osd.3", "caps": WANTED}])
     assert result["failed"]
     assert result["msg"] == "osd.3: bad cap"
     assert [prefix for prefix, _ in ceph.changes()] == ["auth caps"]
+
+
+class ClusterWithRecord:
+    """A cluster with a key-value store that refuses the caps of client.bad."""
+
+    def __init__(self, ceph: Any) -> None:
+        self.users: dict[str, dict[str, str]] = {"client.old": {"mon": "allow r"}}
+        self.note: Any = None
+        ceph.answers |= {
+            "auth get": known(self.users),
+            "auth get-or-create": self.change,
+            "auth caps": self.change,
+            "auth del": lambda entity: self.users.pop(entity) and None,
+            "config-key get": lambda **_key: self.note,
+            "config-key set": self.write,
+        }
+
+    def change(self, entity: str, caps: list[str]) -> Any:
+        if entity == "client.bad":
+            return CephError(errno.EINVAL, "bad cap")
+        self.users[entity] = dict(zip(caps[::2], caps[1::2], strict=True))
+        return None
+
+    def write(self, key: str, inbuf: bytes) -> None:
+        self.note = json.loads(inbuf)
+
+
+def test_a_refused_user_is_named_and_the_others_are_made_and_noted(run, ceph) -> None:
+    there = ClusterWithRecord(ceph)
+    names = ("client.bad", "client.new", "client.old")
+    users = [{"entity": name, "caps": {"mon": "allow r"}, "noted": True} for name in names]
+    result = run(ceph_auth, users=users)
+
+    assert (result["failed"], result["msg"]) == (True, "client.bad: bad cap")
+    assert result["keys"] == {"client.new": KEY, "client.old": KEY}
+    assert there.note["clients"] == ["client.new"]  # what was right before is not ours
+
+    run(ceph_auth, users=[{"entity": "client.new", "state": "absent"}])
+    assert "clients" not in there.note
 
 
 def test_check_mode_changes_nothing_and_the_diff_has_no_key(run, ceph) -> None:
@@ -74,7 +160,115 @@ def test_check_mode_changes_nothing_and_the_diff_has_no_key(run, ceph) -> None:
     assert KEY not in str(result["diff"])
 
 
-def test_check_mode_before_there_is_a_cluster(run, ceph, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_check_mode_without_a_cluster(run, ceph, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(cluster, "is_unknown", lambda: True)
     result = run(ceph_auth, check=True, users=[{"entity": "mgr.a"}])
     assert (result["changed"], result["fsid"], ceph.sent) == (True, "", [])
+
+
+def typed(number: int) -> str:
+    return base64.b64encode(bytes([number, 0]) + bytes(26)).decode()
+
+
+AES, AES256K = typed(1), typed(2)
+
+
+@pytest.fixture
+def held(ceph) -> dict[str, str]:
+    """The users' keys in a cluster of Ceph 20.2.4. A new cluster accepts only one type."""
+    users = {"mon.": AES256K, "client.admin": AES256K}
+
+    def get(entity: str) -> Any:
+        if entity not in users:
+            return CephError(errno.ENOENT, f"failed to find {entity} in keyring")
+        return [{"entity": entity, "key": users[entity], "caps": {"mon": "allow r"}}]
+
+    def make(entity: str, caps: list[str], key_type: str = "aes256k") -> None:
+        del caps
+        users[entity] = {"aes": AES, "aes256k": AES256K}[key_type]
+
+    ceph.answers["auth get"] = get
+    ceph.answers["auth get-or-create"] = make
+    ceph.answers["auth ls"] = lambda: {
+        "auth_dump": [{"entity": one, "key": key} for one, key in users.items() if one != "mon."]
+    }
+    ceph.answers["quorum_status"] = accepting("aes256k")
+    return users
+
+
+def accepting(*names: str) -> dict[str, Any]:
+    cipher = {"name": "aes256k", "value": 2}
+    listed = [{"name": one} for one in names]
+    own = {"auth_service_cipher": cipher, "auth_preferred_cipher": cipher}
+    return {"monmap": {"auth_allowed_ciphers": listed, **own} if names else {}}
+
+
+CSI = {"entity": "client.csi-rbd-node", "caps": {"mon": "allow r"}, "generations": True}
+
+
+def writes(ceph) -> list[tuple[str, dict[str, Any]]]:
+    return [one for one in ceph.changes() if one[0] not in ("auth ls", "quorum_status")]
+
+
+def test_the_mons_accept_a_type_before_a_key_of_it_is_made(run, ceph, held) -> None:
+    user = {**CSI, "key_type": "aes"}
+    found = run(ceph_auth, users=[user], ciphers=["aes", "aes256k"])
+
+    assert found["keys"] == {"client.csi-rbd-node": AES}
+    made = {"entity": "client.csi-rbd-node", "caps": ["mon", "allow r"], "key_type": "aes"}
+    assert writes(ceph) == [
+        ("mon set", {"name": "auth_allowed_ciphers", "value": "aes,aes256k"}),
+        ("auth get-or-create", made),
+    ]
+
+
+def test_a_key_is_requested_again_if_the_mon_is_not_ready(run, ceph, held, monkeypatch):
+    monkeypatch.setattr(cephx_keys, "_PAUSE", 0.0)
+    text = 'creating key with insecure key type ("aes") not allowed'
+    make = ceph.answers["auth get-or-create"]
+    refusals = [CephError(errno.EINVAL, text)] * 2
+    ceph.answers["auth get-or-create"] = lambda **given: (
+        refusals.pop() if refusals else make(**given)
+    )
+
+    found = run(ceph_auth, users=[{**CSI, "key_type": "aes"}], ciphers=["aes", "aes256k"])
+
+    assert found["keys"] == {"client.csi-rbd-node": AES}
+
+
+@pytest.mark.parametrize(
+    ("there", "renewed", "name"),
+    [
+        ({"client.csi-rbd-node": AES256K}, True, "client.csi-rbd-node.1"),
+        ({"client.csi-rbd-node.9": AES, "client.csi-rbd-node.10": AES256K}, True, ".11"),
+        ({"client.csi-rbd-node": AES256K}, False, "client.csi-rbd-node"),
+        ({"client.csi-rbd-node": AES256K, "client.csi-rbd-node.1": AES}, True, ".1"),
+        ({"client.csi-rbd-node-2": AES256K}, True, "client.csi-rbd-node"),
+    ],
+    ids=["next", "by-number", "as-it-is", "rooks", "another-user"],
+)
+def test_a_key_of_another_type_belongs_to_a_new_user(run, held, there, renewed, name) -> None:
+    held |= there
+    user = {**CSI, "key_type": "aes", "renewed": renewed}
+
+    (found,) = run(ceph_auth, users=[user], ciphers=["aes", "aes256k"])["keys"]
+
+    assert found.endswith(name)
+    assert there.items() <= held.items()
+
+
+def test_types_in_use_stay_accepted(run, ceph, held) -> None:
+    ceph.answers["quorum_status"] = accepting("aes", "aes256k")
+    assert not run(ceph_auth, users=[], ciphers=["aes"])["changed"]  # the admin would be locked out
+    held["client.old"] = AES
+    assert not run(ceph_auth, users=[], ciphers=["aes256k"])["changed"]
+    del held["client.old"]
+    assert run(ceph_auth, users=[], ciphers=["aes256k"])["changed"]
+    assert writes(ceph) == [("mon set", {"name": "auth_allowed_ciphers", "value": "aes256k"})]
+
+
+def test_an_older_ceph_gets_no_types(run, ceph, held) -> None:
+    ceph.answers["quorum_status"] = accepting()
+    run(ceph_auth, users=[{**CSI, "key_type": "aes", "renewed": True}], ciphers=["aes"])
+    made = {"entity": "client.csi-rbd-node", "caps": ["mon", "allow r"]}
+    assert writes(ceph) == [("auth get-or-create", made)]

@@ -1,6 +1,8 @@
 import errno
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_config
 
 DUMP = [
@@ -15,7 +17,7 @@ def settings(*entries: tuple[str, str, object]) -> list[dict[str, object]]:
     return [{"section": section, "name": name, "value": value} for section, name, value in entries]
 
 
-def test_equal_settings_in_other_words_change_nothing(run, ceph) -> None:
+def test_equal_values_in_another_form_change_nothing(run, ceph) -> None:
     ceph.answers["config dump"] = DUMP
     wanted = settings(
         ("global", "mon_cluster_log_file", ""),
@@ -27,7 +29,7 @@ def test_equal_settings_in_other_words_change_nothing(run, ceph) -> None:
     assert ceph.changes() == []
 
 
-def test_what_differs_is_set_and_what_must_go_is_removed(run, ceph) -> None:
+def test_settings_are_made_and_removed(run, ceph) -> None:
     ceph.answers["config dump"] = DUMP
     wanted = [
         *settings(("mon", "mon_allow_pool_delete", False), ("global", "log_to_file", "")),
@@ -44,21 +46,21 @@ def test_what_differs_is_set_and_what_must_go_is_removed(run, ceph) -> None:
     assert result["set"][1] == {"section": "global", "name": "log_to_file", "value": ""}
 
 
-def test_the_last_of_two_counts(run, ceph) -> None:
+def test_the_last_of_two_equal_settings_counts(run, ceph) -> None:
     ceph.answers["config dump"] = DUMP
     wanted = settings(("mon", "x", "1"), ("mon", "x", "2"))
     run(ceph_config, settings=wanted)
     assert ceph.changes() == [("config set", {"who": "mon", "name": "x", "value": "2"})]
 
 
-def test_check_mode_shows_and_does_nothing(run, ceph) -> None:
+def test_check_mode_only_shows_the_changes(run, ceph) -> None:
     ceph.answers["config dump"] = DUMP
     result = run(ceph_config, check=True, settings=settings(("mon", "x", "1")))
     assert result["diff"] == {"before": {}, "after": {"mon x": "1"}}
     assert ceph.changes() == []
 
 
-def test_nothing_wanted_asks_nothing(run, ceph) -> None:
+def test_nothing_is_asked_without_settings(run, ceph) -> None:
     assert run(ceph_config, settings=[])["changed"] is False
     assert ceph.sent == []
 
@@ -70,6 +72,6 @@ def test_a_refused_setting_is_named(run, ceph) -> None:
     assert result["msg"] == "x of mon: unrecognized config option 'x'"
 
 
-def test_a_value_must_be_given(run, ceph) -> None:
+def test_a_value_is_required(run, ceph) -> None:
     assert run(ceph_config, settings=[{"section": "mon", "name": "x"}])["failed"]
     assert ceph.sent == []

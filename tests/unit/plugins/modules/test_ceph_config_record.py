@@ -1,18 +1,20 @@
-"""What the module writes down in the cluster of what it sets there."""
+"""The record of our settings that the module stores in the cluster."""
 
 import errno
 import json
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import owned
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_config
 
 MARKER = "hunter2-4711"
 
 
 class Store:
-    """A configuration database and a key-value store that remember."""
+    """A configuration database and a key-value store."""
 
     def __init__(self, ceph, values=None, record=None) -> None:
         self.ceph = ceph
@@ -53,7 +55,7 @@ def wanted(name, value, **more):
     return {"section": "osd", "name": name, "value": value, **more}
 
 
-def test_what_is_set_is_recorded_before_it_is_set(run, ceph) -> None:
+def test_a_setting_is_recorded_before_it_is_made(run, ceph) -> None:
     store = Store(ceph)
     result = run(ceph_config, record=True, settings=[wanted("osd_memory_target", "4Gi")])
     assert result["changed"]
@@ -61,7 +63,7 @@ def test_what_is_set_is_recorded_before_it_is_set(run, ceph) -> None:
     assert store.record["settings"] == {"osd": {"osd_memory_target": "4Gi"}}
 
 
-def test_what_others_had_set_alike_does_not_become_ours(run, ceph) -> None:
+def test_an_equal_setting_of_others_does_not_become_ours(run, ceph) -> None:
     store = Store(ceph, {("osd", "x"): "1"})
     assert run(ceph_config, record=True, settings=[wanted("x", "1")])["changed"] is False
     assert (store.told, store.record) == ([], None)
@@ -73,7 +75,7 @@ def test_a_default_of_a_new_cluster_is_not_ours(run, ceph) -> None:
     assert (store.told, store.record) == (["set x"], None)
 
 
-def test_what_is_removed_leaves_the_record_last(run, ceph) -> None:
+def test_a_setting_is_removed_before_its_record(run, ceph) -> None:
     record = {"settings": {"osd": {"x": "1", "y": "2"}}, "secrets": {}, "mutes": ["OSD_DOWN"]}
     store = Store(ceph, {("osd", "x"): "1"}, record)
     gone = {"section": "osd", "name": "x", "state": "absent"}
@@ -82,7 +84,24 @@ def test_what_is_removed_leaves_the_record_last(run, ceph) -> None:
     assert store.record == {**record, "settings": {"osd": {"y": "2"}}}
 
 
-def test_what_is_released_stays_as_it_is(run, ceph) -> None:
+def test_the_former_value_is_recorded_until_it_is_restored(run, ceph) -> None:
+    store = Store(ceph, {("osd", "x"): "8443"})
+    for value in ("7000", "7001"):
+        run(ceph_config, record=True, settings=[wanted("x", value)])
+        assert store.record["settings"] == {"osd": {"x": value}}
+        assert store.record["replaced"] == {"osd": {"x": "8443"}}
+    run(ceph_config, record=True, settings=[wanted("x", "8443", owned=False)])
+    assert store.values == {("osd", "x"): "8443"}
+    assert store.record == {"mutes": [], "secrets": {}, "settings": {}}
+
+
+def test_a_former_secret_is_not_recorded(run, ceph) -> None:
+    store = Store(ceph, {("osd", "x_password"): MARKER})
+    run(ceph_config, record=True, settings=[wanted("x_password", "new")])
+    assert MARKER not in json.dumps(store.record)
+
+
+def test_a_released_setting_stays(run, ceph) -> None:
     store = Store(ceph, {("osd", "x"): "9"}, {"settings": {"osd": {"x": "1"}}})
     left = {"section": "osd", "name": "x", "state": "released"}
     assert run(ceph_config, record=True, settings=[left])["changed"]
@@ -90,7 +109,7 @@ def test_what_is_released_stays_as_it_is(run, ceph) -> None:
     assert store.record["settings"] == {}
 
 
-def test_a_secret_is_nowhere_but_in_the_cluster(run, ceph) -> None:
+def test_a_secret_is_only_in_the_cluster(run, ceph) -> None:
     store = Store(ceph)
     result = run(ceph_config, record=True, settings=[wanted("x", MARKER, secret=True)])
     assert store.values == {("osd", "x"): MARKER}
@@ -116,7 +135,7 @@ SMTP = "mgr/alerts/smtp_password"
     ],
     ids=["goes", "becomes plain", "by its name", "was plain", "was of others"],
 )
-def test_c55_a_secret_that_was_there_is_not_shown(run, ceph, check, case) -> None:
+def test_a_former_secret_is_not_shown(run, ceph, check, case) -> None:
     name, record, wish = case
     store = Store(ceph, {("osd", name): MARKER}, record)
     setting = {"section": "osd", "name": name, **wish}
@@ -127,7 +146,7 @@ def test_c55_a_secret_that_was_there_is_not_shown(run, ceph, check, case) -> Non
     assert check or store.values.get(("osd", name)) == wish.get("value")
 
 
-def test_a_secret_is_recorded_as_the_cluster_writes_it(run, ceph) -> None:
+def test_the_record_has_the_digest_of_the_stored_secret(run, ceph) -> None:
     store = Store(ceph)
     run(ceph_config, record=True, settings=[wanted("x", "4Gi", secret=True)])
     kept = {"given": owned.digest("4Gi"), "stored": owned.digest("4294967296")}
@@ -145,7 +164,7 @@ def test_a_refused_secret_is_not_in_the_message(run, ceph) -> None:
 
 
 def failing(store, number=errno.EINVAL, text="unrecognized config option 'x'"):
-    """Ceph, which sets everything but x."""
+    """A cluster that accepts every setting except x."""
 
     def set_all_but_x(who, name, value):
         if name == "x":
@@ -156,7 +175,7 @@ def failing(store, number=errno.EINVAL, text="unrecognized config option 'x'"):
     return store
 
 
-def test_one_refused_setting_keeps_no_other_from_being_set(run, ceph) -> None:
+def test_a_refused_setting_does_not_stop_the_others(run, ceph) -> None:
     store = failing(Store(ceph))
     result = run(ceph_config, record=True, settings=[wanted("x", "1"), wanted("y", "2")])
     assert result["msg"] == "x of osd: unrecognized config option 'x'"
@@ -164,7 +183,7 @@ def test_one_refused_setting_keeps_no_other_from_being_set(run, ceph) -> None:
 
 
 @pytest.mark.parametrize("secret", [False, True])
-def test_what_was_refused_is_not_ours(run, ceph, secret) -> None:
+def test_a_refused_setting_is_not_ours(run, ceph, secret) -> None:
     store = failing(Store(ceph))
     refused = wanted("x", "1", secret=secret)
     run(ceph_config, record=True, settings=[refused, wanted("y", "2")])
@@ -173,14 +192,14 @@ def test_what_was_refused_is_not_ours(run, ceph, secret) -> None:
 
 
 @pytest.mark.parametrize("secret", [False, True])
-def test_a_value_that_somebody_has_set_does_not_become_ours_by_a_refusal(run, ceph, secret) -> None:
+def test_after_a_refusal_a_value_of_others_is_still_theirs(run, ceph, secret) -> None:
     store = failing(Store(ceph, {("osd", "x"): "7"}))
     run(ceph_config, record=True, settings=[wanted("x", "1", secret=secret)])
     assert store.record == {"mutes": [], "secrets": {}, "settings": {}}
 
 
 @pytest.mark.parametrize("kind", ["settings", "secrets"])
-def test_a_value_of_ours_that_a_refusal_leaves_stays_ours(run, ceph, kind) -> None:
+def test_after_a_refusal_our_former_value_is_still_ours(run, ceph, kind) -> None:
     digest = owned.digest("7")
     kept = "7" if kind == "settings" else {"given": digest, "stored": digest}
     record = {"mutes": [], "secrets": {}, "settings": {}, kind: {"osd": {"x": kept}}}
@@ -190,19 +209,19 @@ def test_a_value_of_ours_that_a_refusal_leaves_stays_ours(run, ceph, kind) -> No
     assert store.record == record
 
 
-def test_a_claim_of_a_run_that_was_cut_off_goes_with_the_refusal(run, ceph) -> None:
+def test_a_refusal_also_removes_the_record_of_an_interrupted_run(run, ceph) -> None:
     store = failing(Store(ceph, {}, {"settings": {"osd": {"x": "1"}}}))
     run(ceph_config, record=True, settings=[wanted("x", "1")])
     assert store.record["settings"] == {}
 
 
-def test_what_may_have_been_set_stays_claimed(run, ceph) -> None:
+def test_a_setting_that_may_have_been_made_stays_recorded(run, ceph) -> None:
     store = failing(Store(ceph), errno.ETIMEDOUT, "the cluster did not answer in time")
     run(ceph_config, record=True, settings=[wanted("x", "1")])
     assert store.record["settings"] == {"osd": {"x": "1"}}
 
 
-def test_an_option_of_a_module_is_forced_before_a_mgr_told_of_it(run, ceph) -> None:
+def test_an_unknown_option_of_a_mgr_module_is_forced(run, ceph) -> None:
     store = Store(ceph)
     name = "mgr/dashboard/ssl"
 
@@ -224,5 +243,5 @@ def test_check_mode_writes_no_record(run, ceph) -> None:
 
 
 @pytest.mark.parametrize("damaged", ["text", [], {"settings": [1], "mutes": 3, "secrets": "x"}])
-def test_a_damaged_record_counts_as_none(damaged) -> None:
+def test_a_damaged_record_counts_as_empty(damaged) -> None:
     assert owned.Owned(damaged).document() == {"mutes": [], "secrets": {}, "settings": {}}

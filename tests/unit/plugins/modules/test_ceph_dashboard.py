@@ -1,10 +1,12 @@
-"""CASES C33: the commands of a dashboard that was just turned on are not known for a while."""
+"""Setting up the dashboard. Right after it is turned on, its commands are unknown for a while."""
 
 import errno
 import json
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_dashboard
 
 from tests.unit.plugins.modules.conftest import Answer
@@ -19,7 +21,7 @@ MARKER = "hunter2-4711"
 
 @pytest.fixture
 def dashboard(ceph):
-    """A dashboard with what its argument says; gives the commands that were sent."""
+    """Make a dashboard in the given state, and give the commands that were sent to it."""
 
     def make(*, certificate=False, users=(), password=""):
         login = {"username": "admin", "password": password} if password else ABSENT
@@ -47,21 +49,21 @@ def password(ceph, prefix):
 
 
 @pytest.mark.parametrize("first", [UNKNOWN, SILENT], ids=["unknown", "hanging"])
-def test_c33_a_command_that_is_not_known_yet_is_given_again(run, ceph, dashboard, first) -> None:
+def test_an_unknown_command_is_repeated(run, ceph, dashboard, first) -> None:
     dashboard(users=["admin"])
     ceph.answers[CERTIFICATE] = [Answer(first), Answer(first), Answer("")]
     assert run(ceph_dashboard, pause=0)["changes"] == ["certificate"]
     assert told(ceph) == [CERTIFICATE] * 3
 
 
-def test_c33_another_refusal_is_final_and_told(run, ceph, dashboard) -> None:
+def test_another_error_is_final(run, ceph, dashboard) -> None:
     dashboard(users=["admin"])
     ceph.answers[CERTIFICATE] = CephError(errno.EACCES, "access denied")
     assert run(ceph_dashboard, pause=0)["msg"] == "access denied"
     assert told(ceph) == [CERTIFICATE]
 
 
-def test_c33_it_is_not_tried_for_ever(run, ceph, dashboard) -> None:
+def test_the_number_of_attempts_is_limited(run, ceph, dashboard) -> None:
     dashboard(users=["admin"])
     ceph.answers[CERTIFICATE] = UNKNOWN
     result = run(ceph_dashboard, pause=0, attempts=5)
@@ -69,7 +71,7 @@ def test_c33_it_is_not_tried_for_ever(run, ceph, dashboard) -> None:
     assert told(ceph) == [CERTIFICATE] * 5
 
 
-def test_c33_an_existing_certificate_is_never_replaced(run, ceph, dashboard) -> None:
+def test_an_existing_certificate_is_never_replaced(run, ceph, dashboard) -> None:
     dashboard(certificate=True, users=["admin"])
     assert run(ceph_dashboard)["changed"] is False
     assert told(ceph) == []
@@ -81,7 +83,7 @@ def test_without_ssl_no_certificate_is_made(run, ceph, dashboard) -> None:
     assert told(ceph) == []
 
 
-def test_a_made_up_password_is_stored_before_the_user_has_it(run, ceph, dashboard) -> None:
+def test_a_random_password_is_stored_before_the_user_gets_it(run, ceph, dashboard) -> None:
     dashboard(certificate=True)
     result = run(ceph_dashboard)
     assert told(ceph) == ["config-key set", CREATE]
@@ -94,20 +96,20 @@ def test_a_made_up_password_is_stored_before_the_user_has_it(run, ceph, dashboar
     assert made_up not in json.dumps(result)
 
 
-def test_a_user_that_was_not_made_after_all_gets_the_stored_password(run, ceph, dashboard) -> None:
+def test_after_a_failure_the_new_user_gets_the_stored_password(run, ceph, dashboard) -> None:
     dashboard(certificate=True, password=MARKER)
     run(ceph_dashboard)
     assert password(ceph, CREATE) == MARKER
 
 
-def test_a_given_password_is_stored_once_the_user_has_it(run, ceph, dashboard) -> None:
+def test_a_given_password_is_stored_after_the_user_got_it(run, ceph, dashboard) -> None:
     dashboard(certificate=True)
     run(ceph_dashboard, password=MARKER)
     assert told(ceph) == [CREATE, "config-key set"]
     assert password(ceph, CREATE) == MARKER
 
 
-def test_another_password_is_set_and_the_same_is_not(run, ceph, dashboard) -> None:
+def test_only_a_different_password_is_set(run, ceph, dashboard) -> None:
     dashboard(certificate=True, users=["admin"], password=f"{MARKER}-old")
     assert run(ceph_dashboard, password=MARKER)["changes"] == ["password"]
     assert told(ceph) == [CHANGE, "config-key set"]
@@ -115,12 +117,12 @@ def test_another_password_is_set_and_the_same_is_not(run, ceph, dashboard) -> No
     assert run(ceph_dashboard, password=MARKER)["changed"] is False
 
 
-def test_an_admin_of_others_keeps_the_password(run, ceph, dashboard) -> None:
+def test_an_existing_admin_keeps_the_password(run, ceph, dashboard) -> None:
     dashboard(certificate=True, users=["admin"])
     assert run(ceph_dashboard)["changed"] is False
 
 
-def test_a_password_is_in_no_command_and_no_message(run, ceph, dashboard) -> None:
+def test_commands_and_messages_do_not_show_the_password(run, ceph, dashboard) -> None:
     dashboard(certificate=True)
     ceph.answers[CREATE] = CephError(errno.EPERM, f"'{MARKER}' will not do")
     result = run(ceph_dashboard, password=MARKER)

@@ -1,7 +1,9 @@
 import errno
 import json
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_health_mute
 
 
@@ -25,18 +27,18 @@ def test_a_mute_is_sticky_and_recorded_before_it_is_made(run, ceph) -> None:
     assert told(ceph) == [["OSD_DOWN"], ("health mute", {"code": "OSD_DOWN", "sticky": True})]
 
 
-def test_what_others_muted_for_good_stays_theirs(run, ceph) -> None:
+def test_a_permanent_mute_of_others_stays_theirs(run, ceph) -> None:
     muted(ceph, "OSD_DOWN")
     assert run(ceph_health_mute, muted=["OSD_DOWN"])["changed"] is False
     assert told(ceph) == []
 
 
-def test_a_mute_that_would_end_by_itself_is_made_to_stay(run, ceph) -> None:
+def test_a_temporary_mute_becomes_permanent(run, ceph) -> None:
     muted(ceph, "OSD_DOWN", sticky=False)
     assert run(ceph_health_mute, muted=["OSD_DOWN"])["muted"] == ["OSD_DOWN"]
 
 
-def test_an_unmuted_one_leaves_the_record(run, ceph) -> None:
+def test_an_unmuted_code_is_removed_from_the_record(run, ceph) -> None:
     muted(ceph, "OSD_DOWN", "OSDMAP_FLAGS", record={"mutes": ["OSD_DOWN", "SLOW_OPS"]})
     result = run(ceph_health_mute, unmuted=["OSD_DOWN", "SLOW_OPS"])
     assert result["unmuted"] == ["OSD_DOWN"]
@@ -56,13 +58,13 @@ def test_check_mode(run, ceph) -> None:
     assert ceph.changes() == []
 
 
-def test_a_refusal_is_told(run, ceph) -> None:
+def test_a_refusal_is_reported(run, ceph) -> None:
     muted(ceph)
     ceph.answers["health mute"] = CephError(errno.EACCES, "access denied")
     assert run(ceph_health_mute, muted=["OSD_DOWN"])["msg"] == "access denied"
 
 
-def test_a_refused_mute_is_not_ours_and_those_that_were_made_are(run, ceph) -> None:
+def test_only_mutes_that_were_made_are_ours(run, ceph) -> None:
     made = []
 
     def mute(code, sticky):
@@ -78,7 +80,7 @@ def test_a_refused_mute_is_not_ours_and_those_that_were_made_are(run, ceph) -> N
     assert records == [["OSDMAP_FLAGS", "OSD_DOWN", "SLOW_OPS"], ["OSDMAP_FLAGS", "OSD_DOWN"]]
 
 
-def test_a_mute_that_may_have_been_made_stays_claimed(run, ceph) -> None:
+def test_a_mute_that_may_have_been_made_stays_recorded(run, ceph) -> None:
     muted(ceph)
     ceph.answers["health mute"] = CephError(errno.ETIMEDOUT, "no answer")
     run(ceph_health_mute, muted=["OSD_DOWN"])

@@ -1,15 +1,18 @@
-"""One cluster's files leave a host; another's, and data that was not asked for, stay."""
+"""Removing one cluster's files from a host. Other clusters' files stay."""
 
+import json
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    cluster,
-    daemons,
-    mon_store,
-    our_files,
-    prepare_records,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import found_daemons
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import (
+    client_keyrings,
+    file_paths,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_records
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_host_files
 
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
@@ -40,12 +43,13 @@ def root(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     (tmp_path / "records" / "prepare").mkdir(parents=True)
     monkeypatch.setattr(cluster, "CONF", str(tmp_path / "etc" / "ceph.conf"))
     keyrings = (str(tmp_path / "etc" / "admin.keyring"), str(tmp_path / "etc" / "mon.keyring"))
-    monkeypatch.setattr(our_files, "KEYRINGS", keyrings)
-    monkeypatch.setattr(our_files, "TOOLS", (str(tmp_path / "tools"),))
-    monkeypatch.setattr(our_files, "CRASHES", tmp_path / "crash")
-    monkeypatch.setattr(our_files, "RECORDS", str(tmp_path / "records"))
+    monkeypatch.setattr(file_paths, "KEYRINGS", keyrings)
+    monkeypatch.setattr(client_keyrings, "RECORD", tmp_path / "records" / "keyrings.json")
+    monkeypatch.setattr(file_paths, "TOOLS", (str(tmp_path / "tools"),))
+    monkeypatch.setattr(file_paths, "CRASHES", tmp_path / "crash")
+    monkeypatch.setattr(file_paths, "RECORDS", str(tmp_path / "records"))
     monkeypatch.setattr(prepare_records, "FOLDER", tmp_path / "records" / "prepare")
-    monkeypatch.setattr(daemons, "DATA", tmp_path / "data")
+    monkeypatch.setattr(found_daemons, "DATA", tmp_path / "data")
     monkeypatch.setattr(ceph_host_files, "_SYSTEMD", tmp_path / "systemd")
     store = mon_store.MonStore("a", "", fsid=FSID)
     monkeypatch.setattr(mon_store, "observe", lambda: [store])
@@ -56,7 +60,7 @@ def left(root: Path) -> list[str]:
     return sorted(str(path.relative_to(root)) for path in root.rglob("*") if path.is_file())
 
 
-def test_configuration_goes_and_data_and_keys_stay(run, root) -> None:
+def test_only_the_configuration_is_removed_by_default(run, root) -> None:
     result = run(ceph_host_files, fsid=FSID, daemons=DAEMONS)
     assert result["changed"]
     assert left(root) == [
@@ -74,7 +78,7 @@ def test_configuration_goes_and_data_and_keys_stay(run, root) -> None:
     assert not run(ceph_host_files, fsid=FSID)["changed"]
 
 
-def test_data_and_keys_go_when_told_and_anothers_stay(run, root) -> None:
+def test_data_and_keys_are_removed_on_request(run, root) -> None:
     result = run(ceph_host_files, fsid=FSID, data=True, daemons=DAEMONS)
     assert result["removed"][-1] == str(root / "etc" / "ceph.conf")
     assert left(root) == [
@@ -84,7 +88,17 @@ def test_data_and_keys_go_when_told_and_anothers_stay(run, root) -> None:
     assert (root / "crash" / "posted").is_dir()
 
 
-def test_keys_and_crashes_beside_another_clusters_data_stay_where_no_conf_tells(run, root) -> None:
+def test_keyrings_of_applications_go_with_the_keys_unless_they_have_others_too(run, root) -> None:
+    one, two = root / "etc" / "one.keyring", root / "etc" / "two.keyring"
+    one.write_text("[client.a]\nkey = k\n")
+    two.write_text("[client.a]\nkey = k\n[client.b]\nkey = k\n")
+    client_keyrings.RECORD.write_text(json.dumps([str(one), str(two)]))
+    run(ceph_host_files, fsid=FSID, data=True, daemons=DAEMONS)
+    assert (one.exists(), two.exists()) == (False, True)
+    assert not (root / "records").exists()
+
+
+def test_without_conf_keys_and_crashes_stay_beside_data_of_another_cluster(run, root) -> None:
     (root / "etc" / "ceph.conf").unlink()
     run(ceph_host_files, fsid=FSID, data=True, daemons=DAEMONS)
     kept = {"etc/admin.keyring", "crash/2030-01-02T03:04:05_x/meta", "data/osd/ceph-7/ceph_fsid"}
@@ -106,12 +120,30 @@ def test_keys_and_conf_of_another_cluster_stay(run, root) -> None:
     assert result["kept"] == [f"{conf} of the cluster {OTHER}"]
 
 
-def test_data_of_another_cluster_is_refused_before_anything_goes(run, root) -> None:
+def test_data_of_another_cluster_is_refused_before_anything_is_removed(run, root) -> None:
     before = left(root)
     result = run(ceph_host_files, fsid=FSID, data=True, daemons=[{"type": "osd", "id": "7"}])
     assert result["failed"]
     assert OTHER in result["msg"]
     assert left(root) == before
+
+
+def test_a_conf_of_others_stays_after_several_runs(run, root, record) -> None:
+    conf = root / "etc" / "ceph.conf"
+    theirs = f"[global]\nfsid = {FSID}\nmon_host = v2:192.0.2.1:3300\n"
+    conf.write_text(theirs)
+    record.write_text("{}")
+    for _ in range(2):
+        run(ceph_host_files, fsid=FSID)
+        assert conf.read_text() == theirs
+
+
+def test_the_record_of_our_lines_is_removed_with_the_last_one(run, root, record) -> None:
+    conf = str(root / "etc" / "ceph.conf")
+    managed_file.write(managed_file.conf_file(conf, {"osd": {"crush_location": "host=a"}}))
+    assert record.exists()
+    run(ceph_host_files, fsid=FSID)
+    assert (Path(conf).exists(), record.exists()) == (False, False)
 
 
 def test_a_tool_stays_while_a_daemon_uses_it(run, root) -> None:
@@ -122,7 +154,7 @@ def test_a_tool_stays_while_a_daemon_uses_it(run, root) -> None:
     assert "tools/activate" in left(root)
 
 
-def test_what_a_cut_preparation_wrote_down_stays_with_the_data(run, root) -> None:
+def test_records_of_interrupted_preparations_stay_with_the_data(run, root) -> None:
     prepare_records.write("/dev/disk/by-id/x", "/dev/sdb", 1, FSID, "raw")
     run(ceph_host_files, fsid=FSID)
     assert len(prepare_records.all_records()) == 1

@@ -4,14 +4,13 @@ from typing import Any, Self
 
 import pytest
 import yaml
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    ceph_client,
-    ceph_install,
-    cluster_view,
-    daemons,
-    devices,
-    monmap,
-)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster_view
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import found_daemons
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import devices
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import ceph_install
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_host_info
 
 KEY = "AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA=="
@@ -19,7 +18,7 @@ MEMBER = monmap.Member(name="a", rank=0, addrs=("v2:10.1.2.3:3300/0",))
 LOST = monmap.MonView(fsid="f", epoch=1, state="probing", members=())
 LEADER = monmap.MonView(fsid="f", epoch=1, state="leader", quorum=(0,), members=(MEMBER,))
 PEON = monmap.MonView(fsid="f", epoch=1, state="peon", quorum=(0,), members=(MEMBER,))
-MON = daemons.Mon(
+MON = found_daemons.Mon(
     type="mon",
     id="a",
     data=True,
@@ -40,21 +39,21 @@ DISK = devices.Device(
 
 @pytest.fixture
 def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, monmap.MonView]:
-    """A host with one mon and one disk; every file that could hold a key holds one."""
+    """A host with one mon and one disk. Every file that could have a key has one."""
     views: dict[str, monmap.MonView] = {}
     conf, admin = tmp_path / "ceph.conf", tmp_path / "admin.keyring"
     conf.write_text(f"[global]\nfsid = f\nmon_host = 10.1.2.3\nkey = {KEY}\n")
     admin.write_text(f"[client.admin]\nkey = {KEY}\n")
     monkeypatch.setattr(ceph_install, "CONF", conf)
     monkeypatch.setattr(ceph_install, "ADMIN_KEYRING", admin)
-    monkeypatch.setattr(daemons, "DATA", tmp_path)
-    monkeypatch.setattr(daemons, "collect", lambda _errors: ([MON], views))
+    monkeypatch.setattr(found_daemons, "DATA", tmp_path)
+    monkeypatch.setattr(found_daemons, "collect", lambda _errors: ([MON], views))
     monkeypatch.setattr(devices, "collect", lambda _seconds, _errors: [DISK])
     return views
 
 
 class Client:
-    """A cluster whose every answer and every refusal carries a key."""
+    """A cluster with a key in every answer and in every error."""
 
     def __init__(self, name: str, keyring: str, timeout: float) -> None:
         self.settings = (name, keyring, timeout)
@@ -89,7 +88,7 @@ def test_the_sample_of_the_cluster_has_every_section() -> None:
 
 
 @pytest.mark.parametrize(("view", "asks"), [(LEADER, True), (PEON, False), (None, False)])
-def test_only_the_leader_s_host_speaks_for_the_cluster(
+def test_only_the_leaders_host_describes_the_cluster(
     machine: dict[str, monmap.MonView],
     monkeypatch: pytest.MonkeyPatch,
     view: monmap.MonView | None,
@@ -103,7 +102,7 @@ def test_only_the_leader_s_host_speaks_for_the_cluster(
 
 
 @pytest.mark.parametrize(("view", "asks"), [(LEADER, True), (PEON, True), (LOST, False)])
-def test_a_mon_that_follows_speaks_where_it_is_asked_to(
+def test_a_follower_describes_the_cluster_on_request(
     machine: dict[str, monmap.MonView],
     monkeypatch: pytest.MonkeyPatch,
     view: monmap.MonView,
@@ -114,7 +113,7 @@ def test_a_mon_that_follows_speaks_where_it_is_asked_to(
     assert (ceph_host_info.observe(1.0, 1.0, speaks=True)["cluster"] is not None) is asks
 
 
-def test_keys_never_appear(
+def test_the_result_has_no_keys(
     machine: dict[str, monmap.MonView], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     machine["a"] = LEADER
@@ -125,7 +124,7 @@ def test_keys_never_appear(
     assert '"osd.0"' in text
 
 
-def test_the_mon_s_own_keyring_is_the_second_way(
+def test_the_mons_own_keyring_replaces_a_lost_one(
     machine: dict[str, monmap.MonView], tmp_path: Path
 ) -> None:
     (tmp_path / "mon" / "ceph-a").mkdir(parents=True)
@@ -147,3 +146,21 @@ def test_options_and_their_documentation_agree() -> None:
         "speaks": False,
     }
     assert yaml.safe_load(ceph_host_info.EXAMPLES)
+
+
+@pytest.mark.parametrize(
+    ("programs", "error"), [(["ceph-volume"], "ceph-volume lvm list: it gave no answer"), ([], "")]
+)
+def test_volumes_that_ceph_volume_could_not_list_are_unknown(
+    machine: dict[str, monmap.MonView],
+    monkeypatch: pytest.MonkeyPatch,
+    programs: list[str],
+    error: str,
+) -> None:
+    sleeping = devices.Device("sdb", "/dev/sdb", "disk", 1, filesystem="LVM2_member")
+    monkeypatch.setattr(devices, "collect", lambda _seconds, _errors: [sleeping])
+    monkeypatch.setattr(child, "output", lambda _command, _seconds: (0, "", ""))
+    monkeypatch.setattr(ceph_install, "programs", lambda: programs)
+    host = ceph_host_info.observe(1.0, 1.0)["host"]
+    assert (host["osds_lvm"], host["volumes_error"]) == ([], error)
+    assert "ceph-volume lvm list: it gave no answer" in host["errors"]

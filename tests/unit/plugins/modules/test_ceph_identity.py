@@ -1,11 +1,9 @@
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    cluster,
-    keyring,
-    managed_file,
-)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_identity
 
 OURS = "0a1b2c3d-1111-4222-8333-444455556666"
@@ -24,7 +22,7 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-def test_it_is_written_whole_and_for_its_owner_alone(run, host: Path) -> None:
+def test_only_the_owner_can_read_the_keyrings(run, host: Path) -> None:
     result = run(ceph_identity, **GIVEN)
     assert result["written"] == [str(host / name) for name in ("ceph.conf", "admin", "mon")]
     assert keyring.key_of((host / "admin").read_text(), "client.admin") == ADMIN
@@ -38,7 +36,7 @@ def test_a_second_time_nothing_changes(run) -> None:
     assert run(ceph_identity, **GIVEN)["changed"] is False
 
 
-def test_no_key_is_shown(run) -> None:
+def test_keys_are_not_shown(run) -> None:
     result = run(ceph_identity, check=True, **GIVEN)
     assert result["changed"]
     assert ADMIN not in str(result)
@@ -50,7 +48,7 @@ def test_check_mode_writes_nothing(run, host: Path) -> None:
     assert list(host.iterdir()) == []
 
 
-def test_foreign_lines_of_ceph_conf_stay(run, host: Path) -> None:
+def test_other_lines_of_ceph_conf_stay(run, host: Path) -> None:
     (host / "ceph.conf").write_text("# mine\n[global]\nms_bind_ipv6 = true\n")
     run(ceph_identity, **GIVEN)
     text = (host / "ceph.conf").read_text()
@@ -65,7 +63,9 @@ def test_foreign_lines_of_ceph_conf_stay(run, host: Path) -> None:
         ("mon", keyring.render("mon.", ADMIN)),
     ],
 )
-def test_another_cluster_s_value_is_never_replaced(run, host: Path, name: str, text: str) -> None:
+def test_an_identity_of_another_cluster_is_never_replaced(
+    run, host: Path, name: str, text: str
+) -> None:
     (host / name).write_text(text)
     result = run(ceph_identity, **GIVEN)
     assert "refused" in result["msg"]

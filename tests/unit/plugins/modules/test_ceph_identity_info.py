@@ -1,14 +1,14 @@
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    cluster,
-    devices,
-    keyring,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
     managed_file,
-    mon_store,
     program,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import devices
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_identity_info
 
 OURS = "0a1b2c3d-1111-4222-8333-444455556666"
@@ -18,7 +18,6 @@ KEY = "AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA=="
 
 @pytest.fixture(autouse=True)
 def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """Give an empty host."""
     monkeypatch.setattr(cluster, "CONF", str(tmp_path / "ceph.conf"))
     monkeypatch.setattr(cluster, "ADMIN_KEYRING", str(tmp_path / "admin"))
     monkeypatch.setattr(cluster, "MON_KEYRING", str(tmp_path / "mon"))
@@ -34,7 +33,7 @@ def a_mon(monkeypatch: pytest.MonkeyPatch, fsid: str = OURS, epoch: int = 1, **m
     monkeypatch.setattr(mon_store, "observe", lambda: [mon])
 
 
-def test_an_empty_host_holds_nothing_and_offers_a_fresh_identity(run) -> None:
+def test_an_empty_host_offers_a_new_identity(run) -> None:
     result = run(ceph_identity_info)
     assert (result["fsid"], result["mon_key"], result["admin_key"]) == ("", "", "")
     assert (result["mons"], result["formed"]) == ([], False)
@@ -42,7 +41,7 @@ def test_an_empty_host_holds_nothing_and_offers_a_fresh_identity(run) -> None:
     assert len(result["offer"]["fsid"]) == len(OURS)
 
 
-def test_what_an_interrupted_creation_left_is_found(run, host: Path) -> None:
+def test_the_identity_of_an_interrupted_creation_is_found(run, host: Path) -> None:
     (host / "ceph.conf").write_text(f"[global]\nfsid = {OURS}\n")
     (host / "admin").write_text(keyring.render("client.admin", KEY))
     (host / "mon").write_text(keyring.render("mon.", KEY))
@@ -52,14 +51,14 @@ def test_what_an_interrupted_creation_left_is_found(run, host: Path) -> None:
 
 
 @pytest.mark.parametrize(("epoch", "formed"), [(0, False), (1, True), (-1, True)])
-def test_only_a_mon_that_was_surely_never_in_quorum_is_not_formed(
+def test_a_cluster_counts_as_formed_unless_no_mon_had_a_quorum(
     run, monkeypatch: pytest.MonkeyPatch, epoch: int, formed: object
 ) -> None:
     a_mon(monkeypatch, epoch=epoch)
     assert run(ceph_identity_info, fsid=OURS)["formed"] is formed
 
 
-def test_a_conf_of_another_cluster_is_refused_with_both_and_the_way_out(run, host: Path) -> None:
+def test_a_conf_of_another_cluster_is_refused_with_advice(run, host: Path) -> None:
     (host / "ceph.conf").write_text(f"[global]\nfsid = {OTHER}\n")
     message = run(ceph_identity_info, fsid=OURS)["msg"]
     assert OURS in message
@@ -81,21 +80,30 @@ def test_two_clusters_on_one_host_are_refused_without_a_wanted_one(
     assert run(ceph_identity_info)["failed"]
 
 
-def test_a_mon_that_cannot_be_read_is_unknown_and_not_absent(
-    run, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_an_unreadable_mon_is_an_error(run, monkeypatch: pytest.MonkeyPatch) -> None:
     a_mon(monkeypatch, fsid="", epoch=-1, problem="timeout")
     assert run(ceph_identity_info)["msg"].startswith("cluster state unknown")
 
 
-def test_osds_of_a_cluster_are_told(run, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_unreadable_mon_is_accepted_if_the_conf_names_the_cluster(
+    run, monkeypatch: pytest.MonkeyPatch, host: Path
+) -> None:
+    a_mon(monkeypatch, fsid="", epoch=-1, problem="no space left")
+    (host / "ceph.conf").write_text(f"[global]\nfsid = {OURS}\n")
+    found = run(ceph_identity_info, fsid=OURS)
+    assert (found["fsid"], found["formed"]) == (OURS, True)
+    assert run(ceph_identity_info, fsid=OTHER)["msg"].startswith("cluster state unknown")
+    assert run(ceph_identity_info)["msg"].startswith("cluster state unknown")
+
+
+def test_clusters_of_osds_are_listed(run, monkeypatch: pytest.MonkeyPatch) -> None:
     label = {"id": 0, "uuid": "u", "fsid": OTHER}
     disk = devices.Device(name="sda", path="/dev/sda", type="disk", size=1, osd=label)
     monkeypatch.setattr(devices, "collect", lambda _seconds: [disk])
     assert run(ceph_identity_info, fsid=OURS)["osd_fsids"] == [OTHER]
 
 
-def test_a_missing_program_is_named_before_anything(run, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_missing_program_is_reported_first(run, monkeypatch: pytest.MonkeyPatch) -> None:
     def missing(_programs: list[str]) -> None:
         raise managed_file.HostError("ceph-mon not found on store-a: install ceph-mon")
 

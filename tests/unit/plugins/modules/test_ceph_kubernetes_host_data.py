@@ -1,4 +1,4 @@
-"""Of a node's folder goes what is this cluster's, and nothing else."""
+"""Removing one cluster's data from a node's folder. Everything else stays."""
 
 from pathlib import Path
 
@@ -33,7 +33,7 @@ def left(root: Path) -> set[str]:
     return {str(path.parent.relative_to(root)) for path in root.rglob("*") if path.is_file()}
 
 
-def test_all_that_is_the_clusters_goes_and_other_namespaces_stay(root: Path) -> None:
+def test_all_data_of_the_cluster_is_removed_and_other_namespaces_stay(root: Path) -> None:
     told = removed(root)
     assert told["kept"] == []
     assert left(root) == {"elsewhere/log"}
@@ -41,14 +41,14 @@ def test_all_that_is_the_clusters_goes_and_other_namespaces_stay(root: Path) -> 
     assert removed(root) == {"changed": False, "removed": [], "kept": []}
 
 
-def test_the_check_mode_says_the_same_and_removes_nothing(root: Path) -> None:
+def test_check_mode_only_lists_the_folders(root: Path) -> None:
     before = left(root)
     told = removed(root, check=True)
     assert left(root) == before
     assert told == removed(root)
 
 
-def test_a_store_whose_key_cannot_be_read_stays_even_if_nobody_knows_ours(root: Path) -> None:
+def test_a_store_without_a_readable_key_stays_even_if_our_key_is_unknown(root: Path) -> None:
     keyring = root / "mon-a" / "data" / "keyring"
     keyring.write_text("[client.admin]\n\tkey = another\n")
     for key in ("our-key", ""):
@@ -58,7 +58,7 @@ def test_a_store_whose_key_cannot_be_read_stays_even_if_nobody_knows_ours(root: 
 
 
 @pytest.mark.parametrize("other", ["mon", "osd"])
-def test_beside_another_clusters_data_what_names_no_cluster_stays(root: Path, other: str) -> None:
+def test_shared_folders_stay_beside_data_of_another_cluster(root: Path, other: str) -> None:
     if other == "mon":
         mon(root, "b", "their-key")
         kept = root / "mon-b"

@@ -1,10 +1,10 @@
-"""The module on one host: the file, the mons' store, and what is said of others' locks."""
+"""The lock's file on a host and its key in the mons' store, also when somebody else has them."""
 
 import json
 import time
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import claims, locks
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import claims, locks
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_lock
 
 US = {"owner": "root@here", "id": "ours"}
@@ -19,7 +19,7 @@ def file(tmp_path, monkeypatch):
 
 @pytest.fixture
 def store(ceph):
-    """The mons' store behind the fake cluster."""
+    """The mons' store of the fake cluster."""
     kept = {}
     ceph.answers["config-key dump"] = lambda key: {
         name: text for name, text in kept.items() if name.startswith(key)
@@ -33,7 +33,7 @@ def theirs(seconds=300.0, *, since=0.0, held=True):
     return claims.Claim("root@there", "theirs", seconds, time.time() - since + seconds, held)
 
 
-def test_a_free_lock_is_taken_on_the_host_with_owner_and_end(run, file):
+def test_a_free_lock_is_taken_on_the_host(run, file):
     result = run(ceph_lock, **US)
 
     assert (result["changed"], result["holder"]) == (True, None)
@@ -43,7 +43,7 @@ def test_a_free_lock_is_taken_on_the_host_with_owner_and_end(run, file):
     assert file.stat().st_mode & 0o777 == 0o600
 
 
-def test_taking_it_again_makes_it_last_longer_and_changes_no_owner(run, file):
+def test_taking_it_again_extends_it(run, file):
     run(ceph_lock, **US, seconds=10)
     first = claims.parsed(file.read_text())
 
@@ -51,7 +51,7 @@ def test_taking_it_again_makes_it_last_longer_and_changes_no_owner(run, file):
     assert claims.parsed(file.read_text()).expires > first.expires
 
 
-def test_a_lock_that_was_released_meanwhile_is_not_renewed(run, file, store):
+def test_a_released_lock_is_not_renewed(run, file, store):
     run(ceph_lock, **US, in_cluster=True, renew=True)
 
     assert not file.exists()
@@ -61,7 +61,7 @@ def test_a_lock_that_was_released_meanwhile_is_not_renewed(run, file, store):
     assert claims.parsed(file.read_text()).seconds == 300.0
 
 
-def test_c49_a_lock_file_of_another_is_named_and_left_as_it_is(run, file):
+def test_a_lock_file_of_another_owner_is_left_alone(run, file):
     file.parent.mkdir()
     file.write_text(theirs().text())
 
@@ -72,7 +72,7 @@ def test_c49_a_lock_file_of_another_is_named_and_left_as_it_is(run, file):
     assert claims.parsed(file.read_text()).id == "theirs"
 
 
-def test_c49_a_lock_file_that_ended_is_taken_over(run, file):
+def test_an_expired_lock_file_is_taken_over(run, file):
     file.parent.mkdir()
     file.write_text(theirs(since=303.0).text())
 
@@ -82,14 +82,14 @@ def test_c49_a_lock_file_that_ended_is_taken_over(run, file):
     assert claims.parsed(file.read_text()).id == "ours"
 
 
-def test_where_there_is_a_quorum_the_lock_is_in_the_store_too(run, file, store):
+def test_with_a_quorum_the_lock_is_in_the_store_too(run, file, store):
     assert run(ceph_lock, **US, in_cluster=True)["holder"] is None
 
     assert set(store) == {"ceph-orchestrator/lock/ours"}
     assert json.loads(store["ceph-orchestrator/lock/ours"])["held"] is True
 
 
-def test_a_lock_in_the_store_of_another_leaves_nothing_of_ours(run, file, store):
+def test_if_another_owner_has_the_store_our_file_is_removed(run, file, store):
     store["ceph-orchestrator/lock/theirs"] = theirs().text()
 
     assert run(ceph_lock, **US, in_cluster=True)["holder"]["owner"] == "root@there"
@@ -97,7 +97,7 @@ def test_a_lock_in_the_store_of_another_leaves_nothing_of_ours(run, file, store)
     assert not file.exists()
 
 
-def test_what_is_released_is_gone_and_only_our_own(run, file, store):
+def test_only_our_own_lock_is_released(run, file, store):
     run(ceph_lock, **US, in_cluster=True)
     store["ceph-orchestrator/lock/other"] = theirs(since=400.0).text()
 
@@ -111,7 +111,7 @@ def test_what_is_released_is_gone_and_only_our_own(run, file, store):
 
 
 @pytest.mark.parametrize("state", ["present", "absent"])
-def test_a_check_takes_and_releases_nothing(run, file, store, state):
+def test_check_mode_takes_and_releases_nothing(run, file, store, state):
     run(ceph_lock, **US, in_cluster=True, seconds=50)
     before = file.read_text(), dict(store)
 
@@ -120,21 +120,21 @@ def test_a_check_takes_and_releases_nothing(run, file, store, state):
     assert (file.read_text(), dict(store)) == before
 
 
-def test_a_check_before_there_is_a_cluster_asks_none(run, file, monkeypatch):
+def test_check_mode_works_without_a_cluster(run, file, monkeypatch):
     monkeypatch.setattr(ceph_lock.cluster, "is_unknown", lambda: True)
 
     assert run(ceph_lock, **US, in_cluster=True, check=True)["changed"] is True
     assert not file.exists()
 
 
-def test_a_release_after_the_cluster_is_gone_is_quiet(run, file, monkeypatch):
+def test_a_release_works_after_the_cluster_was_removed(run, file, monkeypatch):
     monkeypatch.setattr(ceph_lock.cluster, "is_unknown", lambda: True)
 
     assert run(ceph_lock, **US, in_cluster=True, state="absent")["changed"] is False
     assert not file.parent.exists()
 
 
-def test_facts_show_locks_that_are_held_and_live(file):
+def test_facts_show_only_valid_locks(file):
     ended = claims.Claim("root@gone", "gone", 300.0, time.time() - 100.0)
     texts = {"a": theirs().text(), "b": ended.text(), "c": theirs(held=False).text()}
 

@@ -1,7 +1,9 @@
 import errno
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_mgr_module
 
 from tests.unit.plugins.modules.conftest import Answer
@@ -21,7 +23,7 @@ def cluster_with_a_mgr(ceph, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(ceph_mgr_module, "_PAUSE", 0)
 
 
-def test_only_what_differs_is_turned(run, ceph) -> None:
+def test_only_modules_that_differ_are_changed(run, ceph) -> None:
     wanted = [
         {"name": "iostat", "enabled": True},
         {"name": "balancer", "enabled": True},
@@ -37,7 +39,7 @@ def test_only_what_differs_is_turned(run, ceph) -> None:
     ]
 
 
-def test_what_is_on_is_not_turned_on_again(run, ceph) -> None:
+def test_an_active_module_is_not_turned_on_again(run, ceph) -> None:
     assert run(ceph_mgr_module, modules=[{"name": "iostat"}])["changed"] is False
     assert ceph.changes() == []
 
@@ -52,7 +54,7 @@ def test_before_the_first_mgr_modules_are_forced_on(run, ceph) -> None:
     ("available", "wanted"),
     [(False, {"name": "prometheus"}), (True, {"name": "iostat", "restart": True})],
 )
-def test_pacific_wants_force_as_a_word(run, ceph, available, wanted) -> None:
+def test_pacific_needs_force_as_a_text(run, ceph, available, wanted) -> None:
     ceph.answers["mgr dump"] = {"available": available}
     refused = CephError(errno.EINVAL, "bad or missing field 'force'")
     ceph.answers["mgr module enable"] = [Answer(refused), Answer("")]
@@ -60,19 +62,19 @@ def test_pacific_wants_force_as_a_word(run, ceph, available, wanted) -> None:
     assert ceph.changes()[-1][1]["force"] == "--force"
 
 
-def test_a_mgr_that_does_not_know_its_modules_yet_is_asked_again(run, ceph) -> None:
+def test_an_unknown_module_is_tried_again(run, ceph) -> None:
     ceph.answers["mgr module enable"] = [Answer(UNKNOWN), Answer(UNKNOWN), Answer("")]
     assert run(ceph_mgr_module, modules=[{"name": "prometheus"}])["changed"]
     assert len(ceph.changes()) == 3
 
 
-def test_and_not_for_ever(run, ceph) -> None:
+def test_the_time_for_new_tries_is_limited(run, ceph) -> None:
     ceph.answers["mgr module enable"] = UNKNOWN
     result = run(ceph_mgr_module, modules=[{"name": "prometheus"}], patience=0)
     assert "do not support" in result["msg"]
 
 
-def test_another_refusal_is_final(run, ceph) -> None:
+def test_another_error_is_final(run, ceph) -> None:
     ceph.answers["mgr module enable"] = CephError(errno.EACCES, "access denied")
     assert run(ceph_mgr_module, modules=[{"name": "prometheus"}])["msg"] == "access denied"
     assert len(ceph.changes()) == 1
@@ -106,7 +108,7 @@ SERVING = {"available": True, "active_gid": 1, "services": {"iostat": "http://10
     ],
 )
 @pytest.mark.usefixtures("impatient")
-def test_a_module_that_serves_elsewhere_starts_anew(run, ceph, url, place, restarts) -> None:
+def test_a_module_with_another_address_is_restarted(run, ceph, url, place, restarts) -> None:
     ceph.answers["mgr dump"] = {**SERVING, "services": {"iostat": url} if url else {}}
     result = run(ceph_mgr_module, modules=[{"name": "iostat", "serves": place}])
     assert result["restarted"] == (["iostat"] if restarts else [])
@@ -115,14 +117,14 @@ def test_a_module_that_serves_elsewhere_starts_anew(run, ceph, url, place, resta
     )
 
 
-def test_a_module_that_moves_by_itself_is_left_alone(run, ceph) -> None:
+def test_a_module_that_corrects_its_address_is_left_alone(run, ceph) -> None:
     moved = {**SERVING, "services": {"iostat": "http://10.0.0.1:9999/"}}
     ceph.answers["mgr dump"] = [Answer(SERVING), Answer(SERVING), Answer(moved)]
     wanted = [{"name": "iostat", "serves": {"port": 9999}}]
     assert run(ceph_mgr_module, modules=wanted)["changed"] is False
 
 
-def test_it_is_turned_on_again_when_the_mgr_has_noticed(run, ceph) -> None:
+def test_a_module_is_turned_on_after_the_mgr_noticed_that_it_was_off(run, ceph) -> None:
     gone, silent = Answer({"available": False}), Answer({"available": True, "active_gid": 2})
     ceph.answers["mgr dump"] = [
         Answer(SERVING),
@@ -139,13 +141,13 @@ def test_it_is_turned_on_again_when_the_mgr_has_noticed(run, ceph) -> None:
     assert sent == ["mgr dump", *turned, *until_back]
 
 
-def test_a_module_that_does_not_come_back_is_not_waited_for_for_ever(run, ceph) -> None:
+def test_the_wait_for_a_restarted_module_is_limited(run, ceph) -> None:
     ceph.answers["mgr dump"] = [Answer(SERVING), Answer({"available": False})]
     wanted = [{"name": "iostat", "restart": True}]
     assert run(ceph_mgr_module, modules=wanted, patience=0.05)["restarted"] == ["iostat"]
 
 
-def test_nothing_is_restarted_while_no_mgr_is_active_or_the_module_is_off(run, ceph) -> None:
+def test_only_an_active_module_of_an_active_mgr_is_restarted(run, ceph) -> None:
     ceph.answers["mgr dump"] = {"available": False}
     modules = [{"name": "iostat", "restart": True}]
     assert run(ceph_mgr_module, modules=modules)["changed"] is False

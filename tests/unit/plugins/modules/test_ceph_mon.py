@@ -1,14 +1,18 @@
-"""Mons leave the map while the majority stays, and never the last two."""
+"""Mons leave the map only while a majority and at least two mons remain."""
 
+import errno
 import itertools
 
 import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_mon
 
 
 @pytest.fixture(autouse=True)
 def elections(ceph) -> None:
-    """Every look comes after one more election, in which all were there."""
+    """Every status is that of a new election, in which all mons took part."""
     epochs = itertools.count(2, 2)
     ceph.answers["quorum_status"] = lambda: {
         "election_epoch": next(epochs),
@@ -48,7 +52,7 @@ def test_a_mon_is_removed_from_the_map(run, ceph) -> None:
     assert result["diff"]["after"] == {"mons": ["a", "b", "c"]}
 
 
-def test_a_mon_that_is_not_in_the_map_is_no_change(run, ceph) -> None:
+def test_a_missing_mon_needs_no_removal(run, ceph) -> None:
     ceph.answers["mon dump"] = dump("ab", "ab")
     assert not run(ceph_mon, mons=absent("x"))["changed"]
     assert changed(ceph) == []
@@ -74,7 +78,7 @@ LOST = "of those that stay ({}) only {} would be in quorum, which is no majority
         (dump("abcde", "abc"), "c", LOST.format("a, b, d, e", "a, b")),
     ],
 )
-def test_c27_a_removal_never_costs_the_majority(run, ceph, mons, gone, text) -> None:
+def test_a_removal_that_would_cost_the_majority_is_refused(run, ceph, mons, gone, text) -> None:
     ceph.answers["mon dump"] = mons
     for check in (True, False):
         message = run(ceph_mon, check=check, mons=absent(*gone))["msg"]
@@ -85,7 +89,7 @@ def test_c27_a_removal_never_costs_the_majority(run, ceph, mons, gone, text) -> 
 @pytest.mark.parametrize(
     ("names", "quorum", "gone"), [("abcd", "abc", "c"), ("abcd", "abc", "d"), ("abc", "ab", "c")]
 )
-def test_a_mon_may_leave_as_long_as_a_majority_stays(run, ceph, names, quorum, gone) -> None:
+def test_a_removal_that_leaves_a_majority_is_allowed(run, ceph, names, quorum, gone) -> None:
     ceph.answers["mon dump"] = dump(names, quorum)
     assert run(ceph_mon, mons=absent(gone))["removed"] == [gone]
 
@@ -97,7 +101,7 @@ def present(addresses: str) -> list[dict[str, str]]:
     return [{"name": "a", "state": "present", "addrs": addresses}]
 
 
-def test_addresses_that_differ_are_changed_and_the_quorum_is_waited_for(run, ceph) -> None:
+def test_different_addresses_are_changed(run, ceph) -> None:
     ceph.answers["mon dump"] = dump("abc", "abc")
     result = run(ceph_mon, mons=present(NEW))
     assert (result["changed"], result["readdressed"]) == (True, ["a"])
@@ -106,9 +110,7 @@ def test_addresses_that_differ_are_changed_and_the_quorum_is_waited_for(run, cep
     assert result["diff"]["after"]["a"] == NEW
 
 
-def test_a_mon_whose_peers_do_not_let_it_in_again_is_named_and_no_other_is_changed(
-    run, ceph, monkeypatch
-) -> None:
+def test_no_other_address_is_changed_while_a_mon_is_out_of_quorum(run, ceph, monkeypatch) -> None:
     monkeypatch.setattr(ceph_mon, "_REJOIN_SECONDS", 0.2)
     ceph.answers["mon dump"] = dump("abc", "abc")
     epochs = itertools.count()
@@ -124,7 +126,18 @@ def test_a_mon_whose_peers_do_not_let_it_in_again_is_named_and_no_other_is_chang
     assert changed(ceph) == [("mon set-addrs", {"name": "a", "addrs": NEW})]
 
 
-def test_the_others_have_to_be_in_quorum_after_a_change_of_addresses(run, ceph) -> None:
+def test_a_change_without_an_answer_succeeds_if_the_quorum_returns(run, ceph) -> None:
+    ceph.answers["mon dump"] = dump("abc", "abc")
+    epochs = itertools.count()
+    ceph.answers["quorum_status"] = lambda: {
+        "election_epoch": next(epochs),
+        "quorum_names": ["a", "b", "c"],
+    }
+    ceph.answers["mon set-addrs"] = CephError(errno.ETIMEDOUT, "mon set-addrs: timed out")
+    assert run(ceph_mon, mons=present(NEW), wait=5)["readdressed"] == ["a"]
+
+
+def test_a_change_of_addresses_fails_if_the_others_lose_the_quorum(run, ceph) -> None:
     ceph.answers["mon dump"] = dump("abc", "abc")
     epochs = itertools.count()
     ceph.answers["quorum_status"] = lambda: {
@@ -144,20 +157,20 @@ def test_the_others_have_to_be_in_quorum_after_a_change_of_addresses(run, ceph) 
     ],
     ids=["another-order", "none-given", "no-member"],
 )
-def test_addresses_that_are_right_or_nobodys_are_left_alone(run, ceph, mons) -> None:
+def test_equal_or_unknown_addresses_are_left_alone(run, ceph, mons) -> None:
     ceph.answers["mon dump"] = dump("abc", "abc")
     assert not run(ceph_mon, mons=mons)["changed"]
     assert changed(ceph) == []
 
 
-def test_no_mon_starts_again_while_another_is_away(run, ceph) -> None:
+def test_no_address_is_changed_while_another_mon_is_missing(run, ceph) -> None:
     ceph.answers["mon dump"] = dump("abc", "ab")
     message = run(ceph_mon, mons=present(NEW))["msg"]
     assert message == "refused to change the addresses of mon a: c is out of quorum"
     assert changed(ceph) == []
 
 
-def test_c27_a_quorum_that_does_not_come_back_is_said_within_the_time(run, ceph) -> None:
+def test_a_lost_quorum_is_reported_in_time(run, ceph) -> None:
     ceph.answers["mon dump"] = dump("abcd", "abcd")
     epochs = itertools.count()
     ceph.answers["quorum_status"] = lambda: {
@@ -168,13 +181,13 @@ def test_c27_a_quorum_that_does_not_come_back_is_said_within_the_time(run, ceph)
     assert message == "after mon rm d not in quorum: ['mon.c']"
 
 
-def test_an_election_that_does_not_end_is_no_quorum(run, ceph) -> None:
+def test_an_endless_election_is_reported(run, ceph) -> None:
     ceph.answers["mon dump"] = dump("abcd", "abcd")
     ceph.answers["quorum_status"] = {"election_epoch": 4, "quorum_names": list("abcd")}
     assert "a new election" in run(ceph_mon, mons=absent("d"), wait=0.2)["msg"]
 
 
-def test_ipv6_addresses_are_compared_whole() -> None:
+def test_ipv6_addresses_are_read_completely() -> None:
     assert ceph_mon.parse("[v2:[fd00::1]:3300,v1:[fd00::1]:6789]") == {
         "v2:[fd00::1]:3300",
         "v1:[fd00::1]:6789",

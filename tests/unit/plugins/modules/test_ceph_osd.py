@@ -1,20 +1,22 @@
-"""Choosing what to prepare, and what the module says in the end."""
+"""Which devices are prepared, and the module's result."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
     blank,
     bluestore_label,
     lvm_list,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
     osd_listing,
     osd_prepare,
     prepare_orders,
     prepare_records,
     prepare_recovery,
-    program,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_osd
 
@@ -44,7 +46,7 @@ def plan(
     return ceph_osd.difference(seen, wanted, FSID, allow_loop=False, on_volumes=osds)
 
 
-def test_blank_ones_are_prepared_and_ours_are_left() -> None:
+def test_blank_devices_are_prepared_and_ours_are_left_alone() -> None:
     found = plan([look("/dev/sdb"), look("/dev/sdc", label=label())])
     assert [one["path"] for one in found.prepare] == ["/dev/sdb"]
     assert found.refused == ()
@@ -54,12 +56,12 @@ def test_blank_ones_are_prepared_and_ours_are_left() -> None:
     ("fields", "words"),
     [
         ({"label": label(OTHER)}, f"of the cluster {OTHER}"),
-        ({"label": label(ready="")}, f"of the cluster {FSID}"),  # half-made, by whom we do not know
+        ({"label": label(ready="")}, f"of the cluster {FSID}"),  # unfinished, and not made by us
         ({"signatures": ("ext4",)}, "it holds ext4"),
         ({"problem": "it cannot be read"}, "it cannot be read"),
     ],
 )
-def test_all_others_are_refused(
+def test_all_other_devices_are_refused(
     monkeypatch: pytest.MonkeyPatch, fields: dict[str, Any], words: str
 ) -> None:
     monkeypatch.setattr(prepare_records, "all_records", list)
@@ -68,8 +70,8 @@ def test_all_others_are_refused(
     assert words in found.refused[0][1]
 
 
-def test_another_device_of_the_name_is_refused() -> None:
-    """Without a lasting name, sdb was 100 GiB when it was chosen."""
+def test_another_device_with_the_same_name_is_refused() -> None:
+    """The disk sdb had 100 GiB when it was chosen, and it has no name that stays the same."""
     wanted = entry("/dev/sdb", size=100 << 30)
     assert len(plan([look("/dev/sdb")], wanted).prepare) == 1
     found = plan([look("/dev/sdb", size=200 << 30)], wanted)
@@ -77,12 +79,12 @@ def test_another_device_of_the_name_is_refused() -> None:
     assert "another device has its name now" in found.refused[0][1]
 
 
-def test_two_names_of_one_device_are_one() -> None:
+def test_a_device_with_two_names_is_prepared_once() -> None:
     link = blank.Look("/dev/link", "/dev/sdb", type="disk", size=1)
     assert len(plan([look("/dev/sdb"), link]).prepare) == 1
 
 
-def test_what_we_left_half_made_is_made_anew(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_our_unfinished_osd_is_made_again(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(osd_prepare, "is_unfinished", lambda _look: True)
     assert len(plan([look("/dev/sdb", label=label(ready=""))]).prepare) == 1
 
@@ -96,13 +98,13 @@ def osd(number: int, fsid: str = FSID) -> lvm_list.LvmOsd:
 @pytest.mark.parametrize(
     ("osds", "prepared", "refused"),
     [
-        ((), 0, 1),  # LVM of somebody
+        ((), 0, 1),  # LVM volumes that are not ours
         ((osd(1, OTHER),), 0, 1),
         ((osd(1),), 1, 0),
         ((osd(1), osd(2)), 0, 0),
     ],
 )
-def test_osds_that_are_missing_on_a_shared_device(
+def test_missing_osds_on_a_shared_device_are_made(
     monkeypatch: pytest.MonkeyPatch,
     osds: tuple[lvm_list.LvmOsd, ...],
     prepared: int,
@@ -114,7 +116,7 @@ def test_osds_that_are_missing_on_a_shared_device(
     assert (len(found.prepare), len(found.refused)) == (prepared, refused)
 
 
-def test_what_cannot_be_made_as_wanted_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_impossible_wishes_are_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(prepare_records, "all_records", list)
     found = plan([look("/dev/sdb")], entry("/dev/sdb", mode="raw", encrypted=True))
     assert "mode raw does not go with" in found.refused[0][1]
@@ -154,7 +156,7 @@ def host(monkeypatch: pytest.MonkeyPatch) -> Host:
 
     monkeypatch.setattr(program, "require", lambda _names: None)
     monkeypatch.setattr(osd_prepare, "alone", alone)
-    monkeypatch.setattr(osd_prepare, "asked", asked)
+    monkeypatch.setattr(osd_prepare, "connected", asked)
     monkeypatch.setattr(osd_prepare, "sweep", lambda: None)
     monkeypatch.setattr(osd_prepare, "prepare_all", host.prepare_all)
     monkeypatch.setattr(prepare_recovery, "recover", recover)
@@ -168,7 +170,7 @@ DEVICES = [{"path": "/dev/sdb"}, {"path": "/dev/sdc"}]
 KEYS = {"bootstrap_key": "AQA", "cleaner_key": "AQB"}
 
 
-def test_a_run(run, host) -> None:
+def test_a_complete_run(run, host) -> None:
     result = run(ceph_osd, fsid=FSID, devices=DEVICES, **KEYS)
     assert (result["changed"], host.prepared) == (True, ["/dev/sdb"])
     assert result["refused"] == [{"path": "/dev/sdc", "reason": "its size is 0"}]
@@ -176,7 +178,7 @@ def test_a_run(run, host) -> None:
     assert (result["unfinished"], result["settled"]) == ([], [])
 
 
-def test_a_failure_is_a_refusal(run, host) -> None:
+def test_a_failed_device_is_listed_as_refused(run, host) -> None:
     host.failure = "on fire"
     result = run(ceph_osd, fsid=FSID, devices=DEVICES[:1], **KEYS)
     assert result["refused"] == [{"path": "/dev/sdb", "reason": "on fire"}]
@@ -191,21 +193,21 @@ def test_check_mode_changes_nothing(run, host) -> None:
     assert len(host.records) == 1
 
 
-def test_what_was_cut_off_is_settled_whatever_is_wanted(run, host) -> None:
+def test_interrupted_attempts_are_always_cleaned_up(run, host) -> None:
     host.records = [prepare_records.Record("x", "/dev/sdz", "/dev/sdz", 1, FSID)]
     result = run(ceph_osd, fsid=FSID, devices=[], **KEYS)
     assert (result["changed"], result["settled"]) == (True, ["/dev/sdz: cleared away"])
     assert result["unfinished"] == []
 
 
-def test_nothing_is_written_without_keys(run, host) -> None:
+def test_keys_are_required_to_make_an_osd(run, host) -> None:
     result = run(ceph_osd, fsid=FSID, devices=DEVICES, bootstrap_key="AQA")
     assert result["failed"]
     assert "no keys of" in result["msg"]
     assert host.prepared == []
 
 
-def test_volumes_are_asked_for_only_where_there_are_some(
+def test_volumes_are_listed_only_if_there_are_any(
     run, host, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked: list[bool] = []

@@ -14,7 +14,7 @@ def wanted(*classes: str) -> list[dict[str, object]]:
     return [{"id": osd_id, "device_class": name} for osd_id, name in enumerate(classes)]
 
 
-def test_only_osds_of_another_class_are_changed(run, ceph) -> None:
+def test_only_osds_with_another_class_are_changed(run, ceph) -> None:
     ceph.answers["osd tree"] = TREE
     result = run(ceph_osd_device_class, osds=wanted("hdd", "nvme", "nvme", "hdd"))
     assert result["classes"] == {"1": "nvme", "2": "nvme"}

@@ -1,19 +1,19 @@
-"""Disks are cleared side by side; those that are not ours are named and stay."""
+"""Clearing several disks at the same time. Disks that are not ours are refused."""
 
 import dataclasses
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
     bluestore_label,
     device_lock,
     lvm_list,
-    prepare_records,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_records
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_osd_disk
 
-from tests.unit.plugins.module_utils.test_bluestore_label import FSID, label
-from tests.unit.plugins.module_utils.test_sanitize import OTHER
+from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, label
+from tests.unit.plugins.module_utils.disk.test_sanitize import OTHER
 
 OSD = lvm_list.LvmOsd(id=0, uuid="u0", fsid=FSID, path="/dev/vg/a")
 THEIRS = lvm_list.LvmOsd(id=0, uuid="u1", fsid=OTHER, path="/dev/vg/b")
@@ -21,7 +21,10 @@ THEIRS = lvm_list.LvmOsd(id=0, uuid="u1", fsid=OTHER, path="/dev/vg/b")
 
 @pytest.fixture(autouse=True)
 def host(monkeypatch: pytest.MonkeyPatch) -> list[list[str]]:
-    """Two labelled disks, one blank one and two OSDs in volumes; gives what was run and written."""
+    """Two disks with labels, a blank one and two OSDs on volumes.
+
+    Gives the commands and the writes.
+    """
     done: list[list[str]] = []
     looks = {
         "/dev/ours": {"label": bluestore_label.parse(label())},
@@ -50,7 +53,7 @@ def host(monkeypatch: pytest.MonkeyPatch) -> list[list[str]]:
     return done
 
 
-def test_ours_is_cleared_and_the_others_are_named(run, host) -> None:
+def test_only_our_disk_is_cleared(run, host) -> None:
     devices = ["/dev/ours", "/dev/other", "/dev/blank", "/dev/busy", "/dev/ours"]
     result = run(ceph_osd_disk, fsid=FSID, devices=devices)
     assert result["cleared"] == ["/dev/ours"]
@@ -66,7 +69,7 @@ def test_check_mode_writes_nothing(run, host) -> None:
     assert host == []
 
 
-def test_volumes_go_by_the_uuid_and_only_of_the_cluster(run, host) -> None:
+def test_only_volumes_of_the_cluster_are_removed(run, host) -> None:
     result = run(ceph_osd_disk, fsid=FSID, osds=["u0", "u1", "gone"])
     assert result["cleared"] == ["u0"]
     assert [one["path"] for one in result["refused"]] == ["u1"]
@@ -74,26 +77,28 @@ def test_volumes_go_by_the_uuid_and_only_of_the_cluster(run, host) -> None:
 
 
 @pytest.mark.parametrize("path", ["/dev/vg/a", "/dev/vg/db", "/dev/vg/wal"])
-def test_volumes_on_which_an_osd_runs_stay(run, host, monkeypatch, path) -> None:
+def test_volumes_of_a_running_osd_stay(run, host, monkeypatch, path) -> None:
     osd = dataclasses.replace(OSD, db="/dev/vg/db", wal="/dev/vg/wal")
     monkeypatch.setattr(lvm_list, "ask", lambda _seconds, _errors: [osd])
     monkeypatch.setattr(device_lock, "is_running", lambda device: device == path)
     result = run(ceph_osd_disk, fsid=FSID, osds=["u0"])
-    assert result["refused"] == [{"path": "u0", "reason": f"an OSD runs on {path}, so it stays"}]
+    assert result["refused"] == [
+        {"path": "u0", "reason": f"an OSD runs on {path}, so it is left alone"}
+    ]
     assert host == []
 
 
-def test_volumes_that_cannot_be_looked_at_stay(run, host, monkeypatch) -> None:
+def test_unreadable_volumes_stay(run, host, monkeypatch) -> None:
     def fail(_device: str) -> bool:
         raise OSError(5, "Input/output error")
 
     monkeypatch.setattr(device_lock, "is_running", fail)
     result = run(ceph_osd_disk, fsid=FSID, osds=["u0"])
-    assert result["refused"][0]["reason"] == "/dev/vg/a: cannot be looked at: Input/output error"
+    assert result["refused"][0]["reason"] == "/dev/vg/a: cannot be read: Input/output error"
     assert host == []
 
 
-def test_volumes_without_a_cluster_are_nobody_s(run, host, monkeypatch) -> None:
+def test_volumes_without_an_fsid_stay(run, host, monkeypatch) -> None:
     monkeypatch.setattr(
         lvm_list, "ask", lambda _seconds, _errors: [dataclasses.replace(OSD, fsid="")]
     )
@@ -101,7 +106,7 @@ def test_volumes_without_a_cluster_are_nobody_s(run, host, monkeypatch) -> None:
     assert (result["cleared"], len(result["refused"]), host) == ([], 1, [])
 
 
-def test_volumes_that_cannot_be_listed_are_a_failure(run, host, monkeypatch) -> None:
+def test_the_module_fails_if_volumes_cannot_be_listed(run, host, monkeypatch) -> None:
     monkeypatch.setattr(lvm_list, "ask", lambda _seconds, errors: errors.append("hangs") or [])
     result = run(ceph_osd_disk, fsid=FSID, osds=["u0"])
     assert (result["failed"], result["msg"]) == (True, "hangs")

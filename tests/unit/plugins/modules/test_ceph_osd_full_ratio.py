@@ -1,7 +1,7 @@
 """The ratios at which OSDs count as full."""
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_osd_full_ratio
 
 DUMP = {
@@ -17,7 +17,7 @@ def _dump(ceph) -> None:
     ceph.answers["osd dump"] = DUMP
 
 
-def test_only_what_differs_is_set(run, ceph) -> None:
+def test_only_different_ratios_are_set(run, ceph) -> None:
     result = run(ceph_osd_full_ratio, nearfull=0.7, full=0.95)
     assert (result["changed"], result["set"]) == (True, ["nearfull"])
     assert result["ratios"] == {**NOW, "nearfull": 0.7}
@@ -25,7 +25,7 @@ def test_only_what_differs_is_set(run, ceph) -> None:
     assert ceph.changes() == [("osd set-nearfull-ratio", {"ratio": 0.7})]
 
 
-def test_what_ceph_gives_back_of_the_same_numbers_is_no_difference(run, ceph) -> None:
+def test_cephs_rounding_is_no_difference(run, ceph) -> None:
     assert run(ceph_osd_full_ratio, **NOW)["changed"] is False
     assert run(ceph_osd_full_ratio)["ratios"] == NOW
     assert ceph.changes() == []
@@ -36,7 +36,7 @@ def test_check_mode(run, ceph) -> None:
     assert ceph.changes() == []
 
 
-def test_before_there_is_a_cluster_check_mode_takes_cephs_own(run, ceph, monkeypatch) -> None:
+def test_without_a_cluster_check_mode_uses_cephs_defaults(run, ceph, monkeypatch) -> None:
     monkeypatch.setattr(cluster, "is_unknown", lambda: True)
     assert run(ceph_osd_full_ratio, check=True, full=0.96, nearfull=0.85)["set"] == ["full"]
     assert ceph.sent == []

@@ -5,7 +5,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_osd_
 DUMP = {"crush_node_flags": {"node-1": ["noout"], "node-2": ["noup"], "node-3": ["noup", "noout"]}}
 
 
-def test_only_what_differs_is_flagged(run, ceph) -> None:
+def test_only_different_flags_are_changed(run, ceph) -> None:
     ceph.answers["osd dump"] = DUMP
     result = run(ceph_osd_noout, present=["node-1", "node-2"], absent=["node-3", "node-9"])
     assert result["changed"] is True

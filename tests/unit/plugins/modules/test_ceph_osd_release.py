@@ -8,7 +8,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_osd_
     ("current", "changed", "after"),
     [("squid", True, "tentacle"), ("tentacle", False, "tentacle"), ("umbrella", False, "umbrella")],
 )
-def test_it_rises_and_never_falls(run, ceph, current, changed, after) -> None:
+def test_the_release_is_only_ever_raised(run, ceph, current, changed, after) -> None:
     ceph.answers["osd dump"] = {"require_osd_release": current}
     result = run(ceph_osd_release, release="tentacle")
     assert (result["changed"], result["release"]) == (changed, after)

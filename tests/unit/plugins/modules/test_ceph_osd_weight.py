@@ -16,7 +16,7 @@ def cluster(ceph) -> None:
     }
 
 
-def test_only_an_osd_that_is_nowhere_yet_gets_a_weight(run, ceph) -> None:
+def test_only_a_new_osd_gets_the_initial_weight(run, ceph) -> None:
     cluster(ceph)
     osds = [osd(0, "0.1"), osd(1, "0.25"), osd(7, "1", "1")]
     result = run(ceph_osd_weight, osds=osds, crush_location=PLACE)
@@ -29,7 +29,7 @@ def test_only_an_osd_that_is_nowhere_yet_gets_a_weight(run, ceph) -> None:
     ]
 
 
-def test_only_another_affinity_is_set(run, ceph) -> None:
+def test_only_a_different_affinity_is_set(run, ceph) -> None:
     cluster(ceph)
     osds = [osd(0, affinity="0.5"), osd(1, affinity="0.5")]
     result = run(ceph_osd_weight, osds=osds, crush_location=PLACE)
@@ -38,7 +38,7 @@ def test_only_another_affinity_is_set(run, ceph) -> None:
     assert ceph.changes() == [("osd primary-affinity", {"id": 0, "weight": 0.5})]
 
 
-def test_nothing_wanted_is_nothing_to_do(run, ceph) -> None:
+def test_empty_values_change_nothing(run, ceph) -> None:
     cluster(ceph)
     assert run(ceph_osd_weight, osds=[osd(0), osd(1)], crush_location=PLACE)["changed"] is False
     assert ceph.changes() == []
@@ -51,7 +51,7 @@ def test_check_mode(run, ceph) -> None:
     assert ceph.changes() == []
 
 
-def test_the_weight_of_one_that_is_there_changes_only_when_it_is_named(run, ceph) -> None:
+def test_an_existing_weight_changes_only_if_a_weight_is_given(run, ceph) -> None:
     cluster(ceph)
     osds = [{"id": 0, "weight": "1.8"}, {"id": 1, "weight": "1"}, {"id": 7, "weight": "1"}]
     result = run(ceph_osd_weight, osds=osds)
@@ -60,12 +60,12 @@ def test_the_weight_of_one_that_is_there_changes_only_when_it_is_named(run, ceph
     assert ceph.changes() == [("osd crush reweight", {"name": "osd.0", "weight": 1.8})]
 
 
-def test_the_weight_that_it_has_is_nothing_to_do(run, ceph) -> None:
+def test_an_equal_weight_changes_nothing(run, ceph) -> None:
     cluster(ceph)
     assert run(ceph_osd_weight, osds=[{"id": 0, "weight": "0.5"}])["changed"] is False
 
 
-def test_without_a_place_nothing_new_is_put_into_the_map(run, ceph) -> None:
+def test_without_a_crush_location_no_osd_is_added(run, ceph) -> None:
     cluster(ceph)
     assert run(ceph_osd_weight, osds=[osd(1, "0.25")])["changed"] is False
     assert ceph.changes() == []

@@ -1,6 +1,6 @@
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import systemd
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import Unit
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd.systemctl import Unit
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_systemd_daemon_info
 
 UNITS = {
@@ -9,9 +9,11 @@ UNITS = {
 }
 
 
-def test_state_and_last_words_of_each_are_one_text(run, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(systemd, "show", lambda units: {name: UNITS[name] for name in units})
-    monkeypatch.setattr(systemd, "last_words", lambda unit: f"{unit} says no")
+def test_the_text_has_state_and_journal_of_each_daemon(
+    run, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(systemctl, "show", lambda units: {name: UNITS[name] for name in units})
+    monkeypatch.setattr(systemctl, "last_words", lambda unit: f"{unit} says no")
     daemons = [{"type": "mgr", "id": "a"}, {"type": "osd", "id": 1}]
     result = run(ceph_systemd_daemon_info, daemons=daemons)
     assert [one["unit"] for one in result["daemons"]] == list(UNITS)

@@ -6,8 +6,10 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import admin_socket
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import admin_socket
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
 
 Serve = Callable[[bytes], str]
 
@@ -58,7 +60,7 @@ def test_a_refusal_is_an_error_in_ceph_s_words(serve: Serve) -> None:
         admin_socket.ask(path, {"prefix": "mon_status"})
 
 
-def test_a_cut_answer_is_an_error(serve: Serve) -> None:
+def test_an_incomplete_answer_is_an_error(serve: Serve) -> None:
     with pytest.raises(CephError, match="closed the connection"):
         admin_socket.ask(serve(struct.pack(">I", 100) + b"short"), {"prefix": "mon_status"})
 
@@ -72,7 +74,7 @@ def test_a_silent_daemon_ends_the_wait(tmp_path: Path) -> None:
             admin_socket.ask(str(path), {"prefix": "mon_status"}, timeout=0.1)
 
 
-def test_no_socket_is_told_by_its_errno(tmp_path: Path) -> None:
+def test_a_missing_socket_gives_its_errno(tmp_path: Path) -> None:
     with pytest.raises(CephError) as caught:
         admin_socket.ask(str(tmp_path / "none.asok"), {"prefix": "mon_status"})
     assert caught.value.errno == 2

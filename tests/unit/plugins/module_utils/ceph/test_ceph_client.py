@@ -3,11 +3,12 @@ import json
 import sys
 import time
 from pathlib import Path
+from threading import Barrier
 from types import ModuleType
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import ceph_client
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client
 
 KEY = "AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA=="
 
@@ -22,8 +23,9 @@ class Rados:
     """librados as the client uses it; `behaviour` is set by each test."""
 
     behaviour = ""
+    both = Barrier(2)
 
-    def __init__(self, name: str, conffile: str, conf: dict[str, str]) -> None:
+    def __init__(self, name: str, conffile: str | None, conf: dict[str, str]) -> None:
         self.said = {"name": name, "conffile": conffile, **conf}
 
     def connect(self, timeout: int) -> None:
@@ -41,6 +43,9 @@ class Rados:
                 return 0, json.dumps(answer).encode(), ""
             case "plain":
                 return 0, b"just text", ""
+            case "meet":
+                self.both.wait(5)
+                return 0, b'"met"', ""
             case "refuse":
                 return -22, b"", f"entity exists with key {KEY}"
             case "unsafe":
@@ -65,7 +70,7 @@ def conf(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> str:
     monkeypatch.setattr(Rados, "behaviour", "")
     monkeypatch.setattr(ceph_client, "_GRACE_SECONDS", 0.1)
     path = tmp_path / "ceph.conf"
-    path.write_text("[global]\n")
+    path.write_text("[global]\nmon_host = 192.0.2.1\n")
     return str(path)
 
 
@@ -77,13 +82,33 @@ def test_a_command_carries_its_arguments_and_limits(conf: str) -> None:
     assert {answer[option] for option in ceph_client._TIMEOUTS} == {"5"}
 
 
+def test_mon_host_replaces_a_missing_conf(conf: str) -> None:
+    mons = "[v2:10.1.2.1:3300]"
+    with ceph_client.CephClient(conf=f"{conf}.gone", mon_host=mons) as client:
+        answer = client.command("echo")
+    assert (answer["conffile"], answer["mon_host"]) == (None, mons)
+
+
 def test_text_and_the_mgr_s_answers(conf: str) -> None:
     with ceph_client.CephClient(conf=conf) as client:
         assert client.command("plain") == "just text"
         assert client.command("any", target="mgr") == "from the mgr"
 
 
-def test_a_refusal_keeps_what_the_command_gave(conf: str) -> None:
+def test_commands_are_sent_together_and_each_has_its_own_answer(
+    conf: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(ceph_client, "_AT_ONCE", 3)
+    asked: list[tuple[str, dict[str, Any]]] = [
+        (prefix, {}) for prefix in ("meet", "refuse", "meet", "plain")
+    ]
+    with ceph_client.CephClient(conf=conf, timeout=5) as client:
+        first, refused, second, last = client.together(asked)
+    assert (first, second, last) == ("met", "met", "just text")
+    assert (refused.errno, str(refused)[:14]) == (errno.EINVAL, "refuse: entity")
+
+
+def test_a_refusal_keeps_the_commands_output(conf: str) -> None:
     with ceph_client.CephClient(conf=conf) as client, pytest.raises(ceph_client.CephError) as no:
         client.command("unsafe")
     assert (no.value.errno, no.value.output) == (errno.EBUSY, '{"ok_to_stop": false}')
@@ -107,7 +132,7 @@ def test_a_refusal_is_in_ceph_s_words_without_the_key(conf: str) -> None:
         ("late", errno.ETIMEDOUT),
     ],
 )
-def test_no_command_outlives_its_limit(conf: str, prefix: str, number: int) -> None:
+def test_a_command_ends_at_its_time_limit(conf: str, prefix: str, number: int) -> None:
     started = time.monotonic()
     with (
         ceph_client.CephClient(conf=conf, timeout=0.2) as client,
@@ -127,7 +152,7 @@ def test_no_command_outlives_its_limit(conf: str, prefix: str, number: int) -> N
         (f"connect fails {errno.ENOENT}", "no key found for client.admin"),
     ],
 )
-def test_why_there_is_no_connection(
+def test_a_failed_connection_is_explained(
     conf: str, monkeypatch: pytest.MonkeyPatch, behaviour: str, text: str
 ) -> None:
     monkeypatch.setattr(Rados, "behaviour", behaviour)
@@ -135,7 +160,24 @@ def test_why_there_is_no_connection(
         ceph_client.CephClient(conf=conf, timeout=0.2).__enter__()
 
 
-def test_a_missing_binding_is_named(conf: str, monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize(
+    ("text", "lack"),
+    [("", "is empty"), ("\n", "is empty"), ("[global]\nfsid = x\n", "names no mon")],
+)
+def test_a_conf_that_leads_to_no_cluster_is_named(
+    tmp_path: Path, conf: str, monkeypatch: pytest.MonkeyPatch, text: str, lack: str
+) -> None:
+    monkeypatch.setattr(Rados, "behaviour", f"connect fails {errno.ENOENT}")
+    emptied = tmp_path / "emptied.conf"
+    emptied.write_text(text)
+    with pytest.raises(ceph_client.CephError) as caught:
+        ceph_client.CephClient(conf=str(emptied), timeout=0.2).__enter__()
+    assert str(caught.value) == (
+        f"{emptied} {lack}: copy the file from another host of the cluster, and run again"
+    )
+
+
+def test_a_missing_python_binding_is_named(conf: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(sys.modules, "rados", None)
     with pytest.raises(ceph_client.CephError, match="install the package python3-rados"):
         ceph_client.CephClient(conf=conf).__enter__()
@@ -146,11 +188,11 @@ def test_a_missing_conf_is_named(conf: str) -> None:
         ceph_client.CephClient(conf="/nowhere/ceph.conf").__enter__()
 
 
-def test_without_connection_no_command() -> None:
+def test_a_command_needs_a_connection() -> None:
     with pytest.raises(ceph_client.CephError, match="not connected"):
         ceph_client.CephClient().command("status")
 
 
-def test_an_error_without_words_gets_the_system_s() -> None:
+def test_an_error_without_text_gets_the_systems_text() -> None:
     error: Any = ceph_client.CephError(errno.EACCES, " ")
     assert error.message == "Permission denied"

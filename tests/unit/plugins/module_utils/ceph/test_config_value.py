@@ -1,5 +1,5 @@
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import config_value
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_value
 
 
 @pytest.mark.parametrize(
@@ -17,7 +17,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import conf
         ("a,b", "a,b"),
     ],
 )
-def test_ceph_stores_the_one_as_the_other(current: str, wanted: str) -> None:
+def test_equal_values_in_different_forms(current: str, wanted: str) -> None:
     assert config_value.same(current, wanted)
 
 
@@ -25,7 +25,7 @@ def test_ceph_stores_the_one_as_the_other(current: str, wanted: str) -> None:
     ("current", "wanted"),
     [("true", "false"), ("1", "2"), ("1G", "2G"), ("", "0"), ("a", "A"), ("600", "10h")],
 )
-def test_others_differ(current: str, wanted: str) -> None:
+def test_different_values(current: str, wanted: str) -> None:
     assert not config_value.same(current, wanted)
 
 

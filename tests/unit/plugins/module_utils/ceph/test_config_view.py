@@ -1,6 +1,6 @@
 import json
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import config_view, owned
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_view, owned
 
 MARKER = "hunter2-4711"
 
@@ -17,7 +17,7 @@ def test_a_plain_value_is_shown():
     assert shown(line("osd_max_backfills", "3")) == "3"
 
 
-def test_a_secret_by_its_name_by_our_record_or_by_its_value_is_not():
+def test_a_secret_is_hidden_by_its_name_by_our_record_or_by_its_value():
     digest = owned.digest(MARKER)
     record = {"secrets": {"osd/class:ssd": {"x": {"given": digest, "stored": digest}}}}
     assert shown(line("smtp_password", MARKER)) == digest
@@ -26,7 +26,7 @@ def test_a_secret_by_its_name_by_our_record_or_by_its_value_is_not():
     assert shown(line("x", "9", mask="class:hdd"), record) == "9"
 
 
-def test_the_dashboard_tells_its_users_and_no_password():
+def test_the_dashboards_users_are_shown_without_passwords():
     seen = {
         "certificate": True,
         "accounts": {"users": {"admin": {"password": "$2b$12$hash"}}},
@@ -37,13 +37,13 @@ def test_the_dashboard_tells_its_users_and_no_password():
     assert "$2b" not in json.dumps(found)
 
 
-def test_a_dashboard_that_has_nothing_yet():
+def test_a_new_dashboard_is_empty():
     seen = {"certificate": False, "accounts": None, "login": None}
     assert config_view.dashboard(seen) == {"certificate": False, "users": [], "password": ""}
     assert config_view.dashboard(None) is None
 
 
-def test_it_is_asked_only_while_it_is_on_and_of_the_mons_alone():
+def test_only_mons_are_asked_and_only_while_the_dashboard_is_on():
     asked = []
 
     class Client:

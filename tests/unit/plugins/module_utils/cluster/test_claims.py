@@ -1,12 +1,12 @@
-"""Rivals for one lock, step by step in every order that hypothesis thinks of: never two holders."""
+"""Two rivals for one lock. Hypothesis tries every order of their steps: never do both hold it."""
 
 import threading
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import claims
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.claims import Claim
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import claims
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.claims import Claim
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -19,7 +19,7 @@ def claim(owner="a", *, expires=SECONDS, held=True, seconds=SECONDS):
 
 @dataclass
 class Memory:
-    """A store as Ceph's: what was written is seen by all who read later."""
+    """A store that behaves like Ceph's: a reader sees everything that was written before."""
 
     stored: dict[str, Claim] = field(default_factory=dict)
     turn: Callable[[], None] = lambda: None
@@ -44,7 +44,7 @@ def take(store, mine, now=0.0):
     return claims.take(store, mine, lambda: now, lambda _seconds: None)
 
 
-def test_a_free_lock_is_asked_for_and_then_held():
+def test_a_free_lock_is_taken():
     store = Memory()
 
     assert take(store, claim("a")) is None
@@ -52,14 +52,14 @@ def test_a_free_lock_is_asked_for_and_then_held():
     assert store.stored["a"].expires == SECONDS
 
 
-def test_a_lock_of_another_is_left_alone_and_named():
+def test_the_holder_of_a_taken_lock_is_named():
     store = Memory({"b": claim("b")})
 
     assert take(store, claim("a"), now=10.0) == claim("b")
     assert store.log == []
 
 
-def test_our_own_lock_is_taken_for_longer_at_once():
+def test_our_own_lock_can_be_extended():
     store = Memory({"a": claim("a")})
 
     assert take(store, claim("a"), now=100.0) is None
@@ -67,41 +67,41 @@ def test_our_own_lock_is_taken_for_longer_at_once():
     assert store.stored["a"].expires == 400.0
 
 
-def test_a_lock_that_ended_is_taken_over_and_swept_away():
+def test_an_expired_lock_is_removed_and_taken():
     store = Memory({"b": claim("b")})
 
     assert take(store, claim("a"), now=303.0) is None
     assert set(store.stored) == {"a"}
 
 
-def test_others_wait_a_little_longer_than_the_owner_may_go_on():
+def test_others_respect_a_lock_a_little_longer_than_its_owner():
     assert claims.seconds_left(claim("b"), 301.0) == pytest.approx(1.0)
     assert claims.seconds_left(claim("b"), 302.0) == 0.0
 
 
-def test_a_clock_that_was_set_back_locks_nobody_out():
+def test_a_clock_that_was_set_back_does_not_extend_a_lock():
     assert claims.seconds_left(claim("b", expires=90_000.0), 0.0) == 0.0
 
 
-def test_a_rival_that_only_asks_is_not_waited_for_long():
+def test_the_wait_for_a_rival_that_only_asks_is_short():
     store = Memory({"b": claim("b", held=False, seconds=10.0, expires=10.0)})
 
     assert take(store, claim("a"), now=1.0).id == "b"
     assert take(store, claim("a"), now=13.0) is None
 
 
-def test_who_asks_does_not_stop_the_owner():
+def test_a_rival_that_only_asks_does_not_stop_the_owner():
     store = Memory({"a": claim("a"), "b": claim("b", held=False, seconds=10.0, expires=110.0)})
 
     assert take(store, claim("a"), now=100.0) is None
 
 
 @pytest.mark.parametrize("text", ["", "{", "[]", "null", '{"owner": "x"}', '{"expires": "soon"}'])
-def test_what_is_no_claim_is_nobodys(text):
+def test_a_text_that_is_no_claim_is_ignored(text):
     assert claims.parsed(text) is None
 
 
-def test_a_claim_survives_its_text():
+def test_a_claim_can_be_written_and_read():
     assert claims.parsed(claim("a").text()) == claim("a")
 
 
@@ -146,7 +146,7 @@ class Turns:
     order=st.lists(st.integers(0, 2), max_size=60),
     earlier=st.sampled_from(["none", "ended", "own", "ended own"]),
 )
-def test_two_never_hold_whatever_the_order(order, earlier):
+def test_two_rivals_never_hold_the_lock_together(order, earlier):
     before = {
         "none": {},
         "ended": {"old": claim("old", expires=-5.0)},

@@ -2,8 +2,10 @@ from pathlib import Path
 from typing import Any, Self
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
 
 OURS = "0a1b2c3d-1111-4222-8333-444455556666"
 
@@ -27,12 +29,12 @@ def client(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.parametrize("fsid", [OURS, ""])
-def test_the_meant_cluster_is_connected(fsid: str) -> None:
+def test_the_expected_cluster_is_connected(fsid: str) -> None:
     with cluster.connected({"fsid": fsid, "timeout": 3.0}) as connected:
         assert connected.timeout == 3.0
 
 
-def test_another_cluster_is_refused_by_both_names() -> None:
+def test_another_cluster_is_refused_with_both_fsids() -> None:
     with (
         pytest.raises(CephError, match=f"{OURS}, not to other"),
         cluster.connected({"fsid": "other", "timeout": 3.0}),
@@ -40,7 +42,7 @@ def test_another_cluster_is_refused_by_both_names() -> None:
         pass
 
 
-def test_a_cluster_is_unknown_until_conf_and_key_are_there(
+def test_a_cluster_is_unknown_without_conf_or_key(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(cluster, "CONF", str(tmp_path / "conf"))
@@ -52,7 +54,7 @@ def test_a_cluster_is_unknown_until_conf_and_key_are_there(
     assert not cluster.is_unknown()
 
 
-def test_the_environment_says_how_long_a_command_may_take(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_environment_sets_the_timeout(monkeypatch: pytest.MonkeyPatch) -> None:
     fallback, names = cluster.ARGUMENTS["timeout"]["fallback"]
     monkeypatch.setenv("CEPH_ORCHESTRATOR_COMMAND_SECONDS", "40")
     assert fallback(*names) == "40"

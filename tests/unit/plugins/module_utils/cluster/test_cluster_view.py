@@ -1,13 +1,12 @@
+import base64
 import errno
 import json
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    ceph_client,
-    cluster_view,
-    monmap,
-)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client, owned
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster_view
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
 
 KEY = "AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA=="
 VIEW = monmap.MonView(
@@ -16,9 +15,39 @@ VIEW = monmap.MonView(
     quorum=(0,),
     members=(monmap.Member(name="a", rank=0, addrs=("v2:10.1.2.3:3300/0",)),),
 )
+TAKE = {"op": "take", "item": -1, "item_name": "default"}
+REPLICATED = {
+    "pool": 1,
+    "pool_name": "images",
+    "type": 1,
+    "size": 3,
+    "min_size": 2,
+    "crush_rule": 0,
+    "flags_names": "hashpspool,selfmanaged_snaps",
+    "pg_autoscale_mode": "on",
+    "pg_num": 32,
+    "pg_num_target": 64,
+    "pg_placement_num_target": 64,
+    "quota_max_bytes": 4096,
+    "quota_max_objects": 0,
+    "fast_read": False,
+    "options": {"pg_num_min": 8, "target_size_ratio": 0.5, "compression_mode": "none"},
+    "application_metadata": {"rbd": {"ceph-orchestrator": "CephBlockPool=images"}},
+}
+CODED = {
+    **REPLICATED,
+    "pool": 2,
+    "pool_name": "archive",
+    "type": 3,
+    "crush_rule": 2,
+    "erasure_code_profile": "archive_ecprofile",
+    "flags_names": "hashpspool,ec_overwrites",
+    "options": {},
+}
 ANSWERS: dict[str, Any] = {
     "status": {"health": {"status": "HEALTH_OK"}},
     "versions": {"mon": {"ceph version 20.2.4": 1}},
+    "version": {"version": "ceph version 20.2.4 (0123) tentacle (stable)"},
     "df": {"stats": {"total_bytes": 5}, "pools": []},
     "osd dump": {
         "osds": [
@@ -26,18 +55,28 @@ ANSWERS: dict[str, Any] = {
             {"osd": 1, "uuid": "u1", "up": 0, "in": 0},
             {"osd": 2, "uuid": "u2", "up": 0, "in": 1},
         ],
-        "pools": [{"pool": 1, "crush_rule": 0}, {"pool": 2, "crush_rule": 2}],
+        "pools": [REPLICATED, CODED],
         "full_ratio": 0.949999988079071,
         "backfillfull_ratio": 0.8999999761581421,
         "nearfull_ratio": 0.8500000238418579,
         "require_osd_release": "squid",
     },
     "osd crush rule dump": [
-        {"rule_id": 0, "steps": [{"op": "take"}, {"op": "chooseleaf_firstn", "type": "host"}]},
-        {"rule_id": 1, "steps": [{"op": "take"}, {"op": "chooseleaf_firstn", "type": "osd"}]},
+        {
+            "rule_id": 0,
+            "rule_name": "replicated_rule",
+            "steps": [TAKE, {"op": "chooseleaf_firstn", "type": "host"}],
+        },
+        {
+            "rule_id": 1,
+            "rule_name": "unused",
+            "steps": [TAKE, {"op": "chooseleaf_firstn", "type": "osd"}],
+        },
         {
             "rule_id": 2,
+            "rule_name": "archive",
             "steps": [
+                {"op": "take", "item": -4, "item_name": "default~hdd"},
                 {"op": "choose_indep", "type": "rack"},
                 {"op": "chooseleaf_indep", "type": "host"},
                 {"op": "emit"},
@@ -52,6 +91,25 @@ ANSWERS: dict[str, Any] = {
             {"id": 1, "type": "osd"},
         ],
         "stray": [{"id": 2, "type": "osd", "device_class": "ssd"}],
+    },
+    "fs dump": {
+        "filesystems": [
+            {
+                "id": 1,
+                "mdsmap": {
+                    "fs_name": "files",
+                    "metadata_pool": 1,
+                    "data_pools": [2],
+                    "max_mds": 2,
+                    "flags": 50,
+                    "in": [0],
+                    "info": {
+                        "gid_4123": {"name": "files-b", "state": "up:active"},
+                        "gid_4177": {"name": "files-a", "state": "up:standby-replay"},
+                    },
+                },
+            }
+        ]
     },
     "mgr dump": {
         "available": True,
@@ -70,6 +128,7 @@ ANSWERS: dict[str, Any] = {
     "auth ls": {"auth_dump": [{"entity": "mgr.a", "key": KEY, "caps": {"mon": "profile mgr"}}]},
     "config-key dump": {},
     cluster_view.OWNED: None,
+    cluster_view.MADE: {"ceph-orchestrator/made/CephObjectStoreUser/objects/alice": '"5e"'},
     cluster_view.SPARE: [1],
     cluster_view.GROWN: [{"id": 0, "weight": 0.5, "size": 1.0}],
     "dashboard": None,
@@ -77,7 +136,7 @@ ANSWERS: dict[str, Any] = {
 
 
 class Client:
-    """A client whose answers are given; an error among them is raised."""
+    """A client with given answers. It raises those that are errors."""
 
     def __init__(self, answers: dict[str, Any]) -> None:
         self.answers = answers
@@ -123,6 +182,13 @@ def test_every_section() -> None:
     assert sections["auth"] == [{"entity": "mgr.a", "caps": {"mon": "profile mgr"}}]
 
 
+def test_an_osds_key_is_shown_as_a_digest() -> None:
+    key = "AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA=="
+    digest = "sha256:c6bc2266810ab741bcea66d4a01d15ad66323fb32dd6356ce6210fcacada70c9"
+    listed = {"auth_dump": [{"entity": "osd.3", "key": key, "caps": {}}]}
+    assert cluster_view.auth(listed) == [{"entity": "osd.3", "caps": {}, "key_digest": digest}]
+
+
 @pytest.mark.parametrize(
     ("pools", "expected"),
     [
@@ -135,7 +201,7 @@ def test_every_section() -> None:
         ([], {}),
     ],
 )
-def test_pools_are_those_of_users_that_hold_something(pools: Any, expected: dict[str, int]) -> None:
+def test_only_pools_of_users_with_objects_are_listed(pools: Any, expected: dict[str, int]) -> None:
     sections, errors = shaped(df={"stats": {"total_bytes": 5}, "pools": pools})
     assert sections["df"] == {"total_bytes": 5, "pools": expected}
     assert errors == []
@@ -154,13 +220,13 @@ def test_pools_are_those_of_users_that_hold_something(pools: Any, expected: dict
     ],
     ids=repr,
 )
-def test_pools_that_cannot_be_read_are_not_none(pools: Any) -> None:
+def test_pools_that_cannot_be_read_are_left_out(pools: Any) -> None:
     sections, errors = shaped(df={"stats": {"total_bytes": 5}, "pools": pools})
     assert sections["df"] == {"total_bytes": 5}
     assert errors == []
 
 
-def test_osds_know_their_place() -> None:
+def test_osds_have_their_host_and_device_class() -> None:
     sections, _errors = shaped()
     keys = ("id", "uuid", "up", "in", "host", "device_class")
     assert [tuple(one[key] for key in keys) for one in sections["osds"]] == [
@@ -170,14 +236,14 @@ def test_osds_know_their_place() -> None:
     ]
 
 
-def test_osds_that_ceph_can_do_without_are_told() -> None:
+def test_osds_that_are_not_needed_are_listed() -> None:
     assert shaped()[0]["safe_to_destroy"] == [1]
     client, errors = Client(ANSWERS), []
     given = cluster_view.ask(client, errors, 5.0)  # type: ignore[arg-type]
     assert (given[cluster_view.SPARE], errors) == ([1], [])
 
 
-def test_osds_that_have_grown_are_told() -> None:
+def test_osds_that_have_grown_are_listed() -> None:
     grown = [{"id": 0, "weight": 0.5, "size": 1.0}]
     assert shaped()[0]["grown_osds"] == grown
     client, errors = Client(ANSWERS), []
@@ -185,16 +251,16 @@ def test_osds_that_have_grown_are_told() -> None:
     assert (given[cluster_view.GROWN], errors) == (grown, [])
 
 
-def test_no_mgr_is_asked_for_what_nobody_needs() -> None:
+def test_the_mgr_is_asked_only_if_needed() -> None:
     client, errors = Client(ANSWERS), []
     assert cluster_view.GROWN not in cluster_view.ask(client, errors, 5.0)  # type: ignore[arg-type]
 
 
-def test_the_oldest_release_of_osds_is_told() -> None:
+def test_the_required_release_of_osds_is_shown() -> None:
     assert shaped()[0]["required_osd_release"] == "squid"
 
 
-def test_ratios_are_those_that_were_set() -> None:
+def test_ratios_are_rounded_as_they_were_set() -> None:
     found = shaped()[0]["full_ratios"]
     assert found == {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
 
@@ -203,18 +269,68 @@ def test_ratios_are_those_that_were_set() -> None:
     ("text", "expected"),
     [("[fd00::1]:6801/7", "fd00::1"), (":/0", ""), ("-", ""), (None, ""), ("[::]:0/0", "")],
 )
-def test_the_active_mgr_has_an_address_or_none(text: str | None, expected: str) -> None:
+def test_the_address_of_the_active_mgr(text: str | None, expected: str) -> None:
     sections, errors = shaped(mgr_dump={**ANSWERS["mgr dump"], "active_addr": text})
     assert (sections["mgr"]["address"], errors) == (expected, [])
 
 
-def test_failure_domains_are_those_of_rules_that_pools_have() -> None:
+def test_failure_domains_come_from_the_rules_of_pools() -> None:
     assert shaped()[0]["failure_domains"] == ["host", "rack"]
     empty, errors = shaped(osd_dump={**ANSWERS["osd dump"], "pools": []})
     assert (empty["failure_domains"], errors) == ([], [])
 
 
-def test_no_key_and_no_secret_gets_in() -> None:
+def test_pools_have_what_a_manifest_can_ask_for() -> None:
+    images, archive = shaped(
+        df={"stats": {}, "pools": [{"id": 1, "name": "images", "stats": {"stored": 7}}]}
+    )[0]["pools"]
+    assert images == {
+        "id": 1,
+        "name": "images",
+        "erasure_coded": False,
+        "size": 3,
+        "min_size": 2,
+        "pg_num": 64,
+        "rule": "replicated_rule",
+        "profile": "",
+        "applications": ["rbd"],
+        "max_bytes": 4096,
+        "max_objects": 0,
+        "parameters": images["parameters"],
+        "stored": 7,
+        "owner": "CephBlockPool=images",
+    }
+    wanted = {"pg_num": "64", "min_size": "2", "hashpspool": "1", "nodelete": "0", "fast_read": "0"}
+    wanted |= {"pg_num_min": "8", "target_size_ratio": "0.5", "compression_mode": "none"}
+    assert wanted.items() <= images["parameters"].items()
+    assert (archive["erasure_coded"], archive["profile"]) == (True, "archive_ecprofile")
+    assert archive["parameters"]["allow_ec_overwrites"] == "1"
+
+
+def test_a_rule_has_its_root_disks_and_failure_domain() -> None:
+    rules = {rule.pop("name"): tuple(rule.values()) for rule in shaped()[0]["crush_rules"]}
+    assert rules["replicated_rule"] == ("default", "", "host")
+    steps = ["choose indep 0 type rack", "chooseleaf indep 0 type host", "emit"]
+    assert rules["archive"] == ("default", "hdd", "rack", ["take default class hdd", *steps])
+
+
+def test_a_filesystem_has_its_pools_and_the_mds_that_serve_it() -> None:
+    assert shaped()[0]["filesystems"] == [
+        {
+            "id": 1,
+            "name": "files",
+            "metadata_pool": "images",
+            "data_pools": ["archive"],
+            "max_mds": 2,
+            "standby_replay": True,
+            "standbys_wanted": 0,
+            "ranks": 1,
+            "active": ["files-b"],
+        }
+    ]
+
+
+def test_keys_and_secrets_are_left_out() -> None:
     text = json.dumps(shaped()[0])
     assert KEY not in text
     assert '"key"' not in text
@@ -231,7 +347,7 @@ def test_a_secret_can_be_compared_by_its_digest() -> None:
     ("standbys", "expected"),
     [(["b"], ["b"]), ([{"name": "b"}], ["b"]), (None, []), ([], [])],
 )
-def test_c41_standbys_of_any_build(standbys: Any, expected: list[str]) -> None:
+def test_standbys_are_objects_or_names(standbys: Any, expected: list[str]) -> None:
     sections, errors = shaped(mgr_dump={**ANSWERS["mgr dump"], "standbys": standbys})
     assert sections["mgr"]["standbys"] == expected
     assert errors == []
@@ -245,30 +361,36 @@ def test_c41_standbys_of_any_build(standbys: Any, expected: list[str]) -> None:
         (
             "osd dump",
             {"osds": [{"osd": 0}]},
-            {"osds", "failure_domains", "full_ratios", "required_osd_release"},
+            {
+                *("osds", "failure_domains", "filesystems", "full_ratios", "pools"),
+                "required_osd_release",
+            },
         ),
-        ("osd crush rule dump", "x", {"failure_domains"}),
-        ("osd tree", [], {"osds", "crush_hosts"}),
+        ("osd crush rule dump", "x", {"crush_rules", "failure_domains", "pools"}),
+        ("osd tree", [], {"osds", "crush_hosts", "crush_weights"}),
+        ("fs dump", {"filesystems": [{}]}, {"filesystems"}),
         ("mgr dump", "x", {"mgr", "mgr_modules"}),
         ("config dump", {"x": 1}, {"config"}),
         ("auth ls", {"auth_dump": [{"entity": "a"}]}, {"auth"}),
     ],
 )
-def test_c41_an_odd_answer_costs_its_own_section(command: str, answer: Any, lost: set[str]) -> None:
+def test_an_unreadable_answer_costs_only_its_own_section(
+    command: str, answer: Any, lost: set[str]
+) -> None:
     sections, errors = shaped(**{command.replace(" ", "_"): answer})
     assert set(cluster_view._SECTIONS) - set(sections) == lost
     assert len(errors) == len(lost)
 
 
-def test_a_refused_command_is_named_and_the_others_are_asked() -> None:
+def test_a_refused_command_does_not_stop_the_others() -> None:
     answers = {**ANSWERS, "df": ceph_client.CephError(errno.EINVAL, "df: no")}
     client, errors = Client(answers), []
     given = cluster_view.ask(client, errors, 5.0, grown=True)
-    assert set(given) == set(ANSWERS) - {"df"}
+    assert set(given) == set(ANSWERS) - {"df", "version"}
     assert errors == ["df: no"]
 
 
-def test_after_a_timeout_nothing_more_is_asked() -> None:
+def test_a_timeout_ends_the_questions() -> None:
     answers = {**ANSWERS, "df": ceph_client.CephError(errno.ETIMEDOUT, "df: no answer")}
     client, errors = Client(answers), []
     given = cluster_view.ask(client, errors, 5.0)
@@ -276,10 +398,10 @@ def test_after_a_timeout_nothing_more_is_asked() -> None:
     assert client.asked == ["status", "versions", "df"]
     assert errors[0] == "df: no answer"
     assert errors[1] == "osd dump: not asked, the cluster is too slow"
-    assert len(errors) == 11
+    assert len(errors) == 13
 
 
-def test_no_connection_leaves_what_the_mon_said(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_without_a_connection_the_mons_answer_remains(monkeypatch: pytest.MonkeyPatch) -> None:
     class Refusing:
         def __init__(self, name: str, **_settings: object) -> None:
             self.name = name
@@ -299,7 +421,7 @@ def test_no_connection_leaves_what_the_mon_said(monkeypatch: pytest.MonkeyPatch)
     }
 
 
-def test_ten_thousand_osds_are_compact() -> None:
+def test_the_view_of_ten_thousand_osds_is_small() -> None:
     hosts = [
         {"id": -2 - n, "name": f"ceph-{n}", "type": "host", "children": list(range(n, n + 10))}
         for n in range(0, 10_000, 10)
@@ -310,7 +432,7 @@ def test_ten_thousand_osds_are_compact() -> None:
     assert len(text) < 130 * 10_000
 
 
-def test_a_host_is_in_every_bucket_above_it():
+def test_a_host_has_all_buckets_above_it():
     tree = {
         "nodes": [
             {"id": -1, "name": "default", "type": "root", "children": [-3]},
@@ -327,7 +449,17 @@ def test_a_host_is_in_every_bucket_above_it():
     }
 
 
-def test_a_crush_map_that_leads_in_a_circle_is_an_odd_answer_and_no_endless_one():
+def test_crush_weights_are_listed_by_id_as_text():
+    nodes = [
+        {"id": -1, "name": "default", "type": "root", "children": [0, 1]},
+        {"id": 0, "name": "osd.0", "type": "osd", "crush_weight": 0.4366},
+        {"id": 1, "name": "osd.1", "type": "osd"},
+    ]
+
+    assert cluster_view.crush_weights({"nodes": nodes}) == {"0": 0.4366, "1": 0.0}
+
+
+def test_a_circular_crush_map_is_an_error():
     tree = {
         "nodes": [
             {"id": -1, "name": "default", "type": "root", "children": [-2]},
@@ -337,3 +469,18 @@ def test_a_crush_map_that_leads_in_a_circle_is_an_odd_answer_and_no_endless_one(
     errors = []
     assert "crush_hosts" not in cluster_view.shape({"osd tree": tree}, errors)
     assert "crush_hosts: odd answer (ValueError: bucket store-a stands above itself)" in errors
+
+
+def test_types_of_keys_and_accepted_types_are_shown() -> None:
+    key = base64.b64encode(bytes([2, 0]) + bytes(30)).decode()
+    listed = {"auth_dump": [{"entity": "client.x", "key": key, "caps": {}}]}
+    (found,) = cluster_view.auth(listed)
+    assert found.pop("key_digest") == owned.digest(key)
+    assert found == {"entity": "client.x", "caps": {}, "key_type": "aes256k"}
+    status = {"monmap": {"auth_allowed_ciphers": [{"name": "aes", "value": 1}]}}
+    assert cluster_view.from_mon(monmap.parse_status(status))["ciphers"] == ["aes"]
+
+
+def test_objects_that_we_made_are_known_by_their_records() -> None:
+    found, errors = shaped()
+    assert (found["made"], errors) == ({"CephObjectStoreUser/objects/alice": "5e"}, [])

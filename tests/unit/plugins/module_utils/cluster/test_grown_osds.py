@@ -4,8 +4,10 @@ import errno
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import grown_osds
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import grown_osds
 
 TIB = 1024**3
 
@@ -41,21 +43,21 @@ def node(osd: Any, kib: Any, weight: Any) -> dict[str, Any]:
         (0, 1.0, False),
     ],
 )
-def test_more_than_one_part_in_a_hundred_counts(size: int, weight: float, grown: bool) -> None:  # noqa: FBT001
+def test_more_than_one_percent_counts(size: int, weight: float, grown: bool) -> None:  # noqa: FBT001
     expected = [{"id": 3, "weight": weight, "size": 2.0}] if grown else []
     assert ask({"nodes": [node(3, size, weight)]}) == expected
 
 
-def test_what_is_odd_costs_its_own_osd_alone() -> None:
+def test_an_unreadable_entry_costs_only_its_own_osd() -> None:
     nodes = ["odd", {}, node("x", TIB, 0.5), node(1, "x", 0.5), node(2, TIB, None)]
     assert ask({"nodes": [*nodes, node(0, TIB, 0.5)]}) == [{"id": 0, "weight": 0.5, "size": 1.0}]
 
 
 @pytest.mark.parametrize("answer", [CephError(errno.EACCES, "no"), "odd", {}, {"nodes": "odd"}])
-def test_what_is_no_answer_is_unknown(answer: Any) -> None:
+def test_an_unreadable_answer_is_unknown(answer: Any) -> None:
     assert ask(answer) is None
 
 
 @pytest.mark.parametrize("mgrs", [{"available": False}, {}, "odd"])
-def test_without_a_mgr_nobody_is_asked(mgrs: Any) -> None:
+def test_nothing_is_asked_without_a_mgr(mgrs: Any) -> None:
     assert ask(RuntimeError("asked"), mgrs) is None

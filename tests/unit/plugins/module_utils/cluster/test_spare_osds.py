@@ -1,12 +1,14 @@
-"""Which OSDs Ceph can do without, by its own word."""
+"""Finding the OSDs that the cluster no longer needs."""
 
 import errno
 import json
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import spare_osds
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import spare_osds
 
 MGRS = {"available": True}
 
@@ -47,33 +49,33 @@ def refused(output: object) -> CephError:
     return CephError(errno.EBUSY, "OSD(s) 4 have 12 pgs", json.dumps(output))
 
 
-def test_those_that_are_down_and_out_are_asked_about_together() -> None:
+def test_one_question_covers_all_osds_that_are_down_and_out() -> None:
     mgr = Mgr(safe(2, 4))
     assert spare_osds.ask(mgr, DUMP, MGRS) == [2, 4]  # type: ignore[arg-type]
     assert mgr.asked == [["2", "4"]]
 
 
-def test_one_that_never_came_up_is_no_spare() -> None:
+def test_an_osd_that_never_came_up_may_be_needed() -> None:
     assert spare_osds.candidates(DUMP) == [2, 4]
 
 
-def test_one_that_is_needed_does_not_hide_the_others() -> None:
+def test_a_needed_osd_does_not_hide_the_others() -> None:
     mgr = Mgr(refused(safe(2, active=[4])))
     assert spare_osds.ask(mgr, DUMP, MGRS) == [2]  # type: ignore[arg-type]
 
 
-def test_others_than_were_asked_about_do_not_count() -> None:
+def test_an_osd_that_was_not_asked_about_does_not_count() -> None:
     assert spare_osds.ask(Mgr(safe(0, 2)), DUMP, MGRS) == [2]  # type: ignore[arg-type]
 
 
-def test_without_candidates_nobody_is_asked() -> None:
+def test_nothing_is_asked_without_candidates() -> None:
     mgr = Mgr(RuntimeError("asked"))
     dump = {"osds": DUMP["osds"][:2]}
     assert spare_osds.ask(mgr, dump, None) == []  # type: ignore[arg-type]
 
 
 @pytest.mark.parametrize("answer", [refused("no"), "odd", {}, safe("2"), {"safe_to_destroy": "2"}])
-def test_an_odd_answer_makes_no_spare(answer: Any) -> None:
+def test_an_unreadable_answer_lists_no_osd(answer: Any) -> None:
     assert not spare_osds.ask(Mgr(answer), DUMP, MGRS)  # type: ignore[arg-type]
 
 
@@ -86,5 +88,5 @@ def test_an_odd_answer_makes_no_spare(answer: Any) -> None:
         (DUMP, MGRS, CephError(errno.EAGAIN, "68 pgs have unknown state")),
     ],
 )
-def test_where_nobody_can_tell_it_is_not_known(dump: Any, mgrs: Any, answer: Any) -> None:
+def test_the_result_is_unknown_without_an_answer(dump: Any, mgrs: Any, answer: Any) -> None:
     assert spare_osds.ask(Mgr(answer), dump, mgrs) is None  # type: ignore[arg-type]

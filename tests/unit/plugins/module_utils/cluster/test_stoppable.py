@@ -1,12 +1,14 @@
-"""What Ceph answers to ok-to-stop, and what is taken for a no (CASES C37)."""
+"""Ceph's answers to ok-to-stop: everything but a clear yes counts as a no."""
 
 import errno
 import json
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import stoppable
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import stoppable
 
 REFUSAL = {
     "ok_to_stop": False,
@@ -19,7 +21,7 @@ UNSAFE = "unsafe to stop osd(s) at this time (1 PGs are or would become offline)
 
 
 class Mgr:
-    """Answers for each asked OSD; an error is raised."""
+    """Has an answer for each OSD. It raises those that are errors."""
 
     def __init__(self, answers: dict[int, Any]) -> None:
         self.answers = answers
@@ -42,7 +44,7 @@ def asked(answer: Any, osd: int = 27) -> stoppable.Answer:
     return stoppable.ask(Mgr({osd: answer}), [osd])  # type: ignore[arg-type]
 
 
-def test_a_yes_names_those_that_may_stop_together() -> None:
+def test_a_yes_lists_the_osds_that_may_stop_together() -> None:
     found = asked({"ok_to_stop": True, "osds": [28, 27]})
     assert found == stoppable.Answer(27, ok=True, osds=(28, 27))
 
@@ -73,25 +75,25 @@ def test_a_yes_names_those_that_may_stop_together() -> None:
         (CephError(errno.EBUSY, UNSAFE, '{"ok_to_stop": true, "osds": [27]}'), None),
     ],
 )
-def test_c37_all_else_is_a_no_with_its_reason(answer: Any, reason: str | None) -> None:
+def test_any_other_answer_is_a_no_with_its_reason(answer: Any, reason: str | None) -> None:
     found = asked(answer)
     assert (found.ok, found.osds) == (False, ())
     assert found.reason == (reason or "Ceph says that it is not ok to stop")
 
 
-def test_c37_one_after_the_other_is_asked_until_one_may_stop() -> None:
+def test_osds_are_asked_about_until_one_may_stop() -> None:
     mgr = Mgr({27: refused(), 26: {"ok_to_stop": True, "osds": [26]}, 28: AssertionError()})
     found = stoppable.first(mgr, [27, 26, 28], 20, 10.0)  # type: ignore[arg-type]
     assert [(one["osd"], one["ok"]) for one in found] == [(27, False), (26, True)]
     assert mgr.asked == [{"ids": ["27"], "max": 20}, {"ids": ["26"], "max": 20}]
 
 
-def test_c37_asking_ends_when_the_time_is_up() -> None:
+def test_questions_end_when_the_time_is_up() -> None:
     mgr = Mgr({27: refused(), 26: AssertionError()})
     assert len(stoppable.first(mgr, [27, 26], 20, -1.0)) == 1  # type: ignore[arg-type]
 
 
-def test_all_of_a_batch_are_asked_about_together() -> None:
+def test_one_question_covers_a_whole_batch() -> None:
     mgr = Mgr({26: {"ok_to_stop": True, "osds": [26]}})
     found = stoppable.ask(mgr, [26, 28])  # type: ignore[arg-type]
     assert not found.ok

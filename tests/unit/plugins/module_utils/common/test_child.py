@@ -2,7 +2,7 @@ import os
 import time
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
 
 
 def _act(item: str) -> str:
@@ -15,13 +15,13 @@ def _act(item: str) -> str:
     return item.upper()
 
 
-def test_each_gives_every_result_in_one_child() -> None:
+def test_one_child_does_all_quick_work() -> None:
     pids = child.each("abc", lambda _item: str(os.getpid()), 2.0)
     assert len(set(pids.values())) == 1
     assert str(os.getpid()) not in pids.values()
 
 
-def test_each_goes_on_after_one_that_hangs_dies_or_raises() -> None:
+def test_a_hang_a_crash_and_an_exception_cost_only_one_item() -> None:
     results = child.each(["a", "hang", "raise", "die", "b"], _act, 0.5)
     assert (results["a"], results["b"]) == ("A", "B")
     assert isinstance(results["hang"], TimeoutError)
@@ -29,7 +29,7 @@ def test_each_goes_on_after_one_that_hangs_dies_or_raises() -> None:
     assert isinstance(results["die"], child.ChildGoneError)
 
 
-def test_several_hanging_items_cost_little_more_than_one(
+def test_several_hanging_items_take_little_longer_than_one(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     started = time.monotonic()
@@ -39,7 +39,7 @@ def test_several_hanging_items_cost_little_more_than_one(
     assert time.monotonic() - started < 8 * 0.5 / 2
 
 
-def test_no_item_starts_no_child() -> None:
+def test_no_child_is_started_without_items() -> None:
     assert child.each([], _act, 1.0) == {}
 
 

@@ -1,8 +1,8 @@
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import managed_file
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
     ManagedFile,
 )
@@ -14,7 +14,7 @@ def any_owner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(managed_file, "ids", lambda _owner: (status.st_uid, status.st_gid))
 
 
-def test_a_file_differs_by_absence_text_or_mode(tmp_path: Path) -> None:
+def test_a_file_differs_if_it_is_missing_or_has_another_text_or_mode(tmp_path: Path) -> None:
     file = ManagedFile(str(tmp_path / "deep" / "x"), "text\n", 0o640)
     assert managed_file.difference([file]) == [file]
     managed_file.write(file)
@@ -26,7 +26,7 @@ def test_a_file_differs_by_absence_text_or_mode(tmp_path: Path) -> None:
     assert managed_file.difference([file]) == [file]
 
 
-def test_a_password_of_others_in_a_file_is_in_no_difference(tmp_path: Path) -> None:
+def test_the_diff_hides_passwords(tmp_path: Path) -> None:
     path = tmp_path / "ceph.conf"
     path.write_text("[client.rgw]\nrgw_keystone_admin_password = hunter2\n")
     changes = [managed_file.conf_file(str(path), {"global": {"fsid": "f"}})]
@@ -37,7 +37,7 @@ def test_a_password_of_others_in_a_file_is_in_no_difference(tmp_path: Path) -> N
     assert "rgw_keystone_admin_password = hunter2\n" in path.read_text()
 
 
-def test_no_half_written_file_stays(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_failed_write_leaves_no_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     path = tmp_path / "x"
     path.write_text("old")
     monkeypatch.setattr(managed_file.os, "fsync", lambda _: (_ for _ in ()).throw(OSError("full")))
@@ -47,7 +47,7 @@ def test_no_half_written_file_stays(tmp_path: Path, monkeypatch: pytest.MonkeyPa
     assert path.read_text() == "old"
 
 
-def test_mode_of_a_kept_file_is_its_owner_s_affair(tmp_path: Path) -> None:
+def test_a_kept_file_keeps_its_mode(tmp_path: Path) -> None:
     path = tmp_path / "ceph.conf"
     path.write_text("[global]\n")
     path.chmod(0o640)
@@ -74,7 +74,7 @@ def test_a_setting_without_a_value_leaves_its_line_alone(tmp_path: Path) -> None
     ],
     ids=["no-file", "another", "no-line"],
 )
-def test_a_default_is_written_where_nothing_else_is_said(
+def test_a_default_is_written_if_the_option_is_missing(
     tmp_path: Path, before: str, after: str | None
 ) -> None:
     path = tmp_path / "ceph.conf"

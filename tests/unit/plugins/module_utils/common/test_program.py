@@ -1,17 +1,19 @@
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import program
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import HostError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
 
 KEY = "AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA=="
 
 
-def test_output_comes_back() -> None:
+def test_output_is_returned() -> None:
     assert program.run(["sh", "-c", "echo $GREETING"], 5, {"GREETING": "hello"}) == "hello\n"
 
 
-def test_a_failure_ends_with_the_program_s_last_words_and_no_key() -> None:
+def test_an_error_has_the_programs_last_lines_without_keys() -> None:
     script = f"for i in $(seq 20); do echo line $i >&2; done; echo {KEY} >&2; exit 3"
     with pytest.raises(program.ProgramError) as caught:
         program.run(["sh", "-c", script], 5)
@@ -22,7 +24,7 @@ def test_a_failure_ends_with_the_program_s_last_words_and_no_key() -> None:
     assert "SYNTHETIC" not in text.partition("rc 3")[2]
 
 
-def test_it_does_not_wait_for_ever() -> None:
+def test_the_time_is_limited() -> None:
     with pytest.raises(HostError, match="not finished"):
         program.run(["sleep", "10"], 0.1)
 
@@ -35,3 +37,22 @@ def test_all_missing_programs_are_named_with_their_packages(
         program.require(["ceph-mon", "monmaptool", "ceph-authtool"])
     assert "ceph-mon, monmaptool, ceph-authtool not found" in str(caught.value)
     assert "install ceph-base, ceph-common, ceph-mon" in str(caught.value)
+
+
+@pytest.mark.parametrize(
+    ("name", "package"),
+    [
+        ("ceph-osd", "ceph-osd"),
+        ("ceph-volume", "ceph-volume (until Ceph 16 it is in ceph-osd)"),
+        ("lvs", "lvm2"),
+        ("wipefs", "util-linux"),
+        ("udevadm", "udev (systemd-udev on Red Hat and its relatives)"),
+    ],
+)
+def test_a_missing_program_is_named_with_the_package_that_has_it(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, name: str, package: str
+) -> None:
+    monkeypatch.setattr(program, "_PATH", str(tmp_path))
+    with pytest.raises(HostError) as caught:
+        program.run([name], 5)
+    assert str(caught.value).endswith(f": install {package}")

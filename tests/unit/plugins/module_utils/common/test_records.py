@@ -3,7 +3,7 @@ import json
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import records
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import records
 
 
 @pytest.fixture(autouse=True)
@@ -16,13 +16,13 @@ def write(folder: Path, name: str, text: str) -> None:
     (folder / f"{name}.json").write_text(text)
 
 
-def test_no_record_is_empty_and_has_no_drift() -> None:
+def test_a_missing_record_is_empty_without_drift() -> None:
     record = records.read("mon", "a")
     assert (record.text, record.drifted()) == ("", [])
     assert records.identities() == set()
 
 
-def test_drift_names_each_file_and_what_became_of_it(folder: Path) -> None:
+def test_drift_names_each_changed_or_missing_file(folder: Path) -> None:
     same, other, gone = (folder / name for name in ("same", "other", "gone"))
     same.write_text("x")
     other.write_text("y")
@@ -34,6 +34,29 @@ def test_drift_names_each_file_and_what_became_of_it(folder: Path) -> None:
     assert record.drifted() == [f"{gone}: missing", f"{other}: changed"]
 
 
+@pytest.mark.parametrize(
+    ("uuid", "limit", "drifts"),
+    [
+        ("LVM-abc", "", True),
+        ("LVM-abc", "TimeoutStartSec=10000\n", False),
+        ("mpath-abc", "", False),
+    ],
+)
+def test_a_drop_in_without_a_timeout_is_drift_on_a_host_with_volumes(
+    folder: Path, monkeypatch: pytest.MonkeyPatch, uuid: str, limit: str, *, drifts: bool
+) -> None:
+    monkeypatch.setattr(records, "SYS", folder / "sys")
+    mark = folder / "sys" / "dm-0" / "dm" / "uuid"
+    mark.parent.mkdir(parents=True)
+    mark.write_text(f"{uuid}\n")
+    drop_in = folder / "orchestrator.conf"
+    drop_in.write_text(f"[Service]\n{limit}ExecStartPre=\nExecStartPre=x\n")
+    digest = hashlib.sha256(drop_in.read_bytes()).hexdigest()
+    write(folder, "osd.3", json.dumps({"record": "5f1d", "files": {str(drop_in): digest}}))
+    text = "gives the start of an OSD 90 s, and opening volumes can take longer"
+    assert records.read("osd", "3").drifted() == ([f"{drop_in}: {text}"] if drifts else [])
+
+
 @pytest.mark.parametrize("text", ["", "[]", '{"files": []}', "\x00"])
 def test_a_damaged_record_is_drift(folder: Path, text: str) -> None:
     write(folder, "osd.3", text)
@@ -42,7 +65,7 @@ def test_a_damaged_record_is_drift(folder: Path, text: str) -> None:
     assert record.drifted()[0].startswith(f"{folder}/osd.3.json: unreadable")
 
 
-def test_identities_come_from_the_names(folder: Path) -> None:
+def test_identities_come_from_file_names(folder: Path) -> None:
     for name in ("mon.a", "osd.12", "mgr.host.example", "cluster.x"):
         write(folder, name, "{}")
     assert records.identities() == {("mon", "a"), ("osd", "12"), ("mgr", "host.example")}

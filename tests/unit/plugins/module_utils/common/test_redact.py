@@ -2,7 +2,7 @@ import base64
 import struct
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import redact
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import redact
 
 
 def key(kind: int, secret: bytes) -> str:
@@ -31,7 +31,7 @@ KEYS = [
         "key:{},x",
     ],
 )
-def test_no_key_survives(text: str, secret: str) -> None:
+def test_keys_are_hidden(text: str, secret: str) -> None:
     shown = redact.redact(text.format(secret))
     assert secret not in shown
     assert secret[:12] not in shown
@@ -47,7 +47,7 @@ def test_no_key_survives(text: str, secret: str) -> None:
         "the cluster refuses the key of client.admin: permission denied",
     ],
 )
-def test_plain_words_stay(text: str) -> None:
+def test_other_words_are_shown(text: str) -> None:
     assert redact.redact(text) == text
 
 
@@ -63,7 +63,7 @@ SECRET_NAMES = (
 
 
 @pytest.mark.parametrize("name", SECRET_NAMES)
-def test_a_secret_of_a_file_is_not_shown_by_its_name(name: str) -> None:
+def test_an_option_named_like_a_secret_is_hidden(name: str) -> None:
     text = f"[client]\n\t{name} = hunter2 and more\nlog_file = x\n# token: none\n{name} =\n"
     shown = f"[client]\n\t{name} = ********\nlog_file = x\n# token: none\n{name} =\n"
     assert redact.redact_file(text) == shown
@@ -71,6 +71,6 @@ def test_a_secret_of_a_file_is_not_shown_by_its_name(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", ["keyring", "mon_host", "public_network", "auth_cluster_required"])
-def test_other_options_of_a_file_are_shown(name: str) -> None:
+def test_other_options_are_shown(name: str) -> None:
     assert redact.redact_file(f"{name} = x\n") == f"{name} = x\n"
     assert not redact.is_secret(name)

@@ -1,5 +1,5 @@
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import ceph_conf
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
 
 CONF = """\
 # written by hand
@@ -22,11 +22,11 @@ def test_names_comments_quotes_and_long_lines_are_read_as_ceph_does() -> None:
     assert parsed["osd"] == {"osd_memory_target": "939524096"}
 
 
-def test_a_hash_ends_a_value() -> None:
+def test_a_comment_ends_a_value() -> None:
     assert ceph_conf.parse("[global]\nfsid = x # note\n")["global"]["fsid"] == "x"
 
 
-def test_the_last_of_several_wins() -> None:
+def test_the_last_of_several_equal_options_counts() -> None:
     assert ceph_conf.parse("[a]\nx=1\n[a]\nx=2\n") == {"a": {"x": "2"}}
 
 
@@ -35,7 +35,7 @@ def test_an_edit_that_changes_nothing_keeps_every_byte() -> None:
     assert ceph_conf.edit(CONF, same) == CONF
 
 
-def test_a_changed_value_replaces_its_line_alone() -> None:
+def test_a_changed_value_replaces_only_its_line() -> None:
     edited = ceph_conf.edit(CONF, {"global": {"mon host": "10.0.0.9"}})
     assert "mon_host = 10.0.0.9\n" in edited
     assert "10.0.0.2" not in edited
@@ -57,21 +57,21 @@ def test_none_removes_an_option() -> None:
 
 
 @pytest.mark.parametrize("text", ["", "[global]", "[global]\nfsid = y"])
-def test_any_start_ends_with_the_wanted_value(text: str) -> None:
+def test_an_edit_gives_the_wanted_value_for_any_file(text: str) -> None:
     edited = ceph_conf.edit(text, {"global": {"fsid": "z"}})
     assert ceph_conf.parse(edited) == {"global": {"fsid": "z"}}
     assert ceph_conf.edit(edited, {"global": {"fsid": "z"}}) == edited
     assert edited.endswith("\n")
 
 
-def test_settings_go_and_what_others_wrote_stays() -> None:
+def test_our_settings_are_removed_and_other_lines_stay() -> None:
     ours = "[mon.a]\npublic_addr = 1\n\n"
     text = f"[global]\nfsid = x\n\n{ours}[mon.b]\npublic addr = 2\ndebug_mon = 5\n"
     found = ceph_conf.without(text, {"mon.a": ["public_addr"], "mon.b": ["public_addr"]})
     assert found == "[global]\nfsid = x\n\n[mon.b]\ndebug_mon = 5\n"
 
 
-def test_a_file_without_the_settings_stays_byte_for_byte() -> None:
+def test_a_file_without_our_settings_is_unchanged() -> None:
     assert ceph_conf.without("[mon.a]\n\n[global]\n", {"mon.a": ["public_addr"]}) == (
         "[mon.a]\n\n[global]\n"
     )

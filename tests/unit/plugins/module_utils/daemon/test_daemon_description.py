@@ -1,33 +1,44 @@
 import json
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import daemon
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import ManagedFile
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    ManagedFile,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
+    daemon_description,
+)
 
 from tests.fakes.descriptions import entry
 
 ENTRY = entry("osd", "4", record="r")
 
 
-def test_names_are_those_of_ceph_s_packages() -> None:
-    one = daemon.parse(ENTRY)
+def test_names_match_cephs_packages() -> None:
+    one = daemon_description.parse(ENTRY)
     assert (one.unit, one.target, one.name) == ("ceph-osd@4.service", "ceph-osd.target", "osd.4")
     assert one.program == "ceph-osd"
     assert one.record_path == "/var/lib/ceph-orchestrator/osd.4.json"
 
 
-def test_a_drop_in_of_nothing_special_leaves_the_package_s_commands_alone() -> None:
-    assert "Exec" not in daemon.parse(ENTRY).drop_in().content
+def test_a_simple_drop_in_keeps_the_packages_commands() -> None:
+    assert "Exec" not in daemon_description.parse(ENTRY).drop_in().content
 
 
-def test_what_runs_before_each_start_replaces_the_package_s_check() -> None:
+def test_commands_before_a_start_replace_the_packages_check() -> None:
     step = {"argv": ["/bin/find", '--name=a b%c$d"e'], "creates": "/x", "staging": ""}
-    text = daemon.parse({**ENTRY, "before_start": [step]}).drop_in().content
+    text = daemon_description.parse({**ENTRY, "before_start": [step]}).drop_in().content
     assert text.endswith('ExecStartPre=\nExecStartPre="/bin/find" "--name=a b%%c$$d\\"e"\n')
 
 
+def test_commands_before_a_start_have_time_and_need_no_restart() -> None:
+    step = {"argv": ["/bin/find"], "creates": "/x", "staging": ""}
+    one = daemon_description.parse({**ENTRY, "before_start": [step]})
+    assert "[Service]\nTimeoutStartSec=10000\n" in one.drop_in().content
+    assert one.process == daemon_description.parse(ENTRY).process
+
+
 def test_environment_is_quoted_as_a_value() -> None:
-    text = daemon.parse({**ENTRY, "environment": {"A": "1 $x"}}).drop_in().content
+    text = daemon_description.parse({**ENTRY, "environment": {"A": "1 $x"}}).drop_in().content
     assert 'Environment="A=1 $x"\n' in text
 
 
@@ -40,26 +51,30 @@ def test_environment_is_quoted_as_a_value() -> None:
         ({}, ""),
     ],
 )
-def test_what_a_daemon_may_use_is_limited_without_a_restart(
-    resources: dict[str, int], expected: str
-) -> None:
-    one = daemon.parse({**ENTRY, "resources": resources})
+def test_resource_limits_need_no_restart(resources: dict[str, int], expected: str) -> None:
+    one = daemon_description.parse({**ENTRY, "resources": resources})
     assert one.drop_in().content.endswith(f"[Service]\n{expected}")
-    assert one.process == daemon.parse(ENTRY).process
+    assert one.process == daemon_description.parse(ENTRY).process
 
 
-def test_only_environment_and_what_is_read_at_the_start_need_a_restart() -> None:
-    plain, other = daemon.parse(ENTRY), daemon.parse({**ENTRY, "environment": {"A": "1"}})
-    read = daemon.parse({**ENTRY, "restart_on": "root=default host=a"})
+def test_only_environment_and_restart_on_need_a_restart() -> None:
+    plain, other = (
+        daemon_description.parse(ENTRY),
+        daemon_description.parse({**ENTRY, "environment": {"A": "1"}}),
+    )
+    read = daemon_description.parse({**ENTRY, "restart_on": "root=default host=a"})
     assert len({plain.process, other.process, read.process}) == 3
     step = {"argv": ["x"], "creates": "/x", "staging": ""}
     assert plain.process != other.process
-    assert plain.process == daemon.parse({**ENTRY, "before_start": [step], "record": "s"}).process
+    assert (
+        plain.process
+        == daemon_description.parse({**ENTRY, "before_start": [step], "record": "s"}).process
+    )
 
 
 def test_the_record_has_a_hash_of_each_file() -> None:
     shared = ManagedFile("/usr/local/libexec/x", "text")
-    one = daemon.parse(ENTRY, [shared])
+    one = daemon_description.parse(ENTRY, [shared])
     record = json.loads(one.record_file().content)
     assert record["record"] == "r"
     assert record["files"] == {
@@ -69,6 +84,6 @@ def test_the_record_has_a_hash_of_each_file() -> None:
 
 
 def test_the_order_of_a_mapping_changes_nothing() -> None:
-    first = daemon.parse({**ENTRY, "environment": {"A": "1", "B": "2"}})
-    second = daemon.parse({**ENTRY, "environment": {"B": "2", "A": "1"}})
+    first = daemon_description.parse({**ENTRY, "environment": {"A": "1", "B": "2"}})
+    second = daemon_description.parse({**ENTRY, "environment": {"B": "2", "A": "1"}})
     assert (first.process, first.drop_in()) == (second.process, second.drop_in())

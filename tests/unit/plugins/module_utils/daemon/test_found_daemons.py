@@ -1,16 +1,17 @@
 import errno
 import json
+import time
 from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    daemons,
-    monmap,
-    records,
-    units,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import records
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import found_daemons
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import unit_states
 
 OURS = "0a1b2c3d-1111-4222-8333-444455556666"
 OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
@@ -24,12 +25,12 @@ LEADER = monmap.MonView(
 
 
 class Host:
-    """A host's folders below a temporary root, its units and its mons."""
+    """A host with its folders in a temporary one, its units and its mons."""
 
     def __init__(self, root: Path) -> None:
         self.data, self.records, self.etc = root / "data", root / "records", root / "etc"
         self.records.mkdir()
-        self.units: dict[str, units.Unit] | units.UnitsError = {}
+        self.units: dict[str, unit_states.Unit] | unit_states.UnitsError = {}
         self.running: dict[str, monmap.MonView | CephError] = {}
         self.stopped: dict[str, monmap.MonView | CephError] = {}
 
@@ -38,8 +39,8 @@ class Host:
         target.parent.mkdir(parents=True, exist_ok=True)
         target.write_text(text)
 
-    def show(self, _names: Any) -> dict[str, units.Unit]:
-        if isinstance(self.units, units.UnitsError):
+    def show(self, _names: Any) -> dict[str, unit_states.Unit]:
+        if isinstance(self.units, unit_states.UnitsError):
             raise self.units
         return self.units
 
@@ -52,17 +53,17 @@ class Host:
 
     def collect(self) -> tuple[dict[str, dict[str, Any]], dict[str, monmap.MonView], list[str]]:
         errors: list[str] = []
-        found, views = daemons.collect(errors)
+        found, views = found_daemons.collect(errors)
         return {f"{one.type}.{one.id}": one.result() for one in found}, views, errors
 
 
 @pytest.fixture
 def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
     made = Host(tmp_path)
-    monkeypatch.setattr(daemons, "DATA", made.data)
+    monkeypatch.setattr(found_daemons, "DATA", made.data)
     monkeypatch.setattr(records, "FOLDER", made.records)
-    monkeypatch.setattr(units, "ETC", made.etc)
-    monkeypatch.setattr(units, "show", made.show)
+    monkeypatch.setattr(unit_states, "ETC", made.etc)
+    monkeypatch.setattr(unit_states, "show", made.show)
     monkeypatch.setattr(monmap, "running", lambda mon: made.view(made.running, mon))
     monkeypatch.setattr(monmap, "stopped", lambda mon: made.view(made.stopped, mon))
     return made
@@ -75,13 +76,13 @@ def test_an_empty_host_has_none(host: Host) -> None:
     assert host.collect() == ({}, {}, [])
 
 
-def test_data_records_and_units_are_joined(host: Host) -> None:
+def test_data_records_and_units_are_combined(host: Host) -> None:
     host.put("mgr/ceph-a/keyring")
     (host.records / "osd.3.json").write_text(json.dumps({"record": "77aa", "files": {}}))
     host.units = {
-        "ceph-mgr@a.service": units.Unit(active="active", enabled=True),
-        "ceph-osd@5.service": units.Unit(active="failed", enabled=False),
-        "ceph-osd@6.service": units.Unit(active="inactive", enabled=False),
+        "ceph-mgr@a.service": unit_states.Unit(active="active", enabled=True),
+        "ceph-osd@5.service": unit_states.Unit(active="failed", enabled=False),
+        "ceph-osd@6.service": unit_states.Unit(active="inactive", enabled=False),
     }
     found, _views, errors = host.collect()
     assert sorted(found) == ["mgr.a", "osd.3", "osd.5"]
@@ -102,12 +103,12 @@ def test_data_records_and_units_are_joined(host: Host) -> None:
     assert errors == []
 
 
-def test_what_was_put_aside_is_named_once_with_its_cluster(host: Host) -> None:
+def test_data_put_aside_is_listed_once_with_its_cluster(host: Host) -> None:
     stores = (f"d-{OURS}-1", f"d-{OURS}-2", "d-2", f"store-1-{OURS}-1")
     for name in stores:
         host.put(f"mon/removed-ceph-{name}/store.db")
     host.put(f"osd/removed-ceph-3-{OURS}-1/fsid")
-    assert daemons.put_aside() == [
+    assert found_daemons.put_aside() == [
         {"type": "mon", "id": "d", "fsid": ""},
         {"type": "mon", "id": "d", "fsid": OURS},
         {"type": "mon", "id": "store-1", "fsid": OURS},
@@ -115,9 +116,9 @@ def test_what_was_put_aside_is_named_once_with_its_cluster(host: Host) -> None:
     ]
 
 
-def test_a_running_mon_tells_for_itself(host: Host) -> None:
+def test_a_running_mon_is_asked(host: Host) -> None:
     host.put("mon/ceph-a/keyring")
-    host.units = {"ceph-mon@a.service": units.Unit(active="active", enabled=True)}
+    host.units = {"ceph-mon@a.service": unit_states.Unit(active="active", enabled=True)}
     host.running["a"] = LEADER
     found, views, _errors = host.collect()
     mon = found["mon.a"]
@@ -126,7 +127,7 @@ def test_a_running_mon_tells_for_itself(host: Host) -> None:
     assert views == {"a": LEADER}
 
 
-def test_c25_a_stopped_mon_s_store_names_its_cluster(host: Host) -> None:
+def test_a_stopped_mons_store_names_its_cluster(host: Host) -> None:
     host.put("mon/ceph-a/store.db/CURRENT")
     host.stopped["a"] = monmap.MonView(fsid=OTHER, epoch=0)
     found, views, errors = host.collect()
@@ -135,26 +136,67 @@ def test_c25_a_stopped_mon_s_store_names_its_cluster(host: Host) -> None:
     assert (views, errors) == ({}, [])
 
 
-def test_c23_a_store_that_cannot_be_read_is_unknown_and_named(host: Host) -> None:
+def test_an_unreadable_store_is_reported(host: Host) -> None:
     host.put("mon/ceph-a/store.db/CURRENT")
     host.stopped["a"] = CephError(errno.EIO, "mon.a: ceph-mon failed (1): corrupt")
     found, _views, errors = host.collect()
     assert (found["mon.a"]["fsid"], found["mon.a"]["monmap_epoch"]) == ("", -1)
     assert found["mon.a"]["data"]
     assert errors == ["mon.a: ceph-mon failed (1): corrupt"]
+    assert (found["mon.a"]["problem"], found["mon.a"]["store"]) == (errors[0], "")
+
+
+@pytest.mark.parametrize(
+    ("number", "state"), [(errno.EUCLEAN, "broken"), (errno.ENOSPC, "refused"), (errno.EBUSY, "")]
+)
+def test_a_stores_problem_is_refused_or_broken(host: Host, number: int, state: str) -> None:
+    host.put("mon/ceph-a/store.db/CURRENT")
+    host.stopped["a"] = CephError(number, "mon.a: why")
+    assert host.collect()[0]["mon.a"]["store"] == state
+
+
+def test_the_store_of_a_mon_between_two_starts_is_read(host: Host) -> None:
+    host.put("mon/ceph-a/store.db/CURRENT")
+    pausing = unit_states.Unit(active="activating", enabled=True, pausing=True)
+    host.units = {"ceph-mon@a.service": pausing}
+    host.running["a"] = CephError(errno.ECONNREFUSED, "nobody listens")
+    host.stopped["a"] = monmap.MonView(fsid=OURS, epoch=2)
+    found, _views, errors = host.collect()
+    assert (found["mon.a"]["fsid"], errors) == (OURS, [])
+
+
+def test_a_mon_that_has_just_started_is_looked_at_when_it_answers_or_has_ended(
+    host: Host, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    host.put("mon/ceph-a/store.db/MANIFEST")
+    started = unit_states.Unit(active="active", enabled=True, started=time.monotonic())
+    pausing = unit_states.Unit(active="activating", enabled=True, pausing=True)
+    states = iter([started, started, pausing])
+    monkeypatch.setattr(unit_states, "show", lambda _names: {"ceph-mon@a.service": next(states)})
+    monkeypatch.setattr(time, "sleep", lambda _seconds: None)
+    host.stopped["a"] = CephError(errno.EUCLEAN, "mon.a: no CURRENT")
+    assert host.collect()[0]["mon.a"]["store"] == "broken"
+
+
+def test_an_unfinished_mon_has_no_data(host: Host) -> None:
+    host.put("mon/ceph-a/.mkfs/store.db/CURRENT")
+    host.put("mon/ceph-a/keyring")
+    assert not host.collect()[0]["mon.a"]["data"]
+    host.put("mon/ceph-a/store.db/CURRENT")
+    assert host.collect()[0]["mon.a"]["data"]
 
 
 @pytest.mark.parametrize("active", ["active", "activating", "deactivating", "reloading"])
 def test_the_store_of_a_mon_that_may_run_is_not_opened(host: Host, active: str) -> None:
     host.put("mon/ceph-a/store.db/CURRENT")
-    host.units = {"ceph-mon@a.service": units.Unit(active=active, enabled=True)}
+    host.units = {"ceph-mon@a.service": unit_states.Unit(active=active, enabled=True)}
     host.stopped["a"] = monmap.MonView(fsid=OTHER)
     found, _views, errors = host.collect()
     assert found["mon.a"]["fsid"] == ""
     assert errors == ["a: nobody there"]
 
 
-def test_a_mon_that_hangs_is_not_taken_for_stopped(host: Host) -> None:
+def test_a_hanging_mon_does_not_count_as_stopped(host: Host) -> None:
     host.put("mon/ceph-a/store.db/CURRENT")
     host.running["a"] = CephError(errno.ETIMEDOUT, "no answer within 2 s")
     host.stopped["a"] = monmap.MonView(fsid=OTHER)
@@ -166,7 +208,7 @@ def test_a_mon_that_hangs_is_not_taken_for_stopped(host: Host) -> None:
 def test_without_systemd_states_are_unknown(host: Host) -> None:
     host.put("osd/ceph-3/fsid", "11111111-0000-4000-8000-000000000001\n")
     host.put("osd/ceph-3/ceph_fsid", f"{OURS}\n")
-    host.units = units.UnitsError("systemctl: not there")
+    host.units = unit_states.UnitsError("systemctl: not there")
     found, _views, errors = host.collect()
     osd = found["osd.3"]
     assert osd["active"] == "unknown"
@@ -174,8 +216,15 @@ def test_without_systemd_states_are_unknown(host: Host) -> None:
     assert errors == ["systemctl: not there"]
 
 
-def osd(osd_id: str) -> daemons.Daemon:
-    return daemons.Daemon(
+def test_an_osds_key_is_shown_as_a_digest(host: Host) -> None:
+    host.put("osd/ceph-3/keyring", "[osd.3]\n\tkey = AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA==\n")
+    (osd,), _views = found_daemons.collect([])
+    digest = "sha256:c6bc2266810ab741bcea66d4a01d15ad66323fb32dd6356ce6210fcacada70c9"
+    assert osd.result()["key_digest"] == digest
+
+
+def osd(osd_id: str) -> found_daemons.Daemon:
+    return found_daemons.Daemon(
         type="osd",
         id=osd_id,
         data=False,
@@ -192,10 +241,10 @@ def label(osd_id: int, uuid: str, fsid: str) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("order", [1, -1])
-def test_c03_two_clusters_on_one_host(order: int) -> None:
+def test_two_clusters_on_one_host(order: int) -> None:
     labels = [label(0, "ours", OURS), label(0, "theirs", OTHER), label(-1, "db", OURS)][::order]
     daemon = osd("0")
-    daemons.complete_osds([daemon], labels, OURS)
+    found_daemons.complete_osds([daemon], labels, OURS)
     assert (daemon.osd_uuid, daemon.fsid) == ("ours", OURS)
 
 
@@ -207,7 +256,7 @@ def test_c03_two_clusters_on_one_host(order: int) -> None:
         [label(0, "one", OURS), label(0, "two", OURS)],
     ],
 )
-def test_without_single_proof_the_osd_stays_unnamed(labels: list[dict[str, Any]]) -> None:
+def test_an_osd_needs_a_single_matching_label_for_its_uuid(labels: list[dict[str, Any]]) -> None:
     daemon = osd("0")
-    daemons.complete_osds([daemon], labels, OURS)
+    found_daemons.complete_osds([daemon], labels, OURS)
     assert daemon.osd_uuid == ""

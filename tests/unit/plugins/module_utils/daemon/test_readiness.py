@@ -1,13 +1,12 @@
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    admin_socket,
-    mon_store,
-    monmap,
-    readiness,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import admin_socket
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import readiness
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store, monmap
 
 A, B = (monmap.Member(name=name, rank=rank, addrs=()) for rank, name in enumerate("ab"))
 
@@ -30,13 +29,13 @@ def mons(monkeypatch: pytest.MonkeyPatch) -> dict[str, monmap.MonView]:
     return views
 
 
-def test_a_local_mon_tells_who_is_in_quorum(mons) -> None:
+def test_a_local_mon_names_the_quorum(mons) -> None:
     mons["a"] = view("leader", 0)
     assert readiness.local_quorum(["a"], "f").missing == []
     assert readiness.local_quorum(["a", "b"], "f").missing == ["mon.b"]
 
 
-def test_a_mon_of_another_cluster_tells_nothing(mons) -> None:
+def test_a_mon_of_another_cluster_is_ignored(mons) -> None:
     mons["a"] = view("leader", 0, 1, fsid="other")
     assert readiness.local_quorum(["a"], "f").missing == ["an answer of a mon on this host"]
 
@@ -61,7 +60,7 @@ def test_mgrs(dump: dict[str, Any], missing: list[str]) -> None:
 
 
 @pytest.mark.parametrize(("joined", "missing"), [(False, []), (True, ["osd.0"])])
-def test_an_osd_that_is_out_counts_unless_it_must_have_joined(
+def test_an_osd_that_is_out_is_ready_unless_it_must_have_joined(
     joined: object, missing: list[str]
 ) -> None:
     dump = {"osds": [{"osd": 0, "uuid": "u", "up": 1, "in": 0}], "flags": ""}
@@ -75,7 +74,7 @@ def test_waiting_ends_when_the_time_is_up() -> None:
     assert 0.1 < waited < 1
 
 
-def test_an_election_that_hangs_is_begun_anew_once_in_a_while(
+def test_a_hanging_election_is_restarted_at_intervals(
     mons, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked: list[str] = []
@@ -95,9 +94,7 @@ def test_an_election_that_hangs_is_begun_anew_once_in_a_while(
 
 
 @pytest.mark.parametrize(("epoch", "missing"), [(9, ["osd.0"]), (10, ["osd.0"]), (11, [])])
-def test_an_osd_that_was_stopped_counts_only_after_its_next_boot(
-    epoch: int, missing: list[str]
-) -> None:
+def test_a_restarted_osd_is_ready_after_its_next_boot(epoch: int, missing: list[str]) -> None:
     osd = {"osd": 0, "uuid": "u", "up": 1, "in": 1, "up_from": epoch}
     wanted = [{"id": 0, "uuid": "u", "joined": False, "booted_after": 10}]
     assert readiness.osds({"osds": [osd]}, wanted).missing == missing

@@ -1,39 +1,42 @@
-"""Daemons go in an order that can be cut anywhere, and only those that are ours."""
+"""Removing daemons: only ours are removed, and the work can be interrupted at any step."""
 
+import contextlib
 import dataclasses
 from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    cluster,
-    daemon,
-    mon_store,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
+    daemon_description,
     removal,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store
 
 OURS = "0a1b2c3d-1111-4222-8333-444455556666"
 OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
-Unit = removal.systemd.Unit
+Unit = removal.systemctl.Unit
 
 
-def described(kind: str = "mon", **values: Any) -> daemon.Daemon:
+def described(kind: str = "mon", **values: Any) -> daemon_description.Daemon:
     plain = {"type": kind, "id": "a", "record": "", "program": "", "data_dir": f"/x/{kind}/ceph-a"}
     plain |= {"owner": "ceph", "init": [], "before_start": [], "environment": {}, "settings": {}}
-    return daemon.parse({**plain, "data": "keep", **values})
+    return daemon_description.parse({**plain, "data": "keep", **values})
 
 
 def unit(active: str = "active", *, enabled: bool = True) -> Unit:
     return Unit(name="", loaded=True, active=active, enabled=enabled)
 
 
-def state(one: daemon.Daemon, found: Unit | None = None, **values: Any) -> removal.State:
+def state(
+    one: daemon_description.Daemon, found: Unit | None = None, **values: Any
+) -> removal.State:
     everything = frozenset([one.drop_in().path, one.data_dir, one.record_path])
     plain = {"units": {one.unit: found or unit()}, "paths": everything}
     return removal.State(**{**plain, **values})
 
 
-def test_a_running_daemon_is_stopped_and_disabled_and_its_record_goes_last() -> None:
+def test_a_running_daemon_is_stopped_first_and_its_record_removed_last() -> None:
     one = described()
     assert removal.difference(state(one), [one]).actions() == [
         "stop ceph-mon@a.service",
@@ -52,7 +55,7 @@ def test_a_running_daemon_is_stopped_and_disabled_and_its_record_goes_last() -> 
         ("inactive", False, ([], [], [])),
     ],
 )
-def test_a_unit_is_told_only_what_is_needed(
+def test_systemd_gets_only_the_commands_that_are_needed(
     active: str,
     enabled: bool,  # noqa: FBT001
     expected: tuple[list[str], list[str], list[str]],
@@ -79,7 +82,7 @@ def test_nothing_is_left_to_do_for_a_daemon_that_is_gone() -> None:
         ("delete", True, ["unmount /x/osd/ceph-a"]),
     ],
 )
-def test_data_goes_only_as_it_was_told(data: str, temporary: bool, expected: list[str]) -> None:  # noqa: FBT001
+def test_data_is_kept_put_aside_or_deleted(data: str, temporary: bool, expected: list[str]) -> None:  # noqa: FBT001
     one = described("osd", data=data)
     memory = frozenset([one.data_dir] if temporary else [])
     changes = removal.difference(
@@ -93,10 +96,10 @@ def test_data_goes_only_as_it_was_told(data: str, temporary: bool, expected: lis
 
 @pytest.fixture
 def room(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A host whose folders are below a temporary one and whose systemd says yes."""
+    """A host with its folders in a temporary one. Its systemd accepts every command."""
     told: list[tuple[str, ...]] = []
-    monkeypatch.setattr(daemon, "RECORDS", str(tmp_path / "records"))
-    monkeypatch.setattr(daemon, "_UNITS", str(tmp_path / "units"))
+    monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path / "records"))
+    monkeypatch.setattr(daemon_description, "_UNITS", str(tmp_path / "units"))
     monkeypatch.setattr(cluster, "CONF", str(tmp_path / "ceph.conf"))
     states = {"ceph-mon@a.service": unit("active")}
 
@@ -107,13 +110,13 @@ def room(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
             states.update(dict.fromkeys(units, unit("inactive")))
 
     monkeypatch.setattr(
-        removal.systemd, "show", lambda names: {name: states[name] for name in names}
+        removal.systemctl, "show", lambda names: {name: states[name] for name in names}
     )
-    monkeypatch.setattr(removal.systemd, "tell", tell)
+    monkeypatch.setattr(removal.systemctl, "tell", tell)
     return tmp_path
 
 
-def placed(room: Path, **values: Any) -> daemon.Daemon:
+def placed(room: Path, **values: Any) -> daemon_description.Daemon:
     one = described(data_dir=str(room / "mon" / "ceph-a"), settings={"public_addr": ""}, **values)
     for path in (one.drop_in().path, one.record_path, f"{one.data_dir}/store.db/x"):
         Path(path).parent.mkdir(parents=True, exist_ok=True)
@@ -122,11 +125,11 @@ def placed(room: Path, **values: Any) -> daemon.Daemon:
     return one
 
 
-def take_away(one: daemon.Daemon, fsid: str = "") -> None:
+def take_away(one: daemon_description.Daemon, fsid: str = "") -> None:
     removal.apply(removal.difference(removal.observe([one]), [one]), 1, fsid)
 
 
-def test_a_mon_leaves_its_store_and_nothing_else(room: Path) -> None:
+def test_only_the_store_of_a_removed_mon_is_left(room: Path) -> None:
     one = placed(room)
     take_away(one)
     left = sorted(str(path.relative_to(room)) for path in room.rglob("*") if path.is_file())
@@ -135,7 +138,7 @@ def test_a_mon_leaves_its_store_and_nothing_else(room: Path) -> None:
     assert (room / "ceph.conf").read_text() == "[global]\nfsid = x\n"
 
 
-def test_data_put_aside_is_all_there_and_an_older_one_is_not_overwritten(room: Path) -> None:
+def test_data_put_aside_is_complete_and_overwrites_nothing(room: Path) -> None:
     for number in (1, 2):
         take_away(placed(room, data="aside"), OURS)
         aside = room / "mon" / f"removed-ceph-a-{OURS}-{number}"
@@ -143,7 +146,7 @@ def test_data_put_aside_is_all_there_and_an_older_one_is_not_overwritten(room: P
     assert not (room / "mon" / "ceph-a").exists()
 
 
-def test_deleted_data_is_gone_and_so_is_what_a_link_leads_to(room: Path) -> None:
+def test_deleted_data_includes_the_target_of_a_link(room: Path) -> None:
     take_away(placed(room, data="delete"))
     assert not (room / "mon" / "ceph-a").exists()
     (room / "big").mkdir()
@@ -153,7 +156,7 @@ def test_deleted_data_is_gone_and_so_is_what_a_link_leads_to(room: Path) -> None
     assert not (room / "mon" / "ceph-a").is_symlink()
 
 
-def test_data_below_which_something_is_mounted_is_left_alone(
+def test_data_with_a_mount_inside_is_left_alone(
     room: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     one = placed(room, data="delete")
@@ -164,11 +167,13 @@ def test_data_below_which_something_is_mounted_is_left_alone(
     assert Path(one.record_path).exists()
 
 
-def test_a_daemon_that_does_not_stop_keeps_everything(
+def test_nothing_is_removed_if_the_daemon_does_not_stop(
     room: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     one = placed(room, data="delete")
-    monkeypatch.setattr(removal.systemd, "show", lambda names: dict.fromkeys(names, unit("active")))
+    monkeypatch.setattr(
+        removal.systemctl, "show", lambda names: dict.fromkeys(names, unit("active"))
+    )
     with pytest.raises(removal.HostError, match=r"ceph-mon@a.service: still there"):
         take_away(one)
     assert Path(one.record_path).exists()
@@ -180,7 +185,7 @@ def stores(monkeypatch: pytest.MonkeyPatch, **values: Any) -> None:
     monkeypatch.setattr(mon_store, "observe", lambda: [store])
 
 
-def test_a_mon_of_another_cluster_is_refused_with_both_values(
+def test_a_mon_of_another_cluster_is_refused_with_both_fsids(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     stores(monkeypatch, fsid=OTHER)
@@ -190,7 +195,7 @@ def test_a_mon_of_another_cluster_is_refused_with_both_values(
         removal.check([described()], OURS)
 
 
-def test_unreadable_data_is_kept_but_its_mon_may_be_stopped(
+def test_a_mon_with_unreadable_data_is_stopped_only_if_its_data_is_kept(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     stores(monkeypatch, problem="no answer")
@@ -198,6 +203,41 @@ def test_unreadable_data_is_kept_but_its_mon_may_be_stopped(
     for data in ("aside", "delete"):
         with pytest.raises(removal.HostError, match=r"its fsid cannot be read \(no answer\)"):
             removal.check([described(data=data)], OURS)
+
+
+@pytest.mark.parametrize(
+    ("fsid", "known", "ours"),
+    [
+        (OURS, "ours", True),
+        (OURS, "", True),
+        ("", "ours", True),
+        (OTHER, "ours", False),
+        (OURS, "theirs", False),
+        ("", "", False),
+    ],
+    ids=["ours", "no key here", "conf emptied", "another conf", "another key", "no word"],
+)
+def test_a_damaged_store_is_put_aside_if_other_files_prove_that_it_is_ours(
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    fsid: str,
+    known: str,
+    ours: bool,  # noqa: FBT001
+) -> None:
+    for name, text in {
+        "ceph.conf": f"[global]\nfsid = {fsid}\n",
+        "ceph.mon.keyring": f"[mon.]\nkey = {known}\n" if known else "",
+        "store/keyring": "[mon.]\nkey = ours\n",
+    }.items():
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        (tmp_path / name).write_text(text)
+    monkeypatch.setattr(cluster, "CONF", str(tmp_path / "ceph.conf"))
+    monkeypatch.setattr(cluster, "MON_KEYRING", str(tmp_path / "ceph.mon.keyring"))
+    stores(monkeypatch, problem="Corruption")
+    with contextlib.nullcontext() if ours else pytest.raises(removal.HostError):
+        removal.check([described(data="aside", data_dir=str(tmp_path / "store"))], OURS)
+    with pytest.raises(removal.HostError):
+        removal.check([described(data="delete", data_dir=str(tmp_path / "store"))], OURS)
 
 
 def test_an_osd_of_another_cluster_is_refused(tmp_path: Path) -> None:

@@ -1,8 +1,14 @@
+import json
+from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import service, systemd
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import HostError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import records
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import service_setup
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
 
 PLAIN = {
     "state": "present",
@@ -21,27 +27,29 @@ DROP_IN = "/etc/systemd/system/ceph-crash.service.d/orchestrator.conf"
 TIMER = "ceph-orchestrator-logrotate.timer"
 
 
-def running(*names: str) -> dict[str, systemd.Unit]:
+def running(*names: str) -> dict[str, systemctl.Unit]:
     return {
-        name: systemd.Unit(name, loaded=True, active="active", sub="waiting", enabled=True)
+        name: systemctl.Unit(name, loaded=True, active="active", sub="waiting", enabled=True)
         for name in names
     }
 
 
-def changes(entry: dict[str, Any], **state: Any) -> service.Changes:
-    found = service.State(**{"units": running("ceph-crash.service", TIMER), **state})
-    return service.difference(found, [service.parse(entry)])
+def changes(entry: dict[str, Any], **state: Any) -> service_setup.Changes:
+    found = service_setup.State(**{"units": running("ceph-crash.service", TIMER), **state})
+    return service_setup.difference(found, [service_setup.parse(entry)])
 
 
-def test_a_packaged_unit_gets_a_drop_in_for_its_limits_alone() -> None:
-    assert service.parse(CRASH).units() == ()
-    (file,) = service.parse({**CRASH, "resources": {"memory_limit": 7, "cpu_limit": 0}}).units()
+def test_a_packaged_unit_gets_a_drop_in_only_for_limits() -> None:
+    assert service_setup.parse(CRASH).units() == ()
+    (file,) = service_setup.parse(
+        {**CRASH, "resources": {"memory_limit": 7, "cpu_limit": 0}}
+    ).units()
     assert file.path == DROP_IN
     assert file.content.endswith("[Service]\nMemoryMax=7\n")
 
 
 def test_a_command_becomes_a_service_and_its_timer() -> None:
-    run, timer = service.parse(LOGS).units()
+    run, timer = service_setup.parse(LOGS).units()
     assert run.path == "/etc/systemd/system/ceph-orchestrator-logrotate.service"
     assert 'ExecStart="/usr/sbin/logrotate" "/a b"\n' in run.content
     assert timer.path == f"/etc/systemd/system/{TIMER}"
@@ -49,8 +57,8 @@ def test_a_command_becomes_a_service_and_its_timer() -> None:
 
 
 def test_a_new_service_is_written_enabled_and_started() -> None:
-    one = service.parse(LOGS)
-    found = changes(LOGS, units={TIMER: systemd.Unit(TIMER)}, files=one.wanted())
+    one = service_setup.parse(LOGS)
+    found = changes(LOGS, units={TIMER: systemctl.Unit(TIMER)}, files=one.wanted())
     assert found.files == list(one.wanted())
     assert (found.enable, found.restart, found.reload) == ([TIMER], [TIMER], True)
     assert [file.path for file in found.records] == [
@@ -58,43 +66,85 @@ def test_a_new_service_is_written_enabled_and_started() -> None:
     ]
 
 
-def test_a_changed_timer_starts_anew_and_changed_rules_do_not() -> None:
-    rules, _, timer = service.parse(LOGS).wanted()
+def test_only_a_changed_timer_is_restarted() -> None:
+    rules, _, timer = service_setup.parse(LOGS).wanted()
     assert changes(LOGS, files=[timer]).restart == [TIMER]
     found = changes(LOGS, files=[rules])
     assert (found.restart, found.reload) == ([], False)
 
 
-def test_limits_that_leave_take_their_drop_in_along_and_restart_nothing() -> None:
+def test_the_drop_in_of_removed_limits_is_removed_without_a_restart() -> None:
     found = changes(CRASH, present=frozenset({DROP_IN}))
     assert (found.remove, found.reload, found.restart) == ([DROP_IN], True, [])
 
 
-def test_a_folder_of_somebody_else_is_given_to_ceph() -> None:
+def test_a_folder_with_another_owner_is_given_to_ceph() -> None:
     posted = "/var/lib/ceph/crash/posted"
     entry = {**CRASH, "folders": [posted]}
     assert changes(entry, foreign=frozenset({posted})).folders == [posted]
     assert changes(entry).folders == []
 
 
-def test_an_absent_service_leaves_nothing() -> None:
-    one = service.parse({**LOGS, "state": "absent"})
+def test_an_absent_service_is_removed_completely() -> None:
+    one = service_setup.parse({**LOGS, "state": "absent"})
     paths = {*one.unwanted(), one.record_path}
     found = changes({**LOGS, "state": "absent"}, present=frozenset(paths))
     assert found.stop == [TIMER]
     assert {*found.remove, *found.forget} == paths
     assert found.reload
-    again = changes({**LOGS, "state": "absent"}, units={TIMER: systemd.Unit(TIMER)})
+    again = changes({**LOGS, "state": "absent"}, units={TIMER: systemctl.Unit(TIMER)})
     assert again.actions() == []
 
 
+@pytest.mark.parametrize(
+    ("as_found", "was_on", "stopped"),
+    [
+        (True, True, []),
+        (True, False, ["ceph-crash.service"]),
+        # Where it was set up before anybody noted how it was found.
+        (True, None, ["ceph-crash.service"]),
+        (False, True, ["ceph-crash.service"]),
+    ],
+)
+def test_a_unit_that_was_on_before_goes_on_when_it_is_left_as_found(
+    *, as_found: bool, was_on: bool | None, stopped: list[str]
+) -> None:
+    one = service_setup.parse(CRASH)
+    gone = {**CRASH, "state": "absent", "as_found": as_found}
+    there = [DROP_IN, one.record_path, "/var/lib/ceph-orchestrator/keyring.crash.json"]
+    found = changes(gone, was_on={"crash": was_on}, present=frozenset(there))
+    assert found.stop == stopped
+    assert [*found.remove, *found.forget] == there
+
+
+@pytest.mark.parametrize("on", [True, False])
+def test_how_a_packaged_unit_was_found_is_noted_before_it_is_changed(
+    *, on: bool, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    monkeypatch.setattr(records, "FOLDER", tmp_path)
+    units = running("ceph-crash.service") if on else {}
+    (note,) = changes(CRASH, units=units).notes
+    assert json.loads(note.content)["was_on"] is on
+    Path(note.path).write_text(note.content)
+    assert records.read("service", "crash").was_on is on
+
+
+def test_a_record_keeps_how_the_unit_was_found_or_that_nobody_noted_it() -> None:
+    one = service_setup.parse(CRASH)
+    there = frozenset({one.record_path})
+    (known,) = changes(CRASH, was_on={"crash": False}, present=there).records
+    (unknown,) = changes(CRASH, present=there).records
+    assert json.loads(known.content)["was_on"] is False
+    assert "was_on" not in json.loads(unknown.content)
+
+
 def test_a_unit_that_is_not_installed_is_refused_before_anything_is_done() -> None:
-    state = service.State(units={"ceph-crash.service": systemd.Unit("ceph-crash.service")})
+    state = service_setup.State(units={"ceph-crash.service": systemctl.Unit("ceph-crash.service")})
     with pytest.raises(HostError, match=r"knows no ceph-crash\.service"):
-        service.check(state, [service.parse(CRASH)])
-    service.check(state, [service.parse({**CRASH, "state": "absent"})])
+        service_setup.check(state, [service_setup.parse(CRASH)])
+    service_setup.check(state, [service_setup.parse({**CRASH, "state": "absent"})])
 
 
-def test_what_is_done_is_shown() -> None:
-    shown = service.diff(changes({**LOGS, "state": "absent"}, present=frozenset({"/x"})))
+def test_the_diff_shows_the_changes() -> None:
+    shown = service_setup.diff(changes({**LOGS, "state": "absent"}, present=frozenset({"/x"})))
     assert shown == [{"before": {TIMER: "running"}, "after": {TIMER: "stopped"}}]

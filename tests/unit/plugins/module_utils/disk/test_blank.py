@@ -1,4 +1,7 @@
-"""A device is written only when it is blank in every way: one reason for each thing that may be."""
+"""A device may be written only if it is blank by every check.
+
+Each test has one reason against it.
+"""
 
 import json
 import os
@@ -10,22 +13,23 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child, program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
     blank,
-    child,
     device_head,
     device_lock,
-    program,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import HostError
 
-from tests.unit.plugins.module_utils.test_bluestore_label import FSID, UUID, label
+from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, UUID, label
 
 GIB = 1 << 30
 
 
 class Machine:
-    """One device, which is a sparse file, and what the programs say of it."""
+    """One device, stored as a sparse file, and what the programs report about it."""
 
     def __init__(self, path: Path) -> None:
         self.path = path
@@ -53,7 +57,7 @@ class Machine:
 def here(
     paths: Iterable[str], look: Callable[[str], blank.Look], _seconds: float, _at_once: int
 ) -> dict[str, blank.Look]:
-    """What children would do, in this process, where it can be replaced."""
+    """Run the work of children in this process, where it can be replaced."""
     return {path: look(path) for path in paths}
 
 
@@ -89,12 +93,12 @@ def test_a_blank_device(machine: Machine, kind: str) -> None:
         ({"type": "part", "pttype": "atari"}, r"it holds a partition table \(atari\)"),
     ],
 )
-def test_what_lsblk_knows(machine: Machine, fields: dict[str, Any], words: str) -> None:
+def test_reasons_that_lsblk_reports(machine: Machine, fields: dict[str, Any], words: str) -> None:
     machine.node.update(fields)
     assert re.search(words, machine.reason())
 
 
-def test_the_table_around_a_partition_is_not_in_it(machine: Machine) -> None:
+def test_a_partition_may_be_blank_on_a_disk_with_a_table(machine: Machine) -> None:
     machine.node.update(type="part", pttype="gpt")
     assert machine.reason() == ""
     machine.signatures = ["gpt"]
@@ -104,7 +108,7 @@ def test_the_table_around_a_partition_is_not_in_it(machine: Machine) -> None:
 @pytest.mark.parametrize(
     "signature", ["linux_raid_member", "zfs_member", "crypto_LUKS", "LVM2_member", "dos", None]
 )
-def test_what_the_content_shows(machine: Machine, signature: str | None) -> None:
+def test_reasons_in_the_content(machine: Machine, signature: str | None) -> None:
     machine.signatures = [signature]
     assert machine.reason() == f"it holds {signature or 'an unknown signature'}"
 
@@ -117,7 +121,10 @@ def test_data_without_a_signature_is_not_blank(machine: Machine) -> None:
 def test_an_end_that_cannot_be_read_is_not_blank(
     machine: Machine, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """A RAID or ZFS has its only mark there, and wipefs does not say that it could not read it."""
+    """A RAID or ZFS may have its only mark there.
+
+    wipefs does not report that it could not read it.
+    """
 
     def fail(_path: str) -> None:
         raise OSError(5, "Input/output error")
@@ -143,19 +150,19 @@ def test_a_damaged_label_is_not_blank(machine: Machine) -> None:
     assert "cannot be read: the BlueStore label is damaged" in machine.reason()
 
 
-def test_an_osd_whose_head_is_gone(machine: Machine) -> None:
+def test_an_osd_whose_first_label_is_overwritten(machine: Machine) -> None:
     machine.write(GIB, label())
     assert "holds an OSD whose head is damaged" in machine.reason()
 
 
-def test_a_device_that_something_has_open(
+def test_a_device_that_another_program_uses(
     machine: Machine, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(blank, "_in_use", lambda _device: True)
-    assert "has it open for itself" in machine.reason()
+    assert "another program uses it" in machine.reason()
 
 
-def test_a_phantom_in_an_osd(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_false_partition_inside_an_osd(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
     disk = machine.path.parent / "whole"
     disk.write_bytes(label())
     monkeypatch.setattr(
@@ -186,7 +193,7 @@ def partition(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
         ([None], "the disk around it holds an unknown signature"),
     ],
 )
-def test_a_blank_partition_of_a_disk_that_is_something_as_a_whole(
+def test_a_blank_partition_of_a_disk_that_is_in_use_as_a_whole(
     machine: Machine,
     monkeypatch: pytest.MonkeyPatch,
     on_the_disk: list[str | None],
@@ -211,7 +218,7 @@ def test_a_partition_of_a_disk_that_cannot_be_read(
     assert machine.reason() == "it cannot be read: wipefs: rc 1"
 
 
-def test_what_cannot_be_looked_at_is_not_blank(
+def test_an_unreadable_device_is_not_blank(
     machine: Machine, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def fail(_argv: list[str], _seconds: float) -> str:
@@ -221,7 +228,7 @@ def test_what_cannot_be_looked_at_is_not_blank(
     assert machine.reason() == "it cannot be read: wipefs: rc 1"
 
 
-def test_a_device_that_is_not_there(machine: Machine) -> None:
+def test_a_missing_device(machine: Machine) -> None:
     machine.path.unlink()
     assert machine.reason() == "it does not exist"
 
@@ -234,7 +241,7 @@ def test_a_device_that_hangs(machine: Machine, monkeypatch: pytest.MonkeyPatch) 
     assert machine.reason() == "it cannot be read: no answer within 60 s"
 
 
-def test_devices_are_looked_at_side_by_side(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_devices_are_examined_at_the_same_time(monkeypatch: pytest.MonkeyPatch) -> None:
     def look(path: str) -> blank.Look:
         time.sleep(60.0 if path.startswith("/dev/hangs") else 0.0)
         return blank.Look(path)
@@ -250,10 +257,10 @@ def test_devices_are_looked_at_side_by_side(monkeypatch: pytest.MonkeyPatch) -> 
     assert problems == {"it cannot be read: no answer within 2 s"}
 
 
-def test_a_look_reads_what_is_on_the_disk_now(
+def test_the_disk_is_read_and_not_the_cache(
     machine: Machine, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Whoever has it open keeps the kernel's memory of it, which another path's writes pass by."""
+    """While a disk is open, the kernel does not notice writes that take another path to it."""
     calls: list[str] = []
 
     def forget(descriptor: int) -> None:
@@ -273,7 +280,7 @@ def test_a_file_is_no_device(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("number", "locked", "busy"), [(16, False, True), (0, False, False), (0, True, True)]
 )
-def test_the_kernel_is_asked_for_the_device_alone_and_for_an_osd_s_lock(
+def test_the_device_is_opened_exclusively_and_an_osds_lock_is_checked(
     monkeypatch: pytest.MonkeyPatch, number: int, *, locked: bool, busy: bool
 ) -> None:
     flags: list[int] = []
@@ -289,3 +296,19 @@ def test_the_kernel_is_asked_for_the_device_alone_and_for_an_osd_s_lock(
     monkeypatch.setattr(device_lock, "is_held", lambda descriptor: descriptor == 77 and locked)
     assert blank._in_use("/dev/sdb") is busy
     assert flags[0] & os.O_EXCL
+
+
+def test_a_mapped_device_has_the_name_that_lvm_uses(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(blank, "_SYS", tmp_path / "sys")
+    monkeypatch.setattr(blank, "_MAPPER", tmp_path)
+    mark = tmp_path / "sys" / "dm-3" / "dm" / "name"
+    mark.parent.mkdir(parents=True)
+    mark.write_text("mpatha\n")
+    device = tmp_path / "dm-3"
+    device.touch()
+    assert blank.called(str(device)) == str(device)  # udev has made no link yet
+    (tmp_path / "mpatha").symlink_to(device)
+    assert blank.called(str(device)) == str(tmp_path / "mpatha")
+    assert blank.called("/dev/sda") == "/dev/sda"

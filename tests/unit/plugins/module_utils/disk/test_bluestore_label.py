@@ -2,7 +2,7 @@ import struct
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import bluestore_label
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import bluestore_label
 
 UUID = "e23a041c-94c3-4315-beb1-ae99bb85651b"
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
@@ -36,7 +36,7 @@ def label(
     return (whole + struct.pack("<I", crc)).ljust(4096, b"\0")
 
 
-def test_a_main_device_tells_its_osd_and_cluster() -> None:
+def test_the_label_of_a_data_device_names_its_osd_and_cluster() -> None:
     found = bluestore_label.parse(label())
     assert found
     assert (found.osd_uuid, found.osd_id, found.fsid) == (UUID, 12, FSID)
@@ -49,7 +49,7 @@ def test_the_key_of_the_osd_is_dropped() -> None:
     assert "AQAASYNTHETIC" not in repr(found)
 
 
-def test_a_torn_label_is_damaged_and_never_none() -> None:
+def test_a_torn_label_is_damaged_and_not_absent() -> None:
     torn = bytearray(label())
     torn[200] ^= 1
     with pytest.raises(bluestore_label.LabelError, match="checksum"):
@@ -63,19 +63,19 @@ def test_fields_of_later_versions_are_skipped() -> None:
 
 
 @pytest.mark.parametrize("meta", [{}, {"whoami": "x"}, {"ceph_fsid": FSID}])
-def test_a_label_without_number_has_none(meta: dict[str, str]) -> None:
+def test_a_label_without_an_osd_number(meta: dict[str, str]) -> None:
     found = bluestore_label.parse(label(meta, description="bluefs db"))
     assert found
     assert found.osd_id == -1
 
 
 @pytest.mark.parametrize("head", [b"", b"\0" * 4096, b"LUKS\xba\xbe".ljust(4096, b"\0")])
-def test_other_heads_have_no_label(head: bytes) -> None:
+def test_other_data_is_no_label(head: bytes) -> None:
     assert bluestore_label.parse(head) is None
 
 
 @pytest.mark.parametrize("length", [len(bluestore_label.MAGIC), 70, 100, 140])
-def test_a_cut_label_is_damaged_and_not_absent(length: int) -> None:
+def test_an_incomplete_label_is_damaged_and_not_absent(length: int) -> None:
     with pytest.raises(bluestore_label.LabelError, match="damaged"):
         bluestore_label.parse(label()[:length])
 
@@ -85,14 +85,14 @@ def test_an_unknown_encoding_is_damaged_and_not_absent() -> None:
         bluestore_label.parse(label(compat=3))
 
 
-def test_odd_bytes_in_the_meta_become_text() -> None:
+def test_any_bytes_in_the_metadata_become_text() -> None:
     odd = b"\xff\xfeb\0".decode("utf-8", "surrogateescape")
     found = bluestore_label.parse(label({"whoami": "3", "note": odd}))
     assert found
     assert found.meta["note"].encode("utf-8")
 
 
-def test_read_takes_only_the_head(tmp_path: Path) -> None:
+def test_only_the_first_block_is_read(tmp_path: Path) -> None:
     disk = tmp_path / "disk"
     disk.write_bytes(label() + b"x" * 10_000)
     found = bluestore_label.read(str(disk))

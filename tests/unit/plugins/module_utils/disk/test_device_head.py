@@ -1,10 +1,10 @@
-"""Only zeros are blank, the end has to be readable, and clearing changes the head alone."""
+"""Only zeros count as blank, the end must be readable, and clearing changes only the start."""
 
 import os
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import device_head
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import device_head
 
 
 @pytest.mark.parametrize("size", [0, 4096, 4 << 20, 9 << 20])
@@ -15,7 +15,7 @@ def test_zeros_of_any_length_are_blank(tmp_path: Path, size: int) -> None:
 
 
 @pytest.mark.parametrize("size", [4096, 9 << 20])
-def test_clearing_covers_the_head_alone(tmp_path: Path, size: int) -> None:
+def test_clearing_changes_only_the_start(tmp_path: Path, size: int) -> None:
     path = tmp_path / "disk"
     path.write_bytes(b"\xff" * size)
     descriptor = os.open(path, os.O_RDWR)
@@ -25,13 +25,13 @@ def test_clearing_covers_the_head_alone(tmp_path: Path, size: int) -> None:
     assert path.read_bytes() == bytes(head) + b"\xff" * (size - head)
 
 
-def test_a_device_that_is_not_there_is_an_error(tmp_path: Path) -> None:
+def test_a_missing_device_is_an_error(tmp_path: Path) -> None:
     with pytest.raises(FileNotFoundError):
         device_head.is_zero(str(tmp_path / "none"))
 
 
 @pytest.mark.parametrize("size", [0, 4096, 4 << 20, (4 << 20) + 512])
-def test_an_end_that_can_be_read(tmp_path: Path, size: int) -> None:
+def test_a_readable_end(tmp_path: Path, size: int) -> None:
     path = tmp_path / "disk"
     path.write_bytes(b"\xff" * size)
     device_head.read_end(str(path))
@@ -41,7 +41,7 @@ def test_an_end_that_can_be_read(tmp_path: Path, size: int) -> None:
 def test_an_end_that_cannot_be_read_is_an_error(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, broken: int
 ) -> None:
-    """A disk of 8 MiB with one bad sector, at any place of its last MiB."""
+    """The disk has 8 MiB. One sector is bad, at any place of its last MiB."""
     path = tmp_path / "disk"
     path.touch()
     os.truncate(path, 8 << 20)
@@ -57,9 +57,7 @@ def test_an_end_that_cannot_be_read_is_an_error(
         device_head.read_end(str(path))
 
 
-def test_an_end_that_gives_nothing_is_an_error(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_an_end_without_data_is_an_error(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     path = tmp_path / "disk"
     path.write_bytes(bytes(4096))
     monkeypatch.setattr(os, "pread", lambda *_arguments: b"")

@@ -1,4 +1,4 @@
-"""Between a look and the write: a device that shows anything else is left, and its name is kept."""
+"""A device that changes before it is written is left alone, and it keeps its name meanwhile."""
 
 import os
 from collections.abc import Iterable
@@ -7,8 +7,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import blank, device_hold
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import HostError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import blank, device_hold
 
 LINK = "/dev/disk/by-id/wwn-0x1"
 
@@ -41,7 +43,7 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
     return machine
 
 
-def test_devices_are_open_from_before_the_last_look_until_they_are_written(
+def test_devices_stay_open_from_the_last_check_until_they_are_written(
     machine: Machine,
 ) -> None:
     both = {str(machine.disk), str(machine.fast)}
@@ -58,13 +60,13 @@ def test_devices_are_open_from_before_the_last_look_until_they_are_written(
         ({"signatures": ("ext4",)}, "it holds ext4"),
         ({"mountpoint": "/srv"}, "it is mounted on /srv"),
         ({"children": ("/dev/sdb1",)}, "it has partitions or holders: /dev/sdb1"),
-        ({"in_use": True}, "something on the machine has it open for itself"),
+        ({"in_use": True}, "another program uses it"),
         ({"problem": "it does not exist"}, "it does not exist"),
         ({"device": "/dev/sdc"}, "it is /dev/sdc now"),
         ({"size": 7 << 30}, "it is /.* now"),
     ],
 )
-def test_a_device_that_shows_anything_else_is_left(
+def test_a_changed_device_is_left_alone(
     machine: Machine, which: int, fields: dict[str, Any], words: str
 ) -> None:
     one = machine.seen[which]
@@ -77,7 +79,7 @@ def test_a_device_that_shows_anything_else_is_left(
     assert str(machine.disk) not in held()
 
 
-def test_a_device_that_is_gone_is_left(machine: Machine) -> None:
+def test_a_missing_device_is_an_error(machine: Machine) -> None:
     machine.fast.unlink()
     with (
         pytest.raises(HostError, match="cannot be opened any more: No such file"),

@@ -1,4 +1,4 @@
-"""A device on which an OSD runs is known by BlueStore's lock, here one of another descriptor."""
+"""BlueStore's lock shows that an OSD uses a device. Here another descriptor holds the lock."""
 
 import fcntl
 import os
@@ -7,8 +7,10 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import device_lock
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import HostError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import device_lock
 
 
 @pytest.fixture
@@ -19,7 +21,7 @@ def disk(tmp_path: Path) -> Path:
 
 @pytest.fixture(params=["OFD", "flock"])
 def osd(request: pytest.FixtureRequest, disk: Path) -> Iterator[int]:
-    """What KernelDevice::_lock of Ceph does, new and old."""
+    """Take the lock that Ceph's KernelDevice::_lock takes, in new and old releases."""
     descriptor = os.open(disk, os.O_RDWR)
     if request.param == "OFD":
         whole = struct.pack("hhqqi4x", fcntl.F_WRLCK, os.SEEK_SET, 0, 0, 0)
@@ -30,7 +32,7 @@ def osd(request: pytest.FixtureRequest, disk: Path) -> Iterator[int]:
     os.close(descriptor)
 
 
-def test_a_device_of_nobody_is_had(disk: Path) -> None:
+def test_a_free_device_is_opened(disk: Path) -> None:
     assert not device_lock.is_running(str(disk))
     descriptor = device_lock.opened(str(disk))
     assert device_lock.is_running(str(disk))
@@ -39,15 +41,15 @@ def test_a_device_of_nobody_is_had(disk: Path) -> None:
 
 
 @pytest.mark.usefixtures("osd")
-def test_a_device_on_which_an_osd_runs_is_not(disk: Path) -> None:
+def test_a_device_with_a_running_osd_is_refused(disk: Path) -> None:
     assert device_lock.is_running(str(disk))
     before = len(list(Path("/proc/self/fd").iterdir()))
-    with pytest.raises(HostError, match="sdb: an OSD runs on it, so it stays"):
+    with pytest.raises(HostError, match="sdb: an OSD runs on it, so it is left alone"):
         device_lock.opened(str(disk))
     assert len(list(Path("/proc/self/fd").iterdir())) == before
 
 
-def test_udev_that_reads_a_device_is_no_osd(disk: Path) -> None:
+def test_udevs_lock_is_not_taken_for_an_osd(disk: Path) -> None:
     udev = os.open(disk, os.O_RDONLY)
     fcntl.flock(udev, fcntl.LOCK_SH)
     assert not device_lock.is_running(str(disk))
@@ -55,18 +57,18 @@ def test_udev_that_reads_a_device_is_no_osd(disk: Path) -> None:
     os.close(udev)
 
 
-def test_nothing_runs_on_a_device_that_is_not_there(tmp_path: Path) -> None:
+def test_no_osd_runs_on_a_missing_device(tmp_path: Path) -> None:
     assert not device_lock.is_running(str(tmp_path / "none"))
 
 
 @pytest.mark.parametrize(
     ("number", "words"),
     [
-        (16, "something has it open for itself, so it stays"),
+        (16, "another program uses it, so it is left alone"),
         (30, "cannot be opened: Read-only file system"),
     ],
 )
-def test_what_the_kernel_refuses(monkeypatch: pytest.MonkeyPatch, number: int, words: str) -> None:
+def test_errors_of_the_kernel(monkeypatch: pytest.MonkeyPatch, number: int, words: str) -> None:
     def refuse(*_arguments: object) -> int:
         raise OSError(number, os.strerror(number))
 
@@ -75,7 +77,7 @@ def test_what_the_kernel_refuses(monkeypatch: pytest.MonkeyPatch, number: int, w
         device_lock.opened("/dev/sdb")
 
 
-def test_a_lock_that_cannot_be_asked_for_is_no_leave_to_write(
+def test_a_device_that_cannot_be_locked_is_refused(
     disk: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def refuse(*_arguments: object) -> bytes:

@@ -1,4 +1,4 @@
-"""Cases C01 (phantom partitions), C09 (things that are no disks) and odd or missing data."""
+"""Devices of a host, with false partitions inside OSDs, devices that are no disks, and odd data."""
 
 import json
 import os
@@ -6,9 +6,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
     bluestore_label,
-    child,
     devices,
     lsblk,
     probe,
@@ -31,7 +31,7 @@ LABEL = bluestore_label.Label(
 
 
 class Machine:
-    """A host's devices: what lsblk prints, and what reading each head gives."""
+    """A host's devices: the output of lsblk, and the result of reading each device."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch) -> None:
         self.nodes: list[dict[str, Any]] = []
@@ -80,7 +80,7 @@ def machine(monkeypatch: pytest.MonkeyPatch) -> Machine:
 
 
 @pytest.mark.parametrize("fstype", ["ceph_bluestore", None])
-def test_c01_below_an_osd_nothing_is_touched(machine: Machine, fstype: str | None) -> None:
+def test_partitions_of_an_osds_disk_are_not_read(machine: Machine, fstype: str | None) -> None:
     phantoms = [node("sdg2", type="part"), node("sdg3", type="part")]
     machine.nodes = [
         node("sdg", fstype=fstype, children=phantoms),
@@ -98,13 +98,13 @@ def test_c01_below_an_osd_nothing_is_touched(machine: Machine, fstype: str | Non
     assert found["sdg"].filesystem == "ceph_bluestore"
     assert found["sdg2"].error == "not looked at: /dev/sdg as a whole holds an OSD"
     assert (found["sdh1"].error, found["sdh1"].parent) == ("", "sdh")
-    # The table that it is an entry of is not one that it holds.
+    # lsblk names the table that lists the partition, not one inside it.
     assert (found["sdh1"].partition_table, found["sdh1"].udev_partition_scheme) == ("", "gpt")
     assert found["sdh"].partition_table == "gpt"
     assert machine.probed == {"/dev/sdg": False, "/dev/sdh": False, "/dev/sdh1": True}
 
 
-def test_a_label_that_mkfs_did_not_finish_names_no_osd(machine: Machine) -> None:
+def test_an_unfinished_label_names_no_osd(machine: Machine) -> None:
     machine.nodes = [node("sda")]
     cut = bluestore_label.Label(LABEL.osd_uuid, LABEL.size, "main", {"whoami": "4"})
     machine.heads["/dev/sda"] = devices.Head(cut)
@@ -113,15 +113,15 @@ def test_a_label_that_mkfs_did_not_finish_names_no_osd(machine: Machine) -> None
     assert (osd["id"], osd["uuid"]) == (-1, LABEL.osd_uuid)
 
 
-def test_c01_an_atari_table_alone_closes_its_partitions(machine: Machine) -> None:
+def test_partitions_of_an_atari_table_are_not_read(machine: Machine) -> None:
     machine.nodes = [node("sdg", children=[node("sdg2", type="part", **{"maj:min": "8:98"})])]
     machine.properties["8:98"] = {"ID_PART_ENTRY_SCHEME": "atari"}
     found = machine.collect()
     assert machine.read == ["/dev/sdg"]
-    assert "the kernel takes /dev/sdg for partitioned by an Atari" in found["sdg2"].error
+    assert "the kernel sees an Atari partition table on /dev/sdg" in found["sdg2"].error
 
 
-def test_c01_a_label_that_cannot_be_read_guards_its_partitions_too(machine: Machine) -> None:
+def test_partitions_of_a_disk_with_a_damaged_label_are_not_read(machine: Machine) -> None:
     machine.nodes = [node("sdg", children=[node("sdg2", type="part")])]
     machine.heads["/dev/sdg"] = bluestore_label.LabelError("the BlueStore label is damaged")
     found = machine.collect()
@@ -131,7 +131,7 @@ def test_c01_a_label_that_cannot_be_read_guards_its_partitions_too(machine: Mach
     assert found["sdg2"].error
 
 
-def test_a_label_that_nobody_can_read_takes_no_second_deadline(machine: Machine) -> None:
+def test_a_label_that_ceph_cannot_read_either_takes_no_extra_time(machine: Machine) -> None:
     machine.nodes = [node("sdg")]
     machine.heads["/dev/sdg"] = bluestore_label.LabelError("the BlueStore label is damaged")
     machine.opinion = raw_list.RawListError("ceph-volume raw list: no answer within 0.8 s")
@@ -141,7 +141,7 @@ def test_a_label_that_nobody_can_read_takes_no_second_deadline(machine: Machine)
     assert machine.given == [0.8]
 
 
-def test_c09_what_is_no_disk_stays_in_the_list_unread(machine: Machine) -> None:
+def test_devices_that_are_no_disks_are_listed_but_not_read(machine: Machine) -> None:
     machine.nodes = [
         node("sr0", type="rom", size=1073741312),
         node("nbd0", size=0),
@@ -161,7 +161,7 @@ def test_c09_what_is_no_disk_stays_in_the_list_unread(machine: Machine) -> None:
     assert not found["sdd"].read_only
 
 
-def test_a_broken_device_is_one_error_and_spares_the_others(machine: Machine) -> None:
+def test_a_broken_device_costs_only_its_own_entry(machine: Machine) -> None:
     machine.nodes = [node("sda", children=[node("sda1", type="part")]), node("sdb")]
     machine.heads["/dev/sda"] = OSError(5, "Input/output error")
     machine.heads["/dev/sdb"] = devices.Head(LABEL)
@@ -171,7 +171,7 @@ def test_a_broken_device_is_one_error_and_spares_the_others(machine: Machine) ->
     assert found["sdb"].osd
 
 
-def test_a_hanging_device_ends_with_its_deadline(
+def test_a_hanging_device_is_given_up_after_its_time_limit(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     hanging, good = tmp_path / "hanging", tmp_path / "good"
@@ -200,7 +200,7 @@ def test_a_failed_path_of_a_multipath_disk_does_not_hide_the_disk(machine: Machi
     assert found["sda"].holders == found["sdb"].holders == ("dm-0",)
 
 
-def test_what_nothing_is_known_of_is_probed(machine: Machine) -> None:
+def test_a_device_without_known_content_is_probed(machine: Machine) -> None:
     machine.nodes = [node("sda"), node("sdb", fstype="ext4"), node("sdc", mountpoints=["/x"])]
     machine.heads["/dev/sda"] = devices.Head(
         content=probe.Content("crypto_LUKS", "gpt", ("crypto_LUKS", "gpt"))
@@ -211,7 +211,7 @@ def test_what_nothing_is_known_of_is_probed(machine: Machine) -> None:
     assert found["sda"].signatures == ("crypto_LUKS", "gpt")
 
 
-def test_a_copy_of_the_label_tells_of_an_osd_whose_head_is_gone(machine: Machine) -> None:
+def test_a_copy_of_the_label_shows_an_osd_with_an_overwritten_start(machine: Machine) -> None:
     machine.nodes = [node("sda", children=[node("sda1", type="part")]), node("sdb")]
     machine.heads["/dev/sdb"] = devices.Head(copies=("a copy at 1 GiB names osd.4",))
     machine.heads["/dev/sda"] = machine.heads["/dev/sdb"]
@@ -230,7 +230,7 @@ def test_a_copy_of_the_label_tells_of_an_osd_whose_head_is_gone(machine: Machine
         ({}, {"DM_MULTIPATH_DEVICE_PATH": "1"}),
     ],
 )
-def test_a_path_of_a_multipath_disk_is_known_as_one(
+def test_a_path_of_a_multipath_disk_is_recognised(
     machine: Machine, fields: dict[str, Any], properties: dict[str, str]
 ) -> None:
     machine.nodes = [node("sda", **fields)]

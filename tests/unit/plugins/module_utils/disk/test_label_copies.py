@@ -1,10 +1,10 @@
-"""Labels beyond the head of a device: on sparse files, as Ceph 20 leaves them."""
+"""Copies of the label at later positions of a device, here in files with the layout of Ceph 20."""
 
 from pathlib import Path
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import label_copies
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import label_copies
 
-from tests.unit.plugins.module_utils.test_bluestore_label import FSID, UUID, label
+from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, UUID, label
 
 GIB = 1 << 30
 
@@ -23,11 +23,11 @@ def test_a_blank_disk_has_none(tmp_path: Path) -> None:
     assert list(label_copies.find(disk(tmp_path, {}))) == []
 
 
-def test_a_disk_smaller_than_the_first_place(tmp_path: Path) -> None:
+def test_a_disk_that_is_too_small_for_copies(tmp_path: Path) -> None:
     assert list(label_copies.find(disk(tmp_path, {0: label()}, GIB))) == []
 
 
-def test_each_place_is_looked_at(tmp_path: Path) -> None:
+def test_each_position_is_checked(tmp_path: Path) -> None:
     found = list(label_copies.find(disk(tmp_path, {GIB: label(), 10 * GIB: label({})})))
     first, second = (str(copy) for copy in found)
     assert first == (
@@ -36,7 +36,7 @@ def test_each_place_is_looked_at(tmp_path: Path) -> None:
     assert second.startswith("a copy of BlueStore's label at 10 GiB names an unfinished OSD, uuid")
 
 
-def test_a_damaged_copy_still_tells_of_an_osd(tmp_path: Path) -> None:
+def test_a_damaged_copy_still_shows_an_osd(tmp_path: Path) -> None:
     torn = label()[:100].ljust(4096, b"\0")
     (copy,) = label_copies.find(disk(tmp_path, {GIB: torn}))
     assert str(copy) == "a copy of BlueStore's label at 1 GiB, which is damaged too"

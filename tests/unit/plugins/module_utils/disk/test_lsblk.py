@@ -1,10 +1,10 @@
-"""What lsblk prints, also of an old or a broken one (C09, C53)."""
+"""Reading lsblk's output, also that of old releases and of failures."""
 
 import json
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    child,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
     devices,
     lsblk,
     sysfs,
@@ -40,12 +40,12 @@ def test_odd_names_never_break_the_result(model: str) -> None:
 
 
 @pytest.mark.parametrize("text", ["", "[]", "{", "no such column"])
-def test_c53_an_unreadable_list_is_never_an_empty_one(text: str) -> None:
+def test_an_unreadable_list_is_an_error_and_not_empty(text: str) -> None:
     with pytest.raises(devices.DeviceError):
         lsblk.parse(text)
 
 
-def test_an_older_lsblk_is_asked_for_less(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_older_lsblk_gets_fewer_columns(monkeypatch: pytest.MonkeyPatch) -> None:
     asked: list[str] = []
 
     def output(command: list[str], _seconds: float) -> tuple[int, str, str]:
@@ -71,19 +71,19 @@ def test_a_missing_or_hanging_lsblk_is_an_error(
         lsblk._lsblk()
 
 
-def test_an_empty_line_of_lsblk_is_nothing() -> None:
+def test_an_empty_line_of_lsblk_is_skipped() -> None:
     text = json.dumps({"blockdevices": [{}, None, node("sdd"), {"name": None}]})
     assert [device.name for device in lsblk.parse(text)] == ["sdd"]
 
 
-def test_c09_lsblk_s_exit_code_does_not_cost_the_list(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_list_counts_whatever_the_exit_code_is(monkeypatch: pytest.MonkeyPatch) -> None:
     text = json.dumps({"blockdevices": [node("sdd")]})
     complaint = "lsblk: /dev/sr0: not a block device"
     monkeypatch.setattr(child, "output", lambda _command, _seconds: (32, text, complaint))
     assert [device.name for device in lsblk.collect([])] == ["sdd"]
 
 
-def test_when_lsblk_hangs_the_kernel_s_list_is_taken(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_kernels_list_replaces_a_hanging_lsblk(monkeypatch: pytest.MonkeyPatch) -> None:
     def output(_command: list[str], _seconds: float) -> tuple[int, str, str]:
         raise TimeoutError("no answer within 5 s")
 
@@ -97,7 +97,7 @@ def test_when_lsblk_hangs_the_kernel_s_list_is_taken(monkeypatch: pytest.MonkeyP
         lsblk.collect(errors)
 
 
-def test_sixty_devices_stay_small() -> None:
+def test_the_result_for_sixty_devices_is_small() -> None:
     nodes = [
         node(f"sd{number}", model="M" * 40, serial="S" * 20, wwn="0x5000c500a1b2c3d4")
         for number in range(60)

@@ -1,10 +1,11 @@
-"""Case C03, two clusters on one host, and other lists of `ceph-volume lvm list`."""
+"""Reading `ceph-volume lvm list`, also with OSDs of two clusters on one host."""
 
 import json
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import child, lsblk, lvm_list
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import lsblk, lvm_list
 
 OURS = "0a1b2c3d-1111-4222-8333-444455556666"
 OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
@@ -36,7 +37,7 @@ THEIR_VOLUME = volume(
 
 
 @pytest.mark.parametrize("volumes", [[OUR_VOLUME, THEIR_VOLUME], [THEIR_VOLUME, OUR_VOLUME]])
-def test_c03_one_number_two_clusters(volumes: list[dict[str, Any]]) -> None:
+def test_two_clusters_have_an_osd_of_the_same_number(volumes: list[dict[str, Any]]) -> None:
     osds, messages = lvm_list.parse(json.dumps({"0": volumes, "oops": []}))
     assert messages == ["ceph-volume lvm list: 'oops' is no OSD and is skipped"]
     (ours,) = lvm_list.of_cluster(osds, OURS)
@@ -70,7 +71,7 @@ RECORDED = {
 }
 
 
-def test_a_list_that_a_live_host_printed() -> None:
+def test_a_list_from_a_real_host() -> None:
     """Recorded on a host with device-mapper: https://github.com/ceph/ceph/pull/31512."""
     tags = dict(tag.split("=", 1) for tag in str(RECORDED["lv_tags"]).split(","))
     ((osd,), messages) = lvm_list.parse(json.dumps({"0": [{**RECORDED, "tags": tags}]}))
@@ -106,19 +107,25 @@ def test_an_encrypted_osd_with_a_db() -> None:
     [
         ({"0": "x"}, "is skipped"),
         ({"0": [None, 7, {"type": "block"}]}, "names no OSD"),
-        ({"0": [{**OUR_VOLUME, "type": "db"}]}, "has not one data volume"),
-        ({"0": [OUR_VOLUME, {**OUR_VOLUME, "lv_path": "/dev/b"}]}, "has not one data volume"),
-        ({"0": [volume("/dev/a", "/dev/b", OURS, OUR_OSD, osd_id="x")]}, "has not one data volume"),
+        ({"0": [{**OUR_VOLUME, "type": "db"}]}, "must have exactly one data volume"),
+        (
+            {"0": [OUR_VOLUME, {**OUR_VOLUME, "lv_path": "/dev/b"}]},
+            "must have exactly one data volume",
+        ),
+        (
+            {"0": [volume("/dev/a", "/dev/b", OURS, OUR_OSD, osd_id="x")]},
+            "must have exactly one data volume",
+        ),
     ],
 )
-def test_what_is_no_whole_osd_is_named_and_skipped(document: dict[str, Any], words: str) -> None:
+def test_an_incomplete_osd_is_reported_and_skipped(document: dict[str, Any], words: str) -> None:
     osds, messages = lvm_list.parse(json.dumps(document))
     assert osds == []
     assert words in messages[0]
 
 
 @pytest.mark.parametrize("text", ["{", "[]"])
-def test_what_is_no_list_is_a_message(text: str) -> None:
+def test_other_output_is_reported(text: str) -> None:
     osds, messages = lvm_list.parse(text)
     assert (osds, len(messages)) == ([], 1)
 
@@ -139,7 +146,7 @@ def device(kind: str, path: str = "/dev/x", **fields: Any) -> lsblk.Device:
         (device("lvm", "/dev/mapper/ceph--aa-osd--db--1"), True),
     ],
 )
-def test_only_where_it_can_know_more_is_ceph_volume_asked(one: lsblk.Device, asked: bool) -> None:  # noqa: FBT001
+def test_ceph_volume_is_asked_only_if_it_may_know_more(one: lsblk.Device, asked: bool) -> None:  # noqa: FBT001
     assert lvm_list.may_hold_osds([one]) is asked
 
 
@@ -149,6 +156,29 @@ def test_asking(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(child, "output", lambda _command, _seconds: (0, text, ""))
     assert [osd.uuid for osd in lvm_list.ask(1.0, errors)] == [OUR_OSD]
     assert len(errors) == 1
+
+
+def test_other_lines_around_the_list_are_skipped() -> None:
+    text = json.dumps({"0": [OUR_VOLUME]}, indent=4)
+    notes = "[WARNING] a note {\n/usr/lib/x.py:3: DeprecationWarning: pkg_resources\n"
+    osds, messages = lvm_list.parse(f"{notes}{text}\n--> another note\n")
+    assert [osd.uuid for osd in osds] == [OUR_OSD]
+    assert messages == []
+
+
+@pytest.mark.parametrize(
+    ("text", "words"),
+    [
+        ("", "it gave no answer"),
+        (" \n", "it gave no answer"),
+        ("Killed\n", "its answer is not JSON: Killed"),
+        ('{\n  "0": [\n    {', "its answer is not JSON"),
+    ],
+)
+def test_a_missing_answer_does_not_mean_that_there_is_no_osd(text: str, words: str) -> None:
+    osds, (message,) = lvm_list.parse(text)
+    assert osds == []
+    assert words in message
 
 
 @pytest.mark.parametrize(

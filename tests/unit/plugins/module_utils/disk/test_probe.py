@@ -1,15 +1,12 @@
-"""What blkid and wipefs say of a device's content, and that silence is never taken for blank."""
+"""Reading a device's content with blkid and wipefs. Without an answer no device counts as blank."""
 
 import json
 import os
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    child,
-    device_head,
-    probe,
-)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import device_head, probe
 
 from tests.e2e import contents
 
@@ -61,7 +58,7 @@ def listed(*types: str | None) -> Answer:
         ),
     ],
 )
-def test_what_is_on_a_device(
+def test_known_signatures(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
     blkid: Answer,
@@ -113,7 +110,7 @@ def test_a_program_that_fails_is_not_a_blank_device(
 def test_an_end_that_cannot_be_read_is_not_blank(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """wipefs 2.38 and blkid say then that nothing is there, and end with 0 and 2."""
+    """In this case wipefs 2.38 and blkid report that nothing is there. They end with 0 and 2."""
     answers(monkeypatch, (2, "", ""), listed())
     monkeypatch.setattr(device_head, "read_end", broken)
     with pytest.raises(OSError, match="Input/output error"):

@@ -3,7 +3,8 @@
 import json
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import child, raw_list
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import raw_list
 
 UUID = "406c57fa-70e1-4fc6-949b-6e22ba2021ff"
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
@@ -23,7 +24,7 @@ def test_an_osd(key: str) -> None:
     assert str(found) == f"osd.0, uuid {UUID}, of the cluster {FSID}"
 
 
-def test_its_other_devices() -> None:
+def test_an_osd_with_db_and_wal_devices() -> None:
     text = json.dumps({UUID: {**OSD, "device_db": "/dev/nvme0n1p1", "device_wal": "None"}})
     (found,) = raw_list.parse(text)
     assert (found.db, found.wal) == ("/dev/nvme0n1p1", "")
@@ -33,12 +34,12 @@ def test_its_other_devices() -> None:
     "entry",
     [None, [], {}, {**OSD, "osd_id": None}, {**OSD, "osd_uuid": None}, {**OSD, "device": ""}],
 )
-def test_what_is_no_osd_is_skipped(entry: object) -> None:
+def test_entries_without_an_osd_are_skipped(entry: object) -> None:
     assert raw_list.parse(json.dumps({UUID: entry})) == []
 
 
 @pytest.mark.parametrize("text", ["{", "[]"])
-def test_what_is_no_list_is_an_error(text: str) -> None:
+def test_other_output_is_an_error(text: str) -> None:
     with pytest.raises(raw_list.RawListError):
         raw_list.parse(text)
 
@@ -48,11 +49,34 @@ def test_asking(monkeypatch: pytest.MonkeyPatch) -> None:
     found = raw_list.ask("/dev/sdb", 1.0)
     assert found
     assert found.uuid == UUID
-    monkeypatch.setattr(child, "output", lambda _command, _seconds: (0, "", ""))
+    monkeypatch.setattr(child, "output", lambda _command, _seconds: (0, "{}", ""))
     assert raw_list.ask("/dev/sdb", 1.0) is None
     monkeypatch.setattr(child, "output", lambda _command, _seconds: (1, "", "x\nno such device\n"))
     with pytest.raises(raw_list.RawListError, match="no such device"):
         raw_list.ask("/dev/sdb", 1.0)
+
+
+def test_a_missing_answer_does_not_mean_that_there_is_no_osd(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(child, "output", lambda _command, _seconds: (0, "", ""))
+    with pytest.raises(raw_list.RawListError, match="it gave no answer"):
+        raw_list.ask("/dev/sdb", 1.0)
+
+
+def test_after_a_crash_all_devices_are_listed(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    """Ceph-volume 17.2.7 crashes for a single device that is missing in its own list of devices."""
+
+    def output(command: list[str], _seconds: float) -> tuple[int, str, str]:
+        return (1, "", "IndexError") if command[-1] == "/dev/sdb" else (0, json.dumps(every), "")
+
+    every = {"a": {**OSD, "device": "/dev/sdc", "osd_id": 9}, "b": OSD}
+    monkeypatch.setattr(child, "output", output)
+    found = raw_list.ask("/dev/sdb", 1.0)
+    assert found
+    assert (found.id, found.device) == (0, "/dev/sdb")
 
 
 @pytest.mark.parametrize("failure", [FileNotFoundError(2, "ceph-volume"), TimeoutError("late")])

@@ -1,11 +1,11 @@
-"""A disk is cleared by its own word alone, and by the same word again while it is written."""
+"""A disk is cleared only if its label names our OSD. The label is read again before the write."""
 
 import os
 from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
     blank,
     bluestore_label,
     device_lock,
@@ -13,7 +13,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
     sanitize,
 )
 
-from tests.unit.plugins.module_utils.test_bluestore_label import FSID, UUID, label
+from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, UUID, label
 
 OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 SIZE = 24 << 20
@@ -30,7 +30,7 @@ def test_an_osd_of_the_cluster_is_cleared() -> None:
     assert sanitize.judge(seen(), OURS) == sanitize.Verdict("/dev/by/link", "/dev/sdb", clear=True)
 
 
-def test_a_blank_device_is_clear_already() -> None:
+def test_a_blank_device_needs_no_clearing() -> None:
     found = sanitize.judge(seen(label=None), OURS)
     assert (found.clear, found.refusal) == (False, "")
 
@@ -52,25 +52,25 @@ def test_a_blank_device_is_clear_already() -> None:
         ({"read_only": True}, "it is read-only"),
     ],
 )
-def test_anything_else_stays_and_says_why(values: dict[str, Any], text: str) -> None:
+def test_any_other_device_is_refused_with_the_reason(values: dict[str, Any], text: str) -> None:
     found = sanitize.judge(seen(**values), OURS)
     assert not found.clear
     assert found.refusal.startswith(text.format(FSID))
 
 
-def test_another_clusters_osd_stays_with_both_values() -> None:
+def test_another_clusters_osd_is_refused_with_both_fsids() -> None:
     found = sanitize.judge(seen(), sanitize.Owner(OTHER))
     assert found.refusal == f"it holds the OSD {UUID} of the cluster {FSID}, not of {OTHER}"
 
 
-def test_a_half_made_osd_is_ours_by_the_uuid_that_we_asked_for() -> None:
+def test_an_unfinished_osd_is_ours_if_we_created_its_uuid() -> None:
     nameless = bluestore_label.Label(osd_uuid=UUID, size=SIZE, description="main")
     assert not sanitize.judge(seen(label=nameless), OURS).clear
     assert sanitize.judge(seen(label=nameless), sanitize.Owner(FSID, frozenset([UUID]))).clear
 
 
-def test_a_label_without_fsid_is_not_of_a_cluster_without_one() -> None:
-    """The device of a DB names no cluster, whoever's it is."""
+def test_a_label_without_fsid_does_not_match_an_empty_fsid() -> None:
+    """A DB device's label names no cluster, whoever owns it."""
     nameless = bluestore_label.Label(osd_uuid=UUID, size=SIZE, description="bluefs db")
     found = sanitize.judge(seen(label=nameless), sanitize.Owner(""))
     assert not found.clear
@@ -79,7 +79,7 @@ def test_a_label_without_fsid_is_not_of_a_cluster_without_one() -> None:
 
 @pytest.fixture
 def disk(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A small disk full of data with a label, a copy of it and something at the end."""
+    """Make a small disk full of data, with a label, a copy of it and a signature at the end."""
     monkeypatch.setattr(label_copies, "POSITIONS", (16 << 20, 1 << 40))
     path = tmp_path / "sdb"
     path.write_bytes(b"\xaa" * SIZE)
@@ -90,7 +90,7 @@ def disk(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return path
 
 
-def test_quick_clears_labels_and_signatures_and_leaves_the_rest(disk: Path) -> None:
+def test_quick_clears_only_labels_and_signatures(disk: Path) -> None:
     sanitize.clear(str(disk), OURS, QUICK)
     data = disk.read_bytes()
     assert not any(data[: 10 << 20])
@@ -101,7 +101,7 @@ def test_quick_clears_labels_and_signatures_and_leaves_the_rest(disk: Path) -> N
 
 
 @pytest.mark.parametrize("source", ["zero", "random"])
-def test_complete_leaves_nothing_and_the_disk_blank_for_the_next(disk: Path, source: str) -> None:
+def test_complete_leaves_a_blank_disk(disk: Path, source: str) -> None:
     sanitize.clear(str(disk), OURS, sanitize.Way("complete", source, 2))
     data = disk.read_bytes()
     assert b"\xaa" * 64 not in data
@@ -109,7 +109,7 @@ def test_complete_leaves_nothing_and_the_disk_blank_for_the_next(disk: Path, sou
     assert any(data) is (source == "random")
 
 
-def test_the_label_goes_last_so_that_a_cut_clearing_goes_on(
+def test_the_label_is_cleared_last_so_that_interrupted_work_can_go_on(
     disk: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     calls = []
@@ -132,11 +132,11 @@ def test_the_label_goes_last_so_that_a_cut_clearing_goes_on(
 @pytest.mark.parametrize(
     ("owner", "text"),
     [
-        (sanitize.Owner(OTHER), f"its label is of {FSID} now, not of {OTHER}, so it stays"),
+        (sanitize.Owner(OTHER), f"its label is of {FSID} now, not of {OTHER}, so it is left alone"),
         (OURS, "its label is gone now"),
     ],
 )
-def test_a_disk_that_changed_since_it_was_judged_stays(
+def test_a_disk_that_changed_since_it_was_judged_is_left_alone(
     disk: Path, owner: sanitize.Owner, text: str
 ) -> None:
     if owner is OURS:
@@ -147,19 +147,21 @@ def test_a_disk_that_changed_since_it_was_judged_stays(
     assert disk.read_bytes() == before
 
 
-def test_a_disk_that_somebody_has_open_stays(disk: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_disk_that_another_program_uses_is_left_alone(
+    disk: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     def busy(*_arguments: Any) -> int:
         raise OSError(16, "Device or resource busy")
 
     monkeypatch.setattr(device_lock.os, "open", busy)
-    with pytest.raises(sanitize.HostError, match="has it open for itself, so it stays"):
+    with pytest.raises(sanitize.HostError, match="another program uses it, so it is left alone"):
         sanitize.clear(str(disk), OURS, QUICK)
 
 
-def test_a_disk_on_which_an_osd_runs_stays(disk: Path) -> None:
+def test_a_disk_with_a_running_osd_is_left_alone(disk: Path) -> None:
     before = disk.read_bytes()
     running = device_lock.opened(str(disk))  # as the OSD would
-    with pytest.raises(sanitize.HostError, match="an OSD runs on it, so it stays"):
+    with pytest.raises(sanitize.HostError, match="an OSD runs on it, so it is left alone"):
         sanitize.clear(str(disk), OURS, QUICK)
     os.close(running)
     assert disk.read_bytes() == before

@@ -1,13 +1,13 @@
-"""The kernel's list, from a tree of files like /sys."""
+"""Reading the kernel's list of devices, here from a folder that looks like /sys."""
 
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import sysfs
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import sysfs
 
 
 class Kernel:
-    """A /sys/class/block that is filled one device at a time."""
+    """A /sys/class/block to which the tests add devices."""
 
     def __init__(self, root: Path) -> None:
         self.real, self.block = root / "devices", root / "class"
@@ -39,7 +39,7 @@ def kernel(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Kernel:
     return kernel
 
 
-def test_disks_partitions_and_what_is_made_of_them(kernel: Kernel) -> None:
+def test_disks_with_partitions_and_mapped_devices(kernel: Kernel) -> None:
     kernel.add("sda", device__model="ST480", queue__rotational="1", removable="0")
     kernel.add("sda1", inside="sda", partition="1", dev="8:1")
     kernel.add("sda2", inside="sda", partition="2", dev="8:2")
@@ -76,12 +76,14 @@ def test_disks_partitions_and_what_is_made_of_them(kernel: Kernel) -> None:
         ("cciss!c0d0", {}, "disk", "/dev/cciss/c0d0"),
     ],
 )
-def test_kinds(kernel: Kernel, name: str, files: dict[str, str], kind: str, path: str) -> None:
+def test_types_of_devices(
+    kernel: Kernel, name: str, files: dict[str, str], kind: str, path: str
+) -> None:
     kernel.add(name, **files)
     (node,) = sysfs.tree()
     assert (node["type"], node["path"]) == (kind, path)
 
 
-def test_no_sysfs_is_no_device(kernel: Kernel, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_without_sysfs_the_list_is_empty(kernel: Kernel, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sysfs, "BLOCK", Path("/does/not/exist"))
     assert sysfs.tree() == []

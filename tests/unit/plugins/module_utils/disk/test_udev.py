@@ -1,7 +1,7 @@
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import udev
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import udev
 
 WWN = "/dev/disk/by-id/wwn-0x5000c500a1b2c3d4"
 ATA = "/dev/disk/by-id/ata-ST480_ZA10000A"
@@ -16,7 +16,9 @@ def test_a_record_gives_links_and_properties() -> None:
     assert record.known
 
 
-def test_no_database_is_no_knowledge(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_missing_database_gives_an_empty_record(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(udev, "DATABASE", tmp_path)
     assert not udev.record("8:0").known
     (tmp_path / "b8:0").write_bytes(b"E:ID_MODEL=\xff\xfe\n")
@@ -67,6 +69,6 @@ def test_only_links_that_lead_to_the_device_count(
     assert found[str(node)] == (str(by_id / "wwn-1"),)
 
 
-def test_a_host_without_any_links(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_host_without_links(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(udev, "DEV", tmp_path)
     assert udev.links_by_target([]) == {}

@@ -1,7 +1,9 @@
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import ceph_install, child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import ceph_install
 
 
 @pytest.fixture
@@ -15,7 +17,7 @@ def put(folder: Path, name: str, text: str) -> None:
     (folder / name).chmod(0o755)
 
 
-def test_the_release_stands_in_the_ceph_script(programs: Path) -> None:
+def test_the_ceph_script_has_the_release(programs: Path) -> None:
     put(
         programs,
         "ceph",
@@ -25,7 +27,7 @@ def test_the_release_stands_in_the_ceph_script(programs: Path) -> None:
     assert ceph_install.programs() == ["ceph"]
 
 
-def test_a_script_without_release_makes_a_daemon_tell(
+def test_without_it_a_daemons_program_gives_the_release(
     programs: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     put(programs, "ceph", 'CEPH_GIT_NICE_VER = "Development"\n')
@@ -42,18 +44,54 @@ def test_nothing_installed(programs: Path) -> None:
 def test_the_conf_names_the_cluster(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     conf, errors = tmp_path / "ceph.conf", []
     monkeypatch.setattr(ceph_install, "CONF", conf)
-    nothing = {"fsid": "", "mon_host": "", "crush_location": "", "present": False}
+    nothing = {
+        "fsid": "",
+        "mon_host": "",
+        "crush_location": "",
+        "present": False,
+        "ours": "nothing",
+        "sections": {},
+    }
     assert ceph_install.conf(errors) == nothing
     conf.write_bytes(b"[global]\nfsid = x\nmon host = 10.0.0.1\nnote = \xff\n")
     named = {"fsid": "x", "mon_host": "10.0.0.1", "present": True}
-    assert ceph_install.conf(errors) == {**nothing, **named}
+    listed = {"fsid": "x", "mon_host": "10.0.0.1", "note": "\\xff"}
+    assert ceph_install.conf(errors) == {**nothing, **named, "sections": {"global": listed}}
     conf.write_text("[osd]\ncrush location = root=default host=a\n")
-    placed = {**nothing, "present": True, "crush_location": "root=default host=a"}
-    assert ceph_install.conf(errors) == placed
+    place = {"crush_location": "root=default host=a"}
+    assert ceph_install.conf(errors) == {
+        **nothing,
+        **place,
+        "present": True,
+        "sections": {"osd": place},
+    }
     assert errors == []
 
 
-def test_an_unreadable_conf_is_not_an_absent_one(
+def test_the_result_says_how_much_of_the_conf_is_ours(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    conf = tmp_path / "ceph.conf"
+    monkeypatch.setattr(ceph_install, "CONF", conf)
+    own = "[global]\nfsid = x\nmon_host = v2:192.0.2.1:3300\n"
+    for text, ours in ((own, "all"), (f"{own}note = 1\n", "lines"), (f"# x\n{own}", "nothing")):
+        conf.write_text(text)
+        assert ceph_install.conf([])["ours"] == ours
+
+
+def test_secrets_in_the_conf_are_shown_as_digests(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    conf = tmp_path / "ceph.conf"
+    monkeypatch.setattr(ceph_install, "CONF", conf)
+    key = "AQ" + "a" * 38
+    conf.write_text(f"[client.rgw]\nrgw keystone admin password = marker\nnote = {key}\nport = 1\n")
+    options = ceph_install.conf([])["sections"]["client.rgw"]
+    assert options["rgw_keystone_admin_password"] == owned.digest("marker")
+    assert (options["note"], options["port"]) == (owned.digest(key), "1")
+
+
+def test_an_unreadable_conf_is_not_a_missing_one(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     errors: list[str] = []

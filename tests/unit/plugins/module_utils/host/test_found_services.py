@@ -1,11 +1,9 @@
+import json
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    child,
-    records,
-    services,
-)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child, records
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import found_services
 
 SHOWN = """Id=ceph-crash.service
 LoadState=loaded
@@ -24,8 +22,8 @@ def answer(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list[tuple[int, s
     given = [(0, SHOWN, "")]
     monkeypatch.setattr(child, "output", lambda _command, _seconds: given[0])
     monkeypatch.setattr(records, "FOLDER", tmp_path)
-    monkeypatch.setattr(services, "CRASH_KEYRING", tmp_path / "keyring")
-    monkeypatch.setattr(services, "_has", lambda name: name == "logrotate")
+    monkeypatch.setattr(found_services, "CRASH_KEYRING", tmp_path / "keyring")
+    monkeypatch.setattr(found_services, "_has", lambda name: name == "logrotate")
     return given
 
 
@@ -33,7 +31,7 @@ def test_both_services_are_found(answer: list[tuple[int, str, str]], tmp_path: P
     (tmp_path / "service.crash.json").write_text('{"record": "r", "files": {"/nowhere": "x"}}')
     (tmp_path / "keyring").touch()
     errors: list[str] = []
-    crash, logrotate = services.collect(errors)
+    crash, logrotate = found_services.collect(errors)
     assert crash == {
         "name": "crash",
         "installed": True,
@@ -42,14 +40,28 @@ def test_both_services_are_found(answer: list[tuple[int, str, str]], tmp_path: P
         "keyring": True,
         "record": "r",
         "drifted": ["/nowhere: missing"],
+        "stays": [],
     }
     assert (logrotate["installed"], logrotate["active"]) == (True, "inactive")
     assert (logrotate["enabled"], logrotate["record"]) == (False, "")
     assert errors == []
 
 
-def test_a_supervisor_that_does_not_answer_is_said(answer: list[tuple[int, str, str]]) -> None:
+@pytest.mark.usefixtures("answer")
+def test_what_others_had_before_is_told(tmp_path: Path) -> None:
+    keyring = tmp_path / "keyring"
+    keyring.write_text("[client.crash]\n")
+    (tmp_path / "service.crash.json").write_text('{"record": "r", "files": {}, "was_on": true}')
+    theirs = {"wrote": "", "before": None}
+    (tmp_path / "keyring.crash.json").write_text(json.dumps({str(keyring): theirs}))
+
+    crash, _ = found_services.collect([])
+
+    assert crash["stays"] == ["ceph-crash.service", str(keyring)]
+
+
+def test_a_failure_of_systemd_is_reported(answer: list[tuple[int, str, str]]) -> None:
     answer[0] = (1, "", "no bus\n")
     errors: list[str] = []
-    assert services.collect(errors) == []
+    assert found_services.collect(errors) == []
     assert errors == ["systemctl show failed (1): no bus"]

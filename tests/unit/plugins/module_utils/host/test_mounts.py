@@ -1,9 +1,9 @@
-"""What is mounted where."""
+"""Reading the kernel's list of mounts."""
 
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import mounts
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import mounts
 
 TEXT = """\
 overlay / overlay rw 0 0
@@ -30,11 +30,11 @@ def table(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         ("/var/lib/ceph/osd", False),
     ],
 )
-def test_the_last_mount_is_what_a_folder_shows(folder: str, expected: bool) -> None:  # noqa: FBT001
+def test_the_last_mount_on_a_folder_counts(folder: str, expected: bool) -> None:  # noqa: FBT001
     assert mounts.is_tmpfs(folder) is expected
 
 
-def test_mounts_are_found_on_a_folder_and_in_it_and_not_beside_it() -> None:
+def test_mounts_on_a_folder_and_inside_it_are_found() -> None:
     assert mounts.below("/var/lib/ceph/mon/") == ["/var/lib/ceph/mon"]
     assert mounts.below("/var/lib/ceph/osd/ceph-4") == []
     assert len(mounts.below("/var/lib/ceph")) == 4

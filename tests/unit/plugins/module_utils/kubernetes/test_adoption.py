@@ -1,16 +1,26 @@
-"""Deployments of Rook's are noted as kept, and their pods go on running."""
+"""Rook's Deployments are marked as ours, and their pods keep running."""
 
 import copy
 import json
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_adoption,
-    kubernetes_cluster,
-    kubernetes_daemons,
-    kubernetes_drift,
-    kubernetes_identity,
-    kubernetes_mon,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    adoption as kubernetes_adoption,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    daemons as kubernetes_daemons,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mon as kubernetes_mon,
 )
 
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
@@ -31,7 +41,7 @@ def wanted(**spec):
 
 
 def rooks(**spec):
-    """The same mon as Rook writes it: no note of ours, and some things of its own."""
+    """The same mon in Rook's form: without our annotations, and with some additions by Rook."""
     live = copy.deepcopy(wanted(**spec))
     live["metadata"]["annotations"] = {"banzaicloud.com/last-applied": "UEsDBA=="}
     live["metadata"]["labels"]["rook-version"] = "v1.20.1"
@@ -44,12 +54,12 @@ def rooks(**spec):
     return live
 
 
-def test_what_we_wrote_is_no_stranger():
+def test_our_own_deployment_needs_no_adoption():
     assert kubernetes_adoption.is_strange(rooks())
     assert not kubernetes_adoption.is_strange(wanted())
 
 
-def test_pods_that_are_as_asked_are_noted_as_such_and_not_touched():
+def test_pods_that_match_the_manifest_are_not_changed():
     live = rooks()
     before = copy.deepcopy(live)
     adopted = kubernetes_adoption.adopted(live, wanted(), "mon")
@@ -65,7 +75,7 @@ def test_pods_that_are_as_asked_are_noted_as_such_and_not_touched():
     assert not kubernetes_adoption.is_strange(adopted)
 
 
-def test_an_adopted_mon_asks_for_nothing_and_its_later_edit_is_seen():
+def test_after_the_adoption_only_a_later_edit_is_reported():
     adopted = kubernetes_adoption.adopted(rooks(), wanted(), "mon")
     assert seen(adopted) == {"record": "r1", "drifted": []}
     adopted["spec"]["replicas"] = 0
@@ -97,7 +107,7 @@ def seen(live, **spec):
         ),
     ],
 )
-def test_what_the_manifest_asks_otherwise_makes_new_pods_at_the_next_look(spec, named):
+def test_a_difference_to_the_manifest_makes_new_pods_in_the_next_run(spec, named):
     asked = wanted(**spec)
     assert kubernetes_adoption.differences(rooks(), asked, "mon") == named
     adopted = kubernetes_adoption.adopted(rooks(), asked, "mon")
@@ -105,14 +115,14 @@ def test_what_the_manifest_asks_otherwise_makes_new_pods_at_the_next_look(spec, 
     assert seen(adopted, **spec)["record"] == f"r1.{kubernetes_daemons.STALE}"
 
 
-def test_resources_that_the_manifest_gave_up_are_a_difference_and_other_words_are_none():
+def test_removed_resources_are_a_difference_and_other_spellings_are_not():
     limited = {"resources": {"mon": {"limits": {"cpu": "0.5"}}}}
     assert kubernetes_adoption.differences(rooks(**limited), wanted(), "mon") == ["resources"]
     same = {"resources": {"mon": {"limits": {"cpu": "500m"}}}}
     assert kubernetes_adoption.differences(rooks(**limited), wanted(**same), "mon") == []
 
 
-def test_the_note_is_what_was_found():
+def test_the_annotation_has_the_live_object():
     adopted = kubernetes_adoption.adopted(rooks(), wanted(), "mon")
     text = adopted["metadata"]["annotations"][kubernetes_cluster.APPLIED]
     assert json.loads(text)["spec"] == rooks()["spec"]

@@ -1,10 +1,17 @@
-"""The API server as the modules ask it."""
+"""How the modules use the API server."""
 
 import socket
 import time
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import kubernetes_api
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+
+from tests.fakes import api_server
 
 CONFIG = """\
 apiVersion: v1
@@ -17,7 +24,7 @@ current-context: a
 
 
 @pytest.mark.parametrize(("given", "limit"), [(None, (5.0, 20.0)), (3, 3)])
-def test_every_question_has_a_limit(given, limit):
+def test_every_request_has_a_time_limit(given, limit):
     asked = kubernetes_api.limited(lambda *words, **named: (words, named))
 
     assert asked("GET", "/x", body=1, _request_timeout=given) == (
@@ -27,7 +34,7 @@ def test_every_question_has_a_limit(given, limit):
     assert asked("GET", "/x") == (("GET", "/x"), {"_request_timeout": (5.0, 20.0)})
 
 
-def test_an_answer_that_never_comes_is_not_waited_for(monkeypatch, tmp_path):
+def test_the_wait_for_a_lost_answer_is_limited(monkeypatch, tmp_path):
     monkeypatch.setattr(kubernetes_api, "_LIMITS", (1.0, 0.1))
     with socket.create_server(("127.0.0.1", 0), backlog=64) as server:
         path = tmp_path / "kubeconfig"
@@ -38,3 +45,59 @@ def test_an_answer_that_never_comes_is_not_waited_for(monkeypatch, tmp_path):
             kubernetes_api.Api("ns")
 
     assert time.monotonic() - began < 20
+
+
+def config_map(name="a", data=None, **metadata):
+    return {
+        "apiVersion": "v1",
+        "kind": "ConfigMap",
+        "metadata": {"name": name, **metadata},
+        "data": {"ours": "1"} if data is None else data,
+    }
+
+
+def test_additions_of_others_stay_and_our_old_fields_are_removed(monkeypatch):
+    before = config_map(data={"ours": "1", "once": "1"}, labels={"ours": "1", "once": "1"})
+    live = kubernetes_drift.marked(before)
+    live["data"] = {**live["data"], "theirs": "x"}
+    live["metadata"]["labels"] = {**live["metadata"]["labels"], "theirs": "x"}
+    server = api_server.connect(monkeypatch, live)
+
+    did = kubernetes_api.Api("ns").ensure(config_map(data={"ours": "2"}, labels={"ours": "2"}))
+
+    found = server.find("ConfigMap", "a")
+    assert did == "changed"
+    assert found["data"] == {"ours": "2", "theirs": "x"}
+    assert found["metadata"]["labels"] == {"ours": "2", "theirs": "x"}
+    assert (
+        kubernetes_api.Api("ns").ensure(config_map(data={"ours": "2"}, labels={"ours": "2"})) == ""
+    )
+
+
+def test_keys_of_others_in_a_secret_stay(monkeypatch):
+    secret = {**config_map(data={"keyring": "b2xk"}), "kind": "Secret"}
+    server = api_server.connect(monkeypatch, {**secret, "data": {**secret["data"], "x": "eA=="}})
+    kubernetes_api.Api("ns").ensure({**secret, "data": {"keyring": "bmV3"}})
+    assert server.find("Secret", "a")["data"] == {"keyring": "bmV3", "x": "eA=="}
+
+
+@pytest.mark.parametrize("expired", [False, True])
+def test_long_lists_are_read_in_pages(monkeypatch, expired):
+    monkeypatch.setattr(kubernetes_api, "_PAGE", 2)
+    server = api_server.connect(monkeypatch, *(config_map(name) for name in "abcde"))
+    server.expired = expired
+
+    found = kubernetes_api.Api("ns").list("ConfigMap")
+
+    assert [one["metadata"]["name"] for one in found] == list("abcde")
+    asked = [one.given.get("limit") for one in server.questions]
+    assert asked == ([2, 2, None] if expired else [2, 2, 2])
+
+
+def test_managed_fields_name_the_writer(monkeypatch):
+    server = api_server.connect(monkeypatch)
+    api = kubernetes_api.Api("ns")
+    api.ensure(config_map())
+    api.ensure(config_map(data={"ours": "2"}))
+    writes = [one for one in server.questions if one.verb in ("create", "replace")]
+    assert [one.given["field_manager"] for one in writes] == ["ceph-orchestrator"] * 2

@@ -1,9 +1,13 @@
-"""The disruption budgets of OSDs, and the note of what is drained (ROOK-COMPAT 2 and 3)."""
+"""The OSDs' disruption budgets, and Rook's ConfigMap about the drained domain."""
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_budgets,
-    kubernetes_cluster,
-    kubernetes_drift,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    budgets as kubernetes_budgets,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
 )
 
 RAW = {"metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"}, "spec": {}}
@@ -20,7 +24,7 @@ NOON, LATER = "2030-01-02T12:00:00Z", "2030-01-02T12:01:00Z"
 NOON_SECONDS = 1893585600.0
 
 
-def test_one_budget_is_for_all_osds():
+def test_one_budget_covers_all_osds():
     (found,) = kubernetes_budgets.budgets(CLUSTER, "policy/v1", USUAL)
     assert found["metadata"]["name"] == "rook-ceph-osd"
     assert found["spec"] == {
@@ -29,7 +33,7 @@ def test_one_budget_is_for_all_osds():
     }
 
 
-def test_while_a_domain_is_drained_the_others_lose_nothing():
+def test_while_a_domain_is_drained_the_others_are_protected():
     found = kubernetes_budgets.budgets(CLUSTER, "policy/v1", DRAINED)
     assert {one["metadata"]["name"]: one["spec"] for one in found} == {
         f"rook-ceph-osd-host-{name}": {
@@ -43,7 +47,7 @@ def test_while_a_domain_is_drained_the_others_lose_nothing():
     assert not kubernetes_budgets.is_of_osds("rook-ceph-mon-pdb")
 
 
-def test_a_domain_whose_name_no_object_can_have_has_a_budget_all_the_same():
+def test_a_budget_has_a_valid_name_for_any_domain():
     asked = {**DRAINED, "level": "rack", "domains": ["Rack-2", "rack_3", "rack-3", "r" * 200]}
     found = kubernetes_budgets.budgets(CLUSTER, "policy/v1", asked)
     assert [one["metadata"]["name"] for one in found] == [
@@ -60,7 +64,7 @@ def state(asked, live=None, now=NOON):
     return kubernetes_budgets.state(CLUSTER, asked, "r1", live, now)
 
 
-def test_since_when_a_domain_is_drained_stays():
+def test_the_start_of_a_drain_stays():
     first = state(DRAINED)
     assert first["metadata"]["name"] == "rook-ceph-pdbstatemap"
     assert first["data"] == {
@@ -80,7 +84,7 @@ def live(asked):
     return {one["metadata"]["name"]: kubernetes_drift.marked(one) for one in made}
 
 
-def test_what_there_is_is_told():
+def test_the_state_of_budgets_is_reported():
     found = kubernetes_budgets.told(state(DRAINED), live(DRAINED), NOON_SECONDS + 90)
     assert (found["name"], found["record"], found["drifted"]) == ("budgets", "r1", [])
     assert found["notes"] == {"draining": "node-1", "seconds": "90", "noout": "true"}
@@ -90,7 +94,7 @@ def test_what_there_is_is_told():
     assert (none["record"], none["active"], none["drifted"]) == ("", "", [])
 
 
-def test_budgets_that_are_gone_or_edited_are_told():
+def test_missing_or_edited_budgets_are_reported():
     held = live(DRAINED)
     held["rook-ceph-osd-host-node-2"]["spec"]["maxUnavailable"] = 5
     del held["rook-ceph-osd-host-node-3"]

@@ -1,13 +1,19 @@
-"""What Ceph's CSI drivers read of a cluster, by Rook's names (ROOK-COMPAT 1 and 2)."""
+"""What Ceph's CSI drivers read about a cluster, with Rook's names."""
 
 import json
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_csi,
-    kubernetes_drift,
-    kubernetes_identity,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    csi as kubernetes_csi,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
 )
 
 MONS = ["10.0.0.1:6789", "[fd00::2]:3300"]
@@ -23,7 +29,7 @@ def entry(**spec):
     return found
 
 
-def test_drivers_read_the_mons_of_the_namespace():
+def test_drivers_get_the_mons_of_the_namespace():
     assert entry() == {
         "clusterID": "rook-ceph",
         "monitors": MONS,
@@ -45,12 +51,12 @@ def test_drivers_read_the_mons_of_the_namespace():
         ({"encryption": {"enabled": True}}, "noatime", {"kernelMountOptions": "noatime"}),
     ],
 )
-def test_a_kernel_is_told_of_the_messenger_that_there_is(connections, given, wanted):
+def test_a_kernel_gets_the_protocol_that_the_mons_have(connections, given, wanted):
     csi = {"cephfs": {"kernelMountOptions": given}}
     assert entry(network={"connections": connections}, csi=csi)["cephFS"] == wanted
 
 
-def test_the_manifest_says_how_drivers_mount_and_read():
+def test_mount_options_and_read_affinity_come_from_the_manifest():
     csi = {
         "cephfs": {"fuseMountOptions": "debug"},
         "readAffinity": {"enabled": True, "crushLocationLabels": ["rack"]},
@@ -84,7 +90,7 @@ def test_users_have_rooks_names_and_secrets():
         ({}, False),
     ],
 )
-def test_a_user_that_rook_rotated_stays_in_its_secret(held, kept):
+def test_a_newer_user_of_rook_stays_in_its_secret(held, kept):
     assert kubernetes_csi.is_held(held, "client.csi-rbd-node", "K") is kept
 
 
@@ -92,7 +98,7 @@ def told(live, secrets=kubernetes_csi.SECRETS, **spec):
     return kubernetes_csi.told(cluster(**spec), MONS, live, secrets)
 
 
-def test_what_is_there_is_told():
+def test_the_state_of_the_objects_is_reported():
     live = kubernetes_drift.marked(kubernetes_csi.config(cluster(), MONS, "r1"))
     found = told(live)
     assert (found["record"], found["drifted"], found["keyring"]) == ("r1", [], True)
@@ -109,3 +115,24 @@ def test_other_mons_are_a_difference():
     ]
     rooks = kubernetes_csi.config(cluster(), MONS[:1])
     assert told(rooks)["drifted"] == []
+
+
+def test_entries_that_rook_made_for_parts_of_pools_stay_and_get_the_new_mons():
+    part = {"clusterID": "80fc4f4b", "namespace": "rook-ceph", "rbd": {"radosNamespace": "a"}}
+    other = {"clusterID": "west", "namespace": "west", "monitors": ["192.0.2.9:6789"]}
+    held = [{"clusterID": "rook-ceph", "monitors": []}, {**part, "monitors": ["old"]}, other]
+    live = {"metadata": {}, "data": {kubernetes_csi.KEY: json.dumps(held)}}
+
+    built = kubernetes_csi.config(cluster(), MONS, "r1", live)
+    own, *others = json.loads(built["data"][kubernetes_csi.KEY])
+    assert (own["clusterID"], own["monitors"]) == ("rook-ceph", MONS)
+    assert others == [{**part, "monitors": MONS}, other]
+    assert told(kubernetes_drift.marked(built))["drifted"] == []
+
+
+@pytest.mark.parametrize("text", ["", "no JSON", "{}", "[1]"])
+def test_a_broken_list_is_written_anew(text):
+    live = {"metadata": {}, "data": {kubernetes_csi.KEY: text}}
+    assert kubernetes_csi.config(cluster(), MONS, "", live) == kubernetes_csi.config(
+        cluster(), MONS
+    )

@@ -1,17 +1,38 @@
-"""The daemons of each node, from objects that we, Rook or somebody's hand made."""
+"""Finding each node's daemons in objects made by us, by Rook or by hand."""
 
+import copy
 from dataclasses import replace
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_daemons,
-    kubernetes_drift,
-    kubernetes_identity,
-    kubernetes_mgr,
-    kubernetes_mon,
-    kubernetes_osd,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    daemons as kubernetes_daemons,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    desired as kubernetes_desired,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mgr as kubernetes_mgr,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mon as kubernetes_mon,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    osd as kubernetes_osd,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pod as kubernetes_pod,
+)
+
+from tests.fakes import released
 
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
 RAW = {
@@ -35,6 +56,13 @@ def mon(name, node):
     daemon = {"type": "mon", "id": name, "record": "r1"}
     built = kubernetes_mon.deployment(CLUSTER, daemon, FSID, "10.96.0.1", node)
     return kubernetes_drift.marked(built)
+
+
+def osd(number, node, made=""):
+    told = {"type": "osd", "id": str(number), "record": "r1", "path": "/dev/sdb", "osd_uuid": "u-1"}
+    told["before_start"] = []
+    built = kubernetes_osd.deployment(CLUSTER, told, FSID, node, {})
+    return {**built, "metadata": {**built["metadata"], "creationTimestamp": made}}
 
 
 def service(name):
@@ -68,18 +96,18 @@ def test_a_mon_as_we_made_it_needs_nothing():
     assert [member["name"] for member in one["monmap"]] == ["a", "b", "c"]
 
 
-def test_a_mon_whose_deployment_is_gone_still_lives_on_its_node():
+def test_a_mon_without_its_deployment_is_still_listed():
     one = only(kubernetes_daemons.of_node(known(), "node-2", first=False))
     assert (one["id"], one["data"], one["active"], one["record"]) == ("b", True, "inactive", "")
 
 
-def test_mons_that_were_only_planned_are_none():
+def test_planned_mons_are_not_listed():
     fresh = kubernetes_identity.MonMap(mons=MAP.mons)
     found = known(mons=fresh, deployments=[])
     assert kubernetes_daemons.of_node(found, "node-2", first=False) == []
 
 
-def test_a_mon_that_was_made_and_never_joined_says_so():
+def test_a_mon_that_never_joined_has_epoch_0():
     seen = known(
         deployments=[mon("a", "node-1"), mon("b", "node-2")],
         mons=replace(MAP, highest=0),
@@ -96,7 +124,7 @@ def member(name):
 @pytest.mark.parametrize(
     ("highest", "members", "found"),
     [
-        (1, "ab", []),  # it has a place and was not made yet: its name is still to be given
+        (1, "ab", []),  # it is in the map but was not made yet, so its id is still free
         (-1, "ab", []),
         (1, "abc", ["c"]),
         (2, "ab", ["c"]),
@@ -104,7 +132,7 @@ def member(name):
         (-1, "", ["c"]),  # nobody can tell
     ],
 )
-def test_a_mon_that_was_never_in_quorum_is_none_yet(highest, members, found):
+def test_a_mon_without_a_deployment_is_listed_if_it_may_have_joined(highest, members, found):
     mgr = kubernetes_mgr.deployment(CLUSTER, {"type": "mgr", "id": "a"}, FSID, "node-1")
     seen = known(
         deployments=[mon("a", "node-1"), mon("b", "node-2"), mgr],
@@ -122,12 +150,12 @@ def test_a_mon_that_was_never_in_quorum_is_none_yet(highest, members, found):
         (-1, "", []),
     ],
 )
-def test_a_quorum_that_was_not_noted_is_told_of(highest, members, told):
+def test_an_unrecorded_quorum_is_reported(highest, members, told):
     seen = known(mons=replace(MAP, highest=highest), members=tuple(map(member, members)))
     assert only(kubernetes_daemons.of_node(seen, "node-1", first=False))["drifted"] == told
 
 
-def test_mons_that_were_only_planned_may_have_left_stores_when_their_cluster_goes():
+def test_planned_mons_of_a_deleted_cluster_are_listed():
     fresh = kubernetes_identity.MonMap(mons=MAP.mons)
     going = {**RAW, "metadata": {**RAW["metadata"], "deletionTimestamp": "2026-01-01T00:00:00Z"}}
     found = known(mons=fresh, deployments=[], cluster=kubernetes_cluster.parse(going))
@@ -136,7 +164,7 @@ def test_mons_that_were_only_planned_may_have_left_stores_when_their_cluster_goe
     assert (one["fsid"], one["monmap_epoch"]) == (FSID, 0)
 
 
-def test_an_edit_by_hand_and_a_missing_service_are_told():
+def test_an_edit_by_hand_and_a_missing_service_are_reported():
     edited = mon("a", "node-1")
     edited["spec"]["replicas"] = 0
     one = only(
@@ -184,7 +212,7 @@ def test_rooks_own_deployments_are_recognised():
     assert (one["active"], one["record"], one["drifted"]) == ("active", "", [])
 
 
-def test_a_mgr_is_where_its_pod_is_and_else_where_it_was_planned():
+def test_a_mgr_is_on_the_node_of_its_pod_or_else_on_the_planned_one():
     daemon = {"type": "mgr", "id": "a", "record": "r2"}
     built = kubernetes_drift.marked(kubernetes_mgr.deployment(CLUSTER, daemon, FSID, "node-1"))
     services = {
@@ -212,7 +240,7 @@ def test_a_mgr_is_where_its_pod_is_and_else_where_it_was_planned():
 
 
 def test_an_osd_that_needs_new_pods_waits_for_cephs_consent():
-    """Only what stands behind the dot of its record makes it ask; the drift itself would not."""
+    """Only the part after the dot of its record makes it wait. A reported drift would not."""
     labels = {"app": "rook-ceph-osd", "ceph-osd-id": "0", "rook_cluster": "rook-ceph"}
     wanted = {
         "kind": "Deployment",
@@ -238,7 +266,7 @@ def test_an_osd_that_needs_new_pods_waits_for_cephs_consent():
     assert (one["record"], one["drifted"]) == ("abc.stale", [])
 
 
-def test_no_id_of_a_mon_that_was_is_used_again():
+def test_ids_of_former_mons_are_not_used_again():
     assert kubernetes_daemons.put_aside(known()) == [{"type": "mon", "id": "d"}]
 
 
@@ -262,7 +290,7 @@ def drifts(**given):
     ]
 
 
-def test_a_budget_that_is_gone_or_edited_is_told_once():
+def test_a_missing_or_edited_budget_is_reported_once():
     there = {"rook-ceph-mon-pdb": budget("mon")}
     assert drifts(cluster=MANAGED, budgets=there) == []
     assert drifts(cluster=MANAGED) == ["PodDisruptionBudget rook-ceph-mon-pdb: missing"]
@@ -273,13 +301,13 @@ def test_a_budget_that_is_gone_or_edited_is_told_once():
     assert drifts() == []
 
 
-def test_a_configmap_without_which_no_daemon_starts_is_told_once():
+def test_a_missing_configmap_is_reported_once():
     assert drifts(maps=frozenset({"rook-ceph-mon-endpoints"})) == [
         "ConfigMap rook-config-override: missing"
     ]
 
 
-def test_one_that_is_left_alone_says_so_and_others_tell_what_is_shared():
+def test_shared_objects_are_not_reported_with_a_daemon_that_is_left_alone():
     alone = mon("a", "node-1")
     alone["metadata"]["labels"][kubernetes_cluster.LEFT_ALONE] = ""
     found = known(deployments=[alone, mon("b", "node-2")], maps=frozenset())
@@ -289,6 +317,56 @@ def test_one_that_is_left_alone_says_so_and_others_tell_what_is_shared():
     assert (first["left_alone"], first["drifted"]) == (True, [])
     assert second["left_alone"] is False
     assert len(second["drifted"]) == 2
+
+
+def test_daemons_of_an_earlier_release_need_nothing():
+    cluster = kubernetes_cluster.parse(released.CLUSTER)
+    services = {
+        one["metadata"]["name"]: kubernetes_drift.marked(one)
+        for one in (kubernetes_mon.service(cluster, "a"), *kubernetes_mgr.services(cluster))
+    }
+    seen = known(cluster=cluster, deployments=released.deployments(), services=services)
+    found = kubernetes_daemons.of_node(seen, "node-1", first=True)
+    assert [(one["type"], one["record"], one["drifted"]) for one in found] == [
+        ("mgr", "r1", []),
+        ("mon", "r1", []),
+        ("osd", "r1", []),
+    ]
+
+
+def maintained(own):
+    """Give a daemon under maintenance: its own stopped Deployment and the one of Rook's tool."""
+    twin = copy.deepcopy(own)
+    twin["metadata"] |= {"name": f"{own['metadata']['name']}-maintenance", "annotations": {}}
+    twin["metadata"]["labels"][kubernetes_cluster.LEFT_ALONE] = "true"
+    stopped = copy.deepcopy(own)
+    stopped["spec"]["replicas"] = 0
+    return [stopped, twin]
+
+
+@pytest.mark.parametrize("turned", [False, True])
+@pytest.mark.parametrize("own", [mon("a", "node-1"), osd(7, "node-4")])
+def test_a_daemon_under_maintenance_is_left_alone(own, turned):
+    there = maintained(own)
+    node = kubernetes_cluster.pinned(own["spec"]["template"]["spec"])
+    found = known(deployments=there[::-1] if turned else there)
+    one = only(kubernetes_daemons.of_node(found, node, first=False))
+    assert (one["left_alone"], one["record"]) == (True, "r1")
+    assert one["running_seconds"] == -1.0
+
+
+def test_the_second_deployment_counts_if_the_first_is_missing():
+    twin = maintained(mon("a", "node-1"))[1]
+    one = only(kubernetes_daemons.of_node(known(deployments=[twin]), "node-1", first=False))
+    assert (one["id"], one["left_alone"]) == ("a", True)
+
+
+def test_a_canary_of_rook_is_no_mon():
+    canary = mon("d", "node-1")
+    canary["metadata"] |= {"name": "rook-ceph-mon-d-canary"}
+    canary["metadata"]["labels"]["mon_canary"] = "true"
+    found = known(deployments=[mon("a", "node-1"), canary])
+    assert only(kubernetes_daemons.of_node(found, "node-1", first=False))["id"] == "a"
 
 
 def running(began, container="mon", **metadata):
@@ -315,7 +393,7 @@ LATER = 1893553450.0  # 2030-01-02T03:04:10Z
         ([], -1.0),
     ],
 )
-def test_how_long_a_process_has_run_is_told_by_its_container(pods, seconds):
+def test_the_running_time_comes_from_the_container(pods, seconds):
     found = known(pods=pods, now=LATER, monmap_age=7.0)
     one = only(kubernetes_daemons.of_node(found, "node-1", first=False))
     assert (one["running_seconds"], one["monmap_age"]) == (seconds, 7.0)
@@ -331,20 +409,13 @@ def test_how_long_a_process_has_run_is_told_by_its_container(pods, seconds):
         ((), "2030-01-02T03:04:05Z", ""),
     ],
 )
-def test_a_mon_that_runs_outside_of_the_quorum_probes(quorum, began, state):
+def test_a_running_mon_outside_the_quorum_is_probing(quorum, began, state):
     found = known(pods=[running(began)], now=LATER, quorum=quorum)
     one = only(kubernetes_daemons.of_node(found, "node-1", first=False))
     assert one["mon_state"] == state
 
 
-def osd(number, node, made=""):
-    told = {"type": "osd", "id": str(number), "record": "r1", "path": "/dev/sdb", "osd_uuid": "u-1"}
-    told["before_start"] = []
-    built = kubernetes_osd.deployment(CLUSTER, told, FSID, node, {})
-    return {**built, "metadata": {**built["metadata"], "creationTimestamp": made}}
-
-
-def test_how_long_ago_a_deployment_was_made_is_told():
+def test_the_age_of_a_deployment_is_reported():
     when = kubernetes_cluster.moment("2030-01-02T03:04:05Z")
     seen = known(deployments=[osd(7, "node-4", "2030-01-02T03:04:05Z")], now=when + 90)
     one = only(kubernetes_daemons.of_node(seen, "node-4", first=False))
@@ -353,22 +424,22 @@ def test_how_long_ago_a_deployment_was_made_is_told():
     assert only(kubernetes_daemons.of_node(untold, "node-4", first=False))["made_seconds"] == -1
 
 
-def test_osds_of_nodes_that_tell_nothing_are_told_by_another():
+def test_osds_on_unreported_nodes_are_listed_separately():
     seen = known(deployments=[mon("a", "node-9"), osd(7, "node-1"), osd(8, "node-9")])
     assert [one["id"] for one in kubernetes_daemons.stranded(seen, {"node-1"})] == ["8"]
     assert kubernetes_daemons.stranded(seen, {"node-1", "node-9"}) == []
 
 
-def test_the_folders_of_mons_are_told_whoever_made_them():
+def test_the_mons_folders_are_listed():
     rooks = mon("b", "node-2")
     volumes = rooks["spec"]["template"]["spec"]["volumes"]
     for one in volumes:
         path = (one.get("hostPath") or {}).get("path", "")
         if path.endswith("/mon-b/data"):
             one["hostPath"]["path"] = "/data/rook/mon-b/data"
-    seen = known(deployments=[mon("a", "node-1"), rooks, osd(7, "node-1")])
+    seen = known(deployments=[mon("a", "node-1"), rooks, osd(7, "node-4")])
     assert kubernetes_daemons.data_dirs(seen) == ["/data/rook", "/var/lib/rook"]
-    assert kubernetes_daemons.data_dirs(known(deployments=[osd(7, "node-1")])) == []
+    assert kubernetes_daemons.data_dirs(known(deployments=[osd(7, "node-4")])) == []
 
 
 @pytest.mark.parametrize(
@@ -379,6 +450,94 @@ def test_the_folders_of_mons_are_told_whoever_made_them():
         ("rook-config-override-node-4", "r1.stale"),
     ],
 )
-def test_an_osd_starts_again_when_its_node_is_given_a_configuration_of_its_own(override, record):
+def test_an_osd_needs_a_restart_when_its_node_gets_its_own_conf(override, record):
     seen = known(deployments=[osd(7, "node-4")], overrides=frozenset({override}))
     assert only(kubernetes_daemons.of_node(seen, "node-4", first=False))["record"] == record
+
+
+def with_memory(memory):
+    resources = {"mon": {"limits": {"memory": memory, "cpu": "1000m"}}}
+    return kubernetes_cluster.parse({**RAW, "spec": {**RAW["spec"], "resources": resources}})
+
+
+@pytest.mark.parametrize("memory", ["4Gi", "4096Mi", 4294967296, "4294967296"])
+def test_an_equal_amount_in_another_form_changes_nothing(memory):
+    daemon = {"type": "mon", "id": "a", "record": "r1"}
+    live = kubernetes_mon.deployment(with_memory("4Gi"), daemon, FSID, "10.96.0.1", "node-1")
+
+    found = kubernetes_daemons.of_node(
+        known(cluster=with_memory(memory), deployments=[kubernetes_drift.marked(live)]),
+        "node-1",
+        first=True,
+    )
+
+    assert found[0]["record"] == "r1"
+
+
+@pytest.mark.parametrize(
+    ("memory", "released"),
+    [("4Gi", "6210e086b39f81fc"), ("4096Mi", "820527b56f591ade"), (4294967296, "46d315647a9e7e5d")],
+)
+def test_the_hash_of_an_earlier_release_stays_valid(memory, released):
+    assert kubernetes_pod.settings(with_memory(memory), "mon", held=released) == released
+
+
+KEY = f"sha256:{'ab' * 32}"
+
+
+def activated(message, **metadata):
+    """A pod of osd.3 whose activation ended with these words."""
+    labels = osd(3, "node-1")["spec"]["template"]["metadata"]["labels"]
+    steps = {"activate": message, "expand-bluefs": f"sha256:{'cd' * 32}"}
+    ended = [
+        {"name": name, "state": {"terminated": {"exitCode": 0, "message": text}}}
+        for name, text in steps.items()
+    ]
+    return {
+        "metadata": {"labels": labels, **metadata},
+        "spec": {"nodeName": "node-1"},
+        "status": {"initContainerStatuses": ended},
+    }
+
+
+@pytest.mark.parametrize(
+    ("pods", "digest"),
+    [
+        ([activated(KEY)], KEY),
+        ([activated(KEY), activated("sha256:old", deletionTimestamp="x")], KEY),
+        ([activated("")], ""),
+        ([activated("no device holds the OSD")], ""),
+        ([running("2030-01-02T03:04:05Z")], ""),
+        ([], ""),
+    ],
+)
+def test_an_osd_tells_by_a_digest_which_key_it_started_with(pods, digest):
+    found = known(deployments=[osd(3, "node-1")], pods=pods)
+    *_, one = kubernetes_daemons.of_node(found, "node-1", first=False)
+    assert one["key_digest"] == digest
+
+
+def test_the_daemons_of_an_object_are_reported_once_with_what_they_share():
+    raw = {**RAW, "spec": {**RAW["spec"], "disruptionManagement": {"managePodBudgets": True}}}
+    cluster = kubernetes_cluster.parse(raw)
+    owner = {"kind": "CephFilesystem", "name": "files", "uid": "u-7", "staying": 1}
+    daemon = {"type": "mds", "id": "files-a", "record": "r1", "object": owner}
+    desired = kubernetes_desired.Daemons(cluster=cluster, fsid=FSID, node="node-1")
+    mds = kubernetes_drift.marked(desired.deployment(daemon))
+    pod = {"metadata": {"labels": mds["metadata"]["labels"]}, "spec": {"nodeName": "lost"}}
+    (budget,) = desired.beside(daemon)
+    given = {
+        "cluster": cluster,
+        "deployments": [mds],
+        "pods": [pod],
+        "mons": kubernetes_identity.MonMap(),
+    }
+    lacking, whole = known(**given), known(**given, budgets={"rook-ceph-mds-files": budget})
+
+    assert kubernetes_daemons.of_node(lacking, "node-2", first=False) == []
+    there = known(**given, nodes=["lost"])
+    assert only(kubernetes_daemons.of_node(there, "lost", first=False))["id"] == "files-a"
+    found = only(kubernetes_daemons.of_node(lacking, "node-1", first=True))
+    assert (found["type"], found["id"], found["record"]) == ("mds", "files-a", "r1")
+    assert found["drifted"] == ["PodDisruptionBudget rook-ceph-mds-files: missing"]
+    assert only(kubernetes_daemons.of_node(whole, "node-1", first=True))["drifted"] == []

@@ -1,4 +1,4 @@
-"""The disks of a node as Rook's discovery daemon tells them, and when they are told."""
+"""The list of a node's disks in Rook's form, and when it is written."""
 
 import io
 import json
@@ -8,18 +8,19 @@ import threading
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_api,
-    kubernetes_discovery,
-    sysfs,
-    udev,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import sysfs, udev
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    discovery as kubernetes_discovery,
 )
 
 LINK = "disk/by-id/wwn-0x5000"
 
 
 class Machine:
-    """/sys/class/block and udev's notes, in folders of the test's own."""
+    """A /sys/class/block and udev's database in temporary folders."""
 
     def __init__(self, root: Path) -> None:
         self.block, self.notes = root / "block", root / "data"
@@ -49,7 +50,10 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
 
 @pytest.fixture
 def told(monkeypatch: pytest.MonkeyPatch) -> list:
-    """What was written; its first entries may be problems, which the writer then answers with."""
+    """Collect the lists that are written.
+
+    If a test adds an error before, the next write returns it.
+    """
     found: list = []
 
     def published(node, namespace, devices):
@@ -60,7 +64,7 @@ def told(monkeypatch: pytest.MonkeyPatch) -> list:
     return found
 
 
-def test_a_disk_is_told_in_rooks_form(machine: Machine) -> None:
+def test_a_disk_is_listed_in_rooks_form(machine: Machine) -> None:
     machine.plug("sdb", "8:16", size=16, ID_MODEL="Fast", ID_WWN="0x5000")
     first, second = kubernetes_discovery.devices()
     assert (first["name"], first["filesystem"], first["empty"]) == ("sda", "ext4", False)
@@ -84,7 +88,7 @@ def test_a_partition_names_its_disk_which_is_not_empty(machine: Machine) -> None
     assert (found["sdb1"]["parent"], found["sdb1"]["type"]) == ("sdb", "part")
 
 
-def test_drives_without_a_disk_are_none(machine: Machine) -> None:
+def test_drives_without_a_medium_are_left_out(machine: Machine) -> None:
     machine.plug("sr0", "11:0", size=0)
     assert [one["name"] for one in kubernetes_discovery.devices()] == ["sda"]
 
@@ -99,7 +103,7 @@ def test_the_map_has_rooks_name_and_labels(machine: Machine) -> None:
     assert [one["name"] for one in json.loads(body["data"]["devices"])] == ["sda"]
 
 
-def test_a_look_is_due_at_first_and_when_something_moved(machine: Machine) -> None:
+def test_disks_are_read_at_first_and_after_a_change(machine: Machine) -> None:
     discovery = kubernetes_discovery.Discovery("node-1", "rook-ceph")
     assert discovery.look()
     discovery._left = 9
@@ -111,7 +115,7 @@ def test_a_look_is_due_at_first_and_when_something_moved(machine: Machine) -> No
     assert not discovery.look()
 
 
-def test_everything_is_looked_at_once_in_a_while(machine: Machine, told: list) -> None:
+def test_disks_are_also_read_at_intervals(machine: Machine, told: list) -> None:
     seconds = 3 * kubernetes_discovery.LOOK_SECONDS
     discovery = kubernetes_discovery.Discovery("node-1", "rook-ceph", seconds)
     discovery.look()
@@ -119,7 +123,7 @@ def test_everything_is_looked_at_once_in_a_while(machine: Machine, told: list) -
     assert [discovery.look() for _ in range(4)] == [False, False, True, True]
 
 
-def test_what_is_written_is_written_once(machine: Machine, told: list) -> None:
+def test_an_unchanged_list_is_written_once(machine: Machine, told: list) -> None:
     discovery = kubernetes_discovery.Discovery("node-1", "rook-ceph")
     assert [discovery.tell(), discovery.tell()] == ["", ""]
     assert len(told) == 1
@@ -128,9 +132,7 @@ def test_what_is_written_is_written_once(machine: Machine, told: list) -> None:
     assert len(json.loads(told[1]["data"]["devices"])) == 2
 
 
-def test_what_could_not_be_written_is_tried_again(
-    machine: Machine, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_failed_write_is_tried_again(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
     answers = ["the API server is gone", ""]
     monkeypatch.setattr(kubernetes_discovery, "published", lambda *_: answers.pop(0))
     discovery = kubernetes_discovery.Discovery("node-1", "rook-ceph")
@@ -141,7 +143,7 @@ def test_what_could_not_be_written_is_tried_again(
     assert not discovery.look()
 
 
-def test_it_goes_on_until_it_is_stopped(machine: Machine, told: list) -> None:
+def test_it_runs_until_it_is_stopped(machine: Machine, told: list) -> None:
     stopped = threading.Event()
     discovery = kubernetes_discovery.Discovery("node-1", "rook-ceph")
     looker = threading.Thread(target=discovery.run, args=(stopped,))
@@ -153,7 +155,7 @@ def test_it_goes_on_until_it_is_stopped(machine: Machine, told: list) -> None:
     assert not looker.is_alive()
 
 
-def test_why_it_was_not_written_is_its_last_line(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_error_is_the_last_line_of_the_writer(monkeypatch: pytest.MonkeyPatch) -> None:
     def run(words, **_given):
         return subprocess.CompletedProcess(words, 1, "", "Traceback\ncreate ConfigMap: 403\n")
 
@@ -162,7 +164,7 @@ def test_why_it_was_not_written_is_its_last_line(monkeypatch: pytest.MonkeyPatch
 
 
 @pytest.mark.parametrize(("there", "did"), [(None, "create"), ({}, "replace")])
-def test_a_map_is_made_or_replaced(there, did, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_configmap_is_created_or_replaced(there, did, monkeypatch: pytest.MonkeyPatch) -> None:
     done = []
 
     class Api:

@@ -1,8 +1,8 @@
 """What counts as a difference between a live object and the wanted one."""
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_drift as drift,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift,
 )
 
 
@@ -25,7 +25,7 @@ def deployment(**template):
         ({"list": [{"name": "x", "more": 1}]}, {"list": [{"name": "x"}]}),
     ],
 )
-def test_what_the_api_server_adds_or_writes_otherwise_is_no_difference(live, wanted):
+def test_defaults_and_other_spellings_are_no_difference(live, wanted):
     assert drift.differences(live, wanted) == []
 
 
@@ -44,7 +44,7 @@ def test_a_difference_is_named_by_its_path(live, wanted, path):
     assert drift.differences(live, wanted) == [path]
 
 
-def test_an_edit_by_hand_is_told_from_what_was_last_applied():
+def test_an_edit_by_hand_is_noticed():
     live = drift.marked(deployment(image="ceph:20"))
     assert drift.edited(live) == []
     live["spec"]["replicas"] = 0
@@ -52,22 +52,34 @@ def test_an_edit_by_hand_is_told_from_what_was_last_applied():
     assert set(drift.edited(live)) == {".spec.replicas", ".metadata.labels.mon"}
 
 
-def test_an_object_of_somebody_else_was_not_edited():
+def test_objects_of_others_do_not_count_as_edited():
     assert drift.edited(deployment(image="ceph:20")) == []
     assert drift.applied(deployment(image="ceph:20")) is None
 
 
-def test_a_field_that_is_not_wanted_any_more_is_a_difference():
+def test_a_field_that_is_no_longer_wanted_is_a_difference():
     live = drift.marked(deployment(image="ceph:20", hostNetwork=True))
     wanted = drift.marked(deployment(image="ceph:20"))
     (path,) = drift.differences(live, wanted)
     assert path == ".metadata.annotations.orchestrator.ceph.io/last-applied"
 
 
-def test_no_value_of_a_secret_stands_in_an_annotation():
+def test_annotations_have_no_values_of_secrets():
     secret = {
         "kind": "Secret",
         "metadata": {"name": "rook-ceph-mon", "annotations": {"cephx-keyring": ""}},
         "data": {"mon-secret": "QVFB"},
     }
     assert drift.marked(secret) == secret
+
+
+def test_an_equal_amount_in_another_form_is_no_difference():
+    def limited(memory):
+        return deployment(containers=[{"resources": {"limits": {"memory": memory}}}])
+
+    live = drift.marked(limited("4Gi"))
+
+    assert drift.unlike(live, limited("4096Mi")) == []
+    assert drift.unlike(live, limited("2Gi")) == [
+        ".spec.template.spec.containers[0].resources.limits.memory"
+    ]

@@ -1,9 +1,11 @@
-"""The identity of a cluster as Rook's Secrets and ConfigMap keep it (ROOK-COMPAT 1 and 2)."""
+"""The identity of a cluster in Rook's Secrets and ConfigMap."""
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_client_conf,
-    kubernetes_identity,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    client_conf as kubernetes_client_conf,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
 )
 
 from tests.fakes.deployments import FSID, cluster, mon
@@ -33,7 +35,7 @@ def test_the_old_form_of_the_secret_is_read():
     assert kubernetes_identity.read_identity(old).admin_key == "A"
 
 
-def test_a_restricted_user_is_no_admin():
+def test_a_restricted_user_is_not_the_admin():
     stored = kubernetes_identity.secret(
         cluster(),
         "rook-ceph-mon",
@@ -63,13 +65,13 @@ ROOKS_MAP = {
 
 
 def imported(**more):
-    """What an older import script makes of the mons, and the user beside it."""
+    """Give the Secrets of an older import script: the mons' one, and the user's own one."""
     first = {"fsid": FSID, "mon-secret": "mon-secret", "admin-secret": "admin-secret", **more}
     return kubernetes_identity.secret(cluster(), "rook-ceph-mon", first)
 
 
 @pytest.mark.parametrize("user", ["client.healthchecker", "healthchecker"])
-def test_the_user_of_an_older_import_is_in_a_secret_of_its_own(monkeypatch, tmp_path, user):
+def test_an_older_import_has_the_user_in_another_secret(monkeypatch, tmp_path, user):
     monkeypatch.setenv("CEPH_CONF", str(tmp_path / "own" / "ceph.conf"))
     creds = kubernetes_identity.secret(
         cluster(), "rook-ceph-operator-creds", {"userID": user, "userKey": "K"}
@@ -87,12 +89,12 @@ def test_the_user_of_an_older_import_is_in_a_secret_of_its_own(monkeypatch, tmp_
 
 
 @pytest.mark.parametrize("creds", [None, {"data": {"userID": "eA=="}}, {"data": None}])
-def test_without_its_key_there_is_no_user(creds):
+def test_a_user_without_a_key_is_ignored(creds):
     held = kubernetes_identity.read_identity(imported())
     assert kubernetes_identity.with_credentials(held, creds) == held
 
 
-def test_a_key_that_the_first_secret_has_counts():
+def test_the_key_in_the_first_secret_comes_first():
     held = kubernetes_identity.read_identity(imported(**{"ceph-secret": "K"}))
     other = kubernetes_identity.secret(cluster(), "x", {"userID": "client.x", "userKey": "L"})
     assert kubernetes_identity.with_credentials(held, other) == held
@@ -114,7 +116,7 @@ def test_a_new_namespace_never_had_a_quorum():
     assert not kubernetes_identity.read_map({"maxMonId": "-1"}).formed
 
 
-def test_the_order_of_rooks_lists_says_nothing():
+def test_the_order_of_rooks_lists_does_not_matter():
     one = {"mon_host": "[v2:1.1.1.1:3300,v1:1.1.1.1:6789],[v2:2.2.2.2:3300]"}
     other = {"mon_host": "[v2:2.2.2.2:3300],[v2:1.1.1.1:3300,v1:1.1.1.1:6789]"}
     assert kubernetes_identity.same_config(one, other)
@@ -135,7 +137,7 @@ def test_keyrings_have_rooks_names(entity, name):
     assert kubernetes_identity.keyring_name(entity) == name
 
 
-def test_a_map_that_was_lost_is_told_by_the_mons_deployments():
+def test_a_lost_map_is_rebuilt_from_the_mons_deployments():
     kept = kubernetes_identity.recovered([mon(), {**mon(), "metadata": {"labels": {}}}])
     assert kept.mons.keys() == {"a"}
     assert kept.mons["a"] == kubernetes_identity.Mon(
@@ -145,3 +147,17 @@ def test_a_map_that_was_lost_is_told_by_the_mons_deployments():
     only_new = mon(network={"connections": {"requireMsgr2": True}})
     assert kubernetes_identity.recovered([only_new]).mons["a"].port == 3300
     assert not kubernetes_identity.recovered([]).formed
+
+
+def test_rooks_tools_find_the_configuration_at_rooks_path(monkeypatch, tmp_path):
+    monkeypatch.setenv("CEPH_CONF", str(tmp_path / "own" / "ceph.conf"))
+    monkeypatch.setenv("CEPH_ORCHESTRATOR_TOOLS_DIR", str(tmp_path / "rook"))
+
+    kubernetes_client_conf.write("f-1", "[v2:10.0.0.1:3300]", "client.admin", "a2V5", "ns")
+
+    conf, keys = (tmp_path / "rook" / "ns" / name for name in ("ns.config", "client.admin.keyring"))
+    assert conf.read_text() == (
+        f"[global]\nfsid = f-1\nmon_host = [v2:10.0.0.1:3300]\nkeyring = {keys}\n"
+    )
+    assert keys.read_text() == "[client.admin]\n\tkey = a2V5\n"
+    assert (conf.parent.stat().st_mode & 0o777, keys.stat().st_mode & 0o777) == (0o700, 0o600)

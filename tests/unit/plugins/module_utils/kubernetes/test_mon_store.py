@@ -1,14 +1,18 @@
-"""The step that makes a mon's store, run for real with Ceph's programs played by the shell."""
+"""Runs the real step that makes a mon's store. Shell scripts replace Ceph's programs."""
 
 import os
 import subprocess
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_desired,
-    kubernetes_mon,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    desired as kubernetes_desired,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mon as kubernetes_mon,
 )
 
 OURS = "0a1b2c3d-1111-4222-8333-444455556666"
@@ -16,7 +20,7 @@ THEIRS = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 PROGRAMS = {
     # ceph-authtool FILE --name=mon. --print-key
     "ceph-authtool": 'cat "$1"',
-    # In a copy alone: whoever opens a store writes to it.
+    # Only a copy is opened, because opening a store writes to it.
     "ceph-mon": """for word; do case "$word" in
   --mon-data=*) data=${word#*=} ;;
   --extract-monmap=*) map=${word#*=} ;;
@@ -95,7 +99,7 @@ def run(
     return subprocess.run(words, env=environment, capture_output=True, text=True, check=False)
 
 
-def test_without_a_store_one_is_made(path: Path, data: Path) -> None:
+def test_a_missing_store_is_made(path: Path, data: Path) -> None:
     assert run(path, data).returncode == 0
     assert (data / "store.db").is_dir()
     assert (data / "keyring").read_text() == "new\n"
@@ -122,7 +126,7 @@ def test_a_new_store_knows_all_mons_by_name(path: Path, data: Path) -> None:
         ("", ""),
     ],
 )
-def test_it_asks_its_way_where_not_all_is_told(
+def test_without_all_addresses_no_map_is_made(
     path: Path, data: Path, members: str, addresses: str
 ) -> None:
     assert run(path, data, members, addresses).returncode == 0
@@ -139,7 +143,7 @@ def test_a_store_of_this_cluster_is_used(path: Path, data: Path, key: str, fsid:
 
 
 @pytest.mark.parametrize(("fsid", "whose"), [(THEIRS, THEIRS), ("", "which never had a quorum")])
-def test_a_store_of_another_cluster_is_refused_and_stays(
+def test_a_store_of_another_cluster_is_refused_and_not_changed(
     path: Path, data: Path, fsid: str, whose: str
 ) -> None:
     store(data, "their key", fsid)
@@ -159,7 +163,7 @@ def pod(**state) -> dict:
     return {"metadata": {"name": "pod"}, "status": {"initContainerStatuses": statuses}}
 
 
-def test_a_refusal_is_told_also_while_the_step_is_tried_again() -> None:
+def test_a_refusal_is_reported_even_while_the_step_is_repeated() -> None:
     ended = {"terminated": {"exitCode": kubernetes_mon.REFUSED, "message": "why\n"}}
     failed = {"terminated": {"exitCode": 1, "message": "a passing fault"}}
     again = {"waiting": {"reason": "CrashLoopBackOff"}}
@@ -181,7 +185,7 @@ def test_a_refusal_is_told_also_while_the_step_is_tried_again() -> None:
         (pod(state={"terminated": {"exitCode": 1}})["status"], False),
     ],
 )
-def test_a_mon_has_begun_when_its_steps_before_are_done_or_never_will_be(status, begun) -> None:
+def test_the_wait_for_a_new_mon_ends_after_its_steps_or_a_refusal(status, begun) -> None:
     found = {"metadata": {"name": "pod"}, "status": status}
     assert kubernetes_desired.begun([found]) is begun
     assert not kubernetes_desired.begun([])

@@ -1,12 +1,20 @@
-"""What tells the Prometheus operator where metrics are, by Rook's names."""
+"""The objects that lead the Prometheus operator to the metrics, with Rook's names."""
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_drift,
-    kubernetes_mgr,
-    kubernetes_monitors,
-    kubernetes_services,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mgr as kubernetes_mgr,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    monitors as kubernetes_monitors,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    services as kubernetes_services,
 )
 
 
@@ -24,7 +32,7 @@ def monitors(record="r", **spec):
     return kubernetes_monitors.monitors(cluster(**spec), record)
 
 
-def test_mgrs_and_exporters_have_one_each_as_in_rook():
+def test_mgrs_and_exporters_have_their_own_monitors_as_in_rook():
     mgr, exporter = monitors()
     assert mgr["apiVersion"] == "monitoring.coreos.com/v1"
     assert mgr["metadata"]["name"] == "rook-ceph-mgr"
@@ -33,13 +41,21 @@ def test_mgrs_and_exporters_have_one_each_as_in_rook():
     assert mgr["spec"] == {
         "namespaceSelector": {"matchNames": ["ns"]},
         "selector": {"matchLabels": {"app": "rook-ceph-mgr", "rook_cluster": "ns"}},
-        "endpoints": [{"port": "http-metrics", "path": "/metrics", "interval": "10s"}],
+        "endpoints": [
+            {
+                "port": "http-metrics",
+                "path": "/metrics",
+                "interval": "10s",
+                "honorLabels": True,
+                "relabelings": [{"targetLabel": "cluster", "replacement": "ns"}],
+            }
+        ],
     }
     assert exporter["metadata"]["name"] == "rook-ceph-exporter"
     assert exporter["spec"]["endpoints"][0]["port"] == "ceph-exporter-http-metrics"
 
 
-def test_they_lead_to_services_that_there_are():
+def test_they_lead_to_existing_services():
     services = [
         *kubernetes_mgr.services(cluster()),
         *kubernetes_services.services(cluster(), "exporter"),
@@ -60,24 +76,27 @@ def test_the_manifest_sets_interval_and_labels():
     assert mgr["metadata"]["labels"]["team"] == "storage"
     (endpoint,) = mgr["spec"]["endpoints"]
     assert endpoint["interval"] == "25s"
-    assert endpoint["relabelings"] == [{"targetLabel": "managedBy", "replacement": "ours"}]
+    assert endpoint["relabelings"] == [
+        {"targetLabel": "cluster", "replacement": "ns"},
+        {"targetLabel": "managedBy", "replacement": "ours"},
+    ]
 
 
 def told(live, **spec):
     return kubernetes_monitors.told(cluster(**spec), live)
 
 
-def test_where_the_server_has_none_nothing_can_be_made():
+def test_without_this_kind_the_service_is_not_installed():
     found = told(None)
     assert (found["installed"], found["record"], found["active"]) == (False, "", "")
 
 
-def test_before_they_are_made():
+def test_missing_monitors_are_not_active():
     found = told([])
     assert (found["installed"], found["record"], found["enabled"]) == (True, "", False)
 
 
-def test_what_is_as_it_should_be_is_not_drifted():
+def test_matching_monitors_have_no_drift():
     found = told(list(made().values()))
     assert (found["active"], found["record"], found["drifted"]) == ("active", "r", [])
 
@@ -104,12 +123,12 @@ def test_what_is_as_it_should_be_is_not_drifted():
         ),
     ],
 )
-def test_an_edit_by_hand_is_told_unless_it_is_to_be_left_alone(change, drifted):
+def test_an_edit_by_hand_is_reported_unless_the_object_is_left_alone(change, drifted):
     held = made()
     change(held)
     assert told(list(held.values()))["drifted"] == drifted
 
 
-def test_one_that_rook_made_is_made_ours():
+def test_a_monitor_that_rook_made_has_no_record():
     rooks = [{**one, "metadata": {"name": name}} for name, one in made().items()]
     assert told(rooks)["record"] == ""

@@ -1,20 +1,28 @@
-"""The objects of mons and mgrs, and what daemons share, by Rook's names (ROOK-COMPAT 1 to 4)."""
+"""The objects of mons and mgrs, and the parts that all daemons share, with Rook's names."""
 
 from dataclasses import replace
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_mgr,
-    kubernetes_mon,
-    kubernetes_pod,
-    kubernetes_scheduling,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mgr as kubernetes_mgr,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mon as kubernetes_mon,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    scheduling as kubernetes_scheduling,
 )
 
 from tests.fakes.deployments import FSID, cluster, deployments, mon, pod
 
 
-def test_a_mon_is_rooks_deployment():
+def test_a_mons_deployment_is_like_rooks():
     built = mon()
     assert built["metadata"]["name"] == "rook-ceph-mon-a"
     assert built["spec"]["strategy"] == {"type": "Recreate"}
@@ -44,7 +52,41 @@ def test_a_mon_is_rooks_deployment():
     }
 
 
-def test_labels_that_are_new_are_in_no_selector():
+MSGR2 = {"connections": {"requireMsgr2": True}}
+
+
+@pytest.mark.parametrize(
+    ("network", "address", "addrs", "bound"),
+    [
+        ({}, "10.96.0.11", "", "$(ROOK_POD_IP)"),
+        (MSGR2, "10.96.0.11", "[v2:10.96.0.11:3300]", "$(ROOK_POD_IP):3300"),
+        (MSGR2, "fd00::11", "[v2:[fd00::11]:3300]", "[$(ROOK_POD_IP)]:3300"),
+        (
+            MSGR2,
+            "10.96.0.11",
+            "[v2:10.96.0.11:3300,v1:10.96.0.11:6789]",
+            "$(ROOK_POD_IP)",
+        ),
+        ({**MSGR2, "dualStack": True}, "10.96.0.11", "[v2:10.96.0.11:3300]", "$(ROOK_POD_IP)"),
+    ],
+    ids=["both", "new", "ipv6", "known-by-both", "dual"],
+)
+def test_a_mon_uses_the_old_protocol_only_if_others_do(network, address, addrs, bound):
+    daemon = {"type": "mon", "id": "a", "settings": {"public_addrv": addrs}}
+    built = kubernetes_mon.deployment(cluster(network=network), daemon, FSID, address, "node-1")
+    (told,) = [one for one in pod(built)["containers"][0]["args"] if "bind-addr" in one]
+    assert told == f"--public-bind-addr={bound}"
+
+
+def test_every_step_before_a_daemon_has_its_resources():
+    """With a memory quota Kubernetes refuses pods with a container that has no resources."""
+    limits = {"limits": {"memory": "2Gi"}}
+    for built in deployments(resources=dict.fromkeys(("mon", "mgr", "osd"), limits)):
+        steps = pod(built)["initContainers"]
+        assert [one["resources"] for one in steps] == [limits] * len(steps)
+
+
+def test_selectors_have_no_new_labels():
     built = mon()
     labels, selector = built["metadata"]["labels"], built["spec"]["selector"]["matchLabels"]
     assert labels["app.kubernetes.io/part-of"] == "my-cluster"
@@ -53,7 +95,12 @@ def test_labels_that_are_new_are_in_no_selector():
     assert not {"ceph_daemon_type", "mon_daemon", "app.kubernetes.io/name"} & set(selector)
 
 
-def test_what_the_cluster_owns_goes_with_it():
+def test_labels_name_the_operators_namespace(monkeypatch):
+    monkeypatch.setenv("POD_NAMESPACE", "operators")
+    assert mon()["metadata"]["labels"]["rook.io/operator-namespace"] == "operators"
+
+
+def test_objects_are_deleted_with_their_cluster():
     (owner,) = mon()["metadata"]["ownerReferences"]
     assert owner["kind"] == "CephCluster"
     assert owner["controller"] is True
@@ -61,7 +108,7 @@ def test_what_the_cluster_owns_goes_with_it():
     assert "controller" not in plain
 
 
-def test_on_the_hosts_network_a_mon_binds_to_its_address():
+def test_on_the_hosts_network_a_mon_has_one_address():
     built = mon(network={"provider": "host"})
     assert pod(built)["hostNetwork"] is True
     assert pod(built)["dnsPolicy"] == "ClusterFirstWithHostNet"
@@ -102,7 +149,7 @@ def test_the_services_of_mgrs_follow_the_active_one():
         ({"enabled": True, "ssl": True, "port": 9000}, 9000, 9000),
     ],
 )
-def test_a_low_port_of_the_dashboard_is_the_services_alone(dashboard, port, inside):
+def test_only_the_service_uses_a_low_port_of_the_dashboard(dashboard, port, inside):
     service = kubernetes_mgr.services(cluster(dashboard=dashboard))[1]
     (found,) = service["spec"]["ports"]
     assert (found["port"], found["targetPort"]) == (port, inside)
@@ -119,13 +166,13 @@ LOST = {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect":
         ([{**LOST, "tolerationSeconds": 60}], [{**LOST, "tolerationSeconds": 60}]),
     ],
 )
-def test_a_mgr_leaves_a_lost_node_after_seconds_unless_the_manifest_says_otherwise(asked, wanted):
+def test_a_mgr_soon_leaves_a_lost_node(asked, wanted):
     placed = cluster(placement={"mgr": {"tolerations": asked}})
     made = kubernetes_mgr.deployment(placed, {"type": "mgr", "id": "a"}, FSID, "node-1")
     assert pod(made)["tolerations"] == wanted
 
 
-def test_only_several_mgrs_watch_who_is_active():
+def test_the_watcher_runs_only_beside_several_mgrs():
     daemon = {"type": "mgr", "id": "a"}
     one = kubernetes_mgr.deployment(cluster(mgr={"count": 1}), daemon, FSID, "node-1", "text")
     two = kubernetes_mgr.deployment(cluster(mgr={"count": 2}), daemon, FSID, "node-1", "text")
@@ -144,7 +191,7 @@ def test_a_probe_can_be_changed_and_turned_off():
     assert pod(mon(**spec))["containers"][0]["livenessProbe"]["periodSeconds"] == 33
 
 
-def test_placement_of_a_kind_goes_before_that_of_all_and_tolerations_add():
+def test_the_placement_of_a_type_replaces_that_of_all_except_tolerations():
     placement = {
         "all": {"nodeAffinity": {"a": 1}, "tolerations": [{"key": "x"}]},
         "mon": {"nodeAffinity": {"b": 2}, "tolerations": [{"key": "y"}]},
@@ -155,7 +202,7 @@ def test_placement_of_a_kind_goes_before_that_of_all_and_tolerations_add():
 
 
 @pytest.mark.parametrize("kind", ["mon", "mgr", "osd"])
-def test_settings_that_shape_pods_have_another_hash(kind):
+def test_settings_that_affect_pods_change_the_hash(kind):
     plain = kubernetes_pod.settings(cluster(), kind)
     assert kubernetes_pod.settings(cluster(), kind) == plain
     other = cluster(cephVersion={"image": "quay.io/ceph/ceph:v21"})
@@ -169,7 +216,7 @@ def test_settings_that_shape_pods_have_another_hash(kind):
 @pytest.mark.parametrize(
     ("count", "managed", "lost"), [(3, True, 1), (5, True, 2), (2, True, None), (3, False, None)]
 )
-def test_a_budget_keeps_drains_from_the_quorum(count, managed, lost):
+def test_a_budget_protects_the_quorum(count, managed, lost):
     spec = {"disruptionManagement": {"managePodBudgets": managed}}
     found = kubernetes_mon.budget(cluster(**spec), "policy/v1", count)
     assert (found["spec"]["maxUnavailable"] if found else None) == lost
@@ -178,7 +225,7 @@ def test_a_budget_keeps_drains_from_the_quorum(count, managed, lost):
 LOGS = {"logCollector": {"enabled": True, "periodicity": "24h", "maxLogSize": "250M"}}
 
 
-def test_logs_go_to_files_where_they_are_rotated_and_nowhere_else():
+def test_logs_go_to_files_only_if_they_are_rotated():
     for one in deployments():
         assert "log-collector" not in [each["name"] for each in pod(one)["containers"]]
         assert "--default-log-to-file=false" in pod(one)["containers"][0]["args"]
@@ -196,7 +243,7 @@ def test_logs_go_to_files_where_they_are_rotated_and_nowhere_else():
 
 
 @pytest.mark.parametrize("kind", ["mon", "mgr", "osd"])
-def test_rotation_is_a_change_of_the_pods(kind):
+def test_a_change_of_the_rotation_changes_the_hash(kind):
     plain = kubernetes_pod.settings(cluster(), kind)
     assert kubernetes_pod.settings(cluster(logCollector={"enabled": False}), kind) == plain
     rotated = kubernetes_pod.settings(cluster(**LOGS), kind)
@@ -204,7 +251,7 @@ def test_rotation_is_a_change_of_the_pods(kind):
     assert len({plain, rotated, kubernetes_pod.settings(cluster(**weekly), kind)}) == 3
 
 
-def test_the_operators_settings_shape_the_objects():
+def test_the_operators_settings_affect_the_objects():
     known = replace(
         cluster(), operator={"hostnameLabel": "example.com/machine", "revisionHistoryLimit": 3}
     )

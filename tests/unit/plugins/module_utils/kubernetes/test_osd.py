@@ -1,4 +1,4 @@
-"""The Deployment of an OSD, its resources and its restarts (ROOK-COMPAT 4)."""
+"""The Deployment of an OSD, its resources and its restarts."""
 
 import hashlib
 import json
@@ -7,10 +7,14 @@ import subprocess
 import time
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_osd,
-    kubernetes_pod,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    osd as kubernetes_osd,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pod as kubernetes_pod,
 )
 
 from orchestrator.model import kube_names
@@ -18,7 +22,7 @@ from tests.fakes.deployments import FSID, cluster, mon, osd, pod
 from tests.waiting import eventually
 
 
-def test_an_osd_is_rooks_deployment():
+def test_an_osds_deployment_is_like_rooks():
     built = osd()
     assert built["metadata"]["name"] == "rook-ceph-osd-3"
     assert built["spec"]["selector"]["matchLabels"] == {
@@ -39,6 +43,12 @@ def test_an_osd_is_rooks_deployment():
     assert labels["device-class"] == "ssd"
     assert labels["osd"] == "3"
     data = next(one for one in pod(built)["volumes"] if one["name"] == "activate-osd")
+    may_ask = [
+        step["name"]
+        for step in (*pod(built)["initContainers"], *pod(built)["containers"])
+        if "/etc/ceph/admin-keyring-store/" in [one["mountPath"] for one in step["volumeMounts"]]
+    ]
+    assert may_ask == ["activate"]
     assert data["hostPath"]["path"] == f"/var/lib/rook/rook-ceph/{FSID}_u-3"
     environment = {one["name"]: one.get("value") for one in pod(built)["containers"][0]["env"]}
     assert environment["ROOK_OSD_UUID"] == "u-3"
@@ -46,12 +56,43 @@ def test_an_osd_is_rooks_deployment():
     assert environment["ROOK_CV_MODE"] == "raw"
 
 
-def test_what_an_osd_reads_at_its_start_makes_new_pods():
+def test_rook_can_activate_an_osd_on_volumes():
+    """Rook uses these variables.
+
+    ROOK_PVC_BACKED_OSD must be missing, because any value counts as true.
+    """
+    told = {"id": 3, "osd_uuid": "u-3", "path": "/dev/vg/osd-block-3", "before_start": []}
+    told |= {"mode": "lvm", "metadata_device": "/dev/fast/db-3", "wal_device": "/dev/fast/wal-3"}
+    told |= {"encrypted": "True", "device_class": "archive", "device_type": "hdd"}
+    built = kubernetes_osd.deployment(cluster(), told, FSID, "node-1", {})
+    environment = {one["name"]: one.get("value") for one in pod(built)["containers"][0]["env"]}
+    assert environment["ROOK_CV_MODE"] == "lvm"
+    assert environment["ROOK_BLOCK_PATH"] == "/dev/vg/osd-block-3"
+    assert environment["ROOK_METADATA_DEVICE"] == "/dev/fast/db-3"
+    assert environment["ROOK_WAL_DEVICE"] == "/dev/fast/wal-3"
+    assert "ROOK_PVC_BACKED_OSD" not in environment
+    labels = built["metadata"]["labels"]
+    assert (labels["encrypted"], labels["device-class"], labels["device-type"]) == (
+        "true",
+        "archive",
+        "hdd",
+    )
+    (status,) = json.loads(
+        kubernetes_osd.status_map(cluster(), "node-1", [told])["data"]["status"]
+    )["osds"]
+    assert (status["lv-mode"], status["encrypted"], status["wal-path"]) == (
+        "lvm",
+        True,
+        "/dev/fast/wal-3",
+    )
+
+
+def test_a_change_of_restart_on_makes_new_pods():
     template = osd()["spec"]["template"]
     assert template["metadata"]["annotations"]["orchestrator.ceph.io/restart-on"]
 
 
-def test_resources_of_a_device_class_go_first():
+def test_resources_of_a_device_class_come_first():
     built = osd(resources={"osd": {"limits": {"memory": "4Gi"}}, "osd-ssd": {"limits": {"cpu": 2}}})
     assert pod(built)["containers"][0]["resources"] == {"limits": {"cpu": 2}}
 
@@ -65,14 +106,14 @@ def test_node_names_of_any_length_keep_to_rooks_rule():
 
 
 @pytest.mark.parametrize("node", ["Server1", "rack_1", "a.-b", "a-"])
-def test_node_names_that_no_object_can_have_are_hashed_as_long_ones_are(node):
+def test_invalid_node_names_are_hashed_like_long_ones(node):
     hashed = hashlib.sha256(node.encode()).hexdigest()[:32]
     assert kubernetes_cluster.named("local-device-{}", node) == f"local-device-{hashed}"
     assert kube_names.object_name("local-device-{}", node) == f"local-device-{hashed}"
     assert kube_names.job_name("prepare-{}", node) == f"prepare-{hashed}"
 
 
-def test_the_status_map_of_a_node_is_rooks():
+def test_the_status_map_of_a_node_is_like_rooks():
     told = {"id": 3, "osd_uuid": "u-3", "path": "/dev/sdb", "crush_location": "root=default"}
     found = kubernetes_osd.status_map(cluster(), "node-1", [told])
     assert found["metadata"]["name"] == "rook-ceph-osd-node-1-status"
@@ -83,7 +124,7 @@ def test_the_status_map_of_a_node_is_rooks():
     assert status["osds"][0]["lv-mode"] == "raw"
 
 
-def test_resources_of_a_node_go_before_those_of_a_device_class():
+def test_resources_of_a_node_replace_those_of_a_device_class():
     limits = {"limits": {"memory": "8Gi"}}
     nodes = [{"name": "node-2"}, {"name": "node-1", "resources": limits}]
     common = {"limits": {"cpu": 2, "memory": "4Gi"}, "requests": {"cpu": 1}}
@@ -106,7 +147,7 @@ def test_resources_of_a_node_go_before_those_of_a_device_class():
     ],
     ids=["full", "exact", "all-nodes"],
 )
-def test_a_node_is_meant_as_for_its_disks(storage, expected):
+def test_a_node_may_be_named_in_short_or_in_full(storage, expected):
     nodes = [
         {**one, "resources": {"limits": {"memory": f"{8 + place}Gi"}}}
         for place, one in enumerate(storage["nodes"])
@@ -131,13 +172,13 @@ def test_an_osd_that_flaps_may_pause():
 
 
 @pytest.mark.parametrize(("program", "code", "seconds"), [("exit 0", 0, 1.0), ("exit 3", 3, 0.0)])
-def test_the_pause_is_made_after_an_end_without_an_error_alone(tmp_path, program, code, seconds):
+def test_the_pause_follows_only_an_end_without_an_error(tmp_path, program, code, seconds):
     script = pod(osd(**FLAPPING))["containers"][0]["command"][2]
     found, took = flapped(tmp_path, script, program)
     assert (found.wait(timeout=20), took() >= seconds) == (code, True)
 
 
-def test_whoever_stops_a_pod_need_not_wait_for_the_osds_pause(tmp_path):
+def test_a_pod_can_be_stopped_during_the_pause(tmp_path):
     script = pod(osd(**FLAPPING))["containers"][0]["command"][2]
     found, took = flapped(tmp_path, script, "echo up >up; exec sleep 30")
     eventually((tmp_path / "up").exists)
@@ -155,14 +196,14 @@ def flapped(folder, script, program):
     return found, lambda: time.monotonic() - start
 
 
-def test_osds_have_the_variables_of_rooks_config_map_and_no_other_daemon_has():
+def test_only_osds_get_the_variables_of_rooks_configmap():
     wanted = [{"configMapRef": {"name": "rook-ceph-osd-env-override", "optional": True}}]
     steps = [*pod(osd())["initContainers"], *pod(osd())["containers"]]
     assert [one["name"] for one in steps if one.get("envFrom") == wanted] == ["activate", "osd"]
     assert not any("envFrom" in one for one in pod(mon())["containers"])
 
 
-def test_osds_of_a_node_may_have_a_configuration_of_their_own():
+def test_osds_of_a_node_may_have_their_own_conf():
     own = kubernetes_pod.conf_map("node-1", {"rook-config-override-node-1"})
     daemon = {"type": "osd", "id": "3", "osd_uuid": "u-3", "before_start": [], "conf_map": own}
     built = kubernetes_osd.deployment(cluster(), daemon, FSID, "node-1", {})

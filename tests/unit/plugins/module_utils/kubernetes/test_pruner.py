@@ -1,10 +1,14 @@
-"""The CronJob that removes old reports of crashes, by Rook's names."""
+"""The CronJob that removes old crash reports, with Rook's names."""
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_drift,
-    kubernetes_pruner,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pruner as kubernetes_pruner,
 )
 
 
@@ -22,7 +26,7 @@ def pod(made):
     return made["spec"]["jobTemplate"]["spec"]["template"]["spec"]
 
 
-def test_it_is_rooks():
+def test_it_is_like_rooks():
     made = job()
     assert (made["apiVersion"], made["kind"]) == ("batch/v1", "CronJob")
     assert made["metadata"]["name"] == "rook-ceph-crashcollector-pruner"
@@ -43,7 +47,7 @@ def test_it_is_rooks():
 WAY = "-m $(ROOK_CEPH_MON_HOST) -k /etc/ceph/keyring-store/keyring"
 
 
-def test_it_has_its_own_key_and_nothing_of_a_node():
+def test_it_has_its_own_key_and_mounts_nothing_of_the_node():
     volumes = pod(job())["volumes"]
     assert not any("hostPath" in one for one in volumes)
     names = [one["name"] for one in volumes]
@@ -53,7 +57,7 @@ def test_it_has_its_own_key_and_nothing_of_a_node():
     assert pod(job())["containers"][0]["securityContext"]["privileged"] is False
 
 
-def test_it_bears_what_daemons_bear_and_goes_where_the_network_is():
+def test_it_has_the_daemons_tolerations_and_network():
     placement = {"osd": {"tolerations": [{"key": "storage", "operator": "Exists"}]}}
     made = pod(job(placement=placement, network={"provider": "host"}))
     assert made["tolerations"] == placement["osd"]["tolerations"]
@@ -65,7 +69,7 @@ def told(live, **spec):
     return kubernetes_pruner.told(cluster(**spec), live)
 
 
-def test_one_as_it_is_to_be_needs_nothing():
+def test_a_matching_cronjob_has_no_drift():
     found = told(kubernetes_drift.marked(job()))
     assert (found["record"], found["active"], found["drifted"]) == ("r", "active", [])
     assert told(kubernetes_drift.marked(job("batch/v1beta1")))["drifted"] == []
@@ -75,12 +79,12 @@ def test_one_as_it_is_to_be_needs_nothing():
 @pytest.mark.parametrize(
     "spec", [{"crashCollector": {"daysToRetain": 7}}, {"cephVersion": {"image": "ceph:21"}}]
 )
-def test_another_manifest_changes_it(spec):
+def test_a_changed_manifest_is_reported(spec):
     (text,) = told(kubernetes_drift.marked(job()), **spec)["drifted"]
     assert text.startswith("CronJob rook-ceph-crashcollector-pruner differs: spec.jobTemplate")
 
 
-def test_one_that_is_to_be_left_alone_is():
+def test_a_cronjob_that_is_left_alone_has_no_drift():
     live = kubernetes_drift.marked(job())
     live["metadata"]["labels"]["ceph.rook.io/do-not-reconcile"] = "true"
     assert told(live, crashCollector={"daysToRetain": 7})["drifted"] == []

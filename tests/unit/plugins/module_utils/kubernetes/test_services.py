@@ -1,11 +1,17 @@
-"""What a node runs beside its daemons, by Rook's names (ROOK-COMPAT 1, 3 and 4)."""
+"""A node's other services, with Rook's names."""
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_drift,
-    kubernetes_services,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    services as kubernetes_services,
+)
+
+from tests.fakes import released
 
 KEYRINGS = frozenset({"rook-ceph-crash-collector-keyring", "rook-ceph-exporter-keyring"})
 
@@ -26,7 +32,18 @@ def built(name, node="node-1", **spec):
     return kubernetes_services.deployment(cluster(**spec), name, node, "r1")
 
 
-def test_the_collector_of_crashes_is_rooks_deployment():
+def test_a_newer_release_alone_makes_no_new_pods():
+    there = {("Deployment", one["metadata"]["name"]): one for one in released.deployments()}
+    held = kubernetes_cluster.parse(released.CLUSTER)
+    services = {
+        ("Service", one["metadata"]["name"]): kubernetes_drift.marked(one)
+        for one in kubernetes_services.services(held, "exporter")
+    }
+    found = kubernetes_services.of_node(held, "node-1", {**there, **services}, KEYRINGS)
+    assert [(one["name"], one["drifted"]) for one in found] == [("crash", []), ("exporter", [])]
+
+
+def test_the_crash_collectors_deployment_is_like_rooks():
     found = built("crash")
     assert found["metadata"]["name"] == "rook-ceph-crashcollector-node-1"
     labels = found["metadata"]["labels"]
@@ -54,7 +71,7 @@ def test_the_collector_of_crashes_is_rooks_deployment():
     assert not container["securityContext"]["privileged"]
 
 
-def test_the_exporter_is_rooks_deployment_behind_one_service():
+def test_the_exporters_deployment_is_like_rooks():
     found = built("exporter")
     assert found["metadata"]["name"] == "rook-ceph-exporter-node-1"
     (container,) = pod(found)["containers"]
@@ -75,7 +92,7 @@ def test_the_exporter_is_rooks_deployment_behind_one_service():
     assert kubernetes_services.services(cluster(), "crash") == []
 
 
-def test_the_manifest_says_where_and_how_the_exporter_serves():
+def test_the_manifest_sets_the_exporters_options():
     asked = {"port": 9999, "perfCountersPrioLimit": 0, "statsPeriodSeconds": 9, "hostNetwork": True}
     found = built("exporter", monitoring={"exporter": asked}, network={"ipFamily": "IPv6"})
     assert pod(found)["hostNetwork"] is True
@@ -88,7 +105,7 @@ def test_the_manifest_says_where_and_how_the_exporter_serves():
 
 
 @pytest.mark.parametrize(("name", "key"), [("crash", "crashcollector"), ("exporter", "exporter")])
-def test_each_has_rooks_key_of_its_own_in_the_manifest(name, key):
+def test_each_service_has_its_own_key_in_the_manifest(name, key):
     limits = {"limits": {"memory": "60Mi"}}
     spec = {
         "resources": {key: limits},
@@ -102,7 +119,7 @@ def test_each_has_rooks_key_of_its_own_in_the_manifest(name, key):
     assert {"a": "1", "b": "2"}.items() <= found["metadata"]["labels"].items()
 
 
-def test_it_bears_what_any_daemon_bears():
+def test_it_has_the_tolerations_of_all_daemons():
     one, other = {"key": "one"}, {"key": "other"}
     placement = {
         "mon": {"tolerations": [one]},
@@ -114,7 +131,7 @@ def test_it_bears_what_any_daemon_bears():
     assert "tolerations" not in pod(built("crash"))
 
 
-def test_a_node_of_a_long_name_is_named_by_rooks_hash():
+def test_a_long_node_name_becomes_rooks_hash():
     found = built("crash", node="n" * 70)
     name = found["metadata"]["name"]
     assert len(name) <= 63
@@ -136,7 +153,7 @@ def made(**spec):
     return live(built("crash", **spec), built("exporter", **spec), service)
 
 
-def test_a_service_that_is_as_it_should_be_needs_nothing():
+def test_a_matching_service_has_no_drift():
     found = seen(made())
     assert list(found) == ["crash", "exporter"]
     for one in found.values():
@@ -144,14 +161,14 @@ def test_a_service_that_is_as_it_should_be_needs_nothing():
         assert (one["record"], one["drifted"], one["keyring"]) == ("r1", [], True)
 
 
-def test_a_service_that_is_not_there_is_not_running():
+def test_a_missing_service_is_not_active():
     found = seen({})
     assert set(found) == {"crash", "exporter"}
     for one in found.values():
         assert (one["active"], one["enabled"], one["record"], one["drifted"]) == ("", False, "", [])
 
 
-def test_another_manifest_and_an_edit_are_told():
+def test_a_changed_manifest_and_an_edit_are_reported():
     changed = seen(made(), resources={"crashcollector": {"limits": {"cpu": 1}}})
     assert changed["crash"]["drifted"][0].startswith(
         "Deployment rook-ceph-crashcollector-node-1 differs: spec.template.spec.initContainers[0]"
@@ -171,7 +188,7 @@ def test_another_manifest_and_an_edit_are_told():
     ]
 
 
-def test_what_is_to_be_left_alone_is():
+def test_a_service_that_is_left_alone_has_no_drift():
     objects = made()
     exporter = objects["Deployment", "rook-ceph-exporter-node-1"]
     exporter["spec"]["replicas"] = 0
@@ -179,6 +196,6 @@ def test_what_is_to_be_left_alone_is():
     assert seen(objects)["exporter"]["drifted"] == []
 
 
-def test_a_program_that_the_image_lacks_is_told():
+def test_a_program_that_the_image_lacks_is_reported():
     found = kubernetes_services.of_node(cluster(), "node-1", {}, KEYRINGS, ("ceph-crash",))
     assert {one["name"]: one["installed"] for one in found} == {"crash": True, "exporter": False}

@@ -1,10 +1,16 @@
-"""The EndpointSlices of the mons (ROOK-COMPAT 3)."""
+"""The EndpointSlices of the mons."""
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_drift,
-    kubernetes_identity,
-    kubernetes_slices,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    slices as kubernetes_slices,
 )
 
 VERSION = "discovery.k8s.io/v1"
@@ -27,7 +33,7 @@ def built(found, **spec):
     return kubernetes_slices.slices(cluster(**spec), found, VERSION)
 
 
-def test_active_mons_are_listed_by_the_family_of_their_addresses():
+def test_ipv4_and_ipv6_have_their_own_slices():
     found = built(mons("10.0.0.1", "fd00::2", "10.0.0.3", out=("c",)))
     assert [one["metadata"]["name"] for one in found] == kubernetes_slices.names()
     assert [one["addressType"] for one in found] == ["IPv4", "IPv6"]
@@ -38,16 +44,16 @@ def test_active_mons_are_listed_by_the_family_of_their_addresses():
     assert [one["port"] for one in found[0]["ports"]] == [6789, 3300]
 
 
-def test_a_mon_that_is_known_by_a_name_is_in_no_slice():
+def test_a_mon_with_a_host_name_is_left_out():
     assert built(mons("mon.example")) == []
 
 
-def test_mons_without_the_old_messenger_have_one_port():
+def test_mons_without_the_old_protocol_have_one_port():
     (found,) = built(mons("10.0.0.1"), network={"connections": {"requireMsgr2": True}})
     assert [one["port"] for one in found["ports"]] == [3300]
 
 
-def test_other_mons_and_a_missing_slice_are_told():
+def test_other_mons_and_a_missing_slice_are_reported():
     (old,) = built(mons("10.0.0.1"))
     live = {old["metadata"]["name"]: kubernetes_drift.marked(old)}
     assert kubernetes_slices.wrong(cluster(), mons("10.0.0.1"), live) == []

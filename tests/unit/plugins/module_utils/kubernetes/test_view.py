@@ -1,17 +1,27 @@
-"""Ceph's view of a cluster in Kubernetes: when nobody answers, and when nobody can be asked."""
+"""Ceph's view of a cluster in Kubernetes, without an answer or without librados."""
 
 import errno
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    ceph_client,
-    cluster_view,
-    kubernetes_api,
-    kubernetes_cluster,
-    kubernetes_daemons,
-    kubernetes_identity,
-    kubernetes_view,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster_view
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    daemons as kubernetes_daemons,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    view as kubernetes_view,
+)
+
+from tests.fakes import api_server
 
 NOBODY = cluster_view.Waiting((), 1)
 
@@ -24,13 +34,13 @@ def failing(number, message):
     return Client
 
 
-def test_mons_that_do_not_answer_are_no_view(monkeypatch):
+def test_without_an_answer_the_view_is_empty(monkeypatch):
     monkeypatch.setattr(ceph_client, "CephClient", failing(errno.ETIMEDOUT, "timed out"))
 
     assert kubernetes_view.ask("client.admin", 1.0, NOBODY) == kubernetes_view.Asked()
 
 
-def test_without_librados_it_is_said_what_to_install(monkeypatch):
+def test_the_error_without_librados_names_the_package(monkeypatch):
     text = "Python's binding of librados is missing: install the package python3-rados"
     monkeypatch.setattr(ceph_client, "CephClient", failing(errno.ENOPKG, text))
 
@@ -49,7 +59,7 @@ def known(**given):
     )
 
 
-def test_what_the_namespace_has_once_is_told_with_the_first_node():
+def test_services_of_the_namespace_are_reported_with_the_first_node():
     first = kubernetes_view.services(known(), "node-1", first=True)
     once = ["csi", "budgets", "monitors", "pruner"]
     assert [one["name"] for one in first] == ["crash", "exporter", *once]
@@ -57,7 +67,7 @@ def test_what_the_namespace_has_once_is_told_with_the_first_node():
     assert [one["name"] for one in other] == ["crash", "exporter"]
 
 
-def test_of_a_cluster_that_goes_no_services_are_left_to_plan():
+def test_a_deleted_cluster_has_no_services():
     going = known(metadata={"deletionTimestamp": "2030-01-02T03:04:05Z"})
     assert kubernetes_view.services(going, "node-1", first=True) == []
 
@@ -70,3 +80,29 @@ def test_a_node_has_the_version_and_the_programs_of_the_image():
         "crash": True,
         "exporter": False,
     }
+
+
+def secret(name, kind="kubernetes.io/rook", key="keyring"):
+    return {"kind": "Secret", "type": kind, "metadata": {"name": name}, "data": {key: "eA=="}}
+
+
+def test_secrets_of_other_programs_are_not_read(monkeypatch):
+    server = api_server.connect(
+        monkeypatch,
+        secret("rook-ceph-mons-keyring"),
+        secret("rook-ceph-admin-keyring", "Opaque"),  # restored by hand
+        secret("rook-csi-rbd-node", key="userKey"),
+        secret("rook-ceph-config", key="mon_host"),
+        secret("sh.helm.release.v1.x", "helm.sh/release.v1"),
+    )
+    raw = {"metadata": {"name": "c", "namespace": "ns"}}
+    objects = kubernetes_view.Objects(kubernetes_cluster.parse(raw), kubernetes_api.Api("ns"))
+
+    assert objects.keyrings == {
+        "rook-ceph-mons-keyring",
+        "rook-ceph-admin-keyring",
+        "rook-csi-rbd-node",
+    }
+    (listed,) = (one for one in server.questions if (one.verb, one.kind) == ("list", "Secret"))
+    assert listed.given["field_selector"] == "type=kubernetes.io/rook"
+    assert "sh.helm.release.v1.x" not in {one.name for one in server.questions}

@@ -1,4 +1,4 @@
-"""The wait of the lowest rank, run for real with Ceph's tool played by the shell."""
+"""Runs the real wait of the mon with the lowest rank. A shell script replaces monmaptool."""
 
 import os
 import socket
@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.filter import ceph
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import mon_election
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_election
 
 PRINTED = """monmaptool: monmap file /run/map
 epoch 0
@@ -34,7 +34,7 @@ def at(port: int) -> str:
 
 @pytest.fixture
 def started(tmp_path):
-    """Starts the wait of a mon; `programs` are played beside monmaptool."""
+    """Starts the wait of a mon. `programs` are scripts that replace other programs."""
 
     def start(mon: str, printed: str, seconds: float = 60.0, **programs: str):
         (tmp_path / "map").write_text(printed)
@@ -62,16 +62,16 @@ def test_the_lowest_rank_waits_for_all_others_at_their_addresses(started):
 
 
 @pytest.mark.parametrize("mon", ["a", "c", "d", "xb"])
-def test_any_other_starts_at_once(started, mon):
+def test_any_other_mon_starts_at_once(started, mon):
     assert told(started(mon, PRINTED.format(**OTHERS), timeout="cat")) == ""
 
 
 @pytest.mark.parametrize("printed", ["", "0: [v2:10.0.0.11:3300/0] mon.b\n"])
-def test_one_that_is_alone_starts_at_once(started, printed):
+def test_a_mon_that_is_alone_starts_at_once(started, printed):
     assert told(started("b", printed)) == ""
 
 
-def test_it_starts_when_the_last_of_them_listens(started):
+def test_it_starts_when_all_others_listen(started):
     with listening() as one, listening() as free:
         ports = one.getsockname()[1], free.getsockname()[1]
         free.close()
@@ -82,13 +82,13 @@ def test_it_starts_when_the_last_of_them_listens(started):
             told(waiting)
 
 
-def test_it_does_not_wait_for_ever_and_never_fails(started):
+def test_the_wait_is_limited_and_never_fails(started):
     with listening() as free:
         port = free.getsockname()[1]
     told(started("b", PRINTED.format(first=at(port), second=at(port)), seconds=0.2))
 
 
-def test_it_can_stand_in_a_description_of_daemons():
+def test_the_command_fits_into_a_description_of_daemons():
     words = ceph.lowest_rank_last("/run/{id}.map", "{id}")
     (built,) = ceph.daemon_descriptions([{"id": "a"}], {"init": [{"argv": words}]})
     assert built["init"][0]["argv"] == mon_election.words("a", "/run/a.map")

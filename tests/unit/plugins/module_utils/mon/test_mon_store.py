@@ -1,8 +1,10 @@
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import mon_store, monmap
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store, monmap
 
 VIEW = monmap.MonView(fsid="f", epoch=3, members=(monmap.Member("a", 0, ()),))
 
@@ -24,7 +26,7 @@ def test_a_folder_without_a_store_is_no_mon(data: Path) -> None:
     assert mon_store.observe() == []
 
 
-def test_a_running_mon_is_asked_and_a_stopped_one_read(
+def test_a_running_mon_is_asked_and_a_stopped_ones_store_is_read(
     data: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (data / "ceph-a" / "store.db").mkdir(parents=True)
@@ -35,7 +37,7 @@ def test_a_running_mon_is_asked_and_a_stopped_one_read(
     assert [mon.formed for mon in mon_store.observe()] == [False]
 
 
-def test_one_that_cannot_be_read_is_unknown_and_counts_as_formed(data: Path) -> None:
+def test_an_unreadable_store_counts_as_formed(data: Path) -> None:
     (data / "ceph-a" / "store.db").mkdir(parents=True)
     (mon,) = mon_store.observe()
     assert (mon.problem, mon.epoch, mon.formed) == ("no such file", -1, True)

@@ -2,12 +2,12 @@ from datetime import UTC, datetime
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    admin_socket,
-    child,
-    monmap,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import admin_socket
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
 
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
 STATUS: dict[str, Any] = {
@@ -101,6 +101,12 @@ def test_a_map_out_of_a_store() -> None:
     ]
 
 
+def test_a_mon_of_a_stretch_cluster_keeps_its_name() -> None:
+    located = PRINTED.replace("mon.a\n", "mon.a; crush_location {datacenter=DC1}\n")
+    names = [member.name for member in monmap.parse_printed(located).members]
+    assert names == ["a", "host-b.example", "c"]
+
+
 @pytest.mark.parametrize(
     ("address", "expected"),
     [
@@ -118,13 +124,27 @@ def test_bare_addresses(address: str, expected: str) -> None:
 @pytest.mark.parametrize(
     "answer", ["starting up", {"monmap": ["x"]}, {"monmap": {"epoch": "x"}}, {"quorum": 5}]
 )
-def test_an_odd_answer_is_an_error(monkeypatch: pytest.MonkeyPatch, answer: Any) -> None:
+def test_an_unreadable_answer_is_an_error(monkeypatch: pytest.MonkeyPatch, answer: Any) -> None:
     monkeypatch.setattr(admin_socket, "ask", lambda *_args: answer)
     with pytest.raises(CephError, match=r"mon\.a: odd mon_status"):
         monmap.running("a")
 
 
-def test_a_failing_tool_is_told_with_its_words(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_busy_mon_has_time_to_answer(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    asked: list[float] = []
+
+    def ask(_path: str, _command: object, seconds: float) -> dict[str, Any]:
+        asked.append(seconds)
+        return STATUS
+
+    monkeypatch.setattr(admin_socket, "ask", ask)
+    assert monmap.running("a").fsid == FSID
+    assert asked == [10.0]
+
+
+def test_an_error_has_the_tools_own_words(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(child, "output", lambda *_args: (1, "", "store is locked\n"))
     with pytest.raises(CephError, match=r"mon\.a: ceph-mon failed \(1\): store is locked"):
         monmap._tool(["ceph-mon"], "a")
@@ -139,9 +159,9 @@ def test_a_hanging_tool_is_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
         monmap._tool(["ceph-mon"], "a")
 
 
-def test_the_store_is_opened_as_ceph_s_own_user(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_store_is_opened_as_cephs_own_user(monkeypatch: pytest.MonkeyPatch) -> None:
     ran: list[list[str]] = []
-    monkeypatch.setattr(monmap, "_tool", lambda command, _mon: ran.append(command) or "")
+    monkeypatch.setattr(monmap, "_ran", lambda command, _mon: ran.append(command) or (0, "", ""))
     monkeypatch.setattr(monmap.pwd, "getpwnam", lambda _name: type("P", (), {"pw_uid": 0}))
     monkeypatch.setattr(monmap.grp, "getgrnam", lambda _name: type("G", (), {"gr_gid": 0}))
     monkeypatch.setattr(monmap.shutil, "chown", lambda *_args: None)

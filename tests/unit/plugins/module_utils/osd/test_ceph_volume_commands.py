@@ -1,14 +1,12 @@
-"""Case C11 and the rest of the commands: what is run, and what a report must say before it is."""
+"""The command lines of ceph-volume, and the check of its report before anything is written."""
 
 import json
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import prepare_commands
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.prepare_commands import (
-    Order,
-    ReportError,
-)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import ceph_volume_commands
+
+Order, ReportError = ceph_volume_commands.Order, ceph_volume_commands.ReportError
 
 LINKS = {
     "/dev/disk/by-id/nvme-EXAMPLE_0001": "/dev/nvme0n1",
@@ -43,7 +41,7 @@ ORDER = Order("/dev/sdb", total=2, count=2, metadata="/dev/nvme0n1", slots=4)
     ],
 )
 def test_raw(order: Order, expected: str) -> None:
-    assert prepare_commands.raw(order) == expected.split()
+    assert ceph_volume_commands.raw(order) == expected.split()
 
 
 BATCH = "lvm batch --prepare --bluestore --no-auto --yes --osds-per-device"
@@ -65,17 +63,17 @@ BATCH = "lvm batch --prepare --bluestore --no-auto --yes --osds-per-device"
     ],
 )
 def test_batch(order: Order, expected: str) -> None:
-    assert prepare_commands.batch(order, report=False) == expected.split()
+    assert ceph_volume_commands.batch(order, report=False) == expected.split()
 
 
 PREPARE = "lvm prepare --bluestore --data"
 
 
-def test_a_report_differs_from_the_work_in_nothing_else() -> None:
-    report = prepare_commands.batch(ORDER, report=True)
+def test_the_report_has_the_same_arguments_as_the_work() -> None:
+    report = ceph_volume_commands.batch(ORDER, report=True)
     assert "--yes" not in report
     asks = {"--report", "--format", "json"}
-    work = [word for word in prepare_commands.batch(ORDER, report=False) if word != "--yes"]
+    work = [word for word in ceph_volume_commands.batch(ORDER, report=False) if word != "--yes"]
     assert [word for word in report if word not in asks] == work
 
 
@@ -98,7 +96,7 @@ def test_a_report_differs_from_the_work_in_nothing_else() -> None:
     ],
 )
 def test_volume(order: Order, expected: str) -> None:
-    assert prepare_commands.volume(order) == expected.split()
+    assert ceph_volume_commands.volume(order) == expected.split()
 
 
 @pytest.mark.parametrize(
@@ -115,7 +113,7 @@ def test_volume(order: Order, expected: str) -> None:
     ],
 )
 def test_mode(entry: dict[str, Any], kind: str, expected: str) -> None:
-    assert prepare_commands.mode(entry, kind) == expected
+    assert ceph_volume_commands.mode(entry, kind) == expected
 
 
 @pytest.mark.parametrize(
@@ -133,10 +131,8 @@ def test_mode(entry: dict[str, Any], kind: str, expected: str) -> None:
         ({"size": 200}, "disk", "it has 100 bytes and not 200: another device has its name now"),
     ],
 )
-def test_what_rook_refuses_too_and_another_device_of_the_name(
-    entry: dict[str, Any], kind: str, words: str
-) -> None:
-    problem = prepare_commands.problem(entry, kind, 100)
+def test_wishes_that_are_refused(entry: dict[str, Any], kind: str, words: str) -> None:
+    problem = ceph_volume_commands.problem(entry, kind, 100)
     assert words in problem
     assert bool(words) == bool(problem)
 
@@ -151,9 +147,9 @@ def test_what_rook_refuses_too_and_another_device_of_the_name(
         ([row("/dev/sdb")], Order("/dev/sdb", total=2, count=1)),  # the other one is there
     ],
 )
-def test_c11_a_report_as_wanted(rows: list[dict[str, str]], order: Order) -> None:
-    prepare_commands.check_report(json.dumps(rows), order, resolve)
-    prepare_commands.check_report(f"--> DEPRECATION NOTICE\n{json.dumps(rows)}", order, resolve)
+def test_a_report_that_matches_the_order(rows: list[dict[str, str]], order: Order) -> None:
+    ceph_volume_commands.check_report(json.dumps(rows), order, resolve)
+    ceph_volume_commands.check_report(f"--> DEPRECATION NOTICE\n{json.dumps(rows)}", order, resolve)
 
 
 @pytest.mark.parametrize(
@@ -170,11 +166,11 @@ def test_c11_a_report_as_wanted(rows: list[dict[str, str]], order: Order) -> Non
         ([row("/dev/sdb")], Order("/dev/sdb", encrypted=True), "encryption is None"),
     ],
 )
-def test_c11_e_a_report_that_differs_stops_it(
+def test_a_report_that_differs_from_the_order(
     rows: list[dict[str, str]], order: Order, words: str
 ) -> None:
     with pytest.raises(ReportError, match=words):
-        prepare_commands.check_report(json.dumps(rows), order, resolve)
+        ceph_volume_commands.check_report(json.dumps(rows), order, resolve)
 
 
 # As ceph-volume of Ceph 20.2.4 printed them on a host, for disks of 6 GiB.
@@ -213,23 +209,23 @@ SAID = "--> passed data devices: 1 physical, 0 LVM\n"
 
 
 @pytest.mark.parametrize(("text", "order"), RECORDED)
-def test_c11_reports_of_a_real_ceph_volume_are_understood(text: str, order: Order) -> None:
-    prepare_commands.check_report(text, order, resolve)
-    prepare_commands.check_report(SAID + text, order, resolve)
+def test_reports_of_a_real_ceph_volume(text: str, order: Order) -> None:
+    ceph_volume_commands.check_report(text, order, resolve)
+    ceph_volume_commands.check_report(SAID + text, order, resolve)
 
 
-def test_c11_a_database_that_does_not_fit_is_refused_in_ceph_volumes_words() -> None:
+def test_a_database_that_does_not_fit() -> None:
     text = (
         f"{SAID}--> 10.00 GB was requested for block_db_size, but only 3.00 GB can be fulfilled\n"
     )
     with pytest.raises(ReportError, match=r"only 3\.00 GB can be fulfilled"):
-        prepare_commands.check_report(text, Order("/dev/sdb", metadata="/dev/nvme0n1"), resolve)
+        ceph_volume_commands.check_report(text, Order("/dev/sdb", metadata="/dev/nvme0n1"), resolve)
 
 
 @pytest.mark.parametrize("text", ["no JSON", "{}", "[1]", "[{]"])
-def test_what_is_no_report_stops_it(text: str) -> None:
-    with pytest.raises(ReportError, match="report is not"):
-        prepare_commands.check_report(text, Order("/dev/sdb"), resolve)
+def test_output_that_is_no_report(text: str) -> None:
+    with pytest.raises(ReportError, match=r"gave no report|report is not a list"):
+        ceph_volume_commands.check_report(text, Order("/dev/sdb"), resolve)
 
 
 Entry = tuple[dict[str, Any], str, str]
@@ -250,7 +246,7 @@ LINK = "/dev/disk/by-id/nvme-EXAMPLE_0001"
             {},
         ),
         (
-            # C11 b: the link and the name are one device
+            # the link and the name lead to the same device
             [
                 disk("/dev/sdb", LINK, osds_per_device=2),
                 disk("/dev/sdc", "/dev/nvme0n1", osds_per_device=3),
@@ -269,11 +265,13 @@ LINK = "/dev/disk/by-id/nvme-EXAMPLE_0001"
         ([disk("/dev/sdb", osds_per_device=2), disk("/dev/sdc", osds_per_device=3)], {}),
     ],
 )
-def test_c11_one_metadata_device_for_several(entries: list[Entry], refused: dict[str, str]) -> None:
-    found = prepare_commands.conflicts(entries)
+def test_conflicts_of_a_shared_metadata_device(
+    entries: list[Entry], refused: dict[str, str]
+) -> None:
+    found = ceph_volume_commands.conflicts(entries)
     assert set(found) == set(refused)
     assert all(words in found[data] for data, words in refused.items())
 
 
 def test_sizes_are_in_mebibytes() -> None:
-    assert prepare_commands.database_bytes(1024) == 1 << 30
+    assert ceph_volume_commands.database_bytes(1024) == 1 << 30

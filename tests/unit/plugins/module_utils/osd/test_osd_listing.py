@@ -1,15 +1,19 @@
-"""The OSDs of a host: by labels and by tags, two clusters side by side (C03, C07)."""
+"""Lists a host's OSDs from labels and tags, also with OSDs of two clusters."""
+
+import dataclasses
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
     blank,
     devices,
     lvm_list,
-    managed_file,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
     osd_listing,
     prepare_orders,
-    systemd,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
 
 OURS = "0a1b2c3d-1111-4222-8333-444455556666"
 OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
@@ -37,7 +41,7 @@ def volume(osd_id: int, uuid: str, fsid: str = OURS) -> lvm_list.LvmOsd:
     )
 
 
-def test_c07_an_osd_is_its_uuid_wherever_it_is() -> None:
+def test_an_osd_is_recognised_by_its_uuid_on_any_device() -> None:
     before = osd_listing.osds([disk("sde", 4, FOUR), disk("sdd", 5, FIVE)], [], OURS)
     after = osd_listing.osds([disk("sdd", 4, FOUR), disk("sde", 5, FIVE)], [], OURS)
     assert [(osd["id"], osd["uuid"]) for osd in before] == [(4, FOUR), (5, FIVE)]
@@ -45,41 +49,53 @@ def test_c07_an_osd_is_its_uuid_wherever_it_is() -> None:
     assert [osd["path"] for osd in after] == ["/dev/disk/by-id/sdd", "/dev/disk/by-id/sde"]
 
 
-def test_c03_other_clusters_and_unfinished_ones_are_none_of_ours() -> None:
+def test_osds_of_other_clusters_and_unfinished_ones_are_left_out() -> None:
     found = [disk("sda", 0, FOUR), disk("sdb", 0, FIVE, OTHER), disk("sdc", -1, FIVE)]
     assert [osd["uuid"] for osd in osd_listing.osds(found, [volume(7, FIVE, OTHER)], OURS)] == [
         FOUR
     ]
 
 
-def test_the_upper_device_counts() -> None:
+def test_the_multipath_device_counts_and_not_its_disks() -> None:
     found = [disk("sda", 4, FOUR, holders=("dm-0",)), disk("dm-0", 4, FOUR)]
     (osd,) = osd_listing.osds(found, [], OURS)
     assert osd["path"] == "/dev/disk/by-id/dm-0"
 
 
-def test_an_encrypted_osd_is_known_by_its_tags() -> None:
+def test_an_encrypted_osd_is_recognised_by_its_tags() -> None:
     (osd,) = osd_listing.osds([], [volume(4, FOUR)], OURS)
     assert (osd["path"], osd["below"]) == ("/dev/vg/lv", ["/dev/sdz"])
 
 
-def test_an_osd_on_a_volume_with_a_label_comes_once() -> None:
+def test_the_parts_of_an_osd_are_listed() -> None:
+    sealed = dataclasses.replace(
+        volume(5, FIVE), encrypted=True, db="/dev/fast/db-5", wal="/dev/fast/wal-5"
+    )
+    found = osd_listing.osds([disk("sda", 4, FOUR), disk("dm-3", 5, FIVE)], [sealed], OURS)
+    keys = ("mode", "metadata_device", "wal_device", "encrypted")
+    assert [tuple(osd[key] for key in keys) for osd in found] == [
+        ("raw", "", "", False),
+        ("lvm", "/dev/fast/db-5", "/dev/fast/wal-5", True),
+    ]
+
+
+def test_an_osd_with_tags_and_a_label_is_listed_once() -> None:
     (osd,) = osd_listing.osds([disk("dm-3", 4, FOUR)], [volume(4, FOUR)], OURS)
     assert (osd["path"], osd["below"]) == ("/dev/disk/by-id/dm-3", ["/dev/sdz"])
 
 
-def test_what_was_wanted_of_its_device(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_osd_has_the_wishes_for_its_device(monkeypatch: pytest.MonkeyPatch) -> None:
     lvm = devices.Device(name="dm-9", path="/dev/mapper/x-osd--block--y", type="lvm", size=1)
     monkeypatch.setattr(devices, "collect", lambda _seconds: [disk("sdb", 4, FOUR), lvm])
     monkeypatch.setattr(prepare_orders, "listed", lambda: [volume(5, FIVE)])
     monkeypatch.setattr(blank, "resolve", lambda path: path.replace("/disk/by-id", ""))
     units = {
-        f"ceph-osd@{osd_id}.service": systemd.parse(
+        f"ceph-osd@{osd_id}.service": systemctl.parse(
             f"Id=ceph-osd@{osd_id}.service\nLoadState=loaded\nActiveState=active\nSubState=running"
         )
         for osd_id in (4, 5)
     }
-    monkeypatch.setattr(systemd, "show", lambda _names: units)
+    monkeypatch.setattr(systemctl, "show", lambda _names: units)
     folders = {"/var/lib/ceph/osd/ceph-4/fsid": FOUR + "\n"}
     monkeypatch.setattr(managed_file, "read", lambda path: folders.get(path, ""))
     wanted = [

@@ -1,4 +1,4 @@
-"""Preparing one device: the record, the words, the check afterwards, and what a failure leaves."""
+"""Preparing one device: the record, ceph-volume's output, the check afterwards, and failures."""
 
 import contextlib
 import stat
@@ -7,22 +7,28 @@ from pathlib import Path
 from typing import Any, Self
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
     blank,
     bluestore_label,
-    ceph_volume,
     device_hold,
-    managed_file,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
+    ceph_volume_run,
     osd_prepare,
     prepare_orders,
     prepare_records,
     prepare_recovery,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph_client import CephError
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import HostError
 
 from orchestrator.ansible.kubernetes import jobs
-from tests.unit.plugins.module_utils.test_bluestore_label import FSID, UUID, label
+from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, UUID, label
 
 PARAMETERS: dict[str, Any] = {
     "fsid": FSID,
@@ -56,7 +62,7 @@ class Host:
         assert command[0] == "raw"
         assert self.kept[-1:] != [()]
         if self.failure:
-            raise ceph_volume.CephVolumeError(self.failure)
+            raise ceph_volume_run.CephVolumeError(self.failure)
 
     @contextlib.contextmanager
     def unchanged(self, seen: tuple[blank.Look, ...]) -> Iterator[None]:
@@ -90,7 +96,7 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
     monkeypatch.setattr(blank, "look", lambda _path: host.look)
     monkeypatch.setattr(bluestore_label, "read", host.read)
     monkeypatch.setattr(device_hold, "unchanged", host.unchanged)
-    monkeypatch.setattr(ceph_volume, "prepare", host.prepare)
+    monkeypatch.setattr(ceph_volume_run, "prepare", host.prepare)
     monkeypatch.setattr(prepare_recovery, "settle", host.settle)
     return host
 
@@ -106,20 +112,20 @@ def test_a_device_is_prepared(host: Host) -> None:
     assert not host.keyring.exists()
 
 
-def test_a_device_that_is_not_blank_any_more_is_left(host: Host) -> None:
+def test_a_device_that_is_no_longer_blank_is_left_alone(host: Host) -> None:
     host.look = blank.Look("/dev/sdb", "/dev/sdb", type="disk", size=1, signatures=("ext4",))
     assert host.run() == [osd_prepare.Attempt("/dev/sdb", "it holds ext4")]
     assert host.during == []
     assert prepare_records.all_records() == []
 
 
-def test_a_device_that_changed_before_it_was_written_is_left(host: Host) -> None:
+def test_a_device_that_changed_before_the_write_is_left_alone(host: Host) -> None:
     host.changed = "/dev/sdb has changed since it was looked at: it holds ext4"
     assert host.run() == [osd_prepare.Attempt("/dev/sdb", host.changed)]
     assert (host.during, host.settled, prepare_records.all_records()) == ([], [], [])
 
 
-def test_a_failure_is_settled_at_once(host: Host) -> None:
+def test_a_failure_is_cleaned_up_at_once(host: Host) -> None:
     host.failure = "the disk is on fire"
     assert host.run() == [
         osd_prepare.Attempt("/dev/sdb", "the disk is on fire (its device is blank)")
@@ -137,7 +143,7 @@ def test_a_failure_is_settled_at_once(host: Host) -> None:
         OSError(5, "Input/output error"),
     ],
 )
-def test_as_rook_an_osd_that_is_not_found_afterwards_is_a_failure(
+def test_a_missing_osd_is_a_failure_as_in_rook(
     host: Host, left: bluestore_label.Label | Exception | None
 ) -> None:
     host.label = left
@@ -149,7 +155,7 @@ def test_as_rook_an_osd_that_is_not_found_afterwards_is_a_failure(
 @pytest.mark.parametrize(
     ("count", "words"), [(2, ""), (1, "left 1 OSDs on it where 2 were wanted")]
 )
-def test_with_lvm_as_many_as_wanted_must_be_found(
+def test_with_lvm_all_wanted_osds_must_be_found(
     host: Host, monkeypatch: pytest.MonkeyPatch, count: int, words: str
 ) -> None:
     osd = prepare_orders.lvm_list.LvmOsd(
@@ -163,21 +169,21 @@ def test_with_lvm_as_many_as_wanted_must_be_found(
     assert bool(words) == bool(attempt.reason)
 
 
-def test_the_admin_s_own_key_is_put_back(host: Host) -> None:
+def test_the_admins_own_bootstrap_key_is_restored(host: Host) -> None:
     host.keyring.write_text("[client.bootstrap-osd]\n\tkey = AQOWN\n")
     host.run()
     assert "AQOWN" in host.keyring.read_text()
 
 
-def test_a_key_that_a_cut_run_left_is_not(host: Host) -> None:
+def test_the_bootstrap_key_of_an_interrupted_run_is_not_restored(host: Host) -> None:
     host.keyring.write_text(osd_prepare._OURS + "[client.bootstrap-osd]\n")
     host.run()
     assert not host.keyring.exists()
 
 
-def test_sweeping(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_left_secrets_are_removed(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
     swept: list[bool] = []
-    monkeypatch.setattr(ceph_volume, "sweep", lambda: swept.append(True))
+    monkeypatch.setattr(ceph_volume_run, "sweep", lambda: swept.append(True))
     for text, stays in (("[client.bootstrap-osd]\n", True), (osd_prepare._OURS, False)):
         host.keyring.write_text(text)
         osd_prepare.sweep()
@@ -193,7 +199,7 @@ def test_sweeping(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
         ({"whoami": "3"}, (), False),
     ],
 )
-def test_what_is_unfinished_and_ours(
+def test_unfinished_osds_of_ours_are_recognised(
     host: Host,
     monkeypatch: pytest.MonkeyPatch,
     meta: dict[str, str],
@@ -206,7 +212,9 @@ def test_what_is_unfinished_and_ours(
     assert osd_prepare.is_unfinished(seen) is unfinished
 
 
-def test_one_at_a_time(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_only_one_preparation_runs_at_a_time(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(osd_prepare, "_LOCK", tmp_path / "lock")
     monkeypatch.setattr(osd_prepare, "_LOCK_SECONDS", 0.0)
     monkeypatch.setattr(osd_prepare, "_LOCK_PAUSE", 0.01)
@@ -219,7 +227,7 @@ def test_one_at_a_time(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 class Client:
-    """Stands for librados; tells the keyring that it was given."""
+    """Replaces librados, and records the keyring that it gets."""
 
     seen: tuple[str, int] = ("", 0)
     broken = False
@@ -258,8 +266,8 @@ def client(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> type[Client]:
     return Client
 
 
-def test_only_an_osd_that_never_ran_is_new(client: type[Client]) -> None:
-    with osd_prepare.asked(PARAMETERS) as osds:
+def test_an_osd_is_new_until_it_has_been_up(client: type[Client]) -> None:
+    with osd_prepare.connected(PARAMETERS) as osds:
         assert {uuid: osd.new for uuid, osd in osds.known().items()} == {
             "0": True,
             "1": False,
@@ -272,14 +280,19 @@ def test_only_an_osd_that_never_ran_is_new(client: type[Client]) -> None:
     assert mode == 0o600
 
 
-def test_a_cluster_that_refuses(client: type[Client], monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_refusal_of_the_cluster_is_an_error(
+    client: type[Client], monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(client, "broken", True)
-    with pytest.raises(HostError, match="denied"), osd_prepare.asked(PARAMETERS):
+    with pytest.raises(HostError, match="denied"), osd_prepare.connected(PARAMETERS):
         pass
 
 
-def test_the_lock_is_the_machine_s_in_every_pod_that_prepares() -> None:
-    """A lock in a pod's own /run kept off nobody: two clusters may find the same disk blank."""
+def test_all_pods_of_a_machine_share_the_lock() -> None:
+    """Each pod has its own /run.
+
+    A lock there would not stop another cluster from taking the disk.
+    """
     cluster = {"metadata": {"name": "ceph", "namespace": "one", "uid": "1"}, "spec": {}}
     pod = jobs.job(cluster, "node-1")["spec"]["template"]["spec"]
     paths = {one["name"]: one["hostPath"]["path"] for one in pod["volumes"]}

@@ -1,18 +1,19 @@
-"""Case C11 on a host: what a device and its metadata device may hold, and what is then run."""
+"""The command for a wanted device, and refusals if it or its metadata device has other data."""
 
 import json
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    blank,
-    ceph_volume,
-    lvm_list,
-    prepare_commands,
-    prepare_orders,
-    program,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import HostError
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import blank, lvm_list
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
+    ceph_volume_commands,
+    ceph_volume_run,
+    prepare_orders,
+)
 
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
 LINK = "/dev/disk/by-id/nvme-EXAMPLE_0001"
@@ -69,7 +70,7 @@ def host(monkeypatch: pytest.MonkeyPatch) -> Host:
     monkeypatch.setattr(blank, "resolve", lambda path: FAST if path == LINK else path)
     monkeypatch.setattr(blank, "look", host.look)
     monkeypatch.setattr(prepare_orders, "listed", lambda: host.osds)
-    monkeypatch.setattr(ceph_volume, "report", host.report)
+    monkeypatch.setattr(ceph_volume_run, "report", host.report)
     host.add(FAST)
     host.add("/dev/sdb")
     host.add("/dev/sdc")
@@ -84,13 +85,13 @@ def test_plain_devices_are_prepared_raw(host: Host) -> None:
     assert host.asked == []
 
 
-def test_another_device_of_the_name_is_refused(host: Host) -> None:
+def test_another_device_with_the_same_name_is_refused(host: Host) -> None:
     assert host.plan({"path": "/dev/sdb", "size": 100 << 30}).mode == "raw"
     with pytest.raises(HostError, match="another device has its name now"):
         host.plan({"path": "/dev/sdb", "size": 50 << 30})
 
 
-def test_c11_two_disks_with_two_osds_share_a_metadata_device(host: Host) -> None:
+def test_two_disks_with_two_osds_each_share_a_metadata_device(host: Host) -> None:
     both = [
         {"path": path, "osds_per_device": 2, "metadata_device": LINK}
         for path in ("/dev/sdb", "/dev/sdc")
@@ -104,7 +105,7 @@ def test_c11_two_disks_with_two_osds_share_a_metadata_device(host: Host) -> None
     assert len(host.asked) == 1
 
 
-def test_c11_the_second_disk_gets_the_same_share_after_a_cut(host: Host) -> None:
+def test_the_second_disk_gets_the_same_share_after_an_interruption(host: Host) -> None:
     both = [
         {"path": path, "osds_per_device": 2, "metadata_device": LINK}
         for path in ("/dev/sdb", "/dev/sdc")
@@ -116,7 +117,7 @@ def test_c11_the_second_disk_gets_the_same_share_after_a_cut(host: Host) -> None
     assert "--block-db-slots 4" in " ".join(host.plan(both[1]).command)
 
 
-def test_only_the_osds_that_are_missing_are_made(host: Host) -> None:
+def test_only_missing_osds_are_made(host: Host) -> None:
     host.add("/dev/sdb", children=("dm-2",), signatures=("LVM2_member",))
     host.osd(1, "/dev/sdb")
     host.rows = [{"data": "/dev/sdb", "encryption": "None"}]
@@ -125,25 +126,25 @@ def test_only_the_osds_that_are_missing_are_made(host: Host) -> None:
     assert "--osds-per-device 2" in " ".join(plan.command)
 
 
-def test_c11_e_nothing_runs_when_the_report_differs(host: Host) -> None:
+def test_nothing_is_written_if_the_report_differs(host: Host) -> None:
     host.rows = [{"data": "/dev/sdb", "encryption": "None", "block_db": FAST}] * 3
     entry = {"path": "/dev/sdb", "osds_per_device": 2, "metadata_device": LINK}
-    with pytest.raises(prepare_commands.ReportError, match="nothing was written"):
+    with pytest.raises(ceph_volume_commands.ReportError, match="nothing was written"):
         host.plan(entry)
 
 
 @pytest.mark.parametrize(
     ("fields", "words"),
     [
-        ({"problem": "it does not exist"}, "its metadata device .*: it does not exist"),  # C11 d
+        ({"problem": "it does not exist"}, "its metadata device .*: it does not exist"),
         ({"signatures": ("ext4",)}, "its metadata device .* holds ext4"),
         ({"children": ("dm-9",), "signatures": ("LVM2_member",)}, "its metadata device"),
         ({"mountpoint": "/srv"}, "is mounted on /srv"),
-        ({"in_use": True}, "has it open"),
+        ({"in_use": True}, "another program uses it"),
         ({"copies": ("a copy",)}, "whose head is damaged"),
     ],
 )
-def test_a_metadata_device_that_holds_anything_else_is_refused(
+def test_a_metadata_device_with_other_data_is_refused(
     host: Host, fields: dict[str, Any], words: str
 ) -> None:
     host.add(FAST, **fields)
@@ -153,14 +154,14 @@ def test_a_metadata_device_that_holds_anything_else_is_refused(
 
 
 @pytest.mark.parametrize("fsid", [FSID, "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"])
-def test_more_volumes_than_our_dbs_are_somebody_else_s(host: Host, fsid: str) -> None:
+def test_a_metadata_device_with_other_volumes_is_refused(host: Host, fsid: str) -> None:
     host.add(FAST, children=("dm-2", "dm-3"), signatures=("LVM2_member",))
     host.osd(1, "/dev/sdd", FAST, fsid)
     with pytest.raises(HostError, match="its metadata device"):
         host.plan({"path": "/dev/sdb", "metadata_device": FAST})
 
 
-def test_a_data_disk_with_foreign_volumes_is_refused(host: Host) -> None:
+def test_a_data_disk_with_other_volumes_is_refused(host: Host) -> None:
     host.add("/dev/sdb", children=("dm-2",), signatures=("LVM2_member",))
     with pytest.raises(HostError, match="partitions or holders"):
         host.plan({"path": "/dev/sdb", "osds_per_device": 2})
@@ -170,7 +171,7 @@ def test_a_data_disk_with_foreign_volumes_is_refused(host: Host) -> None:
         host.plan({"path": "/dev/sdb", "osds_per_device": 2})
 
 
-def test_c11_b_conflicts_are_told_before_anything_is_asked(host: Host) -> None:
+def test_conflicts_are_reported_before_ceph_volume_is_asked(host: Host) -> None:
     with pytest.raises(HostError, match="conflicting osds_per_device"):
         host.plan(
             {"path": "/dev/sdb", "metadata_device": LINK, "osds_per_device": 2},
@@ -179,7 +180,7 @@ def test_c11_b_conflicts_are_told_before_anything_is_asked(host: Host) -> None:
     assert host.asked == []
 
 
-def test_c11_c_a_partition_serves_one_osd(host: Host) -> None:
+def test_a_metadata_partition_serves_only_one_osd(host: Host) -> None:
     host.add("/dev/nvme0n1p2", type="part")
     plan = host.plan({"path": "/dev/sdb", "metadata_device": "nvme0n1p2"})
     assert plan.command[-2:] == ("--block.db", "/dev/nvme0n1p2")
@@ -193,7 +194,7 @@ def test_c11_c_a_partition_serves_one_osd(host: Host) -> None:
         )
 
 
-def test_a_logical_volume_is_named_as_lvm_does(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_logical_volume_is_named_as_in_lvm(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
     host.add("/dev/mapper/vg-lv", type="lvm")
     monkeypatch.setattr(program, "run", lambda *_arguments: "  vg/lv\n")
     plan = host.plan({"path": "/dev/mapper/vg-lv"})
@@ -203,7 +204,19 @@ def test_a_logical_volume_is_named_as_lvm_does(host: Host, monkeypatch: pytest.M
         host.plan({"path": "/dev/mapper/vg-lv"})
 
 
-def test_a_loop_device_is_named_to_ceph_volume(host: Host) -> None:
+def test_a_multipath_device_is_named_as_ceph_volume_knows_it(
+    host: Host, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(blank, "called", {"/dev/dm-3": "/dev/mapper/mpatha"}.get)
+    host.add("/dev/dm-3", type="mpath")
+    assert host.plan({"path": "/dev/dm-3"}).command[-1] == "/dev/mapper/mpatha"
+    host.rows = [{"data": "/dev/mapper/mpatha", "encryption": "dmcrypt"}]
+    plan = host.plan({"path": "/dev/dm-3", "encrypted": True})
+    assert plan.command[-1] == host.asked[0][-1] == "/dev/mapper/mpatha"
+    assert [one.device for one in plan.seen] == ["/dev/dm-3"]
+
+
+def test_ceph_volume_is_told_to_accept_a_loop_device(host: Host) -> None:
     host.add("/dev/loop7", type="loop")
     entry = {"path": "/dev/loop7", "device_class": ""}
     parameters = {"fsid": FSID, "allow_loop_devices": True, "devices": [entry]}

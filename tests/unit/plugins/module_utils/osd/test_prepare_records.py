@@ -1,20 +1,18 @@
-"""Records of preparations, and what ceph-volume's own words tell."""
+"""Records of preparations, and what ceph-volume's output reveals about them."""
 
 import json
 import stat
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    managed_file,
-    prepare_records,
-)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_records
 
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
 UUID = "cb5c1ebe-35a9-4f40-b663-4ca94e5324cf"
 GROUP = "ceph-6f2b1c1e-7d5f-4a53-b1c3-cc9e4d9be7a1"
 
-# As Ceph 20 and, with less of the last, Ceph 16 write it.
+# Printed by Ceph 20. Ceph 16 prints the last line in a shorter form.
 RAW = f"""Running command: /usr/bin/ceph --cluster ceph --name client.bootstrap-osd \
 --keyring /var/lib/ceph/bootstrap-osd/ceph.keyring -i - osd new {UUID}
 Running command: /usr/bin/mount -t tmpfs tmpfs /var/lib/ceph/osd/ceph-1
@@ -39,21 +37,21 @@ def record() -> prepare_records.Record:
     return prepare_records.write("/dev/disk/by-id/x", "/dev/sdb", 6 << 30, FSID, "raw")
 
 
-def test_a_record_is_read_as_it_was_written(folder: Path) -> None:
+def test_a_record_can_be_written_and_read(folder: Path) -> None:
     written = record()
     assert prepare_records.all_records() == [written]
     assert stat.S_IMODE(written.path.stat().st_mode) == 0o600
     assert json.loads(json.dumps(written.result()))["uuids"] == []
 
 
-def test_the_osd_is_known_from_the_words(folder: Path) -> None:
+def test_the_output_names_the_osds(folder: Path) -> None:
     written = record()
     written.output.write_text(RAW)
     assert written.uuids() == (UUID,)
     assert (written.groups(), written.volumes()) == ((), ())
 
 
-def test_groups_and_volumes_are_known_from_the_words(folder: Path) -> None:
+def test_the_output_names_groups_and_volumes(folder: Path) -> None:
     written = record()
     written.output.write_text(LVM)
     assert written.groups() == (GROUP,)
@@ -63,7 +61,7 @@ def test_groups_and_volumes_are_known_from_the_words(folder: Path) -> None:
     )
 
 
-def test_words_that_were_cut_off_name_nothing(folder: Path) -> None:
+def test_an_incomplete_line_names_nothing(folder: Path) -> None:
     written = record()
     written.output.write_text(RAW[: RAW.index(UUID) + 20])
     assert written.uuids() == ()
@@ -78,13 +76,13 @@ def test_forgetting_leaves_nothing(folder: Path) -> None:
 
 
 @pytest.mark.parametrize("text", ["", "{", "[]", "{}", '{"by_id": "x", "size": "y"}'])
-def test_what_is_no_record_says_nothing(folder: Path, text: str) -> None:
+def test_files_that_are_no_records_are_skipped(folder: Path, text: str) -> None:
     folder.mkdir()
     (folder / "odd.json").write_text(text)
     assert prepare_records.all_records() == []
 
 
-def test_the_device_is_what_the_link_leads_to_now(tmp_path: Path) -> None:
+def test_the_device_is_found_by_its_link(tmp_path: Path) -> None:
     (tmp_path / "sdc").touch()
     (tmp_path / "link").symlink_to(tmp_path / "sdc")
     moved = prepare_records.Record("x", str(tmp_path / "link"), "/dev/sdb", 1, FSID)

@@ -1,22 +1,26 @@
-"""Settling an attempt: on files in the place of devices, each step cut off once."""
+"""Cleaning up an attempt, on files instead of devices, with an interruption at each step."""
 
 import os
 from collections import Counter
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    blank,
-    ceph_volume,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
     managed_file,
+    program,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import blank
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
+    ceph_volume_run,
     prepare_records,
     prepare_recovery,
     prepare_verdict,
-    program,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.managed_file import HostError
 
-from tests.unit.plugins.module_utils.test_bluestore_label import FSID, UUID, label
+from tests.unit.plugins.module_utils.disk.test_bluestore_label import FSID, UUID, label
 
 GIB = 1 << 30
 SIZE = 2 * GIB
@@ -27,7 +31,7 @@ FINISHED = label({**META, "ready": "ready"})
 
 
 class Osds:
-    """A map that forgets what is purged."""
+    """A map of OSDs that removes those that are purged."""
 
     def __init__(self, **known: prepare_verdict.Known) -> None:
         self.osds = {UUID: known["ours"]} if "ours" in known else {}
@@ -83,7 +87,7 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
     monkeypatch.setattr(prepare_recovery, "_SETTLE_SECONDS", 0.0)
     monkeypatch.setattr(prepare_recovery.stat, "S_ISBLK", lambda _mode: True)
     monkeypatch.setattr(blank, "look", lambda path: blank.Look(path, path, type="disk", size=SIZE))
-    monkeypatch.setattr(ceph_volume, "mounts", Counter)
+    monkeypatch.setattr(ceph_volume_run, "mounts", Counter)
     monkeypatch.setattr(program, "run", lambda *_arguments: "")
     return Host(tmp_path)
 
@@ -91,7 +95,7 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
 NEW = prepare_verdict.Known(4, new=True)
 
 
-def test_a_cut_mkfs_is_cleared_away(host: Host) -> None:
+def test_an_interrupted_mkfs_is_cleaned_up(host: Host) -> None:
     host.write(UNFINISHED, UNFINISHED)
     folder = host.folder(4)
     osds = Osds(ours=NEW)
@@ -102,7 +106,7 @@ def test_a_cut_mkfs_is_cleared_away(host: Host) -> None:
     assert host.is_forgotten
 
 
-def test_a_whole_osd_is_kept(host: Host) -> None:
+def test_a_complete_osd_is_kept(host: Host) -> None:
     host.write(FINISHED, FINISHED)
     folder = host.folder(4, UUID)
     osds = Osds(ours=NEW)
@@ -116,12 +120,12 @@ def test_a_whole_osd_is_kept(host: Host) -> None:
 @pytest.mark.parametrize(
     ("head", "copy", "left"),
     [
-        (UNFINISHED[:200].ljust(4096, b"\0"), b"", (False, False)),  # torn: the uuid still tells
+        (UNFINISHED[:200].ljust(4096, b"\0"), b"", (False, False)),  # damaged
         (bytes(4096), UNFINISHED, (False, False)),  # only a copy is left
         (UNFINISHED, label(uuid=OTHER), (False, True)),  # a copy of an older OSD
     ],
 )
-def test_what_bears_our_uuid_goes_and_nothing_else(
+def test_only_labels_with_our_uuid_are_removed(
     host: Host, head: bytes, copy: bytes, left: tuple[bool, bool]
 ) -> None:
     host.write(head, copy)
@@ -130,7 +134,7 @@ def test_what_bears_our_uuid_goes_and_nothing_else(
 
 
 @pytest.mark.parametrize("head", [label(uuid=OTHER), label(META, uuid=OTHER), b"\x53\xef" * 2048])
-def test_foreign_bytes_stay(host: Host, head: bytes) -> None:
+def test_other_data_is_left_alone(host: Host, head: bytes) -> None:
     host.write(head)
     before = host.disk.stat().st_mtime_ns
     osds = Osds(ours=NEW)
@@ -147,13 +151,15 @@ def test_another_size_is_another_disk(host: Host) -> None:
     assert (osds.purged, host.labels(), host.is_forgotten) == ([], (True, False), False)
 
 
-def test_a_disk_that_was_pulled_is_waited_for(host: Host) -> None:
+def test_the_record_of_a_missing_disk_is_kept(host: Host) -> None:
     host.disk.unlink()
     assert prepare_recovery.settle(host.record, Osds(ours=NEW)) == "its device is not here"
     assert not host.is_forgotten
 
 
-def test_a_cut_at_any_step_is_made_up_for(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_interruption_at_any_step_is_repaired(
+    host: Host, monkeypatch: pytest.MonkeyPatch
+) -> None:
     host.write(UNFINISHED, UNFINISHED)
     osds = Osds(ours=NEW)
     real, writes = os.pwrite, []
@@ -167,24 +173,24 @@ def test_a_cut_at_any_step_is_made_up_for(host: Host, monkeypatch: pytest.Monkey
     monkeypatch.setattr(os, "pwrite", cut)
     with pytest.raises(KeyboardInterrupt):
         prepare_recovery.settle(host.record, osds)
-    assert writes == [GIB, 0]  # the head is the proof for the copies: it goes last
+    assert writes == [GIB, 0]  # the first label is the proof for the copies, so it is removed last
     assert (host.labels(), host.is_forgotten) == ((True, False), False)
     prepare_recovery.settle(host.record, osds)
     assert (osds.purged, host.labels(), host.is_forgotten) == ([4], (False, False), True)
 
 
-def test_a_device_in_use_is_left(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_device_in_use_is_left_alone(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
     host.write(UNFINISHED)
 
     def busy(*_arguments: object) -> int:
         raise OSError(16, "Device or resource busy")
 
     (told,) = _recover_with(host, monkeypatch, busy)
-    assert told.endswith("something has it open for itself, so it stays")
+    assert told.endswith("another program uses it, so it is left alone")
     assert (host.labels()[0], host.is_forgotten) == (True, False)
 
 
-def test_a_device_that_cannot_be_read_is_told_and_left(
+def test_an_unreadable_device_is_reported_and_left_alone(
     host: Host, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def fail(_device: str) -> tuple[str, bool]:
@@ -207,13 +213,13 @@ def _recover_with(host: Host, monkeypatch: pytest.MonkeyPatch, refuse: object) -
         return prepare_recovery.recover(FSID, Osds(ours=NEW), [host.record])
 
 
-def test_an_attempt_of_another_cluster_is_not_ours_to_settle(host: Host) -> None:
+def test_attempts_for_other_clusters_are_left_alone(host: Host) -> None:
     host.write(UNFINISHED)
     assert prepare_recovery.recover(OTHER, Osds(ours=NEW), [host.record]) == []
     assert not host.is_forgotten
 
 
-def test_what_still_runs_is_waited_for(
+def test_programs_that_still_run_are_waited_for(
     host: Host, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     process = tmp_path / "proc" / "77"
@@ -226,18 +232,20 @@ def test_what_still_runs_is_waited_for(
         prepare_recovery.settle(host.record, Osds(ours=NEW))
 
 
-def test_folders_of_others_stay(host: Host) -> None:
+def test_other_folders_are_left_alone(host: Host) -> None:
     mine, other, plain = host.folder(4, UUID), host.folder(5, OTHER), host.osds / "ceph-6"
     plain.mkdir()
     prepare_recovery.clear_folders([UUID], [UUID], str(host.disk))
     assert (mine.exists(), other.exists(), plain.exists()) == (False, True, True)
 
 
-def test_a_tmpfs_is_unmounted_first(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_tmpfs_is_unmounted_before_the_folder_is_removed(
+    host: Host, monkeypatch: pytest.MonkeyPatch
+) -> None:
     folder = host.folder(4, UUID)
     unmounted: list[str] = []
-    monkeypatch.setattr(ceph_volume, "mounts", lambda: Counter([str(folder)]))
-    monkeypatch.setattr(ceph_volume, "unmount", lambda path, *_options: unmounted.append(path))
+    monkeypatch.setattr(ceph_volume_run, "mounts", lambda: Counter([str(folder)]))
+    monkeypatch.setattr(ceph_volume_run, "unmount", lambda path, *_options: unmounted.append(path))
     prepare_recovery.clear_folders([UUID], [], str(host.disk))
     assert unmounted == [str(folder)]
-    assert folder.exists()  # the OSD is whole: its start fills the folder anew
+    assert folder.exists()  # the OSD is complete, and its start makes the files again

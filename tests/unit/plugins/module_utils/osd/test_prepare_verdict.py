@@ -1,8 +1,8 @@
-"""Every point at which a preparation can be cut off, and what is to become of it."""
+"""Every point at which a preparation can be interrupted, and what is done about it."""
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import prepare_verdict
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.prepare_verdict import (
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_verdict
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd.prepare_verdict import (
     Found,
     Known,
     Verdict,
@@ -20,29 +20,29 @@ BLANK = Found(blank=True)
 OTHER = Found()
 
 
-# Expected are the numbers to give back, whether to wipe, and whether to keep the record.
+# Expected: the numbers to give back, whether to wipe, whether to keep the record.
 @pytest.mark.parametrize(
     ("uuids", "found", "known", "expected"),
     [
-        # before `osd new`: nothing is anywhere
+        # before `osd new`: nothing exists yet
         ((), BLANK, {}, ((), False, False)),
         ((), OTHER, NEW, ((), False, False)),
-        # announced, and Ceph never got it
+        # announced, but Ceph never received it
         ((OURS,), BLANK, {}, ((), False, False)),
         # after `osd new`, before mkfs
         ((OURS,), BLANK, NEW, ((4,), False, False)),
         # in mkfs
         ((OURS,), CUT, NEW, ((4,), True, False)),
-        # the number was given back, then the wipe was cut off
+        # the number was given back, then the wipe was interrupted
         ((OURS,), CUT, {}, ((), True, False)),
         # after mkfs
         ((OURS,), WHOLE, NEW, ((), False, False)),
-        # started since
+        # the OSD has been up since
         ((OURS,), WHOLE, STARTED, ((), False, False)),
         ((OURS,), CUT, STARTED, ((), False, False)),
-        # whole, and purged by somebody: it may have held data
+        # complete, but purged by somebody: it may have held data
         ((OURS,), WHOLE, {}, ((), False, False)),
-        # something else was put on the disk since
+        # the disk has other content now
         ((OURS,), OTHER, NEW, ((4,), False, False)),
         ((OURS,), Found(uuid=FOREIGN), NEW, ((4,), False, False)),
         ((OURS,), Found(uuid=FOREIGN, finished=True), {}, ((), False, False)),
@@ -66,7 +66,7 @@ def test_raw(
     assert verdict.why
 
 
-def test_only_an_osd_that_is_given_up_loses_its_folder() -> None:
+def test_only_an_abandoned_osd_loses_its_folder() -> None:
     assert prepare_verdict.decide((OURS,), CUT, NEW).dead == (OURS,)
     assert prepare_verdict.decide((OURS,), BLANK, NEW).dead == (OURS,)
     for known in (NEW, STARTED, {}):
@@ -76,7 +76,7 @@ def test_only_an_osd_that_is_given_up_loses_its_folder() -> None:
 
 
 @pytest.mark.parametrize("found", [CUT, WHOLE, BLANK, OTHER, Found(present=False)])
-def test_the_number_of_an_osd_that_ran_is_never_given_back(found: Found) -> None:
+def test_the_number_of_an_osd_that_has_run_is_kept(found: Found) -> None:
     assert prepare_verdict.decide((OURS,), found, STARTED).purge == ()
 
 
@@ -105,5 +105,5 @@ def test_volumes(
     assert prepare_verdict.decide_volumes((OURS, RETRY), finished, known) == expected
 
 
-def test_a_verdict_does_nothing_unless_told() -> None:
+def test_the_default_verdict_does_nothing() -> None:
     assert Verdict() == Verdict(purge=(), dead=(), wipe=False, keep=False, why="")

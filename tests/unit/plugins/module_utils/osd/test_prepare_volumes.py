@@ -1,18 +1,18 @@
-"""What is removed of a cut-off attempt with LVM, and what never is."""
+"""What is removed after an interrupted attempt with LVM, and what must stay."""
 
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    lvm_list,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import lvm_list
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
     prepare_orders,
     prepare_records,
     prepare_verdict,
     prepare_volumes,
-    program,
 )
 
-from tests.unit.plugins.module_utils.test_bluestore_label import label
+from tests.unit.plugins.module_utils.disk.test_bluestore_label import label
 
 UUID = "11111111-0000-4000-8000-000000000001"
 OTHER = "99999999-0000-4000-8000-000000000009"
@@ -57,9 +57,9 @@ REMOVE_GROUP = [["vgremove", "--yes", "ceph-a"], ["pvremove", "--yes", "/dev/sdb
             {**ROOT, BLOCK: []},
             [["lvremove", "--yes", BLOCK], *REMOVE_GROUP],
         ),
-        # the group was there before: not ours to remove
+        # the group existed before, so it is not removed
         ([BLOCK], [], [], {BLOCK: []}, [["lvremove", "--yes", BLOCK]]),
-        # an OSD that is whole keeps its volumes and their group
+        # a complete OSD keeps its volumes and their group
         ([BLOCK], ["ceph-a"], [UUID], {BLOCK: tags(UUID)}, []),
         # somebody else's volume in our group keeps the group
         ([BLOCK], ["ceph-a"], [], {BLOCK: [], "ceph-a/other": []}, [["lvremove", "--yes", BLOCK]]),
@@ -86,7 +86,7 @@ def test_leftovers(
 
 
 @pytest.mark.parametrize(("mode", "options"), [("batch", ["--destroy"]), ("volume", [])])
-def test_osds_that_are_not_whole_are_zapped_by_their_uuid(
+def test_unfinished_osds_are_zapped_by_their_uuid(
     monkeypatch: pytest.MonkeyPatch, mode: str, options: list[str]
 ) -> None:
     osd = lvm_list.LvmOsd(id=4, uuid=UUID, fsid="f", path="/does/not/exist")
@@ -119,7 +119,7 @@ def test_osds_that_are_not_whole_are_zapped_by_their_uuid(
         (True, bytes(4096), None),
     ],
 )
-def test_whether_an_osd_is_whole_is_not_guessed(
+def test_an_unreadable_label_leaves_it_open_whether_mkfs_was_completed(
     tmp_path: Path, content: bytes | None, *, encrypted: bool, finished: bool | None
 ) -> None:
     path = tmp_path / "volume"
@@ -129,10 +129,10 @@ def test_whether_an_osd_is_whole_is_not_guessed(
     assert prepare_volumes._finished(osd) is finished
 
 
-def test_a_whole_osd_that_ceph_does_not_know_stays(
+def test_a_complete_osd_that_ceph_does_not_know_is_kept(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """As after the mons were restored from before it was made: it may have run since."""
+    """It may have run. Ceph forgets it if the mons are restored from an older backup."""
     path = tmp_path / "volume"
     path.write_bytes(label({"ready": "ready"}))
     osd = lvm_list.LvmOsd(id=4, uuid=UUID, fsid="f", path=str(path))

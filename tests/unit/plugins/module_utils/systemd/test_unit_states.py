@@ -1,7 +1,8 @@
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import child, units
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import unit_states
 
 SHOWN = """\
 Id=ceph-mon@a.service
@@ -12,7 +13,8 @@ ExecMainStartTimestampMonotonic=120500000
 
 Id=ceph-osd@3.service
 LoadState=loaded
-ActiveState=failed
+ActiveState=activating
+SubState=auto-restart
 UnitFileState=disabled
 
 Id=ceph-mgr@b.service
@@ -26,45 +28,45 @@ ActiveState=active
 
 
 def test_states() -> None:
-    found = units.parse(SHOWN)
+    found = unit_states.parse(SHOWN)
     assert found == {
-        "ceph-mon@a.service": units.Unit(active="active", enabled=True, started=120.5),
-        "ceph-osd@3.service": units.Unit(active="failed", enabled=False),
-        "ceph-mgr@b.service": units.Unit(active="inactive", enabled=False),
+        "ceph-mon@a.service": unit_states.Unit(active="active", enabled=True, started=120.5),
+        "ceph-osd@3.service": unit_states.Unit(active="activating", enabled=False, pausing=True),
+        "ceph-mgr@b.service": unit_states.Unit(active="inactive", enabled=False),
     }
     assert [unit.wanted for unit in found.values()] == [True, True, False]
 
 
 def test_how_long_a_unit_has_run(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(units.time, "monotonic", lambda: 180.75)
-    assert units.Unit("active", enabled=True, started=120.5).running_seconds() == 60.2
-    assert units.Unit("failed", enabled=True, started=120.5).running_seconds() == -1
-    assert units.Unit("active", enabled=True).running_seconds() == -1
+    monkeypatch.setattr(unit_states.time, "monotonic", lambda: 180.75)
+    assert unit_states.Unit("active", enabled=True, started=120.5).running_seconds() == 60.2
+    assert unit_states.Unit("failed", enabled=True, started=120.5).running_seconds() == -1
+    assert unit_states.Unit("active", enabled=True).running_seconds() == -1
 
 
-def test_nothing_loaded_is_no_unit() -> None:
-    assert units.parse("") == {}
+def test_empty_output_has_no_units() -> None:
+    assert unit_states.parse("") == {}
 
 
 def test_names_and_identities() -> None:
-    assert units.identity(units.name("osd", "12")) == ("osd", "12")
-    assert units.identity("ceph-mon@host-a.example.service") == ("mon", "host-a.example")
-    assert units.identity("ceph-mon.target") is None
-    assert units.identity("ceph-crash@x.service") is None
+    assert unit_states.identity(unit_states.name("osd", "12")) == ("osd", "12")
+    assert unit_states.identity("ceph-mon@host-a.example.service") == ("mon", "host-a.example")
+    assert unit_states.identity("ceph-mon.target") is None
+    assert unit_states.identity("ceph-crash@x.service") is None
 
 
-def test_enabled_units_are_seen_without_systemd(
+def test_enabled_units_are_found_without_systemd(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     wants = tmp_path / "ceph-mon.target.wants"
     wants.mkdir()
     (wants / "ceph-mon@a.service").symlink_to("/nowhere")
     (wants / "ceph-crash@a.service").symlink_to("/nowhere")
-    monkeypatch.setattr(units, "ETC", tmp_path)
-    assert units.enabled_names() == {"ceph-mon@a.service"}
+    monkeypatch.setattr(unit_states, "ETC", tmp_path)
+    assert unit_states.enabled_names() == {"ceph-mon@a.service"}
 
 
-def test_one_question_for_all(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_one_command_covers_all_units(monkeypatch: pytest.MonkeyPatch) -> None:
     asked: list[list[str]] = []
 
     def output(command: list[str], _seconds: float) -> tuple[int, str, str]:
@@ -72,19 +74,23 @@ def test_one_question_for_all(monkeypatch: pytest.MonkeyPatch) -> None:
         return 0, SHOWN, ""
 
     monkeypatch.setattr(child, "output", output)
-    assert len(units.show(["ceph-mon@a.service", "ceph-osd@3.service"])) == 3
+    assert len(unit_states.show(["ceph-mon@a.service", "ceph-osd@3.service"])) == 3
     (command,) = asked
-    assert command[-5:] == [
+    assert command[command.index("--") + 1 :] == [
         "ceph-mon@a.service",
         "ceph-osd@3.service",
         "ceph-mon@*.service",
         "ceph-mgr@*.service",
         "ceph-osd@*.service",
+        "ceph-mds@*.service",
+        "ceph-radosgw@rgw.*.service",
     ]
 
 
 @pytest.mark.parametrize("failure", ["missing", "hangs", "refuses"])
-def test_not_to_be_asked_is_not_inactive(monkeypatch: pytest.MonkeyPatch, failure: str) -> None:
+def test_a_failure_of_systemd_does_not_mean_inactive(
+    monkeypatch: pytest.MonkeyPatch, failure: str
+) -> None:
     def output(_command: list[str], _seconds: float) -> tuple[int, str, str]:
         if failure == "missing":
             raise FileNotFoundError(2, "No such file", "systemctl")
@@ -93,5 +99,5 @@ def test_not_to_be_asked_is_not_inactive(monkeypatch: pytest.MonkeyPatch, failur
         return 1, "", "System has not been booted with systemd as init system"
 
     monkeypatch.setattr(child, "output", output)
-    with pytest.raises(units.UnitsError, match="systemctl"):
-        units.show([])
+    with pytest.raises(unit_states.UnitsError, match="systemctl"):
+        unit_states.show([])

@@ -1,0 +1,17 @@
+---
+- name: Refuse an Ansible that is too old
+  ansible.builtin.import_playbook: version.yml
+
+# It changes nothing, so it needs no lock. The keys go to the pipe, and are in no result.
+- name: Read what applications need to reach the cluster
+  hosts: "{{ credentials_host | default('mons[0]') }}"
+  gather_facts: false
+  become: true
+  tasks:
+    - name: Read the credentials
+      ceph_orchestrator.ceph.ceph_credentials_info:
+        fsid: "{{ ceph_fsid | default('') }}"
+        users: "{{ credentials_users | default([]) }}"
+        object_users: "{{ credentials_object_users | default([]) }}"
+        pipe: "{{ credentials_pipe }}"
+      no_log: true

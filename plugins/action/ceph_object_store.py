@@ -1,0 +1,10 @@
+"""Runs the module `ceph_object_store`.
+
+If CEPH_ORCHESTRATOR_IN_PROCESS is set, a task on the local machine does not start another Python.
+"""
+
+from __future__ import annotations
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.plugin_utils import in_process
+
+ActionModule = in_process.action("ceph_object_store")

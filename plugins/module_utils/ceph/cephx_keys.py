@@ -1,0 +1,127 @@
+"""Finds the types of cephx keys, and names a new user if a key of another type is needed.
+
+A user keeps the type of its key. A key of another type therefore needs a new user, as in Rook:
+first `client.x`, then `client.x.1`, then `client.x.2`. Clients that are connected continue with the
+old user.
+"""
+
+from __future__ import annotations
+
+import base64
+import binascii
+import errno
+import re
+import time
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Collection, Iterable, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+TYPES = {1: "aes", 2: "aes256k"}
+"""The number at the beginning of a key, and the name of its type."""
+
+_NUMBER_BYTES = 2
+_SECONDS, _PAUSE = 30.0, 0.5
+_MONS = "mon."
+
+
+def type_of(key: str) -> str:
+    """Give the type of a key, "" if it is unknown."""
+    try:
+        number = base64.b64decode(key, validate=True)[:_NUMBER_BYTES]
+    except (binascii.Error, ValueError):
+        return ""
+    return TYPES.get(int.from_bytes(number, "little"), "")
+
+
+def newest(entities: Iterable[str], base: str) -> str:
+    """Give the user with the highest number, such as `client.x.2` if `base` is `client.x`.
+
+    Give "" if `entities` has no user with this `base`.
+    """
+    return max(
+        (one for one in entities if _generation(one, base) >= 0),
+        key=lambda one: _generation(one, base),
+        default="",
+    )
+
+
+def following(entity: str, base: str) -> str:
+    return f"{base}.{_generation(entity, base) + 1}"
+
+
+def _generation(entity: str, base: str) -> int:
+    found = re.fullmatch(rf"{re.escape(base)}(?:\.([1-9]\d*))?", entity)
+    return int(found[1] or 0) if found else -1
+
+
+def named(there: Mapping[str, str], user: Mapping[str, Any]) -> str:
+    """Give the present name of a user, such as `client.x.1` for `client.x`.
+
+    If the user needs a key of another type, give the next name, such as `client.x.2`. `there` maps
+    the existing users to their keys.
+    """
+    base = str(user["entity"])
+    if not user["generations"]:
+        return base
+    found = newest(there, base)
+    wanted = user["key_type"] if user["renewed"] else ""
+    wrong = bool(found and wanted) and type_of(there[found]) not in ("", wanted)
+    return following(found, base) if wrong else found or base
+
+
+def accepted(monmap: Mapping[str, Any]) -> list[str]:
+    """Give the key types that the mons accept.
+
+    The list is empty on a release of Ceph that has only one type.
+    """
+    return [str(one["name"]) for one in monmap.get("auth_allowed_ciphers") or ()]
+
+
+def keys(client: CephClient) -> dict[str, str]:
+    """Give the keys of all users, including the mons' key."""
+    listed = [*client.command("auth ls")["auth_dump"], *client.command("auth get", entity=_MONS)]
+    return {str(one["entity"]): str(one["key"]) for one in listed}
+
+
+def to_accept(
+    monmap: Mapping[str, Any], wanted: Collection[str], held: Mapping[str, str]
+) -> list[str]:
+    """Give the key types that the mons should accept: the wanted types and the types in use.
+
+    If the mons stopped accepting a type in use, users with keys of this type would be locked out at
+    once, for example the admin or an OSD.
+    """
+    now = accepted(monmap)
+    used = {type_of(key) for key in held.values()}
+    own = (monmap.get(f"auth_{one}_cipher") or {} for one in ("service", "preferred"))
+    used |= {str(one.get("name") or "") for one in own}
+    return [one for one in TYPES.values() if one in wanted or (one in now and one in used)]
+
+
+def with_retries(command: Callable[[], Any]) -> Any:  # noqa: ANN401 - Ceph's answer
+    """Run a command that makes a key. Repeat the command while the mons refuse the key's type.
+
+    Mons refuse a type for some seconds after they were told to accept it.
+    """
+    end = time.monotonic() + _SECONDS
+    while True:
+        try:
+            return command()
+        except CephError as error:
+            if not is_early(error) or time.monotonic() > end:
+                raise
+        time.sleep(_PAUSE)
+
+
+def is_early(error: CephError) -> bool:
+    """Say whether the mons refused a key of a type that they will accept soon."""
+    return error.errno == errno.EINVAL and "insecure key type" in error.message

@@ -1,0 +1,49 @@
+"""Reads `ceph config dump`, and restores the names that Ceph shortens.
+
+If an option is set for a single mgr, some releases of Ceph 17 and 18 leave out the mgr's name: they
+show `mgr/dashboard/b/ssl_server_port` as `mgr/dashboard/ssl_server_port`. The mons' store has the
+full name.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+COMMAND = "config dump"
+_SECTION = "mgr"
+_MODULES = "mgr/"
+_STORED = f"config/{_SECTION}/"
+_MAJOR = re.compile(r"ceph version (17|18)\.")
+
+
+def ask(client: CephClient) -> list[dict[str, Any]]:
+    dump: list[dict[str, Any]] = client.command(COMMAND)
+    if any(_is_of_module(one) for one in dump) and _may_shorten(client):
+        return restored(dump, client.command("config-key dump", key=_STORED + _MODULES))
+    return dump
+
+
+def restored(dump: list[dict[str, Any]], stored: Mapping[str, str]) -> list[dict[str, Any]]:
+    """Replace the options of mgr modules in `dump`. The options in `stored` have full names."""
+    modules = [
+        {"section": _SECTION, "mask": "", "name": key[len(_STORED) :], "value": value}
+        for key, value in sorted(stored.items())
+    ]
+    return [one for one in dump if not _is_of_module(one)] + modules
+
+
+def _is_of_module(one: Mapping[str, Any]) -> bool:
+    of_all = one["section"] == _SECTION and not one.get("mask")
+    return of_all and str(one["name"]).startswith(_MODULES)
+
+
+def _may_shorten(client: CephClient) -> bool:
+    return bool(_MAJOR.match(str(client.command("version").get("version"))))

@@ -1,0 +1,35 @@
+"""Describes a command to Ceph, and makes the result of a module that has sent some commands."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from ansible.module_utils.basic import AnsibleModule
+
+
+@dataclass(frozen=True)
+class Command:
+    prefix: str
+    arguments: dict[str, Any] = field(default_factory=dict)
+
+    @property
+    def shown(self) -> str:
+        given = (f"{name}={value}" for name, value in self.arguments.items())
+        return " ".join((self.prefix, *given))
+
+
+def result(done: Sequence[str]) -> dict[str, Any]:
+    """Give the result of a module that has sent the commands in `done`."""
+    after = "".join(f"{line}\n" for line in done)
+    return {"changed": bool(done), "commands": list(done), "diff": {"before": "", "after": after}}
+
+
+def checked(module: AnsibleModule, done: Sequence[str], failures: Sequence[str]) -> dict[str, Any]:
+    """Give the result. If there are `failures`, end the module with all of them instead."""
+    if failures:
+        module.fail_json(msg="; ".join(failures), **result(done))
+    return result(done)

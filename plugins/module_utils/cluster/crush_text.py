@@ -1,0 +1,62 @@
+"""Adds CRUSH rules that Ceph can only read from a whole CRUSH map.
+
+The map is turned into text, gets the rule, and is put back. Ceph refuses it if somebody else has
+changed the map in the meantime.
+"""
+
+from __future__ import annotations
+
+import re
+import tempfile
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+PROGRAM = "crushtool"
+_SECONDS = 30.0
+_END = "# end crush map"
+_ID = re.compile(r"^\s*(?:id|ruleset) (\d+)$", re.MULTILINE)
+_WORDS = re.compile(r"[\w. -]+", re.ASCII)
+
+
+def with_rule(text: str, name: str, steps: Sequence[str]) -> str:
+    """Add a rule to the text of a CRUSH map.
+
+    Until Ceph 16, each rule also says for how many copies it is.
+    """
+    for words in (name, *steps):
+        if not _WORDS.fullmatch(words):
+            raise HostError(
+                f"{words!r} cannot stand in a CRUSH rule: use letters, digits and . _ -"
+            )
+    body, end, rest = text.partition(_END)
+    rules = body[body.find("# rules") :]
+    number = 1 + max((int(one) for one in _ID.findall(rules)), default=-1)
+    sizes = ["min_size 1", "max_size 10"] if "min_size" in rules else []
+    lines = [f"id {number}", "type replicated", *sizes, *(f"step {one}" for one in steps)]
+    rule = "".join(f"\t{line}\n" for line in lines)
+    return f"{body.rstrip()}\nrule {name} {{\n{rule}}}\n\n{end}{rest}"
+
+
+def add(client: CephClient, name: str, steps: Sequence[str]) -> None:
+    program.require([PROGRAM])
+    version = int(client.command("osd dump")["crush_version"])
+    with tempfile.TemporaryDirectory() as folder:
+        old, text, new = (str(Path(folder) / one) for one in ("old", "text", "new"))
+        program.run(["ceph", "osd", "getcrushmap", "-o", old], _SECONDS)
+        program.run([PROGRAM, "-d", old, "-o", text], _SECONDS)
+        changed = with_rule(Path(text).read_text("utf-8"), name, steps)
+        Path(text).write_text(changed, "utf-8")
+        program.run([PROGRAM, "-c", text, "-o", new], _SECONDS)
+        client.command("osd setcrushmap", inbuf=Path(new).read_bytes(), prior_version=version)

@@ -1,0 +1,56 @@
+"""Removes a filesystem with its pools. A filesystem that still has subvolumes is not removed."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import pool_removal
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+_OWN_GROUPS = ("_nogroup", "_index", "_legacy", "_deleting")
+"""Folders of the mgr's module `volumes`, which are no groups."""
+_NAMED = 5
+_SURE = {"yes_i_really_mean_it": True}
+
+
+def contents(client: CephClient, name: str) -> str:
+    """List the subvolumes of a filesystem with their groups. Give "" if there are none."""
+    volume: dict[str, Any] = {"target": "mgr", "vol_name": name}
+    listed = (str(one["name"]) for one in client.command("fs subvolumegroup ls", **volume))
+    groups = [one for one in listed if one not in _OWN_GROUPS]
+    found = {"": client.command("fs subvolume ls", **volume)}
+    for group in groups:
+        found[group] = client.command("fs subvolume ls", **volume, group_name=group)
+    return ", ".join(_told(group, held) for group, held in found.items() if held)
+
+
+def _told(group: str, subvolumes: Collection[Mapping[str, Any]]) -> str:
+    names = [str(one["name"]) for one in subvolumes]
+    more = ["…"] if len(names) > _NAMED else []
+    place = f"in group {group}" if group else "outside of groups"
+    return f"{len(names)} subvolumes {place} ({' '.join([*names[:_NAMED], *more])})"
+
+
+def commands(
+    name: str,
+    there: Collection[str],
+    wanted: Collection[str],
+    pools: Mapping[str, Mapping[str, Any]],
+) -> Iterator[Command]:
+    """List the commands that remove a filesystem, and then the pools in `wanted`.
+
+    `there` has the names of all filesystems, and `pools` all pools by name.
+    """
+    if name in there:
+        yield Command("fs fail", {"fs_name": name, **_SURE})
+        yield Command("fs rm", {"fs_name": name, **_SURE})
+    used = {str(pool["rule"]) for other, pool in pools.items() if other not in wanted}
+    for pool in wanted:
+        yield from pool_removal.commands(pool, pools.get(pool), used)

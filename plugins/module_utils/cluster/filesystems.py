@@ -1,0 +1,85 @@
+"""Describes a cluster's filesystems for planning, and lists the commands that change them.
+
+The functions are pure: they run no command.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    Filesystem = Mapping[str, Any]
+
+_STANDBY_REPLAY = 1 << 5
+"""The flag of a filesystem whose standbys may follow an active MDS."""
+_SURE = {"yes_i_really_mean_it": True}
+
+
+def filesystems(dump: Mapping[str, Any], osd_dump: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Describe all filesystems of the cluster.
+
+    The field `ranks` has the number of ranks that an MDS serves or should serve.
+    """
+    pools = {int(pool["pool"]): str(pool["pool_name"]) for pool in osd_dump["pools"]}
+    return [
+        {"id": int(one["id"]), **_filesystem(one["mdsmap"], pools)} for one in dump["filesystems"]
+    ]
+
+
+def _filesystem(found: Mapping[str, Any], pools: Mapping[int, str]) -> dict[str, Any]:
+    daemons = (found.get("info") or {}).values()
+    return {
+        "name": str(found["fs_name"]),
+        "metadata_pool": pools.get(found["metadata_pool"], ""),
+        "data_pools": [pools.get(pool, "") for pool in found["data_pools"]],
+        "max_mds": int(found["max_mds"]),
+        "standby_replay": bool(int(found["flags"]) & _STANDBY_REPLAY),
+        "standbys_wanted": int(found.get("standby_count_wanted") or 0),
+        "ranks": len(found["in"]),
+        "active": sorted(str(one["name"]) for one in daemons if one["state"] == "up:active"),
+    }
+
+
+def commands(wanted: Filesystem, found: Filesystem | None) -> Iterator[Command]:
+    """List the commands that change the filesystem from `found` to `wanted`, in order.
+
+    If an earlier run stopped in the middle, `found` may be incomplete.
+    """
+    name, pools = wanted["name"], wanted["data_pools"]
+    if found is None and pools:
+        yield Command("fs flag set", {"flag_name": "enable_multiple", "val": "true", **_SURE})
+        new = {"fs_name": name, "metadata": wanted["metadata_pool"], "data": pools[0]}
+        yield Command("fs new", new)
+    there = found["data_pools"] if found else pools[:1]
+    for pool in pools:
+        if pool not in there:
+            yield Command("fs add_data_pool", {"fs_name": name, "pool": pool})
+    for variable, value in _settings(wanted, found or {}):
+        yield Command("fs set", {"fs_name": name, "var": variable, "val": value})
+
+
+def _settings(wanted: Filesystem, found: Filesystem) -> Iterator[tuple[str, str]]:
+    """List the settings that must change, with their new values.
+
+    If the filesystem is new, its settings are compared with Ceph's defaults.
+    """
+    if wanted["standby_replay"] != found.get("standby_replay", False):
+        yield "allow_standby_replay", str(wanted["standby_replay"]).lower()
+    if wanted["max_mds"] != found.get("max_mds", 1):
+        yield "max_mds", str(wanted["max_mds"])
+    if wanted["standbys_wanted"] != found.get("standbys_wanted"):
+        yield "standby_count_wanted", str(wanted["standbys_wanted"])
+
+
+def waiting(wanted: Filesystem, found: Filesystem | None) -> str:
+    """Say why the filesystem is not ready yet. Give "" if the wanted number of MDS is active."""
+    if found is None:
+        return "it is not there"
+    active, ranks, most = len(found["active"]), int(found["ranks"]), int(wanted["max_mds"])
+    if ranks > most:
+        return f"{ranks - most} MDS still give up their part"
+    return "" if active >= most else f"{active} of {most} MDS are active"

@@ -1,0 +1,90 @@
+"""Removes an object store that has no buckets: its zone, zone group and realm, and its pools.
+
+`radosgw-admin` would make missing pools again. It therefore runs only while the pools are there.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    object_stores,
+    pool_removal,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import (
+        Command,
+    )
+
+    Pools = Mapping[str, Mapping[str, Any]]
+
+ROOT = ".rgw.root"
+"""The pool that all stores share. It has their realms and zones."""
+
+_APPLICATION = "rgw"
+_SECONDS = 60.0
+
+
+def observe(name: str, pools: Pools) -> object_stores.Found:
+    """List the realms, zone groups and zones. Without the pool that has them, there are none."""
+    return object_stores.observe(name) if ROOT in pools else object_stores.Found()
+
+
+def buckets(name: str, pools: Pools, found: object_stores.Found) -> str:
+    """Name the first buckets of a store. Give "" if it has none.
+
+    Only one page is asked for, because a store may have very many buckets.
+    """
+    if f"{name}.rgw.meta" not in pools:
+        return ""
+    if name not in found.zones:
+        return pool_removal.some(_stored(name))
+    asked = ("metadata", "list", "bucket", f"--max-entries={pool_removal.NAMED + 1}")
+    answer = object_stores.ask(name, asked)
+    listed = answer.get("keys") if isinstance(answer, dict) else answer
+    return pool_removal.some([str(one) for one in listed or ()])
+
+
+def _stored(name: str) -> list[str]:
+    """Name the buckets of a store without a zone, as after an interrupted removal.
+
+    Without the zone, `radosgw-admin` cannot list them. But each has an object in the store's pool.
+    """
+    place = ("--pool", f"{name}.rgw.meta", "--namespace", "root")
+    listed = program.run(["rados", *place, "ls"], _SECONDS).splitlines()
+    return [one for one in listed if not one.startswith(".bucket.meta.")]
+
+
+def realm_commands(name: str, found: object_stores.Found) -> Iterator[tuple[str, ...]]:
+    """List the `radosgw-admin` commands that remove what the store has of realm and zone."""
+    held = {"zone": found.zones, "zonegroup": found.groups, "realm": found.realms}
+    for noun, there in held.items():
+        if name in there:
+            yield (noun, "rm" if noun == "realm" else "delete")
+
+
+def is_last(name: str, found: object_stores.Found) -> bool:
+    """Say whether no other store has a realm, a zone group or a zone."""
+    return found.realms | found.groups | found.zones <= {name}
+
+
+def pool_commands(wanted: Mapping[str, Any], there: Pools, *, last: bool) -> Iterator[Command]:
+    """List the commands that remove the store's pools.
+
+    The pool that all stores share goes with the `last` store.
+    """
+    gone = list(wanted["pools"])
+    others = [pool for name, pool in there.items() if name not in gone]
+    if (
+        last
+        and gone
+        and [one["name"] for one in others if _APPLICATION in one["applications"]] == [ROOT]
+    ):
+        gone.append(ROOT)
+    for name in gone:
+        used = {str(pool["rule"]) for pool in there.values() if pool["name"] not in gone}
+        yield from pool_removal.commands(name, there.get(name), used)

@@ -1,0 +1,101 @@
+"""Makes the realm, zone group and zone of an object store. All three have the store's name.
+
+`radosgw-admin` makes missing pools by itself, with its own settings. It must therefore not run
+before the pools exist. Each command names the realm, the zone group and the zone, because
+`radosgw-admin` would otherwise use the default ones.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    program,
+    redact,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator, Mapping, Sequence
+
+_SECONDS = 120.0
+_KEY = re.compile(r"""("(?:access|secret)_key"\s*:\s*")[^"]*""")
+"""Keys of users, as `radosgw-admin` prints them."""
+
+
+@dataclass(frozen=True)
+class Found:
+    """The names of the realms, zone groups and zones that exist.
+
+    `period` has the zones in the current period of the store's realm.
+    """
+
+    realms: frozenset[str] = frozenset()
+    groups: frozenset[str] = frozenset()
+    zones: frozenset[str] = frozenset()
+    period: frozenset[str] = frozenset()
+
+
+def missing_pools(wanted: Mapping[str, Any], there: Collection[str]) -> list[str]:
+    return [pool for pool in wanted["pools"] if pool not in there]
+
+
+def commands(wanted: Mapping[str, Any], found: Found) -> Iterator[tuple[str, ...]]:
+    """List the `radosgw-admin` commands that make what the store still lacks, in order."""
+    name = wanted["name"]
+    default = ("--default",) if wanted["default"] else ()
+    new = False
+    for noun, master, there in (
+        ("realm", (), found.realms),
+        ("zonegroup", ("--master",), found.groups),
+        ("zone", ("--master",), found.zones),
+    ):
+        if name not in there:
+            new = True
+            yield (noun, "create", *master, *default)
+    if new or name not in found.period:
+        yield ("period", "update", "--commit")
+
+
+def observe(name: str) -> Found:
+    realms = _names(ask(name, ("realm", "list")), "realms")
+    groups = _names(ask(name, ("zonegroup", "list")), "zonegroups")
+    zones = _names(ask(name, ("zone", "list")), "zones")
+    complete = name in realms and name in groups and name in zones
+    return Found(realms, groups, zones, _in_period(name) if complete else frozenset())
+
+
+def _names(answer: Any, key: str) -> frozenset[str]:  # noqa: ANN401 - JSON
+    return frozenset(str(name) for name in answer.get(key) or ())
+
+
+def _in_period(name: str) -> frozenset[str]:
+    groups = (ask(name, ("period", "get")).get("period_map") or {}).get("zonegroups") or ()
+    return frozenset(str(zone["name"]) for group in groups for zone in group.get("zones") or ())
+
+
+def ask(name: str, words: Sequence[str]) -> Any:  # noqa: ANN401 - JSON
+    return document(send(name, words))
+
+
+def send(name: str, words: Sequence[str]) -> str:
+    """Run `radosgw-admin` for one store and give its output.
+
+    The output may contain keys, so users must not see it.
+    """
+    of_store = [f"--rgw-{part}={name}" for part in ("realm", "zonegroup", "zone")]
+    try:
+        return program.run(["radosgw-admin", *words, *of_store], _SECONDS)
+    except HostError as error:
+        raise HostError(_KEY.sub(rf"\g<1>{redact.HIDDEN}", str(error))) from None
+
+
+def document(output: str) -> Any:  # noqa: ANN401 - JSON
+    """Give the JSON in the output of a program that may print messages first."""
+    starts = [at for at in (output.find("{"), output.find("[")) if at >= 0]
+    return json.JSONDecoder().raw_decode(output, min(starts))[0] if starts else {}

@@ -1,0 +1,68 @@
+"""Lists the commands that create a user of an object store, or change the user as wanted.
+
+The functions are pure: they run no command.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    Words = tuple[str, ...]
+
+EVERY = "read, write, delete"
+_BOTH = ("read, write", "read,write")
+UNKNOWN = "no user info saved"
+"""If a user does not exist, the output of `radosgw-admin user info` has these words."""
+
+
+def commands(wanted: Mapping[str, Any], found: Mapping[str, Any] | None) -> Iterator[Words]:
+    """List the `radosgw-admin` commands that change the user from `found` to `wanted`, in order.
+
+    Ceph makes the user's keys, so no command contains a key.
+    """
+    uid = f"--uid={wanted['name']}"
+    plain = _plain(wanted)
+    if found is None:
+        values = (f"--{name}={value}" for name, value in plain.items())
+        yield ("user", "create", uid, *values)
+    elif changed := {name: value for name, value in plain.items() if _now(found, name) != value}:
+        yield ("user", "modify", uid, *(f"--{name}={value}" for name, value in changed.items()))
+    yield from _caps(uid, wanted["caps"], found or {})
+    yield from _quota(uid, wanted, (found or {}).get("user_quota") or {})
+
+
+def _plain(wanted: Mapping[str, Any]) -> dict[str, str]:
+    return {
+        "display-name": wanted["display_name"] or wanted["name"],
+        "max-buckets": str(wanted["max_buckets"]),
+        "op-mask": wanted["operations"],
+    }
+
+
+def _now(found: Mapping[str, Any], name: str) -> str:
+    return str(found.get(name.replace("-", "_")))
+
+
+def _caps(uid: str, caps: Mapping[str, str], found: Mapping[str, Any]) -> Iterator[Words]:
+    """List the commands that first remove the user's wrong caps and then add the missing caps."""
+    wanted = {name: "*" if perm in _BOTH else perm for name, perm in caps.items()}
+    present = {str(one["type"]): str(one["perm"]) for one in found.get("caps") or ()}
+    for verb, these, others in (("rm", present, wanted), ("add", wanted, present)):
+        differing = [f"{name}={perm}" for name, perm in these.items() if others.get(name) != perm]
+        if differing:
+            yield ("caps", verb, uid, f"--caps={';'.join(differing)}")
+
+
+def _quota(uid: str, wanted: Mapping[str, Any], found: Mapping[str, Any]) -> Iterator[Words]:
+    """List the commands that set the user's quota. The value -1 means "no limit"."""
+    scope = (uid, "--quota-scope=user")
+    limits = {name: wanted[name] for name in ("max_size", "max_objects")}
+    limited, enabled = any(value >= 0 for value in limits.values()), bool(found.get("enabled"))
+    if limited and {name: found.get(name) for name in limits} != limits:
+        values = (f"--{name.replace('_', '-')}={value}" for name, value in limits.items())
+        yield ("quota", "set", *scope, *values)
+    if limited != enabled:
+        yield ("quota", "enable" if limited else "disable", *scope)

@@ -1,0 +1,59 @@
+"""Deletes the images in a pool, also while clients use them.
+
+A snapshot from which somebody has made a clone stays, and so does its image. The clone may be in
+another pool, and it would lose its data.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import pool_removal
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+_SECONDS = 60.0
+_BLOCKED_SECONDS = 1200.0
+"""As in Rook, clients that have an image open are kept out of the cluster for so long."""
+
+
+def begin(client: CephClient, pool: str) -> None:
+    """Delete all snapshots in the pool, and let the mgr delete the images."""
+    for place in (pool, *(f"{pool}/{one}" for one in pool_removal.namespaces(pool))):
+        begin_part(client, place)
+
+
+def begin_part(client: CephClient, place: str) -> None:
+    """Do the same in one part of a pool, such as `images/team-a`."""
+    if pool_removal.rbd("mirror", "pool", "info", place).get("mode", "disabled") != "disabled":
+        raise HostError(
+            f"{place} is mirrored, and its copies would go too: end the mirroring first"
+        )
+    for name in pool_removal.rbd("ls", place):
+        image = f"{place}/{name}"
+        _cut_off(client, image)
+        _without_snapshots(image)
+        program.run(["rbd", "trash", "mv", image], _SECONDS)
+    for one in pool_removal.rbd("trash", "ls", place):
+        spec = f"{place}/{one['id']}"
+        client.command("rbd task add trash remove", target="mgr", image_id_spec=spec)
+
+
+def _cut_off(client: CephClient, image: str) -> None:
+    for watcher in pool_removal.rbd("status", image).get("watchers") or ():
+        values = {"blocklistop": "add", "addr": watcher["address"], "expire": _BLOCKED_SECONDS}
+        client.command("osd blocklist", **values)
+
+
+def _without_snapshots(image: str) -> None:
+    for one in pool_removal.rbd("snap", "ls", image):
+        if str(one.get("protected")) == "true":
+            program.run(["rbd", "snap", "unprotect", f"{image}@{one['name']}"], _SECONDS)
+        program.run(["rbd", "snap", "rm", "--no-progress", f"{image}@{one['name']}"], _SECONDS)

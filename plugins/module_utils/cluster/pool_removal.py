@@ -1,0 +1,97 @@
+"""Removes a pool with its CRUSH rule and its erasure code profile.
+
+A pool that still has images, snapshots or images in the trash is not removed.
+"""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator, Mapping
+
+NOT_EMPTY = "is not empty"
+"""The operator recognises by these words that a pool was not removed."""
+OWN_RULE = "replicated_rule"
+"""Ceph's own rule, which other pools use from the beginning."""
+_SECONDS = 60.0
+NAMED = 5
+_DATA = "rbd_data."
+_KNOWN = ("rbd_", "csi.")
+"""The objects that `rbd` and CSI drivers make have names that begin so, also in an empty pool."""
+
+
+def commands(
+    name: str, found: Mapping[str, Any] | None, used: Collection[str]
+) -> Iterator[Command]:
+    """List the commands that remove a pool, its erasure code profile and its CRUSH rule.
+
+    `used` are the rules of all other pools. If the pool's rule is one of these, it is kept.
+    """
+    if found:
+        sure = {"yes_i_really_really_mean_it": True}
+        yield Command("osd pool delete", {"pool": name, "pool2": name, **sure})
+    yield Command("osd erasure-code-profile rm", {"name": f"{name}_ecprofile"})
+    if name not in {*used, OWN_RULE}:
+        yield Command("osd crush rule rm", {"name": name})
+
+
+def contents(name: str) -> str:
+    """Describe the images, snapshots and trash in a pool and its namespaces.
+
+    Give "" if there are none.
+    """
+    inner = (("--pool", name, "--namespace", one) for one in namespaces(name))
+    places = [("--pool", name), *inner]
+    return ", ".join(text for place in places for text in _left(place))
+
+
+def namespace_contents(pool: str, name: str) -> str:
+    """Describe the images, snapshots and trash in one namespace of a pool, "" if there are none."""
+    return ", ".join(_left(("--pool", pool, "--namespace", name)))
+
+
+def namespaces(name: str) -> list[str]:
+    return [str(one["name"]) for one in rbd("namespace", "ls", "--pool", name)]
+
+
+def data(name: str) -> str:
+    """Say how many objects in a pool contain data that `rbd` does not show there, "" if none.
+
+    This may be the data of images that are listed in another pool, or of other applications.
+    """
+    lines = program.run(["rados", "--pool", name, "ls", "--all"], _SECONDS).splitlines()
+    listed = [line.split("\t")[1] for line in lines if "\t" in line]
+    if others := sum(not one.startswith(_KNOWN) for one in listed):
+        return f"{others} objects that are not part of images"
+    count = sum(one.startswith(_DATA) for one in listed)
+    return f"{count} objects of images that are listed in other pools" if count else ""
+
+
+def _left(place: tuple[str, ...]) -> Iterator[str]:
+    stats = rbd("pool", "stats", *place)
+    images, trash = stats["images"], stats["trash"]
+    within = f" in namespace {place[-1]}" if "--namespace" in place else ""
+    if images["count"]:
+        names = [str(one) for one in rbd("ls", *place)]
+        yield f"{images['count']} images{within} ({some(names)})"
+    if trash["count"]:
+        names = [str(one["name"]) for one in rbd("trash", "ls", *place)]
+        yield f"{trash['count']} images in the trash{within} ({some(names)})"
+    if images["snap_count"] + trash["snap_count"]:
+        yield f"{images['snap_count'] + trash['snap_count']} snapshots{within}"
+
+
+def some(names: list[str]) -> str:
+    """Give the first names, and a mark if there are more."""
+    more = ["…"] if len(names) > NAMED else []
+    return " ".join([*names[:NAMED], *more])
+
+
+def rbd(*words: str) -> Any:  # noqa: ANN401 - JSON
+    """Run `rbd` and give its answer."""
+    return json.loads(program.run(["rbd", *words, "--format", "json"], _SECONDS) or "[]")

@@ -1,0 +1,171 @@
+"""Lists the commands that create a pool, or change it as wanted.
+
+The functions are pure: they run no command.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_value
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pools import OWNER
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator, Mapping
+
+    Pool = Mapping[str, Any]
+
+RBD = "rbd"
+_AT_CREATION: dict[str, Any] = {
+    "pg_num": int,
+    "pg_num_max": int,
+    "pg_num_min": int,
+    "target_size_ratio": float,
+}
+"""The parameters that Ceph gets together with the command that creates a pool.
+
+A new pool has one placement group. If a higher `pg_num_min` is set only afterwards, Ceph refuses it
+until the pool has more placement groups.
+"""
+INIT = "rbd pool init"
+"""This command is run by the program `rbd`."""
+TEXT_RULE = "crush rule"
+"""This is no command: `crush_text` adds such a rule. All other commands go to the mons."""
+
+
+def commands(wanted: Pool, found: Pool | None, rules: Collection[str]) -> Iterator[Command]:
+    """List the commands that change the pool from `found` to `wanted`, in order.
+
+    If an earlier run stopped in the middle, `found` may be incomplete. `rules` has the names of all
+    CRUSH rules that exist.
+    """
+    if found is None:
+        yield from _creation(wanted, rules)
+    yield from _size(wanted, found)
+    yield from _rule(wanted, found, rules)
+    set_before = {} if found else _at_creation(wanted["parameters"])
+    yield from _parameters(wanted, found or {"parameters": set_before})
+    yield from _application(wanted, found or {})
+    yield from _quotas(wanted, found or {})
+    yield from _owner(wanted, found)
+
+
+def _creation(wanted: Pool, rules: Collection[str]) -> Iterator[Command]:
+    name = wanted["name"]
+    sure = {"yes_i_really_mean_it": True} if name.startswith(".") or wanted["size"] == 1 else {}
+    given = _new(wanted["parameters"])
+    if wanted["data_chunks"]:
+        profile = f"{name}_ecprofile"
+        values = {"name": profile, "profile": _profile(wanted), "force": True}
+        yield Command("osd erasure-code-profile set", values)
+        kind = {"pool_type": "erasure", "erasure_code_profile": profile}
+        yield Command("osd pool create", {"pool": name, **kind, **given, **sure})
+        yield _set(name, "allow_ec_overwrites", "true")
+        return
+    if name not in rules:
+        yield _new_rule(name, wanted)
+    kind = {"pool_type": "replicated", "rule": name, "size": wanted["size"]}
+    yield Command("osd pool create", {"pool": name, **kind, **given, **sure})
+
+
+def _new(parameters: Mapping[str, Any]) -> dict[str, Any]:
+    """Give the arguments for the command that creates a pool.
+
+    If the autoscaler is to leave the pool alone, it must know that from the start. Otherwise it may
+    change the number of placement groups before the mode is set.
+    """
+    mode = parameters.get("pg_autoscale_mode")
+    return {**_at_creation(parameters), **({"autoscale_mode": str(mode)} if mode else {})}
+
+
+def _at_creation(parameters: Mapping[str, Any]) -> dict[str, Any]:
+    return {
+        name: number(parameters[name])
+        for name, number in _AT_CREATION.items()
+        if name in parameters
+    }
+
+
+def _profile(wanted: Pool) -> list[str]:
+    values = {
+        "k": wanted["data_chunks"],
+        "m": wanted["coding_chunks"],
+        "plugin": wanted["algorithm"],
+        "stripe_unit": wanted["stripe_unit"],
+        "crush-failure-domain": wanted["failure_domain"],
+        "crush-root": wanted["root"],
+        "crush-device-class": wanted["device_class"],
+        "crush-num-failure-domains": wanted["domains"],
+        "crush-osds-per-failure-domain": wanted["osds_per_domain"],
+    }
+    return [f"{key}={value}" for key, value in values.items() if value]
+
+
+def _new_rule(name: str, wanted: Pool) -> Command:
+    if wanted["steps"]:
+        return Command(TEXT_RULE, {"name": name, "steps": wanted["steps"]})
+    place = {"name": name, "root": wanted["root"], "type": wanted["failure_domain"]}
+    only = {"class": wanted["device_class"]} if wanted["device_class"] else {}
+    return Command("osd crush rule create-replicated", {**place, **only})
+
+
+def _set(pool: str, name: str, value: str, **sure: bool) -> Command:
+    return Command("osd pool set", {"pool": pool, "var": name, "val": value, **sure})
+
+
+def _size(wanted: Pool, found: Pool | None) -> Iterator[Command]:
+    if found and not wanted["data_chunks"] and found["size"] != wanted["size"]:
+        sure = {"yes_i_really_mean_it": True} if wanted["size"] == 1 else {}
+        yield _set(wanted["name"], "size", str(wanted["size"]), **sure)
+
+
+def _rule(wanted: Pool, found: Pool | None, rules: Collection[str]) -> Iterator[Command]:
+    """List the commands that give an existing pool another CRUSH rule.
+
+    This moves the pool's data, so it is done only if `wanted` names a rule.
+    """
+    name = wanted["rule"]
+    if not found or not name or found["erasure_coded"] or found["rule"] == name:
+        return
+    if name not in rules:
+        yield _new_rule(name, wanted)
+    yield _set(wanted["name"], "crush_rule", name)
+
+
+def _parameters(wanted: Pool, found: Pool) -> Iterator[Command]:
+    current = found.get("parameters", {})
+    for name, value in wanted["parameters"].items():
+        if not config_value.same(str(current.get(name, "0")), str(value)):
+            yield _set(wanted["name"], name, str(value))
+
+
+def _application(wanted: Pool, found: Pool) -> Iterator[Command]:
+    pool, application = wanted["name"], wanted["application"]
+    if application in found.get("applications", ()):
+        return
+    if application == RBD:
+        yield Command(INIT, {"pool": pool})
+    elif application:
+        sure = {"yes_i_really_mean_it": True}
+        yield Command("osd pool application enable", {"pool": pool, "app": application, **sure})
+
+
+def _owner(wanted: Pool, found: Pool | None) -> Iterator[Command]:
+    """List the command that notes for which object the pool was made.
+
+    A pool that somebody else has made gets no note.
+    """
+    known = wanted["owner"] if found is None else found.get("owner")
+    if known and (found is None or known != wanted["owner"]) and wanted["owner"]:
+        place = {"pool": wanted["name"], "app": wanted["application"]}
+        yield Command("osd pool application set", {**place, "key": OWNER, "value": wanted["owner"]})
+
+
+def _quotas(wanted: Pool, found: Pool) -> Iterator[Command]:
+    for name in ("max_bytes", "max_objects"):
+        value = wanted[name]
+        if value is not None and value != found.get(name, 0):
+            yield Command(
+                "osd pool set-quota", {"pool": wanted["name"], "field": name, "val": str(value)}
+            )

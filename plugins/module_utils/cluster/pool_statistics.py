@@ -1,0 +1,47 @@
+"""Chooses for which pools the mgr gives statistics of single images to Prometheus."""
+
+from __future__ import annotations
+
+import errno
+import re
+from typing import TYPE_CHECKING
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+_OPTION = "mgr/prometheus/rbd_stats_pools"
+
+
+def current(client: CephClient) -> str:
+    try:
+        return str(client.command("config get", who="mgr", key=_OPTION))
+    except CephError as error:
+        if error.errno == errno.ENOENT:  # no mgr has told its options yet
+            return ""
+        raise
+
+
+def commands(present: str, wanted: Mapping[str, bool]) -> Iterator[Command]:
+    """List the command that changes the option. `wanted` says whether a pool is to be in it.
+
+    Other pools in the option stay, because somebody has added them by hand.
+    """
+    there = {one for one in re.split(r"[\s,;]+", present.strip('"')) if one}
+    off = {name for name, on in wanted.items() if not on}
+    after = (there | wanted.keys()) - off
+    if after == there:
+        return
+    place = {"who": "mgr", "name": _OPTION}
+    if after:
+        yield Command("config set", {**place, "value": ",".join(sorted(after))})
+    else:
+        yield Command("config rm", place)

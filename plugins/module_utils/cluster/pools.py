@@ -1,0 +1,126 @@
+"""Describes a cluster's pools and its CRUSH rules in the form that planning compares."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping
+
+_ERASURE = 3
+OWNER = "ceph-orchestrator"
+"""The key in a pool's application whose value names the object for which we made the pool."""
+_FLAGS = {
+    "bulk": "bulk",
+    "ec_optimizations": "allow_ec_optimizations",
+    "ec_overwrites": "allow_ec_overwrites",
+    "eio": "eio",
+    "hashpspool": "hashpspool",
+    "nodeep-scrub": "nodeep-scrub",
+    "nodelete": "nodelete",
+    "nopgchange": "nopgchange",
+    "noscrub": "noscrub",
+    "nosizechange": "nosizechange",
+    "write_fadvise_dontneed": "write_fadvise_dontneed",
+}
+"""Maps the flags of a pool to the parameters of `ceph osd pool set` that set them."""
+_FIELDS = {
+    "fast_read": "fast_read",
+    "min_size": "min_size",
+    "pg_autoscale_mode": "pg_autoscale_mode",
+    "pg_num": "pg_num_target",
+    "pgp_num": "pg_placement_num_target",
+}
+"""Maps other parameters to the fields of `ceph osd dump` that have their values."""
+
+
+def pools(
+    dump: Mapping[str, Any], rules: Iterable[Mapping[str, Any]], df: Mapping[str, Any]
+) -> list[dict[str, Any]]:
+    """List all pools. `stored` is the size of the users' data in bytes, counted without copies."""
+    names = {rule["rule_id"]: str(rule["rule_name"]) for rule in rules}
+    stored = _stored(df)
+    return [
+        {
+            "id": int(pool["pool"]),
+            "name": str(pool["pool_name"]),
+            "erasure_coded": pool["type"] == _ERASURE,
+            "size": int(pool["size"]),
+            "min_size": int(pool["min_size"]),
+            "pg_num": int(pool.get("pg_num_target") or pool["pg_num"]),
+            "rule": names.get(pool["crush_rule"], ""),
+            "profile": str(pool.get("erasure_code_profile") or ""),
+            "applications": sorted(pool.get("application_metadata") or ()),
+            "max_bytes": int(pool.get("quota_max_bytes") or 0),
+            "max_objects": int(pool.get("quota_max_objects") or 0),
+            "parameters": parameters(pool),
+            "stored": stored.get(pool["pool"], 0),
+            "owner": owner(pool.get("application_metadata") or {}),
+        }
+        for pool in dump["pools"]
+    ]
+
+
+def owner(applications: Mapping[str, Any]) -> str:
+    """Give our note for which object we made a pool. Give "" if we did not make it."""
+    return next((str(kept[OWNER]) for kept in applications.values() if OWNER in kept), "")
+
+
+def _stored(df: Mapping[str, Any]) -> dict[int, int]:
+    """Map each pool's id to the size of its data in bytes.
+
+    The sizes are used only for estimates. If they cannot be read, the result is therefore empty.
+    """
+    try:
+        return {int(pool["id"]): int(pool["stats"]["stored"]) for pool in df["pools"]}
+    except (KeyError, TypeError, ValueError):
+        return {}
+
+
+def parameters(pool: Mapping[str, Any]) -> dict[str, str]:
+    """Map the pool's parameters to their values. The names are those of `ceph osd pool set`.
+
+    A parameter that is not set is missing.
+    """
+    flags = set(str(pool.get("flags_names") or "").split(","))
+    found = {
+        **{name: int(flag in flags) for flag, name in _FLAGS.items()},
+        **{name: pool[field] for name, field in _FIELDS.items() if field in pool},
+        **(pool.get("options") or {}),
+    }
+    return {name: text(value) for name, value in found.items()}
+
+
+def text(value: Any) -> str:  # noqa: ANN401 - JSON
+    return str(int(value)) if isinstance(value, bool) else str(value)
+
+
+def rules(dump: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
+    """List the CRUSH rules, each with its root, its device class and its failure domain.
+
+    A rule that chooses more than once also has its steps, in the words of a CRUSH map as text.
+    """
+    return [_rule(rule) for rule in dump]
+
+
+def _rule(rule: Mapping[str, Any]) -> dict[str, Any]:
+    steps = rule["steps"]
+    taken = next((str(one["item_name"]) for one in steps if one["op"] == "take"), "")
+    chosen = [str(one["type"]) for one in steps if str(one["op"]).startswith("choose")]
+    root, _, device_class = taken.partition("~")
+    return {
+        "name": str(rule["rule_name"]),
+        "root": root,
+        "device_class": device_class,
+        "failure_domain": chosen[0] if chosen else "",
+        **({"steps": [_step(one) for one in steps]} if len(chosen) > 1 else {}),
+    }
+
+
+def _step(one: Mapping[str, Any]) -> str:
+    verb, _, way = str(one["op"]).partition("_")
+    if verb == "take":
+        root, tilde, device_class = str(one["item_name"]).partition("~")
+        return f"take {root}{' class ' if tilde else ''}{device_class}"
+    chosen = f"{verb} {way} {one.get('num', 0)} type {one.get('type')}"
+    return chosen if verb.startswith("choose") else str(one["op"])

@@ -1,0 +1,43 @@
+"""Lists the commands that create a group of subvolumes, or change it as wanted.
+
+The functions are pure: they run no command.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+
+def limit(found: Mapping[str, Any] | None) -> int | None:
+    """Give the number of bytes that a group may hold.
+
+    0 means that there is no limit. None means that the group does not exist.
+    """
+    if found is None:
+        return None
+    most = found.get("bytes_quota")
+    return most if isinstance(most, int) else 0
+
+
+def commands(group: Mapping[str, Any], most: int | None) -> Iterator[Command]:
+    """List the commands that make the group as it is wanted, in order.
+
+    `most` is the group's present limit, as the function `limit` gives it. The command `create` is
+    also sent if the group exists, as in Rook. Ceph then only sets the group's attributes.
+    """
+    place = {"vol_name": group["filesystem"], "group_name": group["name"]}
+    size = {"size": group["size"]} if group["size"] else {}
+    if most is not None and group["size"] not in (0, most):
+        yield Command(
+            "fs subvolumegroup resize",
+            {**place, "new_size": str(group["size"]), "no_shrink": True},
+        )
+    pool = {"pool_layout": group["pool"]} if group["pool"] else {}
+    yield Command("fs subvolumegroup create", {**place, **size, **pool})
+    pin = {"pin_type": group["pinning"], "pin_setting": group["pinned"]}
+    yield Command("fs subvolumegroup pin", {**place, **pin})

@@ -1,0 +1,133 @@
+"""Describes each type of Ceph daemon once: its names on hosts and in Kubernetes, and its ports.
+
+`orchestrator/model/daemon_types.py` describes the same types for the workstation.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+MON_PORTS = ("3300/tcp", "6789/tcp")
+OTHER_PORTS = ("6800-7568/tcp",)
+"""The range from which Ceph's other daemons choose their ports."""
+
+ANY = "*"
+"""Stands for a daemon's id in the names below."""
+
+
+@dataclass(frozen=True)
+class DaemonType:
+    """The names that belong to one type of daemon, and the ports on which such daemons listen.
+
+    - `name`: Ceph's name for the type, such as `mds`; in all other names `*` stands for a daemon's
+      id
+    - `folders`: the daemons' data folders below /var/lib/ceph
+    - `entities`: the daemons' sections in ceph.conf and, except for mons, also their cephx users
+    - `deployments`: their Deployments in Kubernetes
+    - `own_secret`: each daemon's keyring is in a separate Secret
+    - `aliased`: the unit file has an alias that fits only one daemon, so `systemctl enable` refuses
+      these units
+    """
+
+    name: str
+    program: str
+    units: str
+    folders: str
+    entities: str
+    deployments: str
+    ports: tuple[str, ...] = OTHER_PORTS
+    own_secret: bool = True
+    aliased: bool = False
+
+    @property
+    def folder(self) -> str:
+        """Give the folder below /var/lib/ceph where all daemons of this type have their data."""
+        return self.folders.partition("/")[0]
+
+    @property
+    def template(self) -> str:
+        """Give the name of this type's unit file, such as `ceph-mds@.service`."""
+        return f"{self.units.partition('@')[0]}@.service"
+
+    @property
+    def target(self) -> str:
+        return f"{self.units.partition('@')[0]}.target"
+
+    def unit(self, daemon_id: str) -> str:
+        return self.units.replace(ANY, daemon_id)
+
+    def data(self, daemon_id: str) -> str:
+        """Give the name of one daemon's data folder, such as `ceph-a`."""
+        return self.folders.partition("/")[2].replace(ANY, daemon_id)
+
+    def entity(self, daemon_id: str) -> str:
+        return self.entities.replace(ANY, daemon_id)
+
+    def deployment(self, daemon_id: str) -> str:
+        """Give the name of a daemon's Deployment. Dots in the id become dashes, as in Rook."""
+        return self.deployments.replace(ANY, daemon_id.replace(".", "-"))
+
+    def secret(self, daemon_id: str) -> str:
+        """Give the name of the Secret that holds only this daemon's keyring.
+
+        Give "" if the daemons of this type have no separate Secrets.
+        """
+        return f"{self.deployment(daemon_id)}-keyring" if self.own_secret else ""
+
+
+def usual(name: str) -> DaemonType:
+    """Describe a type with the usual names, such as `ceph-mds@ID.service`."""
+    return DaemonType(
+        name=name,
+        program=f"ceph-{name}",
+        units=f"ceph-{name}@{ANY}.service",
+        folders=f"{name}/ceph-{ANY}",
+        entities=f"{name}.{ANY}",
+        deployments=f"rook-ceph-{name}-{ANY}",
+    )
+
+
+TYPES = {
+    "mon": replace(usual("mon"), ports=MON_PORTS, own_secret=False),
+    "mgr": usual("mgr"),
+    "osd": replace(usual("osd"), own_secret=False),
+    "mds": usual("mds"),
+    "rgw": replace(
+        usual("rgw"),
+        program="radosgw",
+        units=f"ceph-radosgw@rgw.{ANY}.service",
+        folders=f"radosgw/ceph-rgw.{ANY}",
+        entities=f"client.rgw.{ANY}",
+        aliased=True,
+    ),
+}
+
+
+def of(name: str) -> DaemonType:
+    """Give the description of a type. An unknown type gets the usual names."""
+    return TYPES.get(name) or usual(name)
+
+
+def of_unit(unit: str) -> tuple[str, str] | None:
+    """Give the type and the id of the daemon that a unit runs. Give None for any other unit."""
+    found = ((one.name, id_in(unit, one.unit(ANY))) for one in TYPES.values())
+    return next((identity for identity in found if identity[1]), None)
+
+
+def ports(types: Iterable[str]) -> list[str]:
+    """Give the ports on which daemons of these types listen."""
+    return sorted({port for name in types for port in of(name).ports})
+
+
+def id_in(name: str, pattern: str) -> str:
+    """Find a daemon's id in a name. In `pattern` the id is written as `ANY`.
+
+    Give "" if the name does not match the pattern.
+    """
+    before, _any, after = pattern.partition(ANY)
+    found = name[len(before) : len(name) - len(after)]
+    return found if name == f"{before}{found}{after}" else ""

@@ -1,0 +1,104 @@
+"""Records which of a service's keyrings we wrote, and what these files contained before.
+
+An administrator may have made a keyring for the service before us. When the service is removed, we
+restore the file as we found it. Some services were set up before this record existed. Nobody can
+tell who made their keyrings, so they count as ours.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from dataclasses import asdict, dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    managed_file,
+    records,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+KIND = "keyring"
+_MODE = 0o600
+
+
+@dataclass(frozen=True)
+class Entry:
+    """What we know about one keyring file.
+
+    `wrote` is the digest of the text that we wrote, or "" if the file was already right. `before`
+    is the text that we replaced, or None if there was no file.
+    """
+
+    wrote: str = ""
+    before: str | None = None
+
+
+def path_of(service: str) -> Path:
+    return records.path_of(KIND, service)
+
+
+def noted(
+    service: str, files: Sequence[managed_file.ManagedFile]
+) -> managed_file.ManagedFile | None:
+    """Give the new record of a service's keyrings: what we write, and what was there before.
+
+    Call this before `files` are written as the keyrings. Give None if there is nothing to record,
+    or if the old record cannot be read.
+    """
+    entries = _read(service)
+    if entries is None:
+        return None
+    for file in files:
+        entry = _entry(service, file, entries.get(file.path))
+        if entry:
+            entries[file.path] = entry
+    if not entries:
+        return None
+    known = {path: asdict(entry) for path, entry in entries.items()}
+    text = json.dumps(known, indent=1, sort_keys=True) + "\n"
+    return managed_file.ManagedFile(str(path_of(service)), text, _MODE)
+
+
+def without(service: str, path: str) -> str | None:
+    """Give the text that a keyring must have after the service is removed.
+
+    Give None if the file is ours and must be removed too.
+    """
+    entries, text = _read(service), managed_file.read(path)
+    if entries is None:
+        return text  # perhaps the file is not ours, so it stays
+    entry = entries.get(path)
+    if entry is None:
+        return None
+    return entry.before if entry.wrote == _digest(text) else text
+
+
+def _entry(service: str, file: managed_file.ManagedFile, known: Entry | None) -> Entry | None:
+    there, text = Path(file.path).exists(), managed_file.read(file.path)
+    old = there and not known and records.path_of("service", service).exists()
+    if old or (known and text == file.content):
+        return known
+    if text == file.content:
+        return Entry()
+    if known and known.wrote == _digest(text):
+        return Entry(_digest(file.content), known.before)
+    return Entry(_digest(file.content), text if there else None)
+
+
+def _digest(text: str) -> str:
+    return hashlib.sha256(text.encode("utf-8", "surrogateescape")).hexdigest()
+
+
+def _read(service: str) -> dict[str, Entry] | None:
+    """Map the path of each keyring to its entry. Give None if the record cannot be read."""
+    try:
+        found = json.loads(path_of(service).read_bytes())
+        return {str(path): Entry(one["wrote"], one["before"]) for path, one in found.items()}
+    except FileNotFoundError:
+        return {}
+    except (OSError, ValueError, AttributeError, KeyError, TypeError):
+        return None

@@ -1,0 +1,118 @@
+"""Records which lines of a host's ceph.conf are ours, and what was there before.
+
+Somebody else may own the file. When the cluster is removed or handed over, we therefore restore the
+file. Hosts that were set up by an early version have no record. On these hosts, lines count as ours
+only if the file begins like a file that we wrote.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+PATH = "/var/lib/ceph-orchestrator/ceph.conf.json"
+
+WRITTEN: Mapping[str, tuple[str, ...]] = {
+    "global": ("fsid", "mon_host", "public_network", "cluster_network"),
+    "osd": ("crush_location",),
+    "mon.*": ("public_addr", "public_addrv"),
+}
+"""Options that roles write into ceph.conf, by section.
+
+`mon.*` stands for the section of any mon.
+"""
+
+_WRITTEN_BY_US = re.compile(r"\[global\]\nfsid = \S+\n(mon_host = \[?v[12]:.*\n|\s*(\[|\Z))")
+
+Entries = dict[str, dict[str, dict[str, Any]]]
+"""Section → option → the `value` that we wrote, and `before`: the replaced line or None."""
+
+
+def noted(before: str, after: str) -> str:
+    """Give the new record for a change of ceph.conf from the text `before` to the text `after`."""
+    entries = _entries(before)
+    had, lines = ceph_conf.parse(before), ceph_conf.lines(before)
+    for section, options in ceph_conf.parse(after).items():
+        for name, value in options.items():
+            if had.get(section, {}).get(name) != value:
+                own = entries.setdefault(section, {})
+                first = own[name]["before"] if name in own else lines.get((section, name))
+                own[name] = {"value": value, "before": first}
+    return json.dumps(entries, indent=1, sort_keys=True) + "\n"
+
+
+def without(text: str) -> str:
+    """Remove our lines from the text of ceph.conf, and restore the lines that they replaced.
+
+    If somebody has changed one of our lines, the line is kept. Give "" if nothing is left.
+    """
+    there = ceph_conf.parse(text)
+    ours = {
+        section: {
+            name: entry["before"]
+            for name, entry in options.items()
+            if there.get(section, {}).get(name) == entry["value"]
+        }
+        for section, options in _entries(text).items()
+    }
+    left = ceph_conf.with_lines(text, ours)
+    return left if ceph_conf.says_something(left) else ""
+
+
+def without_daemons(text: str, settings: Mapping[str, Sequence[str]]) -> str:
+    """Remove the options of removed daemons from the text of ceph.conf.
+
+    Lines that others wrote are kept. If the host has no record, all these options are removed,
+    because no daemon reads them any more.
+    """
+    if Path(PATH).exists():
+        known = _entries(text)
+        settings = {
+            section: [name for name in names if name in known.get(section, {})]
+            for section, names in settings.items()
+        }
+    return ceph_conf.without(text, settings)
+
+
+def _entries(text: str) -> Entries:
+    try:
+        found = json.loads(Path(PATH).read_bytes())
+    except FileNotFoundError:
+        return _guessed(text)
+    except (OSError, ValueError):
+        return {}  # without a readable record no line counts as ours
+    return _checked(found) if isinstance(found, dict) else {}
+
+
+def _checked(found: Mapping[str, Any]) -> Entries:
+    return {
+        str(section): {
+            str(name): {"value": str(entry["value"]), "before": entry.get("before")}
+            for name, entry in options.items()
+            if isinstance(entry, dict) and "value" in entry
+        }
+        for section, options in found.items()
+        if isinstance(options, dict)
+    }
+
+
+def _guessed(text: str) -> Entries:
+    if not _WRITTEN_BY_US.match(text):
+        return {}
+    return {
+        section: {
+            name: {"value": value, "before": None}
+            for name, value in options.items()
+            if name in WRITTEN[pattern]
+        }
+        for section, options in ceph_conf.parse(text).items()
+        for pattern in WRITTEN
+        if re.fullmatch(pattern.replace("*", ".+"), section)
+    }

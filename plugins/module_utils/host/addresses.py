@@ -1,0 +1,190 @@
+"""Reads a host's addresses and names from the kernel, without `ip` or any other program."""
+
+from __future__ import annotations
+
+import contextlib
+import ipaddress
+import os
+import socket
+import struct
+from pathlib import Path
+from typing import TYPE_CHECKING, NamedTuple
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator
+
+_HEADER = struct.Struct("=IHHII")
+_ADDRESS = struct.Struct("=BBBBI")
+_ATTRIBUTE = struct.Struct("=HH")
+_GET_ADDRESSES, _NEW_ADDRESS, _DONE, _ERROR = 22, 20, 3, 2
+_REQUEST_DUMP = 0x301
+_IFA_ADDRESS, _IFA_LOCAL = 1, 2
+_SCOPE_LINK = 253
+_SECONDARY, _DUPLICATE, _DEPRECATED = 0x01, 0x08, 0x20
+_SECONDS = 2.0
+
+_PROC = Path("/proc")
+_MOST_PARENTS = 32
+_SERVER = 2
+
+
+class Address(NamedTuple):
+    """An address with the length of its prefix, like 10.1.2.3/24.
+
+    `moves` is true if the address may soon disappear or be on another host.
+    """
+
+    text: str
+    moves: bool
+    interface: int
+
+
+def collect() -> list[Address]:
+    """List all addresses except loopback and link-local ones."""
+    with socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, socket.NETLINK_ROUTE) as kernel:
+        kernel.settimeout(_SECONDS)
+        body = _ADDRESS.pack(socket.AF_UNSPEC, 0, 0, 0, 0)
+        size = _HEADER.size + len(body)
+        kernel.send(_HEADER.pack(size, _GET_ADDRESSES, _REQUEST_DUMP, 1, 0) + body)
+        return sorted({found for message in _messages(kernel) for found in _address(message)})
+
+
+def _messages(kernel: socket.socket) -> Iterator[bytes]:
+    while True:
+        data = kernel.recv(1 << 18)
+        while data:
+            length, kind, *_rest = _HEADER.unpack_from(data)
+            if kind in (_DONE, _ERROR):
+                return
+            if kind == _NEW_ADDRESS:
+                yield data[_HEADER.size : length]
+            data = data[(length + 3) & ~3 :]
+
+
+def _address(message: bytes) -> Iterator[Address]:
+    _family, prefix, flags, scope, interface = _ADDRESS.unpack_from(message)
+    if scope >= _SCOPE_LINK:
+        return
+    found = dict(_attributes(message[_ADDRESS.size :]))
+    # On a point-to-point link IFA_ADDRESS is the address of the other end.
+    raw = found.get(_IFA_LOCAL) or found.get(_IFA_ADDRESS)
+    if raw:
+        # For IPv6 the same bit marks temporary addresses, which change every day.
+        moves = bool(flags & (_SECONDARY | _DUPLICATE | _DEPRECATED))
+        yield Address(f"{ipaddress.ip_address(raw)}/{prefix}", moves, interface)
+
+
+def _attributes(data: bytes) -> Iterator[tuple[int, bytes]]:
+    while len(data) >= _ATTRIBUTE.size:
+        length, kind = _ATTRIBUTE.unpack_from(data)
+        if length < _ATTRIBUTE.size:
+            return
+        yield kind, data[_ATTRIBUTE.size : length]
+        data = data[(length + 3) & ~3 :]
+
+
+def reached(known: Iterable[Address]) -> str:
+    """Give the address of this host to which Ansible connected.
+
+    If Ansible did not connect over a network, give an address of the interface that the default
+    route uses. Give "" if no address is found.
+    """
+    own = {one.text.partition("/")[0]: one for one in known}
+    server = next((_server(connection) for connection in _connections()), "")
+    if server in own:
+        return server
+    routes = ((4, _default_interface(_routes())), (6, _default_interface(_routes_of_ipv6())))
+    return next(
+        (
+            text
+            for version, interface in routes
+            for text, one in own.items()
+            if one.interface == interface and not one.moves
+            if ipaddress.ip_address(text).version == version
+        ),
+        "",
+    )
+
+
+def boot_id() -> str:
+    """Give the id that the kernel made when it started.
+
+    All containers of a machine have the same id.
+    """
+    try:
+        return (_PROC / "sys" / "kernel" / "random" / "boot_id").read_text().strip()
+    except OSError:
+        return ""
+
+
+def _connections() -> Iterator[str]:
+    """Give the variable SSH_CONNECTION of this process and of its parents.
+
+    The parents are needed because sudo and su remove the variable.
+    """
+    process = os.getpid()
+    for _ in range(_MOST_PARENTS):
+        with contextlib.suppress(OSError):
+            for entry in (_PROC / str(process) / "environ").read_bytes().split(b"\0"):
+                name, _, value = entry.partition(b"=")
+                if name == b"SSH_CONNECTION":
+                    yield value.decode(errors="replace")
+        process = _parent(process)
+        if process <= 1:
+            return
+
+
+def _parent(process: int) -> int:
+    """Give the id of a process's parent. Give 0 if there is no parent.
+
+    In the file `stat`, the id stands after the program's name, which may contain any character.
+    """
+    try:
+        text = (_PROC / str(process) / "stat").read_text(errors="replace")
+        return int(text.rpartition(")")[2].split()[1])
+    except (OSError, ValueError, IndexError):
+        return 0
+
+
+def _server(connection: str) -> str:
+    """Give the server's address from the variable SSH_CONNECTION.
+
+    The address ::ffff:10.1.2.3 becomes 10.1.2.3, because the kernel lists it in this form.
+    """
+    try:
+        found = ipaddress.ip_address(connection.split()[_SERVER])
+    except (ValueError, IndexError):
+        return ""
+    return str(getattr(found, "ipv4_mapped", None) or found)
+
+
+def _default_interface(routes: Iterator[tuple[int, str]]) -> int:
+    """Give the number of the interface that the default route uses. Give 0 if there is none."""
+    with contextlib.suppress(OSError, ValueError):
+        return next((socket.if_nametoindex(name) for _metric, name in sorted(routes)), 0)
+    return 0
+
+
+def _routes() -> Iterator[tuple[int, str]]:
+    for line in (_PROC / "net" / "route").read_text().splitlines()[1:]:
+        name, target, _gateway, _flags, _used, _uses, metric, mask, *_rest = line.split()
+        if int(target, 16) == int(mask, 16) == 0:
+            yield int(metric), name
+
+
+def _routes_of_ipv6() -> Iterator[tuple[int, str]]:
+    for line in (_PROC / "net" / "ipv6_route").read_text().splitlines():
+        target, length, *_rest, metric, _used, _uses, _flags, name = line.split()
+        if int(target, 16) == int(length, 16) == 0 and name != "lo":
+            yield int(metric, 16), name
+
+
+def names(seconds: float) -> tuple[str, str]:
+    """Give the host's short and full name. If the resolver hangs, both are the short one."""
+    short = os.uname().nodename
+    try:
+        return short, str(child.call(socket.getfqdn, seconds))
+    except (OSError, UnicodeError, child.ChildGoneError):
+        return short, short

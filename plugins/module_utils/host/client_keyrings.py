@@ -1,0 +1,65 @@
+"""Records which keyrings we wrote for applications on a host.
+
+Reports contain only digests of the keys.
+"""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+RECORD = Path("/var/lib/ceph-orchestrator/keyrings.json")
+"""The paths of keyrings that we wrote. They may be in any folder."""
+
+
+def noted() -> list[str]:
+    """List the paths of the keyrings that we wrote.
+
+    If the record is damaged, the list is empty, and the keyrings are written again.
+    """
+    try:
+        found = json.loads(RECORD.read_bytes())
+    except (OSError, ValueError):
+        return []
+    return [str(path) for path in found] if isinstance(found, list) else []
+
+
+def note(paths: Iterable[str]) -> None:
+    """Record that we wrote the keyrings with these paths."""
+    known = noted()
+    wanted = sorted({*known, *paths})
+    if wanted != known:
+        managed_file.write(managed_file.ManagedFile(str(RECORD), json.dumps(wanted), 0o600))
+
+
+def collect() -> list[dict[str, Any]]:
+    """List the keyrings that we wrote, with a digest of each key. A missing file has no keys."""
+    return [{"path": path, "keys": _keys(path)} for path in noted()]
+
+
+def whole() -> list[str]:
+    """List the keyrings that we wrote and that have exactly one key. These files may be deleted.
+
+    A keyring with several keys is not listed, because it may have keys of another cluster.
+    """
+    return [path for path in noted() if len(_keys(path)) == 1]
+
+
+def _keys(path: str) -> dict[str, str]:
+    try:
+        found = ceph_conf.parse(managed_file.read(path))
+    except OSError:
+        return {}
+    return {
+        entity: owned.digest(options["key"])
+        for entity, options in found.items()
+        if options.get("key")
+    }

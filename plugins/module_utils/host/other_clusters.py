@@ -1,0 +1,176 @@
+"""Finds Ceph clusters that other tools set up on this host.
+
+We don't manage their daemons, but they use the ports that a new cluster needs. `keeper` says who
+manages a cluster: cephadm, ceph-ansible (in containers) or Rook. It is `another name` if Ceph's
+packages run a cluster that is not called `ceph`.
+"""
+
+from __future__ import annotations
+
+import re
+from dataclasses import asdict, dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import unit_states
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+DATA = Path("/var/lib/ceph")
+ROOK = Path("/var/lib/rook")
+CONF = Path("/etc/ceph/ceph.conf")
+_FSID = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
+_CEPHADM_FOLDER = re.compile(_FSID)
+_CEPHADM_DAEMON = re.compile(r"[a-z][a-z-]*\..+")
+_CEPHADM_UNIT = re.compile(rf"ceph-({_FSID})@(.+)\.service")
+_ROOK_OSD = re.compile(rf"({_FSID})_.+")
+_CONTAINER = re.compile(r"^ExecStart=.*\b(?:podman|docker|ceph-[a-z]+-run)\b", re.MULTILINE)
+_OURS = ("ceph", "removed")
+ANOTHER_NAME = "another name"
+
+
+@dataclass(frozen=True)
+class OtherCluster:
+    """A Ceph cluster that another tool set up on this host. `fsid` is "" if it is unknown."""
+
+    fsid: str
+    keeper: str
+    path: str
+    daemons: tuple[str, ...] = ()
+    running: bool = False
+
+    def result(self) -> dict[str, Any]:
+        return {**asdict(self), "daemons": list(self.daemons)}
+
+
+def collect(errors: list[str]) -> list[dict[str, Any]]:
+    """List the Ceph clusters that other tools set up on this host.
+
+    If there are none, only three folders are read and no process is started.
+    """
+    found = (*_of_cephadm(errors), *_of_ceph_ansible(errors), *_of_rook(), *_of_other_names())
+    return [one.result() for one in found]
+
+
+def _of_cephadm(errors: list[str]) -> Iterator[OtherCluster]:
+    known = _folders()
+    for link in unit_states.ETC.glob("*.wants/ceph-*@*.service"):
+        _add(known, link.name)
+    patterns = [f"ceph-{fsid}@*.service" for fsid in sorted(known)]
+    active = _active(patterns, errors)
+    for name in active:
+        _add(known, name)
+    for fsid, daemons in sorted(known.items()):
+        if daemons:
+            running = any(name.startswith(f"ceph-{fsid}@") for name in active)
+            path = str(DATA / fsid)
+            yield OtherCluster(fsid, "cephadm", path, tuple(sorted(daemons)), running)
+
+
+def _folders() -> dict[str, set[str]]:
+    """Map the fsid of each cephadm cluster to its daemons that have data on this host."""
+    return {
+        folder.name: {
+            one.name
+            for one in _inside(folder)
+            if _CEPHADM_DAEMON.fullmatch(one.name) and one.is_dir()
+        }
+        for folder in _inside(DATA)
+        if _CEPHADM_FOLDER.fullmatch(folder.name)
+    }
+
+
+def _inside(folder: Path) -> list[Path]:
+    try:
+        return sorted(folder.iterdir())
+    except OSError:
+        return []
+
+
+def _add(known: dict[str, set[str]], unit: str) -> None:
+    match = _CEPHADM_UNIT.fullmatch(unit)
+    if match:
+        known.setdefault(match[1], set()).add(match[2])
+
+
+def _active(patterns: list[str], errors: list[str]) -> list[str]:
+    if not patterns:
+        return []
+    try:
+        return unit_states.active(patterns)
+    except unit_states.UnitsError as error:
+        errors.append(str(error))
+        return []
+
+
+def _of_ceph_ansible(errors: list[str]) -> Iterator[OtherCluster]:
+    """Find the cluster that ceph-ansible runs in containers.
+
+    Its units start containers, although they have the same names as the units of Ceph's packages.
+    """
+    every = daemon_types.TYPES.values()
+    types = [one for one in every if _starts_container(unit_states.ETC / one.template)]
+    if not types:
+        return
+    daemons = {
+        f"{one.name}.{daemon_id}"
+        for one in types
+        for folder in _inside(DATA / one.folder)
+        if (daemon_id := daemon_types.id_in(folder.name, one.data(daemon_types.ANY)))
+        and _inside(folder)
+    }
+    if daemons:
+        running = bool(_active([one.unit(daemon_types.ANY) for one in types], errors))
+        path = str(unit_states.ETC / types[0].template)
+        yield OtherCluster(_fsid_of(CONF), "ceph-ansible", path, tuple(sorted(daemons)), running)
+
+
+def _starts_container(unit: Path) -> bool:
+    return _CONTAINER.search(_read(unit)) is not None
+
+
+def _of_rook() -> Iterator[OtherCluster]:
+    """Find Rook's clusters by the mons' data in Rook's folder.
+
+    `running` is always false, because only Kubernetes knows whether the pods run.
+    """
+    mons = [folder for folder in _inside(ROOK) if (folder / "data" / "store.db").is_dir()]
+    if not mons:
+        return
+    namespaces = [folder for folder in _inside(ROOK) if folder not in mons]
+    fsids = [_fsid_of(folder / f"{folder.name}.config") for folder in namespaces]
+    fsids += [
+        match[1]
+        for folder in namespaces
+        for one in _inside(folder)
+        if (match := _ROOK_OSD.fullmatch(one.name))
+    ]
+    daemons = tuple(folder.name.replace("mon-", "mon.", 1) for folder in mons)
+    for fsid in sorted({*fsids} - {""}) or [""]:
+        yield OtherCluster(fsid, "Rook", str(ROOK), daemons)
+
+
+def _of_other_names() -> Iterator[OtherCluster]:
+    """Find the mons of clusters that are not called `ceph`.
+
+    The name of a mon's folder begins with the name of its cluster.
+    """
+    for store in sorted((DATA / "mon").glob("*-*/store.db")):
+        name, _dash, daemon_id = store.parent.name.partition("-")
+        if name not in _OURS:
+            fsid = _fsid_of(CONF.with_name(f"{name}.conf"))
+            yield OtherCluster(fsid, ANOTHER_NAME, str(store.parent), (f"mon.{daemon_id}",))
+
+
+def _fsid_of(conf: Path) -> str:
+    return ceph_conf.parse(_read(conf)).get("global", {}).get("fsid", "").lower()
+
+
+def _read(path: Path) -> str:
+    try:
+        return path.read_bytes().decode("utf-8", "replace")
+    except OSError:
+        return ""

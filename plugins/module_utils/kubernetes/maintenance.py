@@ -1,0 +1,69 @@
+"""Finds the daemons that somebody is repairing. A label on a Deployment shows this.
+
+`kubectl rook-ceph maintenance start` stops a daemon's Deployment and makes a second one, which uses
+the daemon's store. Only the second Deployment has the label.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.api import Api
+
+    Object = Mapping[str, Any]
+
+_CANARY = "mon_canary"
+
+
+def kind_of(deployment: Object) -> str:
+    """Give the type of the daemon that a Deployment runs, "" if it runs no daemon.
+
+    Rook's canary Deployments run no daemon. They only find a node for a mon.
+    """
+    labels = deployment["metadata"].get("labels") or {}
+    found = str(labels.get("app", "")).replace("rook-ceph-", "", 1)
+    return found if found in daemon_types.TYPES and labels.get(_CANARY) != "true" else ""
+
+
+def id_of(deployment: Object) -> str:
+    labels = deployment["metadata"].get("labels") or {}
+    name = str(labels.get("ceph-osd-id") or labels.get("ceph_daemon_id") or "")
+    return kubernetes_cluster.labelled(kind_of(deployment), name)
+
+
+def held(deployments: Iterable[Object]) -> frozenset[tuple[str, str]]:
+    """Give the type and id of each daemon that must be left alone.
+
+    A label or an annotation on one of the daemon's Deployments says so.
+    """
+    marked = filter(kubernetes_cluster.is_left_alone, deployments)
+    return frozenset((kind_of(one), id_of(one)) for one in marked if kind_of(one))
+
+
+def told(api: Api) -> frozenset[tuple[str, str]]:
+    """Ask the API server which daemons must be left alone. Give their types and ids."""
+    return held(api.list("Deployment", kubernetes_cluster.LEFT_ALONE))
+
+
+def daemons(deployments: Iterable[Object]) -> list[Object]:
+    """Give one Deployment for each daemon: its own, or a second one if its own is missing."""
+    found: dict[tuple[str, str], Object] = {}
+    for one in deployments:
+        name = kind_of(one), id_of(one)
+        if name[0] and (name not in found or _is_own(one, *name)):
+            found[name] = one
+    return list(found.values())
+
+
+def _is_own(deployment: Object, kind: str, daemon_id: str) -> bool:
+    return kubernetes_cluster.deployment_name(kind, daemon_id) == str(
+        deployment["metadata"]["name"]
+    )

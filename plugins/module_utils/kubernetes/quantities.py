@@ -1,0 +1,57 @@
+"""Compares quantities of Kubernetes: `4Gi`, `4096Mi` and `4294967296` are the same.
+
+Pure: nothing is read or written here.
+"""
+
+from __future__ import annotations
+
+import re
+from decimal import Decimal, InvalidOperation
+from typing import Any
+
+_FACTORS: dict[str, Decimal] = {
+    "": Decimal(1),
+    **{unit: Decimal(1000) ** -(power + 1) for power, unit in enumerate("mun")},
+    **{unit: Decimal(1000) ** (power + 1) for power, unit in enumerate("kMGTPE")},
+    **{f"{unit}i": Decimal(1024) ** (power + 1) for power, unit in enumerate("KMGTPE")},
+}
+_FORM = re.compile(r"([0-9.]+)(?:[eE]([+-]?[0-9]{1,2})|([A-Za-z]*))")
+_AMOUNTS = ("limits", "requests")
+
+
+def quantity(value: Any) -> Decimal | None:  # noqa: ANN401 - JSON
+    """Give the number for a quantity such as 0.5 or 500m. None for any other text."""
+    found = _FORM.fullmatch(str(value))
+    unit = _FACTORS.get(found[3] or "") if found else None
+    if found is None or unit is None:
+        return None
+    try:
+        return Decimal(found[1]).scaleb(int(found[2] or 0)) * unit
+    except InvalidOperation:
+        return None
+
+
+def shortest(value: Any) -> Any:  # noqa: ANN401 - JSON
+    """Write a quantity in its shortest form, such as 4Gi instead of 4096Mi.
+
+    Most people use this form too. Any other value stays as it is.
+    """
+    number = quantity(value)
+    if number is None:
+        return value
+    whole = ((number / factor, unit) for unit, factor in _FACTORS.items())
+    texts = [f"{int(count)}{unit}" for count, unit in whole if count == int(count)]
+    return min(texts, key=len) if texts else str(value)
+
+
+def plain(value: Any) -> Any:  # noqa: ANN401 - JSON
+    """Give an object with all its limits and requests in their shortest form."""
+    if hasattr(value, "items"):
+        return {key: _amounts(one) if key in _AMOUNTS else plain(one) for key, one in value.items()}
+    return [plain(one) for one in value] if isinstance(value, (list, tuple)) else value
+
+
+def _amounts(value: Any) -> Any:  # noqa: ANN401 - JSON
+    if not hasattr(value, "items"):
+        return value
+    return {name: shortest(one) for name, one in value.items()}

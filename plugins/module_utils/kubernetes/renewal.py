@@ -1,0 +1,139 @@
+"""Decides whether a difference is worth a new pod, which restarts the daemon.
+
+A newer release of the operator may build a different pod from the same manifest. The daemon is not
+restarted for this difference alone. It gets the new form of the pod when it needs a new pod for
+another reason.
+
+Pure: nothing is read or written here.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pod as kubernetes_pod,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+
+_TEMPLATE = ".spec.template"
+_TOLD = ("encrypted", "device-class", "device-type", "rook.io/operator-namespace")
+"""These labels of a pod are only for people and for Rook. No selector uses them."""
+
+_BOUND = "--public-bind-addr="
+"""With this argument, a mon gets the address of its own pod.
+
+Arguments that begin with it are not compared, because some releases add a port and others don't.
+"""
+
+
+def noted(live: Mapping[str, Any], wanted: Object, cluster: Cluster, kind: str) -> Object:
+    """Give the Deployment `wanted`. If its settings are not new, it keeps the live hash.
+
+    An earlier release may have made another hash for the same settings. This difference must not
+    restart the daemon.
+    """
+    metadata = wanted["metadata"]
+    found = kubernetes_pod.settings(cluster, kind, held=_settings(live))
+    notes = {**metadata["annotations"], kubernetes_cluster.SETTINGS: found}
+    return {**wanted, "metadata": {**metadata, "annotations": notes}}
+
+
+def is_asked(live: Mapping[str, Any], wanted: Object) -> bool:
+    """Say whether the daemon needs a new pod.
+
+    This is so if the manifest or the daemon's description changed, or if somebody edited the pod.
+    """
+    before = kubernetes_drift.applied(live)
+    if before is None or any(path.startswith(_TEMPLATE) for path in kubernetes_drift.edited(live)):
+        return True
+    if _settings(live) != _settings(wanted):
+        return True
+    one, other = (_essence(body["spec"]["template"]) for body in (before, wanted))
+    return bool(kubernetes_drift.differences(one, other) + kubernetes_drift.differences(other, one))
+
+
+def kept(live: Mapping[str, Any], wanted: Object) -> Object:
+    """Give the wanted Deployment, but with the pod that we last wrote, so that nothing restarts."""
+    before = kubernetes_drift.applied(live) or live
+    return {**wanted, "spec": {**wanted["spec"], "template": before["spec"]["template"]}}
+
+
+def _settings(deployment: Mapping[str, Any]) -> str:
+    notes = deployment["metadata"].get("annotations") or {}
+    return str(notes.get(kubernetes_cluster.SETTINGS) or "")
+
+
+def _essence(template: Mapping[str, Any]) -> Object:
+    """Give the parts of a pod that come from the manifest and the facts.
+
+    Parts that may change with each release of the operator are left out.
+    """
+    metadata, pod = template.get("metadata") or {}, template["spec"]
+    labels = metadata.get("labels") or {}
+    return {
+        "labels": {key: value for key, value in labels.items() if key not in _TOLD},
+        "annotations": metadata.get("annotations") or {},
+        "spec": {
+            **pod,
+            "volumes": _lasting(pod.get("volumes")),
+            "initContainers": [
+                {**_container(one), "resources": {}} for one in pod.get("initContainers") or []
+            ],
+            "containers": [_container(one) for one in pod["containers"]],
+        },
+    }
+
+
+def _container(container: Mapping[str, Any]) -> Object:
+    listed = container.get("env") or []
+    arguments = container.get("args") or []
+    return {
+        **_unscripted(container),
+        "volumeMounts": _lasting(container.get("volumeMounts")),
+        "env": [one for one in listed if not _is_rooks(one)],
+        "args": [_unscripted(one) for one in arguments if not one.startswith(_BOUND)],
+    }
+
+
+def _lasting(named: Sequence[Mapping[str, Any]] | None) -> list[Mapping[str, Any]]:
+    """Give a pod's volumes or mounts without the admin's keyring, so that pods can be compared.
+
+    With this keyring, an OSD asks Ceph for a changed key. If an older pod lacks the keyring, this
+    alone must not restart the OSD. The keyring is added when the OSD gets a new pod for another
+    reason.
+    """
+    return [one for one in named or () if one["name"] != kubernetes_identity.ADMIN_KEYRING]
+
+
+def _is_rooks(variable: Mapping[str, Any]) -> bool:
+    """Say whether only Rook reads this variable. The daemon has the same facts in its arguments."""
+    return str(variable["name"]).startswith("ROOK_") and not variable.get("valueFrom")
+
+
+def _unscripted(value: Any) -> Any:  # noqa: ANN401 - JSON
+    """Replace the code of each program by a fixed text, so that changed code does not count."""
+    if isinstance(value, str):
+        return "(a program)" if "\n" in value else value
+    if hasattr(value, "items"):
+        return {key: _unscripted(one) for key, one in value.items()}
+    if isinstance(value, (list, tuple)):
+        return [_unscripted(one) for one in value]
+    return value

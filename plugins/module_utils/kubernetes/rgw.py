@@ -1,0 +1,289 @@
+"""Builds the Deployment of an object store's gateways, as in Rook, and the objects beside it.
+
+All gateways of a store are replicas of one Deployment. Kubernetes chooses their nodes, and a
+Service leads to those that are ready.
+
+Pure: nothing is read or written here.
+"""
+
+from __future__ import annotations
+
+import mimetypes
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    scheduling as kubernetes_scheduling,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+
+INSIDE = 8080
+"""In its pod, a gateway listens on this port if it needs no TLS.
+
+As in Rook, clients use the port in the manifest, and the Service leads from there to this port.
+"""
+
+CERTIFICATE_AND_KEY = "cert"
+"""As in Rook, a Secret may have the certificate and its key together in this one value."""
+
+_DATA, _MIME, _TLS = "ceph-daemon-data", "mime-types", "rook-ceph-rgw-cert"
+_CERTIFICATES = "/etc/ceph/private"
+_TLS_KEYS = ("tls.crt", "tls.key")
+_FRONTENDS = "rgw_frontends"
+_BUSY, _BROKEN = "503", "500"
+
+_ASK = """import socket, sys
+port, path, way, *fine = sys.argv[1:]
+asked = socket.create_connection(("localhost", int(port)), 4)
+if way == "https":
+    import ssl
+    asked = ssl._create_unverified_context().wrap_socket(asked)
+asked.sendall(("GET " + path + " HTTP/1.0\\r\\n\\r\\n").encode())
+code = asked.recv(12).decode().split()[1]
+sys.exit(not ("200" <= code < "400" or code in fine))
+"""
+"""This program asks a gateway in the same pod whether it answers.
+
+Some error codes can be allowed, because a gateway that is only too busy also answers.
+"""
+
+
+def service_name(store: str) -> str:
+    return f"rook-ceph-rgw-{store}"
+
+
+def mime_types_name(store: str) -> str:
+    return f"{service_name(store)}-mime-types"
+
+
+def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object:
+    """Give the Deployment of a store's gateways. `cluster` is the result of `seen_by` for them.
+
+    The daemon's `object` has an entry `gateway` with the ports, the number of replicas and the
+    certificate.
+    """
+    gateway = daemon["object"]["gateway"]
+    keyring = daemon_types.of("rgw").secret(str(daemon["id"]))
+    data = f"/var/lib/ceph/rgw/ceph-{cluster.name}"
+    mounted = [*kubernetes_pod.mounts(keyring), {"name": _DATA, "mountPath": data}]
+    amounts = kubernetes_pod.resources(cluster, "rgw")
+    network = kubernetes_pod.network(cluster, gateway.get("host_network"))
+    pod = {
+        **kubernetes_scheduling.leaving(kubernetes_scheduling.placement(cluster, "rgw")),
+        **network,
+        **kubernetes_scheduling.priority(cluster, "rgw"),
+        "serviceAccountName": "rook-ceph-rgw",
+        "initContainers": [kubernetes_pod.chown(cluster, mounted, [data], amounts)],
+        "containers": [_container(cluster, daemon, fsid, mounted)],
+        "volumes": [
+            *kubernetes_pod.volumes(cluster, keyring),
+            {"name": _DATA, "emptyDir": {}},
+            {"name": _MIME, "configMap": {"name": mime_types_name(cluster.name), "optional": True}},
+            *_certificates(gateway),
+        ],
+    }
+    built = kubernetes_pod.deployment(
+        cluster,
+        "rgw",
+        str(daemon["id"]),
+        # On the host's network, two gateways on one node would want the same port.
+        pod=kubernetes_scheduling.apart(cluster, pod, "rgw", required=bool(network)),
+        record=str(daemon.get("record") or ""),
+    )
+    built["spec"]["replicas"] = int(gateway["instances"])
+    rolling = {"maxUnavailable": 1, "maxSurge": 0}
+    built["spec"]["strategy"] = {"type": "RollingUpdate", "rollingUpdate": rolling}
+    return built
+
+
+def _container(
+    cluster: Cluster, daemon: Mapping[str, Any], fsid: str, mounted: list[Object]
+) -> Object:
+    gateway, ports = daemon["object"]["gateway"], _ports(cluster, daemon["object"]["gateway"])
+    settings = {_FRONTENDS: _frontends(gateway, ports), **(daemon.get("settings") or {})}
+    own = [
+        {"name": _MIME, "mountPath": "/etc/ceph/rgw", "readOnly": True},
+        *(
+            [{"name": _TLS, "mountPath": _CERTIFICATES, "readOnly": True}]
+            if _secret(gateway)
+            else []
+        ),
+    ]
+    return {
+        **kubernetes_pod.container(cluster, "rgw", [*mounted, *own]),
+        "command": ["radosgw"],
+        "args": [
+            f"--fsid={fsid}",
+            f"--keyring={kubernetes_pod.KEYRING}",
+            # Replicas on one node would write the same file, so all messages go to stderr.
+            *(one for one in kubernetes_pod.arguments(cluster) if "-log-to-file" not in one),
+            "--default-log-to-file=false",
+            "--default-mon-cluster-log-to-file=false",
+            f"--id=rgw.{daemon['id']}",
+            "--setuser=ceph",
+            "--setgroup=ceph",
+            "--foreground",
+            "--rgw-mime-types-file=/etc/ceph/rgw/mime.types",
+            "--host=$(POD_NAME)",
+            *(f"--{name.replace('_', '-')}={value}" for name, value in settings.items()),
+        ],
+        **_taken(cluster, gateway, ports),
+        "resources": kubernetes_pod.resources(cluster, "rgw"),
+        **_probes(cluster, gateway, ports),
+    }
+
+
+def _taken(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str, int]) -> Object:
+    """Name the ports that a gateway uses on its node.
+
+    So Kubernetes puts no other pod there that needs one of them.
+    """
+    if not kubernetes_pod.network(cluster, gateway.get("host_network")):
+        return {}
+    return {"ports": [{"name": name, "containerPort": port} for name, port in ports.items()]}
+
+
+def _ports(cluster: Cluster, gateway: Mapping[str, Any]) -> dict[str, int]:
+    """Give the ports on which a gateway listens in its pod, by their names `http` and `https`."""
+    plain, secure = int(gateway.get("port") or 0), int(gateway.get("secure_port") or 0)
+    on_host = kubernetes_pod.network(cluster, gateway.get("host_network"))
+    found = {"http": (plain if on_host else INSIDE) if plain else 0}
+    return {name: port for name, port in {**found, "https": secure}.items() if port}
+
+
+def _frontends(gateway: Mapping[str, Any], ports: Mapping[str, int]) -> str:
+    words = ["beast"]
+    if "http" in ports:
+        words.append(f"port={ports['http']}")
+    if "https" in ports:
+        words += [f"ssl_port={ports['https']}", f"ssl_certificate={_CERTIFICATES}/rgw-cert.pem"]
+        if gateway.get("certificate_type") != CERTIFICATE_AND_KEY:
+            words.append(f"ssl_private_key={_CERTIFICATES}/rgw-key.pem")
+    return " ".join(words)
+
+
+def certificate(daemon: Mapping[str, Any]) -> str:
+    """Name the Secret with the certificate for these gateways. Give "" if they need none."""
+    return _secret((daemon.get("object") or {}).get("gateway") or {})
+
+
+def certified(daemon: Mapping[str, Any], secret: Mapping[str, Any] | None) -> Object:
+    """Add to the description of the gateways how the Secret stores their certificate.
+
+    Raise HostError if the Secret is missing or incomplete.
+    """
+    keys = (secret or {}).get("data") or {}
+    forms = (_TLS_KEYS, (CERTIFICATE_AND_KEY,))
+    found = next((form for form in forms if all(map(keys.get, form))), None)
+    if found is None:
+        state = "lacks certificate or key" if secret else "is not there"
+        raise HostError(
+            f"rgw.{daemon['id']}: the Secret {certificate(daemon)} of spec.gateway."
+            f"sslCertificateRef {state}. Make it with `kubectl create secret tls`"
+        )
+    owner = daemon["object"]
+    gateway = {**owner["gateway"], "certificate_type": found[0]}
+    return {**daemon, "object": {**owner, "gateway": gateway}}
+
+
+def _secret(gateway: Mapping[str, Any]) -> str:
+    return str(gateway.get("certificate") or "") if gateway.get("secure_port") else ""
+
+
+def _certificates(gateway: Mapping[str, Any]) -> list[Object]:
+    """Give the volume with the certificate and its key, as one file or as two files."""
+    files = dict(zip(_TLS_KEYS, ("rgw-cert.pem", "rgw-key.pem")))
+    if gateway.get("certificate_type") == CERTIFICATE_AND_KEY:
+        files = {CERTIFICATE_AND_KEY: "rgw-cert.pem"}
+    items = [{"key": key, "path": path} for key, path in files.items()]
+    name = _secret(gateway)
+    return [{"name": _TLS, "secret": {"secretName": name, "items": items}}] if name else []
+
+
+def _probes(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str, int]) -> Object:
+    """Give the probes. As in Rook, there is none that restarts a gateway: it may only be busy."""
+    path = str(gateway.get("path", "/"))
+    if not path or not ports:
+        return {}
+    way = next(iter(ports))
+    asked = ["python3", "-S", "-c", _ASK, str(ports[way]), path, way, _BUSY]
+    kinds = {
+        "startupProbe": ([], {"periodSeconds": 5, "failureThreshold": 66}),
+        "readinessProbe": ([_BROKEN], {"periodSeconds": 10, "failureThreshold": 3}),
+    }
+    return {
+        name: {
+            "exec": {"command": [*asked, *fine]},
+            "timeoutSeconds": 5,
+            **defaults,
+            **(wanted.get("probe") or {}),
+        }
+        for name, (fine, defaults) in kinds.items()
+        for wanted in [cluster.section("healthCheck", name).get("rgw") or {}]
+        if not wanted.get("disabled")
+    }
+
+
+def beside(cluster: Cluster, daemon: Mapping[str, Any]) -> list[Object]:
+    """Give the Service that leads to the store's gateways, and the list of MIME types."""
+    return [service(cluster, daemon), mime_types(cluster)]
+
+
+def service(cluster: Cluster, daemon: Mapping[str, Any]) -> Object:
+    gateway = daemon["object"]["gateway"]
+    given = gateway.get("service") or {}
+    labels = kubernetes_cluster.labels(cluster, "rgw", str(daemon["id"]))
+    return {
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": cluster.metadata(
+            service_name(cluster.name),
+            {**(given.get("labels") or {}), **labels},
+            given.get("annotations") or {},
+        ),
+        "spec": {
+            "type": "ClusterIP",
+            "selector": kubernetes_cluster.selector(cluster, "rgw", str(daemon["id"])),
+            "ports": list(_served(gateway, _ports(cluster, gateway))),
+        },
+    }
+
+
+def _served(gateway: Mapping[str, Any], ports: Mapping[str, int]) -> Iterator[Object]:
+    outside = {"http": gateway["port"], "https": gateway["secure_port"]}
+    for name, port in ports.items():
+        yield {"name": name, "port": int(outside[name]), "targetPort": port, "protocol": "TCP"}
+
+
+def mime_types(cluster: Cluster) -> Object:
+    """Give the ConfigMap by which the gateways tell the type of an object from its name.
+
+    It is written once. From then on it is the user's, as in Rook.
+    """
+    endings: dict[str, list[str]] = {}
+    for ending, kind in sorted(mimetypes.MimeTypes(filenames=()).types_map[1].items()):
+        endings.setdefault(kind, []).append(ending.lstrip("."))
+    lines = [f"{kind} {' '.join(names)}" for kind, names in sorted(endings.items())]
+    return {
+        "apiVersion": "v1",
+        "kind": "ConfigMap",
+        "metadata": cluster.metadata(mime_types_name(cluster.name)),
+        "data": {"mime.types": "\n".join([*lines, ""])},
+    }

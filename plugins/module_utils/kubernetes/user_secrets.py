@@ -1,0 +1,90 @@
+"""Builds the Secrets that give applications the key of their user, as in Rook, and reads them.
+
+Each belongs to the object that describes the user, such as a CephClient. Kubernetes deletes it with
+that object. Pure: nothing is read or written here.
+"""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
+        Cluster,
+    )
+
+    Object = dict[str, Any]
+
+_VERSION = "ceph.rook.io/v1"
+
+
+def secret(cluster: Cluster, entry: Mapping[str, Any]) -> Object:
+    """Build a Secret. An annotation has a digest of its values, which shows a later edit."""
+    values = {**entry["texts"], **entry["keys"]}
+    built = kubernetes_identity.secret(cluster, entry["name"], values)
+    built["metadata"] = {
+        "name": entry["name"],
+        "namespace": cluster.namespace,
+        "labels": {"rook_cluster": cluster.namespace, **entry["labels"]},
+        "annotations": {kubernetes_cluster.RECORD: _digest(values), "cephx-keyring": ""},
+        "ownerReferences": [{"apiVersion": _VERSION, "controller": True, **entry["owner"]}],
+    }
+    return built
+
+
+def over(live: Mapping[str, Any], wanted: Object) -> Object:
+    """Give the Secret that must replace `live`. Values that somebody else has added are removed.
+
+    Labels and annotations of others stay. The type cannot change.
+    """
+    theirs, ours = live["metadata"], wanted["metadata"]
+    parts = ("labels", "annotations")
+    joined = {part: {**(theirs.get(part) or {}), **ours[part]} for part in parts}
+    metadata = {key: value for key, value in theirs.items() if key != "managedFields"}
+    return {**wanted, "type": live.get("type"), "metadata": {**metadata, **joined}}
+
+
+def differs(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
+    there, ours = live["metadata"], wanted["metadata"]
+    marks = any((there.get(part) or {}) != ours[part] for part in ("labels", "annotations"))
+    return marks or live.get("data") != wanted["data"]
+
+
+def owner(live: Mapping[str, Any]) -> str:
+    """Give the uid of the object that owns a Secret, such as a CephClient.
+
+    Give "" if there is none, or if it is a CephCluster.
+    """
+    listed = live["metadata"].get("ownerReferences") or ()
+    ours = (one for one in listed if one.get("apiVersion") == _VERSION and one.get("controller"))
+    return next((str(one["uid"]) for one in ours if one["kind"] != "CephCluster"), "")
+
+
+def told(secrets: Iterable[Mapping[str, Any]]) -> list[Object]:
+    """Report the Secrets of users, with digests in place of their values."""
+    return [_told(one) for one in secrets if owner(one)]
+
+
+def _told(live: Mapping[str, Any]) -> Object:
+    values = kubernetes_identity.values(live)
+    return {
+        "name": str(live["metadata"]["name"]),
+        "owner": owner(live),
+        "values": {key: owned.digest(value) for key, value in values.items()},
+        "intact": kubernetes_cluster.record(live) == _digest(values),
+    }
+
+
+def _digest(values: Mapping[str, str]) -> str:
+    return owned.digest(json.dumps(dict(values), sort_keys=True))

@@ -1,0 +1,33 @@
+"""Gives the version labels with which Rook's guides and users' scripts follow an upgrade.
+
+Only Deployments have these labels. If pods had them, each new operator would restart all daemons.
+
+Pure: nothing is read or written here.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+OPERATOR = "0.1.0"
+"""The version of this collection and thus of the operator."""
+
+DETECTED = "rook-ceph-detect-version"
+"""The ConfigMap with the output of `ceph --version` from an image."""
+
+_CEPH = re.compile(r"ceph version (\d+\.\d+\.\d+)(?:-(\d+))?")
+
+
+def labels(image: str, detected: Mapping[str, Any] | None) -> dict[str, str]:
+    """Give the label with the operator's version.
+
+    Add the label with Ceph's version if `detected` has the version of this image.
+    """
+    answer = (detected or {}).get("data") or {}
+    found = _CEPH.search(str(answer.get("stdout") or "")) if answer.get("image") == image else None
+    ceph = {"ceph-version": f"{found[1]}-{found[2] or 0}"} if found else {}
+    return {"rook-version": f"v{OPERATOR}", **ceph}

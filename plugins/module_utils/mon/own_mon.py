@@ -1,0 +1,68 @@
+"""Finds a way to the cluster through a mon on this host when the usual files are missing.
+
+ceph.conf may not name the mons, or the admin's keyring may be missing. To repair these files, we
+need a connection first, because the cluster has the lock and the keys.
+"""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store, monmap
+
+CONF = "/etc/ceph/ceph.conf"
+ADMIN_KEYRING = "/etc/ceph/ceph.client.admin.keyring"
+
+
+def way_in() -> dict[str, str]:
+    """Give the arguments with which CephClient can connect although files are missing.
+
+    If the files are complete, the result is empty.
+    """
+    key = "" if _is_configured_elsewhere() or Path(ADMIN_KEYRING).exists() else _keyring()
+    return {**mons(), **({"name": "mon.", "keyring": key} if key else {})}
+
+
+def mons() -> dict[str, str]:
+    """If ceph.conf does not name the mons, ask a mon on this host for their addresses.
+
+    If ceph.conf names them, or if no mon here is in a quorum, the result is empty.
+    """
+    found = "" if _is_configured_elsewhere() or _names_mons() else _mon_host()
+    return {"mon_host": found} if found else {}
+
+
+def _is_configured_elsewhere() -> bool:
+    """Say whether the variable CEPH_CONF names another configuration file, as in a pod."""
+    return bool(os.environ.get("CEPH_CONF"))
+
+
+def _names_mons() -> bool:
+    options = ceph_conf.parse(managed_file.read(CONF))
+    return bool(options.get("global", {}).get("mon_host"))
+
+
+def _mon_host() -> str:
+    for mon_id in mon_store.local_ids():
+        try:
+            view = monmap.running(mon_id)
+        except CephError:
+            continue
+        if view.quorum:
+            return ",".join(_vector(member.addrs) for member in view.members)
+    return ""
+
+
+def _vector(addrs: tuple[str, ...]) -> str:
+    return f"[{','.join(address.partition('/')[0] for address in addrs)}]"
+
+
+def _keyring() -> str:
+    known = (mon_store.DATA / f"ceph-{mon_id}" / "keyring" for mon_id in mon_store.local_ids())
+    return next((str(path) for path in known if path.exists()), "")

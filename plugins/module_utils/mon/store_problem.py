@@ -1,0 +1,50 @@
+"""Explains why Ceph cannot open a mon's store, and whether that can be repaired.
+
+- `refused`: Ceph does not open the store, but somebody can remove the cause, such as a full disk.
+- `broken`: parts of the store are missing or damaged. Only a new store helps.
+"""
+
+from __future__ import annotations
+
+import errno
+import re
+import shutil
+
+REFUSED, BROKEN = errno.ENOSPC, errno.EUCLEAN
+_STATES = {REFUSED: "refused", BROKEN: "broken"}
+
+_OPENING = "error opening mon data directory"
+_DAMAGED = re.compile(r"rocksdb: .*(?:Corruption: |No such file or directory)")
+_LOCKED = re.compile(r"LOCK: Resource temporarily unavailable")
+_FULL = re.compile(r"No space left|concerning levels of available storage")
+_CAUSE = re.compile(r"^.* -1 (?:rocksdb: )?(?:verify_sharding [a-z ]+: )?(.+)$", re.MULTILINE)
+_MEGABYTE = 1000**2
+
+
+def state(number: int) -> str:
+    """Turn an error number into `refused` or `broken`.
+
+    Give "" if the problem may end by itself.
+    """
+    return _STATES.get(number, "")
+
+
+def explained(said: str, folder: str) -> tuple[int, str]:
+    """Read the output of a `ceph-mon` that failed. Give an error number and the cause in words."""
+    if _FULL.search(said):
+        return REFUSED, f"no space left on {folder}{_space(folder)}"
+    if _LOCKED.search(said):
+        return errno.EBUSY, "another process has its store open"
+    if _OPENING not in said:  # it failed earlier, perhaps because of its configuration
+        return errno.EIO, f"ceph-mon failed: {said.strip()[-300:]}"
+    cause = _CAUSE.search(said)
+    text = f"its store cannot be opened: {cause.group(1) if cause else said.strip()[-300:]}"
+    return (BROKEN if _DAMAGED.search(said) else REFUSED), text
+
+
+def _space(folder: str) -> str:
+    try:
+        found = shutil.disk_usage(folder)
+    except OSError:
+        return ""
+    return f" ({found.free // _MEGABYTE} of {found.total // _MEGABYTE} MB are free)"

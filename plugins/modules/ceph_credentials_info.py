@@ -1,0 +1,141 @@
+"""Reads the keys with which applications reach the cluster."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_credentials_info
+short_description: Read the keys of users for applications
+version_added: 0.2.0
+description:
+  - Reads the keys of existing users. It changes nothing.
+  - The result holds keys. Use it with C(no_log), or with O(pipe), which takes them out of it.
+extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.reading]
+options:
+  users:
+    description: The users with their types, such as C(client.app).
+    type: list
+    elements: str
+    default: []
+  object_users:
+    description: Users of object stores.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: The user's id.
+        type: str
+        required: true
+      store:
+        description: The object store.
+        type: str
+        required: true
+  lenient:
+    description: Whether to leave out users of object stores that have no key, and not to fail.
+    type: bool
+    default: false
+  pipe:
+    description:
+      - A named pipe on the machine that runs Ansible. What was read is written to it as JSON, and
+        the result of the task has none of it.
+    type: str
+    default: ""
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Read the key of an application
+  ceph_orchestrator.ceph.ceph_credentials_info:
+    users: [client.app]
+  register: found
+  no_log: true
+"""
+
+RETURN = r"""
+credentials:
+  description: What each user needs to identify itself, by the user's name.
+  returned: without O(pipe)
+  type: dict
+  sample: {client.app: {key: "********"}}
+"""
+
+
+import errno
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    object_stores,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+
+def keys(client: CephClient, users: Sequence[str]) -> dict[str, dict[str, str]]:
+    return {user: {"key": str(client.command("auth get", entity=user)[0]["key"])} for user in users}
+
+
+def of_store(user: Mapping[str, str]) -> dict[str, str]:
+    """Give the first key of an object store's user."""
+    try:
+        found = object_stores.ask(user["store"], ("user", "info", f"--uid={user['name']}"))["keys"]
+    except HostError as error:
+        raise CephError(errno.ENOENT, str(error)) from error
+    if not found:
+        raise CephError(errno.ENOENT, f"user {user['name']} of {user['store']} has no key")
+    return {name: str(found[0][name]) for name in ("access_key", "secret_key")}
+
+
+def _named(user: Mapping[str, str], *, lenient: bool) -> dict[str, dict[str, str]]:
+    try:
+        return {user["name"]: of_store(user)}
+    except CephError:
+        if lenient:
+            return {}
+        raise
+
+
+def _read(module: AnsibleModule) -> dict[str, Any]:
+    with cluster.connected(module.params) as client:
+        found = keys(client, module.params["users"])
+    for one in module.params["object_users"]:
+        found.update(_named(one, lenient=module.params["lenient"]))
+    return {"changed": False, "credentials": found}
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            **cluster.ARGUMENTS,
+            "users": {"type": "list", "elements": "str", "default": []},
+            "object_users": {
+                "type": "list",
+                "elements": "dict",
+                "default": [],
+                "options": {
+                    "name": {"type": "str", "required": True},
+                    "store": {"type": "str", "required": True},
+                },
+            },
+            "lenient": {"type": "bool", "default": False},
+            "pipe": {"type": "str", "default": ""},
+        },
+        supports_check_mode=True,
+    )
+    cluster.finish(module, _read)
+
+
+if __name__ == "__main__":
+    main()

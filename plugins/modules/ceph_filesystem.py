@@ -1,0 +1,278 @@
+"""Makes Ceph's filesystems and keeps their settings as wanted."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_filesystem
+short_description: Keep the filesystems of a Ceph cluster
+version_added: 0.2.0
+description:
+  - Creates filesystems on pools that are there, and changes what differs.
+  - Then it waits until their MDS serve them, and creates the group C(csi) for subvolumes.
+  - Filesystems that are not named stay as they are, and no pool leaves one.
+  - Deletes those in O(removed), if they have no subvolumes.
+  - If one filesystem fails, the others are still made. The module then fails and names each that is
+    not.
+extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+options:
+  filesystems:
+    description: The filesystems that the cluster must have.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: The filesystem's name.
+        type: str
+        required: true
+      metadata_pool:
+        description: The pool for metadata. That of an existing filesystem never changes.
+        type: str
+        default: ""
+      data_pools:
+        description:
+          - The pools for data. The first is the default one, and must have whole copies.
+          - Without any, the filesystem must be there already.
+        type: list
+        elements: str
+        default: []
+      max_mds:
+        description: How many MDS are active.
+        type: int
+        default: 1
+      standby_replay:
+        description: Whether standbys follow the active MDS, so that they can take over at once.
+        type: bool
+        default: false
+      standbys_wanted:
+        description: Ceph warns if there are fewer standbys.
+        type: int
+        default: 1
+  removed:
+    description: Filesystems to delete with all their files. One with subvolumes is refused.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: The filesystem's name. It may be gone already.
+        type: str
+        required: true
+      pools:
+        description: The pools to delete after it.
+        type: list
+        elements: str
+        default: []
+      preserve:
+        description: Delete nothing. Only fail if MDS serve the filesystem and it has subvolumes.
+        type: bool
+        default: false
+  wait:
+    description: Seconds to wait until the MDS serve all filesystems that changed.
+    type: int
+    default: 60
+attributes:
+  diff_mode:
+    description: It shows the commands.
+    support: full
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Make a filesystem
+  ceph_orchestrator.ceph.ceph_filesystem:
+    filesystems:
+      - name: files
+        metadata_pool: files-metadata
+        data_pools: [files-data0]
+"""
+
+RETURN = r"""
+commands:
+  description: What was done, or would be done in check mode.
+  returned: always
+  type: list
+  elements: str
+  sample: [fs set fs_name=files var=max_mds val=2]
+"""
+
+import errno
+import time
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    commands,
+    filesystem_removal,
+    filesystems,
+    pool_removal,
+    pools,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+_PAUSE_SECONDS = 0.5
+_GROUP = "fs subvolumegroup create"
+
+_FILESYSTEM: dict[str, dict[str, Any]] = {
+    "name": {"type": "str", "required": True},
+    "metadata_pool": {"type": "str", "default": ""},
+    "data_pools": {"type": "list", "elements": "str", "default": []},
+    "max_mds": {"type": "int", "default": 1},
+    "standby_replay": {"type": "bool", "default": False},
+    "standbys_wanted": {"type": "int", "default": 1},
+}
+
+
+def observe(client: CephClient) -> dict[str, Mapping[str, Any]]:
+    found = filesystems.filesystems(client.command("fs dump"), client.command("osd dump"))
+    return {one["name"]: one for one in found}
+
+
+def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+    wanted = module.params["filesystems"]
+    if module.check_mode and cluster.is_unknown():
+        new = (one for each in wanted for one in filesystems.commands(each, None))
+        return commands.result([one.shown for one in new])
+    done: list[str] = []
+    with cluster.connected(module.params) as client:
+        found = observe(client)
+        until = time.monotonic() + module.params["wait"]
+        failures = [
+            failure
+            for one in wanted
+            for failure in _kept(client, one, found, done, None if module.check_mode else until)
+        ]
+        failures += [
+            failure
+            for one in module.params["removed"]
+            for failure in _removed(client, one, found, done, None if module.check_mode else until)
+        ]
+    return commands.checked(module, done, failures)
+
+
+def _kept(
+    client: CephClient,
+    wanted: Mapping[str, Any],
+    found: Mapping[str, Mapping[str, Any]],
+    done: list[str],
+    until: float | None,
+) -> Iterator[str]:
+    """Make or change one filesystem, and add each command to `done`.
+
+    Stop at the first command that fails, and report its error. If `until` is None, nothing is sent.
+    """
+    try:
+        for command in filesystems.commands(wanted, found.get(wanted["name"])):
+            if until is not None:
+                client.command(command.prefix, **command.arguments)
+            done.append(command.shown)
+        if until is not None:
+            _served(client, wanted, until)
+    except CephError as error:
+        yield f"filesystem {wanted['name']}: {error}"
+
+
+def _removed(
+    client: CephClient,
+    gone: Mapping[str, Any],
+    found: Mapping[str, Mapping[str, Any]],
+    done: list[str],
+    until: float | None,
+) -> Iterator[str]:
+    """Delete a filesystem and its pools. Give the reason if it stays.
+
+    If `until` is None, nothing is sent.
+    """
+    name = gone["name"]
+    if gone["preserve"] and not found.get(name, {}).get("active"):
+        return
+    try:
+        left = _contents(client, found[name], until) if name in found else ""
+        if left:
+            yield f"filesystem {name}: it {pool_removal.NOT_EMPTY}: {left}"
+        if left or gone["preserve"]:
+            return
+        rules = client.command("osd crush rule dump")
+        there = {one["name"]: one for one in pools.pools(client.command("osd dump"), rules, {})}
+        for command in filesystem_removal.commands(name, found, gone["pools"], there):
+            if until is not None:
+                client.command(command.prefix, **command.arguments)
+            done.append(command.shown)
+    except CephError as error:
+        yield f"filesystem {name}: {error}"
+
+
+def _contents(client: CephClient, found: Mapping[str, Any], until: float | None) -> str:
+    """List what is in a filesystem. Only an active MDS can tell.
+
+    A filesystem that no MDS ever served is empty. An earlier removal may have stopped the MDS.
+    """
+    if not found["ranks"] and not _was_served(client, found["name"]):
+        return ""
+    if not found["active"] and until is not None:
+        name = found["name"]
+        client.command("fs set", fs_name=name, var="joinable", val="true")
+        while not observe(client)[name]["active"]:
+            if time.monotonic() > until:
+                raise CephError(errno.ETIMEDOUT, "no MDS is active, which could tell what is in it")
+            time.sleep(_PAUSE_SECONDS)
+    return filesystem_removal.contents(client, found["name"])
+
+
+def _was_served(client: CephClient, name: str) -> bool:
+    """Say whether the MDS of a filesystem were stopped, as after `ceph fs set NAME down true`."""
+    maps = [one["mdsmap"] for one in client.command("fs dump")["filesystems"]]
+    return any(one["fs_name"] == name and one.get("stopped") for one in maps)
+
+
+def _served(client: CephClient, wanted: Mapping[str, Any], until: float) -> None:
+    """Wait until an MDS serves the filesystem.
+
+    Then make the group in which CSI keeps its volumes.
+    """
+    while why := filesystems.waiting(wanted, observe(client).get(wanted["name"])):
+        if time.monotonic() > until:
+            raise CephError(errno.ETIMEDOUT, why)
+        time.sleep(_PAUSE_SECONDS)
+    client.command(_GROUP, target="mgr", vol_name=wanted["name"], group_name="csi")
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            **cluster.ARGUMENTS,
+            "filesystems": {
+                "type": "list",
+                "elements": "dict",
+                "default": [],
+                "options": _FILESYSTEM,
+            },
+            "removed": {
+                "type": "list",
+                "elements": "dict",
+                "default": [],
+                "options": {
+                    "name": {"type": "str", "required": True},
+                    "pools": {"type": "list", "elements": "str", "default": []},
+                    "preserve": {"type": "bool", "default": False},
+                },
+            },
+            "wait": {"type": "int", "default": 60},
+        },
+        supports_check_mode=True,
+    )
+    cluster.finish(module, _reconciled)
+
+
+if __name__ == "__main__":
+    main()

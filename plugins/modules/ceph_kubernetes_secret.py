@@ -1,0 +1,183 @@
+"""Stores users' keys as Secrets for applications without showing them."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_kubernetes_secret
+short_description: Give applications the keys of their users as Secrets
+version_added: 0.2.0
+extends_documentation_fragment: [ceph_orchestrator.ceph.kubernetes, ceph_orchestrator.ceph.changing]
+description:
+  - Writes a Secret for each user of an application. It belongs to the object that describes the
+    user, such as a CephClient, and Kubernetes deletes it with that object.
+  - A Secret that does not belong to this object is never changed or removed. The others are still
+    written. The module then fails and names each that is not.
+options:
+  secrets:
+    description: The Secrets. Results don't show their values.
+    type: list
+    elements: dict
+    required: true
+    suboptions:
+      name:
+        description: The Secret's name.
+        type: str
+        required: true
+      owner:
+        description: The C(kind), C(name) and C(uid) of the object to which it belongs.
+        type: dict
+        required: true
+      texts:
+        description: Values that everybody may see, such as the user's name.
+        type: dict
+        default: {}
+      keys:
+        description: Values that nobody may see. The Secret gets no others than these and the texts.
+        type: dict
+        default: {}
+      labels:
+        description: Labels, besides the one with the cluster's namespace.
+        type: dict
+        default: {}
+      state:
+        description: Whether the Secret must exist.
+        type: str
+        choices: [present, absent]
+        default: present
+attributes:
+  diff_mode:
+    description: There is no diff, because it would show keys.
+    support: none
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Give an application the key of its user
+  ceph_orchestrator.ceph.ceph_kubernetes_secret:
+    cluster: "{{ daemon_cluster }}"
+    secrets:
+      - name: rook-ceph-client-app
+        owner: {kind: CephClient, name: app, uid: 0a1b2c3d-1111-4222-8333-444455556666}
+        texts: {userID: app}
+        keys: {userKey: "{{ auth['keys']['client.app'] }}"}
+  no_log: true
+"""
+
+RETURN = r"""
+written:
+  description: Secrets that were written.
+  returned: always
+  type: list
+  elements: str
+  sample: [rook-ceph-client-app]
+removed:
+  description: Secrets that were removed.
+  returned: always
+  type: list
+  elements: str
+  sample: []
+"""
+
+
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    user_secrets as kubernetes_user_secrets,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+
+class Secrets:
+    """Writes and removes Secrets, and notes what it did and what it could not do."""
+
+    def __init__(self, cluster: kubernetes_cluster.Cluster, *, check: bool) -> None:
+        self._cluster, self._check = cluster, check
+        self._api = kubernetes_api.Api(cluster.namespace)
+        self.written: list[str] = []
+        self.removed: list[str] = []
+        self.failures: list[str] = []
+
+    def keep(self, entry: Mapping[str, Any]) -> None:
+        name, present = entry["name"], entry["state"] == "present"
+        try:
+            live = self._api.get("Secret", name)
+            if live and kubernetes_user_secrets.owner(live) != entry["owner"]["uid"]:
+                if present:
+                    self.failures.append(f"Secret {name}: {_taken(entry)}")
+            elif present:
+                self._write(entry, live)
+            elif live:
+                self._remove(name)
+        except kubernetes_api.KubernetesError as error:
+            self.failures.append(f"Secret {name}: {error}")
+
+    def _write(self, entry: Mapping[str, Any], live: dict[str, Any] | None) -> None:
+        wanted = kubernetes_user_secrets.secret(self._cluster, entry)
+        if live:
+            wanted = kubernetes_user_secrets.over(live, wanted)
+            if not kubernetes_user_secrets.differs(live, wanted):
+                return
+        if not self._check:
+            (self._api.replace if live else self._api.create)(wanted)
+        self.written.append(entry["name"])
+
+    def _remove(self, name: str) -> None:
+        if not self._check:
+            self._api.delete("Secret", name)
+        self.removed.append(name)
+
+
+def _taken(entry: Mapping[str, Any]) -> str:
+    owner = entry["owner"]
+    return (
+        f"it does not belong to {owner['kind']} {owner['name']}, so it stays as it is. "
+        "Delete it, or choose another name"
+    )
+
+
+def _kept(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
+    secrets = Secrets(kubernetes_cluster.parse(parameters["cluster"]), check=check)
+    for entry in parameters["secrets"]:
+        secrets.keep(entry)
+    if secrets.failures:
+        raise kubernetes_api.KubernetesError("; ".join(secrets.failures))
+    done = {"written": secrets.written, "removed": secrets.removed}
+    return {"changed": any(done.values()), **done}
+
+
+def main() -> None:
+    entry = {
+        "name": {"type": "str", "required": True},
+        "owner": {"type": "dict", "required": True},
+        "texts": {"type": "dict", "default": {}},
+        "keys": {"type": "dict", "default": {}, "no_log": True},
+        "labels": {"type": "dict", "default": {}},
+        "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+    }
+    module = AnsibleModule(
+        argument_spec={
+            "cluster": {"type": "dict", "required": True},
+            "secrets": {
+                "type": "list",
+                "elements": "dict",
+                "required": True,
+                "options": entry,
+                "no_log": False,
+            },
+        },
+        supports_check_mode=True,
+    )
+    kubernetes_api.finish(module, _kept)
+
+
+if __name__ == "__main__":
+    main()

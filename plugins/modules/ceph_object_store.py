@@ -1,0 +1,203 @@
+"""Makes the realm, zone group and zone of object stores, and keeps them as wanted."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_object_store
+short_description: Keep the realms and zones of object stores
+version_added: 0.2.0
+description:
+  - Creates the realm, the zone group and the zone of each object store. All three have its name.
+  - The store's pools must be there.
+  - With O(removed), it removes stores that have no buckets. In check mode it looks for buckets.
+  - If one store fails, the others are still made. The module then fails and names each that is not.
+extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+options:
+  stores:
+    description: The object stores that the cluster must have.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: The store's name.
+        type: str
+        required: true
+      pools:
+        description: Pools that must be there before anything is made.
+        type: list
+        elements: str
+        default: []
+      default:
+        description: Whether commands without the name of a realm mean this one.
+        type: bool
+        default: false
+  removed:
+    description:
+      - Object stores to remove, with their realm, zone group and zone.
+      - Their gateways must be stopped before. A store that has buckets stays, and the module fails.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: The store's name.
+        type: str
+        required: true
+      pools:
+        description: Pools that are removed too, with all their data.
+        type: list
+        elements: str
+        default: []
+attributes:
+  diff_mode:
+    description: It shows the commands.
+    support: full
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Make an object store
+  ceph_orchestrator.ceph.ceph_object_store:
+    stores:
+      - name: objects
+"""
+
+RETURN = r"""
+commands:
+  description: What was done, or would be done in check mode.
+  returned: always
+  type: list
+  elements: str
+  sample: ["objects: realm create", "objects: period update --commit"]
+"""
+
+
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    commands,
+    object_store_removal,
+    object_stores,
+    pool_removal,
+    pools,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+_STORE: dict[str, dict[str, Any]] = {
+    "name": {"type": "str", "required": True},
+    "pools": {"type": "list", "elements": "str", "default": []},
+    "default": {"type": "bool", "default": False},
+}
+_REMOVED = {name: _STORE[name] for name in ("name", "pools")}
+
+
+def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+    wanted = module.params["stores"]
+    if module.check_mode and cluster.is_unknown():
+        return commands.result([line for store in wanted for line in _new(store)])
+    done: list[str] = []
+    with cluster.connected(module.params) as client:
+        there = {str(pool["pool_name"]) for pool in client.command("osd dump")["pools"]}
+        failures = [
+            failure
+            for store in wanted
+            for failure in _kept(store, there, done, check=module.check_mode)
+        ]
+        failures += [
+            failure
+            for store in module.params["removed"]
+            for failure in _removed(client, store, done, check=module.check_mode)
+        ]
+    return commands.checked(module, done, failures)
+
+
+def _new(store: Mapping[str, Any]) -> Iterator[str]:
+    found = object_stores.Found()
+    yield from (_shown(store, words) for words in object_stores.commands(store, found))
+
+
+def _kept(
+    store: Mapping[str, Any], there: Collection[str], done: list[str], *, check: bool
+) -> Iterator[str]:
+    """Make what the object store lacks, and add each command to `done`.
+
+    Stop at the first failure and report it.
+    """
+    name = store["name"]
+    missing = object_stores.missing_pools(store, there)
+    if missing and check:
+        done.extend(_new(store))
+        return
+    if missing:
+        yield f"object store {name}: the pools {', '.join(missing)} are not there"
+        return
+    try:
+        for words in object_stores.commands(store, object_stores.observe(name)):
+            if not check:
+                object_stores.send(name, words)
+            done.append(_shown(store, words))
+    except HostError as error:
+        yield f"object store {name}: {error}"
+
+
+def _removed(
+    client: CephClient, store: Mapping[str, Any], done: list[str], *, check: bool
+) -> Iterator[str]:
+    """Remove a store without buckets, and add each command to `done`.
+
+    Stop at the first failure and report it.
+    """
+    name = store["name"]
+    try:
+        rules = client.command("osd crush rule dump")
+        there = {one["name"]: one for one in pools.pools(client.command("osd dump"), rules, {})}
+        found = object_store_removal.observe(name, there)
+        if left := object_store_removal.buckets(name, there, found):
+            yield f"object store {name}: it {pool_removal.NOT_EMPTY}: buckets: [{left}]"
+            return
+        for words in object_store_removal.realm_commands(name, found):
+            if not check:
+                object_stores.send(name, words)
+            done.append(_shown(store, words))
+        last = object_store_removal.is_last(name, found)
+        for command in object_store_removal.pool_commands(store, there, last=last):
+            if not check:
+                client.command(command.prefix, **command.arguments)
+            done.append(command.shown)
+    except (CephError, HostError) as error:
+        yield f"object store {name}: {error}"
+
+
+def _shown(store: Mapping[str, Any], words: Collection[str]) -> str:
+    return f"{store['name']}: {' '.join(words)}"
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            **cluster.ARGUMENTS,
+            "stores": {"type": "list", "elements": "dict", "default": [], "options": _STORE},
+            "removed": {"type": "list", "elements": "dict", "default": [], "options": _REMOVED},
+        },
+        supports_check_mode=True,
+    )
+    cluster.finish(module, _reconciled)
+
+
+if __name__ == "__main__":
+    main()

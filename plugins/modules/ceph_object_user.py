@@ -1,0 +1,249 @@
+"""Makes the users of object stores, and keeps their settings as wanted."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_object_user
+short_description: Keep the users of object stores
+version_added: 0.2.0
+description:
+  - Creates users and changes what differs. Ceph makes their keys, and existing keys stay.
+  - The result has no keys. Only users in O(removed) are deleted.
+  - If one user fails, the others are still made. The module then fails and names each that is not.
+extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+options:
+  users:
+    description: The users that the object stores must have.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: The user's id.
+        type: str
+        required: true
+      store:
+        description: The object store.
+        type: str
+        required: true
+      display_name:
+        description: The user's name for people. By default it is the id.
+        type: str
+        default: ""
+      caps:
+        description: Rights to administer the store, such as C(buckets=read).
+        type: dict
+        default: {}
+      operations:
+        description: What the user may do with objects.
+        type: str
+        default: read, write, delete
+      max_buckets:
+        description: How many buckets the user may have. 0 sets no limit, and -1 allows none.
+        type: int
+        default: 1000
+      max_size:
+        description: How many bytes the user may store. -1 sets no limit.
+        type: int
+        default: -1
+      max_objects:
+        description: How many objects the user may store. -1 sets no limit.
+        type: int
+        default: -1
+      record:
+        description: A text that is stored in the cluster. Later runs compare it to notice changes.
+        type: str
+        default: ""
+  removed:
+    description: Users that are deleted. A user who has buckets stays, and the module fails.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: The user's id.
+        type: str
+        required: true
+      store:
+        description: The object store.
+        type: str
+        required: true
+attributes:
+  diff_mode:
+    description: It shows the commands.
+    support: full
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Make a user of an object store
+  ceph_orchestrator.ceph.ceph_object_user:
+    users:
+      - {name: alice, store: objects, max_buckets: 10}
+"""
+
+RETURN = r"""
+commands:
+  description: What was done, or would be done in check mode.
+  returned: always
+  type: list
+  elements: str
+  sample: ["objects: user create --uid=alice --display-name=alice"]
+"""
+
+
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    commands,
+    made_objects,
+    object_stores,
+    object_users,
+    pool_removal,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+KIND = "CephObjectStoreUser"
+_USER: dict[str, dict[str, Any]] = {
+    "name": {"type": "str", "required": True},
+    "store": {"type": "str", "required": True},
+    "display_name": {"type": "str", "default": ""},
+    "caps": {"type": "dict", "default": {}},
+    "operations": {"type": "str", "default": object_users.EVERY},
+    "max_buckets": {"type": "int", "default": 1000},
+    "max_size": {"type": "int", "default": -1},
+    "max_objects": {"type": "int", "default": -1},
+    "record": {"type": "str", "default": "", "no_log": False},
+}
+_REMOVED = {name: _USER[name] for name in ("name", "store")}
+
+
+def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+    wanted = module.params["users"]
+    if module.check_mode and cluster.is_unknown():
+        new = (_shown(one, words) for one in wanted for words in object_users.commands(one, None))
+        return commands.result(list(new))
+    done: list[str] = []
+    with cluster.connected(module.params) as client:
+        pools = {
+            str(pool["pool_name"]): pool["pool"] for pool in client.command("osd dump")["pools"]
+        }
+        failures = [
+            failure
+            for user in wanted
+            for failure in _kept(client, user, pools, done, check=module.check_mode)
+        ]
+        failures += [
+            failure
+            for user in module.params["removed"]
+            for failure in _removed(client, user, pools, done, check=module.check_mode)
+        ]
+    return commands.checked(module, done, failures)
+
+
+def _kept(
+    client: CephClient,
+    user: Mapping[str, Any],
+    pools: Mapping[str, int],
+    done: list[str],
+    *,
+    check: bool,
+) -> Iterator[str]:
+    """Make or change one user, and add each command to `done`.
+
+    Stop at the first failure and report it.
+    """
+    name, store = user["name"], user["store"]
+    there = pools.get(f"{store}.rgw.meta")
+    if there is None and not check:
+        yield f"user {name}: there is no object store {store}"
+        return
+    try:
+        for words in object_users.commands(user, None if there is None else _found(user)):
+            if not check:
+                object_stores.send(store, words)
+            done.append(_shown(user, words))
+        if not check and user["record"]:
+            # Users are stored in this pool. If it is made again, the record is no longer valid.
+            made_objects.keep(client, KIND, f"{store}/{name}", f"{user['record']}-{there}")
+    except (CephError, HostError) as error:
+        yield f"user {name} of object store {store}: {error}"
+
+
+def _removed(
+    client: CephClient,
+    user: Mapping[str, Any],
+    pools: Collection[str],
+    done: list[str],
+    *,
+    check: bool,
+) -> Iterator[str]:
+    """Remove a user who has no buckets, and our record of the user.
+
+    Without the store's pools, there is no user. `radosgw-admin` would then make these pools.
+    """
+    name, store = user["name"], user["store"]
+    try:
+        if f"{store}.rgw.meta" in pools and _found(user) is not None:
+            if buckets := object_stores.ask(store, ("bucket", "list", f"--uid={name}")):
+                left = f"buckets: {pool_removal.some([str(one) for one in buckets])}"
+                yield f"user {name} of object store {store}: it {pool_removal.NOT_EMPTY}: {left}"
+                return
+            words = ("user", "rm", f"--uid={name}")
+            if not check:
+                object_stores.send(store, words)
+            done.append(_shown(user, words))
+        if not check:
+            made_objects.forget(client, KIND, f"{store}/{name}")
+    except (CephError, HostError) as error:
+        yield f"user {name} of object store {store}: {error}"
+
+
+def _found(user: Mapping[str, Any]) -> Mapping[str, Any] | None:
+    """Read the user's present settings, None if the user does not exist.
+
+    The result contains the user's keys, so only `object_users` gets it.
+    """
+    try:
+        found: Mapping[str, Any] = object_stores.ask(
+            user["store"], ("user", "info", f"--uid={user['name']}")
+        )
+    except HostError as error:
+        if object_users.UNKNOWN in str(error):
+            return None
+        raise
+    return found
+
+
+def _shown(user: Mapping[str, Any], words: Collection[str]) -> str:
+    return f"{user['store']}: {' '.join(words)}"
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            **cluster.ARGUMENTS,
+            "users": {"type": "list", "elements": "dict", "default": [], "options": _USER},
+            "removed": {"type": "list", "elements": "dict", "default": [], "options": _REMOVED},
+        },
+        supports_check_mode=True,
+    )
+    cluster.finish(module, _reconciled)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,383 @@
+"""Makes pools and keeps their settings as wanted. Removes unwanted pools if they are empty."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_pool
+short_description: Keep the pools of a Ceph cluster
+version_added: 0.2.0
+description:
+  - Creates pools with their CRUSH rule or erasure code profile, and changes what differs.
+  - Pools that are not named stay as they are. Only those in I(removed) are deleted.
+  - If one pool fails, the others are still made. The module then fails and names each that is not.
+extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+options:
+  removed:
+    description:
+      - Names of pools that are deleted, with their CRUSH rule and erasure code profile. The data in
+        them is lost.
+      - A pool with images, snapshots or trash of block devices is refused.
+    type: list
+    elements: str
+    default: []
+  emptied:
+    description:
+      - Names of pools in O(removed) whose images are deleted first, although clients may use them.
+      - That takes a while. Until then the module fails, and says that the pool is not empty.
+    type: list
+    elements: str
+    default: []
+  pools:
+    description: The pools that the cluster must have.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: The pool's name.
+        type: str
+        required: true
+      size:
+        description: How many copies there are. An erasure coded pool needs none.
+        type: int
+        default: 3
+      data_chunks:
+        description:
+          - Into how many chunks data is cut. 0 makes a pool with whole copies.
+          - The chunks of an existing pool never change.
+        type: int
+        default: 0
+      coding_chunks:
+        description: How many chunks may be lost.
+        type: int
+        default: 0
+      algorithm:
+        description: The erasure code plugin. Ceph chooses if it is empty.
+        type: str
+        default: ""
+      stripe_unit:
+        description: How many bytes of data a stripe has in each chunk. Ceph chooses if it is empty.
+        type: str
+        default: ""
+      domains:
+        description: Over how many failure domains the chunks are spread. 0 gives each its own.
+        type: int
+        default: 0
+      osds_per_domain:
+        description: How many chunks one failure domain has. Only together with I(domains).
+        type: int
+        default: 0
+      failure_domain:
+        description: No two copies are in the same bucket of this CRUSH type.
+        type: str
+        default: host
+      root:
+        description: The CRUSH bucket whose disks are used.
+        type: str
+        default: default
+      device_class:
+        description: The class of disks that is used. Empty uses any.
+        type: str
+        default: ""
+      steps:
+        description:
+          - The steps of the pool's CRUSH rule, in the words of a CRUSH map as text. Without them,
+            the rule is made from the fields above.
+          - The program C(crushtool) must be on the host.
+        type: list
+        elements: str
+        default: []
+      rule:
+        description:
+          - The CRUSH rule that an existing pool is to have. It is made from the fields above if it
+            is not there. Data moves.
+          - Empty leaves the rule as it is. A new pool always gets a rule of its own name.
+        type: str
+        default: ""
+      application:
+        description: Who uses the pool, such as C(rbd). Others that are there stay.
+        type: str
+        default: ""
+      owner:
+        description:
+          - The object for which the pool is made, such as C(CephBlockPool=replicapool). It is noted
+            in the pool's I(application).
+          - A pool that somebody else has made gets no note.
+        type: str
+        default: ""
+      parameters:
+        description: Values for C(ceph osd pool set).
+        type: dict
+        default: {}
+      statistics:
+        description: Whether Prometheus gets statistics of each image. No value leaves it as it is.
+        type: bool
+      max_bytes:
+        description: The most bytes that it may hold. 0 takes the limit away, no value leaves it.
+        type: int
+      max_objects:
+        description: The most objects that it may hold. 0 takes the limit away, no value leaves it.
+        type: int
+attributes:
+  diff_mode:
+    description: It shows the commands.
+    support: full
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Make a pool for block devices
+  ceph_orchestrator.ceph.ceph_pool:
+    pools:
+      - name: replicapool
+        size: 3
+        application: rbd
+"""
+
+RETURN = r"""
+commands:
+  description: What was done, or would be done in check mode.
+  returned: always
+  type: list
+  elements: str
+  sample: [osd pool set pool=replicapool var=size val=3]
+"""
+
+
+from concurrent.futures import ThreadPoolExecutor
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    commands,
+    crush_text,
+    pool_emptying,
+    pool_removal,
+    pool_setup,
+    pool_statistics,
+    pools,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+_INIT_SECONDS = 60.0
+_PROGRAMS_AT_ONCE = 16
+
+_POOL: dict[str, dict[str, Any]] = {
+    "name": {"type": "str", "required": True},
+    "size": {"type": "int", "default": 3},
+    "data_chunks": {"type": "int", "default": 0},
+    "coding_chunks": {"type": "int", "default": 0},
+    "algorithm": {"type": "str", "default": ""},
+    "stripe_unit": {"type": "str", "default": ""},
+    "domains": {"type": "int", "default": 0},
+    "osds_per_domain": {"type": "int", "default": 0},
+    "failure_domain": {"type": "str", "default": "host"},
+    "root": {"type": "str", "default": "default"},
+    "device_class": {"type": "str", "default": ""},
+    "steps": {"type": "list", "elements": "str", "default": []},
+    "rule": {"type": "str", "default": ""},
+    "application": {"type": "str", "default": ""},
+    "owner": {"type": "str", "default": ""},
+    "parameters": {"type": "dict", "default": {}},
+    "statistics": {"type": "bool"},
+    "max_bytes": {"type": "int"},
+    "max_objects": {"type": "int"},
+}
+
+
+def observe(client: CephClient) -> tuple[dict[str, Mapping[str, Any]], set[str]]:
+    """Give the pools by name, and the names of the CRUSH rules."""
+    rules = client.command("osd crush rule dump")
+    found = pools.pools(client.command("osd dump"), rules, {})
+    return {pool["name"]: pool for pool in found}, {rule["rule_name"] for rule in rules}
+
+
+def send(client: CephClient, wave: Mapping[str, commands.Command]) -> dict[str, Exception]:
+    """Send one command for each pool, all at the same time. Give the errors by pool."""
+    new = [pool for pool, command in wave.items() if command.prefix == pool_setup.INIT]
+    others = {pool: command for pool, command in wave.items() if pool not in new}
+    answers = client.together([(one.prefix, one.arguments) for one in others.values()])
+    pairs = (*zip(others, answers), *zip(new, _initialised(new)))
+    return {pool: answer for pool, answer in pairs if isinstance(answer, Exception)}
+
+
+def _initialised(pools: Sequence[str]) -> list[HostError | None]:
+    if not pools:
+        return []
+    with ThreadPoolExecutor(min(len(pools), _PROGRAMS_AT_ONCE)) as threads:
+        return list(threads.map(_initialise, pools))
+
+
+def _initialise(pool: str) -> HostError | None:
+    """Run `rbd pool init`, which mostly waits for the mons. Give the error if it fails."""
+    try:
+        program.run(["rbd", "pool", "init", pool], _INIT_SECONDS)
+    except HostError as error:
+        return error
+    return None
+
+
+def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+    wanted = module.params["pools"]
+    if module.check_mode and cluster.is_unknown():
+        new = (one for pool in wanted for one in pool_setup.commands(pool, None, ()))
+        return commands.result([one.shown for one in new])
+    done: list[str] = []
+    with cluster.connected(module.params) as client:
+        found, rules = observe(client)
+        due = {
+            pool["name"]: list(pool_setup.commands(pool, found.get(pool["name"]), rules))
+            for pool in wanted
+        }
+        failures = list(_ruled(client, due, done, check=module.check_mode))
+        failures += _sent(client, due, done, check=module.check_mode)
+        if not module.check_mode:
+            failures += _emptied(client, set(module.params["emptied"]) & found.keys())
+        failures += _removed(client, module.params["removed"], found, done, check=module.check_mode)
+        stay = {one.partition(": ")[0] for one in failures}
+        gone = [name for name in module.params["removed"] if f"pool {name}" not in stay]
+        failures += _counted(client, wanted, gone, done, check=module.check_mode)
+    return commands.checked(module, done, failures)
+
+
+def _ruled(
+    client: CephClient,
+    due: dict[str, list[commands.Command]],
+    done: list[str],
+    *,
+    check: bool,
+) -> Iterator[str]:
+    """Add the CRUSH rules that change the whole CRUSH map, one after the other.
+
+    These commands are taken out of `due`. A pool that did not get its rule is not made.
+    """
+    for pool, found in due.items():
+        rules = [one for one in found if one.prefix == pool_setup.TEXT_RULE]
+        try:
+            for rule in rules:
+                program.require([crush_text.PROGRAM])
+                if not check:
+                    crush_text.add(client, **rule.arguments)
+                done.append(rule.shown)
+            due[pool] = [one for one in found if one not in rules]
+        except (CephError, HostError) as error:
+            due[pool] = []
+            yield f"pool {pool}: {error}"
+
+
+def _emptied(client: CephClient, names: Iterable[str]) -> Iterator[str]:
+    """Begin to delete the images in these pools. Report what prevents it."""
+    for name in names:
+        try:
+            pool_emptying.begin(client, name)
+        except (CephError, HostError) as error:  # noqa: PERF203 - the others go on
+            yield f"pool {name}: {error}"
+
+
+def _removed(
+    client: CephClient,
+    names: Iterable[str],
+    found: Mapping[str, Mapping[str, Any]],
+    done: list[str],
+    *,
+    check: bool,
+) -> Iterator[str]:
+    """Delete the pools in `names` that have no images. Give the reason for each pool that stays."""
+    for name in names:
+        used = {str(pool["rule"]) for pool in found.values() if pool["name"] != name}
+        try:
+            left = _left(found[name]) if name in found else ""
+        except (CephError, HostError) as error:
+            yield f"pool {name}: {error}"
+            continue
+        if left:
+            yield f"pool {name}: it {pool_removal.NOT_EMPTY}: {left}"
+        else:
+            due = {name: list(pool_removal.commands(name, found.get(name), used))}
+            yield from _sent(client, due, done, check=check)
+
+
+def _counted(
+    client: CephClient,
+    pools: Iterable[Mapping[str, Any]],
+    gone: Iterable[str],
+    done: list[str],
+    *,
+    check: bool,
+) -> Iterator[str]:
+    """Turn the statistics of pools on or off. Pools that are gone have none."""
+    told = {one["name"]: one["statistics"] for one in pools}
+    wanted = {name: on for name, on in told.items() if on is not None}
+    wanted.update(dict.fromkeys(gone, False))
+    if wanted:
+        due = list(pool_statistics.commands(pool_statistics.current(client), wanted))
+        yield from _sent(client, {", ".join(wanted): due}, done, check=check)
+
+
+def _left(pool: Mapping[str, Any]) -> str:
+    """Say what is left in the pool, "" if it is empty.
+
+    A replicated pool may have images. Any pool may also have data of images in other pools.
+    """
+    listed = "" if pool["erasure_coded"] else pool_removal.contents(pool["name"])
+    return listed or pool_removal.data(pool["name"])
+
+
+def _sent(
+    client: CephClient,
+    due: Mapping[str, Sequence[commands.Command]],
+    done: list[str],
+    *,
+    check: bool,
+) -> Iterator[str]:
+    """Send the commands of all pools, and add each command to `done`.
+
+    First the first command of each pool is sent, then the second ones, and so on. After an error, a
+    pool gets no more commands, and the error is reported.
+    """
+    failed: set[str] = set()
+    for number in range(max(map(len, due.values()), default=0)):
+        wave = {
+            pool: found[number]
+            for pool, found in due.items()
+            if number < len(found) and pool not in failed
+        }
+        try:
+            errors = {} if check else send(client, wave)
+        except CephError as error:  # the connection is lost
+            yield f"pools {', '.join(wave)}: {error}"
+            return
+        failed |= errors.keys()
+        done.extend(command.shown for pool, command in wave.items() if pool not in errors)
+        yield from (f"pool {pool}: {error}" for pool, error in errors.items())
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            **cluster.ARGUMENTS,
+            "removed": {"type": "list", "elements": "str", "default": []},
+            "emptied": {"type": "list", "elements": "str", "default": []},
+            "pools": {"type": "list", "elements": "dict", "default": [], "options": _POOL},
+        },
+        supports_check_mode=True,
+    )
+    cluster.finish(module, _reconciled)
+
+
+if __name__ == "__main__":
+    main()

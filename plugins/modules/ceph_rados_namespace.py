@@ -1,0 +1,196 @@
+"""Makes namespaces in pools for images of block devices, and removes them if they are empty."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_rados_namespace
+short_description: Keep the namespaces in pools for images of block devices
+version_added: 0.2.0
+description:
+  - Creates namespaces in pools that are there. Each separates the images of one tenant from others.
+  - Namespaces that are not named stay as they are. Only those in O(removed) are deleted.
+  - If one namespace fails, the others are still made. The module then fails and names each that is
+    not.
+extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+options:
+  namespaces:
+    description: The namespaces that the pools must have.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      pool:
+        description: The name of the pool.
+        type: str
+        required: true
+      name:
+        description: The name of the namespace.
+        type: str
+        required: true
+  removed:
+    description: Namespaces that are deleted. One with images or trash stays, and the module fails.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      pool:
+        description: The name of the pool.
+        type: str
+        required: true
+      name:
+        description: The name of the namespace.
+        type: str
+        required: true
+      emptied:
+        description:
+          - Whether its images are deleted first, although clients may use them. That takes a while.
+            Until then the module fails, and says that the namespace is not empty.
+        type: bool
+        default: false
+attributes:
+  diff_mode:
+    description: It shows the commands.
+    support: full
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Make a namespace for the images of a team
+  ceph_orchestrator.ceph.ceph_rados_namespace:
+    namespaces:
+      - {pool: images, name: team-a}
+"""
+
+RETURN = r"""
+commands:
+  description: What was done, or would be done in check mode.
+  returned: always
+  type: list
+  elements: str
+  sample: [rbd namespace create --pool images --namespace team-a]
+"""
+
+
+import json
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    commands,
+    made_objects,
+    pool_emptying,
+    pool_removal,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+KIND = "CephBlockPoolRadosNamespace"
+_SECONDS = 60.0
+_PLACE = {"pool": {"type": "str", "required": True}, "name": {"type": "str", "required": True}}
+
+
+class Namespaces:
+    """Makes and removes namespaces, and notes each command in `done`.
+
+    `pools` has the id of each pool.
+    """
+
+    def __init__(self, client: CephClient, pools: Mapping[str, int], *, check: bool) -> None:
+        self._client, self._pools, self._check = client, pools, check
+        self.done: list[str] = []
+
+    def keep(self, pool: str, name: str) -> None:
+        """Make a namespace. Our record has the pool's id, so it is void for a new pool."""
+        if pool not in self._pools:
+            if not self._check:
+                raise HostError("there is no such pool")
+            self._run("create", pool, name)
+            return
+        if name not in _names(pool):
+            self._run("create", pool, name)
+        if not self._check:
+            made_objects.keep(self._client, KIND, f"{pool}/{name}", str(self._pools[pool]))
+
+    def empty(self, pool: str, name: str) -> None:
+        """Begin to delete the images in a namespace."""
+        if pool in self._pools and name in _names(pool):
+            pool_emptying.begin_part(self._client, f"{pool}/{name}")
+
+    def remove(self, pool: str, name: str) -> None:
+        """Remove a namespace without images, and our record of it."""
+        if pool in self._pools and name in _names(pool):
+            if left := pool_removal.namespace_contents(pool, name):
+                raise HostError(f"it {pool_removal.NOT_EMPTY}: {left}")
+            self._run("remove", pool, name)
+        if not self._check:
+            made_objects.forget(self._client, KIND, f"{pool}/{name}")
+
+    def _run(self, verb: str, pool: str, name: str) -> None:
+        if not self._check:
+            program.run(_words(verb, pool, name), _SECONDS)
+        self.done.append(_shown(verb, pool, name))
+
+
+def _words(verb: str, pool: str, name: str) -> list[str]:
+    return ["rbd", "namespace", verb, "--pool", pool, "--namespace", name]
+
+
+def _shown(verb: str, pool: str, name: str) -> str:
+    return " ".join(_words(verb, pool, name))
+
+
+def _names(pool: str) -> set[str]:
+    words = ["rbd", "namespace", "ls", "--pool", pool, "--format", "json"]
+    return {str(one["name"]) for one in json.loads(program.run(words, _SECONDS) or "[]")}
+
+
+def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+    wanted, removed = module.params["namespaces"], module.params["removed"]
+    if module.check_mode and cluster.is_unknown():
+        return commands.result([_shown("create", one["pool"], one["name"]) for one in wanted])
+    with cluster.connected(module.params) as client:
+        pools = {one["pool_name"]: one["pool"] for one in client.command("osd dump")["pools"]}
+        work = Namespaces(client, pools, check=module.check_mode)
+        forced = [one for one in removed if one["emptied"] and not module.check_mode]
+        failures = [
+            *_failures(work.keep, wanted),
+            *_failures(work.empty, forced),
+            *_failures(work.remove, removed),
+        ]
+    return commands.checked(module, work.done, failures)
+
+
+def _failures(act: Any, places: list[dict[str, str]]) -> Iterator[str]:  # noqa: ANN401 - a method
+    for one in places:
+        try:
+            act(one["pool"], one["name"])
+        except (CephError, HostError) as error:  # noqa: PERF203 - the others go on
+            yield f"namespace {one['name']} of pool {one['pool']}: {error}"
+
+
+def main() -> None:
+    places = {"type": "list", "elements": "dict", "default": [], "options": _PLACE}
+    emptied = {"emptied": {"type": "bool", "default": False}}
+    removed = {**places, "options": {**_PLACE, **emptied}}
+    module = AnsibleModule(
+        argument_spec={**cluster.ARGUMENTS, "namespaces": places, "removed": removed},
+        supports_check_mode=True,
+    )
+    cluster.finish(module, _reconciled)
+
+
+if __name__ == "__main__":
+    main()

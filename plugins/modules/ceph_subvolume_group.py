@@ -1,0 +1,228 @@
+"""Makes groups for subvolumes in Ceph's filesystems, and keeps their settings as wanted."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_subvolume_group
+short_description: Keep the groups for subvolumes of Ceph's filesystems
+version_added: 0.2.0
+description:
+  - Creates groups in filesystems that are there, and sets their quota and how they are spread.
+  - Groups that are not named stay as they are. Only those in O(removed) are deleted.
+  - If one group fails, the others are still made. The module then fails and names each that is not.
+extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+options:
+  groups:
+    description: The groups that the filesystems must have.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: The group's name.
+        type: str
+        required: true
+      filesystem:
+        description: The name of its filesystem.
+        type: str
+        required: true
+      size:
+        description: The most bytes that it may hold. With 0 the present limit stays.
+        type: int
+        default: 0
+      pool:
+        description: The pool for data of new subvolumes. Empty is the filesystem's default one.
+        type: str
+        default: ""
+      pinning:
+        description: How its directories are spread over the active MDS.
+        type: str
+        choices: [distributed, export, random]
+        default: distributed
+      pinned:
+        description: The value for O(groups[].pinning).
+        type: str
+        default: "1"
+      record:
+        description: A text that the cluster stores for the group. Later runs compare it.
+        type: str
+        default: ""
+  removed:
+    description: Groups that are deleted. One that has subvolumes stays, and the module fails.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: The group's name.
+        type: str
+        required: true
+      filesystem:
+        description: The name of its filesystem.
+        type: str
+        required: true
+attributes:
+  diff_mode:
+    description: It shows the commands.
+    support: full
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Make a group of at most 20 GiB
+  ceph_orchestrator.ceph.ceph_subvolume_group:
+    groups:
+      - {name: team-a, filesystem: files, size: 21474836480}
+"""
+
+RETURN = r"""
+commands:
+  description: What was done, or would be done in check mode.
+  returned: always
+  type: list
+  elements: str
+  sample: [fs subvolumegroup create vol_name=files group_name=team-a]
+"""
+
+import errno
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    commands,
+    made_objects,
+    pool_removal,
+    subvolume_groups,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+KIND = "CephFilesystemSubVolumeGroup"
+_INFO = "fs subvolumegroup info"
+_GROUP: dict[str, dict[str, Any]] = {
+    "name": {"type": "str", "required": True},
+    "filesystem": {"type": "str", "required": True},
+    "size": {"type": "int", "default": 0},
+    "pool": {"type": "str", "default": ""},
+    "pinning": {
+        "type": "str",
+        "choices": ["distributed", "export", "random"],
+        "default": "distributed",
+    },
+    "pinned": {"type": "str", "default": "1"},
+    "record": {"type": "str", "default": "", "no_log": False},
+}
+_REMOVED = {name: _GROUP[name] for name in ("name", "filesystem")}
+
+
+def observe(client: CephClient, group: Mapping[str, Any]) -> Mapping[str, Any] | None:
+    """Give what Ceph says about the group, None if the group does not exist."""
+    place = {"vol_name": group["filesystem"], "group_name": group["name"]}
+    try:
+        found: Mapping[str, Any] = client.command(_INFO, target="mgr", **place)
+    except CephError as error:
+        if error.errno != errno.ENOENT:
+            raise
+        return None
+    return found
+
+
+def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+    wanted, check = module.params["groups"], module.check_mode
+    if check and cluster.is_unknown():
+        return commands.result(
+            [one.shown for each in wanted for one in subvolume_groups.commands(each, None)]
+        )
+    done: list[str] = []
+    with cluster.connected(module.params) as client:
+        ids = {
+            one["mdsmap"]["fs_name"]: one["id"] for one in client.command("fs dump")["filesystems"]
+        }
+        failures = [one for each in wanted for one in _kept(client, each, ids, done, check=check)]
+        failures += [
+            failure
+            for group in module.params["removed"]
+            for failure in _removed(client, group, ids, done, check=check)
+        ]
+    return commands.checked(module, done, failures)
+
+
+def _kept(
+    client: CephClient,
+    group: Mapping[str, Any],
+    ids: Mapping[str, int],
+    done: list[str],
+    *,
+    check: bool,
+) -> Iterator[str]:
+    """Make or change one group, and add each command to `done`.
+
+    Stop at the first failure and report it.
+    """
+    try:
+        # In check mode the filesystem may not be there yet.
+        found = None if check else observe(client, group)
+        for command in subvolume_groups.commands(group, subvolume_groups.limit(found)):
+            if not check:
+                client.command(command.prefix, target="mgr", **command.arguments)
+            done.append(command.shown)
+        if group["record"] and not check:
+            name = f"{group['filesystem']}/{group['name']}"
+            # If the filesystem is made again, the record is no longer valid.
+            text = f"{group['record']}-{ids[group['filesystem']]}"
+            made_objects.keep(client, KIND, name, text)
+    except CephError as error:
+        yield f"group {group['name']} of filesystem {group['filesystem']}: {error}"
+
+
+def _removed(
+    client: CephClient,
+    group: Mapping[str, Any],
+    filesystems: Collection[str],
+    done: list[str],
+    *,
+    check: bool,
+) -> Iterator[str]:
+    """Remove a group that has no subvolumes, and our record of the group."""
+    name, filesystem = group["name"], group["filesystem"]
+    place = {"vol_name": filesystem, "group_name": name}
+    try:
+        if filesystem in filesystems and observe(client, group) is not None:
+            if held := client.command("fs subvolume ls", target="mgr", **place):
+                names = pool_removal.some([str(one["name"]) for one in held])
+                why = f"it {pool_removal.NOT_EMPTY}: subvolumes: {names}"
+                yield f"group {name} of filesystem {filesystem}: {why}"
+                return
+            removal = commands.Command("fs subvolumegroup rm", place)
+            if not check:
+                client.command(removal.prefix, target="mgr", **place)
+            done.append(removal.shown)
+        if not check:
+            made_objects.forget(client, KIND, f"{filesystem}/{name}")
+    except CephError as error:
+        yield f"group {name} of filesystem {filesystem}: {error}"
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            **cluster.ARGUMENTS,
+            "groups": {"type": "list", "elements": "dict", "default": [], "options": _GROUP},
+            "removed": {"type": "list", "elements": "dict", "default": [], "options": _REMOVED},
+        },
+        supports_check_mode=True,
+    )
+    cluster.finish(module, _reconciled)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,31 @@
+"""Takes secrets out of a task's result, and writes them to a named pipe for the caller.
+
+The result that Ansible gets has no secrets. So no callback, log or file can show them, whatever
+Ansible's settings are. The text in a pipe is not stored in a file either.
+"""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.plugin_utils import in_process
+
+
+class _HandingOver:
+    SECRET = "credentials"  # noqa: S105 - the name of the part, not a secret
+
+    def _execute_module(self, *args: Any, **options: Any) -> dict[str, Any]:  # noqa: ANN401
+        found: dict[str, Any] = super()._execute_module(*args, **options)  # type: ignore[misc]
+        pipe = self._task.args.get("pipe")  # type: ignore[attr-defined]
+        if pipe and self.SECRET in found:
+            secret = json.dumps(found.pop(self.SECRET))
+            with Path(pipe).open("a", encoding="utf-8") as file:
+                file.write(secret)
+        return found
+
+
+def action(name: str) -> type[Any]:
+    """Give the action plugin for a module whose result has secrets in `credentials`."""
+    return type("ActionModule", (_HandingOver, in_process.action(name)), {})

@@ -1,0 +1,49 @@
+---
+argument_specs:
+  main:
+    short_description: Keep the users of applications, and their keyrings
+    description:
+      - Makes users that are missing and sets caps that differ. A user keeps its key.
+      - Only users in I(clients_removed) are deleted.
+      - Writes keyrings on the hosts of the play. Users are made once, on the host that may ask the cluster.
+    options:
+      ceph_fsid:
+        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        type: str
+      ceph_admin_host:
+        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        type: str
+      clients_wanted:
+        description:
+          - Users that the cluster must have. Each has an I(entity), and any other option of a user in the module
+            M(ceph_orchestrator.ceph.ceph_auth).
+        type: list
+        elements: dict
+        default: []
+      clients_keyrings:
+        description:
+          - Keyrings that the host must have. Each has a I(path) and an I(entity), which must be in
+            I(clients_wanted) too.
+        type: list
+        elements: dict
+        default: []
+      clients_removed:
+        description: Names of users that are deleted, such as C(client.app). Applications with their keys lose access.
+        type: list
+        elements: str
+        default: []
+      clients_keyrings_removed:
+        description:
+          - Keyrings that the host loses. Each has a I(path) and an I(entity). If the file has keys of other users, it
+            stays with those.
+        type: list
+        elements: dict
+        default: []
+      clients_secrets:
+        description:
+          - In Kubernetes, Secrets from which applications read their key. Their options are those of the module
+            M(ceph_orchestrator.ceph.ceph_kubernetes_secret). For each of the I(keys), they have the name of a user in
+            I(clients_wanted).
+        type: list
+        elements: dict
+        default: []

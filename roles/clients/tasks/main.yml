@@ -1,0 +1,4 @@
+---
+- name: Keep the users and their keyrings
+  ansible.builtin.import_tasks: run.yml
+  tags: clients_run

@@ -1,0 +1,56 @@
+---
+# A user that Ceph refuses does not hold up the others: it is told at the end.
+- name: Make and remove the users
+  ceph_orchestrator.ceph.ceph_auth:
+    fsid: "{{ ceph_fsid | default('') }}"
+    users: >-
+      {{ clients_wanted | map('combine', {'noted': true}) | list
+         + clients_removed | ceph_orchestrator.ceph.absent_users }}
+  register: _clients_auth
+  delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
+  run_once: true
+  no_log: true
+  ignore_errors: true
+  when: (clients_wanted + clients_removed) | length > 0
+
+- name: Write the keyrings
+  ceph_orchestrator.ceph.ceph_keyring:
+    noted: true
+    keyrings: >-
+      {{ clients_keyrings | selectattr('entity', 'in', _clients_made) | map('combine', {'owner': 'root'})
+         | ceph_orchestrator.ceph.with_keys(_clients_keys) }}
+  vars:
+    _clients_keys: "{{ _clients_auth['keys'] | default({}) }}"
+    # In check mode a new user has no key yet.
+    _clients_made: "{{ clients_wanted | map(attribute='entity') if ansible_check_mode else _clients_keys }}"
+  no_log: true
+  when: clients_keyrings | length > 0
+
+- name: Remove the keyrings of removed users
+  ceph_orchestrator.ceph.ceph_keyring:
+    noted: true
+    keyrings: "{{ clients_keyrings_removed | map('combine', {'state': 'absent'}) }}"
+  when: clients_keyrings_removed | length > 0 and _clients_auth is not failed
+
+- name: Write the Secrets
+  when: clients_secrets | length > 0
+  block:
+    - name: Write the Secrets of users that are there
+      ansible.builtin.import_role:
+        name: ceph_orchestrator.ceph.daemon
+        tasks_from: secrets
+        rolespec_validate: false
+      vars:
+        daemon_secrets: "{{ clients_secrets | ceph_orchestrator.ceph.for_users(_clients_auth['keys'] | default({})) }}"
+  rescue:
+    - name: Note what could not be written
+      ansible.builtin.set_fact:
+        _clients_unwritten: "{{ ansible_failed_result.msg }}"
+
+- name: Report what was refused
+  ansible.builtin.fail:
+    msg: "{{ _clients_refused | select | join('; ') }}"
+  vars:
+    _clients_refused: ["{{ _clients_auth.msg | default('') }}", "{{ _clients_unwritten | default('') }}"]
+  run_once: true
+  when: _clients_auth is failed or _clients_unwritten is defined

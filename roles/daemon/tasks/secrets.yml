@@ -1,0 +1,3 @@
+---
+- name: Write or remove the Secrets of applications
+  ansible.builtin.include_tasks: "{{ daemon_supervisor }}_secrets.yml"

@@ -1,0 +1,67 @@
+---
+argument_specs:
+  main:
+    short_description: Keep the filesystems of a Ceph cluster
+    description:
+      - Makes filesystems that are missing and changes what differs. Only those in O(filesystems_removed) are deleted.
+    options:
+      ceph_fsid:
+        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        type: str
+      ceph_admin_host:
+        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        type: str
+      filesystems_wanted:
+        description:
+          - Filesystems that the cluster must have. Each has a I(name), and any option of the module
+            M(ceph_orchestrator.ceph.ceph_filesystem).
+        type: list
+        elements: dict
+        default: []
+      filesystems_mds:
+        description: The MDS of these filesystems. If a filesystem is not served, the error says what they wait for.
+        type: list
+        elements: dict
+        default: []
+        options:
+          type:
+            description: Always C(mds).
+            type: str
+            required: true
+          id:
+            description: The MDS's id.
+            type: str
+            required: true
+      filesystems_removed:
+        description: Filesystems to delete with all their files. One with subvolumes stays, and the role fails.
+        type: list
+        elements: dict
+        default: []
+        options:
+          name:
+            description: The filesystem. If it is empty, only the MDS are removed.
+            type: str
+            required: true
+          pools:
+            description: The pools to delete after it.
+            type: list
+            elements: str
+          preserve:
+            description: Delete only its MDS, and only if it has no subvolumes. The filesystem and its pools stay.
+            type: bool
+          mds:
+            description: Its MDS, each with its I(id).
+            type: list
+            elements: dict
+          users:
+            description: The users of its MDS, such as C(mds.files-a).
+            type: list
+            elements: str
+          settings:
+            description: Options of its MDS in the mons, each with I(section) and I(name).
+            type: list
+            elements: dict
+      filesystems_timeout:
+        description: Seconds to wait until their MDS serve them.
+        type: int
+        default: 60

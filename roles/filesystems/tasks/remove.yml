@@ -1,0 +1,28 @@
+---
+# Each filesystem is removed on its own: if one must stay, with its MDS, the others still go.
+- name: Remove a filesystem
+  block:
+    - name: Delete the filesystem and its pools
+      ceph_orchestrator.ceph.ceph_filesystem:
+        fsid: "{{ ceph_fsid | default('') }}"
+        removed:
+          - name: "{{ filesystem_removed.name }}"
+            pools: "{{ filesystem_removed.pools | default([]) }}"
+            preserve: "{{ filesystem_removed.preserve | default(false) }}"
+        wait: "{{ filesystems_timeout }}"
+      delegate_to: "{{ _filesystems_admin_host }}"
+      run_once: true
+      when: filesystem_removed.name | length > 0
+
+    - name: Remove its MDS
+      ansible.builtin.include_role:
+        name: ceph_orchestrator.ceph.mds
+        tasks_from: absent
+      vars:
+        mds_removed: "{{ filesystem_removed.mds | default([]) }}"
+        mds_removed_users: "{{ filesystem_removed.users | default([]) }}"
+        mds_removed_settings: "{{ filesystem_removed.settings | default([]) }}"
+  rescue:
+    - name: Note why it stays
+      ansible.builtin.set_fact:
+        _filesystems_left: "{{ _filesystems_left | default([]) + [ansible_failed_result.msg] }}"

@@ -1,0 +1,144 @@
+---
+argument_specs:
+  main:
+    short_description: Run the MDS of a Ceph cluster
+    description:
+      - Makes the users and keyrings of the MDS, sets their options, and runs them.
+    options:
+      ceph_fsid:
+        description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
+        type: str
+      ceph_mons:
+        description: All present and new mons of the cluster. By default there is one on each host of the group mons.
+        type: list
+        elements: dict
+        options:
+          name:
+            description: The mon's id.
+            type: str
+            required: true
+          host:
+            description: Its inventory host. It is empty if that is unknown.
+            type: str
+            required: true
+          address:
+            description: Its IP address, without a port.
+            type: str
+            required: true
+          addrs:
+            description: All its addresses in Ceph's own form. By default it has both protocols with their usual ports.
+            type: str
+      ceph_admin_host:
+        description: The inventory host on which cluster commands run. By default it is that of the first mon.
+        type: str
+      ceph_public_network:
+        description: The network of mons and clients, for ceph.conf. By default its line stays as it is.
+        type: str
+      ceph_cluster_network:
+        description: The network between OSDs, for ceph.conf. By default its line stays as it is.
+        type: str
+      mds_daemons:
+        description: The MDS of this host.
+        type: list
+        elements: dict
+        default: []
+        options:
+          id:
+            description: The MDS's id.
+            type: str
+            required: true
+          record:
+            description: A text that is stored with it. Later runs compare it to notice changes.
+            type: str
+          resources:
+            description: Its resource limits, as documented for the module ceph_systemd_daemon.
+            type: dict
+          object:
+            description:
+              - In Kubernetes, the CephFilesystem that owns it, as documented for the module ceph_kubernetes_daemon.
+            type: dict
+      mds_settings:
+        description: Options in the mons for the MDS of all hosts.
+        type: list
+        elements: dict
+        default: []
+        options:
+          section:
+            description: The MDS, such as C(mds.files-a).
+            type: str
+            required: true
+          name:
+            description: The option.
+            type: str
+            required: true
+          value:
+            description: Its value.
+            type: str
+            required: true
+      mds_alone:
+        description:
+          - Filesystems whose MDS change to another release, each as documented for the module
+            M(ceph_orchestrator.ceph.ceph_filesystem). They get these settings before an MDS restarts.
+        type: list
+        elements: dict
+        default: []
+  absent:
+    short_description: Remove MDS
+    description:
+      - Stops and disables them, and removes their files, users and options.
+    options:
+      ceph_fsid:
+        description: The cluster's fsid. A daemon of another cluster is refused.
+        type: str
+      ceph_mons:
+        description: All present and new mons of the cluster.
+        type: list
+        elements: dict
+        options:
+          name:
+            description: The mon's id.
+            type: str
+            required: true
+          host:
+            description: Its inventory host. It is empty if that is unknown.
+            type: str
+            required: true
+          address:
+            description: Its IP address, without a port.
+            type: str
+            required: true
+          addrs:
+            description: All its addresses in Ceph's own form. By default it has both protocols with their usual ports.
+            type: str
+      ceph_admin_host:
+        description: The inventory host on which cluster commands run. By default it is that of the first mon.
+        type: str
+      mds_removed:
+        description: The MDS of this host to remove.
+        type: list
+        elements: dict
+        default: []
+        options:
+          id:
+            description: The MDS's id.
+            type: str
+            required: true
+      mds_removed_users:
+        description: Users to remove from the cluster, such as C(mds.files-b).
+        type: list
+        elements: str
+        default: []
+      mds_removed_settings:
+        description: Options to remove from the mons.
+        type: list
+        elements: dict
+        default: []
+        options:
+          section:
+            description: The MDS, such as C(mds.files-b).
+            type: str
+            required: true
+          name:
+            description: The option.
+            type: str
+            required: true

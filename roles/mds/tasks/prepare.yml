@@ -1,0 +1,37 @@
+---
+# This comes before the first start: an MDS reads here which filesystem it is for.
+- name: Set the options of the MDS
+  ceph_orchestrator.ceph.ceph_config:
+    fsid: "{{ ceph_fsid | default('') }}"
+    settings: "{{ mds_settings }}"
+  delegate_to: "{{ _mds_admin_host }}"
+  run_once: true
+  when: mds_settings | length > 0
+
+- name: Make the keys
+  when: mds_daemons | length > 0
+  block:
+    # This fails without a quorum, before anything is changed.
+    - name: Make the users of the MDS
+      ceph_orchestrator.ceph.ceph_auth:
+        fsid: "{{ ceph_fsid | default('') }}"
+        users: "{{ mds_daemons | ceph_orchestrator.ceph.filled(_mds_user) }}"
+      register: _mds_auth
+      delegate_to: "{{ _mds_admin_host }}"
+      no_log: true
+
+    - name: Write the keyrings of the MDS
+      ansible.builtin.import_role:
+        name: ceph_orchestrator.ceph.daemon
+        tasks_from: keyrings
+        rolespec_validate: false
+      vars:
+        daemon_programs: [ceph-mds]
+        daemon_keyrings: >-
+          {{ mds_daemons | ceph_orchestrator.ceph.filled(_mds_keyring)
+             | ceph_orchestrator.ceph.with_objects(mds_daemons)
+             | ceph_orchestrator.ceph.with_keys(_mds_auth['keys']) }}
+  rescue:
+    - name: Report why there are no keys
+      ansible.builtin.fail:
+        msg: "{{ ansible_failed_result.msg }}"

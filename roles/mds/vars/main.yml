@@ -1,0 +1,25 @@
+---
+_mds_mon_group: "{{ groups['mons'] | default([]) }}"
+_mds_by_hand: "{{ dict(_mds_mon_group | zip(_mds_mon_group | map('extract', hostvars, 'ansible_host'))) }}"
+_mds_mons: "{{ (ceph_mons | default(_mds_by_hand)) | ceph_orchestrator.ceph.mon_members }}"
+_mds_admin_host: "{{ ceph_admin_host | default(_mds_mons[0].host) }}"
+
+# An MDS's caps, and the path of its keyring.
+_mds_user: {entity: "mds.{id}", caps: {mon: allow profile mds, mds: allow, osd: allow *}}
+_mds_keyring: {entity: "mds.{id}", path: "/var/lib/ceph/mds/ceph-{id}/keyring", state: present}
+
+_mds_conf:
+  global:
+    fsid: "{{ ceph_fsid | default(_mds_auth.fsid, true) }}"
+    mon_host: "{{ _mds_mons | ceph_orchestrator.ceph.mon_host }}"
+    public_network: "{{ ceph_public_network | default('') }}"
+    cluster_network: "{{ ceph_cluster_network | default('') }}"
+
+# One description for all MDS of a host. `{id}` is replaced by each one's id.
+_mds_description:
+  type: mds
+  data_dir: /var/lib/ceph/mds/ceph-{id}
+_mds_instances: "{{ mds_daemons | ceph_orchestrator.ceph.daemon_descriptions(_mds_description) }}"
+
+_mds_absent: {type: mds, id: "{id}", data: delete, state: absent, data_dir: "/var/lib/ceph/mds/ceph-{id}"}
+_mds_absent_setting: {section: "{section}", name: "{name}", state: absent}

@@ -1,0 +1,51 @@
+---
+argument_specs:
+  main:
+    short_description: Keep the object stores of a Ceph cluster
+    description:
+      - Makes the realm, the zone group and the zone of each object store.
+      - It removes the stores that are named in O(object_stores_removed), if they have no buckets.
+    options:
+      ceph_fsid:
+        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        type: str
+      ceph_admin_host:
+        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        type: str
+      object_stores_wanted:
+        description:
+          - Object stores that the cluster must have. Each has a I(name), and any option of the module
+            M(ceph_orchestrator.ceph.ceph_object_store).
+        type: list
+        elements: dict
+        default: []
+      object_stores_removed:
+        description: Object stores to remove, with their gateways.
+        type: list
+        elements: dict
+        default: []
+        options:
+          name:
+            description: The store's name.
+            type: str
+            required: true
+          pools:
+            description: Pools that are removed too, with all their data.
+            type: list
+            elements: str
+          gateways:
+            description: Its gateways, which are stopped before.
+            type: list
+            elements: dict
+            options:
+              id:
+                description: The gateway's id, such as C(objects.a).
+                type: str
+                required: true
+              settings:
+                description: The options that C(ceph.conf) has for it. They are removed too.
+                type: dict
+          settings:
+            description: The options in the mons for its gateways, each with C(section) and C(name).
+            type: list
+            elements: dict

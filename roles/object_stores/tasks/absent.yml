@@ -1,0 +1,52 @@
+---
+# What keeps one store is noted, so that the others are still removed. In the end the role fails with all notes.
+- name: Remove one object store
+  vars:
+    _object_stores_gone:
+      - name: "{{ _object_stores_one.name }}"
+        pools: "{{ _object_stores_one.pools | default([]) }}"
+    _object_stores_gateways: "{{ _object_stores_one.gateways | default([]) }}"
+  block:
+    # In check mode the module only looks. While the gateways run, users can still empty their buckets.
+    - name: Refuse to remove an object store that has buckets
+      ceph_orchestrator.ceph.ceph_object_store:
+        fsid: "{{ ceph_fsid | default('') }}"
+        removed: "{{ _object_stores_gone }}"
+      check_mode: true
+      delegate_to: "{{ _object_stores_admin_host }}"
+      run_once: true
+
+    # A running gateway would make missing pools again.
+    - name: Stop its gateways
+      ansible.builtin.include_role:
+        name: ceph_orchestrator.ceph.daemon
+        tasks_from: absent
+        rolespec_validate: false
+      when: _object_stores_gateways | length > 0
+      vars:
+        daemon_fsid: "{{ ceph_fsid | default('') }}"
+        daemon_removed: >-
+          {{ _object_stores_gateways | ceph_orchestrator.ceph.daemon_descriptions(_object_stores_gateway) }}
+
+    - name: Remove its realm, its zone and its pools
+      ceph_orchestrator.ceph.ceph_object_store:
+        fsid: "{{ ceph_fsid | default('') }}"
+        removed: "{{ _object_stores_gone }}"
+      delegate_to: "{{ _object_stores_admin_host }}"
+      run_once: true
+
+    # This comes last: as long as a user is there, something of the store is left.
+    - name: Remove the users of its gateways, and their options
+      ansible.builtin.include_role:
+        name: ceph_orchestrator.ceph.rgw
+        tasks_from: users_absent
+        rolespec_validate: false
+      when: _object_stores_gateways | length > 0 and inventory_hostname == ansible_play_hosts[0]
+      vars:
+        rgw_removed: "{{ _object_stores_gateways }}"
+        rgw_removed_settings: "{{ _object_stores_one.settings | default([]) }}"
+  rescue:
+    - name: Note what keeps the object store
+      ansible.builtin.set_fact:
+        _object_stores_kept: >-
+          {{ _object_stores_kept | default([]) + [ansible_failed_result.msg | default(ansible_failed_task.name)] }}

@@ -1,0 +1,10 @@
+---
+# Users that object stores must have: `name`, `store`, and all options of the module ceph_object_user.
+object_users_wanted: []
+
+# Users that are deleted: `name` and `store`. A user who has buckets is refused.
+object_users_removed: []
+
+# In Kubernetes: Secrets with keys of users, and the users whose keys are read for them (`name` and `store`).
+object_users_secrets: []
+object_users_shown: []

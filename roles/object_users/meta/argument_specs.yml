@@ -1,0 +1,38 @@
+---
+argument_specs:
+  main:
+    short_description: Keep the users of object stores
+    description:
+      - Makes users that are missing and changes what differs. Only users in I(object_users_removed) are deleted.
+    options:
+      ceph_fsid:
+        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        type: str
+      ceph_admin_host:
+        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        type: str
+      object_users_wanted:
+        description:
+          - Users that object stores must have. Each has a I(name) and a I(store), and any option of the module
+            M(ceph_orchestrator.ceph.ceph_object_user).
+        type: list
+        elements: dict
+        default: []
+      object_users_removed:
+        description: Users that are deleted. Each has a I(name) and a I(store). A user who has buckets is refused.
+        type: list
+        elements: dict
+        default: []
+      object_users_secrets:
+        description:
+          - In Kubernetes, Secrets from which applications read their keys. Their options are those of the module
+            M(ceph_orchestrator.ceph.ceph_kubernetes_secret). Each of the I(keys) names a key, such as
+            C(alice/access_key).
+        type: list
+        elements: dict
+        default: []
+      object_users_shown:
+        description: Users whose keys are read for these Secrets. Each has a I(name) and a I(store).
+        type: list
+        elements: dict
+        default: []

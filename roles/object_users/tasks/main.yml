@@ -1,0 +1,18 @@
+---
+- name: Keep the users of the object stores
+  ceph_orchestrator.ceph.ceph_object_user:
+    fsid: "{{ ceph_fsid | default('') }}"
+    users: "{{ object_users_wanted }}"
+    removed: "{{ object_users_removed }}"
+  register: _object_users_made
+  # A user that is refused does not hold up the Secrets of the others: it is told at the end.
+  ignore_errors: "{{ object_users_secrets | length > 0 }}"
+  delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
+  run_once: true
+  when: (object_users_wanted + object_users_removed) | length > 0
+  tags: object_users_run
+
+- name: Give applications the keys of their users
+  ansible.builtin.import_tasks: secrets.yml
+  when: object_users_secrets | length > 0
+  tags: object_users_run

@@ -1,0 +1,27 @@
+---
+- name: Give OSDs the keys that Ceph has
+  block:
+    - name: Read the OSDs' keys in Ceph
+      ceph_orchestrator.ceph.ceph_auth:
+        fsid: "{{ _osd_fsid }}"
+        users: "{{ _osd_rekeyed | ceph_orchestrator.ceph.filled(_osd_user) }}"
+      register: _osd_keys
+      delegate_to: "{{ _osd_admin_host }}"
+      no_log: true
+
+    # The first file is for now. Each start writes it again from the label, which has the old key. The second file then
+    # replaces it.
+    - name: Write the keyrings of OSDs
+      ansible.builtin.import_role:
+        name: ceph_orchestrator.ceph.daemon
+        tasks_from: keyrings
+        rolespec_validate: false
+      vars:
+        daemon_keyrings: >-
+          {{ (_osd_rekeyed | ceph_orchestrator.ceph.filled(_osd_keyring)
+              + _osd_rekeyed | ceph_orchestrator.ceph.filled(_osd_kept_keyring))
+             | ceph_orchestrator.ceph.with_keys(_osd_keys['keys']) }}
+  rescue:
+    - name: Report why OSDs did not get their keys
+      ansible.builtin.fail:
+        msg: "{{ ansible_failed_result.msg }}"

@@ -1,0 +1,28 @@
+---
+argument_specs:
+  main:
+    short_description: Keep the pools of a Ceph cluster
+    description:
+      - Makes pools that are missing and changes what differs. Only pools in I(pools_removed) are deleted.
+    options:
+      ceph_fsid:
+        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        type: str
+      ceph_admin_host:
+        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        type: str
+      pools_wanted:
+        description: Pools that the cluster must have. Their options are those of M(ceph_orchestrator.ceph.ceph_pool).
+        type: list
+        elements: dict
+        default: []
+      pools_removed:
+        description: Names of pools that are deleted with all their data. One with images of block devices is refused.
+        type: list
+        elements: str
+        default: []
+      pools_emptied:
+        description: Names of pools in I(pools_removed) whose images are deleted first, although clients may use them.
+        type: list
+        elements: str
+        default: []

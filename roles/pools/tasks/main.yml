@@ -1,0 +1,11 @@
+---
+- name: Keep the pools
+  ceph_orchestrator.ceph.ceph_pool:
+    fsid: "{{ ceph_fsid | default('') }}"
+    pools: "{{ pools_wanted }}"
+    removed: "{{ pools_removed }}"
+    emptied: "{{ pools_emptied }}"
+  delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"
+  run_once: true
+  when: (pools_wanted + pools_removed) | length > 0
+  tags: pools_run

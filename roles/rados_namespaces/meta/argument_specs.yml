@@ -1,0 +1,23 @@
+---
+argument_specs:
+  main:
+    short_description: Keep the namespaces in pools for images of block devices
+    description:
+      - Makes namespaces that are missing. Only those in I(rados_namespaces_removed) are deleted.
+    options:
+      ceph_fsid:
+        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        type: str
+      ceph_admin_host:
+        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        type: str
+      rados_namespaces_wanted:
+        description: Namespaces that pools must have. Each has a I(name) and a I(pool).
+        type: list
+        elements: dict
+        default: []
+      rados_namespaces_removed:
+        description: Namespaces that are deleted, each with I(name) and I(pool). One with images is refused.
+        type: list
+        elements: dict
+        default: []

@@ -1,0 +1,35 @@
+---
+- name: Set the options of the gateways
+  ceph_orchestrator.ceph.ceph_config:
+    fsid: "{{ ceph_fsid | default('') }}"
+    settings: "{{ rgw_settings }}"
+  delegate_to: "{{ _rgw_admin_host }}"
+  run_once: true
+  when: rgw_settings | length > 0
+
+- name: Make the keys
+  block:
+    # This fails without a quorum, before anything is changed.
+    - name: Make the gateways' users
+      ceph_orchestrator.ceph.ceph_auth:
+        fsid: "{{ ceph_fsid | default('') }}"
+        users: "{{ rgw_daemons | ceph_orchestrator.ceph.filled(_rgw_user) }}"
+      register: _rgw_auth
+      delegate_to: "{{ _rgw_admin_host }}"
+      no_log: true
+
+    - name: Write the gateways' keyrings
+      ansible.builtin.import_role:
+        name: ceph_orchestrator.ceph.daemon
+        tasks_from: keyrings
+        rolespec_validate: false
+      vars:
+        daemon_programs: [radosgw]
+        daemon_keyrings: >-
+          {{ rgw_daemons | ceph_orchestrator.ceph.filled(_rgw_keyring)
+             | ceph_orchestrator.ceph.with_objects(rgw_daemons)
+             | ceph_orchestrator.ceph.with_keys(_rgw_auth['keys']) }}
+  rescue:
+    - name: Report why there are no keys
+      ansible.builtin.fail:
+        msg: "{{ ansible_failed_result.msg }}"

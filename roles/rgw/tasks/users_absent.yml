@@ -1,0 +1,20 @@
+---
+- name: Remove the options of removed gateways
+  ceph_orchestrator.ceph.ceph_config:
+    fsid: "{{ ceph_fsid | default('') }}"
+    settings: "{{ rgw_removed_settings | ceph_orchestrator.ceph.filled(_rgw_absent_setting) }}"
+  delegate_to: "{{ _rgw_admin_host }}"
+  when: rgw_removed_settings | length > 0
+
+- name: Remove the users of removed gateways
+  block:
+    - name: Remove the users
+      ceph_orchestrator.ceph.ceph_auth:
+        fsid: "{{ ceph_fsid | default('') }}"
+        users: "{{ rgw_removed | ceph_orchestrator.ceph.filled(_rgw_former) }}"
+      delegate_to: "{{ _rgw_admin_host }}"
+      no_log: true
+  rescue:
+    - name: Report why the users were not removed
+      ansible.builtin.fail:
+        msg: "{{ ansible_failed_result.msg }}"

@@ -1,0 +1,28 @@
+---
+_rgw_mon_group: "{{ groups['mons'] | default([]) }}"
+_rgw_by_hand: "{{ dict(_rgw_mon_group | zip(_rgw_mon_group | map('extract', hostvars, 'ansible_host'))) }}"
+_rgw_mons: "{{ (ceph_mons | default(_rgw_by_hand)) | ceph_orchestrator.ceph.mon_members }}"
+_rgw_admin_host: "{{ ceph_admin_host | default(_rgw_mons[0].host) }}"
+
+# A gateway's caps, and the path of its keyring.
+_rgw_user: {entity: "client.rgw.{id}", caps: {mon: allow rw, osd: allow rwx}}
+_rgw_keyring: {entity: "client.rgw.{id}", path: "/var/lib/ceph/radosgw/ceph-rgw.{id}/keyring", state: present}
+
+_rgw_conf:
+  global:
+    fsid: "{{ ceph_fsid | default(_rgw_auth.fsid, true) }}"
+    mon_host: "{{ _rgw_mons | ceph_orchestrator.ceph.mon_host }}"
+    public_network: "{{ ceph_public_network | default('') }}"
+    cluster_network: "{{ ceph_cluster_network | default('') }}"
+
+# One description for all gateways of a host. `{id}` is replaced by each one's id. They read their settings only when
+# they start.
+_rgw_description:
+  type: rgw
+  data_dir: /var/lib/ceph/radosgw/ceph-rgw.{id}
+  restart_on: "{settings}"
+_rgw_instances: "{{ rgw_daemons | ceph_orchestrator.ceph.daemon_descriptions(_rgw_description) }}"
+
+_rgw_absent: {type: rgw, data: delete, state: absent, data_dir: "/var/lib/ceph/radosgw/ceph-rgw.{id}"}
+_rgw_former: {entity: "client.rgw.{id}", state: absent}
+_rgw_absent_setting: {section: "{section}", name: "{name}", state: absent}

@@ -1,0 +1,25 @@
+---
+argument_specs:
+  main:
+    short_description: Keep the groups for subvolumes of Ceph's filesystems
+    description:
+      - Makes groups that are missing and sets their quota. Only groups in I(subvolume_groups_removed) are deleted.
+    options:
+      ceph_fsid:
+        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        type: str
+      ceph_admin_host:
+        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        type: str
+      subvolume_groups_wanted:
+        description:
+          - Groups that filesystems must have. Each has a I(name) and a I(filesystem), and any option of the module
+            M(ceph_orchestrator.ceph.ceph_subvolume_group).
+        type: list
+        elements: dict
+        default: []
+      subvolume_groups_removed:
+        description: Groups that are deleted. Each has a I(name) and a I(filesystem). One with subvolumes is refused.
+        type: list
+        elements: dict
+        default: []

@@ -1,0 +1,44 @@
+"""Rules that are added to the text of a CRUSH map."""
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import crush_text
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+MAP = """\
+# buckets
+host ceph-1 {{
+	id -3
+	item osd.0 weight 1.00000
+}}
+
+# rules
+rule replicated_rule {{
+	id 4
+	type replicated
+{sizes}	step take default
+	step emit
+}}
+
+# end crush map
+"""
+STEPS = ["take default class ssd", "chooseleaf firstn 1 type host", "emit"]
+
+
+@pytest.mark.parametrize("sizes", ["", "\tmin_size 1\n\tmax_size 10\n"], ids=["new", "until 16"])
+def test_a_rule_gets_a_free_number_and_the_rest_stays(sizes):
+    text = MAP.format(sizes=sizes)
+    rule = (
+        f"rule fast {{\n\tid 5\n\ttype replicated\n{sizes}\tstep take default class ssd\n"
+        "\tstep chooseleaf firstn 1 type host\n\tstep emit\n}\n\n"
+    )
+    found = crush_text.with_rule(text, "fast", STEPS)
+    assert found.replace(rule, "") == text.replace("}\n\n# end", "}\n# end")
+    assert found.endswith(f"{rule}# end crush map\n")
+
+
+@pytest.mark.parametrize("words", ["take default\n}", "take a;b", ""])
+def test_words_that_could_be_more_than_a_step_are_refused(words):
+    with pytest.raises(HostError, match="cannot stand in a CRUSH rule"):
+        crush_text.with_rule(MAP.format(sizes=""), "fast", [words])

@@ -1,0 +1,93 @@
+"""Our lines in ceph.conf are removed. Lines of others stay or are restored."""
+
+from pathlib import Path
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import conf_record
+
+FROM_NOTHING = """\
+[global]
+fsid = x
+mon_host = [v2:192.0.2.1:3300,v1:192.0.2.1:6789]
+public_network = z
+
+[mon.a]
+public_addrv = 1
+
+[osd]
+crush_location = root=default host=a
+"""
+SOMEBODYS = """\
+# by hand
+[global]
+fsid = x
+mon host = 192.0.2.1   # the first of three
+public network = 192.0.2.0/24
+
+[osd]
+osd max scrubs = 1
+"""
+OURS = {
+    "global": {"fsid": "x", "mon_host": "[v2:192.0.2.1:3300]", "public_network": "192.0.2.0/24"},
+    "osd": {"crush_location": "root=default host=a"},
+    "mon.a": {"public_addrv": "[v2:192.0.2.1:3300]"},
+}
+
+
+def written(path: Path, settings: dict[str, dict[str, str]]) -> str:
+    managed_file.write(managed_file.conf_file(str(path), settings))
+    return path.read_text()
+
+
+def test_a_file_that_existed_before_is_restored(tmp_path: Path) -> None:
+    path = tmp_path / "ceph.conf"
+    path.write_text(SOMEBODYS)
+    for mon_host in ("[v2:192.0.2.1:3300]", "[v2:192.0.2.1:3300],[v2:192.0.2.2:3300]"):
+        text = written(path, {**OURS, "global": {**OURS["global"], "mon_host": mon_host}})
+        assert f"mon_host = {mon_host}\n" in text
+    assert conf_record.without(text) == SOMEBODYS
+
+
+def test_a_file_that_we_made_keeps_only_lines_of_others(tmp_path: Path) -> None:
+    text = written(tmp_path / "ceph.conf", OURS)
+    assert conf_record.without(text) == ""
+    assert conf_record.without(f"{text}note = 1\n") == "[mon.a]\nnote = 1\n"
+
+
+def test_a_line_that_somebody_changed_stays(tmp_path: Path) -> None:
+    text = written(tmp_path / "ceph.conf", OURS).replace("host=a", "host=b")
+    assert conf_record.without(text) == "[osd]\ncrush_location = root=default host=b\n"
+
+
+@pytest.mark.parametrize(
+    ("text", "left"),
+    [
+        (FROM_NOTHING, ""),
+        ("", ""),
+        (f"{FROM_NOTHING}debug_osd = 5\n", "[osd]\ndebug_osd = 5\n"),
+        ("[global]\nfsid = x\n", ""),
+        (f"# by hand\n{FROM_NOTHING}", None),
+        (SOMEBODYS, None),
+        ("[global]\nfsid = x\nmon_initial_members = a\nmon_host = 192.0.2.1\n", None),
+        ("[client]\nfsid = no option of theirs is ours\n", None),
+    ],
+)
+def test_without_a_record_only_a_file_with_our_heading_is_ours(text: str, left: str | None) -> None:
+    assert conf_record.without(text) == (text if left is None else left)
+
+
+def test_a_mon_address_that_others_wrote_stays(tmp_path: Path, record: Path) -> None:
+    text = written(tmp_path / "ceph.conf", OURS)
+    theirs = text.replace("mon.a", "mon.b")
+    gone = {"mon.a": ["public_addrv"], "mon.b": ["public_addrv"]}
+    assert "mon.a" not in conf_record.without_daemons(text, gone)
+    assert conf_record.without_daemons(theirs, gone) == theirs
+    record.unlink()
+    assert "mon.b" not in conf_record.without_daemons(theirs, gone)
+
+
+@pytest.mark.parametrize("damaged", ["no JSON", "[]", '{"global": {"fsid": 7}}'])
+def test_nothing_is_ours_with_a_damaged_record(record: Path, damaged: str) -> None:
+    record.write_text(damaged)
+    assert conf_record.without(FROM_NOTHING) == FROM_NOTHING

@@ -1,0 +1,136 @@
+from pathlib import Path
+from typing import Any
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import other_clusters
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import unit_states
+
+FSID = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
+CONTAINER = """\
+[Service]
+ExecStartPre=-/usr/bin/rm -f /%t/%n-pid /%t/%n-cid
+ExecStart=/usr/bin/podman run --rm --name ceph-mon-%i \\
+  quay.io/ceph/daemon
+"""
+PACKAGED = "[Service]\nExecStart=/usr/bin/ceph-mon -f --cluster ${CLUSTER} --id %i\n"
+
+
+class Host:
+    """A host with its folders in a temporary one, and the units that run on it."""
+
+    def __init__(self, root: Path) -> None:
+        self.root = root
+        self.active: list[str] = []
+        self.asked: list[list[str]] = []
+
+    def put(self, path: str, text: str = "x") -> None:
+        target = self.root / path
+        target.parent.mkdir(parents=True, exist_ok=True)
+        target.write_text(text)
+
+    def running(self, patterns: list[str]) -> list[str]:
+        self.asked.append(patterns)
+        return self.active
+
+    def found(self) -> list[dict[str, Any]]:
+        errors: list[str] = []
+        found = other_clusters.collect(errors)
+        assert errors == []
+        return [{**one, "path": one["path"].removeprefix(f"{self.root}/")} for one in found]
+
+
+@pytest.fixture
+def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
+    made = Host(tmp_path)
+    monkeypatch.setattr(other_clusters, "DATA", tmp_path / "ceph")
+    monkeypatch.setattr(other_clusters, "ROOK", tmp_path / "rook")
+    monkeypatch.setattr(other_clusters, "CONF", tmp_path / "etc/ceph.conf")
+    monkeypatch.setattr(unit_states, "ETC", tmp_path / "units")
+    monkeypatch.setattr(unit_states, "active", made.running)
+    return made
+
+
+def test_no_process_is_started_on_a_host_without_other_clusters(host: Host) -> None:
+    host.put("ceph/mon/ceph-a/keyring")
+    host.put("ceph/osd/ceph-3/keyring")
+    host.put("ceph/crash/posted/x")
+    host.put("units/ceph-mon.target.wants/ceph-mon@a.service", PACKAGED)
+    host.put("units/ceph-mon@.service", PACKAGED)
+    assert host.found() == []
+    assert host.asked == []
+
+
+def test_cephadm_s_folder_and_units(host: Host) -> None:
+    host.put(f"ceph/{FSID}/mon.ceph-1/keyring")
+    host.put(f"ceph/{FSID}/osd.3/keyring")
+    host.put(f"ceph/{FSID}/cephadm.0a1b2c", "a program")
+    host.put(f"ceph/{FSID}/removed/osd.9_2026/keyring")
+    host.active = [f"ceph-{FSID}@mon.ceph-1.service"]
+    assert host.found() == [
+        {
+            "fsid": FSID,
+            "keeper": "cephadm",
+            "path": f"ceph/{FSID}",
+            "daemons": ["mon.ceph-1", "osd.3"],
+            "running": True,
+        }
+    ]
+    assert host.asked == [[f"ceph-{FSID}@*.service"]]
+
+
+def test_units_show_cephadms_cluster_if_its_folder_is_not_mounted(host: Host) -> None:
+    host.put(f"units/ceph-{FSID}.target.wants/ceph-{FSID}@mon.ceph-1.service")
+    (found,) = host.found()
+    assert (found["fsid"], found["daemons"], found["running"]) == (FSID, ["mon.ceph-1"], False)
+
+
+def test_an_empty_folder_of_cephadm_is_ignored(host: Host) -> None:
+    host.put(f"ceph/{FSID}/config/ceph.conf")
+    assert host.found() == []
+
+
+def test_units_of_ceph_ansible_that_start_containers(host: Host) -> None:
+    host.put("units/ceph-mon@.service", CONTAINER)
+    host.put("ceph/mon/ceph-store-1/keyring")
+    host.put("etc/ceph.conf", f"[global]\nfsid = {FSID}\n")
+    host.active = ["ceph-mon@store-1.service"]
+    assert host.found() == [
+        {
+            "fsid": FSID,
+            "keeper": "ceph-ansible",
+            "path": "units/ceph-mon@.service",
+            "daemons": ["mon.store-1"],
+            "running": True,
+        }
+    ]
+
+
+@pytest.mark.parametrize(
+    ("told", "fsid"),
+    [
+        (("rook-ceph/rook-ceph.config", f"[global]\nfsid = {FSID}\n"), FSID),
+        ((f"rook-ceph/{FSID}_11111111-0000-4000-8000-000000000003/keyring", "x"), FSID),
+        (("rook-ceph/log/ceph-mon.a.log", "x"), ""),
+    ],
+    ids=["its configuration", "an OSD's folder", "nothing"],
+)
+def test_mon_stores_of_rook(host: Host, told: tuple[str, str], fsid: str) -> None:
+    host.put("rook/mon-a/data/store.db/CURRENT")
+    host.put(f"rook/{told[0]}", told[1])
+    (found,) = host.found()
+    assert (found["fsid"], found["keeper"], found["daemons"]) == (fsid, "Rook", ["mon.a"])
+
+
+def test_a_cluster_with_another_name(host: Host) -> None:
+    host.put("ceph/mon/ceph-a/store.db/CURRENT")
+    host.put(f"ceph/mon/removed-ceph-b-{FSID}-1/store.db/CURRENT")
+    host.put("ceph/mon/backup-store-1/store.db/CURRENT")
+    host.put("etc/backup.conf", f"[global]\nfsid = {FSID}\n")
+    (found,) = host.found()
+    assert (found["fsid"], found["keeper"]) == (FSID, "another name")
+    assert (found["path"], found["daemons"]) == ("ceph/mon/backup-store-1", ["mon.store-1"])
+
+
+def test_rooks_folder_without_a_mon_is_ignored(host: Host) -> None:
+    host.put("rook/rook-ceph/log/ceph-osd.3.log")
+    assert host.found() == []

@@ -1,0 +1,181 @@
+"""Compares our objects with those that Rook 1.20.6 made for the same cluster on a real Kubernetes.
+
+Each allowed difference is listed here with its reason. Everything else must be equal.
+"""
+
+import json
+from pathlib import Path
+from typing import Any
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    csi as kubernetes_csi,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    desired as kubernetes_desired,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mgr as kubernetes_mgr,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mon as kubernetes_mon,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    rgw as kubernetes_rgw,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    services as kubernetes_services,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    versions as kubernetes_versions,
+)
+
+from tests.fakes import released
+
+ROOKS: dict[str, Any] = json.loads(
+    Path(released.__file__).with_name("rook_objects.json").read_text(encoding="utf-8")
+)
+IMAGE = "quay.io/ceph/ceph:v20"
+CLUSTER = kubernetes_cluster.parse(
+    {
+        "metadata": {"name": "rook-ceph", "namespace": "rook-ceph", "uid": "u-1"},
+        "spec": {"cephVersion": {"image": IMAGE}, "mgr": {"count": 2}},
+    }
+)
+REALM = dict.fromkeys(("rgw_realm", "rgw_zonegroup", "rgw_zone"), "my-store")
+GATEWAYS = {
+    "type": "rgw",
+    "id": "my.store.a",
+    "settings": REALM,
+    "object": {
+        "kind": "CephObjectStore",
+        "name": "my-store",
+        "gateway": {"instances": 1, "port": 80, "secure_port": 0},
+    },
+}
+MON, OSD = (ROOKS["deployments"][f"rook-ceph-{name}"] for name in ("mon-a", "osd-0"))
+DETECTED = {"data": {"image": IMAGE, "stdout": "ceph version 20.2.4 (7f79) tentacle (stable)"}}
+
+
+def flag(kind: dict[str, Any], name: str) -> str:
+    return next(one.partition("=")[2] for one in kind["flags"] if one.startswith(f"--{name}="))
+
+
+def ours(name: str) -> dict[str, Any]:
+    known = kubernetes_desired.Daemons(
+        cluster=CLUSTER,
+        fsid=flag(MON, "fsid"),
+        node="node-2",
+        mons={"a": flag(MON, "public-addr")},
+        conf={"osd": {"crush_location": flag(OSD, "crush-location")}},
+        programs={"activate": "print()", "watch-active": "print()"},
+    )
+    variables = OSD["variables"]
+    about = {
+        "uuid": variables["ROOK_OSD_UUID"],
+        "path": variables["ROOK_BLOCK_PATH"],
+        "mode": "raw",
+        "device_type": "hdd",
+    }
+    kind, daemon_id = name.removeprefix("rook-ceph-").split("-", 1)
+    steps = [{"argv": ["activate"]}]
+    daemon = {"type": kind, "id": daemon_id, "before_start": steps, "about": about}
+    built = known.deployment(GATEWAYS if kind == "rgw" else daemon)
+    labels = kubernetes_versions.labels(IMAGE, DETECTED)
+    built["metadata"]["labels"].update(labels)
+    return built
+
+
+@pytest.fixture(params=list(ROOKS["deployments"]))
+def both(request: pytest.FixtureRequest) -> tuple[dict[str, Any], dict[str, Any]]:
+    return ours(request.param), ROOKS["deployments"][request.param]
+
+
+def test_tools_that_look_for_rooks_labels_find_ours(both) -> None:
+    built, rooks = both
+    inside = built["spec"]["template"]["metadata"]["labels"]
+    assert without_own(built["metadata"]["labels"]) == without_own(rooks["labels"])
+    assert without_own(inside) == without_own(rooks["pod_labels"])
+    assert "rook-version" in built["metadata"]["labels"]
+
+
+def without_own(labels: dict[str, str]) -> dict[str, str]:
+    """Leave out the operator's version, and the role of a mgr, which the watcher sets later."""
+    return {key: value for key, value in labels.items() if key not in {"rook-version", "mgr_role"}}
+
+
+def test_both_operators_can_use_each_others_deployments(both) -> None:
+    built, rooks = both
+    spec = built["spec"]["template"]["spec"]
+    assert built["spec"]["selector"]["matchLabels"] == rooks["selector"]
+    assert built["spec"]["strategy"] == rooks["strategy"]
+    assert spec["serviceAccountName"] == rooks["account"]
+    assert spec.get("nodeSelector", {}) == rooks["node"]
+    steps = [one["name"] for one in spec["initContainers"]]
+    assert steps == [one for one in rooks["steps"] if one in steps]
+    folders = {one["name"]: one["hostPath"]["path"] for one in spec["volumes"] if "hostPath" in one}
+    assert folders == {name: rooks["folders"][name] for name in folders}
+
+
+def test_a_daemon_gets_the_same_arguments(both) -> None:
+    built, rooks = both
+    container = built["spec"]["template"]["spec"]["containers"][0]
+    # A mgr finds its address by itself, because the pod network has only one.
+    assert set(rooks["flags"]) - set(container["args"]) <= {"--public-addr=$(ROOK_POD_IP)"}
+    ports = {one["name"]: one["containerPort"] for one in container.get("ports", [])}
+    assert ports == rooks["ports"]
+
+
+def test_rook_reads_the_same_of_an_osd() -> None:
+    container = ours("rook-ceph-osd-0")["spec"]["template"]["spec"]["containers"][0]
+    variables = {one["name"]: one["value"] for one in container["env"] if "value" in one}
+    read = ("NODE_NAME", "OSD_UUID", "OSD_ID", "BLOCK_PATH", "CV_MODE", "OSD_DEVICE_CLASS")
+    names = [f"ROOK_{name}" for name in read]
+    assert {name: variables[name] for name in names} == {
+        name: OSD["variables"][name] for name in names
+    }
+    assert "ROOK_PVC_BACKED_OSD" not in variables
+
+
+def test_services_lead_to_the_same_places() -> None:
+    built = [
+        kubernetes_mon.service(CLUSTER, "a"),
+        *kubernetes_mgr.services(CLUSTER),
+        *kubernetes_services.services(CLUSTER, "exporter"),
+        kubernetes_rgw.service(CLUSTER.seen_by(GATEWAYS), GATEWAYS),
+    ]
+    found = {
+        one["metadata"]["name"]: {
+            "labels": one["metadata"]["labels"],
+            "selector": one["spec"]["selector"],
+            "ports": {port["name"]: port["port"] for port in one["spec"]["ports"]},
+        }
+        for one in built
+    }
+    assert found == ROOKS["services"]
+
+
+def test_secrets_and_maps_have_the_same_keys() -> None:
+    mons = kubernetes_identity.MonMap()
+    user = kubernetes_csi.user("client.csi-rbd-node.1", "k")
+    secrets = [
+        *kubernetes_identity.identity(CLUSTER, "f", "m", "a"),
+        kubernetes_identity.config(CLUSTER, mons),
+        kubernetes_identity.secret(CLUSTER, "rook-csi-rbd-node", user),
+    ]
+    assert {
+        one["metadata"]["name"]: {"type": one["type"], "keys": sorted(one["data"])}
+        for one in secrets
+    } == ROOKS["secrets"]
+    maps = [
+        kubernetes_identity.endpoints(CLUSTER, mons),
+        kubernetes_identity.override(CLUSTER),
+        kubernetes_csi.config(CLUSTER, []),
+    ]
+    assert {one["metadata"]["name"]: sorted(one["data"]) for one in maps} == ROOKS["config_maps"]

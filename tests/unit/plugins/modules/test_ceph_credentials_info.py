@@ -1,0 +1,75 @@
+"""Keys for applications: read, and handed over without a trace in the result."""
+
+import errno
+import json
+import os
+from types import SimpleNamespace
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_credentials_info
+from ansible_collections.ceph_orchestrator.ceph.plugins.plugin_utils import handing_over
+
+KEY = "AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA=="
+FOUND = {"client.app": {"key": KEY}}
+ALICE = {"name": "alice", "store": "objects"}
+
+
+def test_the_keys_of_the_named_users_are_read(run, ceph) -> None:
+    ceph.answers["auth get"] = [{"entity": "client.app", "key": KEY, "caps": {}}]
+    result = run(ceph_credentials_info, users=["client.app"])
+    assert (result["changed"], result["credentials"]) == (False, FOUND)
+    assert [one for one in ceph.sent if one[0] == "auth get"] == [
+        ("auth get", {"entity": "client.app"})
+    ]
+
+
+def test_a_user_that_is_missing_is_a_failure_in_ceph_s_words(run, ceph) -> None:
+    ceph.answers["auth get"] = CephError(errno.ENOENT, "failed to find client.app in keyring")
+    result = run(ceph_credentials_info, users=["client.app"])
+    assert (result["failed"], "failed to find client.app" in result["msg"]) == (True, True)
+
+
+class Normal:
+    """What runs a module and gives its whole result."""
+
+    def __init__(self, pipe: str) -> None:
+        self._task = SimpleNamespace(args={"pipe": pipe})
+
+    def _execute_module(self) -> dict[str, object]:
+        return {"changed": False, "credentials": FOUND}
+
+
+def test_the_secrets_are_in_the_pipe_or_in_the_result(tmp_path) -> None:
+    taking = type("Taking", (handing_over._HandingOver, Normal), {})
+    pipe = tmp_path / "pipe"
+    os.mkfifo(pipe)
+    reader = os.open(pipe, os.O_RDWR | os.O_NONBLOCK)
+    try:
+        assert taking(str(pipe))._execute_module() == {"changed": False}
+        assert json.loads(os.read(reader, 1000)) == FOUND
+    finally:
+        os.close(reader)
+    assert taking("")._execute_module()["credentials"] == FOUND
+
+
+def test_a_user_of_an_object_store_has_two_keys(run, ceph, monkeypatch):
+    keys = {"access_key": "A", "secret_key": "S"}
+    answer = json.dumps({"keys": [{"user": "alice", **keys}]})
+    monkeypatch.setattr(program, "run", lambda _argv, _seconds: answer)
+    result = run(ceph_credentials_info, object_users=[ALICE])
+    assert (result["changed"], result["credentials"]) == (False, {"alice": keys})
+
+
+def test_an_unknown_user_is_an_error_in_ceph_s_words(run, ceph, monkeypatch):
+    def refuse(_argv, _seconds):
+        raise HostError("no user info saved")
+
+    monkeypatch.setattr(program, "run", refuse)
+    result = run(ceph_credentials_info, object_users=[ALICE])
+    assert (result["failed"], result["msg"]) == (True, "no user info saved")

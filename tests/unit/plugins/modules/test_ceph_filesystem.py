@@ -1,0 +1,167 @@
+"""Filesystems: made on their pools, changed where they differ, served before the module ends."""
+
+import errno
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_filesystem
+
+from tests.unit.plugins.module_utils.cluster.test_cluster_view import REPLICATED
+
+FILES = {"name": "files", "metadata_pool": "files-metadata", "data_pools": ["files-data0"]}
+POOLS = ("files-metadata", "files-data0", "files-wide")
+
+
+def fs_map(name="files", **values):
+    """One filesystem with one active MDS, as `ceph fs dump` prints it."""
+    info = {"gid_4123": {"name": f"{name}-a", "rank": 0, "state": "up:active"}}
+    plain = {"fs_name": name, "metadata_pool": 1, "data_pools": [2], "max_mds": 1, "flags": 18}
+    return {"id": 1, "mdsmap": {**plain, "in": [0], "info": info, **values}}
+
+
+@pytest.fixture(autouse=True)
+def dumps(ceph):
+    pools = [{**REPLICATED, "pool": at, "pool_name": name} for at, name in enumerate(POOLS, 1)]
+    ceph.answers["osd dump"] = {"pools": pools}
+    ceph.answers["fs dump"] = {"filesystems": [fs_map(standby_count_wanted=1)]}
+    ceph.answers["fs subvolumegroup create"] = ""
+
+
+def sent(ceph):
+    return [one for one in ceph.changes() if one[0] not in ("fs dump", "fs subvolumegroup create")]
+
+
+def test_a_filesystem_as_described_is_left_alone(run, ceph):
+    assert run(ceph_filesystem, filesystems=[FILES])["changed"] is False
+    assert sent(ceph) == []
+
+
+def test_a_new_filesystem_is_made_on_its_pools(run, ceph):
+    def create(**_given):
+        ceph.answers["fs dump"] = {"filesystems": [fs_map()]}
+        return ""
+
+    ceph.answers["fs dump"] = {"filesystems": []}
+    ceph.answers["fs new"] = create
+    wanted = {**FILES, "data_pools": ["files-data0", "files-wide"], "standbys_wanted": 0}
+    assert run(ceph_filesystem, filesystems=[wanted])["changed"] is True
+    flag = {"flag_name": "enable_multiple", "val": "true", "yes_i_really_mean_it": True}
+    assert sent(ceph) == [
+        ("fs flag set", flag),
+        ("fs new", {"fs_name": "files", "metadata": "files-metadata", "data": "files-data0"}),
+        ("fs add_data_pool", {"fs_name": "files", "pool": "files-wide"}),
+        ("fs set", {"fs_name": "files", "var": "standby_count_wanted", "val": "0"}),
+    ]
+    group = {"vol_name": "files", "group_name": "csi", "target": "mgr"}
+    assert ceph.changes()[-1] == ("fs subvolumegroup create", group)
+
+
+def test_what_differs_is_set(run, ceph):
+    info = {rank: {"name": str(rank), "state": "up:active"} for rank in range(2)}
+    ceph.answers["fs dump"] = {"filesystems": [fs_map(**{"in": [0, 1], "info": info})]}
+    run(ceph_filesystem, filesystems=[{**FILES, "max_mds": 2, "standby_replay": True}])
+    assert [one["var"] for _, one in sent(ceph)] == [
+        "allow_standby_replay",
+        "max_mds",
+        "standby_count_wanted",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("values", "why"),
+    [
+        ({"info": {}}, "0 of 1 MDS are active"),
+        ({"in": [0, 1]}, "1 MDS still give up their part"),
+    ],
+    ids=["nobody", "too-many"],
+)
+def test_a_filesystem_that_is_not_served_is_an_error(run, ceph, values, why):
+    ceph.answers["fs dump"] = {"filesystems": [fs_map(standby_count_wanted=1, **values)]}
+    result = run(ceph_filesystem, filesystems=[FILES], wait=0)
+    assert (result["failed"], result["msg"]) == (True, f"filesystem files: {why}")
+
+
+def test_one_broken_filesystem_does_not_hold_up_the_others(run, ceph):
+    ceph.answers["fs new"] = CephError(errno.EINVAL, "pool is in use")
+    wanted = [{**FILES, "name": "bad"}, {**FILES, "max_mds": 2}]
+    result = run(ceph_filesystem, filesystems=wanted, wait=0)
+    assert "filesystem bad: pool is in use" in result["msg"]
+    assert ("fs set", {"fs_name": "files", "var": "max_mds", "val": "2"}) in sent(ceph)
+
+
+def test_check_mode_only_names_the_commands(run, ceph):
+    result = run(ceph_filesystem, check=True, filesystems=[{**FILES, "max_mds": 2}])
+    assert result["commands"] == ["fs set fs_name=files var=max_mds val=2"]
+    assert sent(ceph) == []
+
+
+GONE = {"name": "files", "pools": ["files-metadata", "files-data0"]}
+
+
+@pytest.fixture
+def holding(ceph):
+    """Give the filesystem a group with these subvolumes."""
+
+    def hold(*names):
+        ceph.answers["fs subvolumegroup ls"] = [{"name": "csi"}, {"name": "_index"}]
+        found = [{"name": name} for name in names]
+        ceph.answers["fs subvolume ls"] = lambda **given: found if "group_name" in given else []
+        ceph.answers["osd crush rule dump"] = []
+        for command in ("fs fail", "fs rm", "osd pool delete", "osd crush rule rm"):
+            ceph.answers[command] = ""
+        ceph.answers["osd erasure-code-profile rm"] = ""
+
+    return hold
+
+
+def test_a_filesystem_with_subvolumes_stays_and_they_are_named(run, ceph, holding):
+    holding("csi-vol-1", "csi-vol-2")
+    result = run(ceph_filesystem, removed=[GONE])
+    assert result["msg"] == (
+        "filesystem files: it is not empty: 2 subvolumes in group csi (csi-vol-1 csi-vol-2)"
+    )
+    assert result["commands"] == []
+
+
+def test_an_empty_filesystem_goes_before_its_pools(run, ceph, holding):
+    holding()
+    done = run(ceph_filesystem, removed=[GONE])["commands"]
+    assert [
+        one.split(" yes")[0] for one in done if "erasure" not in one and "crush" not in one
+    ] == [
+        "fs fail fs_name=files",
+        "fs rm fs_name=files",
+        "osd pool delete pool=files-metadata pool2=files-metadata",
+        "osd pool delete pool=files-data0 pool2=files-data0",
+    ]
+
+
+def test_without_an_mds_nobody_knows_what_is_in_it(run, ceph, holding):
+    holding()
+    ceph.answers["fs dump"] = {"filesystems": [fs_map(info={})]}
+    result = run(ceph_filesystem, removed=[GONE], wait=0)
+    assert "no MDS is active" in result["msg"]
+    ceph.answers["fs dump"] = {"filesystems": [fs_map(info={}, **{"in": []})]}  # never served
+    assert run(ceph_filesystem, removed=[GONE])["changed"]
+
+
+def test_a_filesystem_that_was_taken_down_may_still_have_volumes(run, ceph, holding):
+    """As after `ceph fs set files down true`."""
+    holding()
+    down = fs_map(info={}, stopped=[0], **{"in": []})
+    ceph.answers["fs dump"] = {"filesystems": [down]}
+    result = run(ceph_filesystem, removed=[GONE], wait=0)
+    assert "no MDS is active" in result["msg"]
+    assert [name for name, _ in ceph.changes() if name in ("fs rm", "osd pool delete")] == []
+
+
+def test_a_filesystem_that_is_to_stay_is_only_asked_for_its_subvolumes(run, ceph, holding):
+    holding()
+    stays = {"name": "files", "preserve": True}
+    assert run(ceph_filesystem, removed=[stays])["commands"] == []
+    holding("csi-vol-1")
+    assert "it is not empty: 1 subvolumes" in run(ceph_filesystem, removed=[stays])["msg"]
+    ceph.answers["fs dump"] = {"filesystems": [fs_map(info={})]}  # nobody is served any more
+    assert run(ceph_filesystem, removed=[stays])["changed"] is False

@@ -1,0 +1,34 @@
+"""Which ports the module opens, and when."""
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_firewall
+
+
+@pytest.fixture
+def opened(monkeypatch):
+    """Close all ports of the host, and give the list of those that are then opened."""
+    found = []
+    monkeypatch.setattr(ceph_firewall.firewall, "closed", lambda _errors, ports: list(ports))
+    monkeypatch.setattr(ceph_firewall.firewall, "open_ports", found.extend)
+    return found
+
+
+@pytest.mark.parametrize(
+    ("daemons", "ports"),
+    [
+        (["mon"], ["3300/tcp", "6789/tcp"]),
+        (["osd"], ["6800-7568/tcp"]),
+        (["mon", "mgr"], ["3300/tcp", "6789/tcp", "6800-7568/tcp"]),
+        ([], []),
+    ],
+)
+def test_a_daemon_gets_its_own_ports(run, opened, daemons, ports):
+    found = run(ceph_firewall, daemons=daemons)
+    assert found["opened"] == opened == ports
+    assert found["changed"] == bool(ports)
+
+
+def test_check_mode_only_shows_the_ports(run, opened):
+    found = run(ceph_firewall, daemons=["osd"], check=True)
+    assert found["diff"]["after"] == "open 6800-7568/tcp\n"
+    assert opened == []

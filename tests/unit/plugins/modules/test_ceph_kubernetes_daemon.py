@@ -1,0 +1,251 @@
+"""Daemons as Deployments: which are made, kept, adopted or left alone."""
+
+import copy
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import (
+    ceph_kubernetes_daemon,
+    ceph_kubernetes_restart,
+)
+
+from tests.fakes import api_server, released
+from tests.fakes.deployments import FSID
+
+RAW = {
+    "metadata": {"name": "my-cluster", "namespace": "rook-ceph", "uid": "u-1"},
+    "spec": {"cephVersion": {"image": "quay.io/ceph/ceph:v20.2.4"}},
+}
+MON = {"type": "mon", "id": "a", "record": "r1", "settings": {"public_addr": "10.96.0.1"}}
+OSD = {
+    "type": "osd",
+    "id": "3",
+    "record": "r1",
+    "before_start": [],
+    "about": {"uuid": "u-3", "path": "/dev/sdb", "device_class": "ssd"},
+}
+
+
+@pytest.fixture
+def server(monkeypatch):
+    return api_server.connect(monkeypatch)
+
+
+@pytest.fixture
+def kept(run, server):
+    def call(*daemons, **spec):
+        raw = {**RAW, "spec": {**RAW["spec"], **spec}}
+        given = {"cluster": raw, "node": "node-1", "fsid": FSID, "wait": 0}
+        return run(ceph_kubernetes_daemon, daemons=list(daemons), **given)
+
+    return call
+
+
+def maintain(server, name):
+    """Do what `kubectl rook-ceph maintenance start` does."""
+    own = server.find("Deployment", name)
+    twin = copy.deepcopy(own)
+    twin["metadata"] = {
+        "name": f"{name}-maintenance",
+        "labels": {**own["metadata"]["labels"], kubernetes_cluster.LEFT_ALONE: "true"},
+    }
+    server.put(twin)
+    own["spec"]["replicas"] = 0
+
+
+@pytest.mark.parametrize(("daemon", "name"), [(MON, "rook-ceph-mon-a"), (OSD, "rook-ceph-osd-3")])
+def test_a_daemon_under_maintenance_is_not_started(kept, server, daemon, name):
+    kept(daemon)
+    maintain(server, name)
+
+    found = kept({**daemon, "record": "r2"})
+
+    assert (found["changed"], found["actions"]) == (False, [])
+    assert server.find("Deployment", name)["spec"]["replicas"] == 0
+
+
+def test_a_restart_spares_a_daemon_under_maintenance(kept, run, server):
+    kept(MON)
+    maintain(server, "rook-ceph-mon-a")
+    labels = server.find("Deployment", "rook-ceph-mon-a")["spec"]["selector"]["matchLabels"]
+    server.put({"kind": "Pod", "metadata": {"name": "rook-ceph-mon-a-x", "labels": labels}})
+
+    found = run(ceph_kubernetes_restart, cluster=RAW, daemons=[{"type": "mon", "id": "a"}], wait=0)
+
+    assert found["actions"] == []
+    assert ("Pod", "rook-ceph-mon-a-x") in server.objects
+
+
+def test_deployments_have_version_labels_and_pods_do_not(kept, server):
+    told = {"image": "quay.io/ceph/ceph:v20.2.4", "stdout": "ceph version 20.2.4 (7f79) tentacle"}
+    metadata = {"name": "rook-ceph-detect-version"}
+    server.put({"kind": "ConfigMap", "metadata": metadata, "data": told})
+    kept(MON)
+    made = server.find("Deployment", "rook-ceph-mon-a")
+    labels = made["metadata"]["labels"]
+    assert (labels["ceph-version"], labels["rook-version"]) == ("20.2.4-0", "v0.1.0")
+    assert not {"ceph-version", "rook-version"} & set(
+        made["spec"]["template"]["metadata"]["labels"]
+    )
+    kept(MON, cephVersion={"image": "quay.io/ceph/ceph:v21"})  # which nobody has asked yet
+    assert "ceph-version" not in server.find("Deployment", "rook-ceph-mon-a")["metadata"]["labels"]
+
+
+FILES = [
+    {"path": "/x/activate", "content": "print()\nprint('a newer program')\n"},
+    {"path": "watch-active", "content": "print()\nprint('a newer program')\n"},
+]
+
+
+@pytest.fixture
+def upgraded(run, monkeypatch):
+    """Set up daemons with an earlier release, then run the module again."""
+    server = api_server.connect(monkeypatch, *released.deployments())
+
+    def call(*daemons, **spec):
+        raw = {**released.CLUSTER, "spec": {**released.CLUSTER["spec"], **spec}}
+        conf = {"osd": {"crush_location": "root=default host=node-1"}}
+        given = {"cluster": raw, "node": "node-1", "fsid": FSID, "wait": 0, "conf": conf}
+        return run(ceph_kubernetes_daemon, daemons=list(daemons), files=FILES, **given)
+
+    return server, call
+
+
+def templates(server):
+    return {
+        name: copy.deepcopy(one["spec"]["template"])
+        for (kind, name), one in server.objects.items()
+        if kind == "Deployment"
+    }
+
+
+def test_a_newer_release_alone_restarts_no_daemon(upgraded):
+    server, call = upgraded
+    before = templates(server)
+    server.find("Deployment", "rook-ceph-mon-a")["spec"]["template"]["metadata"]["annotations"] = {
+        "kubectl.kubernetes.io/restartedAt": "2030-01-02T03:04:05Z"
+    }
+    before["rook-ceph-mon-a"]["metadata"]["annotations"] = {
+        "kubectl.kubernetes.io/restartedAt": "2030-01-02T03:04:05Z"
+    }
+
+    found = call(*({**one, "record": "r2"} for one in released.DAEMONS))
+
+    assert found["waiting"] == []
+    assert [one["restarted"] for one in found["daemons"]] == [False, False, False]
+    assert templates(server) == before
+    notes = server.find("Deployment", "rook-ceph-osd-3")["metadata"]["annotations"]
+    assert notes[kubernetes_cluster.RECORD] == "r2"
+
+
+def test_the_next_new_pod_also_gets_the_changes_of_the_release(upgraded):
+    server, call = upgraded
+
+    found = call(*released.DAEMONS, cephVersion={"image": "quay.io/ceph/ceph:v20.3.0"})
+
+    assert [one["restarted"] for one in found["daemons"]] == [True, True, False]
+    assert found["waiting"] == ["osd.3"]
+    mgr = server.find("Deployment", "rook-ceph-mgr-a")["spec"]["template"]["spec"]
+    assert mgr["containers"][1]["command"][2] == FILES[1]["content"]
+
+
+def test_an_equal_amount_in_another_form_restarts_no_daemon(upgraded):
+    server, call = upgraded
+    before = templates(server)
+    amounts = {"limits": {"memory": "2048Mi"}, "requests": {"cpu": "0.5"}}
+
+    found = call(*released.DAEMONS, resources=dict.fromkeys(("mon", "mgr", "osd"), amounts))
+
+    assert found["waiting"] == []
+    assert [one["restarted"] for one in found["daemons"]] == [False, False, False]
+    assert templates(server) == before
+
+
+MDS = {
+    "type": "mds",
+    "id": "files-a",
+    "record": "r1",
+    "object": {"kind": "CephFilesystem", "name": "files", "uid": "u-7", "staying": 1},
+}
+BUDGET = "rook-ceph-mds-files"
+
+
+def test_the_budget_of_a_filesystem_comes_and_goes_without_a_new_pod(kept, server):
+    kept(MDS, disruptionManagement={"managePodBudgets": True})
+    budget = server.find("PodDisruptionBudget", BUDGET)
+    assert budget["metadata"]["ownerReferences"][0]["uid"] == "u-7"
+    before = templates(server)
+
+    found = kept({**MDS, "record": "r2", "object": {**MDS["object"], "staying": 0}})
+
+    assert ("PodDisruptionBudget", BUDGET) not in server.objects
+    assert templates(server) == before
+    assert [one["restarted"] for one in found["daemons"]] == [False]
+    assert kept({**MDS, "record": "r2", "object": {**MDS["object"], "staying": 0}})["actions"] == []
+
+
+GATEWAYS = {
+    "type": "rgw",
+    "id": "my.store.a",
+    "record": "r1",
+    "object": {
+        "kind": "CephObjectStore",
+        "name": "my-store",
+        "uid": "u-8",
+        "gateway": {"instances": 2, "port": 80, "secure_port": 0},
+    },
+}
+STORE = "rook-ceph-rgw-my-store"
+
+
+def scaled(instances):
+    gateway = {**GATEWAYS["object"]["gateway"], "instances": instances}
+    return {**GATEWAYS, "record": "r2", "object": {**GATEWAYS["object"], "gateway": gateway}}
+
+
+def test_gateways_are_made_once_and_scaled_without_a_restart(kept, server):
+    assert kept(GATEWAYS)["actions"] == [
+        f"create Service {STORE}",
+        f"create ConfigMap {STORE}-mime-types",
+        f"create Deployment {STORE}-a",
+    ]
+    assert kept(GATEWAYS)["actions"] == []
+    before = templates(server)
+    found = kept(scaled(3))
+    assert found["actions"] == [f"change Deployment {STORE}-a"]
+    assert server.find("Deployment", f"{STORE}-a")["spec"]["replicas"] == 3
+    assert (templates(server), found["daemons"][0]["restarted"]) == (before, False)
+
+
+def test_a_lost_service_comes_back_and_the_mime_types_are_the_users(kept, server):
+    kept(GATEWAYS)
+    server.find("ConfigMap", f"{STORE}-mime-types")["data"]["mime.types"] = "text/mine mine"
+    del server.objects["Service", STORE]
+    assert kept(GATEWAYS)["actions"] == [f"create Service {STORE}"]
+    assert server.find("ConfigMap", f"{STORE}-mime-types")["data"] == {
+        "mime.types": "text/mine mine"
+    }
+
+
+def test_gateways_without_their_certificate_are_not_made(kept, server):
+    gateway = {**GATEWAYS["object"]["gateway"], "secure_port": 443, "certificate": "web"}
+    found = kept({**GATEWAYS, "object": {**GATEWAYS["object"], "gateway": gateway}})
+    assert "the Secret web of spec.gateway.sslCertificateRef is not there" in found["msg"]
+    assert ("Deployment", f"{STORE}-a") not in server.objects
+
+
+def test_the_next_mds_keeps_running_until_the_last_one_is_back(kept, server):
+    both = (MDS, {**MDS, "id": "files-b"})
+    kept(*both)
+    image = {"cephVersion": {"image": "quay.io/ceph/ceph:v20.3.0"}}
+
+    found = kept(*both, **image)  # the new pod of the first never runs here
+
+    assert [one["restarted"] for one in found["daemons"]] == [True, False]
+    assert found["waiting"] == ["mds.files-b"]
+    first = server.find("Deployment", "rook-ceph-mds-files-a")
+    first["status"] = {"observedGeneration": 9, "updatedReplicas": 1, "replicas": 1}
+    first["status"]["availableReplicas"] = 1
+    assert [one["restarted"] for one in kept(*both, **image)["daemons"]] == [False, True]

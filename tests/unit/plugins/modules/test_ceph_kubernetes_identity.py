@@ -1,0 +1,106 @@
+"""Writing the identity into a namespace. The objects of a cluster made by Rook stay as they are."""
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import (
+    ceph_kubernetes_daemon,
+    ceph_kubernetes_identity,
+)
+
+from tests.fakes import api_server
+from tests.fakes.deployments import FSID
+
+RAW = {"metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"}, "spec": {}}
+MONS = [{"name": "a", "host": "node-1", "address": "192.0.2.1"}]
+
+
+@pytest.fixture
+def written(run, monkeypatch):
+    monkeypatch.delenv("CEPH_CONF", raising=False)
+    keys = {"mon_key": "bW9u", "admin_key": "YWRtaW4="}
+
+    def call(mons=MONS):
+        return run(ceph_kubernetes_identity, cluster=RAW, fsid=FSID, mons=mons, **keys)["written"]
+
+    return call
+
+
+def as_rook(server):
+    """Remove our labels, because Rook's objects don't have them."""
+    for _name, one in sorted(server.objects.items()):
+        if one["kind"] in {"Secret", "ConfigMap"}:
+            del one["metadata"]["labels"]
+
+
+def versions(server, kind):
+    return {
+        name: one["metadata"]["resourceVersion"]
+        for (found, name), one in server.objects.items()
+        if found == kind
+    }
+
+
+def test_rooks_secrets_stay_because_a_change_would_restart_its_mons(written, monkeypatch):
+    server = api_server.connect(monkeypatch)
+    written()
+    as_rook(server)
+    before = versions(server, "Secret")
+
+    assert written() == [f"ConfigMap {kubernetes_identity.ENDPOINTS}"]
+    assert versions(server, "Secret") == before
+
+
+def test_a_secret_without_an_owner_becomes_the_clusters(written, monkeypatch):
+    server = api_server.connect(monkeypatch)
+    written()
+    del server.find("Secret", kubernetes_identity.MON)["metadata"]["ownerReferences"]
+
+    assert written() == [f"Secret {kubernetes_identity.MON}"]
+    found = server.find("Secret", kubernetes_identity.MON)["metadata"]
+    assert found["ownerReferences"] == [kubernetes_cluster.parse(RAW).owner()]
+
+
+def connection(mons):
+    metadata = {"name": "rook-ceph", "namespace": "rook-ceph"}
+    return {"kind": "CephConnection", "metadata": metadata, "spec": {"monitors": mons}}
+
+
+def test_csi_drivers_learn_at_once_of_another_mon(written, run, monkeypatch):
+    monkeypatch.setenv("POD_NAMESPACE", "rook-ceph")
+    server = api_server.connect(monkeypatch)
+    server.served = frozenset({"CephConnection", "ClientProfile"})
+    written()
+    assert ("CephConnection", "rook-ceph") not in server.objects  # made with the other services
+
+    server.put(connection(["192.0.2.1:6789"]))
+    written([*MONS, {"name": "b", "host": "node-2", "address": "192.0.2.2"}])
+    found = server.find("CephConnection", "rook-ceph")["spec"]
+    assert found["monitors"] == ["192.0.2.1:6789", "192.0.2.2:6789"]
+
+    gone = {"type": "mon", "id": "a", "state": "absent", "data": "delete"}
+    given = {"cluster": RAW, "node": "node-1", "fsid": FSID, "wait": 0}
+    run(ceph_kubernetes_daemon, daemons=[gone], **given)
+    found = server.find("CephConnection", "rook-ceph")["spec"]
+    assert found["monitors"] == ["192.0.2.2:6789"]
+
+
+def test_a_server_that_refuses_the_drivers_news_does_not_stop_the_mons(written, monkeypatch):
+    monkeypatch.setenv("POD_NAMESPACE", "rook-ceph")
+    server = api_server.connect(monkeypatch)
+    server.served = frozenset({"CephConnection"})
+    server.put(connection(["192.0.2.9:6789"]))
+    refused = kubernetes_api.KubernetesError("replace CephConnection rook-ceph: forbidden")
+
+    def refuse(_api, body):
+        raise refused if body["kind"] == "CephConnection" else AssertionError(body["kind"])
+
+    monkeypatch.setattr(kubernetes_api.Api, "replace", refuse)
+    assert f"ConfigMap {kubernetes_identity.ENDPOINTS}" in written()

@@ -1,0 +1,74 @@
+"""Applications get the keys of their users as Secrets, and those of others stay as they are."""
+
+import base64
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_kubernetes_secret
+
+from tests.fakes import api_server
+
+RAW = {"metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"}}
+OWNER = {"kind": "CephClient", "name": "glance", "uid": "u-2"}
+NAME = "rook-ceph-client-glance"
+WANTED = {
+    "name": NAME,
+    "owner": OWNER,
+    "texts": {"userID": "glance"},
+    "keys": {"glance": "AQ==", "userKey": "AQ=="},
+}
+
+
+@pytest.fixture
+def kept(run):
+    return lambda *secrets: run(ceph_kubernetes_secret, cluster=RAW, secrets=list(secrets))
+
+
+@pytest.fixture
+def server(monkeypatch):
+    return api_server.connect(monkeypatch)
+
+
+def theirs(**owner):
+    references = [{"apiVersion": "ceph.rook.io/v1", "controller": True, **OWNER, **owner}]
+    metadata = {"name": NAME, "labels": {"team": "a"}, "ownerReferences": references}
+    data = {"glance": "b2xk", "old": "b2xk"}
+    return {"kind": "Secret", "type": "kubernetes.io/rook", "metadata": metadata, "data": data}
+
+
+def test_a_secret_is_the_same_as_rook_s_and_is_written_once(kept, server):
+    assert kept(WANTED)["written"] == [NAME]
+    found = server.find("Secret", NAME)
+    values = {key: base64.b64decode(value).decode() for key, value in found["data"].items()}
+    assert values == {"glance": "AQ==", "userID": "glance", "userKey": "AQ=="}
+    assert found["type"] == "kubernetes.io/rook"
+    (owner,) = found["metadata"]["ownerReferences"]
+    assert owner == {"apiVersion": "ceph.rook.io/v1", "controller": True, **OWNER}
+    assert found["metadata"]["annotations"]["cephx-keyring"] == ""
+
+    assert kept(WANTED)["changed"] is False
+
+
+def test_an_edited_secret_gets_our_values_alone_and_keeps_its_labels(kept, server):
+    server.put(theirs())
+    assert kept(WANTED)["written"] == [NAME]
+    found = server.find("Secret", NAME)
+    assert set(found["data"]) == {"glance", "userID", "userKey"}
+    assert found["metadata"]["labels"] == {"team": "a", "rook_cluster": "rook-ceph"}
+
+
+def test_a_secret_of_somebody_else_stays_and_the_others_are_written(kept, server):
+    before = server.put(theirs(uid="u-3"))
+    result = kept(WANTED, {**WANTED, "name": "other"})
+    assert result["msg"] == (
+        f"Secret {NAME}: it does not belong to CephClient glance, so it stays as it is. "
+        "Delete it, or choose another name"
+    )
+    kept({"name": NAME, "owner": OWNER, "state": "absent"})
+    assert server.find("Secret", NAME) == before
+    assert server.find("Secret", "other")
+
+
+def test_an_unwanted_secret_is_removed(kept, server):
+    server.put(theirs())
+    assert kept({"name": NAME, "owner": OWNER, "state": "absent"})["removed"] == [NAME]
+    assert server.objects == {}

@@ -1,0 +1,104 @@
+"""The operator of the CSI drivers gets the mons' addresses, as with Rook."""
+
+import json
+from pathlib import Path
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    csi_objects as kubernetes_csi_objects,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_kubernetes_service
+
+from tests.fakes import api_server, released
+
+ROOKS = json.loads(Path(released.__file__).with_name("rook_objects.json").read_text())["csi"]
+MONS = ROOKS["CephConnection"]["monitors"]
+RAW = {"metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"}, "spec": {}}
+
+
+def endpoints(mons):
+    named = ",".join(f"{name}={one}" for name, one in zip("abc", mons, strict=False))
+    metadata = {"name": "rook-ceph-mon-endpoints"}
+    return {"kind": "ConfigMap", "metadata": metadata, "data": {"data": named}}
+
+
+@pytest.fixture
+def server(monkeypatch):
+    monkeypatch.setenv("POD_NAMESPACE", "rook-ceph")
+    found = api_server.connect(monkeypatch, endpoints(MONS))
+    found.served = frozenset(ROOKS)
+    return found
+
+
+@pytest.fixture
+def kept(run):
+    def call(**spec):
+        raw = {**RAW, "spec": spec}
+        services = [{"name": "csi", "record": "r"}]
+        return run(ceph_kubernetes_service, cluster=raw, node="n", services=services)["actions"]
+
+    return call
+
+
+def test_drivers_get_the_same_objects_as_from_rook(kept, server):
+    actions = kept()
+    assert {"create CephConnection rook-ceph", "create ClientProfile rook-ceph"} <= set(actions)
+    assert server.find("ClientProfile", "rook-ceph")["spec"] == ROOKS["ClientProfile"]
+    assert server.find("CephConnection", "rook-ceph")["spec"] == {"monitors": MONS}
+    assert kept() == []
+
+
+def test_only_the_address_of_a_replaced_mon_changes(kept, server):
+    for kind, spec in ROOKS.items():
+        metadata = {"name": "rook-ceph", "namespace": "rook-ceph"}
+        server.put({"kind": kind, "metadata": metadata, "spec": spec})
+    kept()
+    assert ("replace", "CephConnection", "rook-ceph") not in server.writes()
+
+    server.put(endpoints([*MONS[:2], "100.112.252.9:6789"]))
+    cluster = kubernetes_cluster.parse(RAW)
+    api = kubernetes_api.Api("rook-ceph")
+    now = [*MONS[:2], "100.112.252.9:6789"]
+    held = kubernetes_csi_objects.held(api, cluster)
+    assert kubernetes_csi_objects.told(cluster, now, held) == [
+        "CephConnection rook-ceph: differs: spec.monitors[2]"
+    ]
+    assert "change CephConnection rook-ceph" in kept()
+    assert server.find("CephConnection", "rook-ceph")["spec"] == {
+        "monitors": now,
+        "rbdMirrorDaemonCount": 1,
+    }
+
+
+def test_mount_options_come_from_the_manifest(kept, server):
+    cephfs = {"kernelMountOptions": "ms_mode=secure, noatime,recover_session=clean"}
+    affinity = {"enabled": True, "crushLocationLabels": ["topology.kubernetes.io/zone"]}
+    kept(csi={"cephfs": cephfs, "readAffinity": affinity})
+    profile = server.find("ClientProfile", "rook-ceph")["spec"]
+    assert profile["cephFs"]["kernelMountOptions"] == {
+        "ms_mode": "secure",
+        "recover_session": "clean",
+    }
+    connection = server.find("CephConnection", "rook-ceph")["spec"]
+    assert connection["readAffinity"] == {"crushLocationLabels": ["topology.kubernetes.io/zone"]}
+    kept()
+    assert "readAffinity" not in server.find("CephConnection", "rook-ceph")["spec"]
+
+
+def test_nothing_is_written_without_that_operator(kept, server):
+    server.served = frozenset()
+    assert not [one for one in kept() if "CephConnection" in one or "ClientProfile" in one]
+
+
+def test_drivers_know_how_many_daemons_mirror_images(kept, server):
+    server.served = frozenset({*ROOKS, "CephRBDMirror"})
+    mirror = {"metadata": {"name": "mirror"}, "spec": {"count": 2}}
+    server.put({"kind": "CephRBDMirror", **mirror})
+    kept()
+    assert server.find("CephConnection", "rook-ceph")["spec"]["rbdMirrorDaemonCount"] == 2

@@ -1,0 +1,166 @@
+"""Object stores: realm, zone group and zone are made once, and never before the pools."""
+
+import json
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_object_store
+
+FLAGS = " --rgw-realm=objects --rgw-zonegroup=objects --rgw-zone=objects"
+STORE = {"name": "objects", "pools": ["objects.rgw.meta"]}
+NEW = ["realm create", "zonegroup create --master", "zone create --master"]
+COMMIT = "period update --commit"
+
+
+class Admin:
+    """The program `radosgw-admin`, with the realms, zone groups and zones that there are."""
+
+    def __init__(self) -> None:
+        self.names: dict[str, list[str]] = {"realm": [], "zonegroup": [], "zone": []}
+        self.period: list[str] = []
+        self.changes: list[str] = []
+        self.buckets: list[str] = []
+
+    def run(self, argv, _seconds):
+        if argv[0] == "rados":
+            return "\n".join([*self.buckets, ".bucket.meta.old:1"])
+        noun, verb = argv[1:3]
+        name = argv[-1].partition("=")[2]
+        if name == "bad":
+            raise HostError("no quorum")
+        if noun == "metadata":
+            most = int(argv[4].partition("=")[2])
+            return json.dumps({"keys": self.buckets[:most], "truncated": len(self.buckets) > most})
+        if verb == "list":
+            return "a message before it\n" + json.dumps({f"{noun}s": self.names[noun]})
+        if (noun, verb) == ("period", "get"):
+            zones = [{"name": one} for one in self.period]
+            return json.dumps({"period_map": {"zonegroups": [{"zones": zones}]}})
+        self.changes.append(" ".join(argv[1:]))
+        return "{}"
+
+
+@pytest.fixture(autouse=True)
+def admin(ceph, monkeypatch) -> Admin:
+    ceph.answers["osd dump"] = {"pools": [{"pool_name": "objects.rgw.meta"}]}
+    found = Admin()
+    monkeypatch.setattr(program, "run", found.run)
+    return found
+
+
+def test_a_new_store_gets_a_realm_a_zone_group_and_a_zone_of_its_name(run, admin):
+    result = run(ceph_object_store, stores=[STORE])
+    assert admin.changes == [f"{one}{FLAGS}" for one in (*NEW, COMMIT)]
+    assert result["commands"] == [f"objects: {one}" for one in (*NEW, COMMIT)]
+
+
+def test_a_complete_store_is_left_alone(run, admin):
+    admin.names = {noun: ["objects"] for noun in admin.names}
+    admin.period = ["objects"]
+    assert run(ceph_object_store, stores=[STORE])["changed"] is False
+    assert admin.changes == []
+
+
+def test_an_interrupted_creation_is_finished(run, admin):
+    admin.names = {noun: ["objects"] for noun in admin.names}
+    run(ceph_object_store, stores=[STORE])
+    assert admin.changes == [COMMIT + FLAGS]
+
+
+def test_nothing_is_asked_before_the_pools_are_there(run, admin):
+    result = run(ceph_object_store, stores=[{**STORE, "pools": ["x", "objects.rgw.meta"]}])
+    assert result["msg"] == "object store objects: the pools x are not there"
+    assert admin.changes == []
+
+
+def test_one_broken_store_does_not_hold_up_the_others(run, admin):
+    result = run(ceph_object_store, stores=[{"name": "bad"}, STORE])
+    assert (result["failed"], result["msg"]) == (True, "object store bad: no quorum")
+    assert len(admin.changes) == 4
+
+
+def test_check_mode(run, admin, monkeypatch):
+    assert len(run(ceph_object_store, check=True, stores=[STORE])["commands"]) == 4
+    monkeypatch.setattr(cluster, "is_unknown", lambda: True)
+    assert len(run(ceph_object_store, check=True, stores=[STORE])["commands"]) == 4
+    assert admin.changes == []
+
+
+def pool(number, name):
+    kept = {"type": 1, "size": 3, "min_size": 2, "pg_num": 8, "crush_rule": number}
+    return {"pool": number, "pool_name": name, "application_metadata": {"rgw": {}}, **kept}
+
+
+@pytest.fixture
+def stores(ceph, admin) -> list[dict]:
+    """Two complete stores."""
+    names = [".rgw.root", "objects.rgw.meta", "objects.rgw.buckets.data", "other.rgw.meta"]
+    found = [pool(number, name) for number, name in enumerate(names, start=1)]
+    ceph.answers["osd dump"] = {"pools": found}
+    ceph.answers["osd crush rule dump"] = []
+    admin.names = {noun: ["objects", "other"] for noun in admin.names}
+    return found
+
+
+GONE = {"name": "objects", "pools": ["objects.rgw.meta", "objects.rgw.buckets.data"]}
+
+
+def deleted(ceph) -> list[str]:
+    return [given["pool"] for prefix, given in ceph.sent if prefix == "osd pool delete"]
+
+
+def test_a_store_with_buckets_stays_and_some_of_them_are_named(run, ceph, stores, admin):
+    admin.buckets = [f"photos-{number}" for number in range(10_000)]
+    result = run(ceph_object_store, removed=[GONE])
+    named = " ".join(admin.buckets[:5])
+    assert result["msg"] == f"object store objects: it is not empty: buckets: [{named} …]"
+    assert (admin.changes, deleted(ceph)) == ([], [])
+
+
+def test_an_empty_store_goes_with_its_realm_and_its_pools(run, ceph, stores, admin):
+    assert run(ceph_object_store, check=True, removed=[GONE])["changed"]
+    assert (admin.changes, deleted(ceph)) == ([], [])
+    run(ceph_object_store, removed=[GONE])
+    steps = ("zone delete", "zonegroup delete", "realm rm")
+    assert admin.changes == [step + FLAGS for step in steps]
+    assert deleted(ceph) == GONE["pools"]
+
+
+def test_an_interrupted_removal_goes_on_without_the_zone(run, ceph, stores, admin):
+    admin.names["zone"] = ["other"]
+    admin.buckets = ["photos"]
+    assert "buckets: [photos]" in run(ceph_object_store, removed=[GONE])["msg"]
+    admin.buckets = []
+    run(ceph_object_store, removed=[GONE])
+    assert admin.changes == [f"zonegroup delete{FLAGS}", f"realm rm{FLAGS}"]
+    assert deleted(ceph) == GONE["pools"]
+
+
+def test_the_pool_that_stores_share_goes_with_the_last_store(run, ceph, stores, admin):
+    del stores[-1]
+    admin.names = {noun: ["objects"] for noun in admin.names}
+    run(ceph_object_store, removed=[GONE])
+    assert deleted(ceph) == [*GONE["pools"], ".rgw.root"]
+
+
+def test_the_realm_of_another_store_stays_whatever_its_pools_are_for(run, ceph, stores, admin):
+    del stores[-1]
+    assert "other" in admin.names["realm"]
+    run(ceph_object_store, removed=[GONE])
+    assert deleted(ceph) == GONE["pools"]
+
+
+def test_pools_that_are_to_stay_stay(run, ceph, stores, admin):
+    del stores[-1]
+    run(ceph_object_store, removed=[{**GONE, "pools": []}])
+    assert (len(admin.changes), deleted(ceph)) == (3, [])
+
+
+def test_without_its_pools_no_program_runs_that_would_make_them_again(run, ceph, stores, admin):
+    stores.clear()
+    run(ceph_object_store, removed=[GONE])
+    assert (admin.changes, deleted(ceph)) == ([], [])

@@ -1,0 +1,126 @@
+"""Users of object stores: made with keys that nobody sees, and changed where they differ."""
+
+import json
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_object_user
+
+ALICE = {"name": "alice", "store": "objects", "record": "5e"}
+KEYS = [{"user": "alice", "access_key": "ACCESS", "secret_key": "SECRET"}]
+FOUND = {
+    "display_name": "alice",
+    "max_buckets": 1000,
+    "op_mask": "read, write, delete",
+    "caps": [{"type": "users", "perm": "*"}],
+    "user_quota": {"enabled": False, "max_size": -1, "max_objects": -1},
+    "keys": KEYS,
+}
+
+
+@pytest.fixture
+def there() -> dict[str, dict]:
+    """The users of the store by name."""
+    return {}
+
+
+@pytest.fixture(autouse=True)
+def sent(ceph, there, monkeypatch) -> list[str]:
+    """The changes that `radosgw-admin` was called for."""
+    ceph.answers["osd dump"] = {"pools": [{"pool_name": "objects.rgw.meta", "pool": 3}]}
+    found: list[str] = []
+
+    def run(argv, _seconds):
+        words = " ".join(argv[1:-3])
+        if words.startswith("bucket list"):
+            return json.dumps(there[words.partition("=")[2]].get("buckets", []))
+        if words.startswith("user info --uid="):
+            name = words.partition("=")[2]
+            if name not in there:
+                raise HostError("rc 22: could not fetch user info: no user info saved")
+            return json.dumps(there[name])
+        found.append(words)
+        if "--uid=bad" in words:
+            raise HostError(f"rc 5: {json.dumps({'keys': KEYS})}")
+        return json.dumps(FOUND)
+
+    monkeypatch.setattr(program, "run", run)
+    return found
+
+
+def test_a_new_user_gets_caps_and_limits(run, ceph, sent):
+    wanted = {**ALICE, "caps": {"users": "read, write"}, "max_size": 1024}
+    result = run(ceph_object_user, users=[wanted])
+    limits = "--quota-scope=user"
+    plain = "--display-name=alice --max-buckets=1000 --op-mask=read, write, delete"
+    assert sent == [
+        f"user create --uid=alice {plain}",
+        "caps add --uid=alice --caps=users=*",
+        f"quota set --uid=alice {limits} --max-size=1024 --max-objects=-1",
+        f"quota enable --uid=alice {limits}",
+    ]
+    assert "SECRET" not in json.dumps(result)
+    key = "ceph-orchestrator/made/CephObjectStoreUser/objects/alice"
+    assert ceph.changes()[-1] == ("config-key set", {"key": key, "inbuf": b'"5e-3"'})
+
+
+def test_a_user_as_described_is_left_alone(run, there, sent):
+    there["alice"] = FOUND
+    assert run(ceph_object_user, users=[{**ALICE, "caps": {"users": "*"}}])["changed"] is False
+    assert sent == []
+
+
+def test_only_what_differs_is_changed(run, there, sent):
+    there["alice"] = {**FOUND, "user_quota": {"enabled": True, "max_size": 5, "max_objects": -1}}
+    run(ceph_object_user, users=[{**ALICE, "max_buckets": 5, "caps": {"usage": "read"}}])
+    assert sent == [
+        "user modify --uid=alice --max-buckets=5",
+        "caps rm --uid=alice --caps=users=*",
+        "caps add --uid=alice --caps=usage=read",
+        "quota disable --uid=alice --quota-scope=user",
+    ]
+
+
+def test_a_failure_names_the_user_and_no_key_and_the_others_are_made(run, sent):
+    result = run(ceph_object_user, users=[{**ALICE, "name": "bad"}, ALICE])
+    assert result["failed"] is True
+    assert result["msg"].startswith("user bad of object store objects: rc 5")
+    assert "SECRET" not in json.dumps(result)
+    assert sent[-1].startswith("user create --uid=alice")
+
+
+def test_a_user_needs_a_store(run, sent):
+    result = run(ceph_object_user, users=[{**ALICE, "store": "other"}])
+    assert (result["msg"], sent) == ("user alice: there is no object store other", [])
+
+
+def test_check_mode(run, sent):
+    assert len(run(ceph_object_user, check=True, users=[ALICE])["commands"]) == 1
+    assert sent == []
+
+
+def test_a_removed_user_goes_with_our_record(run, ceph, there, sent):
+    there["alice"] = FOUND
+    gone = {"name": "alice", "store": "objects"}
+    assert run(ceph_object_user, check=True, removed=[gone])["changed"]
+    assert sent == []
+    assert run(ceph_object_user, removed=[gone])["changed"]
+    assert sent == ["user rm --uid=alice"]
+    key = "ceph-orchestrator/made/CephObjectStoreUser/objects/alice"
+    assert ceph.changes()[-1] == ("config-key rm", {"key": key})
+
+
+def test_a_user_with_buckets_stays_and_they_are_named(run, there, sent):
+    there["alice"] = {**FOUND, "buckets": ["photos", "films"]}
+    result = run(ceph_object_user, removed=[{"name": "alice", "store": "objects"}])
+    why = "it is not empty: buckets: photos films"
+    assert (result["msg"], sent) == (f"user alice of object store objects: {why}", [])
+
+
+@pytest.mark.parametrize("store", ["objects", "other"])
+def test_a_user_who_is_gone_needs_no_command(run, sent, store):
+    assert run(ceph_object_user, removed=[{"name": "alice", "store": store}])["changed"] is False
+    assert sent == []

@@ -1,0 +1,161 @@
+"""Pools: made with all that belongs to them, changed where they differ, and never deleted."""
+
+import errno
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_pool
+
+from tests.unit.plugins.module_utils.cluster.test_cluster_view import ANSWERS, REPLICATED
+
+IMAGES = {"name": "images", "size": 3, "application": "rbd"}
+READS = ("osd crush rule dump",)
+
+
+@pytest.fixture(autouse=True)
+def programs(ceph, monkeypatch) -> list[str]:
+    """What the program `rbd` was called for."""
+    ceph.answers["osd dump"] = {**ANSWERS["osd dump"], "pools": [REPLICATED]}
+    ceph.answers["osd crush rule dump"] = ANSWERS["osd crush rule dump"]
+    called: list[str] = []
+    monkeypatch.setattr(program, "run", lambda argv, _seconds: called.append(" ".join(argv)))
+    return called
+
+
+def sent(ceph):
+    return [one for one in ceph.changes() if one[0] not in READS]
+
+
+def test_a_pool_as_described_is_left_alone(run, ceph, programs):
+    result = run(ceph_pool, pools=[{**IMAGES, "parameters": {"pg_num": "64"}, "max_bytes": 4096}])
+    assert (result["changed"], sent(ceph), programs) == (False, [], [])
+
+
+def test_a_new_pool_has_its_own_rule_and_is_made_ready_for_images(run, ceph, programs):
+    new = {
+        **IMAGES,
+        "name": "new",
+        "device_class": "ssd",
+        "parameters": {"pg_num_min": "8", "compression_mode": "force"},
+    }
+    result = run(ceph_pool, pools=[{**new, "max_bytes": 5}])
+    assert result["changed"] is True
+    rule = {"name": "new", "root": "default", "type": "host", "class": "ssd"}
+    made = {"pool": "new", "pg_num_min": 8}
+    assert sent(ceph) == [
+        ("osd crush rule create-replicated", rule),
+        ("osd pool create", {**made, "pool_type": "replicated", "rule": "new", "size": 3}),
+        ("osd pool set", {"pool": "new", "var": "compression_mode", "val": "force"}),
+        ("osd pool set-quota", {"pool": "new", "field": "max_bytes", "val": "5"}),
+    ]
+    assert programs == ["rbd pool init new"]
+
+
+def test_the_autoscaler_never_sees_a_new_pool_that_is_not_for_it(run, ceph):
+    fixed = {"pg_num": "1", "pg_autoscale_mode": "off"}
+    run(ceph_pool, pools=[{"name": "new", "parameters": fixed}])
+    made = next(given for command, given in sent(ceph) if command == "osd pool create")
+    assert (made["pg_num"], made["autoscale_mode"]) == (1, "off")
+
+
+def test_an_erasure_coded_pool_has_its_profile(run, ceph):
+    new = {"name": "new", "data_chunks": 4, "coding_chunks": 2, "failure_domain": "osd"}
+    run(ceph_pool, pools=[{**new, "application": "cephfs"}])
+    profile = ["k=4", "m=2", "crush-failure-domain=osd", "crush-root=default"]
+    values = {"name": "new_ecprofile", "profile": profile, "force": True}
+    assert [command for command, _ in sent(ceph)] == [
+        "osd erasure-code-profile set",
+        "osd pool create",
+        "osd pool set",
+        "osd pool application enable",
+    ]
+    assert sent(ceph)[0][1] == values
+    assert sent(ceph)[1][1]["erasure_code_profile"] == "new_ecprofile"
+
+
+def test_what_differs_is_set_and_a_limit_that_nobody_names_stays(run, ceph):
+    run(ceph_pool, pools=[{**IMAGES, "size": 1, "rule": "images_osd", "failure_domain": "osd"}])
+    rule = {"name": "images_osd", "root": "default", "type": "osd"}
+    size = {"pool": "images", "var": "size", "val": "1", "yes_i_really_mean_it": True}
+    assert sent(ceph) == [
+        ("osd pool set", size),
+        ("osd crush rule create-replicated", rule),
+        ("osd pool set", {"pool": "images", "var": "crush_rule", "val": "images_osd"}),
+    ]
+
+
+def test_one_broken_pool_does_not_hold_up_the_others(run, ceph):
+    def create(pool, **_others):
+        return CephError(errno.EINVAL, "no such rule") if pool == "bad" else ""
+
+    ceph.answers["osd pool create"] = create
+    wanted = [{**IMAGES, "name": name} for name in ("bad", "good")]
+    result = run(ceph_pool, pools=wanted)
+    assert (result["failed"], result["msg"]) == (True, "pool bad: no such rule")
+    assert result["commands"][-1] == "rbd pool init pool=good"
+
+
+def test_commands_for_several_pools_are_sent_together(run, ceph, monkeypatch):
+    waves: list[list[str]] = []
+    together = ceph.together
+    monkeypatch.setattr(
+        ceph, "together", lambda wave: waves.append([one for one, _ in wave]) or together(wave)
+    )
+    new = {**IMAGES, "application": "rgw"}
+    run(ceph_pool, pools=[{**new, "name": name} for name in ("a", "b")])
+    assert waves == [
+        ["osd crush rule create-replicated"] * 2,
+        ["osd pool create"] * 2,
+        ["osd pool application enable"] * 2,
+    ]
+
+
+def test_check_mode(run, ceph, programs, monkeypatch):
+    assert run(ceph_pool, check=True, pools=[{**IMAGES, "size": 2}])["commands"] == [
+        "osd pool set pool=images var=size val=2"
+    ]
+    monkeypatch.setattr(cluster, "is_unknown", lambda: True)
+    assert len(run(ceph_pool, check=True, pools=[IMAGES])["commands"]) == 3
+    assert (sent(ceph), programs) == ([], [])
+
+
+def test_an_erasure_coded_pool_never_gets_a_rule_for_copies(run, ceph):
+    archive = {**ANSWERS["osd dump"]["pools"][1], "quota_max_bytes": 0}
+    ceph.answers["osd dump"] = {"pools": [archive]}
+    wanted = {"name": "archive", "data_chunks": 2, "coding_chunks": 1, "application": "rbd"}
+    assert run(ceph_pool, pools=[{**wanted, "rule": "archive_osd"}])["changed"] is False
+
+
+def test_a_new_pool_is_noted_as_ours_and_an_existing_one_never(run, ceph):
+    note = {"owner": "CephBlockPool=new"}
+    run(ceph_pool, pools=[{**IMAGES, **note, "name": "new"}])
+    place = {"pool": "new", "app": "rbd", "key": "ceph-orchestrator", "value": note["owner"]}
+    assert sent(ceph)[-1] == ("osd pool application set", place)
+    ceph.answers["osd dump"]["pools"] = [{**REPLICATED, "application_metadata": {"rbd": {}}}]
+    assert run(ceph_pool, pools=[{**IMAGES, **note}])["changed"] is False
+
+
+def test_a_rule_with_steps_of_its_own_needs_crushtool_before_the_pool_is_made(
+    run, ceph, monkeypatch
+):
+    def missing(programs):
+        raise HostError(f"{programs[0]} not found on ceph-1: install ceph-base")
+
+    monkeypatch.setattr(program, "require", missing)
+    for check in (True, False):
+        result = run(ceph_pool, check=check, pools=[{**IMAGES, "name": "new", "steps": ["emit"]}])
+        assert result["msg"] == "pool new: crushtool not found on ceph-1: install ceph-base"
+    assert sent(ceph) == []
+
+
+def test_statistics_are_turned_on(run, ceph):
+    run(ceph_pool, pools=[{**IMAGES, "statistics": True}])
+    option = {"who": "mgr", "name": "mgr/prometheus/rbd_stats_pools", "value": "images"}
+    assert sent(ceph)[-1] == ("config set", option)

@@ -1,0 +1,129 @@
+"""Pools that are deleted, and those that still have data."""
+
+import json
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import pool_removal
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_pool
+
+from orchestrator.kinds import states
+from tests.unit.plugins.module_utils.cluster.test_cluster_view import ANSWERS, REPLICATED
+
+NOTHING = {"images": {"count": 0, "snap_count": 0}, "trash": {"count": 0, "snap_count": 0}}
+READS = ("osd crush rule dump",)
+
+
+@pytest.fixture
+def answers(ceph, monkeypatch):
+    """What the program `rbd` answers, by its words."""
+    erasure = {**REPLICATED, "pool": 9, "pool_name": "chunks", "type": 3}
+    ceph.answers["osd dump"] = {**ANSWERS["osd dump"], "pools": [REPLICATED, erasure]}
+    ceph.answers["osd crush rule dump"] = ANSWERS["osd crush rule dump"]
+    found = {
+        "namespace ls --pool images": [],
+        "pool stats --pool images": NOTHING,
+        "mirror pool info images": {"mode": "disabled"},
+        "chunks": ["rbd_data.1.a.0", "rbd_data.1.a.1"],
+    }
+
+    def run(argv, _seconds):
+        if argv[0] == "rados":
+            return "\trbd_info\n" + "".join(f"\t{one}\n" for one in found.get(argv[2], ()))
+        words = " ".join(argv[1:-2] if argv[-2] == "--format" else argv[1:])
+        if isinstance(found[words], HostError):
+            raise found[words]
+        return json.dumps(found[words])
+
+    monkeypatch.setattr(program, "run", run)
+    return found
+
+
+def sent(ceph):
+    return [one for one in ceph.changes() if one[0] not in READS]
+
+
+def test_an_empty_pool_goes_with_its_profile_and_its_rule(run, ceph, answers):
+    result = run(ceph_pool, removed=["images"])
+    sure = {"yes_i_really_really_mean_it": True}
+    assert result["changed"] is True
+    assert sent(ceph) == [
+        ("osd pool delete", {"pool": "images", "pool2": "images", **sure}),
+        ("osd erasure-code-profile rm", {"name": "images_ecprofile"}),
+        ("osd crush rule rm", {"name": "images"}),
+    ]
+
+
+def test_the_rule_of_a_pool_that_is_gone_already_goes_too(run, ceph, answers):
+    run(ceph_pool, removed=["old", "replicated_rule"])
+    assert [name for name, _ in sent(ceph)] == [
+        "osd erasure-code-profile rm",
+        "osd crush rule rm",
+        "osd erasure-code-profile rm",
+    ]
+
+
+def test_what_is_left_in_a_pool_is_named_and_nothing_is_deleted(run, ceph, answers):
+    inside = {"images": {"count": 1, "snap_count": 2}, "trash": {"count": 1, "snap_count": 0}}
+    answers |= {
+        "namespace ls --pool images": [{"name": "blue"}],
+        "pool stats --pool images --namespace blue": inside,
+        "ls --pool images --namespace blue": ["disk"],
+        "trash ls --pool images --namespace blue": [{"id": "1", "name": "old"}],
+    }
+    result = run(ceph_pool, removed=["images", "chunks"])
+    assert result["msg"] == (
+        "pool images: it is not empty: 1 images in namespace blue (disk), 1 images in the trash in "
+        "namespace blue (old), 2 snapshots in namespace blue; "
+        "pool chunks: it is not empty: 2 objects of images that are listed in other pools"
+    )
+    assert sent(ceph) == []
+
+
+def test_objects_of_other_applications_keep_their_pool(run, ceph, answers):
+    answers["images"] = ["csi.volumes.default", "photos.of.s3"]
+    result = run(ceph_pool, removed=["images"])
+    assert result["msg"] == ("pool images: it is not empty: 1 objects that are not part of images")
+    assert sent(ceph) == []
+
+
+def test_the_images_of_a_mirrored_pool_are_not_deleted(run, ceph, answers):
+    answers["mirror pool info images"] = {"mode": "image"}
+    answers["pool stats --pool images"] = {**NOTHING, "images": {"count": 1, "snap_count": 0}}
+    answers["ls --pool images"] = ["disk"]
+    result = run(ceph_pool, removed=["images"], emptied=["images"])
+    assert "images is mirrored" in result["msg"]
+    assert sent(ceph) == []
+
+
+def test_images_are_deleted_first_if_that_is_wanted(run, ceph, answers):
+    changes = ("snap unprotect images/disk@old", "snap rm --no-progress images/disk@old")
+    answers |= dict.fromkeys((*changes, "trash mv images/disk"), "")
+    answers |= {
+        "ls images": ["disk"],
+        "status images/disk": {"watchers": [{"address": "10.0.0.7:0/1"}]},
+        "snap ls images/disk": [{"name": "old", "protected": "true"}],
+        "trash ls images": [{"id": "5e", "name": "disk"}],
+    }
+    assert run(ceph_pool, removed=["images"], emptied=["images"])["changed"]
+    first, second, third, *_ = sent(ceph)
+    assert (first[0], first[1]["addr"]) == ("osd blocklist", "10.0.0.7:0/1")
+    assert second == ("rbd task add trash remove", {"target": "mgr", "image_id_spec": "images/5e"})
+    assert third[0] == "osd pool delete"
+
+
+def test_a_snapshot_with_a_clone_keeps_its_image(run, ceph, answers):
+    answers |= {"ls images": ["disk"], "status images/disk": {}}
+    answers["snap ls images/disk"] = HostError("rbd: has children")
+    answers["pool stats --pool images"] = {**NOTHING, "images": {"count": 1, "snap_count": 1}}
+    answers["ls --pool images"] = ["disk"]
+    result = run(ceph_pool, removed=["images"], emptied=["images"])
+    assert "pool images: rbd: has children; pool images: it is not empty" in result["msg"]
+    assert sent(ceph) == []
+
+
+def test_the_operator_knows_these_words():
+    assert pool_removal.NOT_EMPTY == states.NOT_EMPTY

@@ -1,0 +1,94 @@
+"""Namespaces in pools: made once, and never removed with images in them."""
+
+import json
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import made_objects
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_rados_namespace
+
+TEAM = {"pool": "images", "name": "team-a"}
+PLACE = "--pool images --namespace team-a"
+
+
+class Rbd:
+    """The program `rbd` with one pool that has these namespaces and this number of images."""
+
+    def __init__(self) -> None:
+        self.names: list[str] = []
+        self.images = 0
+        self.changes: list[str] = []
+
+    def run(self, argv, _seconds):
+        words = " ".join(argv)
+        if "namespace ls" in words:
+            return json.dumps([{"name": name} for name in self.names])
+        if "pool stats" in words:
+            images = {"count": self.images, "snap_count": 0}
+            return json.dumps({"images": images, "trash": {"count": 0, "snap_count": 0}})
+        if "rbd ls" in words:
+            return '["disk"]'
+        self.changes.append(words)
+        return ""
+
+
+@pytest.fixture(autouse=True)
+def rbd(ceph, monkeypatch):
+    ceph.answers["osd dump"] = {"pools": [{"pool_name": "images", "pool": 7}]}
+    found = Rbd()
+    monkeypatch.setattr(program, "run", found.run)
+    return found
+
+
+@pytest.fixture(autouse=True)
+def kept(monkeypatch):
+    records = {}
+    monkeypatch.setattr(
+        made_objects, "keep", lambda _c, _k, name, text: records.update({name: text})
+    )
+    monkeypatch.setattr(made_objects, "forget", lambda _c, _k, name: records.pop(name, None))
+    return records
+
+
+def test_a_namespace_is_made_once_and_noted(run, rbd, kept):
+    assert run(ceph_rados_namespace, namespaces=[TEAM])["changed"] is True
+    assert (rbd.changes, kept) == ([f"rbd namespace create {PLACE}"], {"images/team-a": "7"})
+    rbd.names = ["team-a"]
+    assert run(ceph_rados_namespace, namespaces=[TEAM])["changed"] is False
+
+
+def test_one_without_its_pool_is_named_and_the_others_are_made(run, rbd):
+    result = run(ceph_rados_namespace, namespaces=[{**TEAM, "pool": "other"}, TEAM])
+    assert result["msg"] == "namespace team-a of pool other: there is no such pool"
+    assert rbd.changes == [f"rbd namespace create {PLACE}"]
+
+
+def test_a_namespace_with_images_stays(run, rbd, kept):
+    rbd.names, rbd.images, kept["images/team-a"] = ["team-a"], 1, "7"
+    result = run(ceph_rados_namespace, removed=[TEAM])
+    text = "it is not empty: 1 images in namespace team-a (disk)"
+    assert result["msg"] == f"namespace team-a of pool images: {text}"
+    assert (rbd.changes, kept) == ([], {"images/team-a": "7"})
+
+
+def test_an_empty_namespace_goes_with_its_record(run, rbd, kept):
+    rbd.names, kept["images/team-a"] = ["team-a"], "7"
+    run(ceph_rados_namespace, removed=[TEAM])
+    assert (rbd.changes, kept) == ([f"rbd namespace remove {PLACE}"], {})
+
+
+def test_check_mode_changes_nothing(run, rbd, kept):
+    result = run(ceph_rados_namespace, check=True, namespaces=[TEAM])
+    assert result["commands"] == [f"rbd namespace create {PLACE}"]
+    assert (rbd.changes, kept) == ([], {})
+
+
+def test_images_are_deleted_first_if_that_is_wanted(run, rbd, monkeypatch):
+    rbd.names, begun = ["team-a"], []
+    monkeypatch.setattr(
+        ceph_rados_namespace.pool_emptying, "begin_part", lambda _client, place: begun.append(place)
+    )
+    gone = [{**TEAM, "emptied": True}]
+    for check, expected in ((True, []), (False, ["images/team-a"])):
+        run(ceph_rados_namespace, check=check, removed=gone)
+        assert begun == expected

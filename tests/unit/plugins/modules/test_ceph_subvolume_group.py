@@ -1,0 +1,85 @@
+"""Groups for subvolumes: made, limited, and noted in the cluster only when they are there."""
+
+import errno
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import made_objects
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_subvolume_group
+
+TEAM = {"name": "team-a", "filesystem": "files"}
+PLACE = {"vol_name": "files", "group_name": "team-a", "target": "mgr"}
+INFO, DUMP = "fs subvolumegroup info", "fs dump"
+HELD = "fs subvolume ls"
+
+
+@pytest.fixture(autouse=True)
+def kept(ceph, monkeypatch) -> list[str]:
+    """The records that the cluster has got."""
+    ceph.answers[DUMP] = {"filesystems": [{"id": 3, "mdsmap": {"fs_name": "files"}}]}
+    ceph.answers[INFO] = CephError(errno.ENOENT, "no such group")
+    records: list[str] = []
+    monkeypatch.setattr(made_objects, "keep", lambda _client, *words: records.append(words[-1]))
+    return records
+
+
+def sent(ceph):
+    return [one for one in ceph.changes() if one[0] not in (INFO, DUMP, HELD)]
+
+
+def test_a_new_group_is_made_and_spread(run, ceph, kept):
+    run(ceph_subvolume_group, groups=[{**TEAM, "size": 5, "pool": "files-wide", "record": "r"}])
+    assert sent(ceph) == [
+        ("fs subvolumegroup create", {**PLACE, "size": 5, "pool_layout": "files-wide"}),
+        ("fs subvolumegroup pin", {**PLACE, "pin_type": "distributed", "pin_setting": "1"}),
+    ]
+    assert kept == ["r-3"]
+
+
+@pytest.mark.parametrize(
+    ("present", "size", "resized"),
+    [(5, 5, False), (5, 7, True), ("infinite", 7, True), (5, 0, False)],
+    ids=["same", "other", "first", "none"],
+)
+def test_a_quota_that_differs_is_set_and_never_below_the_data(run, ceph, present, size, resized):
+    ceph.answers[INFO] = {"bytes_quota": present}
+    run(ceph_subvolume_group, groups=[{**TEAM, "size": size}])
+    resize = ("fs subvolumegroup resize", {**PLACE, "new_size": str(size), "no_shrink": True})
+    assert (resize in sent(ceph)) is resized
+
+
+def test_a_group_that_ceph_refuses_is_named_and_not_noted(run, ceph, kept):
+    ceph.answers["fs subvolumegroup create"] = CephError(errno.EINVAL, "no such pool")
+    result = run(ceph_subvolume_group, groups=[{**TEAM, "record": "r"}])
+    assert result["msg"] == "group team-a of filesystem files: no such pool"
+    assert kept == []
+
+
+def test_check_mode_changes_nothing(run, ceph, kept):
+    result = run(ceph_subvolume_group, check=True, groups=[{**TEAM, "record": "r"}])
+    assert len(result["commands"]) == 2
+    assert (sent(ceph), kept) == ([], [])
+
+
+def test_a_removed_group_goes_with_our_record(run, ceph):
+    ceph.answers.update({INFO: {"bytes_quota": 5}, HELD: []})
+    assert run(ceph_subvolume_group, check=True, removed=[TEAM])["changed"]
+    assert sent(ceph) == []
+    assert run(ceph_subvolume_group, removed=[TEAM])["changed"]
+    key = f"{made_objects.PREFIX}CephFilesystemSubVolumeGroup/files/team-a"
+    assert sent(ceph) == [("fs subvolumegroup rm", PLACE), ("config-key rm", {"key": key})]
+
+
+def test_a_group_with_subvolumes_stays_and_they_are_named(run, ceph):
+    ceph.answers.update({INFO: {"bytes_quota": 5}, HELD: [{"name": "a"}, {"name": "b"}]})
+    result = run(ceph_subvolume_group, removed=[TEAM])
+    why = "it is not empty: subvolumes: a b"
+    assert (result["msg"], sent(ceph)) == (f"group team-a of filesystem files: {why}", [])
+
+
+@pytest.mark.parametrize("filesystem", ["files", "other"])
+def test_a_group_that_is_gone_needs_no_command(run, ceph, filesystem):
+    result = run(ceph_subvolume_group, removed=[{**TEAM, "filesystem": filesystem}])
+    assert result["changed"] is False
