@@ -1,5 +1,5 @@
 # A small cluster on three nodes with two disks each: `make demo-kubernetes` builds it.
-# The same manifest works under Rook; only `devices` is made for the nodes of the lab.
+# Rook accepts it too. For your own nodes, change `devices` and remove `cephConfig`.
 apiVersion: ceph.rook.io/v1
 kind: CephCluster
 metadata:
@@ -15,15 +15,15 @@ spec:
     count: 2
   cephConfig:
     global:
-      # The lab's nodes share one machine: let its full disk and small memory worry nobody.
+      # The nodes of the demo share one machine. Ceph would warn of its full disk.
       mon_data_avail_warn: "1"
     osd:
       osd_memory_target: "939524096"
-      # A slow disk is told of for a minute, not for a day.
+      # Ceph warns of a slow disk for one minute, not for one day.
       bluestore_slow_ops_warn_lifetime: "60"
   healthCheck:
     muteHealthWarning:
-      # Debian's mgr of Ceph 20 hands in modules as crashed at each of its starts that are not.
+      # Debian's mgr of Ceph 20 reports modules as crashed at each start, although they run.
       RECENT_MGR_MODULE_CRASH: {policy: mute}
   storage:
     useAllNodes: true

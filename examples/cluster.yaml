@@ -1,5 +1,5 @@
-# A small cluster on three hosts with two disks each: `make demo` builds it.
-# The same manifest works under Rook; only `devices` is made for the hosts of the lab.
+# A small cluster on three hosts with two disks each. demo.yaml has places for data in it too.
+# Rook accepts it too. For your own hosts, change `devices` and remove `cephConfig`.
 apiVersion: ceph.rook.io/v1
 kind: CephCluster
 metadata:
@@ -13,13 +13,13 @@ spec:
     count: 2
   cephConfig:
     global:
-      # The lab's hosts share one machine: let its full disk and small memory worry nobody.
+      # The hosts of the demo share one machine. Ceph would warn of its full disk.
       mon_data_avail_warn: "1"
     osd:
       osd_memory_target: "939524096"
   healthCheck:
     muteHealthWarning:
-      # Debian's mgr of Ceph 20 hands in modules as crashed at each of its starts that are not.
+      # Debian's mgr of Ceph 20 reports modules as crashed at each start, although they run.
       RECENT_MGR_MODULE_CRASH: {policy: mute}
   storage:
     useAllNodes: true

@@ -1,5 +1,5 @@
-# A pod for Ceph's own commands: `kubectl -n rook-ceph exec deployment/rook-ceph-tools -- ceph status`. It finds the
-# cluster as Rook's toolbox does, by the Secret rook-ceph-mon and the ConfigMap rook-ceph-mon-endpoints.
+# A pod for Ceph's own commands: `kubectl -n rook-ceph exec deployment/rook-ceph-tools -- ceph status`. Like Rook's
+# toolbox it reads the Secret rook-ceph-mon and the ConfigMap rook-ceph-mon-endpoints.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -7,7 +7,7 @@ metadata:
   namespace: rook-ceph
   labels: {app: rook-ceph-tools}
 spec:
-  strategy: {type: Recreate, rollingUpdate: null}  # an exec meets no pod that ends
+  strategy: {type: Recreate, rollingUpdate: null}  # so that `kubectl exec` never finds a pod that is ending
   selector:
     matchLabels: {app: rook-ceph-tools}
   template:

@@ -1,7 +1,7 @@
 # An inventory for `orchestrator run -i inventory/example.yml`. Copy it and put your hosts in.
 #
-# Host names are those by which the machines call themselves. Groups named mons, mgrs or osds are
-# optional: where one exists, its daemons go to its members alone.
+# Use the name that `hostname` prints on each host. Groups named mons, mgrs or osds are
+# optional: if a group exists, its daemons go only to its members.
 all:
   vars:
     ansible_user: root

@@ -1,9 +1,12 @@
-"""The composition root: the one place that builds concrete objects and hands them to the core."""
+"""Builds and connects the objects that the work on bare hosts needs.
+
+The module `operator` does the same for Kubernetes.
+"""
 
 import signal
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
@@ -11,25 +14,31 @@ from pathlib import Path
 from typing import Any
 
 from orchestrator import planning, reconcile, signals, status
+from orchestrator.ansible.passwords import NONE, Passwords
 from orchestrator.ansible.processes import Processes
 from orchestrator.ansible.run import Runner
-from orchestrator.console.progress import Watcher
+from orchestrator.console.progress import ProgressView
 from orchestrator.converge import Patience, converge
+from orchestrator.kinds import leaving
+from orchestrator.model import device_report, endpoints
+from orchestrator.model.access import Access, Credentials, Granting, granted
 from orchestrator.model.device_report import Listing
 from orchestrator.model.facts import Facts
-from orchestrator.model.names import ClusterKey
+from orchestrator.model.manifest import Manifest
+from orchestrator.model.names import ClusterKey, HostName
+from orchestrator.model.objects import Child, Children, Objects
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.placements import HostVerdict
 from orchestrator.model.plan import Plan, Step
 from orchestrator.model.spec import CephCluster
 from orchestrator.report.record import Record, document
 from orchestrator.report.recorder import Recorder
-from orchestrator.stores import files
+from orchestrator.stores import files, optional_writes
 
 
 @dataclass(slots=True)
 class Interruption:
-    """Ctrl-C or SIGTERM, noted so that a run ends in order; the handlers are put back after."""
+    """Remembers Ctrl-C or SIGTERM, so that a run can end properly."""
 
     event: threading.Event = field(default_factory=threading.Event)
     number: int = 0
@@ -42,33 +51,45 @@ class Interruption:
         self.event.set()
 
     def sleep(self, seconds: float) -> None:
-        """Sleep that an interruption ends."""
+        """Sleep, but wake up at an interruption."""
         self.event.wait(seconds)
+
+
+Secrets = Callable[[HostName, Mapping[str, Any]], tuple[Outcome, Mapping[str, Any]]]
+"""Reads secrets of applications on a host."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Workstation:
-    """The orchestrator on an admin's machine: one manifest, one inventory."""
+    """The orchestrator on an admin's machine, with one manifest and its inventory."""
 
     cluster: CephCluster
     home: files.Home
     world: reconcile.World
     interruption: Interruption
     recorder: Recorder
+    secrets: Secrets | None = None
 
     def run(self, *, patience_seconds: float, lock_seconds: float) -> reconcile.Result:
-        """Bring the cluster to what the manifest says; one writer at a time."""
+        """Change the cluster to match the manifest. Only one run at a time may do this."""
         patience = Patience(seconds=patience_seconds, sleep=self.interruption.sleep)
         with files.FileLock(self.home).hold(self.cluster.key), self.interruption.noticed():
             self._take_back_deletion()
             files.accept(self.home, self.cluster)
             owner = files.own(self.home, self.cluster.key)
             self.world.owner = replace(owner, seconds=lock_seconds)
+            # From now on hosts are changed, so a full disk here must not stop the run.
+            tell = self.recorder.trouble
+            self.world.statuses = optional_writes.Statuses(self.world.statuses, tell)
+            self.world.identities = optional_writes.Identities(self.world.identities, tell)
             self.recorder.begin(self.cluster)
             return self.recorder.end(converge(self.cluster.key, self.world, patience))
 
     def plan(self) -> tuple[Plan, Outcome | None]:
-        """What `run` would do now; reads the hosts and changes nothing on them."""
+        """The plan of what `run` would do now, and how the look at the hosts ended.
+
+        Nothing is changed on the hosts.
+        """
         with self.interruption.noticed():
             facts, seen = reconcile.observed(self.cluster.key, self.world, self.cluster)
             _, wanted = reconcile.planned(self.cluster, self.world, facts, thorough=True)
@@ -77,35 +98,71 @@ class Workstation:
         notices = (*planning.locks.others(facts), *wanted.notices)
         return replace(wanted, notices=notices), seen
 
+    def deletable(self) -> tuple[Children, Outcome | None]:
+        """The objects that can be deleted, and how the look at the hosts ended."""
+        with self.interruption.noticed():
+            facts, seen = reconcile.observed(self.cluster.key, self.world, self.cluster)
+        objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
+        return leaving.known(objects, facts), seen
+
     def rehearse(self) -> tuple[tuple[Step, Outcome], ...]:
-        """What `run` would write now, from Ansible's check mode; touches nothing."""
+        """Run all steps in Ansible's check mode, to see what they would write."""
         with self.interruption.noticed():
             found = reconcile.rehearse(self.cluster.key, self.world)
             return tuple((step, outcome) for _, step, outcome in found)
 
     def placements(self, wanted: Plan) -> tuple[HostVerdict, ...]:
-        """Why each host was chosen or not, from what the hosts said for this plan."""
+        """For each host, the reason why it was chosen for daemons, or why it was not.
+
+        The reasons come from the facts of the last plan.
+        """
         facts, _ = reconcile.observed(self.cluster.key, self.world, self.cluster)
         return planning.explain(self.cluster.spec, facts, wanted)
 
     def _take_back_deletion(self) -> None:
-        """A deletion that was cut off is taken back by running the manifest; Kubernetes cannot."""
+        """Clear the status of an interrupted deletion, because `run` now restores the cluster."""
         status = self.world.statuses.get(self.cluster.key)
         if status.get("phase") == "Deleting" and not self.cluster.deleting:
             self.world.statuses.put(self.cluster.key, {})
 
     def devices(self) -> tuple[Listing, Outcome | None]:
-        """Every device with its verdict, and what has none."""
+        """Everything that `orchestrator devices` shows, and how the look at the hosts ended."""
         with self.interruption.noticed():
             facts, seen = reconcile.observed(self.cluster.key, self.world, self.cluster)
         survey, aside = planning.survey(self.cluster.spec, facts)
         unmatched = tuple(planning.unmatched(survey))
-        return Listing(devices=survey.devices, aside=aside, unmatched=unmatched), seen
+        devices = device_report.told_once(survey.devices)
+        return Listing(devices=devices, aside=aside, unmatched=unmatched), seen
+
+    def credentials(self, child: Child[Any], grant: Granting) -> tuple[Credentials, Outcome | None]:
+        """What an application needs to reach an object, and how the last run of Ansible ended."""
+        with self.interruption.noticed():
+            facts, seen = reconcile.observed(self.cluster.key, self.world, self.cluster)
+            _, wanted = reconcile.planned(self.cluster, self.world, facts)
+            host = wanted.admin_host
+            if facts.cluster is None or host is None or self.secrets is None:
+                reasons = "; ".join(reason.message for reason in wanted.blocked)
+                problem = f"the cluster does not answer{reasons and ': '}{reasons}"
+                return Credentials(access=Access(problem=problem)), seen
+            objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
+            access = granted(grant(child, objects, facts), facts.cluster)
+            if access.problem:
+                return Credentials(access=access), seen
+            seen, secrets = self.secrets(host, {"ceph_fsid": facts.cluster.fsid, **access.asked})
+        found = Credentials(
+            access=access,
+            fsid=facts.cluster.fsid,
+            mon_host=",".join(
+                endpoints.vector(*endpoints.read(one.addrs)) for one in facts.cluster.mons
+            ),
+            secrets=secrets.get(access.user, {}),
+        )
+        return found, seen
 
     def refresh(self, *, wait_seconds: float) -> Outcome | None:
-        """Look at the cluster and bring the status up to date; wait up to so long for health.
+        """Look at the cluster and update its status. Repeats this until HEALTH_OK or a timeout.
 
-        Gives how the last look went.
+        Returns the outcome of the last look.
         """
         deadline = time.monotonic() + wait_seconds
         with self.interruption.noticed():
@@ -123,7 +180,10 @@ class Workstation:
 
 
 def last_status(home: files.Home, key: ClusterKey) -> dict[str, Any]:
-    """What is known here; a run that died may have left that it was at work."""
+    """The last stored status of the cluster.
+
+    If a run was killed, the stored status still says that work goes on. This function corrects it.
+    """
     found = files.StatusFile(home).get(key)
     if not found or files.FileLock(home).held(key):
         return found
@@ -131,42 +191,55 @@ def last_status(home: files.Home, key: ClusterKey) -> dict[str, Any]:
 
 
 def workstation(
-    cluster: CephCluster, inventories: tuple[Path, ...], home: files.Home, watcher: Watcher
+    manifest: Manifest,
+    inventories: tuple[Path, ...],
+    home: files.Home,
+    view: ProgressView,
+    passwords: Passwords = NONE,
 ) -> Workstation:
-    """Wire a workstation for one cluster; what a killed one left running is ended first."""
-    Processes(home.of(cluster.key) / "processes").end_leftovers()
-    cluster = files.numbered(home, cluster)
+    """Build the workstation for one cluster. First end processes that a killed run has left."""
+    Processes(home.of(manifest.cluster.key) / "processes").end_leftovers()
+    cluster = files.numbered(home, manifest.cluster)
     interruption = Interruption()
     facts: dict[ClusterKey, Facts] = {}
-    recorder = recorder_of(cluster, home, watcher, lambda: facts.get(cluster.key))
+    recorder = recorder_of(cluster, home, view, lambda: facts.get(cluster.key))
+    runner = Runner(
+        inventories=inventories,
+        artifacts=home.runs(cluster.key),
+        on_progress=recorder.on_progress,
+        canceled=interruption.event.is_set,
+        on_trouble=recorder.trouble,
+        passwords=passwords,
+    )
     world = reconcile.World(
         specs=files.OneSpec(cluster),
+        children=lambda _cluster: manifest.children,
         statuses=files.StatusFile(home),
         identities=files.IdentityFile(home),
-        ansible=Runner(
-            inventories=inventories,
-            artifacts=home.runs(cluster.key),
-            on_progress=recorder.on_progress,
-            canceled=interruption.event.is_set,
-        ),
+        ansible=runner,
         now=lambda: datetime.now(UTC),
         owner=files.owner(home, cluster.key),
         on_step=recorder.on_step,
-        on_wait=watcher.on_wait,
+        on_wait=view.on_wait,
         pause=interruption.sleep,
         facts=facts,
     )
     return Workstation(
-        cluster=cluster, home=home, world=world, interruption=interruption, recorder=recorder
+        cluster=cluster,
+        home=home,
+        world=world,
+        interruption=interruption,
+        recorder=recorder,
+        secrets=runner.credentials,
     )
 
 
 def recorder_of(
-    cluster: CephCluster, home: files.Home, watcher: Watcher, known: Callable[[], Facts | None]
+    cluster: CephCluster, home: files.Home, view: ProgressView, known: Callable[[], Facts | None]
 ) -> Recorder:
-    """Notes what the report of a run needs, and hands on what it sees."""
+    """The recorder that writes the notes for `orchestrator report`."""
 
     def write(record: Record) -> None:
         files.LastRunFile(home).put(cluster.key, document(record))
 
-    return Recorder(watcher, write, lambda: datetime.now(UTC), known)
+    return Recorder(view, write, lambda: datetime.now(UTC), known)

@@ -1,7 +1,8 @@
-"""Conditions as Kubernetes has them: one of a type, and each says since when it is so (pure).
+"""The conditions in the status of a cluster, in the form that Kubernetes uses.
 
-Rook's own (Progressing, Ready, Deleting) say where a reconcile is. Two more say how things are:
-Healthy, whether Ceph itself is content, and UpToDate, whether the hosts are as the manifest says.
+There is one condition of each type, with the time of its last change. Rook's own conditions
+(Progressing, Ready, Deleting) describe the work. Two more describe the result: Healthy says whether
+Ceph itself reports no problem, and UpToDate whether the hosts are as the manifest says.
 """
 
 from collections.abc import Mapping, Sequence
@@ -21,9 +22,10 @@ MOST_CODES = 20
 
 
 class Cause(StrEnum):
-    """Why the hosts are, or are not, as the manifest says: the reason of UpToDate."""
+    """The reasons that the condition UpToDate can give."""
 
     AS_DESCRIBED = "AsDescribed"
+    DISKS_REFUSED = "DisksRefused"
     CHANGES_PENDING = "ChangesPending"
     WAITING = "Waiting"
     BLOCKED = "Blocked"
@@ -34,7 +36,10 @@ class Cause(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Condition:
-    """One of Rook's, with what the status' phase, state and message become by it."""
+    """One of Rook's conditions, and the phase, state and message that the status gets with it.
+
+    `lacking` says what is missing on the hosts although Rook's own message reports a success.
+    """
 
     type: str
     status: bool
@@ -43,10 +48,11 @@ class Condition:
     phase: str
     state: str
     cause: Cause
+    lacking: str = ""
 
 
 def applied(condition: Condition, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
-    """The fields of the status that a condition moves."""
+    """The fields of the status that the condition changes."""
     before = previous.get("conditions") or ()
     return {
         "phase": condition.phase,
@@ -57,7 +63,7 @@ def applied(condition: Condition, previous: Mapping[str, Any], now: datetime) ->
 
 
 def _kept(new: Condition, before: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
-    """Of the earlier ones only those that Rook keeps, and the last word on the health."""
+    """The earlier conditions that stay in the status beside the new one."""
     return [
         dict(one)
         for one in before
@@ -70,19 +76,19 @@ def _entries(
     new: Condition, before: Sequence[Mapping[str, Any]], now: datetime
 ) -> list[dict[str, Any]]:
     current = new.cause is Cause.AS_DESCRIBED
-    text = "the hosts are as the manifest says" if current else new.message
-    up_to_date = _entry("UpToDate", str(current), new.cause, text)
-    rook = _entry(new.type, str(new.status), new.reason, new.message)
+    text = "the hosts are as the manifest says" if current else new.lacking or new.message
+    up_to_date = entry("UpToDate", str(current), new.cause, text)
+    rook = entry(new.type, str(new.status), new.reason, new.message)
     return [_stamped(entry, before, now) for entry in (up_to_date, rook)]
 
 
 def with_health(
     conditions: Sequence[Mapping[str, Any]], ceph: Mapping[str, Any], now: datetime
 ) -> list[dict[str, Any]]:
-    """The conditions with Healthy, from the section `ceph` of the status.
+    """The conditions with a new condition Healthy, made from the section `ceph` of the status.
 
-    Its message names checks and not their texts: numbers in those move with every look, and each
-    move would be a transition.
+    The message of Healthy only names the health checks. Their texts contain numbers that change at
+    every look, and each change would count as a transition.
     """
     others = [dict(one) for one in conditions if one.get("type") != "Healthy"]
     return [_stamped(_healthy(ceph), conditions, now), *others]
@@ -92,22 +98,25 @@ def _healthy(ceph: Mapping[str, Any]) -> dict[str, str]:
     health, details = str(ceph.get("health", "")), ceph.get("details") or {}
     if "error" in details:
         text = str(details["error"].get("message", ""))
-        return _entry("Healthy", "Unknown", "NotAnswered", text)
+        return entry("Healthy", "Unknown", "NotAnswered", text)
     codes = sorted(details)
     named = f"{health}: {wording.some(codes, MOST_CODES)}" if codes else health
     reasons = {"HEALTH_OK": "HealthOk", "HEALTH_WARN": "HealthWarning", "HEALTH_ERR": "HealthError"}
-    return _entry("Healthy", str(health == "HEALTH_OK"), reasons.get(health, "HealthOther"), named)
+    return entry("Healthy", str(health == "HEALTH_OK"), reasons.get(health, "HealthOther"), named)
 
 
 def deletion_blocked(key: ClusterKey, dependents: Mapping[str, Sequence[str]]) -> Condition:
-    """Something still stands on the cluster; by Rook's words, names by the plural of their kind."""
+    """The condition that a cluster cannot be deleted, because other objects still need it.
+
+    As in Rook, the message lists these objects by the plural of their kind.
+    """
     listed = ", ".join(f"{kind}: [{' '.join(names)}]" for kind, names in dependents.items())
     text = f'CephCluster "{key}" will not be deleted until all dependents are removed: {listed}'
     return _deletion_is_blocked(blocked=True, reason="ObjectHasDependents", text=text)
 
 
 def deletion_free(key: ClusterKey) -> Condition:
-    """Nothing stands on the cluster any more."""
+    """The condition that other objects no longer prevent the deletion of a cluster."""
     text = f'CephCluster "{key}" has no dependent custom resources blocking deletion'
     return _deletion_is_blocked(blocked=False, reason="ObjectHasNoDependents", text=text)
 
@@ -125,19 +134,20 @@ def _deletion_is_blocked(*, blocked: bool, reason: str, text: str) -> Condition:
 
 
 def found(status: Mapping[str, Any], kind: str) -> Mapping[str, Any]:
-    """The condition of a type, or nothing."""
+    """The condition of the type `kind` in the status, or an empty mapping."""
     known = status.get("conditions") or ()
     return next((one for one in known if one.get("type") == kind), {})
 
 
 def said(condition: Condition, status: Mapping[str, Any]) -> bool:
-    """Whether the status says so already: then it need not be written again."""
+    """Whether the status already has this condition, so it need not be written again."""
     known = found(status, condition.type)
     same = (str(condition.status), condition.message)
     return (known.get("status"), known.get("message")) == same
 
 
-def _entry(kind: str, status: str, reason: str, message: str) -> dict[str, str]:
+def entry(kind: str, status: str, reason: str, message: str) -> dict[str, str]:
+    """One condition, without its times."""
     return {
         "type": kind,
         "status": status,
@@ -149,7 +159,7 @@ def _entry(kind: str, status: str, reason: str, message: str) -> dict[str, str]:
 def _stamped(
     entry: Mapping[str, str], before: Sequence[Mapping[str, Any]], now: datetime
 ) -> dict[str, Any]:
-    """With its times: a transition is another status or another message."""
+    """The entry with its times. A new status or a new message counts as a transition."""
     stamp = timestamp(now)
     same = next((one for one in before if one.get("type") == entry["type"]), {})
     unchanged = bool(same) and all(same.get(name) == entry[name] for name in ("status", "message"))
@@ -157,6 +167,16 @@ def _stamped(
     return {**entry, "lastHeartbeatTime": stamp, "lastTransitionTime": since}
 
 
+def kept_or_stamped(
+    entry: Mapping[str, str], before: Sequence[Mapping[str, Any]], now: datetime
+) -> dict[str, Any]:
+    """The earlier condition if it says the same as `entry`. Otherwise `entry` with new times."""
+    for one in before:
+        if all(one.get(name) == value for name, value in entry.items()):
+            return dict(one)
+    return _stamped(entry, before, now)
+
+
 def timestamp(now: datetime) -> str:
-    """RFC 3339 in UTC, to the second."""
+    """The time as text in the form of RFC 3339: in UTC, with whole seconds."""
     return now.strftime("%Y-%m-%dT%H:%M:%SZ")

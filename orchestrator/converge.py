@@ -1,12 +1,13 @@
-"""Passes until nothing is left to do: what `orchestrator run` adds to the one pass of reconcile."""
+"""Repeats passes until nothing is left to do. `orchestrator run` uses this."""
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
 from orchestrator.model.names import ClusterKey, HostName
 from orchestrator.model.outcome import Failure, Outcome
-from orchestrator.model.plan import Step
+from orchestrator.model.plan import ConfigStep, ObjectStep, Step
+from orchestrator.planning import skipped_steps
 from orchestrator.reconcile import Result, World, reconcile, release
 
 PAUSE_SECONDS = 2.0
@@ -14,9 +15,10 @@ PAUSE_SECONDS = 2.0
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Patience:
-    """How long to wait for what comes by itself, such as mons that are electing a leader.
+    """How long to wait for something that happens by itself, such as an election of mons.
 
-    The looks in between count as well: on a slow machine they take longer than the pauses.
+    Looks at the hosts count as waiting too, because they may take longer than the pauses between
+    them.
     """
 
     seconds: float
@@ -25,10 +27,10 @@ class Patience:
 
 
 def converge(key: ClusterKey, world: World, patience: Patience) -> Result:
-    """Bring all hosts on that can be brought on; a failed one is set aside for the others' sake.
+    """Brings all hosts to the wanted state. If a host fails, the others continue without it.
 
-    The result has the failures of all hosts. However it ends, others may work then, unless a step
-    was cut off: what it began may still go on on the hosts, and the lock keeps others from it.
+    The result has the failures of all hosts. At the end the lock is released, except if a step was
+    canceled: its work may continue on the hosts, so others must stay away until the lock expires.
     """
     with world.at_work():
         result = _converged(key, world, patience)
@@ -38,37 +40,77 @@ def converge(key: ClusterKey, world: World, patience: Patience) -> Result:
 
 
 def _converged(key: ClusterKey, world: World, patience: Patience) -> Result:
-    world.aside.clear()
-    failed: Outcome | None = None
+    world.failed_hosts.clear()
+    world.given_up.clear()
+    failures: tuple[Failure, ...] = ()
     while True:
-        result = _to_rest(key, world, patience)
-        if result.failed and result.outcome:
-            failed = _merged(failed, result.outcome)
-            if _set_aside(result, world):
-                continue
-        return replace(result, outcome=failed) if failed else result
+        result = _passes(key, world, patience)
+        if not (result.failed and result.outcome):
+            break
+        known, failures = failures, (*failures, *result.outcome.failures)
+        if not _skip_failed_hosts(result, world) and not _give_up(result, world, known):
+            break
+        last = result.outcome
+    if not failures:
+        return result
+    outcome = result.outcome if result.failed else last
+    return replace(result, outcome=replace(outcome, failures=failures)) if outcome else result
 
 
-def _merged(before: Outcome | None, outcome: Outcome) -> Outcome:
-    return replace(outcome, failures=(*(before.failures if before else ()), *outcome.failures))
+def _skip_failed_hosts(result: Result, world: World) -> bool:
+    """Marks hosts whose tasks failed, so that the work on other hosts can continue.
 
-
-def _set_aside(result: Result, world: World) -> bool:
-    """Whether the failure was that of hosts, and others are left."""
+    Returns False if no host was marked: the failure has another cause, or the hosts were marked
+    before.
+    """
     outcome = result.outcome
     if result.step is None or outcome is None or outcome.canceled:
         return False
+    if isinstance(result.step, ConfigStep | ObjectStep):
+        return False  # the fault is in Ceph, not in the host
     known = {change.host for change in result.step.changes}
     hosts = {failure.host: failure for failure in outcome.failures}
-    told = all(failure.task for failure in outcome.failures)
-    if not told or not hosts.keys() <= known or hosts.keys() <= world.aside.keys():
+    if (
+        not _only_tasks_failed(outcome)
+        or not hosts.keys() <= known
+        or hosts.keys() <= world.failed_hosts.keys()
+    ):
         return False
-    world.aside.update(hosts)
+    world.failed_hosts.update(hosts)
     return True
 
 
-def _to_rest(key: ClusterKey, world: World, patience: Patience) -> Result:
-    """Repeat the pass until it fails, is blocked for good, or the plan is empty."""
+def _give_up(result: Result, world: World, known: Sequence[Failure]) -> bool:
+    """Marks the changes of a failed step, so that other steps can continue without this step.
+
+    Returns False if no change was marked, for example because the same failure came before. Then
+    the cause is something else, such as the connection to the cluster.
+    """
+    step, outcome = result.step, result.outcome
+    if step is None or outcome is None or outcome.canceled or set(outcome.failures) <= set(known):
+        return False
+    if not result.without_effect and (
+        not _only_tasks_failed(outcome) or skipped_steps.changes_mons(step)
+    ):
+        return False
+    why = "its run succeeded, and it is needed again"
+    if not result.without_effect:
+        why = "; ".join(dict.fromkeys(failure.message for failure in outcome.failures))
+    tried = (result.plan.first if result.without_effect else None) or step
+    found = dict.fromkeys(skipped_steps.work(tried), why)
+    if found.keys() <= world.given_up.keys():
+        return False
+    world.given_up.update(found)
+    return True
+
+
+def _only_tasks_failed(outcome: Outcome) -> bool:
+    """Whether only tasks have failed, and not Ansible itself."""
+    return all(failure.task for failure in outcome.failures)
+
+
+def _passes(key: ClusterKey, world: World, patience: Patience) -> Result:
+    """Repeats the pass until it fails, is blocked permanently, or nothing is left to do."""
     waited = 0.0
     looked_again = False
     while True:
@@ -76,7 +118,7 @@ def _to_rest(key: ClusterKey, world: World, patience: Patience) -> Result:
         result = reconcile(key, world)
         if result.failed:
             return result
-        if result.step is None and not _passing(result):
+        if result.step is None and not _is_waiting(result):
             return result
         if result.step is None:
             if waited >= patience.seconds:
@@ -96,21 +138,16 @@ def _to_rest(key: ClusterKey, world: World, patience: Patience) -> Result:
             looked_again = False
 
 
-def _passing(result: Result) -> bool:
+def _is_waiting(result: Result) -> bool:
     return any(reason.transient for reason in result.plan.blocked)
 
 
 def _same_work(next_step: Step | None, done: Step) -> bool:
-    """The same changes again, whatever their reasons: a crashing daemon has a new one each time."""
-    return next_step is not None and _work(next_step) == _work(done)
-
-
-def _work(step: Step) -> list[tuple[type[Step], str, HostName | None]]:
-    return [(type(step), change.subject, change.host) for change in step.changes]
+    return next_step is not None and skipped_steps.work(next_step) == skipped_steps.work(done)
 
 
 def _stuck(result: Result) -> Result:
-    """The same step twice with success and no effect: say so instead of going round for ever."""
+    """Reports a step that succeeded twice without any effect, instead of repeating it for ever."""
     changes = result.plan.first.changes if result.plan.first else ()
     failures = tuple(
         Failure(
@@ -122,4 +159,4 @@ def _stuck(result: Result) -> Result:
         for change in changes
     )
     outcome = replace(result.outcome, ok=False, failures=failures) if result.outcome else None
-    return replace(result, outcome=outcome)
+    return replace(result, outcome=outcome, without_effect=True)

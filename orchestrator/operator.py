@@ -1,33 +1,34 @@
-"""The composition root of the operator: what `app` is for a workstation, for Kubernetes."""
+"""Builds all objects of the operator and connects them, as `app` does for the work on hosts."""
 
 import hashlib
 import os
 import socket
 import uuid
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from pathlib import Path
 
 import structlog
 
-from orchestrator import conditions, status
+from orchestrator import condition_times, status
 from orchestrator.ansible.kubernetes import ClusterRunner
-from orchestrator.ansible.run import OnProgress, Watch
+from orchestrator.ansible.run import Callbacks, OnProgress
 from orchestrator.controller import logs, server
-from orchestrator.controller.charge import Charge
-from orchestrator.controller.guard import ClusterAnsible, Guarded, UntilCanceled
+from orchestrator.controller.guard import Beside, ClusterAnsible, Guarded, UntilCanceled
+from orchestrator.controller.informers import RESYNC_SECONDS
+from orchestrator.controller.leadership import Leadership
 from orchestrator.controller.lease import Lease, Times
 from orchestrator.controller.logs import log
-from orchestrator.controller.manager import Manager, Surroundings
+from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.manager import Manager, ManagerInputs
 from orchestrator.controller.metrics import Metrics
+from orchestrator.controller.object_changes import Raw
+from orchestrator.controller.object_passes import ObjectPasses
 from orchestrator.controller.passes import Passes, Tell
 from orchestrator.controller.server import Pages
-from orchestrator.controller.sightings import Raw
 from orchestrator.controller.signals import Signals
-from orchestrator.controller.terms import Terms
 from orchestrator.controller.tokens import CanceledError, Rights
-from orchestrator.controller.watch import RESYNC_SECONDS
 from orchestrator.model import operator_settings
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
@@ -35,22 +36,30 @@ from orchestrator.model.owner import Owner
 from orchestrator.model.plan import Plan, Step
 from orchestrator.reconcile import World
 from orchestrator.stores import StoreError, files
+from orchestrator.stores.kubernetes.client_profiles import ClientProfiles
 from orchestrator.stores.kubernetes.clusters import OneCluster, key_of, uid_of
 from orchestrator.stores.kubernetes.connection import Connection, connect
 from orchestrator.stores.kubernetes.events import Events
 from orchestrator.stores.kubernetes.identities import IdentityObjects
+from orchestrator.stores.kubernetes.objects import Objects
 from orchestrator.stores.kubernetes.statuses import StatusSubresource
 
-AnsibleFor = Callable[[OneCluster, Watch], ClusterAnsible]
-"""Ansible for one CephCluster, whose object it reads when it needs it."""
+IN_A_POD = "POD_NAME"
+"""If this variable is set, the operator runs in a pod that our Deployment has made.
+
+Such an operator also takes settings from a ConfigMap.
+"""
+
+AnsibleFor = Callable[[OneCluster, Callbacks], ClusterAnsible]
+"""Makes the object that runs Ansible for one CephCluster."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Settings:
-    """What the command line and the environment say.
+    """The settings from the command line and the environment.
 
-    `namespace` is the only one whose CephClusters are managed; empty: all. Without `listen`
-    nothing is served.
+    If `namespace` is empty, the CephClusters of all namespaces are managed. If `listen` is None,
+    there is no HTTP server.
     """
 
     home: files.Home
@@ -65,23 +74,29 @@ class Settings:
 
 
 def identity(environment: Mapping[str, str]) -> str:
-    """Who holds the Lease: the pod, or the host and one process of it."""
+    """The name with which this operator holds the Lease.
+
+    It is the name of the pod, or else the host name with a random part.
+    """
     return environment.get("POD_NAME") or f"{socket.gethostname()}_{uuid.uuid4()}"
 
 
 def runner_for(settings: Settings, alone: Callable[[], bool] = lambda: True) -> AnsibleFor:
-    """Ansible as it runs against real nodes; it starts no Job unless it is `alone` at work."""
+    """Make the function that builds a runner of Ansible for each cluster.
 
-    def made(source: OneCluster, watch: Watch) -> ClusterAnsible:
+    If `alone` returns False, somebody else may be at work. Then a look at the nodes starts no Jobs.
+    """
+
+    def made(source: OneCluster, callbacks: Callbacks) -> ClusterAnsible:
         return ClusterRunner(
             cluster=lambda: source.latest,
             dynamic=lambda: source.connection.dynamic,
             kubeconfig=settings.kubeconfig,
             artifacts=settings.home.runs(source.key),
-            on_progress=watch.on_progress,
-            canceled=watch.canceled,
+            on_progress=callbacks.on_progress,
+            canceled=callbacks.canceled,
             alone=alone,
-            on_detection=watch.on_detection,
+            on_detection=callbacks.on_detection,
             settings=operator_settings.read(settings.environment),
             operator_namespace=settings.operator_namespace,
         )
@@ -100,40 +115,56 @@ def serve(settings: Settings, ansible_for: AnsibleFor) -> None:
         identity(settings.environment),
         times=settings.times,
     )
-    around = surroundings(settings, connection, lease, metrics, ansible_for)
-    terms = Terms(lease=lease, make=lambda: Manager(around), signals=signals, metrics=metrics)
-    pages = Pages(metrics=metrics.text, alive=terms.trouble, ready=terms.behind)
+    inputs = manager_inputs(settings, connection, lease, metrics, ansible_for)
+    if IN_A_POD in settings.environment:
+        inputs = replace(inputs, settings_changed=lambda: _start_again(signals))
+    leadership = Leadership(
+        lease=lease, make=lambda: Manager(inputs), signals=signals, metrics=metrics
+    )
+    pages = Pages(metrics=metrics.text, alive=leadership.trouble, ready=leadership.behind)
     for doubt in operator_settings.doubts(settings.environment):
         log.warning(doubt)
     log.info("the operator begins", identity=lease.identity, namespace=settings.namespace or "*")
     with signals.noticed():
         if settings.listen is None:
-            terms.serve()
+            leadership.serve()
         else:
             with server.serving(settings.listen, pages):
-                terms.serve()
+                leadership.serve()
 
 
-def surroundings(
+def _start_again(signals: Signals) -> None:
+    """End the operator, so that Kubernetes restarts its container with the new settings."""
+    log.info("the operator's settings were changed: it starts again with the new ones")
+    signals.end()
+
+
+def manager_inputs(
     settings: Settings,
     connection: Connection,
     lease: Lease,
     metrics: Metrics,
     ansible_for: AnsibleFor,
-) -> Surroundings:
-    """Wire what a manager is made in."""
-    makers = Charges(
+) -> ManagerInputs:
+    """Build everything that a manager needs."""
+    clusters = ManagedClusters(
         settings=settings,
         connection=connection,
         lease=lease,
-        telling=telling(metrics),
+        listeners=log_and_metrics(metrics),
         ansible_for=ansible_for,
     )
-    return Surroundings(
+    drivers = client_profiles(settings, connection)
+    beside = object_passes(connection, drivers)
+    return ManagerInputs(
         connection=connection,
         metrics=metrics,
-        charge=makers.charge,
-        make_pass=Passes(connection=connection, tell=teller(connection)).run,
+        managed=clusters.managed,
+        make_pass=Passes(
+            connection=connection, tell=event_writer(connection), profiles=drivers
+        ).run,
+        make_object_pass=beside.run,
+        release_orphans=beside.objects.release_orphans,
         environment=settings.environment,
         namespace=settings.namespace,
         operator_namespace=settings.operator_namespace,
@@ -141,8 +172,21 @@ def surroundings(
     )
 
 
-def teller(connection: Connection) -> Tell:
-    """Write Events; one that cannot be written is no reason to stop a pass."""
+def client_profiles(settings: Settings, connection: Connection) -> ClientProfiles:
+    """Build the object that writes ClientProfiles. The roles use the same namespace."""
+    return ClientProfiles(connection=connection, home=settings.environment.get("POD_NAMESPACE", ""))
+
+
+def object_passes(connection: Connection, profiles: ClientProfiles) -> ObjectPasses:
+    """Build the object that makes passes over pools and other objects beside a CephCluster."""
+    return ObjectPasses(
+        objects=Objects(connection=connection, now=_now, profiles=profiles),
+        tell=event_writer(connection),
+    )
+
+
+def event_writer(connection: Connection) -> Tell:
+    """A function that writes Events. If an Event cannot be written, the pass goes on."""
     events = Events(connection, _now)
 
     def tell(raw: Raw, kind: str, reason: str, message: str) -> None:
@@ -155,8 +199,8 @@ def teller(connection: Connection) -> Tell:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Telling:
-    """Who hears of what a pass does."""
+class Listeners:
+    """Functions that are called while a pass is at work."""
 
     on_step: Callable[[Plan, Step], None]
     ended: Callable[[ClusterKey, Outcome], None]
@@ -164,27 +208,27 @@ class Telling:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Charges:
-    """Makes the world of a CephCluster, once for each uid."""
+class ManagedClusters:
+    """Makes a ManagedCluster for each CephCluster."""
 
     settings: Settings
     connection: Connection
     lease: Lease
-    telling: Telling
+    listeners: Listeners
     ansible_for: AnsibleFor
 
-    def charge(self, raw: Raw) -> Charge:
+    def managed(self, raw: Raw) -> ManagedCluster:
         key, uid = key_of(raw), uid_of(raw)
         applied = operator_settings.read(self.settings.environment).applied
         source = OneCluster(self.connection, key, uid, latest=dict(raw), counts_as=applied)
         statuses = StatusSubresource(self.connection, uid)
         rights = Rights()
-        watch = Watch(
-            on_progress=self.telling.on_progress,
+        callbacks = Callbacks(
+            on_progress=self.listeners.on_progress,
             canceled=rights.canceled,
             on_detection=lambda: _detecting(statuses, key),
         )
-        ansible = self.ansible_for(source, watch)
+        ansible = self.ansible_for(source, callbacks)
         world = World(
             specs=source,
             statuses=UntilCanceled(inner=statuses, canceled=rights.canceled),
@@ -193,31 +237,45 @@ class Charges:
                 inner=ansible,
                 may=rights.check,
                 sure=self._confirm,
-                told=lambda outcome: self.telling.ended(key, outcome),
+                told=lambda outcome: self.listeners.ended(key, outcome),
             ),
             now=_now,
             owner=_owner(uid),
-            on_step=self.telling.on_step,
+            on_step=self.listeners.on_step,
             pause=rights.sleep,
             at_work=ansible.at_work,
         )
-        return Charge(
-            source=source, statuses=statuses, world=world, rights=rights, health=ansible.health
+        return ManagedCluster(
+            source=source,
+            statuses=statuses,
+            world=world,
+            rights=rights,
+            beside=Beside(
+                inner=ansible,
+                sure=self._confirm,
+                told=lambda outcome: self.listeners.ended(key, outcome),
+            ),
+            health=ansible.health,
         )
 
     def _confirm(self) -> None:
-        """Before anything is changed the Lease itself is asked (CASES C49)."""
+        """Check before each change that we still hold the Lease.
+
+        Raises CanceledError if we do not.
+        """
         if not self.lease.confirm():
             raise CanceledError("the Lease is not held")
 
 
 def _detecting(statuses: StatusSubresource, key: ClusterKey) -> None:
     found = status.detecting()
-    statuses.change(key, lambda before: {**before, **conditions.applied(found, before, _now())})
+    statuses.change(
+        key, lambda before: {**before, **condition_times.applied(found, before, _now())}
+    )
 
 
-def telling(metrics: Metrics) -> Telling:
-    """As the operator tells: in metrics and logs."""
+def log_and_metrics(metrics: Metrics) -> Listeners:
+    """Listeners that write metrics and logs."""
 
     def ended(key: ClusterKey, outcome: Outcome) -> None:
         phase = outcome.playbook.removesuffix(".yml")
@@ -235,7 +293,7 @@ def telling(metrics: Metrics) -> Telling:
             failures=[str(failure) for failure in outcome.failures],
         )
 
-    return Telling(on_step=_began, ended=ended)
+    return Listeners(on_step=_began, ended=ended)
 
 
 def _began(plan: Plan, step: Step) -> None:
@@ -245,7 +303,10 @@ def _began(plan: Plan, step: Step) -> None:
 
 
 def _owner(uid: str) -> Owner:
-    """Every operator of a cluster is the same one to others: which of them works the Lease says."""
+    """The owner of the locks that this operator takes.
+
+    All operators of a cluster use the same owner, because the Lease lets only one of them work.
+    """
     return Owner(name="operator", id=hashlib.sha256(uid.encode()).hexdigest()[:16])
 
 

@@ -1,7 +1,8 @@
-"""One pass, where all arrows of the design meet: facts → plan → one step → facts → status.
+"""One pass: look at the hosts, plan, run the first step, and write the status.
 
-Level-based: nothing of an earlier pass is needed but the facts cache, and losing that costs one
-look at the hosts. Whoever calls decides when the next pass comes; the Result says how this ended.
+A pass needs nothing from earlier passes except cached facts. If the facts are lost, the pass looks
+at the hosts again. The caller decides when the next pass starts; the Result says how this pass
+ended.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -16,20 +17,25 @@ from orchestrator.ansible import facts as answers
 from orchestrator.ansible import locking, variables
 from orchestrator.ansible.facts import Member
 from orchestrator.ansible.variables import Variables
-from orchestrator.conditions import Condition
-from orchestrator.model import outages, refusal
+from orchestrator.condition_times import Condition
+from orchestrator.kinds import leaving
+from orchestrator.kinds import planning as beside
+from orchestrator.model import consent, mon_outages, refusal
 from orchestrator.model.decisions import Decision
 from orchestrator.model.facts import Facts, Lock, Restarts
 from orchestrator.model.names import ClusterKey, Fsid, HostName
+from orchestrator.model.objects import Children, Objects
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.owner import Owner
 from orchestrator.model.plan import CreationStep, MonStep, OsdStep, Plan, Reason, Step
 from orchestrator.model.spec import CephCluster
+from orchestrator.planning import skipped_steps
+from orchestrator.planning.skipped_steps import Work
 from orchestrator.stores import IdentityStore, SpecSource, StatusSink
 
 
 class Ansible(Protocol):
-    """What a pass needs of Ansible."""
+    """What a pass needs from Ansible."""
 
     def members(self) -> tuple[Member, ...]: ...
 
@@ -42,12 +48,23 @@ class Ansible(Protocol):
 
 @dataclass(slots=True, kw_only=True)
 class World:
-    """Everything outside: given by the composition root, faked in unit tests.
+    """Everything that a pass uses: stores, Ansible, the clock, and notes from earlier passes.
 
-    Around a series of passes stands `at_work`: what Ansible needed for one, the next finds there.
+    Unit tests replace these parts.
+
+    `at_work` surrounds a series of passes, so that what Ansible has prepared for one pass can be
+    used by the next.
+
+    - `looked`: when the hosts were last looked at
+    - `failed_hosts`: hosts that are skipped in this run because a task failed there
+    - `given_up`: changes that are not tried again in this run, and why
+    - `refused`: since when Ceph has refused all restarts
+    - `leaving`: objects to delete; then nothing else is planned, and the status stays as it is
+    - `locks`: the variables of the last run, if its lock must still be released
     """
 
     specs: SpecSource
+    children: Callable[[CephCluster], Children] = lambda _cluster: ()
     statuses: StatusSink
     identities: IdentityStore
     ansible: Ansible
@@ -58,21 +75,27 @@ class World:
     pause: Callable[[float], None] = lambda _seconds: None
     at_work: Callable[[], AbstractContextManager[None]] = nullcontext
     looked: datetime | None = None
-    aside: dict[HostName, Failure] = field(default_factory=dict)
+    failed_hosts: dict[HostName, Failure] = field(default_factory=dict)
+    given_up: dict[Work, str] = field(default_factory=dict)
     facts: dict[ClusterKey, Facts] = field(default_factory=dict)
     restarts: dict[ClusterKey, Restarts] = field(default_factory=dict)
     refused: dict[ClusterKey, datetime | None] = field(default_factory=dict)
-    held: dict[ClusterKey, Variables] = field(default_factory=dict)
+    locks: dict[ClusterKey, Variables] = field(default_factory=dict)
+    leaving: Children = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Result:
-    """The end of a pass. `plan` is what is still to be done after the step that ran."""
+    """How a pass ended. `plan` is what is left to do after the step that ran.
+
+    `without_effect` says that the step succeeded, but that the same work is needed again.
+    """
 
     plan: Plan
     facts: Facts | None = None
     step: Step | None = None
     outcome: Outcome | None = None
+    without_effect: bool = False
 
     @property
     def failed(self) -> bool:
@@ -87,7 +110,7 @@ ELECTION_PAUSE_SECONDS = 1.0
 
 
 def reconcile(key: ClusterKey, world: World) -> Result:
-    """Look if nothing is known, plan, run the first step, and say in the status where it stands."""
+    """Looks at the hosts if needed, plans, runs the first step, and writes the status."""
     cluster = world.specs.get(key)
     if cluster is None:
         return GONE
@@ -102,7 +125,10 @@ def reconcile(key: ClusterKey, world: World) -> Result:
 
 
 def look(key: ClusterKey, world: World) -> Outcome | None:
-    """Bring facts and status up to date without doing anything; gives how the look went."""
+    """Looks at the hosts and updates the status, but changes nothing on the hosts.
+
+    Returns how the look ended.
+    """
     cluster = world.specs.get(key)
     facts, seen = observed(key, world, cluster)
     if cluster and not (seen and (seen.canceled or asked_nobody(seen))):
@@ -116,10 +142,10 @@ def look(key: ClusterKey, world: World) -> Outcome | None:
 def planned(
     cluster: CephCluster, world: World, facts: Facts, *, thorough: bool = False
 ) -> tuple[Facts, Plan]:
-    """The plan, and the facts that it was made from in the end.
+    """The plan, and the facts that it is based on.
 
-    Which OSDs may restart only Ceph can tell, so it is asked once when a plan comes to that;
-    `thorough` asks also while other steps come first, to show them all.
+    Only Ceph can say which OSDs may restart, so it is asked when the plan reaches that point. With
+    `thorough`, Ceph is asked even if other steps come first, so that all steps can be shown.
     """
     plan = _plan(cluster, world, facts)
     if not plan.asks or (plan.first and not thorough):
@@ -132,8 +158,10 @@ def planned(
 
 
 def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
-    usable = answers.without(facts, world.aside)
-    plan = planning.plan(cluster.spec, usable, deleting=cluster.deleting)
+    usable = answers.without(facts, world.failed_hosts)
+    despite = consent.despite(cluster.annotations)
+    found = planning.plan(cluster.spec, usable, deleting=cluster.deleting, despite=despite)
+    plan = skipped_steps.without(_with_children(found, cluster, world, usable), world.given_up)
     if plan.restarts is not None:
         world.restarts[cluster.key] = plan.restarts
         if not plan.asks:
@@ -141,13 +169,26 @@ def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
     return plan
 
 
+def _with_children(plan: Plan, cluster: CephCluster, world: World, facts: Facts) -> Plan:
+    """The plan, extended by the plan for other objects, unless the cluster is being deleted."""
+    if cluster.deleting:
+        return plan
+    wanted = Objects(cluster=cluster, children=world.children(cluster))
+    if world.leaving:
+        return leaving.deletion(world.leaving, wanted, facts, plan)
+    return leaving.with_notices(beside.plan(wanted, facts, plan), wanted, facts)
+
+
 def _note_refusal(key: ClusterKey, world: World, restarts: Restarts) -> None:
-    """Ceph's no to all of them lasts from its first time on; a yes, or nobody waiting, ends it."""
+    """Notes the time since when Ceph has refused all restarts.
+
+    The note is removed when Ceph allows a restart, or when no OSD waits for one.
+    """
     world.refused[key] = (world.refused.get(key) or world.now()) if restarts.refused else None
 
 
 def _refused(key: ClusterKey, world: World) -> Restarts:
-    """The restarts that are under way, and for how long Ceph has refused all of them."""
+    """The OSDs that must restart, and for how long Ceph has refused all these restarts."""
     if key not in world.refused:
         world.refused[key] = refusal.noted(world.statuses.get(key))
     since = world.refused[key]
@@ -156,9 +197,9 @@ def _refused(key: ClusterKey, world: World) -> Restarts:
 
 
 def rehearse(key: ClusterKey, world: World) -> Iterator[tuple[Plan, Step, Outcome]]:
-    """Each step in Ansible's check mode: nothing is touched, and nothing remembered.
+    """Runs each step in Ansible's check mode: nothing is changed or stored.
 
-    What a step needs of those before it is not there, so a later one may not be told in full.
+    The results of earlier steps are missing, so the changes of a later step may be incomplete.
     """
     cluster = world.specs.get(key)
     if cluster is None:
@@ -174,18 +215,21 @@ def rehearse(key: ClusterKey, world: World) -> Iterator[tuple[Plan, Step, Outcom
 
 
 def asked_nobody(outcome: Outcome) -> bool:
-    """Ansible itself failed: an unreachable host would be an answer, this is none."""
+    """Whether Ansible itself failed, so that nothing is known about any host.
+
+    This is False if Ansible reports that a host is unreachable.
+    """
     return not outcome.ok and not outcome.reports and not outcome.unreachable
 
 
 def observed(
     key: ClusterKey, world: World, cluster: CephCluster | None
 ) -> tuple[Facts, Outcome | None]:
-    """The cached facts, or those of a fresh look with its outcome.
+    """The cached facts, or new facts and the outcome of the look that found them.
 
-    Mons that elect a leader show no cluster for a moment; a plan made from that would lack all that
-    only Ceph can tell, so it is looked again a few times. What `cluster` does not ask for need not
-    be looked at.
+    While mons elect a leader, Ceph cannot answer. A plan without Ceph's answers would be
+    incomplete, so the look is repeated a few times. `cluster` decides which questions Ceph is
+    asked.
     """
     known = world.facts.get(key)
     if known is not None:
@@ -205,7 +249,10 @@ def _asked(key: ClusterKey, world: World, cluster: CephCluster | None) -> Restar
 
 
 def _looked(ansible: Ansible, restarts: Restarts) -> tuple[tuple[Member, ...], Outcome]:
-    """Both start a program of Ansible's, and the start is most of their time: side by side."""
+    """The members of the inventory and the reports of the hosts.
+
+    Both need a program of Ansible that starts slowly, so they run at the same time.
+    """
     with ThreadPoolExecutor(max_workers=1) as pool:
         listing = pool.submit(ansible.members)
         outcome = ansible.observe(restarts)
@@ -213,7 +260,10 @@ def _looked(ansible: Ansible, restarts: Restarts) -> tuple[tuple[Member, ...], O
 
 
 def _remembered(key: ClusterKey, world: World, facts: Facts) -> Facts:
-    """`facts` with the stored identity, both brought up to date."""
+    """Completes the facts with all that is stored about the cluster, and caches them.
+
+    If the mons have a quorum, the identity of the cluster is stored.
+    """
     if facts.cluster and facts.cluster.quorum_names:
         stored = world.identities.remembered(key)
         if stored is None or stored.fsid == facts.cluster.fsid:
@@ -224,7 +274,7 @@ def _remembered(key: ClusterKey, world: World, facts: Facts) -> Facts:
         owner=world.owner.id,
         namespace=key.namespace,
         restarts=_refused(key, world),
-        outages=outages.measured(
+        outages=mon_outages.measured(
             facts.cluster, world.statuses.get(key).get("mon") or {}, world.now()
         ),
     )
@@ -243,12 +293,12 @@ def _stepped(cluster: CephCluster, world: World, plan: Plan, facts: Facts) -> Re
     _note_lock(cluster.key, world, found, outcome)
     if outcome.holder:
         if facts.identity is None and not outcome.canceled:
-            world.identities.forget(cluster.key)  # the fsid of a cluster that was not begun
-        return _made_way(cluster, world, plan, found, outcome.holder)
+            world.identities.forget(cluster.key)  # this cluster was not created
+        return _give_way(cluster, world, plan, found, outcome.holder)
     if not outcome.ok:
         return _failed(cluster, world, outcome, step)
     if isinstance(step, OsdStep) and any(host.restarts for host in step.hosts):
-        world.refused[cluster.key] = None  # each one is waited for anew
+        world.refused[cluster.key] = None  # the waiting time starts again for each OSD
     facts = _remembered(cluster.key, world, answers.refreshed(facts, outcome))
     after = planning.locks.respected(_plan(cluster, world, facts), facts)
     result = Result(plan=after, facts=facts, step=step, outcome=outcome)
@@ -270,35 +320,42 @@ def _variables(key: ClusterKey, world: World, plan: Plan, facts: Facts) -> Varia
 
 
 def _kept(world: World, hosts: Sequence[HostName], facts: Facts) -> bool:
-    """Whether the lock that the run before has left is seen just now, and will last a while."""
+    """Whether this run can use our lock from the previous run, instead of taking the lock again.
+
+    The lock must have been seen a moment ago, and must last long enough.
+    """
     fresh = world.looked is not None and world.now() - world.looked < FRESH
     return fresh and planning.locks.kept(facts, hosts, world.owner.seconds / 2)
 
 
 def _note_lock(key: ClusterKey, world: World, found: Variables, outcome: Outcome) -> None:
-    """A run that was planned to be the last one lets go of the lock itself; any other keeps it."""
-    before = world.held.pop(key, None)
+    """Remembers our lock if the run has left it on the hosts, so that it can be released later.
+
+    A run that was planned to be the last one releases the lock itself.
+    """
+    before = world.locks.pop(key, None)
     done = outcome.ok and found.extra["lock_release_hosts"]
     if not done and not outcome.holder:
-        world.held[key] = locking.held(found, before)
+        world.locks[key] = locking.held(found, before)
 
 
 def release(key: ClusterKey, world: World) -> None:
-    """Let others work at once: what was planned after the last run that ended did not come.
+    """Releases our lock if a run has left it on the hosts, so that others can work at once.
 
-    Where the lock cannot be let go, it ends by itself.
+    If the release fails, the lock expires by itself.
     """
-    found = world.held.pop(key, None)
+    found = world.locks.pop(key, None)
     if found is not None:
         world.ansible.release(locking.unlocked(found))
 
 
-def _made_way(
+def _give_way(
     cluster: CephCluster, world: World, plan: Plan, found: Variables, holder: Lock
 ) -> Result:
-    """Somebody else was quicker, or took over: look again when its lock may have ended.
+    """Ends the pass, because somebody else has the lock.
 
-    On several hosts each may have got some: who holds on to its part keeps both from working.
+    The next pass looks again when that lock may have ended. If several hosts are locked, each side
+    may have some of the locks. We release ours, because otherwise neither side could work.
     """
     if len(found.extra["lock_renewal_hosts"]) > 1:
         world.ansible.release(locking.unlocked(found))
@@ -310,7 +367,10 @@ def _made_way(
 def _failed(
     cluster: CephCluster, world: World, outcome: Outcome, step: Step | None = None
 ) -> Result:
-    """What a failed run left behind is not known: the next pass looks again."""
+    """Ends a pass in which Ansible failed, and forgets the facts.
+
+    A failed run may have changed anything, so the next pass looks at the hosts again.
+    """
     world.facts.pop(cluster.key, None)
     plan = Plan(steps=(step,) if step else ())
     _report(cluster, world, None, status.ended(plan, outcome, deleting=cluster.deleting))
@@ -326,7 +386,7 @@ def _concluded(cluster: CephCluster, world: World, result: Result) -> Result:
 
 
 def _gone(cluster: CephCluster, world: World, result: Result) -> Result:
-    """Nothing of a deleted cluster is left on any host: only now is it forgotten here."""
+    """Deletes the stored identity and status, because no host has anything left of the cluster."""
     world.identities.forget(cluster.key)
     world.statuses.forget(cluster.key)
     world.facts.pop(cluster.key, None)
@@ -340,6 +400,8 @@ def _report(
     condition: Condition,
     devices: Sequence[Decision] = (),
 ) -> None:
+    if world.leaving:
+        return  # the plan says nothing about the rest of the cluster
     previous = world.statuses.get(cluster.key)
     now = world.now()
     summary = status.summarise(cluster, facts, condition, previous, now)

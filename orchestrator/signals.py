@@ -1,4 +1,4 @@
-"""Signals, taken for a while: the one way in which a program here hears of them."""
+"""Handles signals while a block of code runs. All programs here use this module."""
 
 import signal
 from collections.abc import Callable, Iterator, Sequence
@@ -7,10 +7,10 @@ from contextlib import contextmanager
 
 @contextmanager
 def handled(numbers: Sequence[int], note: Callable[[int], None]) -> Iterator[None]:
-    """Tell `note` of each of these signals; at the end the handlers before are put back.
+    """Call `note` for each of the signals `numbers` while the block runs.
 
-    The kernel may interrupt the main thread anywhere for it, so `note` sets plain values and no
-    more.
+    At the end of the block, the old handlers are restored. A signal may interrupt the main thread
+    anywhere, so `note` may only set plain values.
     """
     before = [signal.signal(number, lambda found, _frame: note(found)) for number in numbers]
     try:

@@ -1,48 +1,69 @@
-"""A workstation for a cluster in Kubernetes: what the operator does, once, before a person's eyes.
+"""A workstation for a cluster in Kubernetes. It does the operator's work once, on the command line.
 
-It takes the operator's Lease, so the two never work at the same time. Spec, status and identity are
-those of the API server; only the artifacts of its runs are here.
+The workstation takes the operator's Lease, so that the two never work at the same time. The spec,
+status and identity are in the API server. Only the artifacts of Ansible's runs are stored on this
+machine.
 """
 
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
+from functools import partial
 
 from orchestrator.app import Interruption, Workstation, recorder_of
-from orchestrator.console.progress import Watcher
-from orchestrator.controller.charge import Charge
+from orchestrator.console.progress import ProgressView
 from orchestrator.controller.lease import NAME, Lease
+from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.object_passes import ObjectPasses
 from orchestrator.controller.passes import Passes
 from orchestrator.controller.tokens import CanceledError, Token
 from orchestrator.controller.verdict import Ending, Verdict
+from orchestrator.kinds.states import Phase
 from orchestrator.model import operator_settings
 from orchestrator.model.manifest import parse_object
 from orchestrator.model.names import ClusterKey
+from orchestrator.model.objects import Children
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import Plan, Reason, Step
 from orchestrator.model.spec import CephCluster
-from orchestrator.operator import AnsibleFor, Charges, Settings, Telling, identity, teller
+from orchestrator.operator import (
+    AnsibleFor,
+    Listeners,
+    ManagedClusters,
+    Settings,
+    client_profiles,
+    event_writer,
+    identity,
+    object_passes,
+)
 from orchestrator.reconcile import Result
 from orchestrator.stores import StoreError, files
+from orchestrator.stores.kubernetes import children
 from orchestrator.stores.kubernetes.clusters import key_of
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Connection, Object, connect
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Wanted:
-    """Which CephCluster: the one of a manifest, or of a key, or the only one there is.
+    """Says which CephCluster in Kubernetes is meant: the one with this `manifest` or this `key`.
 
-    With `preview` the manifest's spec takes the place of the object's: what would be if it were
-    applied. Without it the two must be the same.
+    If both are missing, Kubernetes must have exactly one CephCluster. With `preview`, the spec of
+    the manifest is used, as if it were applied. Without `preview`, the manifest must have the same
+    spec as the object in Kubernetes. `children` are the other objects of the manifest, such as
+    pools.
     """
 
     manifest: CephCluster | None = None
+    children: Children = ()
     key: ClusterKey | None = None
     preview: bool = False
 
     def object(self, connection: Connection, namespace: str) -> Object:
-        """The object of the API server. Raises StoreError and SpecError."""
+        """The CephCluster from the API server. For a preview, it has the spec of the manifest.
+
+        Raises StoreError and SpecError.
+        """
         if self.manifest is None:
             return _only(connection, self.key, namespace)
         raw = _only(connection, self.manifest.key, "")
@@ -61,7 +82,10 @@ class Wanted:
 
 
 def _only(connection: Connection, key: ClusterKey | None, namespace: str) -> Object:
-    """The CephCluster with this key, or the only one (of a namespace). Raises StoreError."""
+    """The CephCluster with this key. Without a key, there must be exactly one CephCluster.
+
+    Raises StoreError if there is no such CephCluster.
+    """
     if key is not None:
         found = connection.get(CEPH_CLUSTER, key.namespace, key.name)
         if found is None:
@@ -76,58 +100,80 @@ def _only(connection: Connection, key: ClusterKey | None, namespace: str) -> Obj
 
 
 RunnerFor = Callable[[Settings, Callable[[], bool]], AnsibleFor]
-"""Makes what makes Ansible; the second tells whether nobody else works on the cluster now."""
+"""The type of `operator.runner_for`."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Station(Workstation):
-    """One CephCluster of an API server, before a person's eyes."""
+    """A workstation for one CephCluster in Kubernetes."""
 
-    charge: Charge
+    managed: ManagedCluster
     lease: Lease
     passes: Passes
+    object_passes: ObjectPasses
 
     def run(self, *, patience_seconds: float, lock_seconds: float) -> Result:
-        """Bring the cluster to what its object says, by the rules of the operator."""
-        del lock_seconds  # the Lease has times of its own
+        """Change the cluster to match its CephCluster, as the operator does."""
+        del lock_seconds  # the Lease is renewed in fixed intervals
         passes = replace(self.passes, patience_seconds=patience_seconds)
-        token = self.charge.rights.token
+        self.world.children = lambda _cluster: ()  # `_objects` makes them later
+        token = self.managed.rights.token
         with self.interruption.noticed(), _holding(self.lease, token):
             self.recorder.begin(self.cluster)
             try:
-                found = passes.run(self.charge, token)
+                found = passes.run(self.managed, token)
+                unready = self._objects() if found.ending is Ending.CONVERGED else ()
             except CanceledError:
                 return Result(plan=Plan(), outcome=_canceled())
-            return self.recorder.end(_result(found, self.cluster.key))
+            result = _result(found, self.cluster.key)
+            blocked = (*result.plan.blocked, *unready)
+            return self.recorder.end(replace(result, plan=replace(result.plan, blocked=blocked)))
+
+    def _objects(self) -> tuple[Reason, ...]:
+        """Make pools and other objects.
+
+        Returns a reason for each object that is not ready afterwards.
+        """
+        self.object_passes.run(self.managed)
+        found = self.object_passes.objects.found(self.cluster)
+        return tuple(
+            Reason(code="ObjectNotReady", message=f"{one.child.key}: {one.message}")
+            for one in found
+            if one.phase != Phase.READY
+        )
 
     def plan(self) -> tuple[Plan, Outcome | None]:
-        """What `run` would do now. While somebody else holds the Lease no node is looked into.
+        """The plan of what `run` would do now.
 
-        What was last seen of the disks counts then: to look anew would meet the Jobs at work.
+        If somebody else holds the Lease, this uses the last known state of the disks. A new look
+        would disturb the Jobs of the Lease's holder.
         """
         with _held_if_free(self.lease):
             return Workstation.plan(self)
 
     def rehearse(self) -> tuple[tuple[Step, Outcome], ...]:
-        """What `run` would write now; its pods are those of a run, so the Lease is held for it."""
-        with _holding(self.lease, self.charge.rights.token):
+        """Run all steps in check mode.
+
+        This needs the Lease, because check mode uses the same pods as a run.
+        """
+        with _holding(self.lease, self.managed.rights.token):
             return Workstation.rehearse(self)
 
 
 def station(
     settings: Settings,
     wanted: Wanted,
-    watcher: Watcher,
+    view: ProgressView,
     runner_for: RunnerFor,
 ) -> Station:
-    """Wire a station for a CephCluster that stands in Kubernetes."""
+    """Build the workstation for a CephCluster in Kubernetes."""
     connection = connect(settings.kubeconfig)
     given = wanted.object(connection, settings.namespace)
     raw = operator_settings.read(settings.environment).applied(given)
     cluster = parse_object(raw, source=f"CephCluster {key_of(raw)}").cluster
     interruption = Interruption()
     recorder = recorder_of(
-        cluster, settings.home, watcher, lambda: charge.world.facts.get(cluster.key)
+        cluster, settings.home, view, lambda: managed.world.facts.get(cluster.key)
     )
     lease = Lease(
         connection,
@@ -135,32 +181,57 @@ def station(
         identity(settings.environment),
         times=settings.times,
     )
-    makers = Charges(
+    clusters = ManagedClusters(
         settings=settings,
         connection=connection,
         lease=lease,
-        telling=Telling(on_step=recorder.on_step, ended=_nothing, on_progress=recorder.on_progress),
+        listeners=Listeners(
+            on_step=recorder.on_step, ended=_nothing, on_progress=recorder.on_progress
+        ),
         ansible_for=runner_for(settings, lambda: lease.held),
     )
-    charge = makers.charge(raw)
-    charge.rights.token = Token(interruption.event)
+    drivers = client_profiles(settings, connection)
+    managed = clusters.managed(raw)
+    managed.rights.token = managed.beside.rights.token = Token(interruption.event)
+    managed.world.children = partial(children.stored, connection)
     if wanted.preview:
-        charge.world.specs = files.OneSpec(cluster)
-    charge.world.on_wait = watcher.on_wait
+        managed.world.specs = files.OneSpec(cluster)
+        managed.world.children = _applied(managed.world.children, wanted.children)
+    managed.world.on_wait = view.on_wait
     return Station(
         cluster=cluster,
         home=settings.home,
-        world=charge.world,
+        world=managed.world,
         interruption=interruption,
         recorder=recorder,
-        charge=charge,
+        managed=managed,
         lease=lease,
-        passes=Passes(connection=connection, tell=teller(connection)),
+        passes=Passes(connection=connection, tell=event_writer(connection), profiles=drivers),
+        object_passes=object_passes(connection, drivers),
     )
 
 
+def _applied(
+    stored: Callable[[CephCluster], Children], given: Children
+) -> Callable[[CephCluster], Children]:
+    """Make a function that returns the pools and other objects that a cluster will have.
+
+    These are the objects in Kubernetes (`stored`) and in the manifest (`given`). If an object is in
+    both places, the manifest counts, as if it were applied.
+    """
+
+    def children(cluster: CephCluster) -> Children:
+        found = {child.key: child for child in (*stored(cluster), *given)}
+        return tuple(found.values())
+
+    return children
+
+
 def _result(found: Verdict, key: ClusterKey) -> Result:
-    """A verdict that came without a reconcile is a reason why there was none."""
+    """Convert the operator's verdict on a pass to a Result.
+
+    If the pass ended before it could reconcile, the plan is blocked, with the reason for that.
+    """
     if found.result is not None:
         return found.result
     if found.ending is Ending.GONE:
@@ -174,13 +245,16 @@ def _canceled() -> Outcome:
 
 
 def _nothing(key: ClusterKey, outcome: Outcome) -> None:
-    """A person reads how a run ended from the progress, and has no metrics."""
+    """Do nothing at the end of a run, because the progress view shows how the run ended."""
     del key, outcome
 
 
 @contextmanager
 def _holding(lease: Lease, token: Token) -> Iterator[None]:
-    """Hold the Lease, or say whose it is; the run is cancelled when it is lost."""
+    """Hold the Lease within a block. Raises StoreError if somebody else has it.
+
+    If the Lease is lost, the run is cancelled.
+    """
     if not lease.confirm():
         raise StoreError(
             f"{lease.holder() or 'nobody'} holds the Lease {lease.namespace}/{NAME} and works on "
@@ -206,7 +280,7 @@ def _holding(lease: Lease, token: Token) -> Iterator[None]:
 
 @contextmanager
 def _held_if_free(lease: Lease) -> Iterator[None]:
-    """Hold the Lease for a look, if nobody else does."""
+    """Hold the Lease within a block, unless somebody else has it."""
     lease.confirm()
     try:
         yield

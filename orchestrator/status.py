@@ -1,23 +1,23 @@
-"""The arrow (spec, facts, plan, outcome) → status, in the schema of Rook's CephCluster (pure).
+"""The status of a CephCluster in Rook's schema, made from spec, facts, plan and outcome.
 
-What Ceph prints is read through one table of jmespath expressions, so that a section that a build
-of Ceph prints oddly costs its own field alone (CASES C41). Conditions follow Rook's rules
-(ROOK-COMPAT section 5): Progressing is transient, Ready stays once reached.
+Each value is found in Ceph's output by its own jmespath expression. So if a build of Ceph prints
+one section in an odd way, only that field is lost. Conditions follow Rook's rules: Progressing
+comes and goes, Ready stays once it is reached.
 """
 
 import math
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
 import jmespath
 from jmespath.exceptions import JMESPathError
 
-from orchestrator import conditions
-from orchestrator.conditions import LONGEST_TEXT, Cause, Condition
-from orchestrator.model import device_report, mgr_report, outages
-from orchestrator.model.decisions import Decision
+from orchestrator import condition_times
+from orchestrator.condition_times import LONGEST_TEXT, Cause, Condition
+from orchestrator.model import device_report, mgr_report, mon_outages
+from orchestrator.model.decisions import Decision, State
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import (
@@ -28,6 +28,7 @@ from orchestrator.model.plan import (
     HostStep,
     MgrStep,
     MonStep,
+    ObjectStep,
     OsdStep,
     Plan,
     Reason,
@@ -44,7 +45,7 @@ EXPRESSIONS = {
     "versions": "versions",
     "mon_version": "keys(versions.mon)[0]",
 }
-"""Field of the status → where it stands in the `cluster` result of `ceph_host_info`."""
+"""For each field of the status, its place in the section `cluster` of `ceph_host_info`."""
 
 _COMPILED = {name: jmespath.compile(text) for name, text in EXPRESSIONS.items()}
 
@@ -62,32 +63,33 @@ MESSAGES: Mapping[type[Step], str] = {
     AbsentStep: "Removing Ceph daemons",
     HostStep: "Configuring the services of the hosts",
     CleanupStep: "Deleting the CephCluster",
+    ObjectStep: "Configuring pools and other objects",
 }
-"""Rook's own words for where a reconcile is; it has none for removals."""
+"""Rook's own words for the present work. Rook has none for removals."""
 
 DELETING = "Deleting the CephCluster"
 PROCESSING = "Processing OSD"
 
 
 def working(step: Step, *, deleting: bool = False) -> Condition:
-    """A step is about to run."""
+    """The condition while a step runs."""
     return being_deleted() if deleting else _progressing(_at_work(step)[:LONGEST_TEXT])
 
 
 def _at_work(step: Step) -> str:
-    """Rook's words, which of OSDs that restart name each one."""
+    """Rook's message while a step runs. If OSDs restart, the message names each of them."""
     hosts = step.hosts if isinstance(step, OsdStep) else ()
     named = [f'{PROCESSING} {osd} on node "{one.host}"' for one in hosts for osd in one.restarts]
     return ", ".join(named) or MESSAGES[type(step)]
 
 
 def detecting() -> Condition:
-    """An image is asked which Ceph it holds."""
+    """The condition while we find out which Ceph release an image contains."""
     return _progressing("Detecting Ceph version")
 
 
 def being_deleted(why: str = "") -> Condition:
-    """Rook's words, and after them what still holds the deletion up."""
+    """The condition while a cluster is deleted. `why` says what prevents the deletion."""
     return Condition(
         type="Deleting",
         status=True,
@@ -112,9 +114,10 @@ def _progressing(message: str, cause: Cause = Cause.CHANGES_PENDING) -> Conditio
 
 
 def ended(plan: Plan, outcome: Outcome | None, *, deleting: bool = False) -> Condition:
-    """A pass is over: converged, failed, blocked, or with steps left.
+    """The condition after a pass: all is done, a run failed, work is blocked, or steps are left.
 
-    What passes by itself, such as an election, is progress and no error. A deletion stays one.
+    Temporary obstacles such as an election count as progress, not as an error. While a cluster is
+    deleted, the condition stays Deleting.
     """
     failed = bool(outcome and not outcome.ok)
     failures = "; ".join(str(one) for one in outcome.failures) if outcome else ""
@@ -131,6 +134,7 @@ def ended(plan: Plan, outcome: Outcome | None, *, deleting: bool = False) -> Con
         if passing:
             return _progressing(text[:LONGEST_TEXT], Cause.WAITING)
         return _stopped(text, Cause.BLOCKED)
+    refused = "; ".join(_without_disks(plan.devices))
     return Condition(
         type="Ready",
         status=True,
@@ -138,12 +142,33 @@ def ended(plan: Plan, outcome: Outcome | None, *, deleting: bool = False) -> Con
         message="Cluster created successfully",
         phase="Ready",
         state="Created",
-        cause=Cause.AS_DESCRIBED,
+        cause=Cause.DISKS_REFUSED if refused else Cause.AS_DESCRIBED,
+        lacking=refused,
     )
 
 
+def _without_disks(decisions: Iterable[Decision]) -> Iterator[str]:
+    """A text for each host where the manifest asks for disks, but no disk is used.
+
+    A host that uses some of its disks is left out, because a filter can also match disks with
+    another purpose.
+    """
+    by_host: dict[str, list[Decision]] = {}
+    for one in decisions:
+        by_host.setdefault(one.host, []).append(one)
+    for host, found in by_host.items():
+        missed = [one for one in found if one.missed]
+        if missed and all(one.state is State.SKIPPED for one in found):
+            first = missed[0]
+            others = f", and {len(missed) - 1} more" if len(missed) > 1 else ""
+            yield (
+                f"{host}: no disk that the manifest asks for is used: {first.disk.stable_path}: "
+                f"{first.reason}{others}"
+            )
+
+
 def connecting() -> Condition:
-    """A cluster made elsewhere is being asked for the first time."""
+    """The condition while we connect to an external cluster for the first time."""
     return Condition(
         type="Connecting",
         status=True,
@@ -156,7 +181,7 @@ def connecting() -> Condition:
 
 
 def connected() -> Condition:
-    """A cluster made elsewhere has answered."""
+    """The condition when an external cluster has answered."""
     return Condition(
         type="Connected",
         status=True,
@@ -169,12 +194,12 @@ def connected() -> Condition:
 
 
 def unreached(why: str) -> Condition:
-    """A cluster made elsewhere has not answered."""
+    """The condition when an external cluster has not answered."""
     return _stopped(why, Cause.BLOCKED)
 
 
 def sentence(reason: Reason) -> str:
-    """A reason as one line, with its host where it has one."""
+    """A reason as one line, with its host if it has one."""
     return f"{reason.host}: {reason.message}" if reason.host else reason.message
 
 
@@ -191,21 +216,24 @@ def _stopped(text: str, cause: Cause) -> Condition:
 
 
 def invalid(message: str, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
-    """The status of a manifest that cannot be understood; what runs is left as it is known."""
+    """The status for an invalid manifest. What is known about the running cluster stays."""
     return {
         **previous,
-        **conditions.applied(_stopped(message, Cause.MANIFEST_INVALID), previous, now),
+        **condition_times.applied(_stopped(message, Cause.MANIFEST_INVALID), previous, now),
     }
 
 
 def unattended(previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
-    """The status while no run is at work: what it says to be configured, nobody configures."""
+    """The status while no run is active: it must not say that something is being configured."""
     message = str(previous.get("message", ""))
     begun = message in MESSAGES.values() or message.startswith(PROCESSING)
     if previous.get("phase") != "Progressing" or not begun:
         return dict(previous)
-    text = f"no run is at work; `orchestrator run` goes on with this: {message}"
-    return {**previous, **conditions.applied(_stopped(text, Cause.CHANGES_PENDING), previous, now)}
+    text = f"no run is active; `orchestrator run` continues with this: {message}"
+    return {
+        **previous,
+        **condition_times.applied(_stopped(text, Cause.CHANGES_PENDING), previous, now),
+    }
 
 
 def summarise(
@@ -215,14 +243,15 @@ def summarise(
     previous: Mapping[str, Any],
     now: datetime,
 ) -> dict[str, Any]:
-    """The whole status, from the `previous` one and what is known now.
+    """The whole new status, from the previous one and the present facts.
 
-    Without facts only the condition moves: a step that has just begun has seen nothing new.
+    If `facts` is None, only the condition changes. For example, a step that has just started has no
+    new facts.
     """
     final = cluster.deleting or previous.get("phase") == "Deleting"
     if final and condition.type != "Deleting":
         condition = being_deleted()
-    status: dict[str, Any] = {**previous, **conditions.applied(condition, previous, now)}
+    status: dict[str, Any] = {**previous, **condition_times.applied(condition, previous, now)}
     if condition.type in {"Ready", "Connected"}:
         status["observedGeneration"] = cluster.generation
     if facts is None:
@@ -230,7 +259,7 @@ def summarise(
     ceph = _ceph(facts.cluster, previous.get("ceph") or {}, now)
     if ceph:
         status["ceph"] = ceph
-        status["conditions"] = conditions.with_health(status["conditions"], ceph, now)
+        status["conditions"] = condition_times.with_health(status["conditions"], ceph, now)
     mgr = mgr_report.report(facts, previous.get("mgr") or {})
     if mgr:
         status["mgr"] = mgr
@@ -238,27 +267,28 @@ def summarise(
         status["storage"] = {**(previous.get("storage") or {}), **_storage(facts.cluster)}
         status["version"] = _version(cluster, facts.cluster, previous.get("version") or {})
         status = {name: value for name, value in status.items() if name != "mon"}
-        status |= {"mon": note} if (note := outages.note(facts.outages, now)) else {}
+        status |= {"mon": note} if (note := mon_outages.note(facts.outages, now)) else {}
     return status
 
 
 def checked(
     cluster: Cluster | None, previous: Mapping[str, Any], now: datetime, why: str = ""
 ) -> dict[str, Any]:
-    """The status after a health check beside a pass: only Ceph's health moves (CASES C43).
+    """The status after a health check between two passes: only Ceph's health changes.
 
-    `why` tells why there is no answer; phase, message and all else stay what a pass has written.
+    `why` says why Ceph did not answer. Phase, message and all else stay as the last pass wrote
+    them.
     """
     before = previous.get("ceph") or {}
-    ceph = _sick(why[:LONGEST_TEXT], before, now) if why else _ceph(cluster, before, now)
+    ceph = _failed_check(why[:LONGEST_TEXT], before, now) if why else _ceph(cluster, before, now)
     if not ceph:
         return dict(previous)
     known = previous.get("conditions") or ()
-    return {**previous, "ceph": ceph, "conditions": conditions.with_health(known, ceph, now)}
+    return {**previous, "ceph": ceph, "conditions": condition_times.with_health(known, ceph, now)}
 
 
 def with_devices(status: Mapping[str, Any], devices: Sequence[Decision]) -> dict[str, Any]:
-    """The status with the verdicts on devices; the last ones stay while none could be made."""
+    """The status with new verdicts on devices. If there are none, the earlier verdicts stay."""
     if not devices:
         return dict(status)
     storage = status.get("storage") or {}
@@ -268,7 +298,7 @@ def with_devices(status: Mapping[str, Any], devices: Sequence[Decision]) -> dict
 
 def _ceph(cluster: Cluster | None, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
     if cluster is None:
-        return _unseen(previous, now) if previous else {}
+        return _no_answer(previous, now) if previous else {}
     raw = {"status": cluster.status, "versions": cluster.versions, "df": cluster.df}
     found = {name: _search(name, raw) for name in _COMPILED}
     readable = {
@@ -278,7 +308,7 @@ def _ceph(cluster: Cluster | None, previous: Mapping[str, Any], now: datetime) -
     }
     health = found["health"]
     if not isinstance(health, str):
-        return {**_sick(_unreadable(cluster), previous, now), **readable}
+        return {**_failed_check(_unreadable(cluster), previous, now), **readable}
     return {
         **_health(health[:LONGEST_NAME], previous, now),
         "details": _details(found["checks"]),
@@ -299,7 +329,7 @@ def _search(name: str, raw: Mapping[str, Any]) -> Any:  # noqa: ANN401 - whateve
 
 
 def _health(health: str, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
-    stamp = conditions.timestamp(now)
+    stamp = condition_times.timestamp(now)
     before = previous.get("health")
     entry = {"health": health, "lastChecked": stamp}
     if before and before != health:
@@ -308,12 +338,12 @@ def _health(health: str, previous: Mapping[str, Any], now: datetime) -> dict[str
     return {**entry, **{name: previous[name] for name in kept if name in previous}}
 
 
-def _unseen(previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
-    return _sick("no mon in quorum answered", previous, now)
+def _no_answer(previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
+    return _failed_check("no mon in quorum answered", previous, now)
 
 
-def _sick(text: str, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
-    """Rook's form of a failed health check; capacity, versions and fsid are kept."""
+def _failed_check(text: str, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
+    """A failed health check in Rook's form. Capacity, versions and fsid stay."""
     details = {"error": {"severity": "Urgent", "message": text}}
     return {**previous, **_health("HEALTH_ERR", previous, now), "details": details}
 
@@ -338,23 +368,29 @@ def _text(summary: object) -> str:
 def _capacity(
     found: Mapping[str, Any], previous: Mapping[str, Any], now: datetime
 ) -> dict[str, Any]:
-    """The last capacity stays while Ceph reports none, as it does before OSDs are up."""
+    """The capacity of the cluster.
+
+    While Ceph reports none, for example before OSDs are up, the last known capacity stays.
+    """
     names = ("bytesTotal", "bytesUsed", "bytesAvailable")
     values = {name: _bytes(found[name]) for name in names if _bytes(found[name]) is not None}
     if not values.get("bytesTotal"):
         return dict(previous)
-    return {**values, "lastUpdated": conditions.timestamp(now)}
+    return {**values, "lastUpdated": condition_times.timestamp(now)}
 
 
 def _bytes(value: object) -> int | None:
-    """A number of bytes; JSON has numbers that are none, such as 1e999."""
+    """The value as a whole number of bytes. None if it is something else, such as 1e999 in JSON."""
     if isinstance(value, bool) or not isinstance(value, int | float) or not math.isfinite(value):
         return None
     return int(value)
 
 
 def _versions(raw: object) -> dict[str, dict[str, int]]:
-    """By kind of daemon; Ceph 16 lists kinds without daemons, which Rook's status leaves out."""
+    """For each kind of daemon, the number of daemons that run each version.
+
+    Ceph 16 also lists kinds without daemons. They are left out, as in Rook.
+    """
     if not isinstance(raw, Mapping):
         return {}
     kinds = ((name, raw.get(name)) for name in VERSION_KEYS)
@@ -363,7 +399,10 @@ def _versions(raw: object) -> dict[str, dict[str, int]]:
 
 
 def _counted(found: Mapping[str, object]) -> dict[str, int]:
-    """The first versions with their numbers of daemons: there are a few, unless Ceph is odd."""
+    """The number of daemons for each version.
+
+    Only the first versions are kept, because odd output of Ceph may contain too many.
+    """
     counts = {str(key)[:LONGEST_NAME]: value for key, value in list(found.items())[:MOST_NAMES]}
     return {key: value for key, value in counts.items() if type(value) is int}
 

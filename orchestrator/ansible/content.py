@@ -1,4 +1,8 @@
-"""Where playbooks, roles and modules lie: inside the package in a wheel, above it in a clone."""
+"""Finds the playbooks, roles and modules of the Ansible collection.
+
+An installed package has them inside the Python package. A clone of the repository has them in the
+folder above the Python package.
+"""
 
 from pathlib import Path
 
@@ -6,7 +10,7 @@ COLLECTION = ("ceph_orchestrator", "ceph")
 
 
 def root() -> Path:
-    """The root of the collection."""
+    """Return the folder of the Ansible collection."""
     package = Path(__file__).resolve().parent.parent
     bundled = package / "content"
     return bundled if (bundled / "galaxy.yml").is_file() else package.parent
@@ -17,7 +21,7 @@ def playbook(name: str) -> Path:
 
 
 def link_collection(directory: Path) -> Path:
-    """Make `directory` a collections path in which Ansible finds this collection by its name."""
+    """Link this collection into `directory`, so that Ansible finds it there by its name."""
     home = directory / "ansible_collections" / COLLECTION[0]
     home.mkdir(parents=True)
     (home / COLLECTION[1]).symlink_to(root(), target_is_directory=True)
@@ -25,8 +29,9 @@ def link_collection(directory: Path) -> Path:
 
 
 def importable(directory: Path) -> Path:
-    """Make `directory` a path on which Python itself finds this collection's code."""
+    """Link this collection into `directory`, so that Python can import its modules from there."""
     path = link_collection(directory)
-    # Ansible's own package, where it is installed, would hide ours: the first one found counts.
+    # Python uses the first `ansible_collections` package that it finds. Without this file that
+    # would be the one installed with Ansible, which doesn't have our collection.
     (path / "ansible_collections" / "__init__.py").touch()
     return path

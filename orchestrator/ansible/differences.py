@@ -1,7 +1,7 @@
-"""Ansible's `diff` of a task as texts to compare (pure).
+"""Turns the `diff` of an Ansible task into texts that can be compared (pure).
 
-Modules give a file before and after, or two mappings. The result of a task that handles keys is
-hidden as a whole, even whether it changed something; only how many did is known, at the end.
+A `diff` has the content of a file before and after the task, or two mappings. If a task handles
+keys, Ansible hides its `diff`. Then only the number of such changes is known.
 """
 
 import json
@@ -13,13 +13,16 @@ from orchestrator.model.outcome import Difference
 
 
 def hidden(host: HostName, count: int) -> Difference:
-    """What `count` tasks of one host would change, of which nothing may be told."""
+    """Make one Difference for all changes on a host whose content is secret.
+
+    `count` is the number of these changes.
+    """
     text = f"{count} more changes, whose content is secret\n"
     return Difference(host=host, task="", subject="keys and secrets", before="", after=text)
 
 
 def differences(data: Mapping[str, Any]) -> Iterator[Difference]:
-    """All that a task of one host would change, from the event of its result."""
+    """Return the changes that a task would make on one host. `data` is the event of the task."""
     result = data.get("res") or {}
     task = str(data.get("task", ""))
     entries = result.get("diff") or []
@@ -39,7 +42,7 @@ def _parts(entries: list[Any]) -> Iterator[tuple[str, str, str]]:
 
 
 def _text(value: object) -> str:
-    """Lines that compare well: a mapping is one line for each of its leaves."""
+    """Turn a value into lines that are easy to compare. A mapping gives one line for each value."""
     if value is None:
         return ""
     if isinstance(value, str):

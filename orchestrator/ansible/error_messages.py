@@ -1,11 +1,13 @@
-"""What Ansible says of an inventory, in one message that a person can act on (pure).
+"""Turns Ansible's errors about an inventory into one message that a person can act on (pure).
 
-Ansible tries one plugin after the other on a file and prints why each of them failed; only the one
-that the file was written for is worth reading.
+Ansible tries several plugins on a file and prints an error for each one that fails. Only the error
+of the plugin that fits the file is useful.
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+
+from orchestrator.model.manifest import traces
 
 _FAILED = re.compile(r"Completely failed to parse inventory source (?P<path>.+)")
 _REASON = re.compile(
@@ -18,14 +20,36 @@ _MARK = re.compile(r"^(?:\[ERROR\]: |ERROR! )")
 _VAULT = re.compile(r"\bvault\b", re.IGNORECASE)
 _YAML = (".yml", ".yaml", ".json")
 _NO_PLUGIN = "no root 'plugin' key"
-_REMEDY = "name the file with the right password in ANSIBLE_VAULT_PASSWORD_FILE"
+_REMEDY = (
+    "give its password with --ask-vault-pass, or name a file with it: --vault-password-file or "
+    "ANSIBLE_VAULT_PASSWORD_FILE"
+)
+_REMEDIES = {
+    "Missing sudo password": "give it with --ask-become-pass, or name a file with it: "
+    "--become-password-file",
+    "no vault secrets found": _REMEDY,
+}
+"""The remedy for each error text of Ansible that doesn't name one."""
+
 _KEPT_LINES = 3
 
 
-def refusal(said: str) -> str:
-    """Why `ansible-inventory` failed; `said` is its stderr."""
+Lines = Callable[[str], list[str]]
+
+
+def with_remedy(text: str) -> str:
+    """Return the message of a failed task, and add a remedy if one is known."""
+    found = next((remedy for words, remedy in _REMEDIES.items() if words in text), "")
+    return f"{text.rstrip('.')}; remedy: {found}" if found else text
+
+
+def refusal(said: str, lines_of: Lines = lambda _: []) -> str:
+    """Say why `ansible-inventory` failed.
+
+    `said` is the error output of that program. `lines_of` returns the lines of a file.
+    """
     if failed := _FAILED.search(said):
-        return _unparsed(failed["path"].strip(), said)
+        return _unparsed(failed["path"].strip(), said, lines_of)
     lines = [line.strip() for line in said.splitlines() if line.strip()]
     marked = next((index for index, line in enumerate(lines) if _MARK.match(line)), None)
     kept = lines[marked:] if marked is not None else lines
@@ -37,9 +61,10 @@ def refusal(said: str) -> str:
 
 
 def skipped(said: str) -> str:
-    """The keys of a YAML inventory that Ansible leaves out with all that is below; "" for none.
+    """Return a message about keys that Ansible skipped in a YAML inventory, or "".
 
-    A mistyped `hosts` takes its hosts away, which a plan would take for a wish.
+    For example, Ansible skips all hosts below a misspelled `hosts`. Without this message, the plan
+    would act as if the user had removed these hosts.
     """
     found = [f"{key} in group {group}" for key, group in _SKIPPED.findall(said)]
     if not found:
@@ -50,19 +75,26 @@ def skipped(said: str) -> str:
     )
 
 
-def _unparsed(path: str, said: str) -> str:
+def _unparsed(path: str, said: str, lines_of: Lines) -> str:
     reason = _reason(path, said)
     if not reason:
         return f"{path}: holds no inventory; remedy: write one, or give another path with -i"
     lines = (one["line"] for one in _ORIGIN.finditer(said) if one["path"] == path)
     line = next(lines, "")
+    if line and (trace := traces.behind(lines_of(path), int(line))):
+        number, message, remedy = trace
+        return f"{path}:{number}: {message}; remedy: {remedy}"
     place = f"{path}:{line}" if line else path
     text = reason.removeprefix("Failed to parse inventory: ").rstrip(".")
     return f"{place}: is no inventory: {text}; remedy: correct it, or leave it out"
 
 
 def _reason(path: str, said: str) -> str:
-    """What the plugin said that this file is for: by its `plugin` key, as YAML, or as INI."""
+    """Return the error of the inventory plugin that fits the file `path`.
+
+    This is the plugin that the file names. If the file names none, its ending decides between the
+    plugins for YAML and INI.
+    """
     reasons = dict(_reasons(said))
     named = reasons.pop("auto", "")
     if named and _NO_PLUGIN not in named:

@@ -1,7 +1,7 @@
-"""ansible-runner's stream of events, folded into progress lines and one Outcome (pure).
+"""Turns the events of ansible-runner into progress lines and one Outcome (pure).
 
-Only what is needed is kept: a report a host and the failures. A result that lost its content is
-"no answer" and never an empty answer (CASES C53).
+Only the failures and one report for each host are kept. ansible-runner drops the content of a
+result that is too large. Such a result counts as "no answer", never as an empty answer.
 """
 
 from collections import Counter
@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from orchestrator.ansible import error_messages
 from orchestrator.ansible.differences import differences, hidden
 from orchestrator.model.facts import Lock
 from orchestrator.model.names import HostName
@@ -18,12 +19,12 @@ FACTS_MODULE = "ceph_host_info"
 LOCK_MODULE = "ceph_lock"
 LONGEST_MESSAGE = 2000
 ARGUMENT_CHECK = "Validating arguments against arg spec"
-"""Ansible's own task at the start of each role: of interest only when it fails."""
+"""Ansible runs this task at the start of each role. It is shown only when it fails."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Progress:
-    """One thing that a watcher may want to see: a task that began, or a host's result of it."""
+    """One line of progress. For example, a task has begun, or a host has finished a task."""
 
     run: str
     playbook: str
@@ -46,7 +47,7 @@ KINDS = {
 
 @dataclass(slots=True, kw_only=True)
 class Fold:
-    """The state of one run. Feed it every event, then ask for the outcome."""
+    """Collects the events of one run. Pass every event to `feed`, then call `outcome`."""
 
     run: str
     playbook: str
@@ -60,7 +61,7 @@ class Fold:
     told: Counter[str] = field(default_factory=Counter)
 
     def feed(self, event: Mapping[str, Any]) -> Progress | None:
-        """Take one event in; give what is worth showing of it."""
+        """Add one event of the run. Returns the progress to show, or None if there is none."""
         data = event.get("event_data") or {}
         kind = KINDS.get(str(event.get("event")))
         if event.get("event") == "playbook_on_stats":
@@ -74,7 +75,11 @@ class Fold:
         return None if met else self._progress(kind, data)
 
     def _count(self, data: Mapping[str, Any]) -> None:
-        """Ansible's own sums: of changes they also have those whose results were hidden."""
+        """Read the totals that Ansible reports at the end of a run.
+
+        They tell which hosts failed. In check mode, they also tell how many changes had hidden
+        results.
+        """
         self.lost = frozenset({*data.get("failures", {}), *data.get("dark", {})})
         for host, changes in data.get("changed", {}).items() if self.check else ():
             if changes > self.told[host]:
@@ -130,7 +135,10 @@ class Fold:
         )
 
     def outcome(self, *, rc: int, canceled: bool, seconds: float, output: str) -> Outcome:
-        """The end; `output` is Ansible's own text, used when it ended before any host was asked."""
+        """Return the result of the run.
+
+        If the run failed before its first task, the last lines of `output` become the message.
+        """
         failures = [
             failure
             for host, failure in self.failures.items()
@@ -157,9 +165,10 @@ def _lock(raw: Mapping[str, Any]) -> Lock:
 
 
 def message_of(result: Mapping[str, Any]) -> str:
-    """The most telling text of a failed result: its message, else what the command said.
+    """Return the reason why a task failed: its message, or else the output of its command.
 
-    Of a loop it is the text of the items that failed, for its own says only that some did.
+    For a loop, this joins the messages of the failed items, because the loop's own message says
+    only that some items failed.
     """
     items = [item for item in result.get("results") or () if _failed(item)]
     if items:
@@ -167,7 +176,7 @@ def message_of(result: Mapping[str, Any]) -> str:
     for name in ("msg", "stderr", "module_stderr", "stdout", "censored"):
         text = str(result.get(name) or "").strip()
         if text:
-            return text[:LONGEST_MESSAGE]
+            return error_messages.with_remedy(text[:LONGEST_MESSAGE])
     return "failed without a message"
 
 
@@ -177,4 +186,4 @@ def _failed(item: object) -> bool:
 
 def _tail(output: str) -> str:
     lines = [line for line in output.splitlines() if line.strip()]
-    return "\n".join(lines[-12:])[-LONGEST_MESSAGE:] or "ansible-playbook ended without a word"
+    return "\n".join(lines[-12:])[-LONGEST_MESSAGE:] or "ansible-playbook ended without a message"

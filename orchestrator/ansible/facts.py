@@ -1,7 +1,8 @@
-"""Raw answers of `ceph_host_info` become model values here, once.
+"""Turns the raw answers of the module `ceph_host_info` into values of the model.
 
-One odd field costs no more than it must: a host whose answer does not parse counts as not
-understood (never as empty), and a section of Ceph's view that does not parse is left out and named.
+If the answer of a host can't be parsed, the host counts as unreachable, not as empty. If one
+section of the Ceph cluster's state can't be parsed, only that section is left out, and `errors`
+names it.
 """
 
 from collections.abc import Iterable, Mapping
@@ -13,14 +14,14 @@ from pydantic import TypeAdapter, ValidationError
 
 from orchestrator.model import endpoints
 from orchestrator.model.facts import Cluster, Facts, Host, Taint
-from orchestrator.model.names import HostName
+from orchestrator.model.names import HostName, is_localhost
 from orchestrator.model.outcome import Failure, Outcome
 
 PLANNED_FROM = ("osds", "mgr", "mgr_modules", "config", "mutes")
-"""Sections of Ceph's view that planning cannot do without."""
+"""Planning needs these parts of Ceph's answers. If one is missing, some steps cannot be planned."""
 
 SAID = ("groups", "address", "allow_loop_devices", "labels", "taints", "pods")
-"""Fields of a host that the inventory says and the host itself does not."""
+"""These fields of a host come from the inventory. The host itself doesn't report them."""
 
 ESSENTIAL = frozenset({"fsid", "quorum_names", "mons"})
 
@@ -30,7 +31,7 @@ _CLUSTER = TypeAdapter(Cluster)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Member:
-    """What the inventory itself says of a host."""
+    """What the inventory says about a host."""
 
     name: HostName
     groups: tuple[str, ...] = ()
@@ -42,13 +43,16 @@ class Member:
 
 
 def gathered(members: Iterable[Member], outcome: Outcome) -> Facts:
-    """Facts of a first look: every member of the inventory, whether it answered or not."""
+    """Make the first facts about the cluster. They include every host of the inventory.
+
+    A host that didn't answer is marked as unreachable.
+    """
     hosts = {member.name: _answer(member, outcome) for member in members}
     return Facts(hosts=MappingProxyType(hosts), cluster=cluster_of(outcome))
 
 
 def refreshed(facts: Facts, outcome: Outcome) -> Facts:
-    """`facts` with what the hosts of a run reported at its end."""
+    """Return `facts`, updated with what the hosts reported at the end of a run."""
     seen = {
         name: _answer(_member(facts.hosts[name]), outcome)
         for name in (*outcome.reports, *(failure.host for failure in outcome.unreachable))
@@ -58,7 +62,10 @@ def refreshed(facts: Facts, outcome: Outcome) -> Facts:
 
 
 def without(facts: Facts, failed: Mapping[HostName, Failure]) -> Facts:
-    """`facts` in which nothing is done on hosts that failed before in this run."""
+    """Return `facts` with the `failed` hosts marked as unreachable.
+
+    The plan then does nothing on these hosts.
+    """
     hosts = dict(facts.hosts)
     for name in failed.keys() & hosts.keys():
         text = f"it failed in this run: {failed[name].message}"
@@ -79,7 +86,10 @@ def _answer(member: Member, outcome: Outcome) -> Host:
 
 
 def _said(source: Member | Host) -> dict[str, Any]:
-    """What the inventory says, which every answer of the host is completed with."""
+    """Return the fields of a host that come from the inventory.
+
+    The host itself doesn't report these fields, so they are added to each of its answers.
+    """
     return {name: getattr(source, name) for name in SAID}
 
 
@@ -90,7 +100,11 @@ def _silent(member: Member, outcome: Outcome) -> Host:
 
 
 def _identified(name: HostName, raw: Mapping[str, Any]) -> Host:
-    """The host, unless its machine calls itself something else: then it is not touched (C13)."""
+    """Parse the answer of a host, and check that the machine has the expected name.
+
+    If the name differs, it may be the wrong machine. The host then counts as unreachable, so that
+    nothing is changed there.
+    """
     host = parse_host(name, raw)
     names = [one for one in (host.hostname, host.fqdn) if one]
     if not host.reachable or not names or any(is_named(name, one) for one in names):
@@ -103,15 +117,22 @@ def _identified(name: HostName, raw: Mapping[str, Any]) -> Host:
 
 
 def is_named(name: HostName, hostname: str) -> bool:
-    """Short and full names in any case are one host; an IP address as its name says nothing."""
+    """Whether both names can mean the same host.
+
+    Upper and lower case don't matter, and a short name matches its full name. An IP address or
+    localhost in the inventory matches any name.
+    """
     ours, theirs = name.lower(), hostname.lower()
-    if not theirs or endpoints.is_address(ours):
+    if not theirs or endpoints.is_address(ours) or is_localhost(ours):
         return True
     return ours == theirs or ours.split(".")[0] == theirs.split(".")[0]
 
 
 def parse_host(name: HostName, raw: Mapping[str, Any]) -> Host:
-    """A Host from the module's `host` result; one that is not understood is not reachable."""
+    """Make a Host from the `host` result of the module `ceph_host_info`.
+
+    If the result can't be parsed, the host is marked as unreachable.
+    """
     known = {one.name for one in fields(Host)}
     values = {key: value for key, value in raw.items() if key in known}
     try:
@@ -124,9 +145,11 @@ def parse_host(name: HostName, raw: Mapping[str, Any]) -> Host:
 
 
 def speaker(outcome: Outcome) -> HostName | None:
-    """A host whose mon follows a leader, where no host of the run had the leader to speak for it.
+    """Choose a host that can report the state of the Ceph cluster if nobody has reported it.
 
-    The leader's host may not answer, or have left the inventory while its mon goes on.
+    Usually the host of the leading mon reports the state. That host may not answer, or may no
+    longer be in the inventory. Then any host whose mon is in the quorum can do it. Returns None if
+    the state is known already, or if no host can report it.
     """
     if not outcome.ok and not outcome.unreachable:
         return None
@@ -143,7 +166,7 @@ def _follows(host: object) -> bool:
 
 
 def cluster_of(outcome: Outcome) -> Cluster | None:
-    """Ceph's view from the one report that has it, if any host led a quorum."""
+    """Return the state of the Ceph cluster from the host that reported it, or None."""
     for report in outcome.reports.values():
         if report.get("cluster"):
             return parse_cluster(report["cluster"])
@@ -151,10 +174,10 @@ def cluster_of(outcome: Outcome) -> Cluster | None:
 
 
 def parse_cluster(raw: Mapping[str, Any]) -> Cluster | None:
-    """A Cluster from the module's `cluster` result; sections that do not parse are unanswered.
+    """Make a Cluster from the module's `cluster` result, without sections that can't be parsed.
 
-    None when the mons themselves cannot be read: an empty mon map would ask for new mons, and a
-    name in quorum that the map does not have for the removal of one that is there.
+    Returns None if the list of mons can't be read or lacks a mon of the quorum. With such a list,
+    the plan would create or remove mons by mistake.
     """
     known = {one.name for one in fields(Cluster)}
     values = {key: value for key, value in raw.items() if key in known and value is not None}

@@ -1,6 +1,7 @@
-"""Labels and taints of hosts, from the inventory variables `ceph_labels` and `ceph_taints` (pure).
+"""Reads hosts' labels and taints from the variables `ceph_labels` and `ceph_taints` (pure).
 
-Kubernetes' own forms and limits hold: one manifest places the same daemons here and there.
+Both have the same form and limits as in Kubernetes. So a manifest can place daemons on hosts in the
+same way as on nodes.
 """
 
 import re
@@ -20,11 +21,17 @@ _FIELDS = frozenset({"key", "value", "effect"})
 
 
 class LabelError(ValueError):
-    """A variable that cannot be read; the text names it, the value and a right form."""
+    """A label or a taint cannot be read.
+
+    The text names the variable, its value and a right form.
+    """
 
 
 def labels(variables: Mapping[str, Any]) -> dict[str, str]:
-    """`ceph_labels` as texts: YAML's true and 1 are "true" and "1", as in Kubernetes."""
+    """Read the labels in `ceph_labels`. All values become text.
+
+    For example, YAML's true becomes "true", as in Kubernetes.
+    """
     given = variables.get("ceph_labels") or {}
     if not isinstance(given, Mapping):
         raise LabelError(
@@ -34,7 +41,10 @@ def labels(variables: Mapping[str, Any]) -> dict[str, str]:
 
 
 def taints(variables: Mapping[str, Any]) -> tuple[Taint, ...]:
-    """`ceph_taints`, each `key=value:effect` as kubectl writes it, or a mapping as nodes have."""
+    """Read the taints in `ceph_taints`.
+
+    Each taint is a text such as `key=value:effect`, as for kubectl, or a mapping.
+    """
     given = variables.get("ceph_taints") or ()
     if isinstance(given, str | Mapping):
         raise LabelError(

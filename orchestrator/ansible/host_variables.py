@@ -1,9 +1,10 @@
-"""What each host of a step is told beside what all are told (pure)."""
+"""The variables of a step that differ from host to host (pure)."""
 
 from collections.abc import Sequence
 from dataclasses import asdict
 from typing import Any, assert_never
 
+from orchestrator.ansible import unsafe
 from orchestrator.model.decisions import Mode, WantedDevice
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.names import HostName
@@ -15,6 +16,7 @@ from orchestrator.model.plan import (
     HostStep,
     MgrStep,
     MonStep,
+    ObjectStep,
     OsdHost,
     OsdStep,
     PlacedDaemon,
@@ -22,10 +24,12 @@ from orchestrator.model.plan import (
     Remains,
     RemovedDaemon,
 )
-from orchestrator.model.resources import DaemonResources
+
+REMOVING = frozenset({DaemonType.MON, DaemonType.MGR, DaemonType.OSD})
+"""Types of daemons that have their own role for the removal. The role `daemon` removes others."""
 
 
-def of(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
+def of(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:  # noqa: PLR0911 - one for each kind of step
     match step:
         case MonStep():
             return _grouped("mon_daemons", _mons(step))
@@ -36,6 +40,8 @@ def of(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
             return {host.host: _osds(host) for host in step.hosts}
         case ConfigStep() | HostStep():
             return {}
+        case ObjectStep():
+            return {host: unsafe.plain(given) for host, given in step.hosts.items()}
         case AbsentStep():
             return _removals(step, facts)
         case CleanupStep():
@@ -64,12 +70,19 @@ def _osds(host: OsdHost) -> dict[str, Any]:
     return {
         "osd_devices": [_device(device) for device in host.devices],
         "osd_crush_location": host.crush_location,
+        **({"osd_first_place": host.first_place} if host.first_place else {}),
         "osd_record": host.record,
         **({"osd_ignored_uuids": list(host.ignored)} if host.ignored else {}),
         **({"osd_restarts": list(host.restarts)} if host.restarts else {}),
         **({"osd_restart_on": host.restart_on} if host.restart_on else {}),
+        **({"osd_rekeyed": _rekeyed(host)} if host.rekeyed else {}),
+        **({"osd_renewed": list(host.renewed)} if host.renewed else {}),
         **(_classes(host) if host.classes else {}),
     }
+
+
+def _rekeyed(host: OsdHost) -> list[dict[str, Any]]:
+    return [{"id": osd, "restart": in_vain} for osd, in_vain in host.rekeyed.items()]
 
 
 def _cleaning(host: CleanHost) -> dict[str, Any]:
@@ -84,16 +97,28 @@ def _cleaning(host: CleanHost) -> dict[str, Any]:
 def _removals(step: AbsentStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
     found: dict[HostName, dict[str, Any]] = {}
     for one in step.daemons:
-        own = found.setdefault(one.host, {})
-        own.setdefault(f"{one.type}_removed", []).append({"id": one.id, "data": str(one.data)})
+        name, entry = _removal(one)
+        found.setdefault(one.host, {}).setdefault(name, []).append(entry)
     for host, own in found.items():
         if _forgets(host, step.daemons, facts):
             own["mon_keys_removed"] = True
     return found
 
 
+def _removal(one: RemovedDaemon) -> tuple[str, dict[str, str]]:
+    """Return the variable that lists the daemons that a role must remove, and the entry for one."""
+    entry = {"id": one.id, "data": str(one.data)}
+    if one.type in REMOVING:
+        return f"{one.type}_removed", entry
+    known = {"type": str(one.type), "data_dir": one.type.about.folder(one.id), "state": "absent"}
+    return "daemon_removed", {**entry, **known}
+
+
 def _forgets(name: HostName, removed: Sequence[RemovedDaemon], facts: Facts) -> bool:
-    """Whether the last mon leaves a host with its data: then the cluster's keys leave as well."""
+    """Whether the host loses its last mon and the data of that mon.
+
+    In this case the keys are removed from the host too.
+    """
     gone = {
         one.id
         for one in removed
@@ -105,15 +130,9 @@ def _forgets(name: HostName, removed: Sequence[RemovedDaemon], facts: Facts) -> 
 
 
 def _daemon(target: PlacedDaemon) -> dict[str, Any]:
-    limits = _limits(target.resources)
+    limits = target.resources.limits
     own = {"id": target.id, "record": target.record}
     return {**own, "resources": limits} if limits else own
-
-
-def _limits(resources: DaemonResources) -> dict[str, int]:
-    """What a supervisor enforces: a request it does not."""
-    given = {"memory_limit": resources.memory_limit, "cpu_limit": resources.cpu_limit}
-    return {name: amount for name, amount in given.items() if amount}
 
 
 def _classes(host: OsdHost) -> dict[str, Any]:
@@ -121,7 +140,7 @@ def _classes(host: OsdHost) -> dict[str, Any]:
         "osd_resources": {
             name: {
                 "record": one.record,
-                "resources": _limits(one.resources),
+                "resources": one.resources.limits,
                 "environment": dict(one.environment),
             }
             for name, one in host.classes.items()
@@ -131,7 +150,7 @@ def _classes(host: OsdHost) -> dict[str, Any]:
 
 
 def _device(device: WantedDevice) -> dict[str, Any]:
-    """What differs from the role's defaults, as plain values that YAML can hold."""
+    """Return the settings of a device that differ from the role's defaults, ready for YAML."""
     plain = asdict(WantedDevice(path=""))
     values = {name: value for name, value in asdict(device).items() if value != plain[name]}
     return {

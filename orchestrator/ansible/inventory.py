@@ -1,5 +1,6 @@
-"""The user's inventory read once, and the small one that is laid over it for each step (pure)."""
+"""Reads the user's inventory, and makes the small inventory that each step adds to it (pure)."""
 
+import contextlib
 import ipaddress
 import re
 from collections.abc import Callable, Iterable, Mapping
@@ -8,13 +9,19 @@ from typing import Any, TypeVar
 from orchestrator.ansible.facts import Member
 from orchestrator.ansible.host_labels import LabelError, labels, taints
 from orchestrator.ansible.variables import Variables
+from orchestrator.model.inventory_groups import GROUPS
 from orchestrator.model.names import HostName
 
 T = TypeVar("T")
 
 TARGETS = "ceph_targets"
-"""The group of hosts that a step works on; playbooks read its name from a variable."""
+"""The group with the hosts that a step works on. Playbooks get its name in a variable."""
 
+
+_ADDRESSES = ("monitor_address", "ansible_host", "ansible_ssh_host")
+"""Variables with a host's address. `monitor_address` is ceph-ansible's; it may be 0.0.0.0."""
+_VARIABLE = re.compile(r"\s*\{\{\s*([A-Za-z_]\w*)\s*\}\}\s*")
+_DEEPEST = 5
 
 NO_HOST = (
     "all.hosts: none: the inventory names no host; remedy: write the hosts of the cluster into it, "
@@ -23,14 +30,14 @@ NO_HOST = (
 
 
 class InventoryError(Exception):
-    """An inventory that cannot be used; the text says why and what to do."""
+    """The inventory cannot be used. The text says why and what to do."""
 
 
 def members(listing: Mapping[str, Any]) -> tuple[Member, ...]:
-    """Hosts from the JSON of `ansible-inventory --list`, in natural order (`ceph-2` < `ceph-10`).
+    """Read the hosts from the JSON of `ansible-inventory --list`.
 
-    Only what planning needs is kept: no password or other variable goes on from here. Raises
-    InventoryError.
+    They are in natural order (`ceph-2` before `ceph-10`). Only the values that planning needs are
+    kept, so passwords are left out. Raises InventoryError.
     """
     variables: Mapping[str, Mapping[str, Any]] = listing.get("_meta", {}).get("hostvars", {})
     groups = _groups(listing)
@@ -42,7 +49,7 @@ def members(listing: Mapping[str, Any]) -> tuple[Member, ...]:
     return tuple(
         Member(
             name=HostName(name),
-            groups=tuple(sorted(group for group, hosts in groups.items() if name in hosts)),
+            groups=_groups_of(name, groups, variables.get(name, {})),
             address=_address(name, variables.get(name, {})),
             allow_loop_devices=_truth(variables.get(name, {}).get("ceph_allow_loop_devices")),
             labels=_placing(name, variables, labels),
@@ -68,6 +75,27 @@ def _groups(listing: Mapping[str, Any]) -> dict[str, frozenset[str]]:
     } | {"ungrouped": frozenset(listing.get("ungrouped", {}).get("hosts", ()))}
 
 
+def _groups_of(
+    name: str, groups: Mapping[str, frozenset[str]], variables: Mapping[str, Any]
+) -> tuple[str, ...]:
+    """Return the groups of a host.
+
+    ceph-ansible lets users rename its groups, for example with `mon_group_name`. A renamed group is
+    listed a second time, with the name of that variable.
+    """
+    own = sorted(group for group, hosts in groups.items() if name in hosts)
+    renamed = {f"{kind}_group_name": usual for kind, usual in GROUPS.items()}
+    given = {variable: str(variables.get(variable, usual)) for variable, usual in renamed.items()}
+    return (
+        *own,
+        *(
+            f"{group} (ceph-ansible's {variable})"
+            for variable, group in given.items()
+            if group in own and group != renamed[variable]
+        ),
+    )
+
+
 def _hosts(listing: Mapping[str, Any], group: str, seen: set[str]) -> set[str]:
     if group in seen:
         return set()
@@ -80,7 +108,10 @@ def _hosts(listing: Mapping[str, Any], group: str, seen: set[str]) -> set[str]:
 
 
 def _refuse_unreadable(names: Iterable[str]) -> None:
-    """Ansible reads any file as INI, also one that is no text."""
+    """Raise InventoryError if a host's name has characters that can't be printed.
+
+    The inventory is then a binary file, and Ansible has read its bytes as names of hosts.
+    """
     for name in sorted(names):
         if not name.isprintable():
             raise InventoryError(
@@ -101,12 +132,25 @@ def _refuse_twins(names: Iterable[str]) -> None:
 
 
 def _address(name: str, variables: Mapping[str, Any]) -> str:
-    for text in (str(variables.get("ansible_host", "")), name):
-        try:
-            return str(ipaddress.ip_address(text))
-        except ValueError:
-            continue
+    """Return the IP address that the inventory gives for a host, or "" if it gives none."""
+    for text in (*(_filled(variables.get(key, ""), variables) for key in _ADDRESSES), name):
+        with contextlib.suppress(ValueError):
+            if not (found := ipaddress.ip_address(text)).is_unspecified:
+                return str(found)
     return ""
+
+
+def _filled(value: object, variables: Mapping[str, Any]) -> str:
+    """If `value` is a template such as `{{ other }}`, return the value of the variable `other`.
+
+    `ansible-inventory` doesn't replace such templates.
+    """
+    for _ in range(_DEEPEST):
+        found = _VARIABLE.fullmatch(str(value))
+        if found is None:
+            break
+        value = variables.get(found[1], "")
+    return str(value)
 
 
 def _truth(value: object) -> bool:
@@ -118,7 +162,10 @@ def _natural(name: str) -> list[tuple[int, str]]:
 
 
 def overlay(variables: Variables) -> dict[str, Any]:
-    """The step's own inventory: its target group, with explicit variables for each host."""
+    """Make the inventory that a step adds to the user's inventory.
+
+    It has the group of hosts that the step works on, and the variables of each host.
+    """
     hosts = {str(name): dict(values) for name, values in variables.hosts.items()}
     targets: dict[str, dict[str, Any]] = {str(name): {} for name in variables.targets}
     return {"all": {"hosts": hosts, "children": {TARGETS: {"hosts": targets}}}}

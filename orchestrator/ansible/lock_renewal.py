@@ -1,4 +1,4 @@
-"""The lock of a step that takes long is renewed while it runs, so that nobody takes it over."""
+"""Renews the lock while a long step runs, so that nobody else can take the lock."""
 
 import threading
 from collections.abc import Callable, Iterator
@@ -7,14 +7,18 @@ from contextlib import contextmanager
 from orchestrator.ansible.variables import Variables
 
 PARTS = 3
-"""A lock is renewed when a third of its time is over: one attempt may fail, as mons restart."""
+"""A lock is renewed after a third of its time. So one attempt may fail while a mon restarts."""
 
 Renew = Callable[[Variables, Callable[[], bool]], None]
 
 
 @contextmanager
 def while_running(renew: Renew, variables: Variables, *, check: bool) -> Iterator[None]:
-    """Call `renew(variables, ended)` now and then; it gives up soon once `ended()` is true."""
+    """While the block runs, call `renew(variables, ended)` at intervals.
+
+    When the block has ended, `ended()` returns true. A call of `renew` that is still at work must
+    then return soon.
+    """
     if check or not variables.extra.get("lock_renewal_hosts"):
         yield
         return

@@ -1,4 +1,7 @@
-"""The lock around a step's run: where it lies, who takes it and when it is let go (pure)."""
+"""Decides on which hosts a run takes the lock, and when it releases the lock (pure).
+
+The lock makes sure that only one run at a time changes the cluster.
+"""
 
 from dataclasses import replace
 
@@ -8,13 +11,19 @@ from orchestrator.model.names import HostName
 from orchestrator.model.owner import Owner
 
 MAY_LOSE_THE_QUORUM = frozenset({"mon.yml", "site.yml", "absent.yml", "cleanup.yml"})
-"""Playbooks after whose cut the mons' store may not answer: their lock is on the hosts as well."""
+"""Playbooks that may leave the cluster without a quorum when they are interrupted.
+
+Usually the mons' store holds the lock. Without a quorum it can't, so these playbooks also take the
+lock on the hosts.
+"""
 
 
 def places(found: Variables, facts: Facts) -> tuple[HostName, ...]:
-    """Where the lock lies beside the mons' store.
+    """Return the hosts on which a run takes the lock.
 
-    Without a quorum, or where it may be lost, there is no other place than the hosts themselves.
+    The admin host is always one of them. Usually this is enough, because the mons' store holds the
+    lock too. But if there is no quorum, or if the run may lose the quorum, the hosts of the mons
+    are added.
     """
     mons = found.playbook in MAY_LOSE_THE_QUORUM or facts.cluster is None
     admin = HostName(found.extra["ceph_admin_host"])
@@ -25,9 +34,10 @@ def places(found: Variables, facts: Facts) -> tuple[HostName, ...]:
 def locked(
     found: Variables, facts: Facts, owner: Owner, *, last: bool, kept: bool = False
 ) -> Variables:
-    """`found` for one writer at a time: the run takes the lock first, and the `last` releases it.
+    """Return `found` with the variables that make the run take the lock first.
 
-    One that is `kept` from the run before need not be taken; it is only renewed in a long run.
+    The `last` run of a pass also releases the lock. If the lock was `kept` from the run before,
+    this run doesn't take it again, but still renews it if the run is long.
     """
     holding = places(found, facts)
     ours = (name for name, host in facts.hosts.items() if host.lock and host.lock.id == owner.id)
@@ -49,7 +59,10 @@ def locked(
 
 
 def held(found: Variables, before: Variables | None) -> Variables:
-    """`found` with the places where `before` took the lock as well: all that is to be let go."""
+    """Add to `found` the hosts on which the earlier run `before` has taken the lock.
+
+    So the lock can be released on the hosts of both runs.
+    """
     if before is None:
         return found
     holding = (*found.extra["lock_renewal_hosts"], *before.extra["lock_renewal_hosts"])
@@ -60,7 +73,7 @@ def held(found: Variables, before: Variables | None) -> Variables:
 
 
 def unlocked(found: Variables) -> Variables:
-    """A run that does nothing but let go of the lock of `found` on all its hosts."""
+    """Return the variables for a run that only releases the lock of `found`, on all its hosts."""
     hosts = found.extra["lock_renewal_hosts"]
     extra = {**found.extra, "lock_hosts": [], "lock_release_hosts": hosts}
     return replace(found, playbook="unlock.yml", extra={**extra, "lock_renewal_hosts": []})

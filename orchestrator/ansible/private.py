@@ -1,4 +1,4 @@
-"""Folders that nobody else can read, on tmpfs where there is one: for a run, or as a home."""
+"""Makes folders that only this user can read. They are in memory (tmpfs) if possible."""
 
 import os
 import shutil
@@ -15,25 +15,26 @@ TMPFS = Path("/dev/shm")  # noqa: S108 - a fresh 0700 directory is made inside i
 
 @contextmanager
 def directory() -> Iterator[Path]:
-    """For one run, with which it goes."""
-    with tempfile.TemporaryDirectory(prefix=PRIVATE, dir=_parent()) as name:
+    """Make a private folder for one run. It is removed when the block ends."""
+    with tempfile.TemporaryDirectory(prefix=PRIVATE, dir=parent()) as name:
         yield Path(name)
 
 
 def home(whose: object, processes: Processes) -> Path:
-    """For many runs; it goes with the object `whose`.
+    """Make a private folder for many runs. It is removed when the object `whose` is deleted.
 
-    A process that was killed could not remove its own, and may have left a run at work: both end
-    here.
+    First this cleans up after processes that were killed: it ends their runs and removes their
+    folders.
     """
     processes.end_leftovers()
-    made = Path(tempfile.mkdtemp(prefix=PRIVATE, dir=_parent()))
+    made = Path(tempfile.mkdtemp(prefix=PRIVATE, dir=parent()))
     weakref.finalize(whose, _remove, made, processes.keep(made))
     return made
 
 
-def _parent() -> Path | None:
-    return TMPFS if os.access(TMPFS, os.W_OK) else None
+def parent() -> Path:
+    """Return the folder in which private folders are made."""
+    return TMPFS if os.access(TMPFS, os.W_OK) else Path(tempfile.gettempdir())
 
 
 def _remove(made: Path, note: Run) -> None:

@@ -1,8 +1,9 @@
-"""The processes of a run, known again after the orchestrator itself was killed.
+"""Finds the processes of a run, also after the orchestrator itself was killed.
 
-Ansible's main process ignores hang-ups and each of its workers leads a session of its own, so no
-process group has all. What they have in common is a token in their environment. The main process
-notes its own pid and start time before it becomes Ansible; a pid alone may be another's by now.
+A process group isn't enough to find them: Ansible's main process ignores SIGHUP, and each of its
+workers has its own session. So each process gets a token in its environment. The main process also
+writes down its pid and its start time before it becomes Ansible. A pid alone may belong to another
+process later.
 """
 
 import json
@@ -22,32 +23,34 @@ PROC = Path("/proc")
 BOOT = PROC / "sys" / "kernel" / "random" / "boot_id"
 END_SECONDS = 5.0
 PRIVATE = "ceph-orchestrator-"
-"""How the private directory of a run begins its name."""
+"""The names of private directories begin with this."""
 
 _NOTE_AND_BECOME = 'read -r line < /proc/$$/stat && printf "%s\\n" "$line" > "$0"; exec "$@"'
-_STARTED = 19  # of the fields behind the name, which may hold blanks and brackets itself
+_STARTED = 19  # counted after the process name, which may itself contain blanks and brackets
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Process:
-    """A pid and when it began, in ticks since the machine's boot."""
+    """A process: its pid, and the time when it started, in ticks since the machine's boot."""
 
     pid: int
     started: int
 
 
 class Processes:
-    """Notes of the runs that are at work, one directory for each."""
+    """Keeps notes about the runs that are at work. Each run has its own directory in `folder`."""
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
 
     @contextmanager
     def noted(self, run: str, private: Path | None = None) -> Iterator["Run"]:
-        """Note a run of this process while it lasts; a connection may stay open for the next.
+        """Keep a note about a run while the block lasts.
 
-        One that does not end in order has its processes ended. Who is killed cannot remove its
-        `private` directory either, so that is noted as well.
+        The note names the `private` directory of the run. If this process is killed, the next
+        orchestrator finds the note, ends the run and removes the directory. If the block raises an
+        exception, the processes of the run are ended at once. If the block ends well, the run's ssh
+        connections stay open for the next run.
         """
         found = self._begin(run, private)
         try:
@@ -58,30 +61,37 @@ class Processes:
         found.forget()
 
     def keep(self, private: Path) -> "Run":
-        """Note a private directory of this process that outlasts its runs.
+        """Write a note about a private directory that many runs use.
 
-        Whoever removes the directory forgets the note.
+        Whoever removes the directory must also call `forget` on the result.
         """
         return self._begin("home", private)
 
     def _begin(self, run: str, private: Path | None = None) -> "Run":
+        """Write the note about a run. If the disk is full, the run goes on without a note."""
         found = Run(self._folder / f"{run}-{uuid.uuid4().hex[:8]}")
-        found.folder.mkdir(parents=True, mode=0o700)
         mine = of(os.getpid())
         note = {"boot": _boot(), "parent": asdict(mine) if mine else None}
         note |= {"private": str(private)} if private else {}
-        (found.folder / "parent.json").write_text(json.dumps(note))
+        with suppress(OSError):
+            make(found.folder)
+            (found.folder / "parent.json").write_text(json.dumps(note))
         return found
 
+    def at_work(self) -> tuple[str, ...]:
+        """The names of all runs that are at work, also those of other processes."""
+        runs = [Run(path) for path in self._folder.glob("*") if path.is_dir()]
+        return tuple(run.name for run in runs if not run.abandoned())
+
     def end_leftovers(self) -> int:
-        """End what runs left whose orchestrator is gone; gives how many processes that were."""
+        """End the runs whose orchestrator is gone. Returns how many processes were ended."""
         runs = [Run(path) for path in self._folder.glob("*") if path.is_dir()]
         return sum(run.end(private=True) for run in runs if run.abandoned())
 
 
 @dataclass(frozen=True, slots=True)
 class Run:
-    """The note of one run."""
+    """The note about one run. `folder` is the directory that holds the note."""
 
     folder: Path
 
@@ -89,8 +99,13 @@ class Run:
     def token(self) -> str:
         return self.folder.name
 
+    @property
+    def name(self) -> str:
+        """The name that the caller gave to the run."""
+        return self.folder.name.rpartition("-")[0]
+
     def command(self, command: list[str]) -> list[str]:
-        """`command`, which notes itself before it begins."""
+        """Return a command line that writes down its own pid and then becomes `command`."""
         return ["/bin/sh", "-c", _NOTE_AND_BECOME, str(self.folder / "main"), *command]
 
     def abandoned(self) -> bool:
@@ -100,7 +115,10 @@ class Run:
         return found is None or note.get("boot") != _boot() or asdict(found) != parent
 
     def end(self, *, private: bool = False) -> int:
-        """End every process of the run, and forget it; `private`: and what it could not remove."""
+        """End all processes of the run and remove its note. Returns how many were ended.
+
+        If `private` is true, the private directory of the run is removed too.
+        """
         ended: set[int] = set()
         until = time.monotonic() + END_SECONDS
         while (left := list(self._alive())) and time.monotonic() < until:
@@ -114,7 +132,10 @@ class Run:
         return len(ended)
 
     def _clear(self) -> None:
-        """Only what is named as we name it: a note could have been edited."""
+        """Remove the private directory that the note names.
+
+        The name is checked first, because somebody may have edited the note.
+        """
         path = Path(str(_note(self.folder / "parent.json").get("private", "")))
         if path.name.startswith(PRIVATE):
             shutil.rmtree(path, ignore_errors=True)
@@ -136,15 +157,28 @@ class Run:
                 yield pid
 
     def _main(self) -> Process | None:
-        """Ansible's main process as it noted itself, in this boot of the machine."""
+        """Return the main process of the run, from the file that this process wrote.
+
+        Returns None if the machine was booted since then.
+        """
         if _note(self.folder / "parent.json").get("boot") != _boot():
             return None
         text = _bytes(self.folder / "main").decode(errors="replace")
         return _parsed(text)
 
 
+def make(directory: Path) -> None:
+    """Make a directory and its missing parents, all with mode 0700.
+
+    `Path.mkdir` would give this mode only to the last directory.
+    """
+    missing = [path for path in (directory, *directory.parents) if not path.exists()]
+    for path in reversed(missing):
+        path.mkdir(exist_ok=True, mode=0o700)
+
+
 def of(pid: int) -> Process | None:
-    """The process that has `pid` now; None when there is none, or it has ended already."""
+    """The process that has this pid now. None if there is none, or if it has ended already."""
     text = _bytes(PROC / str(pid) / "stat").decode(errors="replace")
     state = text.rpartition(")")[2].split()[:1]
     return None if state == ["Z"] else _parsed(text)
@@ -158,7 +192,7 @@ def _parsed(text: str) -> Process | None:
 
 
 def _kill(pid: int) -> None:
-    """With its process group where it leads one, which is then all ours."""
+    """Kill a process. If it leads a process group, kill the whole group."""
     with suppress(ProcessLookupError, PermissionError):
         if os.getpgid(pid) == pid:
             os.killpg(pid, signal.SIGKILL)

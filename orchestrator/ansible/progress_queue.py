@@ -1,9 +1,9 @@
-"""Progress is told by a thread of its own: whoever listens slowly never holds up the run (C53)."""
+"""Reports progress from a separate thread, so that a slow reader never delays the run."""
 
 import queue
 import threading
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 
 from orchestrator.ansible.events import Progress
 
@@ -15,9 +15,10 @@ Tell = Callable[[Progress], None]
 
 @contextmanager
 def queued(tell: Tell) -> Iterator[Tell]:
-    """Give a function that only queues; what is told late is told before the end, within limits.
+    """Yield a function that puts progress into a queue. A thread passes it on to `tell`.
 
-    A listener that falls behind by thousands misses what comes then: memory is bounded.
+    When the block ends, this waits up to 10 s until the queue is empty. If the queue is full,
+    further progress is dropped, so that memory stays small.
     """
     waiting: queue.Queue[Progress | None] = queue.Queue(MOST_WAITING)
     teller = threading.Thread(target=_tell_all, args=(waiting, tell), daemon=True)
@@ -37,7 +38,7 @@ def queued(tell: Tell) -> Iterator[Tell]:
 
 
 def _end(waiting: "queue.Queue[Progress | None]") -> None:
-    """Make room for the end where there is none."""
+    """Put the end mark into the queue. If the queue is full, drop old entries first."""
     while True:
         try:
             waiting.put_nowait(None)
@@ -49,4 +50,5 @@ def _end(waiting: "queue.Queue[Progress | None]") -> None:
 
 def _tell_all(waiting: "queue.Queue[Progress | None]", tell: Tell) -> None:
     while (progress := waiting.get()) is not None:
-        tell(progress)
+        with suppress(OSError):  # a full disk or a closed pipe; the next one may work again
+            tell(progress)

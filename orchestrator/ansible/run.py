@@ -1,11 +1,14 @@
-"""The only place that starts Ansible: a private directory on tmpfs, one run, its artifacts.
+"""The only place that starts Ansible.
 
-Variables and the step's inventory live in a 0700 directory that is gone when the run ends; what
-stays are the artifacts, in which tasks with secrets are censored by `no_log`.
+Each run has a private directory (0700, in memory) with its variables, its inventory and its events.
+So no event is lost when a disk is full. The directory is removed when the run ends. Only the
+artifacts stay. They hold no secrets, because tasks with secrets have `no_log`.
 """
 
 import json
 import os
+import shlex
+import shutil
 import subprocess
 import sys
 import threading
@@ -16,23 +19,34 @@ from pathlib import Path
 from typing import Any
 
 import ansible_runner
-import yaml
 
-from orchestrator.ansible import complaints, content, inventory, private, renewal, ssh_keys
+from orchestrator.ansible import (
+    ansible_environment,
+    artifacts,
+    content,
+    error_messages,
+    inventory,
+    lock_renewal,
+    private,
+    role_defaults,
+    secret_pipe,
+    ssh_keys,
+    variable_files,
+)
+from orchestrator.ansible.artifacts import Artifacts
 from orchestrator.ansible.events import Fold, Progress
 from orchestrator.ansible.facts import Member, speaker
 from orchestrator.ansible.inventory import InventoryError
+from orchestrator.ansible.passwords import NONE, Passwords
 from orchestrator.ansible.processes import TOKEN, Processes
+from orchestrator.ansible.progress_queue import queued
 from orchestrator.ansible.ssh_keys import with_keys
-from orchestrator.ansible.telling import queued
 from orchestrator.ansible.variables import Variables, asking
 from orchestrator.model.facts import NO_RESTARTS, Lock, Restarts
+from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
 
-KEPT_RUNS = 20
-LARGEST_RESULT = 50_000_000
-"""Characters of one result; ansible-runner's default of 700,000 cuts a large cluster's facts."""
-
+LOOK = "facts.yml"
 CANCEL_SECONDS = 1
 LISTING_SECONDS = 30.0
 LOOKING_FORKS = 25
@@ -42,27 +56,30 @@ OnProgress = Callable[[Progress], None]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Watch:
-    """Who is told of a run's progress and of an image that is asked, and who may end it."""
+class Callbacks:
+    """Functions that a run calls: to report progress, and to ask whether it was cancelled.
+
+    `on_detection` is called before an image is asked for its version of Ceph.
+    """
 
     on_progress: OnProgress
     canceled: Callable[[], bool]
     on_detection: Callable[[], None] = lambda: None
 
 
-def unheard(canceled: Callable[[], bool]) -> Watch:
-    """For a run beside another one, whose progress is what is told."""
-    return Watch(on_progress=lambda _progress: None, canceled=canceled)
+def silent(canceled: Callable[[], bool]) -> Callbacks:
+    """Return callbacks for a run in the background, which reports no progress."""
+    return Callbacks(on_progress=lambda _progress: None, canceled=canceled)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Order:
-    """What a run is to do; without a limit it is for every host of its inventory."""
+    """Says what a run has to do. Without `limit`, it runs on every host of its inventory."""
 
     playbook: str
     extra: Mapping[str, Any]
     overlay: Mapping[str, Any] | None = None
-    """An inventory beside the user's own, which it changes for this run."""
+    """An inventory that is read after the user's and overrides it in this run."""
 
     limit: Sequence[str] | None = None
     forks: int
@@ -70,9 +87,13 @@ class Order:
 
 
 class Runner:
-    """Runs playbooks against one inventory; `canceled` is asked about once a second."""
+    """Runs playbooks on the hosts of the user's inventories.
 
-    def __init__(
+    About once a second, it calls `canceled` to ask whether the run must end. It calls `on_trouble`
+    with the reason if the artifacts of a run can't be written.
+    """
+
+    def __init__(  # noqa: PLR0913 - one keyword for each thing that it is given
         self,
         *,
         inventories: Sequence[Path],
@@ -80,41 +101,65 @@ class Runner:
         on_progress: OnProgress,
         canceled: Callable[[], bool],
         environment: Mapping[str, str] | None = None,
+        on_trouble: Callable[[str], None] = lambda _text: None,
+        passwords: Passwords = NONE,
     ) -> None:
+        self._on_trouble = on_trouble
+        self._passwords = passwords
+        self._around = ansible_environment.found(os.environ)
         self._given = dict(environment or {})
         self._inventories = [str(path.resolve()) for path in inventories]
         self._artifacts = artifacts
         self._keys: dict[str, str] = {}
+        self._neutral: dict[str, dict[str, Any]] = {}
         self._listed = threading.Event()
         self._processes = Processes(artifacts.with_name("processes"))
-        self._watch = Watch(on_progress=on_progress, canceled=canceled)
+        self._callbacks = Callbacks(on_progress=on_progress, canceled=canceled)
 
     def members(self) -> tuple[Member, ...]:
-        """The hosts of the inventory, from `ansible-inventory --list`."""
+        """Return the hosts of the inventory, from `ansible-inventory --list`."""
         try:
             return self._members()
         finally:
             self._listed.set()
 
     def _members(self) -> tuple[Member, ...]:
+        try:
+            with private.directory() as folder:
+                done = self._listing(folder)
+        except OSError as error:
+            raise InventoryError(artifacts.trouble(private.parent(), error)) from error
+        if done.returncode != 0:
+            raise InventoryError(error_messages.refusal(done.stderr, _lines))
+        listing = json.loads(done.stdout)
+        variables = listing.get("_meta", {}).get("hostvars", {})
+        self._keys = self._usable(variables)
+        self._neutral = {name: role_defaults.neutral(own) for name, own in variables.items()}
+        try:
+            return _meant(listing, done.stderr)
+        except InventoryError as error:  # Ansible reads all files at once and names none of them
+            raise InventoryError(f"{', '.join(self._inventories)}: {error}") from error
+
+    def _listing(self, folder: Path) -> "subprocess.CompletedProcess[str]":
         sources = [part for path in self._inventories for part in ("-i", path)]
-        done = subprocess.run(
-            [_tool("ansible-inventory"), "--list", *sources],
-            # A file that is left out would take its hosts away, which a plan would take for a wish.
-            env={**os.environ, **_environment(1), "ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED": "1"},
+        return subprocess.run(
+            [
+                _tool("ansible-inventory"),
+                "--list",
+                *sources,
+                *self._passwords.for_inventory(folder),
+            ],
+            env={
+                **os.environ,
+                **self._around.environment(1),
+                **ansible_environment.LISTING,
+                "ANSIBLE_LOCAL_TEMP": str(folder / "tmp"),
+            },
             capture_output=True,
             text=True,
             check=False,
-            start_new_session=True,  # Ctrl-C is for us alone: we note it and end in order
+            start_new_session=True,  # only we get Ctrl-C, and end in order
         )
-        if done.returncode != 0:
-            raise InventoryError(complaints.refusal(done.stderr))
-        listing = json.loads(done.stdout)
-        self._keys = self._usable(listing.get("_meta", {}).get("hostvars", {}))
-        try:
-            return _meant(listing, done.stderr)
-        except InventoryError as error:  # one listing of all files: which one it was is not told
-            raise InventoryError(f"{', '.join(self._inventories)}: {error}") from error
 
     def _usable(self, variables: Mapping[str, Mapping[str, Any]]) -> dict[str, str]:
         path = Path(self._inventories[0])
@@ -124,50 +169,70 @@ class Runner:
             raise InventoryError(str(error)) from error
 
     def observe(self, restarts: Restarts = NO_RESTARTS) -> Outcome:
-        """Look at every host, and ask which of the OSDs that wait may restart; changes nothing."""
-        order = Order(playbook="facts.yml", extra=asking(restarts), forks=LOOKING_FORKS)
+        """Read the facts of every host, and ask Ceph which waiting OSDs may restart.
+
+        This changes nothing on the hosts.
+        """
+        order = Order(playbook=LOOK, extra=asking(restarts), forks=LOOKING_FORKS)
         outcome = self.run(order)
         if outcome.unreachable and self._listed.wait(LISTING_SECONDS):
             lacking = {failure.host for failure in outcome.unreachable} & self._keys.keys()
-            if lacking:  # their keys were not known to need a copy when the look began
+            if lacking:  # now these hosts have a corrected key
                 outcome = self.run(order)
         return self._spoken(outcome, order.extra)
 
     def _spoken(self, outcome: Outcome, extra: Mapping[str, Any]) -> Outcome:
-        """`outcome` with Ceph's view, asked for once more where the leader's host is not ours."""
+        """Return `outcome` with the state of the Ceph cluster.
+
+        If the host of the leading mon hasn't reported this state, the host of another mon is asked.
+        """
         host = speaker(outcome)
         if host is None or outcome.canceled:
             return outcome
         asked = {name: value for name, value in extra.items() if name.startswith("facts_")}
-        order = Order(
-            playbook="facts.yml", extra={**asked, "facts_speaks": True}, limit=[host], forks=1
-        )
+        order = Order(playbook=LOOK, extra={**asked, "facts_speaks": True}, limit=[host], forks=1)
         return replace(outcome, reports={**outcome.reports, **self.run(order).reports})
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
-        """Run one step's playbook on its hosts.
+        """Run the playbook of one step on its hosts.
 
-        It is cut off when somebody else has taken the lock over: this workstation slept for longer
-        than its lock lasts, and two would work.
+        If this workstation sleeps for longer than its lock lasts, somebody else may take the lock.
+        The run is then cancelled, so that two runs never work at the same time.
         """
         others: list[Lock] = []
 
         def renew(variables: Variables, ended: Callable[[], bool]) -> None:
             others.extend(self._renewed(variables, ended))
 
-        watch = replace(self._watch, canceled=lambda: bool(others) or self._watch.canceled())
-        with renewal.while_running(renew, variables, check=check):
-            outcome = self._on_its_hosts(variables, watch, check=check)
+        callbacks = replace(
+            self._callbacks, canceled=lambda: bool(others) or self._callbacks.canceled()
+        )
+        with lock_renewal.while_running(renew, variables, check=check):
+            outcome = self._on_its_hosts(variables, callbacks, check=check)
         if others and not outcome.ok:
             return replace(outcome, holder=others[0])
         return outcome if check else self._spoken(outcome, variables.extra)
 
     def release(self, variables: Variables) -> Outcome:
-        """Let go of the lock, also when the run itself is to end: that is a matter of moments."""
-        watch = Watch(on_progress=self._watch.on_progress, canceled=lambda: False)
-        return self._on_its_hosts(variables, watch)
+        """Release the lock. A cancelled run does this too, because it takes only a moment."""
+        callbacks = Callbacks(on_progress=self._callbacks.on_progress, canceled=lambda: False)
+        return self._on_its_hosts(variables, callbacks)
 
-    def _on_its_hosts(self, variables: Variables, watch: Watch, *, check: bool = False) -> Outcome:
+    def credentials(
+        self, host: HostName, asked: Mapping[str, Any]
+    ) -> tuple[Outcome, Mapping[str, Any]]:
+        """Read the credentials of an application, with a playbook on `host`.
+
+        The credentials are never written to a file on this machine.
+        """
+        with secret_pipe.opened() as pipe:
+            extra = {**asked, "credentials_host": str(host), "credentials_pipe": str(pipe.path)}
+            order = Order(playbook="credentials.yml", extra=extra, limit=[str(host)], forks=1)
+            return self.run(order), pipe.read()
+
+    def _on_its_hosts(
+        self, variables: Variables, callbacks: Callbacks, *, check: bool = False
+    ) -> Outcome:
         order = Order(
             playbook=variables.playbook,
             extra=variables.extra,
@@ -176,12 +241,12 @@ class Runner:
             forks=forks(variables),
             check=check,
         )
-        return self.run(order, watch)
+        return self.run(order, callbacks)
 
     def _renewed(self, variables: Variables, ended: Callable[[], bool]) -> tuple[Lock, ...]:
-        """Take the lock for longer beside the step that runs; its own next one would be late.
+        """Renew the lock while a step runs. The renewal is cancelled when the step has `ended`.
 
-        Gives the lock of somebody else that was met instead.
+        If somebody else has taken the lock, this returns the lock of that other owner.
         """
         hosts = variables.extra["lock_renewal_hosts"]
         order = Order(
@@ -191,80 +256,120 @@ class Runner:
             limit=hosts,
             forks=FEWEST_FORKS,
         )
-        outcome = self.run(order, unheard(ended))
+        outcome = self.run(order, silent(ended))
+        if outcome.ok or outcome.canceled:  # there are many such runs, and nobody reads their files
+            shutil.rmtree(self._artifacts / outcome.run, ignore_errors=True)
         return (outcome.holder,) if outcome.holder else ()
 
-    def run(self, order: Order, watch: Watch | None = None) -> Outcome:
-        watch = watch or self._watch
+    def run(self, order: Order, callbacks: Callbacks | None = None) -> Outcome:
+        callbacks = callbacks or self._callbacks
         ident = _ident(order.playbook)
         fold = Fold(run=ident, playbook=order.playbook, check=order.check)
+        kept = Artifacts(self._artifacts / ident)
         started = time.monotonic()
+        try:
+            rc, canceled = self._ran(order, callbacks, fold, kept)
+            said = kept.output()
+        except OSError as error:  # `fold` has all events before the error
+            rc, canceled = 1, False
+            said = artifacts.trouble(private.parent(), error)
+        if kept.problem:
+            self._on_trouble(kept.problem)
+        return fold.outcome(
+            rc=rc, canceled=canceled, seconds=time.monotonic() - started, output=said
+        )
+
+    def _ran(
+        self, order: Order, callbacks: Callbacks, fold: Fold, kept: Artifacts
+    ) -> tuple[int, bool]:
+        """Run a playbook. Returns Ansible's exit code, and whether the run was cancelled."""
         with (
             private.directory() as folder,
-            self._processes.noted(ident, folder) as noted,
-            queued(watch.on_progress) as tell,
+            self._processes.noted(fold.run, folder) as noted,
+            queued(callbacks.on_progress) as tell,
         ):
             result = ansible_runner.interface.init_runner(
                 **self._arranged(order, folder, noted.token),
-                ident=ident,
-                event_handler=_handler(fold, tell),
-                cancel_callback=watch.canceled,
+                ident=fold.run,
+                event_handler=_handler(fold, kept, tell),
+                cancel_callback=callbacks.canceled,
                 quiet=True,
             )
+            result.config.cwd = str(self._around.here)  # relative paths of the user start there
+            artifacts.rotate(self._artifacts, self._processes.at_work())
+            kept.begin(result.config.command)
             result.config.command = noted.command(result.config.command)
             result.run()
-            if result.status == "canceled":
+            canceled = result.status == "canceled"
+            if canceled:
                 noted.end()
-            _forget_environment(self._artifacts / ident)
-            output = _output(self._artifacts / ident)
-        return fold.outcome(
-            rc=result.rc,
-            canceled=result.status == "canceled",
-            seconds=time.monotonic() - started,
-            output=output,
-        )
+            kept.end(result.status, result.rc)
+        return result.rc, canceled
 
     def _arranged(self, order: Order, folder: Path, token: str) -> dict[str, Any]:
-        """What ansible-runner is told of an order, once its variables lie in `folder`."""
-        overlay = with_keys(folder, order.overlay, self._keys)
-        written = _written(folder, overlay, order.extra)
-        arguments = _arguments(order.limit, folder / "env" / "limit", check=order.check)
+        """Write the variables of an order to `folder`. Returns the arguments for ansible-runner."""
+        overlay = with_keys(folder, variable_files.under(self._neutral, order.overlay), self._keys)
+        written = variable_files.written(folder, overlay, order.extra)
+        limit = folder / "env" / "limit"
+        words = shlex.join(
+            [
+                *variable_files.arguments(order.limit, limit, check=order.check),
+                *self._passwords.for_playbook(folder),
+            ]
+        )
         collections = content.link_collection(folder / "collections")
         return {
             "private_data_dir": str(folder),
             "playbook": str(content.playbook(order.playbook)),
-            "inventory": [*self._inventories, *written],
-            "artifact_dir": str(self._artifacts),
-            "rotate_artifacts": KEPT_RUNS,
-            "cmdline": arguments or None,
+            "inventory": [variable_files.usual(folder), *self._inventories, *written],
+            "artifact_dir": str(folder / "artifacts"),
+            "cmdline": words or None,
             "envvars": {
-                **_environment(order.forks),
+                **self._around.environment(order.forks),
+                **ansible_environment.PLAYS,
+                **(self._around.patience() if order.playbook == LOOK else {}),
                 **self._given,
-                "ANSIBLE_COLLECTIONS_PATH": _collections_path(collections),
+                "ANSIBLE_COLLECTIONS_PATH": self._around.collections(collections),
+                "ANSIBLE_LOCAL_TEMP": str(folder / "tmp"),
                 TOKEN: token,
             },
-            "settings": {"pexpect_timeout": CANCEL_SECONDS},
+            "settings": {"pexpect_timeout": CANCEL_SECONDS, "suppress_output_file": True},
         }
 
 
 def forks(variables: Variables) -> int:
-    """How many hosts a step works on at a time."""
+    """Return the number of hosts on which a step works at the same time."""
     return max(FEWEST_FORKS, min(MOST_FORKS, len(variables.hosts)))
 
 
+def _lines(path: str) -> list[str]:
+    """Return the lines of an inventory file, or no lines if the file can't be read."""
+    try:
+        return Path(path).read_text(encoding="utf-8").splitlines()
+    except (OSError, UnicodeDecodeError):
+        return []
+
+
 def _meant(listing: Mapping[str, Any], said: str) -> tuple[Member, ...]:
-    """The hosts of a listing, unless Ansible said that it left something out."""
-    if skipped := complaints.skipped(said):
+    """Return the hosts in `listing`, which is the output of `ansible-inventory`.
+
+    `said` is the error output of that program. Raises InventoryError if it says that a part of the
+    inventory was skipped.
+    """
+    if skipped := error_messages.skipped(said):
         raise InventoryError(skipped)
     return inventory.members(listing)
 
 
-def _handler(fold: Fold, on_progress: OnProgress) -> Callable[[dict[str, Any]], bool]:
+def _handler(
+    fold: Fold, kept: Artifacts, on_progress: OnProgress
+) -> Callable[[dict[str, Any]], bool]:
     def handle(event: dict[str, Any]) -> bool:
+        kept.keep(event)
         progress = fold.feed(event)
         if progress:
             on_progress(progress)
-        return True
+        return False  # so ansible-runner doesn't store the event too
 
     return handle
 
@@ -275,66 +380,10 @@ def _ident(playbook: str) -> str:
     return f"{stamp}.{int(now % 1 * 1000):03d}-{playbook.removesuffix('.yml')}"
 
 
-def _written(
-    folder: Path, overlay: Mapping[str, Any] | None, extra: Mapping[str, Any]
-) -> list[str]:
-    env = folder / "env"
-    env.mkdir(mode=0o700)
-    (env / "extravars").write_text(yaml.safe_dump(dict(extra)))
-    if overlay is None:
-        return []
-    path = folder / "overlay.yml"
-    path.write_text(yaml.safe_dump(dict(overlay)))
-    return [str(path)]
-
-
-def _arguments(limit: Sequence[str] | None, path: Path, *, check: bool) -> str:
-    """A limit may name a thousand hosts, so it goes into a file."""
-    words = ["--check", "--diff"] if check else []
-    if limit is not None:
-        path.write_text("\n".join(limit) + "\n")
-        words += ["--limit", f"@{path}"]
-    return " ".join(words)
-
-
 def _tool(name: str) -> str:
-    """The Ansible of this environment, also when it is not the first on PATH."""
+    """Return the path of one of Ansible's programs.
+
+    The program beside our own Python is used, even if PATH has another program of this name first.
+    """
     own = Path(sys.executable).parent / name
     return str(own) if own.exists() else name
-
-
-def _environment(forks: int) -> dict[str, str]:
-    config = Path.cwd() / "ansible.cfg"
-    chosen = {"ANSIBLE_CONFIG": str(config)} if config.is_file() else {}
-    return {
-        **chosen,
-        "PATH": f"{Path(sys.executable).parent}{os.pathsep}{os.environ.get('PATH', os.defpath)}",
-        "ANSIBLE_FORKS": str(forks),
-        "ANSIBLE_PIPELINING": "True",
-        "ANSIBLE_RETRY_FILES_ENABLED": "False",
-        "ANSIBLE_NOCOLOR": "True",
-        "ANSIBLE_DEPRECATION_WARNINGS": "False",
-        # An Ansible that meta/runtime.yml does not name is refused before the first task.
-        "ANSIBLE_COLLECTIONS_ON_ANSIBLE_VERSION_MISMATCH": "error",
-        "ANSIBLE_LOCALHOST_WARNING": "False",
-        "MAX_EVENT_RES": str(LARGEST_RESULT),
-        "PYTHONUNBUFFERED": "1",
-    }
-
-
-def _collections_path(own: Path) -> str:
-    theirs = os.environ.get("ANSIBLE_COLLECTIONS_PATH", "~/.ansible/collections")
-    return f"{own}:{theirs}"
-
-
-def _forget_environment(directory: Path) -> None:
-    """ansible-runner notes the whole environment beside the command; it may hold secrets."""
-    path = directory / "command"
-    if path.is_file():
-        noted = json.loads(path.read_text())
-        path.write_text(json.dumps({"command": noted["command"], "cwd": noted["cwd"]}))
-
-
-def _output(directory: Path) -> str:
-    path = directory / "stdout"
-    return path.read_text(errors="replace") if path.is_file() else ""

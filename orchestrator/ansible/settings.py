@@ -1,7 +1,7 @@
-"""Settings, mgr modules and the dashboard of a step as Ansible sees them (pure).
+"""Makes Ansible's variables for the settings, mgr modules and dashboard of a step (pure).
 
-What a step does not ask for is left to the role's defaults. A value that is a secret is named, or
-goes to the task that shows nothing.
+If a step has no value for a variable, the role's default is used. Usually a variable has only the
+name of a Secret, not its value. Only tasks that hide their output get the value.
 """
 
 from collections.abc import Mapping
@@ -9,13 +9,14 @@ from dataclasses import asdict
 from typing import Any
 
 from orchestrator.model.plan import ConfigSetting, ConfigStep, MgrStep, ModuleSetting, MonStep
-from orchestrator.planning import option_values
+from orchestrator.planning.options import option_values
 
 
 def of_new_cluster(step: MonStep) -> dict[str, Any]:
-    """The settings of a new cluster's first step; those that nobody keeps come first.
+    """Return the variables with the settings for a new cluster.
 
-    The role itself takes care that nobody keeps them.
+    Settings that the orchestrator doesn't own are set only once, at the start. Users may change
+    them later.
     """
     return {
         "mon_initial_settings": [_plain(one) for one in step.settings if not one.owned],
@@ -82,7 +83,7 @@ def _module(module: ModuleSetting) -> dict[str, Any]:
 
 
 def _set(values: Mapping[str, Any]) -> dict[str, Any]:
-    """The values that say something; `False` does."""
+    """Return `values` without the empty ones. The value `False` is kept."""
     return {name: value for name, value in values.items() if value is False or value}
 
 

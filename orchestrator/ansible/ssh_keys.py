@@ -1,8 +1,8 @@
-"""Private keys of the inventory as ssh takes them (CASES C55).
+"""Repairs private keys of the inventory that ssh would refuse.
 
-A key without its last newline, with the line ends of Windows or readable by others is refused by
-ssh, each time with other words. Such a key is given to the run as a copy that is in order; the
-file itself is not touched. A passphrase is never asked for.
+ssh refuses a key file if its last newline is missing, if it has Windows line ends, or if other
+users can read it. The run gets a corrected copy of such a key; the file itself isn't changed. We
+never ask for the passphrase of a key.
 """
 
 import base64
@@ -19,15 +19,16 @@ _OTHERS = 0o077
 
 
 class KeyRefusedError(Exception):
-    """A key that cannot be used; the text says why and what to do."""
+    """An SSH key cannot be used. The text says why and what to do."""
 
 
 def replaced(
     variables: Mapping[str, Mapping[str, Any]], folder: Path, environment: Mapping[str, str]
 ) -> dict[str, str]:
-    """Map host to the text of its key, for keys that ssh would refuse as they lie there.
+    """Return the corrected key for each host whose key file ssh would refuse.
 
-    `folder` is that of the inventory. An agent may hold what a passphrase protects.
+    `folder` is the folder of the inventory. A key with a passphrase is accepted only if an
+    ssh-agent runs, because the agent may hold the key.
     """
     found = {host: _path(own, folder) for host, own in variables.items()}
     texts = {path: _text(path, environment) for path in {*found.values()} if path}
@@ -37,7 +38,10 @@ def replaced(
 def with_keys(
     private: Path, overlay: Mapping[str, Any] | None, keys: Mapping[str, str]
 ) -> Mapping[str, Any] | None:
-    """`overlay` with a copy of each key for its host, in a directory that the run ends with."""
+    """Write the corrected `keys` to files in the private folder of the run.
+
+    Returns `overlay` with the path of the key added to the variables of each host.
+    """
     if not keys:
         return overlay
     whole = dict((overlay or {}).get("all") or {})
@@ -61,7 +65,7 @@ def _path(own: Mapping[str, Any], folder: Path) -> Path | None:
 
 
 def _text(path: Path, environment: Mapping[str, str]) -> str:
-    """The text to use in place of the file, "" when ssh takes it as it is."""
+    """Return the corrected text of a key file, or "" if ssh accepts the file as it is."""
     try:
         before = path.read_bytes().decode()
     except (OSError, UnicodeDecodeError):

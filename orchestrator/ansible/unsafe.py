@@ -1,4 +1,4 @@
-"""Texts that Ansible must take as they are: what a user wrote is no template of ours."""
+"""Marks a user's texts so that Ansible doesn't read `{{ }}` in them as templates."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -9,13 +9,16 @@ TAG = "!unsafe"
 
 
 class Unsafe(str):
-    """A text that is written with Ansible's own tag for it."""
+    """A text that is written to YAML with Ansible's tag `!unsafe`."""
 
     __slots__ = ()
 
 
 def plain(value: Any) -> Any:  # noqa: ANN401 - any JSON
-    """`value` with all its texts, at any depth, taken as they are; names of fields stay."""
+    """Return `value` with all its texts as Unsafe, at any depth.
+
+    Keys of mappings stay as they are.
+    """
     if isinstance(value, str):
         return Unsafe(value)
     if isinstance(value, Mapping):

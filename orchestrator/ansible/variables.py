@@ -1,6 +1,7 @@
-"""A step of the plan as Ansible sees it: playbook, limit and variables (pure).
+"""Turns a step of the plan into a playbook, its hosts and its variables (pure).
 
-The roles' argument_specs name every variable used here; a contract test holds the two together.
+The argument_specs of the roles must name every variable used here. A test in tests/contract checks
+that.
 """
 
 from collections.abc import Mapping, Sequence
@@ -8,6 +9,7 @@ from dataclasses import asdict, dataclass
 from typing import Any, assert_never
 
 from orchestrator.ansible import host_variables, settings
+from orchestrator.model import endpoints
 from orchestrator.model.facts import DaemonType, Facts, Restarts
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import (
@@ -18,6 +20,7 @@ from orchestrator.model.plan import (
     HostStep,
     MgrStep,
     MonStep,
+    ObjectStep,
     OsdStep,
     PlacedMon,
     PlainStep,
@@ -30,12 +33,19 @@ TARGETS_OF: Mapping[type[Step], str] = {
     MgrStep: "mgr_targets",
     OsdStep: "osd_targets",
 }
-"""In which variable `site.yml` finds the hosts of a part of it."""
+"""The variable of `site.yml` that names the hosts for each of its parts."""
+
+
+LEADER = "leader"
+"""What the mon that leads the quorum says of its state."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Variables:
-    """`targets` are worked on; `hosts` are those of the limit, with their host variables."""
+    """What Ansible needs to run a step: the playbook, the hosts and the variables.
+
+    `targets` are the hosts to work on. `hosts` are all hosts of the run with their variables.
+    """
 
     playbook: str
     targets: tuple[HostName, ...]
@@ -44,13 +54,17 @@ class Variables:
 
 
 def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
-    """All that the playbook of `step` needs. No key is among it: hosts make and hold them."""
+    """Return all that the playbook of `step` needs.
+
+    Keys aren't included, because the hosts make and keep them.
+    """
     if isinstance(step, CreationStep):
         return _together(step, facts, fsid)
     targets = _targets(step)
     served = _served(step)
-    reported = (*targets, *served, *_mon_hosts(step, facts))
-    own = _merged(host_variables.of(step, facts), served)
+    speaker = _speaker(step, facts)
+    reported = (*targets, *served, *(speaker or _mon_hosts(step, facts)))
+    own = _merged(_merged(host_variables.of(step, facts), served), speaker)
     return Variables(
         playbook=playbook(step),
         targets=targets,
@@ -64,7 +78,10 @@ def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
 
 
 def _together(step: CreationStep, facts: Facts, fsid: Fsid) -> Variables:
-    """What the parts need, each with the hosts that it works on; no two name the same variable."""
+    """Join the variables of all parts of a step that creates a new cluster.
+
+    This is safe, because no two parts use the same variable.
+    """
     found = [(part, for_step(part, facts, fsid)) for part in step.parts]
     targets = {name: list[str]() for name in TARGETS_OF.values()}
     hosts: dict[HostName, dict[str, Any]] = {}
@@ -82,7 +99,7 @@ def _together(step: CreationStep, facts: Facts, fsid: Fsid) -> Variables:
 
 
 def _served(step: PlainStep) -> dict[HostName, dict[str, Any]]:
-    """Hosts whose services need work, with the variables that say which."""
+    """Return the hosts whose services must be changed, with the variables for these services."""
     return {one.host: _services(one.services) for one in step.services}
 
 
@@ -90,9 +107,8 @@ def _services(services: Sequence[WantedService]) -> dict[str, Any]:
     own: dict[str, Any] = {"host_services": [one.name for one in services]}
     for one in services:
         own[f"{one.name}_state"] = "present" if one.present else "absent"
-        if one.present:
-            given = {"record": one.record, **one.settings}
-            own |= {f"{one.name}_{key}": value for key, value in given.items()}
+        given = {**({"record": one.record} if one.present else {}), **one.settings}
+        own |= {f"{one.name}_{key}": value for key, value in given.items()}
     return own
 
 
@@ -112,6 +128,7 @@ PLAYBOOKS: Mapping[type[Step], str] = {
     AbsentStep: "absent.yml",
     HostStep: "hosts.yml",
     CleanupStep: "cleanup.yml",
+    ObjectStep: "objects.yml",
 }
 
 
@@ -129,6 +146,8 @@ def _targets(step: PlainStep) -> tuple[HostName, ...]:
             return targets or (step.admin_host,)
         case ConfigStep() | HostStep():
             return (step.admin_host,)
+        case ObjectStep():
+            return tuple(step.hosts) or (step.admin_host,)
         case AbsentStep():
             hosts = tuple(dict.fromkeys(daemon.host for daemon in step.daemons))
             return hosts or (step.admin_host,)
@@ -136,8 +155,23 @@ def _targets(step: PlainStep) -> tuple[HostName, ...]:
             assert_never(step)
 
 
+def _speaker(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
+    """Return the host that reports the state of the Ceph cluster after a step for objects.
+
+    Such a step changes no mon. So the mon that leads now will still be in the quorum, and the hosts
+    of the other mons need not be looked at again. Returns nothing if no mon leads.
+    """
+    if not isinstance(step, ObjectStep):
+        return {}
+    leading = (host for host, mon in facts.daemons(DaemonType.MON) if mon.mon_state == LEADER)
+    return {one.name: {"facts_speaks": True} for one in leading if one.reachable and not one.pods}
+
+
 def _mon_hosts(step: PlainStep, facts: Facts) -> tuple[HostName, ...]:
-    """One of them leads, and only its report carries Ceph's own view."""
+    """Return the reachable hosts that have a mon or get one.
+
+    The state of the Ceph cluster is read on them: the host whose mon leads the quorum reports it.
+    """
     placed = {mon.host for mon in step.mons if mon.host}
     holders = {host.name for host, _ in facts.daemons(DaemonType.MON)}
     return tuple(
@@ -156,7 +190,8 @@ def _common(step: PlainStep, fsid: Fsid) -> dict[str, Any]:
 
 def _mon(mon: PlacedMon) -> dict[str, str]:
     host = str(mon.host or "")
-    return {"name": mon.name, "host": host, "address": mon.address, "addrs": mon.addrs}
+    heard = {"heard": endpoints.vector(mon.address, mon.heard)} if mon.heard else {}
+    return {"name": mon.name, "host": host, "address": mon.address, "addrs": mon.addrs, **heard}
 
 
 def _own(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one for each kind of step
@@ -180,8 +215,14 @@ def _own(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one for each kin
             return {"mon_unmapped": list(step.unmapped), "mgr_removed_users": list(step.users)}
         case CleanupStep():
             return _sanitizing(step)
+        case ObjectStep():
+            return {"object_roles": list(step.roles), **_of_roles(step)}
         case _:
             assert_never(step)
+
+
+def _of_roles(step: ObjectStep) -> dict[str, Any]:
+    return {name: value for given in step.roles.values() for name, value in given.items()}
 
 
 def _consent(step: OsdStep) -> dict[str, Any]:
@@ -190,7 +231,10 @@ def _consent(step: OsdStep) -> dict[str, Any]:
 
 
 def asking(restarts: Restarts) -> dict[str, Any]:
-    """What the role `facts` has to ask of OSDs, beside what it always asks."""
+    """Return the variables that tell the role `facts` what else to ask Ceph about OSDs.
+
+    For example, the role asks which of the waiting OSDs may restart now.
+    """
     sizes = {"facts_grown_osds": True} if restarts.sizes else {}
     if not restarts.waiting:
         return sizes

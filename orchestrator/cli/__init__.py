@@ -1,6 +1,7 @@
-"""The command line: reads the manifest, starts the work, and says in words how it ended.
+"""The command line of the orchestrator. Each command has its own module.
 
-One module for each command; `options` and `reading` are how they begin, `ending` is how they end.
+The commands share the modules `options`, `reading` (reads the manifest) and `ending` (prints the
+last messages and sets the exit code).
 """
 
 import sys
@@ -9,7 +10,18 @@ from typing import NoReturn
 import click
 
 from orchestrator import __version__
-from orchestrator.cli import delete, devices, discover, ending, operator, plan, report, run, status
+from orchestrator.cli import (
+    credentials,
+    delete,
+    devices,
+    discover,
+    ending,
+    operator,
+    plan,
+    report,
+    run,
+    status,
+)
 
 
 def main() -> NoReturn:
@@ -29,6 +41,7 @@ for command in (
     plan.plan,
     delete.delete,
     devices.devices,
+    credentials.credentials,
     status.status,
     report.report,
     operator.operator,

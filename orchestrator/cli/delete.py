@@ -1,4 +1,4 @@
-"""`orchestrator delete`: takes the cluster off its hosts, after somebody said yes."""
+"""`orchestrator delete`: removes a cluster or single objects, after the user has confirmed it."""
 
 import sys
 from dataclasses import replace
@@ -8,45 +8,68 @@ from typing import NoReturn
 import click
 
 from orchestrator import app
-from orchestrator.cli import ending, options, reading
+from orchestrator.cli import ending, object_deletion, options, passwords, reading
 from orchestrator.console import documents, plans
-from orchestrator.model.plan import Plan
 
 
 @click.command(epilog=ending.EXIT_CODES)
+@click.argument("objects", metavar="[KIND/NAME]...", nargs=-1)
 @options.manifest_option
 @options.name_option
 @options.inventory_option
-@click.option("-y", "--yes", is_flag=True, help="Do not ask before anything is taken away.")
+@click.option("-y", "--yes", is_flag=True, help="Delete without asking.")
+@click.option("--check", is_flag=True, help="Only show what would be deleted.")
 @options.output_option
 @options.patience_option
 @options.lock_option
+@passwords.password_options
 @ending.clear_errors
 def delete(  # noqa: PLR0913, PLR0917 - one for each option
+    objects: tuple[str, ...],
     manifest: Path,
     name: str,
     inventories: tuple[Path, ...],
     yes: bool,  # noqa: FBT001 - click gives it
+    check: bool,  # noqa: FBT001
     output: str,
     patience: float,
     lock_seconds: float,
+    asked: passwords.Asked,
 ) -> NoReturn:
-    """Take the cluster off its hosts; the plan is shown before.
+    """Remove the cluster from its hosts, or only the objects that are named.
 
-    Daemons and configuration go. Data, disks and keys stay, and `run` brings the same cluster back,
-    unless spec.cleanupPolicy.confirmation is yes-really-destroy-data.
+    The plan is shown first. Daemons and configuration are removed. Data, disks and keys stay, so
+    `run` can bring the same cluster back. They are destroyed only if
+    spec.cleanupPolicy.confirmation is yes-really-destroy-data.
+
+    For example, this deletes a pool with its data, and nothing else:
+    orchestrator delete CephBlockPool/replicapool -f cluster.yaml -i hosts.yml
+
+    An object that still has something inside, such as images, is not deleted.
     """
-    watcher = reading.watcher(output)
+    view = reading.progress_view(output)
+    kinds = [object_deletion.kind(one) for one in objects]
     found = reading.manifest(manifest, name)
-    cluster = replace(found.cluster, deleting=True)
-    station = app.workstation(cluster, inventories, reading.home(), watcher)
-    wanted, seen = station.plan()
-    ending.leave_if_unseen(station, seen)
-    if wanted.steps:  # what stands in the way of all is told once, at the end
+    cluster = replace(found.cluster, deleting=not objects)
+    found = replace(found, cluster=cluster)
+    given = passwords.passwords(asked)
+    station = app.workstation(found, inventories, reading.home(), view, given)
+    if objects:
+        with view.showing():
+            wanted = object_deletion.plan(station, dict(zip(objects, kinds, strict=True)))
+        what, lost = " ".join(objects), object_deletion.LOST
+    else:
+        wanted, seen = station.plan()
+        ending.leave_if_unseen(station, seen)
+        what, lost = f"the cluster {wanted.fsid}", plans.deletion_text(wanted)
+    if check or (objects and wanted.blocked):
         click.echo(plans.plan_text(cluster.key, wanted), err=output == "json")
-        click.echo(plans.deletion_text(wanted), err=output == "json")
-        _make_sure(wanted, yes=yes)
-    with watcher.watching():
+        sys.exit(ending.BLOCKED if objects and wanted.blocked else ending.plan_code(wanted))
+    if wanted.steps:  # without steps, the reason is printed at the end
+        click.echo(plans.plan_text(cluster.key, wanted), err=output == "json")
+        click.echo(lost, err=output == "json")
+        _make_sure(what, yes=yes)
+    with view.showing():
         result = station.run(patience_seconds=patience, lock_seconds=lock_seconds)
     if output == "json":
         click.echo(documents.dumps_line("result", documents.result_document(result)))
@@ -57,13 +80,13 @@ def _asks_somebody() -> bool:
     return sys.stdin.isatty()
 
 
-def _make_sure(wanted: Plan, *, yes: bool) -> None:
-    """As terraform destroy: only the word itself is a yes, and a script must have given --yes."""
+def _make_sure(what: str, *, yes: bool) -> None:
+    """Ask the user to type `yes`, as terraform destroy does. A script must use --yes instead."""
     if yes:
         return
     if not _asks_somebody():
-        raise click.UsageError("nobody can be asked here; --yes goes on without asking")
-    answer = click.prompt(f"Type yes to delete the cluster {wanted.fsid}", default="", err=True)
+        raise click.UsageError("there is no terminal to ask at; use --yes to delete without asking")
+    answer = click.prompt(f"Type yes to delete {what}", default="", err=True)
     if answer.strip() != "yes":
         ending.complain("nothing was changed")
         sys.exit(ending.FAILED)

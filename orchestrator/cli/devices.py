@@ -1,4 +1,4 @@
-"""`orchestrator devices`: every disk with its verdict."""
+"""`orchestrator devices`: lists every disk and says why it is used or not."""
 
 import sys
 
@@ -17,7 +17,7 @@ WIDE = 240  # columns, where no terminal sets the width
 @options.form_option("table")
 @ending.clear_errors
 def devices(target: options.Target, output: str) -> None:
-    """Show every disk of every host, what it is or will be, and why; nothing is touched."""
+    """Show every disk of every host, whether it is used, and why. Nothing is changed."""
     station = stations.of(target, reading.silent(), preview=True)
     listing, seen = station.devices()
     ending.leave_if_unseen(station, seen)

@@ -1,4 +1,4 @@
-"""`orchestrator discover`: tells a node's disks to the operator, in a pod on each node."""
+"""`orchestrator discover`: reports the disks of a node to the operator, from a pod on that node."""
 
 import os
 
@@ -17,7 +17,7 @@ WHOLE = "60m"
     envvar="ROOK_DISCOVER_DEVICES_INTERVAL",
     show_default=True,
     show_envvar=True,
-    help="After this everything is looked at, whatever no event told.",
+    help="Look at all disks again after this time, even if nothing has changed.",
 )
 @click.option("--node", required=True, envvar="NODE_NAME", show_envvar=True, help="This node.")
 @click.option(
@@ -25,18 +25,18 @@ WHOLE = "60m"
     required=True,
     envvar="POD_NAMESPACE",
     show_envvar=True,
-    help="Where the ConfigMap is.",
+    help="The namespace of the ConfigMap.",
 )
 @ending.clear_errors
 def discover(interval: str, node: str, namespace: str) -> None:
-    """Keep the ConfigMap local-device-<node> as the node's disks are, until SIGTERM.
+    """Report the node's disks in the ConfigMap local-device-<node>, until SIGTERM.
 
-    A disk that comes or goes is told within seconds, which wakes the operator. No device is opened
-    and no right on the node is needed but to read /sys and /run/udev.
+    A new or removed disk is reported within seconds, and the operator acts on it. This command
+    opens no device. It only needs to read /sys and /run/udev.
     """
-    from orchestrator.ansible.kubernetes import discovering  # noqa: PLC0415 - takes a second
+    from orchestrator.ansible.kubernetes import discovery_program  # noqa: PLC0415 - takes a second
 
     seconds = float(durations.seconds(interval) or durations.seconds(WHOLE))
-    words, environment = discovering.program(seconds)
+    words, environment = discovery_program.program(seconds)
     told = {**environment, "NODE_NAME": node, "POD_NAMESPACE": namespace}
-    os.execve(words[0], words, told)  # noqa: S606 - this process is of no more use
+    os.execve(words[0], words, told)  # noqa: S606 - the program replaces this process

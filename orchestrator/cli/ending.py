@@ -1,5 +1,6 @@
-"""How a command ends: its last words, and the exit code that a script can act on."""
+"""Ends a command: prints its last messages and chooses its exit code."""
 
+import errno
 import signal
 import sys
 from collections.abc import Callable
@@ -11,6 +12,7 @@ import click
 from orchestrator import app
 from orchestrator.ansible.inventory import InventoryError
 from orchestrator.console import links, plans
+from orchestrator.kinds import leaving
 from orchestrator.model.manifest import SpecError
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import Plan
@@ -19,6 +21,7 @@ from orchestrator.stores import AccessError, SilentError, StoreError
 
 CONVERGED, FAILED, USAGE, BLOCKED, PENDING = 0, 1, 2, 3, 10
 INTERRUPTED = 128
+FULL = frozenset({errno.ENOSPC, errno.EDQUOT})
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -31,7 +34,10 @@ Exit codes: 0 converged (plan: nothing to do), 1 a run failed,
 
 
 def clear_errors(command: Callable[P, R]) -> Callable[P, R]:
-    """What a person can mend is said in one message; a traceback is kept for bugs."""
+    """Make a command print one message for an error that the user can correct.
+
+    Only a bug shows a traceback.
+    """
 
     @wraps(command)
     def wrapped(*args: P.args, **kwargs: P.kwargs) -> R:
@@ -46,14 +52,25 @@ def clear_errors(command: Callable[P, R]) -> Callable[P, R]:
         except StoreError as error:
             complain(f"Error: {error}")
             sys.exit(FAILED if isinstance(error, SilentError) else BLOCKED)
+        except OSError as error:
+            if error.errno not in FULL:
+                raise
+            complain(f"Error: cannot write {error.filename or 'the output'}: {error.strerror}")
+            sys.exit(FAILED)
         except KeyboardInterrupt:
             sys.exit(INTERRUPTED + signal.SIGINT)
 
     return wrapped
 
 
+CONSEQUENCES = ("OsdNotBack", "MgrNotBack")
+"""After a failed run, only these reasons for blocked work are printed, because the failure caused
+them.
+"""
+
+
 def leave_if_unseen(station: app.Workstation, seen: Outcome | None) -> None:
-    """Nothing can be said of hosts that were not looked at."""
+    """Exit if the request to the hosts was cancelled, or if no host answered."""
     if seen and seen.canceled:
         sys.exit(INTERRUPTED + station.interruption.number)
     if seen and asked_nobody(seen):
@@ -62,14 +79,14 @@ def leave_if_unseen(station: app.Workstation, seen: Outcome | None) -> None:
 
 
 def plan_code(wanted: Plan) -> int:
-    """The exit code of `plan` and of `run --check`."""
+    """Return the exit code of `plan` and of `run --check`."""
     if wanted.steps:
         return PENDING
     return BLOCKED if wanted.blocked else CONVERGED
 
 
 def finish(station: app.Workstation, result: Result) -> NoReturn:
-    """Say how a run ended, and leave with its exit code."""
+    """Print how a run ended, and exit with its code."""
     code, words = last_words(station, result)
     for line in words:
         complain(line)
@@ -77,14 +94,19 @@ def finish(station: app.Workstation, result: Result) -> NoReturn:
 
 
 def last_words(station: app.Workstation, result: Result) -> tuple[int, tuple[str, ...]]:
-    """The exit code of a run that ended so, and what there is to say."""
+    """Return the exit code of a run and its last messages."""
     key = station.cluster.key
+    unwritten = (one for one in result.plan.notices if one.code == "StateNotWritten")
+    lacking = tuple(f"note: {plans.reason_text(one)}" for one in unwritten)
     if result.outcome and result.outcome.canceled:
-        text = f"{key}: interrupted; what is there stays, and the next run goes on from it"
-        return INTERRUPTED + station.interruption.number, (text,)
+        text = f"{key}: interrupted; nothing is undone, and the next run continues from here"
+        return INTERRUPTED + station.interruption.number, (*lacking, text)
     if result.failed and result.outcome:
         place = station.home.runs(key) / result.outcome.run / "stdout"
-        return FAILED, (failure_text(result.outcome), f"Ansible's own output: {place}")
+        output = (f"Ansible's own output: {place}",) if place.exists() or not lacking else ()
+        held = (one for one in result.plan.blocked if one.code in CONSEQUENCES)
+        blocked = (f"blocked: {plans.reason_text(one)}" for one in held)
+        return FAILED, (failure_text(result.outcome), *blocked, *lacking, *output)
     words = (
         *(f"note: {plans.reason_text(reason)}" for reason in result.plan.notices),
         *(f"blocked: {plans.reason_text(reason)}" for reason in result.plan.blocked),
@@ -92,16 +114,21 @@ def last_words(station: app.Workstation, result: Result) -> tuple[int, tuple[str
     )
     if result.plan.blocked:
         return BLOCKED, words
+    if station.world.leaving:
+        return CONVERGED, (
+            *words,
+            *(f"{leaving.label(one)}: deleted" for one in station.world.leaving),
+        )
     if station.cluster.deleting:
         return CONVERGED, (*words, f"{key}: deleted")
     return CONVERGED, (*words, f"{key}: converged, {station.health() or 'health not known yet'}")
 
 
 def failure_text(outcome: Outcome) -> str:
-    """A line for each failure."""
+    """Return one line for each failure."""
     return "\n".join(f"failed: {failure}" for failure in outcome.failures)
 
 
 def complain(text: str) -> None:
-    """Say it on standard error, where it stands in nobody's JSON."""
+    """Print to standard error, so that JSON on standard output stays valid."""
     click.echo(text, err=True)

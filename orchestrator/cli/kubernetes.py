@@ -1,8 +1,10 @@
-"""What the commands that speak to Kubernetes share, imported when it is asked for.
+"""Functions for commands that work with Kubernetes.
 
-The kubernetes client takes a second to import, and hosts without Kubernetes need not have it.
+They import the kubernetes client only when it is needed. The import takes a second, and users
+without Kubernetes don't have to install the client.
 """
 
+from collections.abc import Collection
 from types import ModuleType
 from typing import Any
 
@@ -11,10 +13,11 @@ import click
 from orchestrator.app import Workstation
 from orchestrator.cli import reading
 from orchestrator.cli.options import Target
-from orchestrator.console.progress import Watcher
-from orchestrator.model.manifest import Platform
+from orchestrator.console.progress import ProgressView
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.manifest import Manifest, Platform
+from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.names import ClusterKey
-from orchestrator.model.spec import CephCluster
 
 MISSING = (
     "Kubernetes needs more packages than hosts do ({name} is missing): "
@@ -24,7 +27,10 @@ HIGHEST_PORT = 65535
 
 
 def composition() -> ModuleType:
-    """The composition root for Kubernetes, or what to install."""
+    """Import the module `orchestrator.operator`.
+
+    If a package is missing, the error message says how to install it.
+    """
     try:
         from orchestrator import operator  # noqa: PLC0415 - see above
     except ModuleNotFoundError as error:
@@ -32,8 +38,8 @@ def composition() -> ModuleType:
     return operator
 
 
-def station(target: Target, watcher: Watcher, *, preview: bool) -> Workstation:
-    """The station for a CephCluster that stands in Kubernetes."""
+def station(target: Target, view: ProgressView, *, preview: bool) -> Workstation:
+    """Make the Workstation that works on a CephCluster in Kubernetes."""
     composed = composition()
     from orchestrator import station as stations  # noqa: PLC0415 - see above
 
@@ -43,30 +49,40 @@ def station(target: Target, watcher: Watcher, *, preview: bool) -> Workstation:
         kubeconfig=target.kubeconfig,
         namespace=target.namespace,
     )
-    manifest = _manifest(target)
+    manifest = _manifest(target, CHILDREN if preview else ())
     wanted = stations.Wanted(
-        manifest=manifest, key=_key(target), preview=preview and bool(manifest)
+        manifest=manifest.cluster if manifest else None,
+        children=manifest.children if manifest else (),
+        key=_key(target),
+        preview=preview and bool(manifest),
     )
-    return stations.station(settings, wanted, watcher, composed.runner_for)
+    return stations.station(settings, wanted, view, composed.runner_for)
 
 
 def status(target: Target) -> tuple[ClusterKey, dict[str, Any]]:
-    """The CephCluster's key and what its status subresource says now."""
+    """Return the name of the CephCluster and its present status in Kubernetes."""
     composition()
     from orchestrator import station as stations  # noqa: PLC0415 - see above
     from orchestrator.stores.kubernetes import clusters, connection  # noqa: PLC0415 - see above
 
     manifest = _manifest(target, warn=False)
-    wanted = stations.Wanted(key=manifest.key if manifest else _key(target))
+    wanted = stations.Wanted(key=manifest.cluster.key if manifest else _key(target))
     raw = wanted.object(connection.connect(target.kubeconfig), target.namespace)
     return clusters.key_of(raw), dict(raw.get("status") or {})
 
 
-def _manifest(target: Target, *, warn: bool = True) -> CephCluster | None:
+def _manifest(
+    target: Target, kinds: Collection[Kind] = (), *, warn: bool = True
+) -> Manifest | None:
+    """Read the manifest that `target` names. Returns None if it names none.
+
+    `kinds` says which other objects are read from the same file. Only a preview needs them. All
+    other commands use the objects that are in Kubernetes.
+    """
     if target.manifest is None:
         return None
     platform = Platform.KUBERNETES
-    return reading.manifest(target.manifest, target.name, warn=warn, platform=platform).cluster
+    return reading.manifest(target.manifest, target.name, warn=warn, platform=platform, kinds=kinds)
 
 
 def _key(target: Target) -> ClusterKey | None:
@@ -75,7 +91,7 @@ def _key(target: Target) -> ClusterKey | None:
 
 
 def address(text: str) -> tuple[str, int]:
-    """`[ADDRESS]:PORT` as a pair; no address is every one."""
+    """Split `[ADDRESS]:PORT`. An empty address means all addresses."""
     host, _, port = text.rpartition(":")
     if not port.isdecimal() or int(port) > HIGHEST_PORT:
         raise click.BadParameter(f"{text!r} is no [ADDRESS]:PORT", param_hint="--listen")

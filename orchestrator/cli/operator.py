@@ -1,4 +1,4 @@
-"""`orchestrator operator`: manages the CephClusters of a Kubernetes cluster until it is ended."""
+"""`orchestrator operator`: manages the CephClusters of a Kubernetes cluster until SIGTERM."""
 
 import os
 from pathlib import Path
@@ -25,7 +25,7 @@ ROOK_CUSTOM_HOSTNAME_LABEL.
 @click.option(
     "--namespace",
     default="",
-    help="Manage the CephClusters of this namespace only; without it those of all namespaces.",
+    help="Manage only the CephClusters of this namespace. Default: all namespaces.",
 )
 @click.option(
     "--listen",
@@ -41,14 +41,14 @@ ROOK_CUSTOM_HOSTNAME_LABEL.
     envvar="ROOK_LOG_LEVEL",
     show_default=True,
     show_envvar=True,
-    help="The least that is logged.",
+    help="Log messages of this level and above.",
 )
 @click.option(
     "--resync",
     type=click.IntRange(min=10),
     default=600,
     show_default=True,
-    help="Seconds after which everything is listed, and every cluster looked at, once more.",
+    help="Check all objects and clusters again after this many seconds, even without a change.",
 )
 @ending.clear_errors
 def operator(  # noqa: PLR0913, PLR0917 - one for each option
@@ -59,7 +59,7 @@ def operator(  # noqa: PLR0913, PLR0917 - one for each option
     log_level: str,
     resync: int,
 ) -> None:
-    """Manage the CephClusters of a Kubernetes cluster, in a pod or beside it."""
+    """Manage the CephClusters of a Kubernetes cluster. This can run in a pod or outside."""
     composed = kubernetes.composition()
     own = os.environ.get("ROOK_CURRENT_NAMESPACE_ONLY", "").lower() == "true"
     settings = composed.Settings(

@@ -8,17 +8,22 @@ from typing import Any, TypeVar
 
 import click
 
+from orchestrator.cli import passwords
+from orchestrator.cli.passwords import NOTHING, Asked
 from orchestrator.model.owner import LOCK_SECONDS
 
 R = TypeVar("R")
 
 FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
+MANIFEST = click.Path(exists=True, dir_okay=False, allow_dash=True, path_type=Path)
 
 Decorator = Callable[[Callable[..., Any]], Callable[..., Any]]
 
 
 def _manifest(words: str, *, required: bool = False) -> Decorator:
-    return click.option("-f", "--filename", "manifest", required=required, type=FILE, help=words)
+    return click.option(
+        "-f", "--filename", "manifest", required=required, type=MANIFEST, help=words
+    )
 
 
 def _inventory(*, required: bool = False) -> Decorator:
@@ -33,9 +38,10 @@ def _inventory(*, required: bool = False) -> Decorator:
     )
 
 
-manifest_option = _manifest("The file with the CephCluster.", required=True)
+manifest_option = _manifest("The file with the CephCluster; - reads standard input.", required=True)
 known_manifest_option = _manifest(
-    "The file with the CephCluster; not needed while one cluster is known here."
+    "The file with the CephCluster, - for standard input. Not needed if only one cluster is known "
+    "here."
 )
 name_option = click.option("--name", default="", help="Which CephCluster, if the file has several.")
 inventory_option = _inventory(required=True)
@@ -49,7 +55,10 @@ output_option = click.option(
 
 
 def form_option(plain: str) -> Decorator:
-    """How an answer is shown: `plain` is the form for people, the others are for programs."""
+    """Make the option -o, which chooses the output format.
+
+    `plain` is the name of the format for people. The formats yaml and json are for programs.
+    """
     forms = click.Choice([plain, "yaml", "json"])
     return click.option(
         "-o", "--output", type=forms, default=plain, show_default=True, help="How to show it."
@@ -62,7 +71,7 @@ patience_option = click.option(
     type=click.FloatRange(min=0),
     default=120.0,
     show_default=True,
-    help="Seconds to wait for what comes by itself, such as mons that are electing.",
+    help="Seconds to wait for things that only need time, such as an election of the mons.",
 )
 lock_option = click.option(
     "--lock-timeout",
@@ -70,12 +79,12 @@ lock_option = click.option(
     type=click.FloatRange(min=5),
     default=LOCK_SECONDS,
     show_default=True,
-    help="Seconds for which others respect the lock of this run after it died.",
+    help="If this run is killed, others must wait this many seconds for its lock.",
 )
 kubeconfig_option = click.option(
     "--kubeconfig",
     type=FILE,
-    help="How to reach Kubernetes; in a pod its service account is the default, else $KUBECONFIG.",
+    help="The kubeconfig file. Default: the service account in a pod, else $KUBECONFIG.",
 )
 operator_namespace_option = click.option(
     "--operator-namespace",
@@ -83,13 +92,13 @@ operator_namespace_option = click.option(
     envvar="POD_NAMESPACE",
     show_default=True,
     show_envvar=True,
-    help="Where the operator's Lease is.",
+    help="The namespace of the operator's Lease.",
 )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Target:
-    """What a command works on: a manifest and its hosts, or a CephCluster of Kubernetes."""
+    """What a command works on: a manifest with its hosts, or a CephCluster in Kubernetes."""
 
     manifest: Path | None
     name: str
@@ -97,16 +106,18 @@ class Target:
     kubeconfig: Path | None
     namespace: str
     operator_namespace: str
+    asked: Asked = NOTHING
 
 
 def target_options(command: Callable[..., R]) -> Callable[..., R]:
-    """The options of a Target, which the command gets as `target`."""
+    """Add the options of a Target. The command gets them as the argument `target`."""
 
     @wraps(command)
     def called(**given: Any) -> R:  # noqa: ANN401 - whatever the other options are
-        names = Target.__dataclass_fields__
+        asked = passwords.taken(given)
+        names = Target.__dataclass_fields__.keys() - {"asked"}
         chosen = {name: given.pop(name) for name in names}
-        return command(target=Target(**chosen), **given)
+        return command(target=Target(**chosen, asked=asked), **given)
 
     with_target: Callable[..., R] = called
     for option in reversed(TARGET):
@@ -115,16 +126,17 @@ def target_options(command: Callable[..., R]) -> Callable[..., R]:
 
 
 TARGET = (
-    _manifest("The file with the CephCluster; with --kubeconfig it need not be given."),
+    _manifest("The file with the CephCluster, - for standard input. Not needed with --kubeconfig."),
     name_option,
     _inventory(),
     click.option(
         "--kubeconfig",
         type=FILE,
-        help="Work on the CephCluster of this Kubernetes in place of hosts.",
+        help="Work on a CephCluster in this Kubernetes cluster, not on hosts.",
     ),
     click.option(
         "--namespace", default="", help="With --kubeconfig: the namespace of the CephCluster."
     ),
     operator_namespace_option,
+    *passwords.OPTIONS,
 )

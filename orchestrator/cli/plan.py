@@ -12,13 +12,13 @@ from orchestrator.console import differences, documents, placements, plans
 @click.command(epilog=ending.EXIT_CODES)
 @options.target_options
 @options.form_option("text")
-@click.option("--explain", is_flag=True, help="Say of each host why it was chosen or not.")
-@click.option("--diff", is_flag=True, help="Show what would be written, from Ansible's check mode.")
+@click.option("--explain", is_flag=True, help="Say for each host why it was chosen or not.")
+@click.option("--diff", is_flag=True, help="Show how files and options would change.")
 @ending.clear_errors
 def plan(target: options.Target, output: str, *, explain: bool, diff: bool) -> NoReturn:
-    """Show every change that `run` would make now; nothing is touched.
+    """Show every change that `run` would make now. Nothing is changed.
 
-    With --kubeconfig and -f the manifest is taken as if it were applied already.
+    With --kubeconfig and -f, the plan is for the manifest in the file, as if it were applied.
     """
     station = stations.of(target, reading.silent(), preview=True)
     wanted, seen = station.plan()

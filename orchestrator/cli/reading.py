@@ -1,23 +1,34 @@
-"""What every command begins with: the manifest, the home of its state, and who is told."""
+"""Functions that most commands call first.
+
+They read the manifest, find the folder with the state of the clusters, and choose how progress is
+shown.
+"""
 
 import os
+from collections.abc import Collection
 from pathlib import Path
 
 import click
 from rich.console import Console
 
-from orchestrator.cli import ending
+from orchestrator.cli import ending, texts
 from orchestrator.console import progress
+from orchestrator.console.waiting import Waiting
+from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.manifest import Manifest, Platform, parse_manifest
+from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.names import ClusterKey
 from orchestrator.stores import files
 
-TO_BE_DELETED = "metadata.deletionTimestamp is set; `orchestrator delete` takes the cluster away"
-"""Why `run` refuses a manifest: on hosts nobody but `delete` asks before it takes away."""
+TO_BE_DELETED = "metadata.deletionTimestamp is set; `orchestrator delete` removes the cluster"
+"""`run` refuses such a manifest, because it wouldn't ask the user before it deletes anything."""
 
 
 def key(home: files.Home, path: Path | None, name: str, *, warn: bool = True) -> ClusterKey:
-    """The cluster of the manifest, or the only one that is known here."""
+    """Return the name of the cluster in the manifest `path`.
+
+    Without `path`, return the only cluster whose status is stored on this workstation.
+    """
     return manifest(path, name, warn=warn).cluster.key if path else _only_cluster(home)
 
 
@@ -30,33 +41,34 @@ def _only_cluster(home: files.Home) -> ClusterKey:
 
 
 def home() -> files.Home:
-    """Where this user's clusters have their state."""
+    """Return the folder with the state of this user's clusters."""
     return files.Home(files.state_home(os.environ))
 
 
 def manifest(
-    path: Path, name: str, *, warn: bool = True, platform: Platform = Platform.HOSTS
+    path: Path,
+    name: str,
+    *,
+    warn: bool = True,
+    platform: Platform = Platform.HOSTS,
+    kinds: Collection[Kind] = CHILDREN,
 ) -> Manifest:
-    """The manifest of a file, its warnings said unless `warn` is off.
+    """Read the manifest from a file and print its warnings, if `warn` is on.
 
-    Raises click.UsageError when the file cannot be read and SpecError when it is not understood.
+    Raises click.UsageError if the file can't be read, and SpecError if its content is wrong.
     """
-    try:
-        text = path.read_text(encoding="utf-8")
-    except OSError as error:
-        raise click.UsageError(f"{path}: cannot be read: {error.strerror}") from error
-    except UnicodeDecodeError as error:
-        text = f"{path}: is no text in UTF-8; remedy: name a YAML file, or save it in UTF-8"
-        raise click.UsageError(text) from error
-    found = parse_manifest(text, source=str(path), name=name, platform=platform)
+    text = texts.text(path)
+    found = parse_manifest(
+        text, source=texts.source(path), name=name, platform=platform, kinds=kinds
+    )
     if warn:
         for warning in found.warnings:
             ending.complain(f"Warning: {warning}")
     return found
 
 
-def watcher(output: str) -> progress.Watcher:
-    """Who shows a run: JSON when asked for, a live view on a terminal, else plain lines."""
+def progress_view(output: str) -> progress.ProgressView:
+    """Choose how progress is shown: as JSON, as a live view on a terminal, or as plain lines."""
     if output == "json":
         return progress.Json(click.echo)
     console = Console(stderr=True)
@@ -65,10 +77,6 @@ def watcher(output: str) -> progress.Watcher:
     return progress.Plain(click.echo)
 
 
-def silent() -> progress.Watcher:
-    """Sees everything and shows nothing: plan and status print their result alone."""
-    return progress.Plain(_ignore)
-
-
-def _ignore(_: str) -> None:
-    """Take a line and drop it."""
+def silent() -> progress.ProgressView:
+    """Return a view that only names slow hosts. Commands that print just a result use it."""
+    return Waiting(ending.complain)

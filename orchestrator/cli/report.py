@@ -1,9 +1,10 @@
-"""`orchestrator report`: one page about the last run."""
+"""`orchestrator report`: writes an HTML page about the last run."""
 
+import os
+import shutil
 import sys
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import IO
 
 import click
 
@@ -18,20 +19,46 @@ from orchestrator.report import making
 @click.option(
     "-o",
     "--output",
-    type=click.File("w", encoding="utf-8", atomic=True),
+    type=click.Path(dir_okay=False, allow_dash=True, path_type=Path),
     default="report.html",
     show_default=True,
     help="Where to write the page; - prints it.",
 )
 @ending.clear_errors
-def report(manifest: Path | None, name: str, output: IO[str]) -> None:
-    """Write one HTML page of the last run: what changed and why, times, hosts, conditions."""
+def report(manifest: Path | None, name: str, output: Path) -> None:
+    """Write an HTML page about the last run: its changes with reasons, times, and hosts."""
     home = reading.home()
     key = reading.key(home, manifest, name, warn=False)
     page = making.last_run(home, key, app.last_status(home, key), datetime.now(UTC))
     if not page:
-        ending.complain(f"Error: no run of {key} is known here; `orchestrator run` notes one")
+        ending.complain(f"Error: no run of {key} is known here; use `orchestrator run` first")
         sys.exit(ending.FAILED)
-    output.write(page)
-    if output.name not in {"-", "<stdout>"}:
-        ending.complain(f"{key}: the report of the last run is in {output.name}")
+    _write(output, page)
+    if str(output) != "-":
+        ending.complain(f"{key}: the report of the last run is in {output}")
+
+
+def _write(output: Path, page: str) -> None:
+    """Write the page to `output`. If the disk is full, the old page stays."""
+    if str(output) == "-":
+        click.echo(page, nl=False)
+        return
+    place = output.resolve()
+    try:
+        if place.exists() and not place.is_file():  # a pipe or a device
+            place.write_text(page, encoding="utf-8")
+            return
+        _replace(place, page)
+    except OSError as error:
+        raise click.FileError(str(output), error.strerror) from error
+
+
+def _replace(place: Path, page: str) -> None:
+    new = place.with_name(f".{place.name}.{os.getpid()}")
+    try:
+        new.write_text(page, encoding="utf-8")
+        if place.exists():
+            shutil.copymode(place, new)
+        new.replace(place)
+    finally:
+        new.unlink(missing_ok=True)

@@ -1,4 +1,4 @@
-"""`orchestrator run`: brings the hosts to what the manifest says."""
+"""`orchestrator run`: changes the hosts until they match the manifest."""
 
 import sys
 from typing import NoReturn
@@ -6,7 +6,7 @@ from typing import NoReturn
 import click
 
 from orchestrator import app
-from orchestrator.cli import ending, options, reading, stations, watch
+from orchestrator.cli import ending, options, reading, stations, texts, watch
 from orchestrator.console import differences, documents, plans, progress
 from orchestrator.reconcile import Result
 
@@ -16,19 +16,19 @@ from orchestrator.reconcile import Result
 @options.output_option
 @options.patience_option
 @options.lock_option
-@click.option("--check", is_flag=True, help="Run in Ansible's check mode and touch nothing.")
+@click.option("--check", is_flag=True, help="Run in Ansible's check mode and change nothing.")
 @click.option(
     "--watch",
     "watching",
     is_flag=True,
-    help="Stay, and run again when the manifest or the inventory changes.",
+    help="Keep running, and apply changes of the manifest or the inventory.",
 )
 @click.option(
     "--interval",
     type=click.FloatRange(min=1),
     default=300.0,
     show_default=True,
-    help="Seconds after which --watch runs again although nothing changed.",
+    help="With --watch: run again after this many seconds, even if nothing has changed.",
 )
 @ending.clear_errors
 def run(  # noqa: PLR0913 - one for each option
@@ -41,31 +41,31 @@ def run(  # noqa: PLR0913 - one for each option
     watching: bool,
     interval: float,
 ) -> NoReturn:
-    """Bring the hosts to what the manifest says, or Kubernetes to what its CephCluster says."""
+    """Change the hosts, or the daemons in Kubernetes, until they match the manifest."""
     if check and watching:
-        raise click.UsageError("--check touches nothing, and --watch keeps at it; give one of them")
-    watcher = reading.watcher(output)
+        raise click.UsageError("--check and --watch cannot be used together")
+    view = reading.progress_view(output)
 
     def bring(station: app.Workstation) -> Result:
-        with watcher.watching():
+        with view.showing():
             result = station.run(patience_seconds=patience, lock_seconds=lock_seconds)
         if output == "json":
             click.echo(documents.dumps_line("result", documents.result_document(result)))
         return result
 
     if watching:
-        watch.watch(target, watcher, bring, output=output, interval=interval)
-    station = stations.of(target, watcher)
-    if station.cluster.deleting and not target.kubeconfig:
-        raise click.UsageError(f"{target.manifest}: {reading.TO_BE_DELETED}")
+        watch.watch(target, view, bring, output=output, interval=interval)
+    station = stations.of(target, view)
+    if station.cluster.deleting and target.manifest and not target.kubeconfig:
+        raise click.UsageError(f"{texts.source(target.manifest)}: {reading.TO_BE_DELETED}")
     if check:
-        _check(station, watcher, output)
+        _check(station, view, output)
     ending.finish(station, bring(station))
 
 
-def _check(station: app.Workstation, watcher: progress.Watcher, output: str) -> NoReturn:
-    """Say what a run would do and write; its exit code is that of the plan."""
-    with watcher.watching():
+def _check(station: app.Workstation, view: progress.ProgressView, output: str) -> NoReturn:
+    """Show what a run would change. The exit code is the same as for `plan`."""
+    with view.showing():
         wanted, seen = station.plan()
         ending.leave_if_unseen(station, seen)
         rehearsed = station.rehearse()

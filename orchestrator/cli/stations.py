@@ -1,24 +1,30 @@
-"""From the options of a command to the station that it works with: hosts, or Kubernetes."""
+"""Chooses the Workstation for a command's options: one for hosts, or one for Kubernetes."""
 
 import click
 
 from orchestrator import app
-from orchestrator.cli import kubernetes, reading
+from orchestrator.cli import kubernetes, passwords, reading
 from orchestrator.cli.options import Target
-from orchestrator.console.progress import Watcher
+from orchestrator.console.progress import ProgressView
 
 
 def of(
-    target: Target, watcher: Watcher, *, preview: bool = False, warn: bool = True
+    target: Target, view: ProgressView, *, preview: bool = False, warn: bool = True
 ) -> app.Workstation:
-    """The station for `target`; a `preview` may be of a manifest that was not applied yet."""
+    """Make the Workstation for `target`. It works on hosts or on a cluster in Kubernetes.
+
+    With `preview`, the manifest may be one that isn't applied in Kubernetes yet.
+    """
     if target.kubeconfig:
         if target.inventories:
-            raise click.UsageError("-i names hosts and --kubeconfig Kubernetes; give one of them")
-        return kubernetes.station(target, watcher, preview=preview)
+            raise click.UsageError("-i is for hosts, --kubeconfig is for Kubernetes; use only one")
+        if target.asked:
+            raise click.UsageError("passwords are for hosts, and not for --kubeconfig")
+        return kubernetes.station(target, view, preview=preview)
     if target.manifest is None:
         raise click.UsageError("Missing option '-f' / '--filename'.")
     if not target.inventories:
         raise click.UsageError("Missing option '-i' / '--inventory'.")
     found = reading.manifest(target.manifest, target.name, warn=warn)
-    return app.workstation(found.cluster, target.inventories, reading.home(), watcher)
+    given = passwords.passwords(target.asked)
+    return app.workstation(found, target.inventories, reading.home(), view, given)

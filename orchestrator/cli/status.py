@@ -1,4 +1,4 @@
-"""`orchestrator status`: the last known status, or that of a fresh look."""
+"""`orchestrator status`: shows the last known status, or looks at the hosts first."""
 
 import sys
 import time
@@ -14,7 +14,10 @@ from orchestrator.model.names import ClusterKey
 
 HEALTHY = "HEALTH_OK"
 Seen = tuple[ClusterKey, dict[str, Any], bool]
-"""The cluster's key, its status, and whether it is as healthy as was asked for."""
+"""The cluster's name, its status, and whether the exit code is that of a healthy cluster.
+
+Without --wait, the last value is always true.
+"""
 
 
 @click.command()
@@ -39,7 +42,7 @@ def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn
     key, found, healthy = seen(target, wait_seconds)
     if not found:
         where = "in Kubernetes yet" if target.kubeconfig else "here"
-        text = f"Error: nothing is known of {key} {where}; run `orchestrator run`, or give -i"
+        text = f"Error: nothing is known about {key} {where}; run `orchestrator run`, or give -i"
         ending.complain(text)
         sys.exit(ending.FAILED)
     if output == "table":
@@ -50,7 +53,10 @@ def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn
 
 
 def _of_kubernetes(target: options.Target, wait_seconds: float) -> Seen:
-    """The operator keeps it up to date: waiting is reading it again."""
+    """Read the status in Kubernetes until the cluster is healthy or `wait_seconds` are over.
+
+    The operator updates this status.
+    """
     end = time.monotonic() + wait_seconds
     while True:
         key, found = kubernetes.status(target)

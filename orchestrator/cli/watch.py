@@ -1,4 +1,4 @@
-"""`orchestrator run --watch`: what the loop needs of the command line."""
+"""`orchestrator run --watch`: connects the loop of `watching` to the command line."""
 
 import os
 import sys
@@ -9,11 +9,13 @@ from typing import NoReturn
 import click
 
 from orchestrator import app
-from orchestrator.cli import ending, reading
+from orchestrator.cli import ending, passwords, reading, texts
 from orchestrator.cli.options import Target
 from orchestrator.console import documents
-from orchestrator.console.progress import Watcher
+from orchestrator.console.progress import ProgressView
+from orchestrator.model import manifest
 from orchestrator.model.manifest import SpecError
+from orchestrator.model.objects import Children
 from orchestrator.model.spec import CephCluster
 from orchestrator.reconcile import Result
 from orchestrator.watching.loop import Conclusion, UnusableError, Watch, Ways
@@ -23,13 +25,14 @@ from orchestrator.watching.systemd import Notifier
 
 @dataclass(slots=True, kw_only=True)
 class Manifest:
-    """The manifest, read anew each time; what it warns of is said once."""
+    """Reads the manifest again for each run, but prints the same warnings only once."""
 
     target: Target
+    children: Children = ()
     _warned: tuple[str, ...] = field(default=())
 
     def read(self) -> CephCluster:
-        """Raises UnusableError in the words of a run that refuses it."""
+        """Read the manifest. Raises UnusableError with the same message as `run`."""
         if self.target.manifest is None:
             raise UnusableError("Error: there is no manifest to watch")
         try:
@@ -45,29 +48,43 @@ class Manifest:
             for line in warnings:
                 ending.complain(line)
         self._warned = warnings
+        self.children = found.children
         return found.cluster
 
 
 def watch(
     target: Target,
-    watcher: Watcher,
+    view: ProgressView,
     run: Callable[[app.Workstation], Result],
     *,
     output: str,
     interval: float,
 ) -> NoReturn:
-    """Run until a signal ends it; the exit code is that of a run which it interrupts."""
+    """Run again and again until a signal comes, then exit.
+
+    The exit code is the same as for an interrupted `run`.
+    """
     if target.manifest is None or not target.inventories or target.kubeconfig:
         raise click.UsageError("--watch needs -f and -i; in Kubernetes the operator watches")
+    if texts.passes_by(target.manifest):
+        where = texts.source(target.manifest)
+        words = f"--watch reads the manifest again and again, but {where} can be read only once"
+        raise click.UsageError(f"{words}; save it to a file, and name that with -f")
+    given = passwords.passwords(target.asked)  # ask now: later nobody may be there
+    reader = Manifest(target=target)
     loop = Watch(
         manifest=target.manifest,
         inventories=target.inventories,
         pace=Pace(interval=interval),
         notifier=Notifier.of(os.environ),
         ways=Ways(
-            read=Manifest(target=target).read,
+            read=reader.read,
             station=lambda cluster: app.workstation(
-                cluster, target.inventories, reading.home(), watcher
+                manifest.Manifest(cluster=cluster, children=reader.children),
+                target.inventories,
+                reading.home(),
+                view,
+                given,
             ),
             run=run,
             conclude=_conclude,

@@ -1,4 +1,4 @@
-"""Every device of every host with its state and reason, for people and for scripts."""
+"""Prints the devices of all hosts with their state and the reason, as a table or a document."""
 
 from typing import Any
 
@@ -8,21 +8,21 @@ from rich.table import Table
 from rich.text import Text
 
 from orchestrator.console import links
+from orchestrator.model import wording
 from orchestrator.model.decisions import State
 from orchestrator.model.device_report import Listing, entry
 from orchestrator.model.plan import Reason
 
 STYLES = {State.OSD: "green", State.SELECTED: "cyan", State.SKIPPED: ""}
-UNITS = ("B", "KiB", "MiB", "GiB", "TiB", "PiB")
 
 
 def devices_table(listing: Listing) -> RenderableType:
-    """A row for each device, then what has no device to show, and where codes are explained."""
+    """Return a table of all devices, followed by other messages and links to the documentation."""
     table = Table(box=box.SIMPLE, header_style="bold", pad_edge=False)
     for name in ("HOST", "DEVICE", "SIZE", "MODEL", "STATE", "CODE", "REASON"):
         table.add_column(name, overflow="fold")
     for one in listing.devices:
-        cells = (one.host, one.disk.stable_path, size(one.disk.size), one.disk.model)
+        cells = (one.host, one.disk.stable_path, wording.size(one.disk.size), one.disk.model)
         state = Text(one.standing, style=STYLES[one.state])
         table.add_row(*map(Text, cells), state, one.code, Text(one.reason))
     others = (*listing.aside, *listing.unmatched)
@@ -32,10 +32,11 @@ def devices_table(listing: Listing) -> RenderableType:
 
 
 def devices_document(listing: Listing) -> dict[str, Any]:
-    """`{devices, hosts, unmatched}`: sizes in bytes; `hosts` could not be looked at.
+    """Return the document `{devices, hosts, unmatched}`. Sizes are in bytes.
 
-    `unmatched` is what the manifest asks for and no host has; its `host` is null where it may be
-    any.
+    `hosts` lists the hosts about which nothing is known. `unmatched` lists the names in the
+    manifest that fit no host or device. If such a name isn't about a single host, its `host` is
+    null.
     """
     return {
         "devices": [entry(one) for one in listing.devices],
@@ -45,17 +46,9 @@ def devices_document(listing: Listing) -> dict[str, Any]:
 
 
 def _line(reason: Reason) -> str:
-    """`host: Code: message`, as the rows begin."""
+    """Write a reason as one line: `host: Code: message`."""
     return ": ".join(part for part in (reason.host, reason.code, reason.message) if part)
 
 
 def _reason(reason: Reason) -> dict[str, Any]:
     return {"host": reason.host, "code": reason.code, "message": reason.message}
-
-
-def size(number: int) -> str:
-    """`3.6 TiB`."""
-    value, unit = float(number), 0
-    while value >= 1024 and unit < len(UNITS) - 1:  # noqa: PLR2004
-        value, unit = value / 1024, unit + 1
-    return f"{value:.1f} {UNITS[unit]}" if unit else f"{number} B"

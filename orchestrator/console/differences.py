@@ -1,4 +1,4 @@
-"""What the steps of a plan would write, as unified differences."""
+"""Prints what the steps of a plan would change in files and options, as unified diffs."""
 
 import difflib
 from collections.abc import Iterable, Iterator
@@ -10,7 +10,7 @@ from orchestrator.model.plan import Step
 
 
 def rehearsal_text(rehearsed: Iterable[tuple[Step, Outcome]]) -> str:
-    """Step by step; the same text for the same differences."""
+    """Return the differences that each step would make, as text, in the order of the plan."""
     return "\n".join(
         line for number, one in enumerate(rehearsed, 1) for line in _step(number, *one)
     )
@@ -22,7 +22,7 @@ def _step(number: int, step: Step, outcome: Outcome) -> Iterator[str]:
     for difference in outcome.differences:
         yield from _unified(difference)
     for failure in outcome.failures:
-        yield f"not told in full, as earlier runs are not done: {failure}"
+        yield f"incomplete, because earlier steps have not run: {failure}"
     if not outcome.differences and not outcome.failures:
         yield "no file and no option differs"
 
@@ -36,7 +36,7 @@ def _unified(one: Difference) -> Iterator[str]:
 
 
 def documents(rehearsed: Iterable[tuple[Step, Outcome]]) -> list[dict[str, object]]:
-    """The same for programs: a list for each step, with what could not be told."""
+    """Return the differences and the failures of each step, as a document for programs."""
     return [
         {
             "playbook": playbook(step),

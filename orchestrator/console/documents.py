@@ -1,4 +1,4 @@
-"""Plans and results as plain documents, for `-o json` and `-o yaml`."""
+"""Turns plans and results into documents for `-o json` and `-o yaml`."""
 
 import json
 from collections.abc import Mapping, Sequence
@@ -14,7 +14,7 @@ from orchestrator.reconcile import Result
 
 
 def plan_document(plan: Plan) -> dict[str, Any]:
-    """`{fsid, steps: [{playbook, changes}], blocked, notices}`, enumerations as their words."""
+    """Return the document `{fsid, steps: [{playbook, changes}], blocked, notices}`."""
     return {
         "fsid": plan.fsid,
         "steps": [
@@ -27,7 +27,7 @@ def plan_document(plan: Plan) -> dict[str, Any]:
 
 
 def result_document(result: Result) -> dict[str, Any]:
-    """How a run ended: what failed, and the plan of what is still to be done."""
+    """Return a document that says how a run ended, with its failures and the plan for the rest."""
     outcome = result.outcome
     return {
         "ok": not result.failed and result.plan.converged,
@@ -39,7 +39,7 @@ def result_document(result: Result) -> dict[str, Any]:
 
 
 def playbook(step: Step) -> str:
-    """The name of the playbook that a step runs, without its ending."""
+    """The name of a step's playbook without `.yml`."""
     return variables.playbook(step).removesuffix(".yml")
 
 
@@ -62,17 +62,17 @@ def _reason(reason: Reason) -> dict[str, Any]:
 
 
 def dumps(document: Mapping[str, Any] | Sequence[Any], form: str) -> str:
-    """The document as `json` or `yaml` text."""
+    """Return the document as text. `form` is `json` or `yaml`."""
     if form == "json":
         return json.dumps(document, indent=2)
     return yaml.safe_dump(document, sort_keys=False).rstrip("\n")
 
 
 def event_line(kind: str, event: Any) -> str:  # noqa: ANN401 - any of our frozen values
-    """One event as one line of JSON, its kind first."""
+    """An event as one line of JSON. The key `event` names its kind."""
     return json.dumps({"event": kind, **asdict(event)}, default=str)
 
 
 def dumps_line(kind: str, document: Mapping[str, Any]) -> str:
-    """A document as one line of JSON, its kind first."""
+    """A document as one line of JSON. The key `event` names its kind."""
     return json.dumps({"event": kind, **document})

@@ -1,4 +1,7 @@
-"""What the documentation says of a code, for readers who cannot follow a link to it."""
+"""Reads the explanations of reason codes from the documentation.
+
+The HTML report includes them, because it can't link to the documentation.
+"""
 
 import re
 from functools import cache
@@ -11,7 +14,10 @@ LINK = re.compile(r"\[([^\]]+)\]\([^)]*\)")
 
 @cache
 def explanations() -> dict[str, tuple[str, ...]]:
-    """The paragraphs of each code as plain text; nothing where the page is not there."""
+    """Return the explanation of each code, as paragraphs of plain text.
+
+    The result is empty if the documentation isn't installed.
+    """
     try:
         text = links.page().read_text(encoding="utf-8")
     except OSError:

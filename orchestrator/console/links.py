@@ -1,7 +1,7 @@
-"""Where the documentation is read: the one place that knows its address.
+"""Makes links to the documentation.
 
-It comes with the program, so a link leads somewhere wherever this runs. Who serves the built site
-(`make docs`) names it in ORCHESTRATOR_DOCS.
+By default a link leads to the file that comes with the program. If you serve the built site
+(`make docs`), put its address into ORCHESTRATOR_DOCS.
 """
 
 import os
@@ -16,22 +16,26 @@ SITE = "ORCHESTRATOR_DOCS"
 
 
 def page() -> Path:
-    """The file whose paragraphs explain the codes."""
+    """Return the path of the file that explains all reason codes."""
     return content.root() / "docs" / f"{PAGE}.md"
 
 
 def help_link(code: str) -> str:
-    """Where a reason or the verdict on a device is explained; its code is the paragraph's title."""
+    """Return the link to the explanation of a code. The code is the title of its section."""
     return f"{_address()}#{code.lower()}"
 
 
 def help_lines(reasons: Iterable[Reason]) -> list[str]:
-    """A line for each code, once, in the order of the reasons."""
+    """Return one line with a link for each code."""
     return [f"help: {help_link(code)}" for code in dict.fromkeys(one.code for one in reasons)]
 
 
 def _address() -> str:
-    """The page of a site that was named, or else the file: short where one stands above it."""
+    """Return the address of the page that explains all reason codes.
+
+    This is the page on the site, or else the file on this machine. The path of the file is relative
+    if it is below the working directory.
+    """
     site = os.environ.get(SITE)
     if site:
         return f"{site.rstrip('/')}/{PAGE}/"

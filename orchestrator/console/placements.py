@@ -1,4 +1,4 @@
-"""Why each host was chosen for a kind of daemon or not, for people and as a document."""
+"""Prints why each host was chosen for mons, mgrs or OSDs, or why not."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -7,7 +7,7 @@ from orchestrator.model.placements import HostVerdict
 
 
 def placements_text(verdicts: Sequence[HostVerdict]) -> str:
-    """A line for each kind of daemon and host, after an empty one."""
+    """Return one line for each kind of daemon and each host, with the reason."""
     width = max((len(one.host) for one in verdicts), default=0)
     lines = [
         f"  {one.daemon:<3}  {one.host:<{width}}  {one.standing:<8}  {one.reason}".rstrip()
@@ -17,7 +17,7 @@ def placements_text(verdicts: Sequence[HostVerdict]) -> str:
 
 
 def placements_document(verdicts: Sequence[HostVerdict]) -> dict[str, Any]:
-    """`{placement: [{daemon, host, standing, reason}]}`, enumerations as their words."""
+    """Return the document `{placement: [{daemon, host, standing, reason}]}`."""
     return {
         "placement": [
             {

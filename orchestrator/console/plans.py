@@ -1,4 +1,4 @@
-"""A plan for people: every change with its daemon, host and reason, in the order of the run."""
+"""Prints a plan for people: every change with its daemon, host and reason."""
 
 from collections.abc import Iterator
 
@@ -10,12 +10,12 @@ from orchestrator.model.plan import Action, Change, Plan, Reason
 
 
 def plan_text(key: ClusterKey, plan: Plan) -> str:
-    """The whole plan; the same text for the same plan, so that it can be reviewed and compared."""
+    """The whole plan as text. The same plan always gives the same text, so you can compare them."""
     return "\n".join([_headline(key, plan), *_steps(plan), *_reasons(plan)])
 
 
 def deletion_text(plan: Plan) -> str:
-    """What a deletion leaves, or takes for good, in one sentence."""
+    """Return a sentence that says whether a deletion destroys data."""
     whose = f"of the cluster {plan.fsid}"
     if any(change.action is Action.DESTROY for change in plan.changes):
         return f"\nDisks, data and keys {whose} are destroyed. There is no way back."
@@ -66,6 +66,6 @@ def _reasons(plan: Plan) -> Iterator[str]:
 
 
 def reason_text(reason: Reason) -> str:
-    """`Code: host: message`."""
+    """Write a reason as one line: `Code: host: message`."""
     place = f"{reason.host}: " if reason.host else ""
     return f"{reason.code}: {place}{reason.message}"

@@ -1,6 +1,6 @@
-"""What is going on right now: live on a terminal, plain lines in a log, one JSON line an event.
+"""Shows the progress of a run: live on a terminal, as plain lines, or as lines of JSON.
 
-Handlers return at once; drawing happens in rich's own thread, so a slow terminal never slows a run.
+On a terminal, a separate thread draws the view, so that a slow terminal doesn't delay the run.
 """
 
 import time
@@ -20,11 +20,14 @@ from orchestrator.model import wording
 from orchestrator.model.plan import Plan, Reason, Step
 
 MOST_NAMES = 4
-"""More changes or hosts than these are only counted."""
+"""At most this many changes or hosts are named. The others are only counted."""
 
 
-class Watcher(Protocol):
-    """Sees steps begin and tasks pass."""
+class ProgressView(Protocol):
+    """Shows the steps and tasks of a run.
+
+    The run takes place inside the context that `showing` returns.
+    """
 
     def on_step(self, plan: Plan, step: Step) -> None: ...
 
@@ -32,11 +35,11 @@ class Watcher(Protocol):
 
     def on_wait(self, reason: Reason) -> None: ...
 
-    def watching(self) -> AbstractContextManager[None]: ...
+    def showing(self) -> AbstractContextManager[None]: ...
 
 
 class Plain:
-    """A line for each step and task, and for each host that changed or failed."""
+    """Prints a line for each step and task, and for each host that was changed or failed."""
 
     def __init__(self, echo: Callable[[str], None]) -> None:
         self._echo = echo
@@ -59,12 +62,12 @@ class Plain:
         elif progress.changed:
             self._echo(f"{run}: {progress.host}: changed ({progress.seconds:.1f} s)")
 
-    def watching(self) -> AbstractContextManager[None]:
+    def showing(self) -> AbstractContextManager[None]:
         return nullcontext()
 
 
 class Json:
-    """One event a line, for programs."""
+    """Prints each event as a line of JSON, for programs."""
 
     def __init__(self, echo: Callable[[str], None]) -> None:
         self._echo = echo
@@ -81,12 +84,12 @@ class Json:
     def on_wait(self, reason: Reason) -> None:
         self._echo(event_line("wait", reason))
 
-    def watching(self) -> AbstractContextManager[None]:
+    def showing(self) -> AbstractContextManager[None]:
         return nullcontext()
 
 
 class Terminal:
-    """A spinner with run, task, the hosts that it waits for, and the time since the task began."""
+    """Shows a live line with the present task, its time, and the hosts that aren't done yet."""
 
     def __init__(self, console: Console) -> None:
         self._console = console
@@ -135,13 +138,16 @@ class Terminal:
         return self._spinner
 
     @contextmanager
-    def watching(self) -> Iterator[None]:
+    def showing(self) -> Iterator[None]:
         with Live(console=self._console, get_renderable=self._line, transient=True):
             yield
 
 
 def step_line(plan: Plan, step: Step) -> str:
-    """`run mon: create mon.a on ceph-1, …; 2 more runs planned`."""
+    """Describe a step in one line.
+
+    For example: `run mon: create mon.a on ceph-1, …; 2 more runs planned`.
+    """
     changes = tuple(
         f"{change.action} {change.subject}{f' on {change.host}' if change.host else ''}"
         for change in step.changes

@@ -1,4 +1,4 @@
-"""The status for people: kubectl's columns of a CephCluster, then what Ceph says."""
+"""Prints the status for people, with the same columns as kubectl and details from Ceph."""
 
 from collections.abc import Iterator, Mapping
 from datetime import UTC, datetime
@@ -65,7 +65,10 @@ def _short(version: str) -> str:
 
 
 def _services(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    """Where the active mgr serves; the last it told while none is active."""
+    """Return the active mgr and the URLs of its services.
+
+    If no mgr is active now, the last active mgr is returned.
+    """
     mgr = status.get("mgr") or {}
     if mgr.get("active"):
         host = f" on {mgr['host']}" if mgr.get("host") else ""

@@ -1,4 +1,4 @@
-"""The arrow from a change in the cluster to a reconcile pass: watch → key → queue → worker.
+"""Starts a reconcile pass when something in the cluster changes: informer → queue → worker.
 
-The queue carries names and never events (DESIGN: level-based); each pass looks for itself.
+The queue holds only names of clusters, no events. Each pass reads the present state itself.
 """

@@ -1,15 +1,15 @@
-"""A cluster made elsewhere: it is connected to and looked at, and nothing of it is deployed.
+"""Connects to an external Ceph cluster and reports its state. It never deploys anything.
 
-What leads to it stands in the Secret and the ConfigMap that Rook's import script makes
-(ROOK-COMPAT 1 and 2); a restricted user such as client.healthchecker is enough.
+The mons' addresses and a key come from a Secret and a ConfigMap, which Rook's import script makes.
+The key may belong to a restricted Ceph user such as client.healthchecker.
 """
 
 from collections.abc import Callable
 
 from orchestrator import status
 from orchestrator.ansible import facts as answers
-from orchestrator.conditions import Condition
-from orchestrator.controller.charge import Charge
+from orchestrator.condition_times import Condition
+from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.verdict import RESYNC_SECONDS, Ending, Verdict
 from orchestrator.model import mon_objects
 from orchestrator.model.facts import Cluster, Facts
@@ -34,38 +34,47 @@ IMPORTED: tuple[tuple[Kind, str], ...] = (
     (SECRET, "rook-csi-cephfs-node"),
     (SECRET, "rook-ceph-config"),
 )
-"""What Rook removes with an external CephCluster (ROOK-COMPAT 8): the way to it, and no data."""
+"""Objects with addresses and keys. As in Rook, they are deleted with an external CephCluster."""
 
 Say = Callable[[Condition], None]
 
 
-def connected(charge: Charge, cluster: CephCluster, say: Say) -> tuple[Verdict, Cluster | None]:
-    """Ask the cluster how it is and say so; gives its answer too, if it came."""
-    if charge.statuses.get(charge.key).get("phase") != "Connected":
+def connected(
+    managed: ManagedCluster, cluster: CephCluster, say: Say
+) -> tuple[Verdict, Cluster | None]:
+    """Ask the external cluster for its state, and write the status of the CephCluster.
+
+    Returns the result of the pass, and the cluster's state. The state is None if the cluster didn't
+    answer.
+    """
+    if managed.statuses.get(managed.key).get("phase") != "Connected":
         say(status.connecting())
-    found, why = _asked(charge)
+    found, why = _asked(managed)
     if found is None:
         say(status.unreached(why))
         return Verdict(ending=Ending.FAILED, backoff=True, text=why), None
-    now = charge.world.now()
+    now = managed.world.now()
     facts = Facts(hosts={}, cluster=found)
-    charge.statuses.change(
-        charge.key,
+    managed.statuses.change(
+        managed.key,
         lambda before: status.summarise(cluster, facts, status.connected(), before, now),
     )
     return Verdict(ending=Ending.CONVERGED, again=RESYNC_SECONDS), found
 
 
-def forgotten(connection: Connection, charge: Charge) -> None:
-    """Take away what led to the cluster; the cluster itself lives on."""
-    charge.world.identities.forget(charge.key)
+def forgotten(connection: Connection, managed: ManagedCluster) -> None:
+    """Delete the Secrets and ConfigMaps with the addresses and keys of the external cluster.
+
+    The external cluster itself isn't changed.
+    """
+    managed.world.identities.forget(managed.key)
     for kind, name in IMPORTED:
-        connection.delete(kind, charge.key.namespace, name)
+        connection.delete(kind, managed.key.namespace, name)
 
 
-def _asked(charge: Charge) -> tuple[Cluster | None, str]:
+def _asked(managed: ManagedCluster) -> tuple[Cluster | None, str]:
     try:
-        raw = charge.health()
+        raw = managed.health()
     except (StoreError, OSError, ValueError) as error:
         return None, f"{UNANSWERED} ({error})"
     found = answers.parse_cluster(raw) if raw else None

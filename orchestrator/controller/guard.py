@@ -1,13 +1,15 @@
-"""The check before each phase: a pass that may not go on starts no further playbook."""
+"""Checks before each playbook whether the pass may still go on."""
 
 from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, Protocol
 
+from orchestrator.ansible import facts as answers
 from orchestrator.ansible.facts import Member
 from orchestrator.ansible.variables import Variables
-from orchestrator.model.facts import NO_RESTARTS, Restarts
+from orchestrator.controller.tokens import Rights
+from orchestrator.model.facts import NO_RESTARTS, Facts, Restarts
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
 from orchestrator.reconcile import Ansible
@@ -15,25 +17,43 @@ from orchestrator.stores import StatusSink
 
 
 class ClusterAnsible(Ansible, Protocol):
-    """What the operator needs of Ansible, and what it asks Ceph beside a pass."""
+    """What the operator needs from Ansible: to run playbooks, and to ask Ceph for its state."""
 
     def at_work(self) -> AbstractContextManager[None]:
-        """Around a pass: what one step needed, the next finds there; nothing stays behind."""
+        """Return a context for one pass.
+
+        The steps of the pass share pods, which are removed at its end.
+        """
+
+    def glance(self, canceled: Callable[[], bool]) -> Outcome:
+        """Read the state of everything except disks.
+
+        This starts no Job and may run during a pass.
+        """
+
+    def beside(self, variables: Variables, canceled: Callable[[], bool]) -> Outcome:
+        """Run a playbook that needs no disks. It may run during a pass.
+
+        The outcome has no reports about hosts.
+        """
 
     def health(self) -> Mapping[str, Any] | None:
-        """Ceph's own view, as `ceph_host_info` gives `cluster`; None while there is no cluster.
+        """Ask Ceph for its state. Returns None if there is no cluster yet.
 
-        Bounded in time, safe beside a pass, and it starts no Job. Raises StoreError, OSError or
-        ValueError when Ceph does not answer.
+        The result has the form of `cluster` in the module `ceph_host_info`. The request has a time
+        limit, starts no Job and may run during a pass. Raises StoreError, OSError or ValueError if
+        Ceph doesn't answer.
         """
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Guarded:
-    """Ansible, but each run asks first whether it still may.
+    """Runs Ansible, but checks before each run whether the pass may go on.
 
-    `may` raises CanceledError when the token was cancelled; `sure`, which is asked before what
-    changes anything, also when the Lease cannot be confirmed. `told` hears of each run's end.
+    - `may`: raises CanceledError if the pass was cancelled
+    - `sure`: is called before a run that changes something; raises CanceledError if the Lease can't
+      be confirmed
+    - `told`: is called with the outcome of each run
     """
 
     inner: ClusterAnsible
@@ -54,7 +74,7 @@ class Guarded:
         return self._seen(self.inner.apply(variables, check=check))
 
     def release(self, variables: Variables) -> Outcome:
-        """Letting go of a lock is always allowed."""
+        """Release the lock. This is allowed even after the pass was cancelled."""
         return self.inner.release(variables)
 
     def _seen(self, outcome: Outcome) -> Outcome:
@@ -63,10 +83,39 @@ class Guarded:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class UntilCanceled:
-    """The status, written as long as the pass may go on.
+class Beside:
+    """Runs playbooks for the objects of a cluster, such as its pools.
 
-    That a run was cancelled is no state of the cluster: the next pass says where it stands.
+    They may run while a pass over the CephCluster is at work. They have their own `rights`, so an
+    edited CephCluster doesn't cancel them.
+    """
+
+    inner: ClusterAnsible
+    sure: Callable[[], None]
+    told: Callable[[Outcome], None]
+    rights: Rights = field(default_factory=Rights)
+
+    def facts(self) -> Facts:
+        """Ask the API server and Ceph for the present state."""
+        self.rights.check()
+        seen = self.inner.glance(self.rights.canceled)
+        return answers.gathered(self.inner.members(), seen)
+
+    def apply(self, variables: Variables) -> Outcome:
+        """Run a playbook that needs no disks. Raises CanceledError if the run was cancelled."""
+        self.rights.check()
+        self.sure()
+        outcome = self.inner.beside(variables, self.rights.canceled)
+        self.told(outcome)
+        self.rights.check()
+        return outcome
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UntilCanceled:
+    """A StatusSink that writes the status only while the pass isn't cancelled.
+
+    After a cancel, the next pass writes the status.
     """
 
     inner: StatusSink

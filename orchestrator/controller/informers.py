@@ -1,17 +1,23 @@
-"""The arrow from the API server to the queue: one informer for each kind that can wake a pass.
+"""Watches one kind of object in the API server, and reports additions, changes and deletions.
 
-The informer is the kubernetes client's. What it lacks stands here: pauses while the server does not
-answer, a fresh list when a version is of no use any more without a 410 (another etcd behind the
-server), and objects told apart by their uid, so that one made anew under an old name is seen as a
-deletion and an addition (CASES C45). If a list fails, nothing is deemed deleted.
+This module uses the informer of the kubernetes client, and adds three things:
+- It waits longer and longer while the server doesn't answer.
+- It lists all objects again if the watch keeps failing. A server whose etcd was restored may refuse
+  old versions without the usual error 410.
+- It tells objects apart by uid. So an object that was deleted and made again under the same name
+  counts as a deletion and an addition.
+
+If a list fails, no object counts as deleted.
 """
 
 import json
+import math
 import threading
 import time
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
+from functools import partial
 from typing import Any
 
 from kubernetes.client.exceptions import ApiException
@@ -19,7 +25,8 @@ from kubernetes.dynamic.exceptions import DynamicApiError
 from kubernetes.informer import ADDED, DELETED, ERROR, MODIFIED, SharedInformer
 
 from orchestrator.controller.logs import log
-from orchestrator.controller.sightings import News, Raw, Sightings, View, identity_text
+from orchestrator.controller.object_changes import News, Raw, SeenObjects, View, identity_text
+from orchestrator.stores.kubernetes import pages
 from orchestrator.stores.kubernetes.connection import (
     CONNECT_SECONDS,
     GONE,
@@ -30,10 +37,13 @@ from orchestrator.stores.kubernetes.connection import (
 )
 
 RESYNC_SECONDS = 600
-"""A full list so often repairs what any watch may have missed (CASES C45)."""
+"""All objects are listed again after this time, in case a watch has missed a change."""
 
 LATE_SECONDS = 30
 FIRST_PAUSE, LONGEST_PAUSE = 0.5, 10.0
+QUIET_SECONDS = 60.0
+"""If the server refuses no version for this long, the count of refusals starts again."""
+
 TRIED_BEFORE_LISTING = 3
 
 FORBIDDEN = 403
@@ -47,11 +57,12 @@ Failed = Callable[[Kind, Exception], None]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Subject:
-    """What is watched: a kind, where, and what of it counts.
+    """The objects that an informer watches. `view` returns the part of an object that matters.
 
-    With `metadata_only` the server sends no content: no Secret's data comes into this process.
-    What is there at the start is no news unless it is `announced`: clusters begin with a pass.
-    A kind that is `optional` may be lacking, or not be shown to us: then there is nothing of it.
+    With `metadata_only` the server sends no content, so the data of Secrets never gets here. With
+    `announced` the objects that exist at the start are reported as added. An `optional` kind may be
+    missing on the server, or we may have no permission to read it. The informer then sees no
+    objects.
     """
 
     kind: Kind
@@ -65,7 +76,7 @@ class Subject:
 
 @dataclass(slots=True)
 class Listing:
-    """A list as the informer reads it: attributes, with plain dictionaries as items."""
+    """A list of objects in the form that the informer needs."""
 
     items: list[dict[str, Any]]
     metadata: "Version"
@@ -73,14 +84,14 @@ class Listing:
 
 @dataclass(slots=True)
 class Version:
-    """The version of a list, as the informer reads it."""
+    """The version of a list, in the form that the informer needs."""
 
     resource_version: str
 
 
 @dataclass(slots=True)
 class Source:
-    """The function that the informer lists and watches with."""
+    """Sends the requests of the informer to the API server."""
 
     connection: Connection
     subject: Subject
@@ -88,14 +99,16 @@ class Source:
     failures: int = 0
 
     def read(self, **arguments: Any) -> object:  # noqa: ANN401 - the informer's own arguments
-        """A Listing, or the stream of a watch.
+        """Send a request of the informer. Returns a Listing, or a stream for a watch.
 
-        The return type makes the informer take dictionaries and note their versions.
+        The annotated return type must stay `object`. From it, the client's informer learns that
+        objects are plain dictionaries.
         """
         watching = bool(arguments.get("watch"))
         if watching and self.failures >= TRIED_BEFORE_LISTING:
             raise ApiException(status=GONE, reason="the watch failed again and again")
-        response = self.connection.resource(self.subject.kind).get(
+        asked = partial(
+            self.connection.resource(self.subject.kind).get,
             serialize=False,
             namespace=self.subject.namespace or None,
             label_selector=self.subject.labels or None,
@@ -106,9 +119,11 @@ class Source:
             _request_timeout=(CONNECT_SECONDS, self.resync_seconds + LATE_SECONDS),
         )
         if watching:
-            return response
+            # Bookmarks update the version while nothing changes. The server refuses old versions.
+            return asked(allow_watch_bookmarks=True)
+        found = pages.whole(lambda **piece: json.loads(asked(**piece).data))
         self.failures = 0
-        return _listing(json.loads(response.data))
+        return _listing(found)
 
     def _headers(self, *, watching: bool) -> dict[str, str]:
         if not self.subject.metadata_only:
@@ -117,8 +132,8 @@ class Source:
 
 
 @dataclass(slots=True)
-class Watch:
-    """One informer at work; `told` hears of news alone."""
+class Informer:
+    """Watches the objects of one Subject, and calls `told` for each change that matters."""
 
     connection: Connection
     subject: Subject
@@ -126,15 +141,17 @@ class Watch:
     failed: Failed = lambda _kind, _error: None
     resync_seconds: int = RESYNC_SECONDS
     synced: threading.Event = field(default_factory=threading.Event)
-    _sightings: Sightings = field(init=False)
+    _seen_objects: SeenObjects = field(init=False)
     _source: Source = field(init=False)
     _informer: SharedInformer = field(init=False)
     _stopped: threading.Event = field(default_factory=threading.Event)
     _connected: float = 0.0
+    _expired: float = -math.inf
+    _expiries: int = 0
     _stream: Any = None
 
     def __post_init__(self) -> None:
-        self._sightings = Sightings(self.subject.view)
+        self._seen_objects = SeenObjects(self.subject.view)
         self._source = Source(self.connection, self.subject, self.resync_seconds)
         self._informer = SharedInformer(
             self._read, resync_period=self.resync_seconds, key_func=identity_text
@@ -148,10 +165,10 @@ class Watch:
         self._informer.start()
 
     def stop(self) -> None:
-        """End the watch; the thread is gone when this returns.
+        """End the watch and its thread.
 
-        The informer cannot end a stream that was opened in this very moment, so that is done here:
-        either the stream is seen from here, or `_stopped` from there.
+        The client's informer can't end a stream that is just being opened. So the stream is closed
+        here. If it opens later, `_read` closes it.
         """
         self._stopped.set()
         _shut(self._stream)
@@ -175,14 +192,21 @@ class Watch:
         return found
 
     def _nothing(self, *, watching: bool) -> Listing:
-        """Of a kind that is lacking: an empty list, and a new one in as long as full lists come."""
+        """Return an empty list, because the server lacks the kind.
+
+        If the informer asks for a watch, wait until the next resync and then make it ask for a new
+        list.
+        """
         if watching:
             self._stopped.wait(self.resync_seconds)
             raise ApiException(status=GONE, reason="the kind is looked for once more")
         return Listing(items=[], metadata=Version("0"))
 
     def _wait_a_moment(self) -> None:
-        """A server that closes each watch at once is not asked faster than this."""
+        """Wait until at least FIRST_PAUSE seconds have passed since the last watch began.
+
+        Otherwise we would send too many requests if the server closes each watch at once.
+        """
         early = self._connected + FIRST_PAUSE - time.monotonic()
         if early > 0:
             self._stopped.wait(early)
@@ -190,44 +214,63 @@ class Watch:
 
     def _seen(self, raw: dict[str, Any]) -> None:
         self._source.failures = 0
-        news = self._sightings.seen(raw)
+        news = self._seen_objects.seen(raw)
         if news is not News.NONE and (self.subject.announced or self.synced.is_set()):
             self._tell(news, raw)
 
     def _gone(self, raw: dict[str, Any]) -> None:
-        if self._sightings.gone(raw) is not News.NONE:
+        if self._seen_objects.gone(raw) is not News.NONE:
             self._tell(News.DELETED, raw)
 
     def _tell(self, news: News, raw: dict[str, Any]) -> None:
-        """What could not be acted on is not seen yet: the next event or full list tells it anew.
+        """Report a change. If this fails, forget the object, so that it is reported again.
 
-        The informer would drop the error without a word, and its object would never be news again.
+        The next event or the next full list then shows the object as new. The client's informer
+        would silently ignore the error.
         """
         try:
             self.told(news, raw)
         except Exception:  # noqa: BLE001 - logged, whatever it is
-            self._sightings.gone(raw)
+            self._seen_objects.gone(raw)
             log.exception("what was seen could not be acted on", kind=str(self.subject.kind))
 
     def _pause(self, error: Exception) -> None:
-        """Called on the informer's thread, which is what makes it wait before it tries again."""
-        if _status(error) == GONE or self._stopped.is_set():
+        """Wait after an error. This blocks the informer's thread and so delays its next attempt."""
+        if self._stopped.is_set():
+            return
+        if _status(error) == GONE:
+            self._stopped.wait(_grown(self._expired_again() - 1))
             return
         self.failed(self.subject.kind, error)
         self._source.failures += 1
-        pause = min(LONGEST_PAUSE, FIRST_PAUSE * 2 ** min(self._source.failures, 10))
-        self._stopped.wait(pause)
+        self._stopped.wait(_grown(self._source.failures))
+
+    def _expired_again(self) -> int:
+        """Count how often the server has refused the version of our list in a short time.
+
+        A single refusal is normal, and a new list helps. But if the server refuses every version,
+        we must wait before we ask for another full list.
+        """
+        now = time.monotonic()
+        self._expiries = self._expiries + 1 if now - self._expired < QUIET_SECONDS else 1
+        self._expired = now
+        return self._expiries
+
+
+def _grown(failures: int) -> float:
+    """Return the seconds to wait after `failures` failures in a row."""
+    return min(LONGEST_PAUSE, FIRST_PAUSE * 2 ** min(failures, 10)) if failures else 0.0
 
 
 def _shut(stream: Any) -> None:  # noqa: ANN401 - a response of urllib3
-    """Wake whoever reads from the stream; closing it alone would wait for the reader."""
+    """End the stream. `close` alone would wait until the reader gets some data."""
     if stream is not None:
         with suppress(OSError, ValueError, RuntimeError):
             stream.shutdown()
 
 
 def _is_lacking(error: Exception) -> bool:
-    """Whether the server has no such kind, or none for us."""
+    """Whether the server lacks this kind, or forbids us to read it."""
     return isinstance(error, NotServedError) or _status(error) in {FORBIDDEN, NOT_FOUND}
 
 
@@ -236,7 +279,7 @@ def _status(error: Exception) -> int | None:
 
 
 def _listing(raw: Mapping[str, Any]) -> Listing:
-    """`items: null` is an empty list; an item of a list does not say what kind it is of."""
+    """Turn the API server's answer into a Listing. `items: null` counts as an empty list."""
     items = [one for one in raw.get("items") or () if isinstance(one, dict)]
     version = str((raw.get("metadata") or {}).get("resourceVersion") or "")
     return Listing(items=items, metadata=Version(version))

@@ -1,6 +1,6 @@
-"""How often Ceph is asked beside the passes (pure).
+"""How often the health checks ask Ceph (pure).
 
-The environment wins over the spec, as in Rook (ROOK-COMPAT 5 and 6).
+As in Rook, environment variables override the spec.
 """
 
 from collections.abc import Mapping
@@ -17,7 +17,7 @@ SHORTEST_SECONDS = 1.0
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Intervals:
-    """Seconds between checks; None: that check is off."""
+    """Seconds between two checks. None means that the check is off."""
 
     status: float | None = STATUS_SECONDS
     mon: float | None = MON_SECONDS
@@ -25,7 +25,7 @@ class Intervals:
 
 
 def intervals(checks: HealthCheck, environment: Mapping[str, str]) -> Intervals:
-    """The intervals of one cluster."""
+    """Return the intervals between the health checks of one cluster."""
     daemons = checks.daemon_health
     status = (environment.get(STATUS_VARIABLE, ""), daemons.status.interval)
     mon = (environment.get(MON_VARIABLE, ""), daemons.mon.interval)
@@ -37,7 +37,7 @@ def intervals(checks: HealthCheck, environment: Mapping[str, str]) -> Intervals:
 
 
 def _seconds(texts: tuple[str, ...], default: float) -> float:
-    """The first that is a duration; 0 and less mean the default, as in Rook."""
+    """Return the first of `texts` that is a duration above 0, else the default, as in Rook."""
     for text in texts:
         found = float(durations.seconds(text))
         if found > 0:

@@ -1,4 +1,4 @@
-"""Terms of leadership: wait for the Lease, manage while it is held, hand it over at the end."""
+"""Waits for the Lease, runs a manager while it holds the Lease, and gives the Lease back."""
 
 import threading
 from collections.abc import Callable
@@ -14,8 +14,8 @@ LOOK_SECONDS = 0.5
 
 
 @dataclass(slots=True, kw_only=True)
-class Terms:
-    """The life of an operator process."""
+class Leadership:
+    """The main loop of the operator process."""
 
     lease: Lease
     make: Callable[[], Manager]
@@ -26,7 +26,10 @@ class Terms:
     _renewing: threading.Thread | None = None
 
     def serve(self) -> None:
-        """Until SIGTERM. The Lease is renewed beside, so that no slow step can lose it."""
+        """Run until SIGTERM.
+
+        Another thread renews the Lease, so that the Lease isn't lost during a slow step.
+        """
         renewing = threading.Thread(target=self._renew, name="lease", daemon=True)
         renewing.start()
         self._renewing = renewing
@@ -44,14 +47,17 @@ class Terms:
             log.info("the operator has ended")
 
     def trouble(self) -> str:
-        """For /healthz."""
+        """Return what is wrong, for the page /healthz. Empty if the operator works."""
         renewing, manager = self._renewing, self.manager
         if renewing and not renewing.is_alive() and not self._ended.is_set():
             return "the Lease is neither asked for nor renewed any more"
         return manager.trouble() if manager else ""
 
     def behind(self) -> str:
-        """For /readyz: a replica that waits for the Lease is ready to take over."""
+        """Return what isn't ready yet, for the page /readyz. Empty if everything is ready.
+
+        An operator that waits for the Lease counts as ready.
+        """
         manager = self.manager
         return manager.behind() if manager else ""
 

@@ -1,9 +1,11 @@
-"""One writer for each operator: the Lease, by the kubernetes client's own leader election.
+"""Makes sure that only one of several operators works: the holder of the Lease.
 
-The election's rules are the client's (`try_acquire_or_renew`); its loops are not used, because they
-can be neither stopped nor made to hand the Lease over. A holder that slept longer than it may, be
-it stopped or starved, does not work on: it asks the clock, and before each step the Lease itself
-(CASES C49).
+The rules are those of the kubernetes client (`try_acquire_or_renew`). The client's own loop isn't
+used, because it can't be stopped and can't hand the Lease over.
+
+If this process was suspended for too long, another operator may have taken the Lease. So the holder
+checks the time since its last renewal, and asks the API server before each step that changes
+something.
 """
 
 import threading
@@ -27,22 +29,28 @@ from orchestrator.stores.kubernetes.connection import LEASE, Connection
 
 NAME = "ceph-orchestrator"
 DURATION_SECONDS, DEADLINE_SECONDS, RETRY_SECONDS = 30, 20, 3
-"""Others wait so long, the holder gives up after, and tries so often.
+"""The usual values of `Times`, where their meaning is explained.
 
-Twice client-go's: a run that prepares disks is not cut off because an API server restarts.
+They are twice as long as in client-go, so that a restart of the API server doesn't interrupt a run
+that prepares disks.
 """
 
 LEAST_SECONDS = 5.0
-"""What an answer may take on a server that is busy."""
+"""No request has a shorter time limit than this, because a busy server may need so much time."""
 
 NO_ANSWER = (ApiException, HTTPError, OSError)
 NO_LEASE = (AttributeError, KeyError, TypeError, ValueError)
-"""What the client raises where the server says nothing, and where something else answers."""
+"""The client raises one of these errors if the answer of the server isn't a Lease."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Times:
-    """Seconds: how long others respect the Lease, when its holder gives up, how often it renews."""
+    """Times in seconds.
+
+    `duration`: how old the last renewal must be before another operator may take the Lease.
+    `deadline`: how old the last renewal may be before the holder must stop working.
+    `retry`: the pause between two renewals.
+    """
 
     duration: int = DURATION_SECONDS
     deadline: int = DEADLINE_SECONDS
@@ -50,13 +58,13 @@ class Times:
 
 
 def boot_time() -> float:
-    """Seconds that go on while the process is stopped and while the machine sleeps."""
+    """Return the seconds since boot, including the time while the machine was asleep."""
     return time.clock_gettime(time.CLOCK_BOOTTIME)
 
 
 @dataclass(slots=True)
 class Lease:
-    """The Lease of an operator, as one candidate sees it. Thread-safe."""
+    """Takes, renews and releases the Lease for this operator. Thread-safe."""
 
     connection: Connection
     namespace: str
@@ -84,14 +92,17 @@ class Lease:
 
     @property
     def held(self) -> bool:
-        """Whether it was renewed so lately that nobody else can have taken it."""
+        """Whether this operator holds the Lease.
+
+        This is true while the last renewal is so recent that no other operator can take the Lease.
+        """
         renewed = self._renewed
         return renewed is not None and self.clock() - renewed < self.times.deadline
 
     def confirm(self) -> bool:
-        """Take or renew it now; False when it is somebody else's, or cannot be asked for.
+        """Take or renew the Lease now. Returns whether this operator holds it.
 
-        A holder that could not renew it still holds it until its deadline.
+        If the renewal fails, this operator still holds the Lease until its deadline.
         """
         with self._lock:
             asked = self.clock()
@@ -100,7 +111,7 @@ class Lease:
             return self.held
 
     def release(self) -> None:
-        """Hand it over at once, if it is held: who waits need not wait for its end."""
+        """Give the Lease back, so that a waiting operator can take it at once."""
         with self._lock:
             if not self.held:
                 return
@@ -114,15 +125,15 @@ class Lease:
                 return
 
     def holder(self) -> str:
-        """Who holds it by the Lease itself; empty when nobody does."""
+        """Return the name of the operator that holds the Lease. Empty if nobody holds it."""
         found = self.connection.get(LEASE, self.namespace, NAME) or {}
         return str((found.get("spec") or {}).get("holderIdentity") or "")
 
     def _tried(self) -> bool:
-        """One attempt; whatever the transport raises counts as a failed one.
+        """Try once to take or renew the Lease. Any error counts as a failed attempt.
 
-        So does an answer that is no Lease, as something in front of the server may give: the client
-        looks into it all the same.
+        A proxy in front of the API server may send an answer that isn't a Lease. The client doesn't
+        check this and raises a TypeError or a similar error.
         """
         try:
             return bool(self._election.try_acquire_or_renew())
@@ -133,12 +144,19 @@ class Lease:
             return False
 
     def _nobody(self, record: Any) -> LeaderElectionRecord:  # noqa: ANN401 - has no types
-        """As client-go releases: no holder, and one second to wait."""
+        """Return the record of a released Lease. It has no holder.
+
+        The record tells the other operators to wait only one second before they take the Lease, as
+        in client-go.
+        """
         return LeaderElectionRecord("", "1", record.acquire_time, record.renew_time)
 
 
 def _prompt(api: client.CoordinationV1Api, times: Times) -> SimpleNamespace:
-    """What the election asks, answered so soon that a holder may ask twice before its deadline."""
+    """Return the client's methods for Leases, with a shorter timeout.
+
+    With this timeout, two attempts fit into the deadline.
+    """
     seconds = max(LEAST_SECONDS, times.deadline / 2)
     asked = ("read_namespaced_lease", "create_namespaced_lease", "replace_namespaced_lease")
     return SimpleNamespace(

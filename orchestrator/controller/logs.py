@@ -1,4 +1,7 @@
-"""Logs: one JSON object a line on standard error, with cluster, generation, run and step bound."""
+"""Writes the operator's logs to standard error, as one JSON object on each line.
+
+Each line names the cluster that it is about.
+"""
 
 import logging
 import sys
@@ -11,14 +14,14 @@ LEVELS = {
     "WARNING": logging.WARNING,
     "ERROR": logging.ERROR,
 }
-"""Rook's words for ROOK_LOG_LEVEL; CRITICAL and TRACE have nothing of their own here."""
+"""The levels of ROOK_LOG_LEVEL. Rook's CRITICAL and TRACE don't exist here."""
 
 TOLD_BY_US = ("kubernetes.informer.informer", "leaderelection")
-"""Loggers that write a traceback for what is said here in one line."""
+"""These loggers are off: they write a traceback where we log one line."""
 
 
 def set_up(level: str) -> None:
-    """Send all logs through structlog, those of libraries too."""
+    """Write all logs from this `level` on as lines of JSON, also the logs of libraries."""
     shared: list[structlog.typing.Processor] = [
         structlog.contextvars.merge_contextvars,
         structlog.stdlib.add_log_level,

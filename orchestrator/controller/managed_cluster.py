@@ -1,11 +1,12 @@
-"""One CephCluster in the operator's charge: its world, and the right of the pass at work."""
+"""What the operator keeps in memory for each CephCluster."""
 
 import threading
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from orchestrator.controller.sightings import Raw, cluster_view, stops_run
+from orchestrator.controller.guard import Beside
+from orchestrator.controller.object_changes import Raw, cluster_view, stops_run
 from orchestrator.controller.tokens import Rights
 from orchestrator.model.names import ClusterKey
 from orchestrator.reconcile import World
@@ -14,14 +15,20 @@ from orchestrator.stores.kubernetes.statuses import StatusSubresource
 
 
 @dataclass(slots=True, kw_only=True)
-class Charge:
-    """What belongs to one uid. One made anew under the same name is another charge (C45)."""
+class ManagedCluster:
+    """What the operator keeps in memory for one CephCluster, which is identified by its uid.
+
+    If the CephCluster is deleted and made again, it counts as another one. `children_changed` is
+    true if its pools or other objects have changed since the last warning about them.
+    """
 
     source: OneCluster
     statuses: StatusSubresource
     world: World
     health: Callable[[], Mapping[str, Any] | None]
     rights: Rights
+    beside: Beside
+    children_changed: bool = False
     stopped: threading.Event = field(default_factory=threading.Event)
 
     @property
@@ -33,7 +40,10 @@ class Charge:
         return self.source.uid
 
     def edited(self, raw: Raw) -> bool:
-        """Cancel the run if it is for something that is not asked for any more."""
+        """Cancel the run if the edited object `raw` asks for something else.
+
+        Returns whether the run was cancelled.
+        """
         read = self.source.latest
         outdated = bool(read) and stops_run(cluster_view(read), cluster_view(raw))
         if outdated:
@@ -41,6 +51,7 @@ class Charge:
         return outdated
 
     def stop(self, reason: str) -> None:
-        """No more passes and checks: the object is gone, or the operator ends."""
+        """End all passes and checks, because the object is gone or the operator ends."""
         self.stopped.set()
         self.rights.end(reason)
+        self.beside.rights.end(reason)

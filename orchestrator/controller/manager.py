@@ -1,26 +1,30 @@
-"""The whole of it for one term of leadership: watches, queue, worker and health checks.
+"""Owns everything that runs while this operator holds the Lease: informers, queue and workers.
 
-A manager is started once and stopped once; SIGHUP and a lost Lease make a new one.
+A manager is started once and stopped once. After SIGHUP or a lost Lease, a new manager is made.
 """
 
 import threading
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
+from functools import partial
 
-from orchestrator.controller import sightings
-from orchestrator.controller.charge import Charge
+from orchestrator.controller import object_changes
+from orchestrator.controller.informers import RESYNC_SECONDS, Informer, Subject
 from orchestrator.controller.intervals import Intervals, intervals
 from orchestrator.controller.logs import log
+from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.metrics import Metrics
 from orchestrator.controller.monitor import Monitor
+from orchestrator.controller.object_changes import News, Raw
+from orchestrator.controller.object_lane import ObjectLane, ObjectPass
 from orchestrator.controller.queue import WorkQueue
-from orchestrator.controller.sightings import News, Raw
-from orchestrator.controller.watch import RESYNC_SECONDS, Subject, Watch
 from orchestrator.controller.worker import Pass, Turns, Worker
+from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.manifest import SpecError, parse_object
+from orchestrator.model.manifest import kind as kinds
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.spec.health import HealthCheck
-from orchestrator.stores.kubernetes.clusters import key_of, uid_of
+from orchestrator.stores.kubernetes.clusters import deleting, key_of, uid_of
 from orchestrator.stores.kubernetes.connection import (
     CEPH_CLUSTER,
     CONFIG_MAP,
@@ -37,128 +41,177 @@ from orchestrator.stores.kubernetes.connection import (
 )
 
 DISCOVERED = "app=rook-discover"
+SETTINGS = "rook-ceph-operator-config"
+"""Rook's ConfigMap with the operator's settings. Its pod gets them as environment variables."""
+
 OWNED = (DEPLOYMENT, SECRET, CONFIG_MAP, SERVICE, DISRUPTION_BUDGET, CRON_JOB, ENDPOINT_SLICE)
 NOT_EVERYWHERE = (SERVICE_MONITOR,)
-"""Owned ones too, of a kind that only some servers have."""
+"""The operator also makes and watches objects of these kinds, but not every server has the kinds.
+"""
+
+_CHILD_KINDS = frozenset(kind.name for kind in CHILDREN if kind.is_kept_in_kubernetes)
 
 NODE_SECONDS = 2.0
-"""Nodes change several times while they come and go: one pass for all of it."""
+"""If a node changes, a pass starts after this time.
 
-MakeCharge = Callable[[Raw], Charge]
+A node changes several times while it starts or stops. One pass for all these changes is enough.
+"""
+
+LANE_SECONDS = 5.0
+"""At its end, the manager waits at most this long for a cancelled pass over pools and other
+objects.
+"""
+
+MakeManagedCluster = Callable[[Raw], ManagedCluster]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Surroundings:
-    """What a manager is given: all that outlives it, and how it makes what does not.
+class ManagerInputs:
+    """Everything that a manager needs from outside. All managers of a process share it.
 
-    Clusters are those of `namespace`, or of all; the discovery of disks is that of the operator's.
+    A manager works on the clusters of `namespace`. If `namespace` is empty, it works on the
+    clusters of all namespaces. Reports of the discovery daemons are in `operator_namespace`.
+    `settings_changed` is called when the ConfigMap with the operator's settings changes.
     """
 
     connection: Connection
     metrics: Metrics
-    charge: MakeCharge
+    managed: MakeManagedCluster
     make_pass: Pass
+    make_object_pass: ObjectPass
+    release_orphans: Callable[[str], None]
     environment: Mapping[str, str]
     namespace: str = ""
     operator_namespace: str = ""
     resync_seconds: int = RESYNC_SECONDS
     turns: Turns = field(default_factory=Turns)
+    settings_changed: Callable[[], None] = lambda: None
 
 
 @dataclass(slots=True)
 class Manager:
-    """Thread-safe as far as the watches need it: news of one kind come one at a time."""
+    """Starts and stops the informers and the worker, and decides which change needs a pass.
 
-    around: Surroundings
+    Each informer reports its changes one after the other, but informers run in parallel.
+    """
+
+    inputs: ManagerInputs
     queue: WorkQueue = field(default_factory=WorkQueue)
-    charges: dict[ClusterKey, Charge] = field(default_factory=dict)
+    managed_clusters: dict[ClusterKey, ManagedCluster] = field(default_factory=dict)
+    lanes: dict[str, ObjectLane] = field(default_factory=dict)
     worker: Worker = field(init=False)
-    watches: tuple[Watch, ...] = field(init=False)
+    informers: tuple[Informer, ...] = field(init=False)
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
     def __post_init__(self) -> None:
         self.worker = Worker(
             queue=self.queue,
-            charge_of=self.charges.get,
-            make_pass=self.around.make_pass,
-            metrics=self.around.metrics,
-            turns=self.around.turns,
+            managed_cluster_of=self.managed_clusters.get,
+            make_pass=self.inputs.make_pass,
+            metrics=self.inputs.metrics,
+            turns=self.inputs.turns,
         )
-        self.watches = tuple(self._watches())
+        self.informers = tuple(self._informers())
 
     def start(self) -> None:
-        self.around.metrics.queue_depth.set_function(self.queue.depth)
+        self.inputs.metrics.queue_depth.set_function(self.queue.depth)
         self.worker.start()
-        for watch in self.watches:
-            watch.start()
+        for informer in self.informers:
+            informer.start()
 
     def stop(self, reason: str) -> bool:
-        """Cancel every run and end all threads; whether that came within the time for it."""
+        """Cancel every run and end all threads. Returns whether all of them ended in time."""
         self.queue.close()
         with self._lock:
-            charges = tuple(self.charges.values())
-        for charge in charges:
-            charge.stop(reason)
-        enders = [threading.Thread(target=one.stop, daemon=True) for one in self.watches]
+            managed_clusters = tuple(self.managed_clusters.values())
+        for managed in managed_clusters:
+            managed.stop(reason)
+        enders = [threading.Thread(target=one.stop, daemon=True) for one in self.informers]
         for ender in enders:
             ender.start()
         ended = self.worker.stop()
+        lanes = [one.ended(LANE_SECONDS) for one in tuple(self.lanes.values())]
         for ender in enders:
             ender.join(5.0)
-        return ended and not any(one.is_alive() for one in enders)
+        return ended and all(lanes) and not any(one.is_alive() for one in enders)
 
     def trouble(self) -> str:
-        """What makes this manager useless, in words; empty when nothing does."""
+        """Return the reason why this manager can't work any more. Empty if it works."""
         return "" if self.worker.alive else "the dispatcher of passes has ended"
 
     def behind(self) -> str:
-        """What has not been seen yet; empty once every kind was listed."""
-        names = [str(one.subject.kind) for one in self.watches if not one.synced.is_set()]
+        """Return the kinds of objects that still have to be listed. Empty if there are none."""
+        names = [str(one.subject.kind) for one in self.informers if not one.synced.is_set()]
         return f"not listed yet: {', '.join(names)}" if names else ""
 
-    def _watches(self) -> list[Watch]:
+    def _informers(self) -> list[Informer]:
         clusters = Subject(
             kind=CEPH_CLUSTER,
-            view=sightings.cluster_view,
-            namespace=self.around.namespace,
+            view=object_changes.cluster_view,
+            namespace=self.inputs.namespace,
             announced=True,
         )
-        nodes = Subject(kind=NODE, view=sightings.node_view)
+        nodes = Subject(kind=NODE, view=object_changes.node_view)
         found = Subject(
             kind=CONFIG_MAP,
-            view=sightings.owned_view,
-            namespace=self.around.operator_namespace or self.around.namespace,
+            view=object_changes.owned_view,
+            namespace=self.inputs.operator_namespace or self.inputs.namespace,
             labels=DISCOVERED,
             metadata_only=True,
         )
         owned = [
             Subject(
                 kind=kind,
-                view=sightings.owned_view,
-                namespace=self.around.namespace,
-                labels=sightings.CLUSTER_LABEL,
+                view=object_changes.owned_view,
+                namespace=self.inputs.namespace,
+                labels=object_changes.CLUSTER_LABEL,
                 metadata_only=True,
                 optional=kind in NOT_EVERYWHERE,
             )
             for kind in (*OWNED, *NOT_EVERYWHERE)
         ]
+        children = [
+            Subject(
+                kind=Kind(kind.api_version, kind.name),
+                view=object_changes.cluster_view,
+                namespace=self.inputs.namespace,
+                metadata_only=True,
+                announced=kind.is_kept_in_kubernetes,  # one may have been deleted meanwhile
+                optional=True,
+            )
+            for kind in CHILDREN
+        ]
+        settings = Subject(
+            kind=CONFIG_MAP,
+            view=object_changes.owned_view,
+            namespace=self.inputs.operator_namespace or self.inputs.namespace,
+            metadata_only=True,
+        )
         return [
-            self._watch(clusters, self._on_cluster),
-            self._watch(nodes, self._on_node),
-            self._watch(found, self._on_discovery),
-            *(self._watch(one, self._on_owned) for one in owned),
+            self._informer(clusters, self._on_cluster),
+            self._informer(settings, self._on_settings),
+            self._informer(nodes, self._on_node),
+            self._informer(found, self._on_discovery),
+            *(self._informer(one, self._on_owned) for one in owned),
+            *(
+                self._informer(one, partial(self._on_child, kind))
+                for kind, one in zip(CHILDREN, children, strict=True)
+            ),
         ]
 
-    def _watch(self, subject: Subject, told: Callable[[News, Raw], None]) -> Watch:
-        return Watch(self.around.connection, subject, told, _complain, self.around.resync_seconds)
+    def _informer(self, subject: Subject, told: Callable[[News, Raw], None]) -> Informer:
+        return Informer(
+            self.inputs.connection, subject, told, _complain, self.inputs.resync_seconds
+        )
 
     def _on_cluster(self, news: News, raw: Raw) -> None:
         key, uid = key_of(raw), uid_of(raw)
         if news is News.DELETED:
             self._dismiss(key, uid)
+            self._release_orphans(key.namespace)
         elif news is News.ADDED:
             self._take(key, raw)
-        elif (known := self.charges.get(key)) and known.uid == uid:
+        elif (known := self.managed_clusters.get(key)) and known.uid == uid:
             if known.edited(raw):
                 log.info("the CephCluster was edited: its run is cancelled", cluster=str(key))
             self.worker.backoff.succeeded(key)
@@ -169,68 +222,125 @@ class Manager:
 
     def _take(self, key: ClusterKey, raw: Raw) -> None:
         log.info("a CephCluster is in charge", cluster=str(key), uid=uid_of(raw))
-        charge = self.around.charge(raw)
+        managed = self.inputs.managed(raw)
         with self._lock:
-            before = self.charges.get(key)
-            self.charges[key] = charge
+            before = self.managed_clusters.get(key)
+            self.managed_clusters[key] = managed
         if before:
             before.stop("another CephCluster has its name")
+            self.lanes.pop(before.uid).wake()
         monitor = Monitor(
-            charge=charge,
-            intervals=lambda: self._intervals(charge),
+            managed=managed,
+            intervals=lambda: self._intervals(managed),
             wake=self.queue.nudge,
             unwatched=lambda: self._unwatched(key),
-            metrics=self.around.metrics,
+            metrics=self.inputs.metrics,
         )
         monitor.start()
+        lane = ObjectLane(managed=managed, make_pass=self.inputs.make_object_pass)
+        self.lanes[managed.uid] = lane
+        lane.start()
 
     def _dismiss(self, key: ClusterKey, uid: str) -> None:
         with self._lock:
-            known = self.charges.get(key)
+            known = self.managed_clusters.get(key)
             if known is None or known.uid != uid:
                 return
-            del self.charges[key]
+            del self.managed_clusters[key]
         log.info("a CephCluster is gone", cluster=str(key), uid=uid)
         known.stop("the CephCluster is gone")
+        self.lanes.pop(uid).wake()
         self.queue.forget(key)
         self.worker.backoff.succeeded(key)
-        self.around.metrics.forget(key)
+        self.inputs.metrics.forget(key)
 
     def _wake_neighbours(self, key: ClusterKey) -> None:
-        """Two in one namespace wait for each other."""
-        for other in tuple(self.charges):
+        """Start a pass for the other clusters of the namespace.
+
+        They may be waiting for this cluster.
+        """
+        for other in tuple(self.managed_clusters):
             if other.namespace == key.namespace and other != key:
                 self.queue.add(other)
 
     def _on_node(self, news: News, raw: Raw) -> None:
         del news, raw
-        for key in tuple(self.charges):
+        for key in tuple(self.managed_clusters):
             self.queue.wake(key, NODE_SECONDS)
 
     def _on_discovery(self, news: News, raw: Raw) -> None:
-        """A disk that changed may have been changed by a pass that failed."""
+        """Start a pass for all clusters, because the disks of a node have changed.
+
+        A failed pass may have changed the disks itself. So the pause after a failure isn't
+        shortened.
+        """
         del news, raw
-        for key in tuple(self.charges):
+        for key in tuple(self.managed_clusters):
             self.queue.nudge(key, NODE_SECONDS)
 
-    def _on_owned(self, news: News, raw: Raw) -> None:
-        """What was made is what a pass has made; what was changed or deleted may not be."""
-        owner = sightings.owner_of(raw)
-        if news is not News.ADDED and owner in self.charges and owner:
-            self.queue.nudge(owner)
+    def _on_settings(self, news: News, raw: Raw) -> None:
+        if raw["metadata"]["name"] == SETTINGS and news is not News.DELETED:
+            self.inputs.settings_changed()
 
-    def _intervals(self, charge: Charge) -> Intervals:
-        """Of the spec as it was last read; one that is not understood changes nothing."""
+    def _on_owned(self, news: News, raw: Raw) -> None:
+        """Start a pass if an object that we made was changed or deleted.
+
+        A new object needs no pass, because a pass has just made it.
+        """
+        if news is News.ADDED:
+            return
+        owner = object_changes.owner_of(raw)
+        if owner in self.managed_clusters and owner:
+            self.queue.nudge(owner)
+        elif object_changes.is_owned_by(raw, _CHILD_KINDS):
+            self._wake_lanes(key_of(raw).namespace)
+
+    def _wake_lanes(self, namespace: str) -> None:
+        for key, managed in tuple(self.managed_clusters.items()):
+            if key.namespace == namespace and (lane := self.lanes.get(managed.uid)):
+                lane.wake()
+
+    def _on_child(self, kind: kinds.Kind, news: News, raw: Raw) -> None:
+        """Start a pass over the objects of the namespace, because one of them has changed.
+
+        In two cases, a pass over the CephCluster is needed too. If the CephCluster is being
+        deleted, it may be waiting for this object. If we don't manage this kind of object, that
+        pass writes a warning about it.
+        """
+        del news
+        for key, managed in tuple(self.managed_clusters.items()):
+            if key.namespace != key_of(raw).namespace:
+                continue
+            if not kind.is_kept_in_kubernetes or deleting(managed.source.latest):
+                managed.children_changed = True
+                self.queue.nudge(key)
+        self._wake_lanes(key_of(raw).namespace)
+        if deleting(raw):
+            self._release_orphans(key_of(raw).namespace)
+
+    def _release_orphans(self, namespace: str) -> None:
+        """Remove the finalizers of deleted objects if the namespace has no CephCluster."""
+        if not any(key.namespace == namespace for key in tuple(self.managed_clusters)):
+            self.inputs.release_orphans(namespace)
+
+    def _intervals(self, managed: ManagedCluster) -> Intervals:
+        """Return the intervals of a cluster's health checks, from the last spec that was read.
+
+        If this spec is invalid, the defaults are returned.
+        """
         try:
-            spec = parse_object(charge.source.latest, source=str(charge.key)).cluster.spec
+            spec = parse_object(managed.source.latest, source=str(managed.key)).cluster.spec
         except SpecError:
-            return intervals(HealthCheck(), self.around.environment)
-        return intervals(spec.health_check, self.around.environment)
+            return intervals(HealthCheck(), self.inputs.environment)
+        return intervals(spec.health_check, self.inputs.environment)
 
     def _unwatched(self, key: ClusterKey) -> bool:
-        """Whether a mon's Deployment has the label that says hands off: then Rook looks at none."""
-        labels = f"app=rook-ceph-mon,{sightings.SKIP_LABEL}"
-        return bool(self.around.connection.list(DEPLOYMENT, key.namespace, labels=labels))
+        """Whether the health check must ignore missing mons.
+
+        This is the case if the Deployment of a mon has the label do-not-reconcile.
+        """
+        labels = f"app=rook-ceph-mon,{object_changes.SKIP_LABEL}"
+        return bool(self.inputs.connection.list(DEPLOYMENT, key.namespace, labels=labels))
 
 
 def _complain(kind: Kind, error: Exception) -> None:

@@ -1,4 +1,4 @@
-"""What Prometheus may know: passes, steps, failures, the queue and each cluster's health."""
+"""The operator's metrics for Prometheus."""
 
 from functools import partial
 
@@ -7,14 +7,14 @@ from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, gene
 from orchestrator.model.names import ClusterKey
 
 HEALTH = {"HEALTH_OK": 0, "HEALTH_WARN": 1, "HEALTH_ERR": 2}
-"""The numbers of Ceph's own exporter (ceph_health_status)."""
+"""The number for each state of health, as in Ceph's own metric ceph_health_status."""
 
 PASS_BUCKETS = (0.5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1200, 3600)
 CLUSTER = ("namespace", "name")
 
 
 class Metrics:
-    """One set for the life of the process, whatever is rebuilt in it. Times are seconds."""
+    """All metrics of the operator. They keep their values when a new manager is made."""
 
     def __init__(self) -> None:
         self.registry = CollectorRegistry()
@@ -56,15 +56,15 @@ class Metrics:
         )
 
     def text(self) -> bytes:
-        """The exposition format of Prometheus."""
+        """All metrics in the text format of Prometheus."""
         return generate_latest(self.registry)
 
     def healthy(self, key: ClusterKey, health: str) -> None:
-        """Note what Ceph says of its health; a word that Ceph does not have is none."""
+        """Store the health that Ceph reports for a cluster. An unknown word is ignored."""
         if health in HEALTH:
             self.health.labels(key.namespace, key.name).set(HEALTH[health])
 
     def forget(self, key: ClusterKey) -> None:
-        """A cluster that is gone has no health; what happened to it stays counted."""
+        """Remove the health of a deleted cluster. Its counters stay."""
         for gauge in (self.health, self.ready):
             gauge.remove_by_labels({"namespace": key.namespace, "name": key.name})

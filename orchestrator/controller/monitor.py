@@ -1,7 +1,7 @@
-"""Ceph's health beside the passes: a thread for each cluster that no pass and no cancel stops.
+"""Checks the health of each cluster in its own thread, also while a pass is at work.
 
-It writes `status.ceph` and wakes a pass when mons or OSDs are missing; what is done about them is
-the plan's business (CASES C43, C47).
+A check writes only `status.ceph`, never the phase. If mons or OSDs are missing, the check starts a
+pass, and the plan decides what to do about them.
 """
 
 import threading
@@ -14,9 +14,9 @@ import structlog
 
 from orchestrator import planning, status
 from orchestrator.ansible import facts as answers
-from orchestrator.controller.charge import Charge
 from orchestrator.controller.intervals import Intervals
 from orchestrator.controller.logs import log
+from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.metrics import Metrics
 from orchestrator.model.facts import Cluster
 from orchestrator.model.names import ClusterKey
@@ -24,13 +24,16 @@ from orchestrator.stores import StoreError
 
 Raw = Mapping[str, Any]
 SLACK = 0.25
-"""A check that is due soon is made with another one that is due now: each question costs CPU."""
+"""All health checks that are due at about the same time share one request to Ceph.
+
+A check may be early for that, but only by this part of its interval.
+"""
 
 UNREADABLE = "the mons' answer is not understood"
 
 
 class DataState(NamedTuple):
-    """What the OSDs say of the data: a pass may do something else when any of it changes."""
+    """The state of OSDs and data. A pass is started when this state changes."""
 
     down: frozenset[int] = frozenset()
     whole: bool = True
@@ -39,9 +42,9 @@ class DataState(NamedTuple):
 
 @dataclass(slots=True, kw_only=True)
 class Monitor:
-    """The checks of one cluster, until its charge is stopped."""
+    """Makes the health checks of one cluster until its object is gone or the operator ends."""
 
-    charge: Charge
+    managed: ManagedCluster
     intervals: Callable[[], Intervals]
     wake: Callable[[ClusterKey], None]
     unwatched: Callable[[], bool]
@@ -52,7 +55,7 @@ class Monitor:
     _checked: dict[str, float] = field(default_factory=dict)
 
     def start(self) -> None:
-        name = f"health of {self.charge.key}"
+        name = f"health of {self.managed.key}"
         self._thread = threading.Thread(target=self._loop, name=name, daemon=True)
         self._thread.start()
 
@@ -61,20 +64,20 @@ class Monitor:
         return self._thread is not None and self._thread.is_alive()
 
     def _loop(self) -> None:
-        with structlog.contextvars.bound_contextvars(cluster=str(self.charge.key)):
-            while not self.charge.stopped.is_set():
+        with structlog.contextvars.bound_contextvars(cluster=str(self.managed.key)):
+            while not self.managed.stopped.is_set():
                 try:
                     pause = self.check()
                 except StoreError as error:
                     log.warning("the health check could not be made", why=str(error))
                     pause = 5.0
-                except Exception:  # noqa: BLE001 - logged; one odd answer ends no checks
+                except Exception:  # noqa: BLE001 - logged; the checks must go on
                     log.exception("the health check broke")
                     pause = 30.0
-                self.charge.stopped.wait(pause)
+                self.managed.stopped.wait(pause)
 
     def check(self) -> float:
-        """Make the checks that are due; gives the seconds until the next one is."""
+        """Make the checks that are due. Returns the seconds until the next one."""
         wanted = self.intervals()
         periods = {"status": wanted.status, "mon": wanted.mon, "osd": wanted.osd}
         now = self.clock()
@@ -95,37 +98,37 @@ class Monitor:
         return max(0.1, min(ends) - self.clock()) if ends else 60.0
 
     def _ask(self, due: list[str]) -> None:
-        """One question to Ceph answers for all that is due."""
+        """Ask Ceph once for all checks that are due."""
         cluster, why = None, ""
         try:
-            raw = self.charge.health()
+            raw = self.managed.health()
             if raw is None:
                 return
             cluster = answers.parse_cluster(raw)
             why = "" if cluster else UNREADABLE
         except (StoreError, OSError, ValueError) as error:
             why = str(error) or type(error).__name__
-        if self.charge.stopped.is_set():
+        if self.managed.stopped.is_set():
             return
         if "status" in due:
             self._write(cluster, why)
         if "mon" in due and self._mons_missing(cluster) and not self.unwatched():
             log.info("mons are out of quorum: a pass is made")
-            self.wake(self.charge.key)
+            self.wake(self.managed.key)
         if "osd" in due and cluster:
             self._compare(cluster)
 
     def _write(self, cluster: Cluster | None, why: str) -> None:
-        key, now = self.charge.key, self.charge.world.now()
-        self.charge.statuses.change(key, lambda before: status.checked(cluster, before, now, why))
-        found = self.charge.statuses.get(key).get("ceph") or {}
+        key, now = self.managed.key, self.managed.world.now()
+        self.managed.statuses.change(key, lambda before: status.checked(cluster, before, now, why))
+        found = self.managed.statuses.get(key).get("ceph") or {}
         self.metrics.healthy(key, str(found.get("health", "")))
 
     def _mons_missing(self, cluster: Cluster | None) -> bool:
         return cluster is None or len(cluster.quorum_names) < len(cluster.mons)
 
     def _compare(self, cluster: Cluster) -> None:
-        """Wake a pass when OSDs went down, came back or became spare, or data got whole or not."""
+        """Start a pass if the state of the OSDs or of the data has changed."""
         found = DataState(
             down=frozenset(int(osd.id) for osd in cluster.osds if not osd.up),
             whole=planning.is_whole(cluster),
@@ -135,4 +138,4 @@ class Monitor:
             self._data = found
             down = sorted(found.down)
             log.info("the state of the OSDs is another now", down=down, whole=found.whole)
-            self.wake(self.charge.key)
+            self.wake(self.managed.key)

@@ -1,10 +1,11 @@
-"""What the watch shows of objects, and which of it is news (pure).
+"""Decides which changes of objects in the API server matter (pure).
 
-A watch repeats itself, tells of our own writes, and after a gap shows an object of the same name
-that is another one. What counts is compared here, once for each kind (CASES C45).
+A watch repeats events and also reports our own writes. After a gap, it may show a new object under
+the name of a deleted one. So only the fields that matter are compared. For each kind of object, a
+function returns these fields as a view.
 """
 
-from collections.abc import Callable, Hashable, Mapping
+from collections.abc import Callable, Collection, Hashable, Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Any
@@ -12,16 +13,19 @@ from typing import Any
 from orchestrator.model.names import ClusterKey
 
 SKIP_LABEL = "ceph.rook.io/do-not-reconcile"
+OLDER_SKIP_LABEL = "do_not_reconcile"
+"""With the value `true`, Rook leaves an object alone too."""
+
 CLUSTER_LABEL = "rook_cluster"
 MON_ADDRESS = "network.rook.io/mon-ip"
-"""The annotation by which a node gives its mons another address."""
+"""This annotation of a node gives the address for its mons."""
 
 Raw = Mapping[str, Any]
 View = Callable[[Raw], Hashable]
 
 
 class News(StrEnum):
-    """What became of an object since it was last seen."""
+    """How an object has changed since it was last seen."""
 
     NONE = "none"
     ADDED = "added"
@@ -30,14 +34,14 @@ class News(StrEnum):
 
 
 @dataclass(slots=True)
-class Sightings:
-    """What was last seen of each object of a kind, as far as `view` cares for it."""
+class SeenObjects:
+    """Remembers the important fields of each object of one kind. The function `view` picks them."""
 
     view: View
     known: dict[tuple[str, str, str], Hashable] = field(default_factory=dict)
 
     def seen(self, raw: Raw) -> News:
-        """An object is there; the same view of it again is no news."""
+        """Note an object that exists. Returns whether it is new or has changed."""
         name, view = identity(raw), self.view(raw)
         before = self.known.get(name)
         self.known[name] = view
@@ -46,24 +50,27 @@ class Sightings:
         return News.NONE if before == view else News.CHANGED
 
     def gone(self, raw: Raw) -> News:
-        """An object is there no more; that it went is told once."""
+        """Note that an object is gone. Returns DELETED only the first time."""
         return News.NONE if self.known.pop(identity(raw), None) is None else News.DELETED
 
 
 def identity(raw: Raw) -> tuple[str, str, str]:
-    """Namespace, name and uid: one made anew under an old name is another object."""
+    """Return the namespace, name and uid. A new object under an old name has another uid."""
     meta = _mapping(raw, "metadata")
     return _text(meta, "namespace"), _text(meta, "name"), _text(meta, "uid")
 
 
 def identity_text(raw: Raw) -> str:
-    """The same as one text, which is how the informer's cache tells objects apart."""
+    """Return the identity of an object as one text, for the cache of the client's informer."""
     return "/".join(identity(raw))
 
 
 @dataclass(frozen=True, slots=True)
 class ClusterView:
-    """What people say of a CephCluster; its status is ours and no news."""
+    """The fields of a CephCluster that users change.
+
+    The status isn't included, because the operator itself writes it.
+    """
 
     generation: int
     deleting: bool
@@ -73,21 +80,24 @@ class ClusterView:
 
 
 def cluster_view(raw: Raw) -> ClusterView:
-    """A field that is missing or of another type counts as empty: servers send both."""
+    """Return the view of a CephCluster.
+
+    Missing fields and fields of a wrong type count as empty.
+    """
     meta = _mapping(raw, "metadata")
     labels = _mapping(meta, "labels")
     generation = meta.get("generation")
     return ClusterView(
         generation=generation if isinstance(generation, int) else 0,
         deleting=bool(meta.get("deletionTimestamp")),
-        skipped=SKIP_LABEL in labels,
+        skipped=SKIP_LABEL in labels or labels.get(OLDER_SKIP_LABEL) == "true",
         labels=_pairs(labels),
         annotations=_pairs(_mapping(meta, "annotations")),
     )
 
 
 def stops_run(before: ClusterView, now: ClusterView) -> bool:
-    """Whether a run for `before` is for something that is not asked for any more."""
+    """Whether the change from `before` to `now` must cancel a run that has begun."""
     return (
         now.generation != before.generation
         or now.deleting != before.deleting
@@ -96,7 +106,7 @@ def stops_run(before: ClusterView, now: ClusterView) -> bool:
 
 
 def node_view(raw: Raw) -> Hashable:
-    """What placement asks of a node, and whether it is ready; heartbeats are no news."""
+    """Return the fields of a node that decide about its daemons, without the node's heartbeats."""
     meta, spec, status = (_mapping(raw, name) for name in ("metadata", "spec", "status"))
     ready = [
         (_text(one, "type"), _text(one, "status"))
@@ -119,10 +129,11 @@ def node_view(raw: Raw) -> Hashable:
 
 
 def owned_view(raw: Raw) -> Hashable:
-    """What is ours of an object of ours, from its metadata alone.
+    """Return the fields that show whether somebody has changed an object that we made.
 
-    A Deployment or a budget has a generation, which moves with its spec and not with its status.
-    Secrets, ConfigMaps and Services have none: there each version is a new content.
+    Only the metadata is needed. A Deployment or a PodDisruptionBudget has a generation, which
+    changes with its spec but not with its status. Secrets, ConfigMaps and Services have no
+    generation, so their resource version is used.
     """
     meta = _mapping(raw, "metadata")
     generation = meta.get("generation")
@@ -131,12 +142,18 @@ def owned_view(raw: Raw) -> Hashable:
 
 
 def owner_of(raw: Raw) -> ClusterKey | None:
-    """The CephCluster that owns an object."""
+    """Return the CephCluster that owns an object, or None."""
     meta = _mapping(raw, "metadata")
     for one in _items(meta, "ownerReferences"):
         if one.get("kind") == "CephCluster":
             return ClusterKey(_text(meta, "namespace"), _text(one, "name"))
     return None
+
+
+def is_owned_by(raw: Raw, kinds: Collection[str]) -> bool:
+    """Whether an object of one of these kinds owns this object, such as a CephFilesystem."""
+    owners = _items(_mapping(raw, "metadata"), "ownerReferences")
+    return any(one.get("kind") in kinds for one in owners)
 
 
 def _mapping(raw: Raw, name: str) -> Raw:
@@ -145,7 +162,7 @@ def _mapping(raw: Raw, name: str) -> Raw:
 
 
 def _items(raw: Raw, name: str) -> list[Raw]:
-    """A list of objects; `null` is an empty one."""
+    """Return the list of objects in the field `name`. If the field is `null`, the list is empty."""
     found = raw.get(name)
     return [one for one in found if isinstance(one, Mapping)] if isinstance(found, list) else []
 

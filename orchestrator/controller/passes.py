@@ -1,39 +1,61 @@
-"""One pass over one CephCluster: what must be so before a reconcile, and what follows from it.
+"""Makes one pass over one CephCluster.
 
-The reconcile itself is the one of the command line (`converge`). Around it stand the rules of the
-cluster's object: the label that says hands off, two clusters in one namespace, dependents that
-block a deletion, and the finalizers.
+The reconcile itself is done by `converge`, as on the command line. This module makes the checks
+before the reconcile: the label do-not-reconcile, two clusters in one namespace, objects that block
+a deletion, and finalizers. Afterwards it reports the result.
 """
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 import structlog
 
-from orchestrator import conditions, status
-from orchestrator.conditions import Condition
+from orchestrator import condition_times, status
+from orchestrator.condition_times import Condition
 from orchestrator.controller import external, verdict
-from orchestrator.controller.charge import Charge
-from orchestrator.controller.sightings import SKIP_LABEL, Raw, cluster_view
+from orchestrator.controller.logs import log
+from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.object_changes import (
+    OLDER_SKIP_LABEL,
+    SKIP_LABEL,
+    Raw,
+    cluster_view,
+)
 from orchestrator.controller.tokens import Token
 from orchestrator.controller.verdict import Ending, Verdict
 from orchestrator.converge import Patience, converge
+from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.facts import Cluster
 from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.spec import CephCluster
-from orchestrator.planning.host_services import UNSERVED
+from orchestrator.planning.services.host_services import UNSERVED
 from orchestrator.reconcile import Result
 from orchestrator.stores import StoreError
-from orchestrator.stores.kubernetes import dependents
+from orchestrator.stores.kubernetes import dependents, external_drivers
+from orchestrator.stores.kubernetes.client_profiles import (
+    CEPH_CONNECTION,
+    CLIENT_PROFILE,
+    ClientProfiles,
+)
 from orchestrator.stores.kubernetes.clusters import deleting, key_of, uid_of
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Connection, Object
 from orchestrator.stores.kubernetes.events import NORMAL, WARNING
 from orchestrator.stores.kubernetes.external_metrics import Metrics
 from orchestrator.stores.kubernetes.identities import owning
 
-ANNOUNCED = frozenset({UNSERVED.code, "SpareOsd"})
-"""Notes on a plan that stop nothing, and that somebody in Kubernetes has to hear of."""
+ANNOUNCED = frozenset(
+    {
+        UNSERVED.code,
+        "SpareOsd",
+        "NoDevices",
+        "DevicesSkipped",
+        "DeviceNotFound",
+        "NodeNotFound",
+        "ReadAffinityUnsafe",
+    }
+)
+"""Notices that get an Event. They stop nothing, but users in Kubernetes must see them."""
 
 Tell = Callable[[Raw, str, str, str], None]
 """Write an Event of a CephCluster: its kind, reason and message."""
@@ -41,54 +63,65 @@ Tell = Callable[[Raw, str, str, str], None]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Passes:
-    """Makes passes for any charge; it holds nothing of any of them."""
+    """Makes passes over CephClusters. What is known about each cluster is in its ManagedCluster."""
 
     connection: Connection
     tell: Tell
+    profiles: ClientProfiles
     patience_seconds: float = 0.0
+    _told_of_children: set[tuple[str, int]] = field(init=False, default_factory=set)
 
-    def run(self, charge: Charge, token: Token) -> Verdict:
-        """Raises CanceledError, StoreError; anything else is a bug."""
-        raw = charge.source.read()
+    def run(self, managed: ManagedCluster, token: Token) -> Verdict:
+        """Make one pass. Raises CanceledError or StoreError; any other exception is a bug."""
+        raw = managed.source.read()
         if raw is None:
             return Verdict(ending=Ending.GONE)
         view = cluster_view(raw)
         structlog.contextvars.bind_contextvars(generation=view.generation)
         if view.skipped:
-            text = f'reconcile of CephCluster "{charge.key}" is skipped: it has label {SKIP_LABEL}'
+            labels = raw["metadata"]["labels"]
+            label = SKIP_LABEL if SKIP_LABEL in labels else OLDER_SKIP_LABEL
+            text = f'reconcile of CephCluster "{managed.key}" is skipped: it has label {label}'
             self.tell(raw, NORMAL, "ReconcileSkipped", text)
             return Verdict(ending=Ending.SKIPPED, text=text)
         try:
-            return self._judged(charge, raw, token)
+            return self._judged(managed, raw, token)
         except SpecError as error:
-            return self._invalid(charge, raw, str(error))
+            return self._invalid(managed, raw, str(error))
 
-    def _judged(self, charge: Charge, raw: Object, token: Token) -> Verdict:
-        rivals = self._rivals(charge)
-        if deleting(raw) and rivals and not self._owns(charge):
-            charge.source.release()
+    def _judged(self, managed: ManagedCluster, raw: Object, token: Token) -> Verdict:
+        rivals = self._rivals(managed)
+        if deleting(raw) and rivals and not self._owns(managed):
+            managed.source.release()
             return Verdict(ending=Ending.GONE)
-        cluster = parse_object(raw, source=f"CephCluster {charge.key}").cluster
+        manifest = parse_object(raw, source=f"CephCluster {managed.key}")
+        cluster = manifest.cluster
         if deleting(raw):
-            return self._deleted(charge, cluster, raw, token)
+            return self._deleted(managed, cluster, raw, token)
         if rivals:
-            return self._blocked(charge, raw, _several(rivals))
-        charge.source.hold()
+            return self._blocked(managed, raw, _several(rivals))
+        managed.source.hold()
+        for problem in manifest.warnings:
+            self.tell(raw, WARNING, "FieldWithoutEffect", str(problem))
         if cluster.spec.external.enable:
-            return self._connected(charge, cluster, raw)
-        return self._reconciled(charge, raw, token)
+            return self._connected(managed, cluster, raw)
+        return self._reconciled(managed, raw, token)
 
-    def _connected(self, charge: Charge, cluster: CephCluster, raw: Object) -> Verdict:
+    def _connected(self, managed: ManagedCluster, cluster: CephCluster, raw: Object) -> Verdict:
         found, seen = external.connected(
-            charge, cluster, lambda condition: self._say(charge, condition)
+            managed, cluster, lambda condition: self._say(managed, condition)
         )
         if seen:
             self._metrics(cluster, raw, seen)
-        self._told(charge, raw, found)
+            self._drivers(cluster, raw, seen)
+        self._told(managed, raw, found)
         return found
 
     def _metrics(self, cluster: CephCluster, raw: Object, seen: Cluster) -> None:
-        """What leads Prometheus to it; a cluster that answers is connected without that, too."""
+        """Write the objects with which Prometheus finds the mgrs of an external cluster.
+
+        If this fails, an Event says so and the pass goes on.
+        """
         try:
             complete = Metrics(self.connection, raw).keep(cluster, seen)
         except StoreError as error:
@@ -97,51 +130,87 @@ class Passes:
         if not complete:
             self.tell(raw, WARNING, UNSERVED.code, UNSERVED.message)
 
-    def _rivals(self, charge: Charge) -> tuple[str, ...]:
-        """Other CephClusters of the namespace: its Secrets and mons have room for one (C49)."""
-        found = self.connection.list(CEPH_CLUSTER, charge.key.namespace)
-        return tuple(sorted(key_of(one).name for one in found if uid_of(one) != charge.uid))
+    def _drivers(self, cluster: CephCluster, raw: Object, seen: Cluster) -> None:
+        """Tell CSI drivers how to reach an external cluster.
 
-    def _owns(self, charge: Charge) -> bool:
-        """Whether the namespace's Ceph cluster is this one's, or nobody can tell whose it is."""
-        return owning(self.connection, charge.key.namespace, charge.uid)
+        If this fails, an Event says so and the pass goes on.
+        """
+        specs = {
+            CEPH_CONNECTION: external_drivers.connection(cluster, seen),
+            CLIENT_PROFILE: external_drivers.profile(cluster, seen),
+        }
+        try:
+            self.profiles.connect(cluster.key.namespace, specs)
+        except StoreError as error:
+            self.tell(raw, WARNING, "ExternalDriversFailed", str(error))
 
-    def _invalid(self, charge: Charge, raw: Object, text: str) -> Verdict:
-        """What runs is left alone until the spec is mended; where nothing runs, it may go."""
-        if deleting(raw) and charge.world.identities.remembered(charge.key) is None:
-            charge.source.release()
+    def _rivals(self, managed: ManagedCluster) -> tuple[str, ...]:
+        """Return the names of the other CephClusters in the namespace.
+
+        Only one CephCluster can work there, because the Secrets and mons of two would have the same
+        names.
+        """
+        found = self.connection.list(CEPH_CLUSTER, managed.key.namespace)
+        return tuple(sorted(key_of(one).name for one in found if uid_of(one) != managed.uid))
+
+    def _owns(self, managed: ManagedCluster) -> bool:
+        """Whether the namespace's Ceph cluster belongs to this CephCluster, or has no owner."""
+        return owning(self.connection, managed.key.namespace, managed.uid)
+
+    def _invalid(self, managed: ManagedCluster, raw: Object, text: str) -> Verdict:
+        """Report that the spec is invalid. No daemon is changed.
+
+        If the CephCluster is being deleted and never had any daemons, its finalizer is removed.
+        """
+        if deleting(raw) and managed.world.identities.remembered(managed.key) is None:
+            managed.source.release()
             return Verdict(ending=Ending.GONE)
-        world = charge.world
-        charge.statuses.change(charge.key, lambda before: status.invalid(text, before, world.now()))
+        world = managed.world
+        managed.statuses.change(
+            managed.key, lambda before: status.invalid(text, before, world.now())
+        )
         self._failed(raw, text)
         return Verdict(ending=Ending.INVALID, text=text)
 
-    def _blocked(self, charge: Charge, raw: Object, why: Reason) -> Verdict:
+    def _blocked(self, managed: ManagedCluster, raw: Object, why: Reason) -> Verdict:
         result = Result(plan=Plan(blocked=(why,)))
-        self._say(charge, status.ended(result.plan, None))
+        self._say(managed, status.ended(result.plan, None))
         self._failed(raw, why.message)
         return verdict.of(result)
 
-    def _deleted(self, charge: Charge, cluster: CephCluster, raw: Object, token: Token) -> Verdict:
-        """Nothing is taken away while something stands on the cluster; then a plan like any."""
+    def _deleted(
+        self, managed: ManagedCluster, cluster: CephCluster, raw: Object, token: Token
+    ) -> Verdict:
+        """Delete the cluster, but wait while other objects or volumes still use it."""
         held = self._dependents(cluster)
         if held:
-            blocked = conditions.deletion_blocked(charge.key, held)
-            self._say(charge, status.being_deleted())
-            self._say(charge, blocked)
+            blocked = condition_times.deletion_blocked(managed.key, held)
+            self._say(managed, status.being_deleted())
+            self._say(managed, blocked)
             again = verdict.DEPENDENTS_SECONDS
             return Verdict(ending=Ending.BLOCKED, again=again, text=blocked.message)
-        before = charge.statuses.get(charge.key)
-        if conditions.found(before, conditions.DELETION_IS_BLOCKED):
-            self._say(charge, conditions.deletion_free(charge.key))
+        before = managed.statuses.get(managed.key)
+        if condition_times.found(before, condition_times.DELETION_IS_BLOCKED):
+            self._say(managed, condition_times.deletion_free(managed.key))
         if cluster.spec.external.enable:
-            external.forgotten(self.connection, charge)
-            charge.source.release()
-            return Verdict(ending=Ending.GONE)
-        found = self._reconciled(charge, raw, token)
-        if found.ending is not Ending.CONVERGED:
-            return found
-        charge.source.release()
+            external.forgotten(self.connection, managed)
+            return self._released(managed)
+        found = self._reconciled(managed, raw, token)
+        return self._released(managed) if found.ending is Ending.CONVERGED else found
+
+    def _released(self, managed: ManagedCluster) -> Verdict:
+        """Let Kubernetes delete the CephCluster, after CSI drivers have forgotten its cluster.
+
+        An error with the drivers' objects does not stop the deletion.
+        """
+        try:
+            gone = self.profiles.forgotten(managed.key.namespace, managed.world.now())
+        except StoreError as error:
+            log.warning("CSI drivers still know the deleted cluster", why=str(error))
+            gone = True
+        if not gone:
+            return Verdict(ending=Ending.BLOCKED, again=verdict.TRANSIENT_SECONDS)
+        managed.source.release()
         return Verdict(ending=Ending.GONE)
 
     def _dependents(self, cluster: CephCluster) -> dict[str, tuple[str, ...]]:
@@ -152,39 +221,62 @@ class Passes:
             found |= {"PersistentVolumes": volumes} if volumes else {}
         return found
 
-    def _reconciled(self, charge: Charge, raw: Object, token: Token) -> Verdict:
-        charge.world.facts.pop(charge.key, None)
+    def _reconciled(self, managed: ManagedCluster, raw: Object, token: Token) -> Verdict:
+        managed.world.facts.pop(managed.key, None)
         result = converge(
-            charge.key, charge.world, Patience(seconds=self.patience_seconds, sleep=token.sleep)
+            managed.key, managed.world, Patience(seconds=self.patience_seconds, sleep=token.sleep)
         )
         token.check()
         found = verdict.of(result)
-        self._told(charge, raw, found)
+        self._told(managed, raw, found)
         return found
 
-    def _told(self, charge: Charge, raw: Object, found: Verdict) -> None:
+    def _told(self, managed: ManagedCluster, raw: Object, found: Verdict) -> None:
         for notice in found.result.plan.notices if found.result else ():
             if notice.code in ANNOUNCED:
                 self.tell(raw, WARNING, notice.code, status.sentence(notice))
         if found.text:
             self._failed(raw, found.text)
         elif found.ending is Ending.CONVERGED:
-            text = f'successfully configured CephCluster "{charge.key}"'
+            text = f'successfully configured CephCluster "{managed.key}"'
             self.tell(raw, NORMAL, "ReconcileSucceeded", text)
+            self._tell_of_children(managed, raw)
+
+    def _tell_of_children(self, managed: ManagedCluster, raw: Raw) -> None:
+        """Write an Event about objects of kinds that this operator doesn't manage."""
+        this = (managed.uid, cluster_view(raw).generation)
+        changed, managed.children_changed = managed.children_changed, False
+        if this in self._told_of_children and not changed:
+            return
+        made = {kind.plural for kind in CHILDREN if kind.is_kept_in_kubernetes}
+        found = dependents.children(self.connection, managed.key.namespace)
+        listed = "; ".join(
+            f"{kind}: {', '.join(names)}" for kind, names in found if kind not in made
+        )
+        if listed:
+            text = (
+                f"this release does not look after {listed}. What they describe runs on; changes "
+                "of them have no effect, and deleting one waits until its finalizers are removed"
+            )
+            self.tell(raw, WARNING, "NotLookedAfter", text)
+        self._told_of_children.add(this)
 
     def _failed(self, raw: Object, text: str) -> None:
         message = f'failed to reconcile CephCluster "{key_of(raw)}". {text}'
         self.tell(raw, WARNING, "ReconcileFailed", message)
 
-    def _say(self, charge: Charge, condition: Condition) -> None:
-        """Write a condition, unless the status has it already: a block is asked about for ever."""
-        now = charge.world.now()
-        charge.statuses.change(
-            charge.key,
+    def _say(self, managed: ManagedCluster, condition: Condition) -> None:
+        """Write a condition if the status doesn't have it yet.
+
+        A blocked pass is repeated again and again, and would write the same condition each time.
+        """
+        now = managed.world.now()
+        managed.statuses.change(
+            managed.key,
             lambda before: (
                 before
-                if conditions.said(condition, before)
-                else {**before, **conditions.applied(condition, before, now)}
+                if condition_times.said(condition, before)
+                else {**before, **condition_times.applied(condition, before, now)}
             ),
         )
 

@@ -1,10 +1,14 @@
-"""Keys that wait for a pass: each once, each at most once at work, and none forgotten.
+"""The queue of clusters that wait for a pass.
 
-There are three ways in. `add` is for what people asked for, an edited spec: it is worked on as soon
-as the pass at work has ended. `nudge` is for what may only be the echo of our own writes, an object
-that changed: it never comes before the pause that a failed pass asked for, or a pass that fails
-after having written something would go round without one. `wake` is for what is never an echo, a
-node that came: it may be just what a failed pass lacked.
+A cluster is in the queue only once, and has only one pass at a time.
+
+There are three ways to ask for a pass:
+- `add`: somebody edited the spec. The pass starts at once, or right after the present one.
+- `nudge`: an object changed, perhaps by our own write. The pass starts soon, but not before the end
+  of the pause after a failure. Otherwise a pass that writes something and then fails would start
+  itself again and again.
+- `wake`: something changed that we never write, such as a node. The pass starts soon, even during
+  the pause after a failure: the new node may be what was missing.
 """
 
 import heapq
@@ -20,7 +24,10 @@ NUDGE_SECONDS = 1.0
 
 @dataclass(slots=True)
 class WorkQueue:
-    """Thread-safe; times are of `clock`, in seconds."""
+    """The queue of clusters that wait for a pass. Thread-safe.
+
+    All times are in seconds and are measured with `clock`.
+    """
 
     clock: Callable[[], float] = time.monotonic
     _due: dict[ClusterKey, float] = field(default_factory=dict)
@@ -33,7 +40,7 @@ class WorkQueue:
     _closed: bool = False
 
     def add(self, key: ClusterKey) -> None:
-        """Work on `key` now, or right after the pass that is at work."""
+        """Ask for a pass now, or right after the present one."""
         with self._changed:
             if key in self._at_work:
                 self._added.add(key)
@@ -41,7 +48,7 @@ class WorkQueue:
                 self._schedule(key, self.clock())
 
     def nudge(self, key: ClusterKey, seconds: float = NUDGE_SECONDS) -> None:
-        """Work on `key` in a while, if that is sooner and no failure is being waited out."""
+        """Ask for a pass after `seconds`, but not before the pause after a failure ends."""
         with self._changed:
             if key in self._at_work:
                 self._nudged.add(key)
@@ -49,7 +56,7 @@ class WorkQueue:
                 self._schedule(key, self.clock() + seconds)
 
     def wake(self, key: ClusterKey, seconds: float) -> None:
-        """Work on `key` in a while, if that is sooner, whatever is being waited out."""
+        """Ask for a pass after `seconds`, even during the pause after a failure."""
         with self._changed:
             if key in self._at_work:
                 self._added.add(key)
@@ -57,7 +64,10 @@ class WorkQueue:
                 self._schedule(key, self.clock() + seconds)
 
     def get(self, seconds: float | None = None) -> ClusterKey | None:
-        """The next key that is due; None when the queue was closed, or after `seconds`."""
+        """Wait for the next cluster that is due.
+
+        Returns None after `seconds`, or if the queue is closed.
+        """
         end = None if seconds is None else self.clock() + seconds
         with self._changed:
             while not self._closed:
@@ -72,9 +82,10 @@ class WorkQueue:
             return None
 
     def done(self, key: ClusterKey, again: float | None = None, *, hold: bool = False) -> None:
-        """The pass has ended; work on `key` again after so many seconds, or when it is woken.
+        """Tell the queue that the pass of a cluster has ended.
 
-        With `hold` the pause is one after a failure, which no nudge shortens.
+        The next pass starts after `again` seconds, or earlier if somebody asks for one. With
+        `hold`, these seconds are the pause after a failure, which `nudge` doesn't shorten.
         """
         with self._changed:
             added, nudged = key in self._added, key in self._nudged
@@ -91,26 +102,29 @@ class WorkQueue:
                 self._schedule(key, now + NUDGE_SECONDS)
 
     def forget(self, key: ClusterKey) -> None:
-        """Its cluster is gone: nothing waits for it any more."""
+        """Remove a cluster that is gone."""
         with self._changed:
             self._due.pop(key, None)
             for keys in (self._added, self._nudged, self._held):
                 keys.discard(key)
 
     def close(self) -> None:
-        """Let everybody who waits for a key go with none."""
+        """Close the queue. Each thread that waits in `get` then gets None."""
         with self._changed:
             self._closed = True
             self._changed.notify_all()
 
     def depth(self) -> int:
-        """Keys that are due and not at work."""
+        """Return the number of clusters that are due, but whose pass hasn't started."""
         with self._changed:
             now = self.clock()
             return sum(1 for due in self._due.values() if due <= now)
 
     def _schedule(self, key: ClusterKey, due: float) -> None:
-        """The earlier of two times counts; what is late in the heap is recognised by `_due`."""
+        """Plan a pass at the time `due`, if no earlier pass is planned.
+
+        Old entries stay in the heap. An entry counts only if `_due` has the same time.
+        """
         if due < self._due.get(key, float("inf")):
             self._due[key] = due
             heapq.heappush(self._heap, (due, key))
@@ -134,14 +148,14 @@ class WorkQueue:
 
 @dataclass(slots=True)
 class Backoff:
-    """Pauses that double with each failure in a row, up to a ceiling. Seconds."""
+    """The pause after a failure, in seconds. It doubles with each failure, up to a ceiling."""
 
     first: float = 2.0
     ceiling: float = 300.0
     _failures: dict[ClusterKey, int] = field(default_factory=dict)
 
     def failed(self, key: ClusterKey) -> float:
-        """The pause after one more failure."""
+        """Count one more failure, and return the pause after it."""
         count = self._failures.get(key, 0)
         self._failures[key] = count + 1
         return float(min(self.ceiling, self.first * 2 ** min(count, 32)))

@@ -14,19 +14,22 @@ PLAIN = "text/plain; charset=utf-8"
 READ_SECONDS = 10.0
 
 Trouble = Callable[[], str]
-"""What is wrong, in words; empty when nothing is."""
+"""Returns what is wrong, or an empty text."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pages:
-    """What is served. The probes answer 200 and ok, or 503 and what is wrong."""
+    """The pages of the server.
+
+    /healthz and /readyz return status 200 and "ok", or status 503 and what is wrong.
+    """
 
     metrics: Callable[[], bytes]
     alive: Trouble
     ready: Trouble
 
     def page(self, path: str) -> tuple[HTTPStatus, str, bytes]:
-        """Status, type and content of what a path names; a query says nothing here."""
+        """Return the status, content type and body for a path. A query in the path is ignored."""
         match path.partition("?")[0]:
             case "/metrics":
                 return HTTPStatus.OK, CONTENT_TYPE_LATEST, self.metrics()
@@ -46,7 +49,10 @@ def _probe(trouble: str) -> tuple[HTTPStatus, str, bytes]:
 
 @contextmanager
 def serving(address: tuple[str, int], pages: Pages) -> Iterator[int]:
-    """Serve until the end of the block; gives the port, which the system chooses for 0."""
+    """Serve the pages until the block ends. Yields the port.
+
+    If the port in `address` is 0, the system chooses a free port.
+    """
     server = _server(address[0])(address, _handler(pages))
     thread = threading.Thread(target=server.serve_forever, name="http", daemon=True)
     thread.start()
@@ -58,7 +64,10 @@ def serving(address: tuple[str, int], pages: Pages) -> Iterator[int]:
 
 
 def _server(host: str) -> type[ThreadingHTTPServer]:
-    """For no host every address, of IPv6 too: a pod may have that alone."""
+    """Return the class of the server.
+
+    Without `host`, the server listens on all addresses of IPv4 and IPv6.
+    """
     both = not host and socket.has_dualstack_ipv6()
 
     class Server(ThreadingHTTPServer):
@@ -88,6 +97,6 @@ def _handler(pages: Pages) -> type[BaseHTTPRequestHandler]:
             self.wfile.write(body)
 
         def log_message(self, format: str, *args: object) -> None:  # noqa: A002
-            """Probes come every few seconds; they are no news."""
+            """Log nothing: probes come every few seconds."""
 
     return Handler

@@ -1,4 +1,4 @@
-"""Signals, noted by the main thread and acted on in order: SIGHUP reloads, SIGTERM ends."""
+"""The operator's signals: SIGHUP rebuilds the manager, SIGTERM and SIGINT end the operator."""
 
 import signal
 import threading
@@ -10,14 +10,14 @@ from orchestrator.signals import handled
 
 @dataclass(slots=True)
 class Signals:
-    """What was asked for since the last look."""
+    """Remembers which signals came. The main thread acts on them later."""
 
     woken: threading.Event = field(default_factory=threading.Event)
     ending: bool = False
     reloading: bool = False
 
     def noticed(self) -> AbstractContextManager[None]:
-        """Take the signals for the length of the block; the handlers before are put back."""
+        """Handle the signals within a block. Afterwards the old handlers are restored."""
         return handled((signal.SIGTERM, signal.SIGINT, signal.SIGHUP), self._note)
 
     def _note(self, number: int) -> None:
@@ -27,12 +27,17 @@ class Signals:
             self.ending = True
         self.woken.set()
 
+    def end(self) -> None:
+        """End the operator, as SIGTERM does."""
+        self.ending = True
+        self.woken.set()
+
     def wait(self, seconds: float) -> None:
-        """Wait so long, or until a signal comes."""
+        """Wait until a signal comes, but no longer than `seconds`."""
         self.woken.wait(seconds)
 
     def reload_asked(self) -> bool:
-        """Whether SIGHUP came since this was asked last."""
+        """Whether SIGHUP came since the last call."""
         asked, self.reloading = self.reloading, False
         if not self.ending:
             self.woken.clear()

@@ -1,16 +1,16 @@
-"""The right of one pass to go on. Each cluster has its own: cancelling one stops no other."""
+"""Cancels the pass of one cluster. The passes of other clusters go on."""
 
 import threading
 from dataclasses import dataclass, field
 
 
 class CanceledError(Exception):
-    """The pass was asked to stop; what it has done stays, and the next one goes on from there."""
+    """The pass was cancelled. What it has done stays, and the next pass continues from there."""
 
 
 @dataclass(slots=True)
 class Token:
-    """Held by a pass, cancelled from outside; it says why."""
+    """Tells a pass whether it was cancelled, and why. Each pass has its own token."""
 
     _event: threading.Event = field(default_factory=threading.Event)
     reason: str = ""
@@ -20,37 +20,40 @@ class Token:
         return self._event.is_set()
 
     def cancel(self, reason: str) -> None:
-        """The first reason counts."""
+        """Cancel the pass. If it is cancelled twice, the first reason counts."""
         if not self._event.is_set():
             self.reason = reason
             self._event.set()
 
     def check(self) -> None:
-        """Raises CanceledError once the token is cancelled: asked before each phase."""
+        """Raise CanceledError if the pass is cancelled. This is called before each playbook."""
         if self._event.is_set():
             raise CanceledError(self.reason)
 
     def sleep(self, seconds: float) -> None:
-        """Sleep that a cancel ends."""
+        """Sleep, but wake up when the pass is cancelled."""
         self._event.wait(seconds)
 
 
 @dataclass(slots=True)
 class Rights:
-    """The token of the pass at work, or of the last one."""
+    """Makes the tokens for the passes of one cluster.
+
+    `token` belongs to the present pass, or to the last one if no pass is at work.
+    """
 
     token: Token = field(default_factory=Token)
     ended: str = ""
 
     def begin(self) -> Token:
-        """The right of a new pass; there is none once all have ended."""
+        """Make the token for a new pass. It is already cancelled if `end` was called."""
         self.token = Token()
         if self.ended:
             self.token.cancel(self.ended)
         return self.token
 
     def end(self, reason: str) -> None:
-        """Neither this pass nor any later one may go on."""
+        """Cancel this pass and all later ones."""
         self.ended = reason
         self.token.cancel(reason)
 

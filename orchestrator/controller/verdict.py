@@ -1,4 +1,4 @@
-"""What becomes of a key after its pass: the one switch of all requeueing (pure)."""
+"""Decides when the next pass of a cluster comes (pure)."""
 
 from dataclasses import dataclass, replace
 from enum import StrEnum
@@ -6,16 +6,16 @@ from enum import StrEnum
 from orchestrator.reconcile import Result
 
 RESYNC_SECONDS = 600.0
-"""A converged cluster is looked at again after this, whatever the watch has told."""
+"""A converged cluster gets a new pass after this time, even if nothing has changed."""
 
 TRANSIENT_SECONDS = 5.0
 BLOCKED_SECONDS = 60.0
 DEPENDENTS_SECONDS = 10.0
-"""Rook looks again at what blocks a deletion after 10 s."""
+"""While other objects block a deletion, they are checked this often, as in Rook."""
 
 
 class Ending(StrEnum):
-    """How a pass ended; the values are those of the metric's label."""
+    """How a pass ended. The values are labels of the metric ceph_orchestrator_passes."""
 
     CONVERGED = "converged"
     BLOCKED = "blocked"
@@ -29,10 +29,11 @@ class Ending(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Verdict:
-    """`again` is in how many seconds the next pass comes by itself; None: not before it is woken.
+    """The result of a pass.
 
-    With `backoff` the pause grows with each failure in a row instead. `result` is there when the
-    pass came to a reconcile.
+    `again`: the seconds until the next pass. If it is None, somebody must ask for the next pass.
+    `backoff`: if true, the pause grows with each failure, and `again` isn't used.
+    `result`: the result of the reconcile. None if the pass ended before the reconcile.
     """
 
     ending: Ending
@@ -43,7 +44,7 @@ class Verdict:
 
 
 def of(result: Result) -> Verdict:
-    """The verdict on a reconcile that ran to its end."""
+    """Decide from the result of a reconcile when the next pass comes."""
     return replace(_judged(result), result=result)
 
 

@@ -1,7 +1,7 @@
-"""From keys to passes: a thread for each pass, so that no cluster waits for another.
+"""Takes clusters from the queue and makes their passes, each in its own thread.
 
-Here alone a bug is caught: it is logged with its traceback and backs off like a failure, and the
-other clusters never notice.
+This is the only place that catches unexpected exceptions. They are logged with their traceback and
+count as a failed pass, so that a bug in one pass doesn't affect other clusters.
 """
 
 import threading
@@ -11,8 +11,8 @@ from dataclasses import dataclass, field
 
 import structlog
 
-from orchestrator.controller.charge import Charge
 from orchestrator.controller.logs import log
+from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.metrics import Metrics
 from orchestrator.controller.queue import Backoff, WorkQueue
 from orchestrator.controller.tokens import CanceledError, Token
@@ -21,22 +21,22 @@ from orchestrator.model.names import ClusterKey
 from orchestrator.stores import StoreError
 
 STOP_SECONDS = 20.0
-"""How long the end of cancelled runs is waited for: less than Kubernetes' grace of 30 s."""
+"""The operator waits at most this long for cancelled runs. Kubernetes kills its pod after 30 s."""
 
 BUSY_SECONDS = 2.0
 
-Pass = Callable[[Charge, Token], Verdict]
+Pass = Callable[[ManagedCluster, Token], Verdict]
 
 
 @dataclass(slots=True)
 class Turns:
-    """One pass at a time for each cluster in this process, even while an old manager still ends."""
+    """Allows one pass at a time for each cluster, even while an old manager is still ending."""
 
     _at_work: set[ClusterKey] = field(default_factory=set)
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
     def taken(self, key: ClusterKey) -> bool:
-        """Whether the turn was free and is taken now."""
+        """Start the turn of a cluster. Returns False if the cluster already has a pass at work."""
         with self._lock:
             free = key not in self._at_work
             self._at_work.add(key)
@@ -49,10 +49,10 @@ class Turns:
 
 @dataclass(slots=True, kw_only=True)
 class Worker:
-    """Takes keys off the queue until it is closed."""
+    """Makes passes until the queue is closed."""
 
     queue: WorkQueue
-    charge_of: Callable[[ClusterKey], Charge | None]
+    managed_cluster_of: Callable[[ClusterKey], ManagedCluster | None]
     make_pass: Pass
     metrics: Metrics
     turns: Turns = field(default_factory=Turns)
@@ -69,7 +69,7 @@ class Worker:
         return self._dispatcher is not None and self._dispatcher.is_alive()
 
     def stop(self, seconds: float = STOP_SECONDS) -> bool:
-        """Take no further key, and wait for the passes at work; whether all have ended."""
+        """Start no more passes, and wait for the present ones. Returns whether all have ended."""
         self.queue.close()
         end = time.monotonic() + seconds
         threads = [one for one in (self._dispatcher, *tuple(self._passes)) if one]
@@ -106,7 +106,7 @@ class Worker:
         seconds = time.monotonic() - began
         self.metrics.passes.labels(key.namespace, key.name, verdict.ending.value).inc()
         self.metrics.pass_seconds.labels(key.namespace, key.name).observe(seconds)
-        if verdict.ending is not Ending.GONE and self.charge_of(key):
+        if verdict.ending is not Ending.GONE and self.managed_cluster_of(key):
             current = verdict.ending is Ending.CONVERGED
             self.metrics.ready.labels(key.namespace, key.name).set(current)
         log.info(
@@ -115,13 +115,13 @@ class Worker:
         return verdict
 
     def _judged(self, key: ClusterKey) -> Verdict:
-        charge = self.charge_of(key)
-        if charge is None:
+        managed = self.managed_cluster_of(key)
+        if managed is None:
             return Verdict(ending=Ending.GONE)
         if not self.turns.taken(key):
             return Verdict(ending=Ending.BLOCKED, again=BUSY_SECONDS, text="a pass still ends")
         try:
-            return self.make_pass(charge, charge.rights.begin())
+            return self.make_pass(managed, managed.rights.begin())
         except CanceledError as error:
             return Verdict(ending=Ending.CANCELED, text=str(error))
         except StoreError as error:

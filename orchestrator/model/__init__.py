@@ -1,1 +1,1 @@
-"""Values that the rest of the package reads: frozen, parsed once at the edge."""
+"""Values that the whole package uses. They are parsed once, and never change after that."""

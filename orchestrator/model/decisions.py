@@ -1,6 +1,7 @@
-"""The verdict on every device of a host: what it is to the cluster, and why.
+"""The verdict on every device of a host: how the cluster uses it, and why.
 
-Part of a plan, and shown by itself: whoever asks why a disk is not used gets a code and a sentence.
+The verdicts are part of a plan and can also be listed alone. They tell a user why a disk is not
+used, with a code and a sentence.
 """
 
 from dataclasses import dataclass
@@ -11,7 +12,7 @@ from orchestrator.model.names import HostName, OsdId
 
 
 class State(StrEnum):
-    """What a device is to the cluster."""
+    """How the cluster uses a device."""
 
     OSD = "osd"
     SELECTED = "selected"
@@ -19,7 +20,7 @@ class State(StrEnum):
 
 
 class Mode(StrEnum):
-    """How ceph-volume prepares a device; values are its own words."""
+    """How ceph-volume prepares a device. The values are ceph-volume's own words."""
 
     RAW = "raw"
     LVM = "lvm"
@@ -27,11 +28,12 @@ class Mode(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WantedDevice:
-    """A blank device that is to hold `osds_per_device` OSDs.
+    """A blank device that will get `osds_per_device` OSDs.
 
-    Sizes are in MB, and 0 leaves them to ceph-volume; weight and affinity are numbers as the
-    manifest writes them, empty for Ceph's own. A device without a lasting name has its `size` in
-    bytes, for its name may be another one's by the time that it is prepared.
+    If `database_size_mb` is 0, ceph-volume decides the size. `initial_weight` and
+    `primary_affinity` are numbers as the manifest writes them; if they are empty, Ceph's defaults
+    apply. `size` is in bytes. It is only set for a device without a permanent name, to notice if
+    another device has this name later.
     """
 
     path: str
@@ -48,12 +50,14 @@ class WantedDevice:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Decision:
-    """The verdict on one device; `code` is stable, `reason` is for people.
+    """The verdict on one device. `code` never changes its meaning, `reason` is for people.
 
-    `osds` are those that it holds, `wanted` is what a selected one is to become, `asked_by` names
-    the part of the manifest that asks for it, `device_class` what its OSDs are to be by that part,
-    or empty. `missed` when somebody who reads the manifest would
-    expect this device to be used; `mistaken` when the manifest asks for what can never be done.
+    - `osds`: the OSDs on the device
+    - `wanted`: what a selected device will become
+    - `asked_by`: the field of the manifest that asks for the device
+    - `device_class`: the class that the field `asked_by` gives to its OSDs, or empty
+    - `missed`: a user who reads the manifest would expect that the device is used
+    - `mistaken`: the manifest asks for something that is impossible
     """
 
     host: HostName

@@ -1,7 +1,8 @@
 """The verdicts on devices as plain values, for `orchestrator devices` and for the status.
 
-A status has to stay small: Kubernetes keeps 1.5 MB of an object, and a large cluster has tens of
-thousands of devices. What people act on comes first, the rest is counted.
+The status must stay small: Kubernetes stores at most 1.5 MB for an object, and a large cluster has
+tens of thousands of devices. So the most important devices are listed, and the others are only
+counted.
 """
 
 from collections.abc import Sequence
@@ -13,14 +14,16 @@ from orchestrator.model.plan import Reason
 
 MOST = 500
 MOST_OF_A_HOST = 32
+VOLUMES = frozenset({"lvm", "crypt"})
+DATABASES = frozenset({"OsdDatabase", "MetadataDevice"})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Listing:
-    """All that `orchestrator devices` tells.
+    """Everything that `orchestrator devices` shows.
 
-    `aside` are hosts of which nothing can be said, `unmatched` what the manifest asks for and no
-    host has.
+    `aside` names the hosts about which nothing is known. `unmatched` has the names in the manifest
+    that fit no host or device.
     """
 
     devices: tuple[Decision, ...]
@@ -28,8 +31,28 @@ class Listing:
     unmatched: tuple[Reason, ...] = ()
 
 
+def told_once(decisions: Sequence[Decision]) -> tuple[Decision, ...]:
+    """The verdicts, with one line for each OSD instead of three.
+
+    A disk and the volumes on it have separate verdicts. If the disk's verdict already shows the
+    OSD, the verdicts on the volumes are left out.
+    """
+    known = {(one.host, one.disk.name): one for one in decisions}
+    return tuple(
+        one for one in decisions if not _is_told(one, known.get((one.host, one.disk.parent)))
+    )
+
+
+def _is_told(volume: Decision, below: Decision | None) -> bool:
+    if below is None or volume.disk.type not in VOLUMES or (volume.asked_by and not below.asked_by):
+        return False
+    if volume.osds:
+        return set(volume.osds) <= set(below.osds)
+    return volume.code == "OsdDatabase" and below.code in DATABASES
+
+
 def entry(decision: Decision) -> dict[str, Any]:
-    """One device; `device` is the name by which it is found again after a reboot."""
+    """The verdict on one device as plain values. `device` is a name that stays after a reboot."""
     return {
         "host": str(decision.host),
         "device": decision.disk.stable_path,
@@ -43,7 +66,8 @@ def entry(decision: Decision) -> dict[str, Any]:
 
 
 def bounded(decisions: Sequence[Decision]) -> dict[str, Any]:
-    """Numbers of all devices by state, and the devices that most need to be seen."""
+    """The number of devices in each state, and the most important devices."""
+    decisions = told_once(decisions)
     shown = _chosen(decisions)
     omitted = len(decisions) - len(shown)
     return {
@@ -56,7 +80,7 @@ def bounded(decisions: Sequence[Decision]) -> dict[str, Any]:
 
 
 def _chosen(decisions: Sequence[Decision]) -> list[Decision]:
-    """The most telling ones, then in the order of hosts again."""
+    """The most important devices, in their original order."""
     ranked = sorted(range(len(decisions)), key=lambda index: (_rank(decisions[index]), index))
     taken: dict[str, int] = {}
     kept = []
@@ -69,7 +93,10 @@ def _chosen(decisions: Sequence[Decision]) -> list[Decision]:
 
 
 def _rank(decision: Decision) -> int:
-    """Selected ones, then those that somebody would miss, then OSDs, then all others."""
+    """How important a device is for the list. A lower number is more important.
+
+    Selected devices come first, then devices that a user would miss, then OSDs, then all others.
+    """
     if decision.state is State.SELECTED:
         return 0
     if decision.missed or decision.mistaken:

@@ -1,4 +1,4 @@
-"""Go's durations, as the manifest writes them: `45s`, `1h30m`, `1.5m`."""
+"""Durations in the format of Go, as in the manifest: `45s`, `1h30m`, `1.5m`."""
 
 import re
 from decimal import Decimal
@@ -17,6 +17,9 @@ _PART = re.compile(r"([0-9]+(?:\.[0-9]*)?|\.[0-9]+)(ns|us|µs|μs|ms|s|m|h)")
 
 
 def seconds(text: str) -> Decimal:
-    """The seconds of a duration that the schema has accepted; nothing and `0` are 0."""
+    """The duration in seconds.
+
+    An empty text and `0` are 0. The schema has checked the text before.
+    """
     total = sum((Decimal(number) * _UNITS[unit] for number, unit in _PART.findall(text)), Decimal())
     return -total if text.startswith("-") else total

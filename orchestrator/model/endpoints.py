@@ -1,7 +1,7 @@
-"""Addresses of mons in all their written forms: Rook's endpoints, Ceph's vectors, `mon_host` (C19).
+"""Addresses of mons in all their forms: Rook's endpoints, Ceph's vectors, and `mon_host`.
 
-An IPv6 address holds colons itself, so nothing here splits at the first one. A mon has a port for
-each messenger: 3300 for v2 and 6789 for v1, of which v1 may be missing.
+An IPv6 address contains colons, so nothing here splits a text at the first colon. A mon has one
+port for each messenger, usually 3300 for v2 and 6789 for v1. The port for v1 may be missing.
 """
 
 import ipaddress
@@ -18,7 +18,7 @@ _ENDPOINT = re.compile(r"(\[[^\[\]]+\]|[^:\[\]]+):(\d+)")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ports:
-    """Where a mon listens; 0 for a messenger that it does not speak."""
+    """The ports of a mon. 0 means that the mon does not use this messenger."""
 
     v2: int = MSGR2_PORT
     v1: int = MSGR1_PORT
@@ -30,7 +30,7 @@ BOTH = Ports()
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Endpoint:
-    """A mon as Rook stores it: `a=[2001:db8::10]:6789`; the port tells its messengers."""
+    """A mon as Rook stores it: `a=[2001:db8::10]:6789`. The port tells which messengers it uses."""
 
     name: str
     address: str
@@ -38,7 +38,11 @@ class Endpoint:
 
     @property
     def ports(self) -> Ports:
-        """Port 3300 is a mon without the old messenger; any other is the old messenger's."""
+        """The ports of both messengers.
+
+        If `port` is 3300, the mon only uses v2. Otherwise `port` belongs to v1, and the mon also
+        uses v2 on port 3300.
+        """
         return Ports(v1=0) if self.port == MSGR2_PORT else Ports(v1=self.port)
 
     @property
@@ -58,13 +62,13 @@ def bracketed(address: str) -> str:
 
 
 def parts(text: str) -> tuple[tuple[str, str, int], ...]:
-    """Messenger, bare IP and port of every address in `text`, such as a vector or a `mon_host`."""
+    """Messenger, IP and port of every address in the text, such as a vector or a `mon_host`."""
     found = _PARTS.findall(text)
     return tuple((kind or "any", host.strip("[]"), int(port)) for kind, host, port in found)
 
 
 def read(addrs: Sequence[str]) -> tuple[str, Ports]:
-    """The bare IP and the ports of a member of the monmap, from `v2:192.0.2.1:3300/0` and such."""
+    """The IP and the ports of a member of the monmap, from texts such as `v2:192.0.2.1:3300/0`."""
     found = [part for text in addrs for part in parts(text)]
     if not found:
         return "", BOTH
@@ -74,7 +78,7 @@ def read(addrs: Sequence[str]) -> tuple[str, Ports]:
 
 
 def parse(text: str) -> tuple[tuple[Endpoint, ...], tuple[str, ...]]:
-    """Rook's list of endpoints, with a warning for each element that names no mon."""
+    """The mons in Rook's list of endpoints, and a warning for each element that names no mon."""
     mons: list[Endpoint] = []
     warnings: list[str] = []
     for element in text.split(","):
@@ -88,15 +92,16 @@ def parse(text: str) -> tuple[tuple[Endpoint, ...], tuple[str, ...]]:
 
 
 def mon_host(mons: Iterable[Endpoint], out_of_quorum: Collection[str] = ()) -> str:
-    """The value of `mon_host`; a mon that is out of quorum stays stored and is left out here."""
+    """The value of `mon_host`. Mons that are out of quorum are left out."""
     return ",".join(mon.addrs for mon in mons if mon.name not in out_of_quorum)
 
 
 def bind_address(address: str, *, require_msgr2: bool, dual_stack: bool = False) -> str:
-    """The value of `--public-bind-addr`: with a port where only one messenger may listen.
+    """The value of `--public-bind-addr`.
 
-    A port behind a bare IPv6 address would read as a longer address. With two families Ceph takes
-    the address alone.
+    It has a port only if the mon may only use the messenger v2. An IPv6 address then gets brackets,
+    because the port would look like a part of the address. With both IPv4 and IPv6, Ceph only
+    accepts an address without a port.
     """
     if dual_stack or not require_msgr2:
         return address
@@ -104,12 +109,12 @@ def bind_address(address: str, *, require_msgr2: bool, dual_stack: bool = False)
 
 
 def with_msgr2(endpoint: str) -> str:
-    """An endpoint of the old messenger for the new one: only the port at its end changes."""
+    """The endpoint with port 3300 of the messenger v2, instead of port 6789 of v1."""
     return re.sub(rf":{MSGR1_PORT}$", f":{MSGR2_PORT}", endpoint)
 
 
 def is_address(text: str) -> bool:
-    """Whether a text is an IP address, and no name."""
+    """Whether the text is an IP address and not a name."""
     try:
         ipaddress.ip_address(text)
     except ValueError:

@@ -1,8 +1,8 @@
-"""What was seen on the machines and in Ceph, parsed once and then never changed.
+"""What is known about the hosts and about Ceph. It is parsed once, and then never changed.
 
-The module `ceph_host_info` is the source of every field; its RETURN sample parses into these
-types (a contract test holds the two together). A host that did not answer is present with
-`reachable` false: it is unknown, never empty.
+Every field comes from the module `ceph_host_info`; a contract test checks that the example in its
+RETURN section fits these types. A host that did not answer has `reachable` false: it is unknown,
+not empty.
 """
 
 from collections.abc import Mapping
@@ -14,22 +14,29 @@ from typing import Annotated, Any
 
 from pydantic import Field
 
+from orchestrator.model.daemon_types import (
+    DaemonType as DaemonType,  # noqa: PLC0414 - who reads facts has it from here
+)
 from orchestrator.model.names import DaemonName, Fsid, HostName, OsdId
 
 NO_FSID = Fsid("")
 
 
-class DaemonType(StrEnum):
-    """The kinds of daemon that hosts are searched for; values are Ceph's own words."""
+class Store(StrEnum):
+    """The state of a mon's data.
 
-    MON = "mon"
-    MGR = "mgr"
-    OSD = "osd"
+    `REFUSED` means that Ceph does not open the data until somebody helps. `BROKEN` means that parts
+    of the data are missing or damaged.
+    """
+
+    USUAL = ""
+    REFUSED = "refused"
+    BROKEN = "broken"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OsdLabel:
-    """The BlueStore label found on a device: the OSD it is, and of which cluster."""
+    """The BlueStore label on a device. It names the OSD on the device, and the OSD's cluster."""
 
     id: OsdId
     uuid: str
@@ -38,10 +45,12 @@ class OsdLabel:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Device:
-    """One block device of a host, as lsblk, udev and the device's own head tell. Sizes in bytes.
+    """One block device of a host, as lsblk, udev and the first bytes on the device describe it.
 
-    `signatures` are all that the content shows, `udev_partition_scheme` is the kind of table that a
-    partition stands in, and `unfinished` tells that a preparation of ours was cut off here.
+    - `size`: in bytes
+    - `signatures`: all kinds of content that were found
+    - `udev_partition_scheme`: for a partition, the kind of its partition table
+    - `unfinished`: we began to prepare the device for OSDs, but were interrupted
     """
 
     name: str
@@ -72,15 +81,16 @@ class Device:
 
     @property
     def stable_path(self) -> str:
-        """The link by which the device is found again after a reboot, if it has one."""
+        """The permanent link to the device, or its path if it has none."""
         return self.by_id or self.path
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LvmOsd:
-    """An OSD in logical volumes, as their tags tell.
+    """An OSD in logical volumes, as the tags of the volumes describe it.
 
-    `devices` are the disks below its data, `db_devices` those below its database.
+    `devices` are the disks with its data, and `db_devices` the disks with its database. `db` and
+    `wal` are the volumes with its database and its write-ahead log.
     """
 
     id: OsdId
@@ -88,13 +98,15 @@ class LvmOsd:
     fsid: Fsid
     path: str = ""
     devices: tuple[str, ...] = ()
+    db: str = ""
     db_devices: tuple[str, ...] = ()
+    wal: str = ""
     encrypted: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Unfinished:
-    """A preparation of ours that was cut off, by our own record on the host."""
+    """A device whose preparation for OSDs was interrupted. The host has a record of this."""
 
     by_id: str
     device: str = ""
@@ -103,7 +115,7 @@ class Unfinished:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MonmapEntry:
-    """A member of the monmap in a mon's own store; `addr` is a bare IP, `addrs` are Ceph's own."""
+    """A member of the monmap in a mon's store. `addr` is an IP, `addrs` are in Ceph's form."""
 
     name: str
     addr: str
@@ -112,14 +124,18 @@ class MonmapEntry:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Daemon:
-    """A Ceph daemon that a host holds: its data, its unit and what we once set up for it.
+    """A Ceph daemon on a host: its data, its unit, and what we have set up for it.
 
-    `record` is the hash of the description that we last applied (empty: not ours yet), `drifted`
-    names files of that description that are missing or changed since. `monmap_epoch` is 0 for a
-    mon that was never in quorum and -1 where it cannot be read. `running_seconds` is how long its
-    process has run and `monmap_age` how long ago its map changed last, -1 where that is not known.
-    One that is `left_alone` has Rook's label that says so: nothing of it is changed. `made_seconds`
-    is how long ago its supervisor was told of it, -1 where that is not known.
+    - `record`: the hash of the description that we applied last; empty if we have not set it up
+    - `drifted`: files of that description that are missing or were changed
+    - `monmap_epoch`: 0 if the mon never had a quorum, -1 if it cannot be read
+    - `running_seconds`: how long the process has run; -1 if unknown
+    - `monmap_age`: seconds since the last change of the monmap; -1 if unknown
+    - `unreached`: for a mon without a quorum, the members of the monmap that its host cannot reach
+    - `left_alone`: the daemon has Rook's label that forbids changes
+    - `made_seconds`: the age of its Deployment; -1 if unknown
+    - `key_digest`: the digest of an OSD's key, to compare it with the one in Ceph
+    - `problem`: why the data of a mon cannot be read; `store` says whether this may end by itself
     """
 
     type: DaemonType
@@ -137,8 +153,12 @@ class Daemon:
     monmap: tuple[MonmapEntry, ...] = ()
     running_seconds: float = -1.0
     monmap_age: float = -1.0
+    unreached: tuple[str, ...] = ()
     left_alone: bool = False
     made_seconds: float = -1.0
+    key_digest: str = ""
+    problem: str = ""
+    store: Store = Store.USUAL
 
     @property
     def name(self) -> DaemonName:
@@ -151,9 +171,9 @@ class Daemon:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PutAside:
-    """A daemon's data that was renamed beside its place when the daemon was taken away.
+    """The data of a removed daemon. Its folder was renamed, not deleted.
 
-    Its name tells the cluster; `fsid` is empty where it does not.
+    `fsid` is a part of the new name. It is empty if the name contains no fsid.
     """
 
     type: DaemonType
@@ -162,10 +182,47 @@ class PutAside:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Service:
-    """What a host runs beside its daemons: `crash` or `logrotate`; fields as those of a Daemon.
+class OtherCluster:
+    """Daemons of a cluster that another tool runs. `keeper` is this tool, such as cephadm.
 
-    `notes` are what it needs of the last time (see planning.drains).
+    `fsid` is empty if it is not found on the host.
+    """
+
+    fsid: Fsid = NO_FSID
+    keeper: str = ""
+    path: str = ""
+    daemons: tuple[str, ...] = ()
+    running: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OtherMon:
+    """Data of another cluster's mon on a node of Kubernetes. `fsid` is empty if it is unknown."""
+
+    id: str
+    path: str
+    fsid: Fsid = NO_FSID
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Listener:
+    """A program that listens on a mon's port, but is not the mon from the Ceph package.
+
+    `program` is empty if its name is unknown.
+    """
+
+    address: str
+    port: int
+    program: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Service:
+    """A service on a host beside the Ceph daemons, such as `crash` or `logrotate`.
+
+    Fields with the same name as in Daemon mean the same. `notes` has what the service had stored at
+    the last look (see planning.osds.drains). `stays` names what others had on the host before we
+    set up the service. It is kept when the service is removed.
     """
 
     name: str
@@ -176,24 +233,56 @@ class Service:
     record: str = ""
     drifted: tuple[str, ...] = ()
     notes: Mapping[str, str] = field(default_factory=dict)
+    stays: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Keyring:
+    """A file that we wrote for an application, with a digest of each user's key.
+
+    `keys` is empty if the file is gone.
+    """
+
+    path: str
+    keys: Mapping[str, str] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UserSecret:
+    """A Secret in Kubernetes that gives an application the key of its user.
+
+    - `owner`: the uid of the object that describes the user, such as a CephClient
+    - `values`: a digest of each value
+    - `intact`: whether the Secret is as we wrote it
+    """
+
+    name: str
+    owner: str
+    values: Mapping[str, str] = field(default_factory=dict)
+    intact: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Conf:
-    """What of /etc/ceph/ceph.conf is ours: which cluster a host belongs to, and where its OSDs are.
+    """The content of /etc/ceph/ceph.conf: the cluster of the host, and the place of its OSDs.
 
-    A `crush_location` of None was not told; an empty one is not in the file.
+    - `crush_location`: None if unknown, empty if it is not in the file
+    - `sections`: all options in the file, which win over those in the mons; secrets are digests
+    - `ours`: what must be removed with the cluster: "all", some "lines" or "nothing"; empty if
+      unknown
     """
 
     present: bool = False
     fsid: Fsid = NO_FSID
     mon_host: str = ""
     crush_location: str | None = None
+    sections: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    ours: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Taint:
-    """What keeps daemons off a host that do not tolerate it, as Kubernetes' nodes have them."""
+    """A taint as on nodes of Kubernetes: it keeps away daemons that do not tolerate it."""
 
     key: str
     effect: str
@@ -207,9 +296,10 @@ class Taint:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Lock:
-    """Who works on the cluster. `id` tells owners apart, `owner` is for people.
+    """A lock, which says who works on the cluster.
 
-    `seconds_left` is by the clock of the host that was asked; then the lock ends, unless renewed.
+    `id` identifies the owner, and `owner` is a name for people. The lock ends after `seconds_left`
+    unless it is renewed. The clock of the host with the lock decides.
     """
 
     owner: str
@@ -219,15 +309,23 @@ class Lock:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Host:
-    """One inventory host. `address` is the IP by which the inventory reaches it, if it is one.
+    """One host of the inventory, or one node of Kubernetes.
 
-    `refusal` is the code of why nothing may be done on a host that is not `reachable` for us.
-    With `mon_services` a mon here gets an address of its own, known once it is made.
-    `mgr_modules` are installed; `secrets` are digests of what the inventory has, by name and key.
-    `crash_dumps` counts what Ceph's crashed daemons wrote there. `stranded` are daemons of nodes
-    that tell nothing themselves, of which this one's report has a word. `data_dirs` are folders
-    below which the cluster's mons have their data, by the word of their pods. Where its daemons are
-    `pods` they have addresses of their own.
+    - `refusal`: if the host is not `reachable`, the code of the reason
+    - `address`: the address in the inventory, if it is an IP
+    - `moving_addresses`: the addresses of the host that may move to another host
+    - `reached_at`: the IP at which Ansible has reached it
+    - `mon_services`: a new mon gets its own address, which is only known after its creation
+    - `mgr_modules`: the installed modules
+    - `secrets`: digests of secrets in the inventory, by name and key
+    - `crash_dumps`: the number of dumps that crashed daemons have written
+    - `stranded`: daemons on nodes that do not answer; this host reports them instead
+    - `user_secrets`: those of the whole namespace; the first node reports them
+    - `data_dirs`: the folders in which mons of the cluster have their data, as their pods say
+    - `other_mons`: mons of other clusters whose data is on this node; only looked for before the
+      first mons are made
+    - `pods`: the daemons run in pods and have their own addresses
+    - `volumes_error`: why its logical volumes could not be listed; then `osds_lvm` is incomplete
     """
 
     name: HostName
@@ -239,6 +337,9 @@ class Host:
     hostname: str = ""
     fqdn: str = ""
     addresses: tuple[str, ...] = ()
+    moving_addresses: tuple[str, ...] = ()
+    reached_at: str = ""
+    boot_id: str = ""
     ceph_version: str = ""
     binaries: tuple[str, ...] = ()
     conf: Conf = field(default_factory=Conf)
@@ -248,14 +349,21 @@ class Host:
     memory_bytes: int = 0
     daemons: tuple[Daemon, ...] = ()
     stranded: tuple[Daemon, ...] = ()
+    other_clusters: tuple[OtherCluster, ...] = ()
+    other_mons: tuple[OtherMon, ...] = ()
+    mon_ports: tuple[Listener, ...] = ()
+    closed_ports: tuple[str, ...] = ()
     data_dirs: tuple[str, ...] = ()
     devices: tuple[Device, ...] = ()
     osds_lvm: tuple[LvmOsd, ...] = ()
+    volumes_error: str = ""
     unfinished: tuple[Unfinished, ...] = ()
     lock: Lock | None = None
     allow_loop_devices: bool = False
     pods: bool = False
     services: tuple[Service, ...] = ()
+    keyrings: tuple[Keyring, ...] = ()
+    user_secrets: tuple[UserSecret, ...] = ()
     labels: Mapping[str, str] = field(default_factory=dict)
     taints: tuple[Taint, ...] = ()
     mgr_modules: tuple[str, ...] = ()
@@ -263,8 +371,21 @@ class Host:
     secrets: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 
     @property
+    def failed_in_run(self) -> bool:
+        """Whether the host answered, but then a task failed there. Its facts are still valid."""
+        return not self.reachable and self.refusal == "HostFailed"
+
+    @property
+    def skipped(self) -> bool:
+        """Whether the host is left out for the rest of this run.
+
+        If its daemons are pods, the work is done in Kubernetes, so the host is not left out.
+        """
+        return self.failed_in_run and not self.pods
+
+    @property
     def removed_mons(self) -> tuple[str, ...]:
-        """Ids of mons that were here: they are not used again."""
+        """Ids of mons that were removed from this host. New mons do not get these ids."""
         return tuple(one.id for one in self.put_aside if one.type is DaemonType.MON)
 
     def daemons_of(self, kind: DaemonType) -> tuple[Daemon, ...]:
@@ -273,7 +394,7 @@ class Host:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MonMember:
-    """An entry of the monmap; `addrs` like `v2:10.0.0.1:3300/0`."""
+    """A member of the monmap, with `addrs` such as `v2:10.0.0.1:3300/0`."""
 
     name: str
     rank: int
@@ -282,7 +403,7 @@ class MonMember:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Osd:
-    """An OSD as the OSD map has it."""
+    """An OSD as listed in the OSD map."""
 
     id: OsdId
     uuid: str
@@ -293,8 +414,70 @@ class Osd:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class CrushRule:
+    """A CRUSH rule, which decides where the copies of data are.
+
+    The copies are below `root`, on disks of the `device_class`, and each in another
+    `failure_domain`. If the rule is not that simple, `steps` has all of its steps.
+    """
+
+    name: str
+    root: str = ""
+    device_class: str = ""
+    failure_domain: str = ""
+    steps: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Pool:
+    """A pool as the OSD map describes it.
+
+    `size` is the number of copies, or the number of chunks if the pool is `erasure_coded`.
+    `max_bytes` and `max_objects` are 0 if there is no limit. `parameters` has the values that were
+    set with `ceph osd pool set`. `stored` is how many bytes users have written. `owner` is our note
+    for which object we made the pool; it is empty if somebody else has made it.
+    """
+
+    id: int
+    name: str
+    erasure_coded: bool = False
+    size: int = 3
+    min_size: int = 2
+    pg_num: int = 1
+    rule: str = ""
+    profile: str = ""
+    applications: tuple[str, ...] = ()
+    max_bytes: int = 0
+    max_objects: int = 0
+    parameters: Mapping[str, str] = field(default_factory=dict)
+    stored: int = 0
+    owner: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Filesystem:
+    """A filesystem as Ceph describes it.
+
+    A filesystem that is deleted and made again gets another `id`. `max_mds` says how many MDS
+    should be active, and `active` names those that are active. `ranks` is the number of parts into
+    which the filesystem is divided at present. Ceph warns if there are fewer standby MDS than
+    `standbys_wanted`.
+    """
+
+    name: str
+    id: int = 0
+    metadata_pool: str = ""
+    data_pools: tuple[str, ...] = ()
+    max_mds: int = 1
+    standby_replay: bool = False
+    standbys_wanted: int = 1
+    ranks: int = 0
+    active: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class GrownOsd:
-    """An OSD that is larger than its weight in the CRUSH map says, both in TiB."""
+    """An OSD whose size is larger than its weight in the CRUSH map. Both numbers are in TiB."""
 
     id: OsdId
     weight: float
@@ -303,7 +486,10 @@ class GrownOsd:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StopAnswer:
-    """What `ceph osd ok-to-stop` said of one OSD; `osds` may be stopped together with it."""
+    """The answer of `ceph osd ok-to-stop` for one OSD.
+
+    `osds` may be stopped together with this OSD.
+    """
 
     osd: OsdId
     ok: bool
@@ -313,7 +499,7 @@ class StopAnswer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Mgr:
-    """Which mgr serves and at which bare IP, which stand by, and each module's URL."""
+    """The active mgr with its IP, the standby mgrs, and the URL of each module."""
 
     available: bool = False
     active: str = ""
@@ -324,7 +510,7 @@ class Mgr:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MgrModules:
-    """Names of mgr modules, as `ceph mgr module ls` sorts them."""
+    """Names of mgr modules, grouped as in the output of `ceph mgr module ls`."""
 
     enabled: tuple[str, ...] = ()
     always_on: tuple[str, ...] = ()
@@ -347,7 +533,7 @@ class Setting:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OwnedSecret:
-    """Digests of a secret as it was given, and as the cluster stores it."""
+    """Two digests of a secret: of the value as it was given, and of the value as Ceph stores it."""
 
     given: str
     stored: str
@@ -355,16 +541,24 @@ class OwnedSecret:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Owned:
-    """What we set in this cluster, by section and name: the record that the cluster holds."""
+    """Everything that we have set in this cluster. The cluster stores this record.
+
+    `settings` and `secrets` are grouped by section and name. `replaced` has the values that others
+    had set before. `users` has the original caps of users whose caps we have changed for a short
+    time. `clients` are users of applications that we have made.
+    """
 
     settings: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     secrets: Mapping[str, Mapping[str, OwnedSecret]] = field(default_factory=dict)
     mutes: tuple[str, ...] = ()
+    replaced: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    users: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    clients: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HealthMute:
-    """A health check that is muted; a sticky one stays so when the check clears."""
+    """A muted health check. A sticky mute stays when the check is healthy again."""
 
     code: str
     sticky: bool = False
@@ -372,7 +566,10 @@ class HealthMute:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Dashboard:
-    """What the dashboard has; `password` is the digest of the one that we keep for its admin."""
+    """The present setup of Ceph's dashboard.
+
+    `password` is a digest of the password that we have set.
+    """
 
     certificate: bool = False
     users: tuple[str, ...] = ()
@@ -381,26 +578,42 @@ class Dashboard:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AuthEntity:
-    """A cephx entity and its caps; the key itself never becomes a fact."""
+    """A user or daemon with its caps and the type of its key.
+
+    OSDs and clients also have a digest of the key, to compare it with the copies on hosts.
+
+    Keys themselves are never part of the facts.
+    """
 
     entity: str
     caps: Mapping[str, str]
+    key_type: str = ""
+    key_digest: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Cluster:
-    """Ceph's own view, asked on the host of the leading mon. None in Facts when nobody leads.
+    """Ceph's own answers, from the host of the leading mon.
 
-    `status`, `versions` and `df` stay as Ceph printed them: orchestrator.status reads them through
-    one table of expressions, so that an odd field costs that field alone. `unanswered` names the
-    sections of which Ceph told nothing: they are unknown, and not empty. `crush_hosts` maps the
-    hosts of the CRUSH map to the buckets above them, by their type, and `failure_domains` are the
-    types of which the pools can lose one. `safe_to_destroy` are OSDs that are down and out and have
-    no data that is not elsewhere, None where Ceph could not tell; `grown_osds` are those that it
-    told of. `full_ratios` are those at which
-    OSDs count as `nearfull`, `backfillfull` and `full`, `required_osd_release` is the oldest that
-    they may have. `dashboard` is None while that
-    module is off, or unknown; `ok_to_stop` when Ceph was not asked which OSDs may be stopped.
+    Without a leader, `Facts.cluster` is None.
+
+    - `status`, `versions`, `df`: as Ceph printed them; orchestrator.status reads each field by
+      itself, so an odd value only costs that field
+    - `unanswered`: sections that Ceph did not answer: they are unknown, not empty
+    - `crush_hosts`: for each host of the CRUSH map, the buckets above it by type
+    - `crush_weights`: the weight of each OSD in the CRUSH map
+    - `failure_domains`: the types of buckets over which pools spread their copies, such as `host`
+    - `safe_to_destroy`: OSDs that are down and out, and whose data is also elsewhere; None if
+      unknown
+    - `grown_osds`: OSDs that are larger than their weight
+    - `full_ratios`: when OSDs count as `nearfull`, `backfillfull` and `full`
+    - `required_osd_release`: the oldest release that OSDs may have
+    - `dashboard`: None if its module is off or unknown
+    - `ok_to_stop`: None if Ceph was not asked which OSDs may be stopped
+    - `ciphers`: types of keys that the mons accept; empty if Ceph only has one type
+    - `pools`, `filesystems`: None if unknown
+    - `made`: objects that we have made and that the mons do not know, by kind and name, with the
+      hash of their description; None if unknown
     """
 
     fsid: Fsid
@@ -408,9 +621,13 @@ class Cluster:
     mons: tuple[MonMember, ...]
     osds: tuple[Osd, ...] = ()
     crush_hosts: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    crush_weights: Mapping[OsdId, float] = field(default_factory=dict)
     failure_domains: tuple[str, ...] = ()
     safe_to_destroy: tuple[OsdId, ...] | None = None
     grown_osds: tuple[GrownOsd, ...] = ()
+    crush_rules: tuple[CrushRule, ...] = ()
+    pools: tuple[Pool, ...] | None = None
+    filesystems: tuple[Filesystem, ...] | None = None
     full_ratios: Mapping[str, float] = field(default_factory=dict)
     required_osd_release: str = ""
     mgr: Mgr = field(default_factory=Mgr)
@@ -420,7 +637,9 @@ class Cluster:
     mutes: tuple[HealthMute, ...] = ()
     dashboard: Dashboard | None = None
     auth: tuple[AuthEntity, ...] = ()
+    ciphers: tuple[str, ...] = ()
     locks: tuple[Lock, ...] = ()
+    made: Mapping[str, str] | None = None
     status: Mapping[str, Any] = field(default_factory=dict)
     versions: Mapping[str, Any] = field(default_factory=dict)
     df: Mapping[str, Any] = field(default_factory=dict)
@@ -431,11 +650,12 @@ class Cluster:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Restarts:
-    """OSDs that are to be restarted, at most `at_once` together.
+    """OSDs that must restart, at most `at_once` together.
 
-    `waiting` is the order in which Ceph is asked about them; `begun` are all with which this began,
-    to tell how far it is. When Ceph said no to all of them they are `refused`, and then so for
-    `refused_seconds`. With `sizes` Ceph is also asked which OSDs have grown.
+    - `waiting`: the order in which Ceph is asked about them
+    - `begun`: all OSDs that had to restart at first, to show the progress
+    - `refused`: whether Ceph refuses all these restarts; it has done so for `refused_seconds`
+    - `sizes`: whether Ceph is also asked which OSDs have grown
     """
 
     waiting: tuple[OsdId, ...] = ()
@@ -455,10 +675,10 @@ NO_RESTARTS = Restarts()
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StoredIdentity:
-    """What the workstation or the operator remembers of the cluster's identity, without keys.
+    """What the workstation or the operator stores about a cluster's identity, without keys.
 
-    `established` turns true once the mons were seen in quorum: from then on, hosts that hold
-    nothing are a loss to report and no longer a cluster to begin.
+    `established` is true once the mons had a quorum. After that, empty hosts mean that the cluster
+    was lost, not that a new one may be created.
     """
 
     fsid: Fsid
@@ -467,7 +687,7 @@ class StoredIdentity:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Outage:
-    """How long a member of the monmap has not been in quorum, as far as that is known."""
+    """How long a member of the monmap has been out of quorum. The real time may be longer."""
 
     since: datetime
     seconds: float
@@ -475,11 +695,12 @@ class Outage:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Facts:
-    """All that one pass knows. `hosts` has every host of the inventory, in its order.
+    """Everything that one pass knows. `hosts` has every host, in the order of the inventory.
 
-    `owner` is the id of who plans: locks of this id are no hindrance. `restarts` is what earlier
-    passes of this run were up to; losing it costs how far they are. `outages` are those of mons,
-    by name. `namespace` is the cluster's own, by which selectors of pods can name it.
+    - `owner`: our own id; locks with this id do not stop us
+    - `restarts`: the progress of restarts in this run; a plan is also possible without it
+    - `outages`: how long mons have been out of quorum, by name
+    - `namespace`: the namespace of the cluster, for selectors of pods
     """
 
     hosts: Mapping[HostName, Host]
@@ -491,8 +712,16 @@ class Facts:
     namespace: str = "rook-ceph"
 
     def merged(self, seen: Mapping[HostName, Host], cluster: Cluster | None) -> "Facts":
-        """Facts with newer answers of some hosts and the cluster's newer view (or its absence)."""
+        """The facts with the new answers of the hosts in `seen`.
+
+        `cluster` replaces Ceph's old answers.
+        """
         return replace(self, hosts=MappingProxyType({**self.hosts, **seen}), cluster=cluster)
+
+    @property
+    def in_kubernetes(self) -> bool:
+        """Whether the daemons of the cluster run in pods."""
+        return any(host.pods for host in self.hosts.values())
 
     def daemons(self, kind: DaemonType) -> tuple[tuple[Host, Daemon], ...]:
         return tuple(

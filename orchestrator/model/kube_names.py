@@ -1,8 +1,9 @@
-"""Names of Kubernetes objects that hold a node's name, byte for byte as Rook makes them.
+"""Names of Kubernetes objects that contain the name of a node, exactly as Rook makes them.
 
-A name over the limit would be refused by the API server, and a cut one would make two nodes
-collide, so the node's part becomes a hash (Rook: `k8sutil.TruncateNodeName`, CASES C21). So does
-one that no name may hold: labels, by which nodes may be known, may have capitals and underscores.
+The API server refuses names that are too long. If they were cut, two nodes could get the same name.
+So the node's part is replaced by a hash, as Rook's `k8sutil.TruncateNodeName` does. The same is
+done if the node's name has characters that are not allowed: a node may be known by a label with
+capitals and underscores.
 """
 
 import hashlib
@@ -10,7 +11,8 @@ import re
 
 OBJECT_LIMIT = 63
 JOB_LIMIT = 53
-"""Kubernetes appends to a Job's name for its pods."""
+"""The names of Jobs must be shorter than other names, because Kubernetes adds to them for the pods.
+"""
 
 PART = "[a-z0-9]([-a-z0-9]*[a-z0-9])?"
 VALID = re.compile(rf"{PART}(\.{PART})*")
@@ -19,12 +21,15 @@ LABEL_LIMIT = 63
 
 
 def object_name(template: str, node: str) -> str:
-    """`template` with `{}` for the node, for Deployments, ConfigMaps and the like."""
+    """The name of a Deployment, ConfigMap or similar object.
+
+    In `template`, `{}` stands for the node.
+    """
     return _named(template, node, OBJECT_LIMIT)
 
 
 def job_name(template: str, node: str) -> str:
-    """`template` with `{}` for the node, for a Job."""
+    """The name of a Job. In `template`, `{}` stands for the node."""
     return _named(template, node, JOB_LIMIT)
 
 
@@ -40,5 +45,5 @@ def hashed(node: str) -> str:
 
 
 def label_value(text: str) -> str:
-    """`text` cut to what a label may hold; it ends, as it must, in a letter or digit."""
+    """The text, cut to the length of a label. It must end in a letter or digit."""
     return re.sub(r"[^A-Za-z0-9]+$", "", text[:LABEL_LIMIT])

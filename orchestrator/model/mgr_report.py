@@ -1,8 +1,8 @@
-"""`status.mgr`: which mgr is active, on which host, and where its modules serve (C35).
+"""`status.mgr`: the active mgr, its host, and the URLs of its modules.
 
-Rook moves a Service to the active mgr. On hosts there is none: whoever scrapes or looks follows
-these URLs, which are the active mgr's own. While no mgr is active the last ones stay, marked as
-not available, for an empty target would be no better.
+In Kubernetes, a Service always leads to the active mgr. Hosts have no such Service, so other tools
+use these URLs. While no mgr is active, the last URLs stay and are marked as not available, because
+an empty target would not help.
 """
 
 from collections.abc import Mapping
@@ -12,7 +12,7 @@ from orchestrator.model.facts import Cluster, DaemonType, Facts
 
 
 def report(facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
-    """The section of the status; as it was when Ceph tells nothing of its mgrs."""
+    """The section `mgr` of the status. It does not change if Ceph tells nothing about its mgrs."""
     cluster = facts.cluster
     if cluster is None or "mgr" in cluster.unanswered:
         return dict(previous)

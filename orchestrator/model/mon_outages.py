@@ -1,9 +1,10 @@
-"""How long mons have been out of quorum: from Ceph's own word, and from what an earlier look noted.
+"""How long each mon has been out of quorum.
 
-Ceph tells how old its quorum is, and who is not in it has been out for at least as long. Another
-mon that comes or goes makes the quorum young again, so the beginning is noted in the status too.
-The note counts as long as nobody can have come back unseen: the quorum is older than the last look,
-or that look was a moment ago. So runs that are hours apart can tell, and need no memory to do so.
+Ceph only tells the age of the present quorum. A mon that is not in it has been out for at least
+that long. But a new quorum begins whenever a mon joins or leaves. So the status also has a note of
+the time when each mon was first missed. The note is ignored if the mon may have been back in the
+meantime. It is valid if the present quorum is older than the last look, or if the last look was
+less than a minute ago.
 """
 
 from collections.abc import Mapping
@@ -13,13 +14,19 @@ from typing import Any
 from orchestrator.model.facts import Cluster, Outage
 
 MOMENT = timedelta(seconds=60)
-"""Rook looks each 45 seconds and takes two looks that see a mon outside for one outage."""
+"""If two looks in a row miss a mon, and less than this time is between them, it is one outage.
+
+Rook looks every 45 seconds.
+"""
 
 
 def measured(
     cluster: Cluster | None, noted: Mapping[str, Any], now: datetime
 ) -> Mapping[str, Outage]:
-    """The outage of every member that is not in quorum; `noted` is the status' `mon`."""
+    """For each mon that is out of quorum, how long it has been out.
+
+    `noted` is the section `mon` of the status.
+    """
     if cluster is None:
         return {}
     begun = _quorum_began(cluster, now)
@@ -29,7 +36,7 @@ def measured(
 
 
 def note(outages: Mapping[str, Outage], now: datetime) -> dict[str, Any]:
-    """What the status keeps of them, as its `mon`; nothing when all are in quorum."""
+    """The section `mon` for the status. Empty if all mons are in quorum."""
     if not outages:
         return {}
     entries = [{"name": name, "since": _text(one.since)} for name, one in sorted(outages.items())]
@@ -41,7 +48,10 @@ def _outage(since: datetime, now: datetime) -> Outage:
 
 
 def _quorum_began(cluster: Cluster, now: datetime) -> datetime:
-    """JSON has numbers that are no time, such as 1e999: an age that cannot be is not known."""
+    """The time when the quorum began.
+
+    If the age in Ceph's answer is missing or not valid, such as 1e999, this is the present time.
+    """
     age = cluster.status.get("quorum_age")
     if isinstance(age, bool) or not isinstance(age, int | float) or not age > 0:
         return now
@@ -57,7 +67,10 @@ def _unbroken(begun: datetime, noted: Mapping[str, Any], now: datetime) -> bool:
 
 
 def _beginnings(noted: Mapping[str, Any]) -> dict[str, datetime]:
-    """What cannot be read, after an edit by hand, is as if it had not been noted."""
+    """For each mon in the note, the time when its outage began.
+
+    Entries that cannot be read are ignored, for example after a manual change.
+    """
     entries = noted.get("outOfQuorum")
     found = {
         str(one.get("name")): _time(one.get("since"))

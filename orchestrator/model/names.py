@@ -1,4 +1,4 @@
-"""Names that other modules pass around, as types, so that a host is never taken for a daemon."""
+"""Types for names, so that a host's name cannot be used as a daemon's."""
 
 from dataclasses import dataclass
 from typing import NewType
@@ -13,7 +13,7 @@ _LETTERS = "abcdefghijklmnopqrstuvwxyz"
 
 @dataclass(frozen=True, slots=True, order=True)
 class ClusterKey:
-    """What a reconcile pass is asked for: one cluster's name and nothing of its content."""
+    """The namespace and name of a cluster. A pass gets no other input at its start."""
 
     namespace: str
     name: str
@@ -22,8 +22,28 @@ class ClusterKey:
         return f"{self.namespace}/{self.name}"
 
 
+@dataclass(frozen=True, slots=True, order=True)
+class ObjectKey:
+    """The kind, namespace and name of one object.
+
+    A pass for a single object starts with this key.
+    """
+
+    kind: str
+    namespace: str
+    name: str
+
+    def __str__(self) -> str:
+        return f"{self.kind} {self.namespace}/{self.name}"
+
+
+def is_localhost(name: str) -> bool:
+    """Whether the name always means the machine on which it is used."""
+    return name.lower().split(".", 1)[0] == "localhost" or name in {"127.0.0.1", "::1"}
+
+
 def daemon_letter(index: int) -> DaemonName:
-    """Rook's name of the daemon with this index: 0 is a, 25 is z, 26 is aa."""
+    """Rook's name for the daemon with this index: 0 is a, 25 is z, 26 is aa."""
     if index < 0:
         raise ValueError(f"a daemon's index is at least 0, not {index}")
     letters = ""
@@ -35,7 +55,10 @@ def daemon_letter(index: int) -> DaemonName:
 
 
 def letter_index(name: str) -> int:
-    """Give the index back; a name that is no letter name (a cluster made elsewhere) is an error."""
+    """The index that belongs to a daemon's name: a is 0, z is 25, aa is 26.
+
+    Raises ValueError if the name has other characters than letters.
+    """
     if not name or not set(name) <= set(_LETTERS):
         raise ValueError(f"not a letter name: {name!r}")
     index = 0

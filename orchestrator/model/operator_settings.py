@@ -1,7 +1,7 @@
-"""Rook's settings of the operator that change what clusters are made of (pure).
+"""Rook's settings of the operator that affect clusters.
 
-They stand in the environment, where the ConfigMap `rook-ceph-operator-config` puts them. As in Rook
-a value that says nothing sensible counts as its default, and is named in the log.
+They are environment variables, which come from the ConfigMap `rook-ceph-operator-config`. As in
+Rook, an invalid value is replaced by the default, and the log says so.
 """
 
 from collections.abc import Iterator, Mapping
@@ -22,17 +22,19 @@ OWN_NETWORKS = (
     ("mgr", "hostNetwork"),
     ("monitoring", "exporter", "hostNetwork"),
 )
-"""Where a manifest says whether pods are on the nodes' network, beside `network.provider`."""
+"""Fields that put pods on the network of the nodes, besides `network.provider`."""
 
 Raw = Mapping[str, Any]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OperatorSettings:
-    """`command_seconds` is what a command of Ceph may take, `hostname_label` names nodes.
+    """The settings of the operator that affect clusters.
 
-    With `on_host_network` all pods are on it, whatever manifests say. `revisions` of Deployments
-    are kept by Kubernetes; None: by our own default.
+    - `command_seconds`: how long a command of Ceph may take
+    - `on_host_network`: all pods use the network of their node, whatever the manifests say
+    - `revisions`: how many old versions of a Deployment Kubernetes keeps; None means our default
+    - `hostname_label`: the label that names a node
     """
 
     allow_loop_devices: bool = False
@@ -42,7 +44,10 @@ class OperatorSettings:
     hostname_label: str = HOSTNAME
 
     def applied(self, raw: Raw) -> dict[str, Any]:
-        """A CephCluster as it counts: on the host's network where that is enforced."""
+        """The CephCluster after these settings were applied to it.
+
+        If `on_host_network` is true, all its pods use the network of their node.
+        """
         if not self.on_host_network:
             return dict(raw)
         spec = raw.get("spec") or {}
@@ -54,7 +59,7 @@ class OperatorSettings:
 
     @property
     def told(self) -> dict[str, Any]:
-        """What builders of objects have to know beside the CephCluster, if it is not as usual."""
+        """Settings that differ from the defaults, for the code that builds Kubernetes objects."""
         found = {
             "hostnameLabel": self.hostname_label if self.hostname_label != HOSTNAME else None,
             "revisionHistoryLimit": self.revisions,
@@ -64,7 +69,7 @@ class OperatorSettings:
 
 
 def read(environment: Mapping[str, str]) -> OperatorSettings:
-    """The settings of an environment, with defaults for what is not there or not sensible."""
+    """The settings in an environment. Missing and invalid values become defaults."""
     return OperatorSettings(
         allow_loop_devices=_is_true(environment, LOOPS),
         command_seconds=_number(environment, SECONDS, least=1) or COMMAND_SECONDS,
@@ -75,7 +80,7 @@ def read(environment: Mapping[str, str]) -> OperatorSettings:
 
 
 def doubts(environment: Mapping[str, str]) -> Iterator[str]:
-    """What is said of values that count as their default."""
+    """A message for each invalid value."""
     for name, least in ((SECONDS, 1), (REVISIONS, 0)):
         text = environment.get(name, "")
         if text and _number(environment, name, least=least) is None:
@@ -87,7 +92,7 @@ def doubts(environment: Mapping[str, str]) -> Iterator[str]:
 
 
 def _without(section: Raw, path: tuple[str, ...]) -> dict[str, Any]:
-    """A copy of `section` that lacks what stands at `path`."""
+    """A copy of `section` without the value at `path`."""
     name, rest = path[0], path[1:]
     inner = section.get(name)
     if not rest or not isinstance(inner, Mapping):

@@ -1,4 +1,4 @@
-"""How one playbook run ended, and what its hosts reported."""
+"""How one run of a playbook ended, and what its hosts reported."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -10,7 +10,7 @@ from orchestrator.model.names import HostName
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Failure:
-    """A host's failed task with Ceph's or Ansible's own words, already without secrets."""
+    """A failed task of a host, in the words of Ceph or Ansible. Secrets are removed."""
 
     host: HostName
     task: str
@@ -24,7 +24,7 @@ class Failure:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Difference:
-    """What a task would write: two texts of one thing, already without secrets."""
+    """What a task would change: the text before and after. Secrets are removed."""
 
     host: HostName
     task: str
@@ -35,11 +35,12 @@ class Difference:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Outcome:
-    """The end of a run. `reports` holds the raw answers of `ceph_host_info` by host.
+    """How a run of a playbook ended.
 
-    `holder` is the lock of somebody else that was met, before which nothing was done; or one that
-    was taken over, for which the run was cut off: then it is `canceled` as well. A check has
-    `differences`, which a real run does not keep.
+    - `reports`: the raw answers of `ceph_host_info`, by host
+    - `holder`: the lock of somebody else, if it kept the run from doing anything. If somebody took
+      over our lock during the run, the run was stopped, and `canceled` is true too
+    - `differences`: what a check mode run would change; empty for a real run
     """
 
     ok: bool

@@ -7,9 +7,10 @@ LOCK_SECONDS = 300.0
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Owner:
-    """`name` is for people. An `id` is one state directory's; it is empty before the first run.
+    """The owner of a lock on a cluster.
 
-    Others respect a lock for `seconds` after it was taken or renewed.
+    `name` is for people. `id` belongs to one state directory; it is empty before the first run.
+    Others respect a lock for `seconds` after it was created or renewed.
     """
 
     name: str

@@ -1,11 +1,11 @@
-"""How an object in Kubernetes says that it goes with its CephCluster."""
+"""The owner reference of an object. It makes Kubernetes delete the object with its CephCluster."""
 
 from collections.abc import Mapping
 from typing import Any
 
 
 def reference(metadata: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the entry of `ownerReferences`, from the CephCluster's own `metadata`."""
+    """The entry for `ownerReferences`. `metadata` is that of the CephCluster."""
     return {
         "apiVersion": "ceph.rook.io/v1",
         "kind": "CephCluster",

@@ -1,4 +1,4 @@
-"""Why each host holds, gets or does not get daemons of a kind; shown by `plan --explain`."""
+"""Why each host has, gets or does not get daemons of a kind, as `plan --explain` shows it."""
 
 from dataclasses import dataclass
 from enum import StrEnum
@@ -8,9 +8,10 @@ from orchestrator.model.names import HostName
 
 
 class Standing(StrEnum):
-    """What a host is to a kind of daemon.
+    """The relation of a host to a kind of daemon.
 
-    `FITS` is a host that could hold one and is not needed; of an `UNKNOWN` one nothing can be said.
+    `FITS` means that the host could have such a daemon but is not needed. `UNKNOWN` means that it
+    did not answer.
     """
 
     HOLDS = "holds"
@@ -23,7 +24,7 @@ class Standing(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HostVerdict:
-    """The verdict on one host for one kind of daemon, with its reason in words."""
+    """The verdict on one host for one kind of daemon, with the reason in words."""
 
     daemon: DaemonType
     host: HostName

@@ -1,11 +1,13 @@
-"""What is to be done and why: ordered steps, each one playbook run, and what stands in the way.
+"""What must be done and why: ordered steps, and reasons that prevent further steps.
 
-Steps carry typed payloads; orchestrator.ansible.variables turns them into Ansible's variables.
+Each step is one run of a playbook. Its typed values become Ansible's variables in
+orchestrator.ansible.variables.
 """
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
+from typing import Any
 
 from orchestrator.model import endpoints
 from orchestrator.model.decisions import Decision, WantedDevice
@@ -16,7 +18,7 @@ from orchestrator.model.resources import UNLIMITED, DaemonResources
 
 
 class Action(StrEnum):
-    """The verb of a change, as the plan prints it."""
+    """The verb of a change, as the plan shows it."""
 
     CREATE = "create"
     START = "start"
@@ -38,7 +40,7 @@ class Action(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Change:
-    """One line of the plan: what happens to which daemon or setting, where, and why."""
+    """One line of the plan: what happens to which daemon or setting, on which host, and why."""
 
     action: Action
     subject: str
@@ -48,7 +50,10 @@ class Change:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reason:
-    """Something that the reader must know: `code` is stable, `message` says what helps."""
+    """Something that the user must know.
+
+    `code` never changes its meaning; `message` also says what helps.
+    """
 
     code: str
     message: str
@@ -58,9 +63,10 @@ class Reason:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlacedMon:
-    """A mon with its place: a bare IP and its host, which is None when no known host holds it.
+    """A mon with its IP and its host. The host is None if no known host has the mon.
 
-    A `served` one has an address that is no host's: it is empty until the supervisor has made it.
+    A `served` mon gets its own address from its supervisor; until then `address` is empty. If a mon
+    will get other ports, `heard` has its present ports.
     """
 
     name: str
@@ -68,10 +74,11 @@ class PlacedMon:
     address: str
     ports: Ports = endpoints.BOTH
     served: bool = False
+    heard: Ports | None = None
 
     @property
     def addrs(self) -> str:
-        """All its addresses in Ceph's form."""
+        """All addresses of the mon in Ceph's form."""
         if not self.address:
             return ""
         return endpoints.vector(self.address, self.ports)
@@ -79,7 +86,7 @@ class PlacedMon:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlacedDaemon:
-    """A daemon that a step sets up on a host; `record` is the hash of its description."""
+    """A daemon that a step sets up on a host. `record` is the hash of its description."""
 
     id: str
     host: HostName
@@ -88,9 +95,9 @@ class PlacedDaemon:
 
 
 class Remains(StrEnum):
-    """What becomes of the data directory of a daemon that is taken away.
+    """What happens to the data directory of a removed daemon.
 
-    Aside means renamed beside its old place, out of the way of any daemon, and nothing lost.
+    `ASIDE` means that it is renamed, so no daemon uses it and nothing is lost.
     """
 
     KEEP = "keep"
@@ -100,7 +107,7 @@ class Remains(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RemovedDaemon:
-    """A daemon that a step stops, disables and takes out of its host's configuration."""
+    """A daemon that a step stops, disables, and removes from the configuration of its host."""
 
     type: DaemonType
     id: str
@@ -110,7 +117,10 @@ class RemovedDaemon:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SecretKey:
-    """Where a value stands that only the host sees: in `ceph_secrets` of the inventory."""
+    """The place of a secret value in `ceph_secrets` of the inventory.
+
+    Only the host sees the value.
+    """
 
     name: str
     key: str
@@ -118,9 +128,10 @@ class SecretKey:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ConfigSetting:
-    """An option for `ceph config set WHO NAME VALUE`.
+    """An option for `ceph config set SECTION NAME VALUE`.
 
-    The `value` of a `secret` is its digest. An `owned` one is unset when it leaves the manifest.
+    If the option has a `secret`, `value` is only a digest of the secret. If the option is `owned`,
+    our value is removed once the manifest no longer has the option.
     """
 
     section: str
@@ -132,7 +143,7 @@ class ConfigSetting:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ConfigOption:
-    """An option of a section, without a value."""
+    """The name of an option and its section, without a value."""
 
     section: str
     name: str
@@ -140,7 +151,7 @@ class ConfigOption:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class User:
-    """A cephx entity with all caps that it must have."""
+    """A user or daemon of Ceph with all caps that it must have."""
 
     entity: str
     caps: Mapping[str, str]
@@ -148,7 +159,10 @@ class User:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Service:
-    """Where a mgr module must serve; what is empty or 0 does not count."""
+    """The port, scheme and path at which a mgr module must serve.
+
+    An empty field or 0 allows any value.
+    """
 
     port: int = 0
     scheme: str = ""
@@ -157,7 +171,11 @@ class Service:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ModuleSetting:
-    """A mgr module to have on or off; one that is on and serves elsewhere is restarted."""
+    """A mgr module that must be on or off.
+
+    `serves` is only set if the module is on and listens at a wrong address. It is the right
+    address, and the module is restarted to use it.
+    """
 
     name: str
     enabled: bool
@@ -166,7 +184,10 @@ class ModuleSetting:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DashboardSetup:
-    """What the dashboard needs once it runs. No `password` means: keep it, or make one up."""
+    """What must be set up in the dashboard once it runs.
+
+    Without a `password`, the dashboard keeps its present password or gets a random one.
+    """
 
     certificate: bool
     password: SecretKey | None = None
@@ -174,7 +195,7 @@ class DashboardSetup:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OsdClass:
-    """What OSDs of one device class may use, with the hash of their description."""
+    """The resources of OSDs of one device class, with the hash of their description."""
 
     record: str
     resources: DaemonResources
@@ -183,32 +204,44 @@ class OsdClass:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OsdHost:
-    """The work of one host in an OSD step. `osds` are those to activate or start, by id.
+    """The work on one host in a step for OSDs.
 
-    `ignored` are uuids of OSDs on its disks that must not run there. `restarts` are those that are
-    started again though they run, when what they read at their start (`restart_on`) changed.
-    `classes` say what OSDs may use where anything is limited: by device class, the empty one for
-    all others; `device_classes` are those that Ceph says.
+    - `osds`: OSDs to activate or start
+    - `crush_location`: empty if Ceph or somebody else decides the place
+    - `first_place`: if `crush_location` is empty, the place for new OSDs that have an initial
+      weight; they are put there before they start
+    - `ignored`: uuids of OSDs that must not run here, although their disks are here
+    - `restarts`: running OSDs that restart because `restart_on`, which they read at their start,
+      has changed
+    - `rekeyed`: OSDs with another key in Ceph, and whether each must restart for it
+    - `renewed`: OSDs that restart because they read their new key only when they start
+    - `classes`: resources by device class, if there are any; an empty name stands for all other
+      classes
+    - `device_classes`: the class of each OSD, as Ceph says
     """
 
     host: HostName
     crush_location: str
     record: str
+    first_place: str = ""
     devices: tuple[WantedDevice, ...] = ()
     osds: tuple[OsdId, ...] = ()
     ignored: tuple[str, ...] = ()
     restarts: tuple[OsdId, ...] = ()
     restart_on: str = ""
+    rekeyed: Mapping[OsdId, bool] = field(default_factory=dict)
+    renewed: tuple[OsdId, ...] = ()
     classes: Mapping[str, OsdClass] = field(default_factory=dict)
     device_classes: Mapping[OsdId, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WantedService:
-    """What a host is to run, or not to run, beside its daemons; `name` is that of a role.
+    """A service that a host must have or must not have beside its daemons.
 
-    `settings` are the role's own options, without the role's name before them; `reason` says why
-    they are others now, where the manifest alone does not say it.
+    `name` is the name of a role. `settings` are variables of this role, but the role's name at
+    their beginning is left out. `reason` says why the settings have changed, if the manifest alone
+    does not explain it.
     """
 
     name: str
@@ -230,8 +263,8 @@ class HostServices:
 class Base:
     """What every step has: its changes, and the cluster that it belongs to.
 
-    `admin_host` is where `ceph` commands run; `mons` is the whole wanted mon list, which goes
-    into every ceph.conf that the step writes. `services` come after the step's own work.
+    `ceph` commands run on `admin_host`. `mons` lists all wanted mons; every ceph.conf that the step
+    writes contains them. `services` are set up after the step's own work.
     """
 
     changes: tuple[Change, ...]
@@ -243,12 +276,12 @@ class Base:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MonStep(Base):
-    """Set up mons. A new cluster's first mons go in one step, later ones one at a time.
+    """Sets up mons. All mons of a new cluster are set up in one step, later mons one at a time.
 
-    `settings` are the options that a new cluster begins with, `mutes` the health checks, and
-    `full_ratios` when its OSDs count as full.
-    `readdressed` are members whose addresses in the monmap become those of `mons`. `restarts` are
-    running ones that start again, as they keep another one out of quorum.
+    - `settings`, `mutes`, `full_ratios`: for a new cluster, its options, its muted health checks,
+      and the ratios at which OSDs count as full
+    - `readdressed`: mons that get another address in the monmap; `mons` has the new address
+    - `restarts`: running mons that must restart because they keep another mon out of the quorum
     """
 
     targets: tuple[PlacedDaemon, ...]
@@ -262,12 +295,13 @@ class MonStep(Base):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ConfigStep(Base):
-    """Keep the mon store: options, mutes of health checks, caps of users, when OSDs are full.
+    """Changes what is stored in the mons: options, muted health checks, caps, and values for OSDs.
 
-    OSDs of `device_classes` get that class, those of `weights` that CRUSH weight; with
-    `osd_release` none of an older one may come up.
-    `removed` options are unset; `released` ones stay, and are no longer taken for ours. `restarts`
-    are mgr modules that read their options only when they start.
+    - `removed`: options that are unset
+    - `released`: options that stay but are no longer ours
+    - `osd_release`: the oldest release that OSDs may have from now on
+    - `device_classes`, `weights`: the new classes and CRUSH weights of OSDs
+    - `restarts`: mgr modules that only read their options when they start
     """
 
     settings: tuple[ConfigSetting, ...] = ()
@@ -286,7 +320,7 @@ class ConfigStep(Base):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MgrStep(Base):
-    """Set up mgrs, and mgr modules."""
+    """Sets up mgrs and their modules."""
 
     targets: tuple[PlacedDaemon, ...]
     modules: tuple[ModuleSetting, ...]
@@ -295,9 +329,10 @@ class MgrStep(Base):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OsdStep(Base):
-    """Prepare blank devices and activate OSDs, on all named hosts at once.
+    """Prepares blank devices and activates OSDs, on all `hosts` at once.
 
-    With `need_consent` Ceph must allow its restarts; `next` are those to ask about afterwards.
+    With `need_consent`, Ceph must allow the restarts. `next` names the OSDs about which Ceph is
+    asked afterwards.
     """
 
     hosts: tuple[OsdHost, ...]
@@ -310,9 +345,9 @@ Part = MonStep | MgrStep | OsdStep
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CreationStep(Base):
-    """Make a new cluster in one run: its mons, then its mgrs, then its OSDs.
+    """Creates a new cluster in one run: first its mons, then its mgrs, then its OSDs.
 
-    `parts` are in that order; their changes are those of the step, and their services as well.
+    `parts` are in that order. The step has all of their changes and services.
     """
 
     parts: tuple[Part, ...]
@@ -320,11 +355,11 @@ class CreationStep(Base):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AbsentStep(Base):
-    """Take daemons away.
+    """Removes daemons.
 
-    Ceph is told first: mons of `unmapped` leave the monmap, be their host known or not, and the
-    entities of `users` lose their keys. Only then are `daemons` stopped: a mon that is stopped
-    while the map still has it counts against the majority.
+    Ceph is told first: mons in `unmapped` leave the monmap, even if their host is unknown, and
+    `users` lose their keys. Only then `daemons` are stopped, because a stopped mon that is still in
+    the monmap counts against the majority.
     """
 
     daemons: tuple[RemovedDaemon, ...] = ()
@@ -334,15 +369,16 @@ class AbsentStep(Base):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HostStep(Base):
-    """Look after what hosts run beside their daemons, and nothing else."""
+    """Only sets up services that hosts have beside their daemons."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CleanHost:
-    """What is left of a cluster on one host once its daemons are gone.
+    """What is left of a cluster on one host after its daemons were removed.
 
-    `services` run beside daemons. Of data: the daemons whose data goes, `devices` that hold its
-    OSDs by their stable paths, and `osds`, the uuids of OSDs in logical volumes.
+    `services` names the services beside the daemons. The other fields name data that must be
+    deleted: the data of `daemons`, the data on `devices` (permanent paths), and `osds` in logical
+    volumes (uuids).
     """
 
     host: HostName
@@ -354,7 +390,7 @@ class CleanHost:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Sanitizing:
-    """Rook's `sanitizeDisks`: how disks are cleared."""
+    """How disks are cleared, as in Rook's `sanitizeDisks`."""
 
     method: str
     data_source: str
@@ -363,24 +399,55 @@ class Sanitizing:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CleanupStep(Base):
-    """Take a deleted cluster's configuration off its hosts, and with `destroy` data and keys."""
+    """Removes the configuration of a deleted cluster.
+
+    With `destroy`, its data and keys are removed too.
+    """
 
     hosts: tuple[CleanHost, ...]
     destroy: Sanitizing | None = None
 
 
-PlainStep = MonStep | ConfigStep | MgrStep | OsdStep | AbsentStep | HostStep | CleanupStep
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ObjectStep(Base):
+    """Makes or changes objects beside the CephCluster, such as pools. All of them are in one run.
+
+    `roles` has the roles that run, in this order, with their variables. `hosts` has the hosts that
+    get daemons for these objects, with the variables for each host.
+    """
+
+    roles: Mapping[str, Mapping[str, Any]]
+    hosts: Mapping[HostName, Mapping[str, Any]] = field(default_factory=dict)
+
+
+PlainStep = (
+    MonStep | ConfigStep | MgrStep | OsdStep | AbsentStep | HostStep | CleanupStep | ObjectStep
+)
 Step = PlainStep | CreationStep
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Plan:
-    """All steps in their order. `blocked` stops what it names; `notices` stop nothing.
+class ObjectPlan:
+    """The plan for all objects of one kind. `roles` and `hosts` mean the same as in ObjectStep."""
 
-    `devices` has the verdict on every device of the hosts that answered, once it could be made.
-    `restarts` is None as long as OSDs are not planned; with `asks`, Ceph must first be asked which
-    of them may be stopped. `again` is in how many seconds another plan may be due though nobody did
-    anything; None: that is not known beforehand.
+    changes: tuple[Change, ...] = ()
+    roles: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
+    hosts: Mapping[HostName, Mapping[str, Any]] = field(default_factory=dict)
+    blocked: tuple[Reason, ...] = ()
+    notices: tuple[Reason, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Plan:
+    """All steps in their order. `blocked` lists what prevents work, `notices` only inform.
+
+    - `devices`: the verdict on every device of hosts that answered; empty if there is none yet
+    - `restarts`: OSDs that must restart; None while OSDs are not planned
+    - `asks`: whether Ceph must be asked which OSDs may be stopped
+    - `again`: seconds after which a new plan may be needed although nobody has changed anything;
+      None if that is not known
+    - `mons`, `admin_host`: the mons and the host for `ceph` commands; steps for pools and other
+      objects use them too; empty if they are not known
     """
 
     steps: tuple[Step, ...] = ()
@@ -391,6 +458,8 @@ class Plan:
     restarts: Restarts | None = None
     asks: bool = False
     again: float | None = None
+    mons: tuple[PlacedMon, ...] = ()
+    admin_host: HostName | None = None
 
     @property
     def first(self) -> Step | None:

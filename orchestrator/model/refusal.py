@@ -1,6 +1,6 @@
-"""Since when Ceph refuses that any OSD be stopped that is to restart, as the status notes it.
+"""The note in the status that says since when Ceph has refused all restarts of OSDs.
 
-Runs that are hours apart count on from there: whoever waits was not restarted in between.
+A later run reads this note to know how long the OSDs have been waiting for their restart.
 """
 
 from collections.abc import Mapping
@@ -8,11 +8,11 @@ from datetime import datetime
 from typing import Any
 
 FIELD = "restartsRefusedSince"
-"""Below the status' `storage`."""
+"""The name of the note in the section `storage` of the status."""
 
 
 def noted(status: Mapping[str, Any]) -> datetime | None:
-    """The beginning that a status has; one that cannot be read is as if it had none."""
+    """The time in the note. None if there is no note, or if it cannot be read."""
     storage = status.get("storage")
     text = storage.get(FIELD) if isinstance(storage, Mapping) else None
     try:
@@ -23,7 +23,7 @@ def noted(status: Mapping[str, Any]) -> datetime | None:
 
 
 def with_note(status: Mapping[str, Any], since: datetime | None) -> dict[str, Any]:
-    """`status` with that beginning, or without any."""
+    """The status with `since` in the note, or without a note if `since` is None."""
     storage = status.get("storage")
     before = dict(storage) if isinstance(storage, Mapping) else {}
     others = {name: value for name, value in before.items() if name != FIELD}

@@ -1,14 +1,25 @@
-"""Lists and numbers in sentences, one way everywhere (pure)."""
+"""Lists and numbers in sentences, so that all messages write them in the same way."""
 
 from collections.abc import Sequence
 
+UNITS = ("B", "KiB", "MiB", "GiB", "TiB", "PiB")
+
 
 def some(names: Sequence[str], most: int) -> str:
-    """`a, b and 3 more`: the first `most` names, and how many more there are."""
+    """The first `most` names, and the number of the others: `a, b and 3 more`."""
     more = f" and {len(names) - most} more" if len(names) > most else ""
     return ", ".join(names[:most]) + more
 
 
-def counted(number: int, noun: str) -> str:
-    """`1 run`, `2 runs`; `noun` is one that an s makes a plural."""
-    return f"{number} {noun}{'' if number == 1 else 's'}"
+def counted(number: int, noun: str, plural: str = "") -> str:
+    """A number with its noun: `1 run`, `2 runs`. Without `plural`, the noun gets an s."""
+    return f"{number} {noun if number == 1 else plural or f'{noun}s'}"
+
+
+def size(count: float) -> str:
+    """A number of bytes for people, such as `3.6 TiB`."""
+    for unit in UNITS[:-1]:
+        if count < 1024:  # noqa: PLR2004 - what each unit has of the one before
+            return f"{count:.0f} {unit}" if unit == UNITS[0] else f"{count:.1f} {unit}"
+        count /= 1024
+    return f"{count:.1f} {UNITS[-1]}"

@@ -1,7 +1,8 @@
-"""The arrow (spec, facts) → plan. Pure: no client, clock, file or logger is imported here.
+"""The plan: what has to be done so that the cluster becomes what the manifest asks for.
 
-`plan` is small on purpose. Who the cluster is comes first, and nothing is planned before that is
-known; then mons, options, mgrs and OSDs in the order in which Ceph needs them.
+It is computed from the manifest and the facts alone: no client, clock, file or logger is imported
+here. The first question is which cluster this is, and nothing is planned before that is known. Then
+come mons, options, mgrs and OSDs, in the order in which Ceph needs them.
 """
 
 from collections.abc import Collection, Iterator
@@ -11,43 +12,28 @@ from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Plan, Reason, Step
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import (
-    config,
-    dashboard,
-    data_dir,
-    deletion,
-    foresight,
-    full_ratios,
-    host_services,
-    leftovers,
-    locks,
-    mgr_ports,
-    mgrs,
-    mon_places,
-    mons,
-    mutes,
-    osd_moves,
-    osd_removal,
-    osd_updates,
-    osds,
-    placement,
-    readiness,
-    resources,
-    strangers,
-    surplus,
-    together,
-    unbuilt,
-    upgrades,
-)
+from orchestrator.planning import facts_after_steps, joined_steps, locks, takeover, unbuilt
+from orchestrator.planning.config import config, osd_faults
 from orchestrator.planning.context import Context
-from orchestrator.planning.drains import is_whole
+from orchestrator.planning.daemons import mon_release, readiness, upgrades
+from orchestrator.planning.deletion import deletion_order
+from orchestrator.planning.disks.survey import Survey
+from orchestrator.planning.disks.unmatched import unmatched
 from orchestrator.planning.explanations import explain
-from orchestrator.planning.identity import Unknown, identify
-from orchestrator.planning.mon_places import electing
-from orchestrator.planning.survey import Survey
-from orchestrator.planning.unmatched import unmatched
+from orchestrator.planning.hosts import cluster_hosts, host_names
+from orchestrator.planning.identity import data_dir, foreign_hosts, mon_folders, other_clusters
+from orchestrator.planning.identity.identity import Fresh, Unknown, identify
+from orchestrator.planning.mgrs import dashboard, mgr_removal, mgrs
+from orchestrator.planning.mons import mon_places, mon_stores, mons
+from orchestrator.planning.mons.mon_places import electing
+from orchestrator.planning.options import full_ratios, mgr_ports, mutes, resources
+from orchestrator.planning.osds import osd_moves, osd_removal, osd_updates, osds
+from orchestrator.planning.osds.drains import is_whole
+from orchestrator.planning.placement import host_choice
+from orchestrator.planning.services import firewall, host_services, read_affinity
+from orchestrator.planning.users import bootstrap_users, csi_users
 
-__all__ = ["electing", "explain", "is_whole", "locks", "plan", "survey", "unmatched"]
+__all__ = ["electing", "explain", "first_mons", "is_whole", "locks", "plan", "survey", "unmatched"]
 
 NO_MON_HOST = Reason(
     code="NoMonHost",
@@ -57,49 +43,94 @@ NO_MON_HOST = Reason(
 
 FIRST_QUORUM = Reason(
     code="NoQuorum",
-    message="the mons have no quorum; what else there is to do is planned once they have",
+    message="the mons have no quorum yet; everything else is planned once they have one",
 )
 
 
-def plan(spec: CephClusterSpec, facts: Facts, *, deleting: bool = False) -> Plan:
-    """Every step from what is to what `spec` asks for, in order, with what stands in the way.
+def plan(
+    spec: CephClusterSpec,
+    facts: Facts,
+    *,
+    deleting: bool = False,
+    despite: Collection[Fsid] = (),
+) -> Plan:
+    """Every step that leads from the present state to what `spec` asks for, in order.
 
-    Of a cluster that is `deleting`, to nothing of it on the hosts but, unless confirmed, its data.
+    `Plan.blocked` says what prevents further steps. With `deleting`, the steps remove the cluster
+    from the hosts; its data is removed only if the manifest confirms that. `despite` names other
+    clusters that hosts still belong to: a new cluster is created although these exist.
     """
     stop = tuple(_refused(spec, facts, deleting=deleting))
     if stop:
         return Plan(blocked=stop)
+    doubled = () if deleting else cluster_hosts.doubled(facts)
+    noted = (*doubled, *cluster_hosts.notices(facts))
+    if doubled and facts.cluster is None and not any(host.daemons for host in facts.hosts.values()):
+        return Plan(blocked=doubled)
+    facts = cluster_hosts.of(facts, deleting=deleting)
     if deleting:
-        return deletion.plan(spec, facts)
-    usable, aside = strangers.set_aside(facts)
-    known = frozenset(reason.host for reason in aside)
-    found = _planned(spec, usable, known)
+        return deletion_order.plan(spec, facts)
+    spec = host_names.resolved(spec, facts)
+    usable, excluded = foreign_hosts.exclude(facts)
+    known = frozenset(reason.host for reason in excluded)
+    found = _planned(spec, usable, known, despite)
     others = (reason for reason in found.blocked if reason.host not in known)
-    return replace(found, blocked=(*aside, *others))
+    return replace(found, blocked=(*excluded, *others), notices=(*noted, *found.notices))
 
 
 def survey(spec: CephClusterSpec, facts: Facts) -> tuple[Survey, tuple[Reason, ...]]:
-    """The verdicts on all devices, whatever else stands in the way, and the hosts left out."""
-    usable, aside = strangers.set_aside(facts)
-    known = frozenset(reason.host for reason in aside)
-    candidates = placement.eligible(usable, DaemonType.MON)
+    """The verdicts on all disks, and the reasons why some hosts are left out.
+
+    The verdicts are given even if something else blocks the plan.
+    """
+    usable, excluded = foreign_hosts.exclude(cluster_hosts.of(facts))
+    known = frozenset(reason.host for reason in excluded)
+    candidates = host_choice.eligible(usable, DaemonType.MON)
     identity = identify(usable, [host for host in candidates if host.name not in known])
     stored = facts.identity.fsid if facts.identity else None
     fsid = stored if isinstance(identity, Unknown) else identity.fsid
     others = (reason for reason in silent(usable) if reason.host not in known)
-    return Survey(spec=spec, facts=usable, fsid=fsid), (*aside, *others)
+    excluded = (*excluded, *cluster_hosts.doubled(facts))
+    meant = host_names.resolved(spec, usable)
+    return Survey(spec=meant, facts=usable, fsid=fsid), (*excluded, *others)
 
 
-def _planned(spec: CephClusterSpec, facts: Facts, aside: Collection[HostName | None]) -> Plan:
-    """The plan with hosts that were set aside out of reach, but not unknown."""
-    candidates = placement.eligible(facts, DaemonType.MON)
-    identity = identify(facts, [host for host in candidates if host.name not in aside])
+def first_mons(spec: CephClusterSpec, facts: Facts) -> tuple[HostName, ...]:
+    """The hosts that will get the mons of a new cluster. Empty if it cannot be created now."""
+    if any(_refused(spec, facts, deleting=False)):
+        return ()
+    usable, _ = foreign_hosts.exclude(cluster_hosts.of(facts))
+    found = mon_places.locate(host_names.resolved(spec, usable), usable, Fresh(fsid=None))
+    return tuple(dict.fromkeys(mon.host for mon in found.missing if mon.host))
+
+
+def _planned(
+    spec: CephClusterSpec,
+    facts: Facts,
+    excluded: Collection[HostName | None],
+    despite: Collection[Fsid],
+) -> Plan:
+    """The plan for a cluster that is created or changed, but not deleted.
+
+    `excluded` names hosts that another cluster or another tool uses. Nothing is done on these
+    hosts, and they need not answer.
+    """
+    candidates = host_choice.eligible(facts, DaemonType.MON)
+    contacts = [host for host in candidates if host.name not in excluded]
+    identity = identify(facts, contacts, despite)
     if isinstance(identity, Unknown):
         return Plan(blocked=identity.reasons)
-    found = mon_places.locate(spec, facts, identity)
-    if found.blocked and not found.asked:
+    found = mon_places.locate(spec, mon_stores.treated(facts), identity)
+    begun = found.wanted if found.forming else ()
+    busy = (
+        *mon_folders.taken(facts, begun, despite),
+        *other_clusters.busy_ports(facts, begun),
+    )
+    if busy:
+        return Plan(blocked=(*busy, *silent(facts)), fsid=identity.fsid)
+    if found.blocked and not found.contacts:
         return Plan(blocked=(*found.blocked, *silent(facts)), fsid=identity.fsid)
-    if not mons.reachable_hosts(facts, found.asked):
+    if not mons.reachable_hosts(facts, found.contacts):
         return Plan(blocked=(NO_MON_HOST, *silent(facts)), fsid=identity.fsid)
     return _ordered(spec, facts, identity.fsid, found)
 
@@ -109,10 +140,8 @@ def _refused(spec: CephClusterSpec, facts: Facts, *, deleting: bool) -> Iterator
         text = "spec.cleanupPolicy.confirmation is set: the cluster is waiting to be deleted"
         yield Reason(code="CleanupConfirmed", message=text)
     if spec.external.enable:
-        text = (
-            "spec.external.enable asks for a connection to a cluster made elsewhere, which is made "
-        )
-        yield Reason(code="ExternalCluster", message=f"{text}in Kubernetes alone")
+        text = "spec.external.enable asks for a connection to a cluster made elsewhere; that works "
+        yield Reason(code="ExternalCluster", message=f"{text}only in Kubernetes")
     if not facts.hosts:
         yield Reason(code="NoHosts", message="there is no host, or no node")
     if not deleting:
@@ -121,55 +150,73 @@ def _refused(spec: CephClusterSpec, facts: Facts, *, deleting: bool) -> Iterator
         yield from upgrades.refused(spec, facts)
 
 
-def _ordered(
-    spec: CephClusterSpec, facts: Facts, fsid: Fsid | None, found: mon_places.Mons
-) -> Plan:
+def _ordered(spec: CephClusterSpec, seen: Facts, fsid: Fsid | None, found: mon_places.Mons) -> Plan:
+    facts = mon_stores.treated(seen)
     context = Context(
         spec=spec,
         facts=facts,
         fsid=fsid,
         mons=found.wanted,
-        admin_host=mons.admin_host(facts, found.asked),
+        admin_host=mons.admin_host(facts, found.contacts),
     )
     context = replace(context, mgrs=mgr_ports.sharing(spec, facts, mgrs.places(context)))
     beginning = mons.Beginning(
-        settings=config.for_new_cluster(spec, found.wanted, context.mgrs),
-        muting=mutes.planned(spec, None),
+        settings=(
+            *config.for_new_cluster(
+                spec, found.wanted, context.mgrs, mon_release.unknown_options(context)
+            ),
+            *osd_faults.settings(context),
+        ),
+        muting=mutes.planned(spec, None, csi_users.muted(spec, facts)),
         full_ratios=full_ratios.wanted(spec),
     )
-    mon_steps = tuple(mons.steps(facts, fsid, found, beginning))
+    mon_steps = (
+        *mon_stores.steps(seen, fsid, found, context.admin_host),
+        *mons.steps(facts, fsid, found, beginning),
+    )
     begun = Plan(
         steps=mon_steps,
         blocked=(
             *found.blocked,
             *mons.postponed(facts, fsid, found),
+            *mon_stores.troubled(seen),
             *silent(facts),
             *unanswered(facts),
         ),
         notices=found.notices,
         fsid=fsid,
+        mons=context.mons,
+        admin_host=context.admin_host,
     )
     if not found.forming and facts.cluster is None:
         return _without_quorum(begun, facts)
-    return _completed(begun, foresight.after(context, mon_steps), facts)
+    return _completed(begun, facts_after_steps.after(context, mon_steps), facts)
 
 
 def _without_quorum(begun: Plan, facts: Facts) -> Plan:
-    """Mons come first; nothing of Ceph's is known, so nothing else is planned."""
+    """The plan while the mons have no quorum. It has only the steps for mons.
+
+    Without a quorum, Ceph answers no questions, and later steps need its answers. The plan also
+    names no admin host. So no step for pools follows, which would create existing pools again.
+    """
+    begun = replace(begun, admin_host=None)
     if begun.steps:
         return replace(begun, notices=(*begun.notices, FIRST_QUORUM))
     return replace(begun, blocked=(*begun.blocked, _no_quorum(facts)))
 
 
 def _completed(begun: Plan, context: Context, facts: Facts) -> Plan:
-    """What follows the mons; `context` foresees them, `facts` are as they are before."""
+    """The whole plan: `begun` has the steps for mons, and all later steps are added here.
+
+    `context` describes the state after the steps for mons. `facts` describe the present state.
+    """
     settings = tuple(config.steps(context))
     restarted = {name for step in settings for name in step.restarts}
-    mgr_steps: tuple[foresight.Foreseen, ...] = (
+    mgr_steps: tuple[facts_after_steps.Foreseen, ...] = (
         *mgrs.steps(context),
-        *surplus.mgr_steps(context),
+        *mgr_removal.mgr_steps(context),
     )
-    later = foresight.after(context, mgr_steps)
+    later = facts_after_steps.after(context, mgr_steps)
     disks = osds.planned(later)
     steps: tuple[Step, ...] = (
         *begun.steps,
@@ -178,36 +225,44 @@ def _completed(begun: Plan, context: Context, facts: Facts) -> Plan:
         *disks.steps,
         *osd_moves.steps(later),
         *osd_removal.steps(later),
-        *leftovers.steps(later, disks.steps),
+        *bootstrap_users.steps(later, disks.steps),
     )
-    joined = together.joined(host_services.added(context, steps), facts)
+    joined = joined_steps.joined(host_services.added(context, steps), facts)
     return Plan(
-        steps=(*joined, *mgrs.finishing(context, restarted)),
+        steps=(*joined, *mgrs.last_steps(context, restarted)),
         blocked=(
             *begun.blocked,
             *config.blocked(context),
+            *mgrs.delayed_restarts(context),
             *readiness.starting(later),
             *dashboard.starting(context),
             *disks.blocked,
         ),
         notices=(*begun.notices, *_notices(context, later, facts), *disks.notices),
         fsid=begun.fsid,
+        mons=begun.mons,
+        admin_host=begun.admin_host,
         devices=later.survey.devices,
         restarts=disks.restarts,
         asks=disks.asks,
-        again=host_services.again(context),
+        again=host_services.next_look(context),
     )
 
 
 def _notices(context: Context, later: Context, facts: Facts) -> Iterator[Reason]:
+    yield from firewall.notices(later)
+    yield from takeover.notices(context, facts)
     yield from mgrs.notices(context)
+    yield from config.notices(context)
     yield from resources.notices(context.spec)
     yield from osd_updates.Updates(context=later).notices
     yield from host_services.notices(context.spec, tuple(facts.hosts.values()))
+    yield from csi_users.notices(context.spec, facts)
+    yield from read_affinity.notices(context.spec, facts.hosts.values())
 
 
 def silent(facts: Facts) -> Iterator[Reason]:
-    """Hosts that did not answer: what they hold is unknown, so their part cannot be finished."""
+    """One reason for each host that did not answer: nothing can be done there."""
     for host in facts.hosts.values():
         if not host.reachable:
             text = f"nothing is done on this host: {host.error or 'no answer'}"
@@ -215,11 +270,11 @@ def silent(facts: Facts) -> Iterator[Reason]:
 
 
 def unanswered(facts: Facts) -> Iterator[Reason]:
-    """A section that Ceph did not give is unknown, so nothing is planned from its absence."""
+    """Says which questions Ceph did not answer. Steps that need these answers are not planned."""
     if facts.cluster and facts.cluster.unanswered:
         sections = ", ".join(facts.cluster.unanswered)
         why = "; ".join(facts.cluster.errors) or "no reason was given"
-        text = f"Ceph was asked and did not tell: {sections} ({why})"
+        text = f"Ceph did not answer these questions: {sections} ({why})"
         yield Reason(code="CephUnanswered", message=text, transient=True)
 
 
@@ -230,6 +285,6 @@ def _no_quorum(facts: Facts) -> Reason:
     )
     return Reason(
         code="NoQuorum",
-        message=f"the mons have no quorum ({states}); nothing else is done before they have",
+        message=f"the mons have no quorum ({states}); nothing else is done until they have one",
         transient=True,
     )

@@ -1,4 +1,4 @@
-"""What every planning rule needs: the manifest, who the cluster is, and where its mons are."""
+"""The data that every planning rule needs: the manifest, the facts, and which mons there are."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -9,17 +9,19 @@ from orchestrator.model.facts import Facts, Osd
 from orchestrator.model.names import Fsid, HostName, OsdId
 from orchestrator.model.plan import PlacedMon
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import resources
-from orchestrator.planning.survey import Survey
+from orchestrator.planning.disks.survey import Survey
+from orchestrator.planning.options import resources
 
 KnownOsds = Mapping[OsdId, Osd] | None
 
 
 @dataclass(frozen=True, kw_only=True)
 class Context:
-    """`fsid` is None until a new cluster has one; `mons` is the whole wanted mon list.
+    """The data that every planning rule needs.
 
-    `mgrs` are those that have their host's own addresses, now or when they have come, by id.
+    `fsid` is None until a new cluster has one. `mons` lists all mons that the cluster should have.
+    `mgrs` has the host of each mgr, by the mgr's id. Mgrs with an address of their own are not in
+    it.
     """
 
     spec: CephClusterSpec
@@ -31,18 +33,21 @@ class Context:
 
     @cached_property
     def survey(self) -> Survey:
-        """The disks of all hosts, judged once."""
+        """The verdicts on the disks of all hosts. They are computed only once."""
         return Survey(spec=self.spec, facts=self.facts, fsid=self.fsid)
 
     @cached_property
     def known_osds(self) -> KnownOsds:
-        """OSDs by id as Ceph has them; None where it did not tell, so nothing is known of any."""
+        """All OSDs that Ceph lists, by id. None if Ceph did not answer."""
         if self.facts.cluster is None or "osds" in self.facts.cluster.unanswered:
             return None
         return {osd.id: osd for osd in self.facts.cluster.osds}
 
     @cached_property
     def told_classes(self) -> Mapping[OsdId, str]:
-        """OSDs of which Ceph says a class that has amounts of its own."""
+        """The device class of OSDs, by the OSD's id.
+
+        Only classes that have their own resources in the manifest are listed.
+        """
         own, known = resources.osd_classes(self.spec), self.known_osds or {}
         return {osd: one.device_class for osd, one in known.items() if one.device_class in own}

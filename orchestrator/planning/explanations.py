@@ -1,4 +1,4 @@
-"""Why each host was chosen for a kind of daemon or not: the same rules as placement, in words."""
+"""Explains why a host was chosen for a type of daemon, or why it was not."""
 
 from collections.abc import Iterator, Sequence
 
@@ -7,21 +7,28 @@ from orchestrator.model.names import HostName
 from orchestrator.model.placements import HostVerdict, Standing
 from orchestrator.model.plan import Action, Plan
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import strangers
-from orchestrator.planning.host_rules import Rules
-from orchestrator.planning.survey import Survey
+from orchestrator.planning.disks.survey import Survey
+from orchestrator.planning.hosts import cluster_hosts, host_names
+from orchestrator.planning.identity import foreign_hosts
+from orchestrator.planning.placement.host_rules import Rules
 
 Finding = tuple[Standing, str]
 
 
 def explain(spec: CephClusterSpec, facts: Facts, plan: Plan) -> tuple[HostVerdict, ...]:
     """A verdict for mons, mgrs and OSDs on every host, in the order of the inventory."""
-    usable, _ = strangers.set_aside(facts)
+    usable, _ = foreign_hosts.exclude(cluster_hosts.of(facts))
+    spec = host_names.resolved(spec, usable)
     survey = Survey(spec=spec, facts=usable, fsid=plan.fsid)
     return (
         *_of_kind(Rules(spec=spec, facts=usable, kind=DaemonType.MON), plan),
         *_of_kind(Rules(spec=spec, facts=usable, kind=DaemonType.MGR), plan),
         *_of_osds(survey),
+        *(
+            HostVerdict(daemon=kind, host=name, standing=Standing.EXCLUDED, reason=why)
+            for name, why in cluster_hosts.left_out(facts)
+            for kind in (DaemonType.MON, DaemonType.MGR, DaemonType.OSD)
+        ),
     )
 
 
@@ -38,7 +45,7 @@ def _of_kind(rules: Rules, plan: Plan) -> Iterator[HostVerdict]:
 
 
 def _chosen(kind: DaemonType, plan: Plan) -> dict[HostName, list[str]]:
-    """Hosts that get new daemons of the kind, with their names."""
+    """Hosts that get new daemons of this kind, with the names of these daemons."""
     found: dict[HostName, list[str]] = {}
     for change in plan.changes:
         if change.action is Action.CREATE and change.host and change.subject.startswith(f"{kind}."):
@@ -53,24 +60,24 @@ def _silent(host: Host) -> Finding | None:
 def _finding(
     rules: Rules, host: Host, chosen: dict[HostName, list[str]], added: Sequence[Host]
 ) -> Finding:
-    held = [str(one.name) for one in host.daemons_of(rules.kind) if one.data or one.running]
-    if held:
+    existing = [str(one.name) for one in host.daemons_of(rules.kind) if one.data or one.running]
+    if existing:
         why = rules.eviction(host)
-        names = ", ".join(held)
+        names = ", ".join(existing)
         return (Standing.LEAVES, f"{names}: {why}") if why else (Standing.HOLDS, names)
     if host.name in chosen:
         return Standing.CHOSEN, ", ".join(chosen[host.name])
-    why = rules.refusal(host, added) or _lacking(rules.kind, host)
+    why = rules.refusal(host, added) or _missing_program(rules.kind, host)
     return (Standing.EXCLUDED, why) if why else (Standing.FITS, "not needed")
 
 
-def _lacking(kind: DaemonType, host: Host) -> str:
-    program = f"ceph-{kind}"
+def _missing_program(kind: DaemonType, host: Host) -> str:
+    program = kind.about.program
     return "" if program in host.binaries else f"{program} is not installed"
 
 
 def _ranks(rules: Rules) -> dict[HostName, str]:
-    """Scores in words, where the manifest prefers some hosts: nothing else tells them apart."""
+    """A text with the score of each host. Empty if all hosts have the same score."""
     hosts = tuple(rules.facts.hosts.values())
     scores = rules.scores(hosts)
     best = max(scores, default=0)
@@ -89,12 +96,12 @@ def _of_osds(survey: Survey) -> Iterator[HostVerdict]:
 
 def _of_disks(survey: Survey, host: Host) -> Finding:
     decisions = survey.decisions[host.name]
-    held = sorted({osd for one in decisions for osd in one.osds})
+    existing = sorted({osd for one in decisions for osd in one.osds})
     fresh = sum(1 for one in decisions if one.wanted)
     why = survey.exclusion(host)
     if fresh:
         return Standing.CHOSEN, f"{fresh} device{'s' if fresh > 1 else ''} selected"
-    if held:
-        names = ", ".join(f"osd.{osd}" for osd in held)
+    if existing:
+        names = ", ".join(f"osd.{osd}" for osd in existing)
         return Standing.HOLDS, f"{names}; no new ones: {why}" if why else names
     return (Standing.EXCLUDED, why) if why else (Standing.FITS, "no device is selected")

@@ -1,4 +1,4 @@
-"""What earlier steps of a plan will have written, so that no later one lists it again."""
+"""Predicts the facts after earlier steps, so that later steps do not repeat the same work."""
 
 from collections.abc import Collection, Iterable
 from dataclasses import replace
@@ -13,9 +13,11 @@ Foreseen = MonStep | MgrStep | AbsentStep
 
 
 def after(context: Context, steps: Iterable[Foreseen]) -> Context:
-    """`context` with the ceph.conf that these steps write, and without the daemons that they take.
+    """The `context` as it will be after `steps`.
 
-    Which kind of daemon looks after a host's ceph.conf depends on those that it has.
+    Hosts then have the ceph.conf that the steps write, and lack the daemons that the steps remove.
+    Removed daemons must be left out, because a host's daemons decide which later step writes its
+    ceph.conf.
     """
     hosts = dict(context.facts.hosts)
     changed = False

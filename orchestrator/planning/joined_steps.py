@@ -1,8 +1,8 @@
-"""Which steps share one run: on hosts, those that make a new cluster.
+"""Joins the steps that create a new cluster on bare hosts, so that they share one Ansible run.
 
-Each run of Ansible costs its start and a look at its end, and that one tells nothing new: mgrs and
-OSDs of a new cluster are placed before there are mons. They need the mons' quorum, so the run ends
-on all hosts where that does not come about.
+Each run needs time to start, and to read the facts when it ends. These facts are not needed between
+the steps of a new cluster, because the places of its mgrs and OSDs are chosen before it has mons.
+If the mons get no quorum, the run ends on all hosts.
 """
 
 from collections.abc import Sequence
@@ -10,25 +10,29 @@ from itertools import chain
 
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import CreationStep, MgrStep, MonStep, OsdStep, Part, Step
+from orchestrator.planning.daemons.daemon_repair import shared_lines
 
 ORDER: tuple[type[Part], ...] = (MonStep, MgrStep, OsdStep)
-"""That of the plays of `site.yml`."""
+"""The order of the plays in `site.yml`."""
 
 
 def joined(steps: Sequence[Step], facts: Facts) -> tuple[Step, ...]:
-    """`steps`, with those at their beginning that make a new cluster as one.
+    """The steps of a plan. All steps that create a new cluster are joined into one.
 
-    In Kubernetes they stay apart: there the disks are looked into while the mons are made, and only
-    then it is planned what is made on them.
+    In Kubernetes they stay separate. There the disks are examined while the mons are created, so
+    OSDs can only be planned after that.
     """
-    parts = () if any(host.pods for host in facts.hosts.values()) else _parts(steps)
-    if len(parts) < 2:  # noqa: PLR2004 - one alone shares its run with nobody
+    parts = () if facts.in_kubernetes else _parts(steps)
+    if len(parts) < 2:  # noqa: PLR2004 - a single step cannot be joined
         return tuple(steps)
     return (_creation(parts), *steps[len(parts) :])
 
 
 def _parts(steps: Sequence[Step]) -> tuple[Part, ...]:
-    """The mons of a new cluster, and the mgrs and then the OSDs that follow them at once."""
+    """The steps that create a new cluster and can share one run: for mons, mgrs and OSDs.
+
+    Empty if the cluster exists. The list ends at the first step that needs its own run.
+    """
     mons = steps[0] if steps else None
     if not isinstance(mons, MonStep) or not mons.new_cluster:
         return ()
@@ -41,9 +45,11 @@ def _parts(steps: Sequence[Step]) -> tuple[Part, ...]:
 
 
 def _follows(step: MgrStep | OsdStep, before: Part) -> bool:
-    """Whether it is of the same cluster in all that every role is told, and starts nothing again.
+    """Whether `step` can share the run of the step `before` it.
 
-    The dashboard needs an active mgr, and a restart Ceph's consent: both come in runs of their own.
+    Both steps must have the same cluster, mons and admin host. A step that sets up the dashboard
+    must wait for an active mgr, and a step that restarts OSDs must wait for Ceph's consent. So such
+    steps need their own run.
     """
     told = (step.fsid, step.mons, step.admin_host) == (before.fsid, before.mons, before.admin_host)
     if not told or ORDER.index(type(step)) <= ORDER.index(type(before)):
@@ -55,7 +61,7 @@ def _follows(step: MgrStep | OsdStep, before: Part) -> bool:
 
 def _creation(parts: tuple[Part, ...]) -> CreationStep:
     return CreationStep(
-        changes=tuple(chain.from_iterable(part.changes for part in parts)),
+        changes=tuple(shared_lines([one for part in parts for one in part.changes])),
         fsid=parts[0].fsid,
         mons=parts[0].mons,
         admin_host=parts[0].admin_host,

@@ -1,4 +1,7 @@
-"""Who else works on the cluster: one writer at a time, so others wait until its lock ends."""
+"""Waits while somebody else works on the cluster.
+
+Whoever changes the cluster has a lock on it. All others wait until this lock ends.
+"""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
@@ -9,17 +12,18 @@ from orchestrator.model.plan import Plan, Reason
 
 
 def respected(plan: Plan, facts: Facts) -> Plan:
-    """`plan` while somebody else works: nothing but to wait, unless there is nothing to do.
+    """The plan. If somebody else works on the cluster, all its steps are removed.
 
-    What the other is making is half there, so what seems to be wrong with it is not told either:
-    a ceph.conf without its mon would pass for a cluster that was lost.
+    Then the only reason in the plan is that we must wait. Faults are not reported, because the
+    other work may not be finished. For example, ceph.conf may name a mon that does not exist yet. A
+    plan without steps stays as it is.
     """
     reasons = others(facts)
     return plan if plan.converged or not reasons else replace(plan, steps=(), blocked=reasons)
 
 
 def others(facts: Facts) -> tuple[Reason, ...]:
-    """One reason for each owner of a lock that is not ours."""
+    """The reasons to wait: one for each owner of a lock that is not ours."""
     longest: dict[str, Lock] = {}
     for lock in _locks(facts):
         if lock.id != facts.owner and lock.seconds_left > 0:
@@ -28,7 +32,10 @@ def others(facts: Facts) -> tuple[Reason, ...]:
 
 
 def kept(facts: Facts, hosts: Iterable[HostName], seconds: float) -> bool:
-    """Whether our lock is on all these hosts and lasts for so long: then it need not be taken."""
+    """Whether our lock on all these `hosts` lasts for at least `seconds`.
+
+    If so, the lock need not be renewed.
+    """
     return all(
         (lock := facts.hosts[name].lock) is not None
         and lock.id == facts.owner
@@ -38,7 +45,7 @@ def kept(facts: Facts, hosts: Iterable[HostName], seconds: float) -> bool:
 
 
 def reason(lock: Lock) -> Reason:
-    """A live owner renews its lock; that of a dead one ends by itself."""
+    """The reason to wait. It names the owner of the lock and the time until the lock ends."""
     return Reason(
         code="Locked",
         message=f"{lock.owner} is working on this cluster; its lock ends in "

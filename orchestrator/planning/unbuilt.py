@@ -1,7 +1,8 @@
-"""What a manifest asks of pods that is not built yet, and that nothing may stand in for.
+"""Refuses fields that do not work in Kubernetes yet, if it would be harmful to ignore them.
 
-A field without effect is warned of. These would have another one: mons and OSDs on folders and
-disks of a node instead of the claims that are asked for, where their data already lies or should.
+Most fields without effect only cause a warning. But if these fields were ignored, mons and OSDs
+could be created in the wrong place. For example, they would be on folders and disks of a node,
+while the manifest asks for volume claims.
 """
 
 from collections.abc import Iterator
@@ -10,18 +11,23 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 
-CLAIMS = "mons keep their data in folders of their nodes alone; leave it out, or let Rook keep them"
-SETS = "OSDs are made of disks of nodes alone; name disks in spec.storage instead"
-MULTUS = "pods have the network of Kubernetes or of their host alone; leave it out, or say host"
+CLAIMS = (
+    "mons can only keep their data in folders of their nodes; leave it out, or let Rook keep them"
+)
+SETS = "OSDs can only be made of disks of nodes; name disks in spec.storage instead"
+MULTUS = "pods can only use the network of Kubernetes or of their host; leave it out, or say host"
 STRETCH = "mons are not placed by zones yet; leave it out, or let Rook keep this cluster"
 
 
 def refused(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
-    """One reason for each such field; on bare hosts they are warned of like any other."""
-    if not any(host.pods for host in facts.hosts.values()):
+    """One reason for each field in the manifest that does not work in Kubernetes yet.
+
+    On bare hosts, these fields only cause a warning.
+    """
+    if not facts.in_kubernetes:
         return
     for path, why in _asked(spec):
-        text = f"{path} is not acted on yet, so nothing is done: {why}"
+        text = f"{path} has no effect yet, so nothing is done: {why}"
         yield Reason(code="NotBuiltYet", message=text)
 
 

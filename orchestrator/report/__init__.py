@@ -1,1 +1,1 @@
-"""The last run as one page: what is noted of a run, and how the page is made from it."""
+"""Makes the HTML page about the last run from notes that the run has left."""

@@ -1,7 +1,7 @@
-"""Texts for the page: nothing in them is a key, and nothing in them can be mistaken or hidden.
+"""Hides keys in texts for the page, and makes invisible characters visible.
 
-Markup is escaped by the template; this is for what escaping leaves. The rule for keys is the one of
-the modules, read from the collection, so that there is one.
+HTML is escaped by the template, not here. The rule that finds keys is in the Ansible collection,
+because its modules need the rule too.
 """
 
 import importlib.util
@@ -14,13 +14,16 @@ from markupsafe import Markup
 from orchestrator.ansible import content
 
 HIDDEN_KINDS = frozenset({"Cc", "Cf", "Cs", "Co", "Zl", "Zp"})
-"""Unicode's controls, marks that turn the direction of writing, halves of pairs, line ends."""
+"""Unicode categories of invisible characters, such as those that change the text's direction."""
 
 KEPT = frozenset("\n\t")
 
 
 def clean(value: object) -> object:
-    """A text with its keys hidden and its invisible characters shown; other values as they are."""
+    """Hide keys in a text, and make its invisible characters visible.
+
+    Values that aren't text are returned unchanged.
+    """
     if not isinstance(value, str) or isinstance(value, Markup):
         return value
     return "".join(_shown(character) for character in _redact()(value))
@@ -33,8 +36,8 @@ def _shown(character: str) -> str:
 
 @cache
 def _redact() -> Callable[[str], str]:
-    """`redact` of the collection's module_utils; a plain module without imports of Ansible's."""
-    path = content.root() / "plugins" / "module_utils" / "redact.py"
+    """Load the function `redact` from the Ansible collection. This works without Ansible."""
+    path = content.root() / "plugins" / "module_utils" / "common" / "redact.py"
     spec = importlib.util.spec_from_file_location("ceph_orchestrator_redact", path)
     if spec is None or spec.loader is None:
         raise ImportError(f"{path} cannot be loaded")

@@ -1,4 +1,4 @@
-"""The arrow from a cluster's home to its page: record, artifacts and status in, HTML out."""
+"""Makes the page from the record, the artifacts and the status of the last run."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -12,7 +12,7 @@ from orchestrator.stores import StoreError, files
 
 
 def last_run(home: files.Home, key: ClusterKey, status: Mapping[str, Any], made: datetime) -> str:
-    """The page of the cluster's last run; empty when none is known here."""
+    """Return the page about the cluster's last run. Empty if no run is known here."""
     noted = files.LastRunFile(home).get(key)
     if not noted:
         return ""

@@ -1,4 +1,4 @@
-"""The page itself: one HTML file that needs nothing else, made from a template."""
+"""Fills the template of the page. The result is one HTML file that needs no other files."""
 
 from collections.abc import Iterable, Mapping
 from datetime import datetime
@@ -8,10 +8,10 @@ from typing import Any
 import jinja2
 
 from orchestrator import __version__
-from orchestrator.console.devices import size
 from orchestrator.console.explanations import explanations
 from orchestrator.model import wording
 from orchestrator.model.plan import Reason
+from orchestrator.model.wording import size
 from orchestrator.report import sections
 from orchestrator.report.cleaning import clean
 from orchestrator.report.record import Ending, Record
@@ -39,9 +39,10 @@ def page(
     *,
     running: bool = False,
 ) -> str:
-    """The report of a run. `tasks` are the results by run; `made` is the time of making it.
+    """Return the page about a run.
 
-    `running` tells whether an orchestrator is at work on the cluster now.
+    `tasks` has the task results of each playbook run. `made` is the present time. `running` tells
+    whether an orchestrator is working on the cluster now.
     """
     spans = sections.spans(record, tasks)
     rows = sections.run_rows(record, tasks, spans)
@@ -77,14 +78,17 @@ def _reasons(record: Record) -> tuple[tuple[str, Reason], ...]:
 def _meanings(
     reasons: Iterable[tuple[str, Reason]], cards: Iterable[sections.HostCard]
 ) -> dict[str, tuple[str, ...]]:
-    """What the documentation says of each code on the page: the page may be read anywhere."""
+    """Return the explanation of each code that is on the page.
+
+    The page includes them, because its reader may not have the documentation.
+    """
     told = {one.code for _, one in reasons}
     told |= {str(disk.get("code", "")) for card in cards for disk in card.disks}
     return {code: explanations()[code] for code in sorted(told) if code in explanations()}
 
 
 def _template() -> jinja2.Template:
-    """Everything that is put into the page is escaped, and cleaned before."""
+    """Load the template. It hides keys in every value, and escapes HTML."""
     environment = jinja2.Environment(
         loader=jinja2.FileSystemLoader(HERE),
         autoescape=True,
@@ -101,7 +105,7 @@ def _template() -> jinja2.Template:
 
 
 def _instant(stamp: str) -> str:
-    """`2026-11-30 06:15:08 UTC` of an ISO time; any other text as it is."""
+    """Write an ISO time as `2026-11-30 06:15:08 UTC`. Any other text stays as it is."""
     try:
         found = datetime.fromisoformat(stamp)
     except ValueError:
@@ -110,5 +114,5 @@ def _instant(stamp: str) -> str:
 
 
 def _mark(word: str) -> str:
-    """The class of a word's colour; the word itself always stands beside it."""
+    """Return the CSS class with the colour for a word. The word itself is always shown too."""
     return HEALTHS.get(word) or MARKS.get(word, "plain")

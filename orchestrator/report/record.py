@@ -1,8 +1,8 @@
-"""What is noted of a run while it goes, beside Ansible's artifacts (frozen values, pure).
+"""The notes about a run that its report needs (pure).
 
-The artifacts tell which task took how long on which host. Why a change was made, how it all ended
-and what was seen of the hosts stands in no artifact, so it is noted here. Nothing in it is more
-than what `plan`, `run` and `status` print.
+Ansible's artifacts have only the tasks, their times and hosts. The record adds the reasons for the
+changes, the end of the run, and the state of the hosts. It holds only what `plan`, `run` and
+`status` print too.
 """
 
 from dataclasses import dataclass, replace
@@ -18,7 +18,7 @@ from orchestrator.reconcile import Result
 
 
 class Ending(StrEnum):
-    """How a run ended; OPEN while it goes on, and for ever when it was killed."""
+    """How a run ended. OPEN means that the run is still at work or was killed."""
 
     OPEN = "open"
     CONVERGED = "converged"
@@ -29,7 +29,7 @@ class Ending(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlaybookRun:
-    """One run of a playbook: the name of its artifacts, and the planned changes that it made."""
+    """One run of a playbook, with its planned changes. `run` is the name of its artifacts."""
 
     run: str
     playbook: str
@@ -38,7 +38,7 @@ class PlaybookRun:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SeenDaemon:
-    """A daemon on its host: what systemd and, after it, Ceph say of it."""
+    """A daemon on its host. `state` is its state in systemd and in Ceph, as text."""
 
     name: str
     running: bool
@@ -47,7 +47,7 @@ class SeenDaemon:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SeenHost:
-    """A host as the last look saw it; `error` says why nothing is known of it."""
+    """A host, as it was when its facts were last read. `error` says why they couldn't be read."""
 
     name: str
     address: str = ""
@@ -59,7 +59,10 @@ class SeenHost:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Record:
-    """One call of `orchestrator run`. Times are ISO 8601; `left` is what remains to be done."""
+    """The record of one `orchestrator run`. Times are in ISO 8601.
+
+    `left` are the changes that are still to be done.
+    """
 
     namespace: str
     name: str
@@ -80,13 +83,13 @@ _RECORD = TypeAdapter(Record)
 
 
 def document(record: Record) -> dict[str, Any]:
-    """The record as plain values."""
+    """The record as a document for JSON."""
     found: dict[str, Any] = _RECORD.dump_python(record, mode="json")
     return found
 
 
 def parse(document: dict[str, Any]) -> Record | None:
-    """The record again; None when another version wrote it in another form."""
+    """Read the record back. None if another version of the program wrote it in another form."""
     try:
         return _RECORD.validate_python(document)
     except ValidationError:
@@ -94,7 +97,7 @@ def parse(document: dict[str, Any]) -> Record | None:
 
 
 def with_end(record: Record, result: Result, ended: str) -> Record:
-    """The record of a run that is over."""
+    """The record, completed with the result of the run."""
     outcome = result.outcome
     known = {run.run for run in record.runs}
     unseen = outcome is not None and outcome.run not in known
@@ -140,13 +143,16 @@ def _seen(host: Host, facts: Facts) -> SeenHost:
 
 
 def _state(daemon: Daemon, facts: Facts) -> str:
-    """`running, in quorum`: the unit's word first, then Ceph's."""
+    """Return the state of the systemd unit and the state in Ceph, such as `running, in quorum`."""
     unit = "running" if daemon.running else daemon.active or "stopped"
     return ", ".join(word for word in (unit, _word(daemon, facts)) if word)
 
 
 def _word(daemon: Daemon, facts: Facts) -> str:
-    """What Ceph says of a daemon; nothing where Ceph was not heard or does not know it."""
+    """Return the state of a daemon in Ceph.
+
+    Empty if Ceph didn't answer or doesn't know the daemon.
+    """
     cluster = facts.cluster
     if cluster is None:
         return ""

@@ -1,7 +1,7 @@
-"""Sees what a watcher sees, hands it on, and notes what the report will need.
+"""Writes the record of a run while the run is at work, and passes its progress to the view.
 
-The record is written when a playbook begins and when the run ends, so a run that was killed leaves
-one without an end.
+The record is written when a playbook begins and when the run ends. If the run is killed, its record
+has no end.
 """
 
 from collections.abc import Callable
@@ -10,36 +10,46 @@ from datetime import datetime
 
 from orchestrator import __version__
 from orchestrator.ansible.events import Progress
-from orchestrator.console.progress import Watcher
+from orchestrator.console.progress import ProgressView
 from orchestrator.model.facts import Facts
-from orchestrator.model.plan import Change, Plan, Step
+from orchestrator.model.plan import Change, Plan, Reason, Step
 from orchestrator.model.spec import CephCluster
 from orchestrator.reconcile import Result
 from orchestrator.report.record import PlaybookRun, Record, seen_hosts, with_end
+from orchestrator.stores import StoreError
 
 
 class Recorder:
-    """Notes nothing before `begin`: looks by `plan` and `status` are no runs.
+    """Records a run from `begin` to `end`.
 
-    `known` gives what the last look saw, as long as that is known.
+    The commands `plan` and `status` don't call `begin`, so they are not recorded. `known` returns
+    the last known facts, or None.
     """
 
     def __init__(
         self,
-        watcher: Watcher,
+        view: ProgressView,
         write: Callable[[Record], None],
         now: Callable[[], datetime],
         known: Callable[[], Facts | None],
     ) -> None:
-        self._watcher = watcher
+        self._view = view
         self._write = write
         self._known = known
         self._now = now
         self._record: Record | None = None
         self._planned: tuple[Change, ...] = ()
+        self._troubles: list[str] = []
+
+    def trouble(self, text: str) -> None:
+        """Remember that a file of this run can't be written. `text` names the file."""
+        self._troubles.append(text)
 
     def begin(self, cluster: CephCluster) -> None:
-        """A run begins; the record of the one before is given up with its first playbook."""
+        """Begin a new record.
+
+        It replaces the old record when the first playbook of this run begins.
+        """
         self._planned = ()
         self._record = Record(
             namespace=cluster.key.namespace,
@@ -51,13 +61,13 @@ class Recorder:
 
     def on_step(self, plan: Plan, step: Step) -> None:
         self._planned = step.changes
-        self._watcher.on_step(plan, step)
+        self._view.on_step(plan, step)
 
     def on_progress(self, progress: Progress) -> None:
         record = self._record
         if record and not (record.runs and record.runs[-1].run == progress.run):
             self._note_run(record, progress)
-        self._watcher.on_progress(progress)
+        self._view.on_progress(progress)
 
     def _note_run(self, record: Record, progress: Progress) -> None:
         run = PlaybookRun(run=progress.run, playbook=progress.playbook, changes=self._planned)
@@ -67,15 +77,26 @@ class Recorder:
         self._keep(replace(record, runs=(*record.runs, run), hosts=hosts))
 
     def end(self, result: Result) -> Result:
-        """The run is over; gives its result on."""
+        """Write the end of the run. If a file couldn't be written, add a notice to the result."""
         if self._record:
             self._keep(with_end(self._record, result, self._stamp()))
         self._record = None
-        return result
+        if not self._troubles:
+            return result
+        text = (
+            f"{self._troubles[0]}; this run went on, but its status and report are incomplete: "
+            "free some space there and run again"
+        )
+        notices = (*result.plan.notices, Reason(code="StateNotWritten", message=text))
+        self._troubles = []
+        return replace(result, plan=replace(result.plan, notices=notices))
 
     def _keep(self, record: Record) -> None:
         self._record = record
-        self._write(record)
+        try:
+            self._write(record)
+        except StoreError as error:
+            self.trouble(str(error))
 
     def _stamp(self) -> str:
         return self._now().isoformat(timespec="milliseconds")

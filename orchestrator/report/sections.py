@@ -1,4 +1,4 @@
-"""The numbers and rows of the page, from the record, the tasks and the status (pure)."""
+"""Computes the numbers and rows of the page (pure)."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -13,14 +13,14 @@ from orchestrator.report.timeline import BAD, Span
 
 SLOWEST = 12
 NAMES = 6
-"""More hosts than these are only counted."""
+"""At most this many hosts are named. The others are only counted."""
 
 Tasks = Mapping[str, Sequence[TaskResult]]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TaskRow:
-    """A task of a run, over all its hosts; `seconds` is how long the slowest one took."""
+    """A task on all its hosts. `seconds` is the time of the slowest host."""
 
     run: str
     role: str
@@ -34,7 +34,7 @@ class TaskRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RunRow:
-    """One playbook run; `known` is false when its artifacts were rotated away."""
+    """One playbook run. `known` is false if its artifacts have been removed."""
 
     number: int
     name: str
@@ -50,14 +50,14 @@ class RunRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HostCard:
-    """A host with the verdicts on its disks, as the status has them."""
+    """A host, and its disks from the cluster's status."""
 
     seen: SeenHost
     disks: tuple[Mapping[str, Any], ...]
 
 
 def run_rows(record: Record, tasks: Tasks, spans: Sequence[Span]) -> tuple[RunRow, ...]:
-    """The runs in their order."""
+    """A row for each playbook run."""
     return tuple(
         _run_row(number, run, _by_host(record, tasks.get(run.run, ())), span)
         for number, (run, span) in enumerate(zip(record.runs, spans, strict=True), start=1)
@@ -81,7 +81,7 @@ def _run_row(number: int, run: PlaybookRun, results: Sequence[TaskResult], span:
 
 
 def task_rows(results: Sequence[TaskResult], run: str) -> tuple[TaskRow, ...]:
-    """A row for each task, in the order in which they began."""
+    """A row for each task, in the order of their starts."""
     grouped: dict[tuple[str, str], list[TaskResult]] = {}
     for one in sorted(results, key=lambda one: one.start):
         grouped.setdefault((one.role, one.task), []).append(one)
@@ -103,13 +103,16 @@ def _task_row(run: str, role: str, task: str, results: Sequence[TaskResult]) -> 
 
 
 def slowest(rows: Sequence[RunRow]) -> tuple[TaskRow, ...]:
-    """The tasks that took longest on one host."""
+    """Return the tasks that took the longest time on a single host."""
     every = [task for row in rows for task in row.tasks]
     return tuple(sorted(every, key=lambda task: task.seconds, reverse=True)[:SLOWEST])
 
 
 def spans(record: Record, tasks: Tasks) -> tuple[Span, ...]:
-    """Each run from its start, which its name tells, to the end of its last task."""
+    """Return the time of each playbook run, from its start to the end of its last task.
+
+    The name of a run tells when it started.
+    """
     return tuple(_span(run, tasks.get(run.run, ())) for run in record.runs)
 
 
@@ -130,7 +133,7 @@ def _started(run: str) -> float:
 
 
 def host_cards(record: Record, status: Mapping[str, Any]) -> tuple[HostCard, ...]:
-    """The hosts of the last look; of those that only the status knows, their disks."""
+    """Return a card for each host in the record, and for each host that only the status knows."""
     disks: dict[str, list[Mapping[str, Any]]] = {}
     for one in (status.get("storage") or {}).get("devices") or ():
         disks.setdefault(str(one.get("host", "")), []).append(one)
@@ -143,7 +146,7 @@ def host_cards(record: Record, status: Mapping[str, Any]) -> tuple[HostCard, ...
 
 
 def by_host_order(record: Record, tasks: Tasks) -> list[TaskResult]:
-    """All results, those of the inventory's first host first."""
+    """Return all task results, sorted by the order of hosts in the inventory."""
     return _by_host(record, [one for found in tasks.values() for one in found])
 
 
@@ -153,7 +156,10 @@ def _by_host(record: Record, results: Sequence[TaskResult]) -> list[TaskResult]:
 
 
 def took(record: Record, found: Sequence[Span]) -> float:
-    """Seconds of the whole run; of one without an end, up to its last known task."""
+    """Return the length of the run in seconds.
+
+    If the run has no end, the last known task counts as its end.
+    """
     begun = datetime.fromisoformat(record.started).timestamp()
     if record.ended:
         return datetime.fromisoformat(record.ended).timestamp() - begun

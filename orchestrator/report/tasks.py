@@ -1,7 +1,6 @@
-"""What Ansible's artifacts tell of a run: every host's result of every task, with its time.
+"""Reads the time and the state of each task on each host from Ansible's artifacts.
 
-Only names, times and states are taken; results stay where they are. So what a task returned, with
-or without `no_log`, cannot reach the page. Failures come in the words that `run` has shown.
+The values that a task returned are never read, so no secret can get into the page.
 """
 
 import json
@@ -26,7 +25,7 @@ class TaskState(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TaskResult:
-    """One task on one host; `start` in seconds since the epoch, `seconds` how long it took."""
+    """One task on one host. `start` is in seconds since 1970, `seconds` is its length."""
 
     run: str
     role: str
@@ -38,14 +37,14 @@ class TaskResult:
 
 
 def read(artifacts: Path, run: str, playbook: str) -> tuple[TaskResult, ...]:
-    """The results of one run in their order; none when its artifacts were rotated away."""
+    """The task results of one playbook run. Empty if its artifacts have been removed."""
     fold = Fold(run=run, playbook=playbook)
     found = (_result(fold, event) for event in _events(artifacts / run / "job_events"))
     return tuple(result for result in found if result)
 
 
 def _events(directory: Path) -> Iterator[dict[str, Any]]:
-    """Whole events by their number; one that was cut off while it was written is passed over."""
+    """Yield the events in their order. Half-written events are skipped."""
     for path in sorted(directory.glob("[0-9]*-*.json"), key=_number):
         try:
             event = json.loads(path.read_bytes())
@@ -61,7 +60,7 @@ def _number(path: Path) -> int:
 
 
 def _result(fold: Fold, event: dict[str, Any]) -> TaskResult | None:
-    """The event as a result, where a watcher of the run has seen it as one."""
+    """Return the task result in an event, or None if the event has no task result."""
     progress = fold.feed(event)
     data = event.get("event_data") or {}
     start = _epoch(data.get("start"))
@@ -80,7 +79,10 @@ def _result(fold: Fold, event: dict[str, Any]) -> TaskResult | None:
 
 
 def _epoch(stamp: object) -> float | None:
-    """ansible-runner writes ISO times in UTC, and older ones leave the zone out."""
+    """Read a time of ansible-runner, as seconds since 1970.
+
+    Old versions leave out the time zone. The time is then in UTC.
+    """
     try:
         found = datetime.fromisoformat(str(stamp))
     except ValueError:

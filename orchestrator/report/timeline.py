@@ -1,7 +1,7 @@
-"""Who did what when: a lane for each host, drawn as bars on one axis of time (pure).
+"""Computes the timeline of the page: a lane for each host, with a bar for each task (pure).
 
-Bars are in thousandths of the axis, so the page stretches them to any width. Large clusters stay
-readable: hosts that failed or worked longest are drawn, and the rest is counted.
+Positions are in thousandths of the axis, so the page can have any width. For large clusters, only
+the hosts that failed or worked longest are drawn; the others are counted.
 """
 
 from collections.abc import Sequence
@@ -13,12 +13,12 @@ from orchestrator.report.tasks import TaskResult, TaskState
 AXIS = 1000.0
 MOST_LANES = 60
 MOST_BARS = 300
-"""More lanes, or more bars of a lane, than these are only counted."""
+"""At most this many hosts are drawn, each with at most this many tasks. Others are only counted."""
 
 THINNEST = 1.5
 MOST_TICKS = 5
 LAST_TICK = 92.0
-"""Hundredths of the axis; the text of a later mark would not fit beside it."""
+"""No tick is drawn beyond 92 % of the axis, because its text would not fit."""
 
 STEPS = (1, 2, 5)
 BAD = frozenset({TaskState.FAILED, TaskState.UNREACHABLE})
@@ -26,7 +26,7 @@ BAD = frozenset({TaskState.FAILED, TaskState.UNREACHABLE})
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Span:
-    """A stretch of time in seconds since the epoch, with its name."""
+    """A named period. `start` and `end` are in seconds since 1970."""
 
     name: str
     start: float
@@ -35,7 +35,7 @@ class Span:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Bar:
-    """A stretch on the axis; `kind` is a word of TaskState, or `run`."""
+    """A bar on the axis. `kind` is a value of TaskState, or `run`."""
 
     x: float
     width: float
@@ -45,7 +45,7 @@ class Bar:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Lane:
-    """One host's work; `label` says in words what the bars show."""
+    """The bars of one host. `label` describes them in words."""
 
     name: str
     label: str
@@ -55,7 +55,7 @@ class Lane:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Tick:
-    """A mark of the axis, `at` in hundredths."""
+    """A mark on the axis. `at` is in hundredths of the axis."""
 
     at: float
     text: str
@@ -63,7 +63,7 @@ class Tick:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Timeline:
-    """All lanes on one axis of so many seconds."""
+    """The whole timeline. Its axis is `seconds` long."""
 
     seconds: float
     runs: tuple[Bar, ...]
@@ -73,7 +73,7 @@ class Timeline:
 
 
 def timeline(spans: Sequence[Span], results: Sequence[TaskResult]) -> Timeline:
-    """The lanes of all hosts, on an axis from the first run's start to the last one's end."""
+    """Make the timeline, from the start of the first run to the end of the last one."""
     begin = min((span.start for span in spans), default=0.0)
     seconds = max(max((span.end for span in spans), default=0.0) - begin, 0.001)
     hosts = _by_host(results)
@@ -127,7 +127,10 @@ def _bar(result: TaskResult, begin: float, seconds: float) -> Bar:
 
 
 def _place(after: float, lasted: float, seconds: float) -> tuple[float, float]:
-    """Start and width on the axis, never outside of it and never too thin to be seen."""
+    """Return the start and the width of a bar.
+
+    The bar stays on the axis and is wide enough to be seen.
+    """
     width = min(max(lasted / seconds * AXIS, THINNEST), AXIS)
     x = min(max(after / seconds * AXIS, 0.0), AXIS - width)
     return round(x, 1), round(width, 1)
@@ -143,7 +146,7 @@ def _label(name: str, results: Sequence[TaskResult]) -> str:
 
 
 def ticks(seconds: float) -> tuple[Tick, ...]:
-    """Round times, few enough to be read."""
+    """Return a few ticks at round times."""
     step = _step(seconds)
     count = int(seconds / step)
     return tuple(
@@ -166,8 +169,8 @@ def _step(seconds: float) -> float:
 
 
 def duration(seconds: float) -> str:
-    """`0.4 s`, `12 s`, `3 min 05 s`."""
-    if seconds < 9.95:  # noqa: PLR2004 - below it tenths tell something
+    """Write a length of time for people: `0.4 s`, `12 s`, `3 min 05 s`."""
+    if seconds < 9.95:  # noqa: PLR2004 - only short times need tenths
         return f"{seconds:.1f} s"
     whole = round(seconds)
     if whole < 60:  # noqa: PLR2004

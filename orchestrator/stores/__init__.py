@@ -1,7 +1,7 @@
-"""Where specs, status and identity are kept: Protocols, and their two homes.
+"""Defines how the spec, the status and the identity of clusters are stored, as Protocols.
 
-`files` is the admin's workstation, `kubernetes` the API server. All methods raise StoreError when
-the home cannot be read or written.
+The module `files` stores them on the admin's workstation, and `kubernetes` in the API server. All
+methods raise StoreError if the store can't be read or written.
 """
 
 from typing import Any, Protocol
@@ -12,48 +12,54 @@ from orchestrator.model.spec import CephCluster
 
 
 class StoreError(Exception):
-    """A store that could not be read or written; the text names the place and the cause."""
+    """A store can't be read or written. The text names the place and the cause."""
 
 
 class AccessError(StoreError):
-    """What a user gave as the way to a store, such as a kubeconfig, cannot be used."""
+    """The user's access to a store doesn't work, for example the kubeconfig."""
 
 
 class SilentError(StoreError):
-    """Nobody could be asked: the store did not answer, or could not say anything."""
+    """The store didn't answer, or is broken."""
 
 
 class SpecSource(Protocol):
-    """Where the wanted state comes from."""
+    """Gives the wanted state of a cluster."""
 
     def get(self, key: ClusterKey) -> CephCluster | None:
-        """The cluster as it is wanted now, None when there is no such; may raise SpecError."""
+        """The present spec of the cluster. None if there is no such cluster. Raises SpecError."""
 
 
 class StatusSink(Protocol):
-    """Where the status goes: what is put is what `get` gives, in Rook's fields."""
+    """Stores the status of a cluster, in the same fields as Rook.
+
+    `get` returns what `put` stored.
+    """
 
     def get(self, key: ClusterKey) -> dict[str, Any]:
-        """The last status, empty when there was none."""
+        """Return the last status. It is empty if there is none."""
 
     def put(self, key: ClusterKey, status: dict[str, Any]) -> None:
-        """Replace the status as a whole."""
+        """Replace the whole status."""
 
     def forget(self, key: ClusterKey) -> None:
-        """The cluster is gone, and its status with it."""
+        """Delete the status, because the cluster is gone."""
 
 
 class IdentityStore(Protocol):
-    """Which fsid was chosen for a cluster, and whether its mons were ever in quorum. No keys."""
+    """Stores the fsid of a cluster and whether its mons were ever in quorum. It holds no keys."""
 
     def remembered(self, key: ClusterKey) -> StoredIdentity | None:
-        """What is stored; None for a cluster that was never begun."""
+        """The stored identity. None if the cluster's creation has never begun."""
 
     def begin(self, key: ClusterKey, fsid: Fsid | None) -> Fsid:
-        """The fsid to make a cluster with: given, stored, or else new."""
+        """Choose the fsid for a new cluster: the given one, else the stored one, else a new one."""
 
     def establish(self, key: ClusterKey, fsid: Fsid) -> None:
-        """Note that the mons were in quorum."""
+        """Store the fact that the mons of this cluster were in quorum."""
 
     def forget(self, key: ClusterKey) -> None:
-        """The cluster is gone: a later one of this name is another one."""
+        """Delete the identity, because the cluster is gone.
+
+        A later cluster with the same name gets a new identity.
+        """

@@ -1,7 +1,7 @@
-"""The workstation's home of a cluster: `$XDG_STATE_HOME/orchestrator/<namespace>/<name>/`.
+"""The state of a cluster on the workstation: `$XDG_STATE_HOME/orchestrator/<namespace>/<name>/`.
 
-Everything there is 0600 in 0700 directories and written whole or not at all. Losing it loses
-nothing: the hosts hold the identity, and facts are looked up again.
+Only the user can read these files. A crash never leaves half a file. The files may be deleted: the
+hosts know the identity of the cluster, and facts are read again.
 """
 
 import fcntl
@@ -27,14 +27,14 @@ from orchestrator.stores import StoreError
 
 
 def state_home(environment: Mapping[str, str]) -> Path:
-    """The directory of all clusters, as the XDG rules have it."""
+    """Return the folder for the state of all clusters, as the XDG standard defines it."""
     base = environment.get("XDG_STATE_HOME") or str(Path.home() / ".local" / "state")
     return Path(base) / "orchestrator"
 
 
 @dataclass(frozen=True, slots=True)
 class Home:
-    """Paths of one workstation's state."""
+    """The paths of the state on this workstation."""
 
     root: Path
 
@@ -45,14 +45,14 @@ class Home:
         return self.of(key) / "runs"
 
     def clusters(self) -> tuple[ClusterKey, ...]:
-        """Clusters that have a status here."""
+        """Return the clusters whose status is stored on this workstation."""
         found = sorted(self.root.glob("*/*/status.json"))
         return tuple(ClusterKey(path.parent.parent.name, path.parent.name) for path in found)
 
 
 @dataclass(frozen=True, slots=True)
 class OneSpec:
-    """The manifest named on the command line."""
+    """A SpecSource for the one cluster whose manifest was named on the command line."""
 
     cluster: CephCluster
 
@@ -61,9 +61,10 @@ class OneSpec:
 
 
 def numbered(home: Home, cluster: CephCluster) -> CephCluster:
-    """`cluster` with a generation that grows when its spec changes, as the API server would do.
+    """Return `cluster` with its generation.
 
-    Nothing is written: what is merely looked at was not accepted by anyone.
+    As in Kubernetes, the generation grows with each change of the spec. This function writes
+    nothing. `accept` stores the new generation.
     """
     seen, digest = _read(_generation(home, cluster)), _digest(cluster)
     known = int(seen.get("generation", 0))
@@ -71,7 +72,7 @@ def numbered(home: Home, cluster: CephCluster) -> CephCluster:
 
 
 def accept(home: Home, cluster: CephCluster) -> None:
-    """Note the generation of `cluster`, which is what the hosts are brought to from now on."""
+    """Store the generation of `cluster`, because `run` now applies this spec."""
     path, digest = _generation(home, cluster), _digest(cluster)
     if _read(path).get("spec") != digest:
         _write(path, {"generation": numbered(home, cluster).generation, "spec": digest})
@@ -88,7 +89,7 @@ def _digest(cluster: CephCluster) -> str:
 
 @dataclass(frozen=True, slots=True)
 class StatusFile:
-    """status.json: Rook's status, as `orchestrator status` prints it."""
+    """The file status.json, with Rook's status. `orchestrator status` prints it."""
 
     home: Home
 
@@ -99,14 +100,14 @@ class StatusFile:
         _write(self.home.of(key) / "status.json", status)
 
     def forget(self, key: ClusterKey) -> None:
-        """The cluster is gone: no status, and a later one begins with its first generation."""
+        """Delete the status and the generation, because the cluster is gone."""
         for name in ("status.json", "generation.json"):
             _remove(self.home.of(key) / name)
 
 
 @dataclass(frozen=True, slots=True)
 class LastRunFile:
-    """last-run.json: what was noted of the last run, for its report."""
+    """The file last-run.json, with notes about the last run for its report."""
 
     home: Home
 
@@ -119,7 +120,10 @@ class LastRunFile:
 
 @dataclass(frozen=True, slots=True)
 class IdentityFile:
-    """identity.json: written before the first mon is, so that an interrupted creation goes on."""
+    """The file identity.json. It is written before the first mon is created.
+
+    So an interrupted creation continues with the same fsid.
+    """
 
     home: Home
 
@@ -127,7 +131,7 @@ class IdentityFile:
         return self.home.of(key) / "identity.json"
 
     def remembered(self, key: ClusterKey) -> StoredIdentity | None:
-        """None for a cluster that was never begun; StoreError when the file is damaged."""
+        """The stored identity, or None. Raises StoreError if the file is damaged."""
         stored = _read(self._path(key))
         if not stored:
             return None
@@ -139,36 +143,50 @@ class IdentityFile:
             raise StoreError(f"{self._path(key)}: has no {error}; restore or remove it") from error
 
     def begin(self, key: ClusterKey, fsid: Fsid | None) -> Fsid:
-        """The fsid to make a cluster with: given, stored, or else new and stored at once."""
+        """Choose the fsid for a new cluster and store it.
+
+        This is the given fsid, else the stored one, else a new one. The stored fsid isn't used
+        again if its mons were once in quorum, because it belongs to an earlier cluster.
+        """
         stored = self.remembered(key)
-        chosen = fsid or (stored.fsid if stored else Fsid(str(uuid.uuid4())))
-        if stored is None:
+        begun = stored.fsid if stored and not stored.established else None
+        chosen = fsid or begun or Fsid(str(uuid.uuid4()))
+        if stored is None or (stored.established and chosen != stored.fsid):
             _write(self._path(key), {"fsid": chosen, "established": False})
         return chosen
 
     def establish(self, key: ClusterKey, fsid: Fsid) -> None:
-        """Note that the mons were in quorum."""
+        """Store the fact that the mons of this cluster were in quorum."""
         stored = _read(self._path(key))
         if stored.get("established") and stored.get("fsid") == fsid:
             return
         _write(self._path(key), {**stored, "fsid": fsid, "established": True})
 
     def forget(self, key: ClusterKey) -> None:
-        """The cluster is gone: a later one of this name is another one."""
+        """Delete the identity, because the cluster is gone.
+
+        A later cluster with the same name gets a new identity.
+        """
         _remove(self._path(key))
 
 
 def owner(home: Home, key: ClusterKey) -> Owner:
-    """Who works from this home: the same for as long as the home lives, and nobody before."""
+    """Return the owner that is written into the locks of this user.
+
+    The owner's id is empty until `own` was called for this cluster.
+    """
     stored = str(_read(_owner_path(home, key)).get("id", ""))
     name = f"{_user()}@{socket.gethostname()}"
-    # A copied home is another owner, or two could work under one id.
+    # A copy of this directory must be another owner. Else two runs could share one lock.
     text = f"{stored} {name} {home.of(key).resolve()}"
     return Owner(name=name, id=hashlib.sha256(text.encode()).hexdigest()[:16] if stored else "")
 
 
 def own(home: Home, key: ClusterKey) -> Owner:
-    """The owner, made known if this home has none yet."""
+    """Return the owner that is written into the locks of this user.
+
+    The first call creates the owner's id and stores it.
+    """
     if not owner(home, key).id:
         _write(_owner_path(home, key), {"id": str(uuid.uuid4())})
     return owner(home, key)
@@ -187,25 +205,26 @@ def _user() -> str:
 
 @dataclass(frozen=True, slots=True)
 class FileLock:
-    """flock on the cluster's home: one writer on this workstation."""
+    """A lock (flock) that allows one run of a cluster at a time on this workstation."""
 
     home: Home
 
     @contextmanager
     def hold(self, key: ClusterKey) -> Iterator[None]:
-        """Hold the lock for the block; StoreError with the pid of another holder."""
+        """Hold the lock within a block.
+
+        If another process has the lock, raise StoreError with the pid of that process.
+        """
         path = self.home.of(key) / "lock"
         _make(path.parent)
         with _opened(path) as file:
             if not _locked(file, fcntl.LOCK_EX):
                 raise StoreError(f"{key}: {_holder(path)} is working on this cluster")
-            file.truncate(0)
-            file.write(f"{os.getpid()}\n")
-            file.flush()
+            _note_pid(file, path)
             yield
 
     def held(self, key: ClusterKey) -> bool:
-        """Whether a run is at work here."""
+        """Whether a run of this cluster is at work on this workstation."""
         path = self.home.of(key) / "lock"
         if not path.exists():
             return False
@@ -213,8 +232,19 @@ class FileLock:
             return not _locked(file, fcntl.LOCK_SH)
 
 
+def _note_pid(file: TextIO, path: Path) -> None:
+    try:
+        os.ftruncate(file.fileno(), 0)
+        os.write(file.fileno(), f"{os.getpid()}\n".encode())
+    except OSError as error:
+        raise StoreError(f"cannot write {path}: {error.strerror}") from error
+
+
 def _locked(file: TextIO, kind: int) -> bool:
-    """Whether the lock was free; who only asks has it for a moment, so this is tried twice."""
+    """Try to lock the file. Returns whether this worked.
+
+    It tries twice, because `held` in another process locks the file for a moment.
+    """
     for pause in (0.05, 0.0):
         try:
             fcntl.flock(file, kind | fcntl.LOCK_NB)
@@ -238,7 +268,10 @@ def _holder(path: Path) -> str:
 
 
 def _make(directory: Path) -> None:
-    """Every directory that is missing is made 0700; `mkdir` alone would do so for the last one."""
+    """Make a directory and its missing parents, all with mode 0700.
+
+    `Path.mkdir` would give this mode only to the last directory.
+    """
     try:
         missing = [path for path in (directory, *directory.parents) if not path.exists()]
         for path in reversed(missing):
@@ -269,7 +302,7 @@ def _remove(path: Path) -> None:
 
 
 def _write(path: Path, value: Mapping[str, Any]) -> None:
-    """Replace the file in one move, so that a reader or a crash never meets half of it."""
+    """Write a new file and then rename it, so that nobody ever reads half a file."""
     _make(path.parent)
     try:
         handle, name = tempfile.mkstemp(dir=path.parent, prefix=f".{path.name}.")

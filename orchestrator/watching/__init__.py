@@ -1,5 +1,4 @@
-"""`orchestrator run --watch`: a run again when the files change, and from time to time.
+"""`orchestrator run --watch`: runs again when the files change, and at intervals.
 
-The arrow from a changed file to the pass: files → sight → loop → `Workstation.run`. The files are
-read anew for each run, so nothing is remembered but which cluster is meant.
+The files are read again for each run. Between runs only the name of the cluster is remembered.
 """

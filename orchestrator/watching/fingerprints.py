@@ -1,4 +1,4 @@
-"""What the watched files hold, as one value that differs when any of them does."""
+"""Finds out whether the watched files have changed."""
 
 import hashlib
 from collections.abc import Iterable, Iterator
@@ -8,9 +8,9 @@ VARIABLES = ("group_vars", "host_vars")
 
 
 def fingerprint(paths: Iterable[Path]) -> str:
-    """A hash of the names and contents of all files that `paths` stand for.
+    """Return a hash of the names and contents of all files in `paths`.
 
-    A file that cannot be read is as good as absent: who parses it says why.
+    An unreadable file counts as empty. The error is reported later, when the file is parsed.
     """
     found = hashlib.sha256()
     for path in paths:
@@ -20,7 +20,10 @@ def fingerprint(paths: Iterable[Path]) -> str:
 
 
 def _files(path: Path) -> Iterator[Path]:
-    """A folder's files, or the file and the variables that Ansible reads from beside it."""
+    """Return all files in the folder `path`.
+
+    If `path` is a file, return it and all files in `group_vars` and `host_vars` beside it.
+    """
     if path.is_dir():
         yield from sorted(one for one in path.rglob("*") if one.is_file())
         return

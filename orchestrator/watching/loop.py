@@ -1,4 +1,4 @@
-"""Runs of one cluster, one after the other: each reads its files anew, and none outlives them."""
+"""Runs one cluster again and again. If its files change during a run, that run is cancelled."""
 
 import random
 import threading
@@ -15,22 +15,26 @@ from orchestrator.model.names import ClusterKey
 from orchestrator.model.spec import CephCluster
 from orchestrator.reconcile import Result
 from orchestrator.stores import StoreError
+from orchestrator.watching.fingerprints import fingerprint
 from orchestrator.watching.pace import Pace
-from orchestrator.watching.sight import fingerprint
 from orchestrator.watching.signals import Signals
 from orchestrator.watching.systemd import Notifier
 
 LOOK_SECONDS = 1.0
-"""Between two looks at the files. A change counts once two looks in a row saw the same."""
+"""The pause between two looks at the files.
+
+A changed file counts only if two looks in a row find the same content. Until then, somebody may
+still be writing it.
+"""
 
 
 class UnusableError(Exception):
-    """The manifest cannot be acted on as it is now; the text says why."""
+    """The manifest can't be used as it is. The text says why."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Conclusion:
-    """How a run ended: its last words, and whether nothing is left to do."""
+    """How a run ended. `text` is printed, and `converged` says whether nothing is left to do."""
 
     text: str
     converged: bool
@@ -38,7 +42,7 @@ class Conclusion:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ways:
-    """What the loop needs of the command that it is part of."""
+    """The functions that the command line gives to the loop."""
 
     read: Callable[[], CephCluster]
     station: Callable[[CephCluster], Workstation]
@@ -52,7 +56,7 @@ class Ways:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Work:
-    """The run at work, and what it was started for."""
+    """The present run and the cluster that it was started with."""
 
     station: Workstation
     cluster: CephCluster
@@ -60,7 +64,7 @@ class _Work:
 
 @dataclass(slots=True, kw_only=True)
 class Watch:
-    """Keeps one cluster as the files say, until a signal ends it."""
+    """Keeps one cluster in the state that its files describe, until a signal ends the loop."""
 
     manifest: Path
     inventories: tuple[Path, ...]
@@ -78,16 +82,16 @@ class Watch:
     _work: _Work | None = None
 
     def until_ended(self) -> int:
-        """Run again and again; gives the number of the signal that ended it.
+        """Run again and again. Returns the number of the signal that ended the loop.
 
-        Raises UnusableError when there is nothing to begin with.
+        Raises UnusableError if the manifest can't be used at the start.
         """
         self._key = self.ways.read().key
         with self.signals.noticed():
             self.notifier.ready()
             while not self.signals.ended:
                 if self.signals.again or self._changed:
-                    self._complaint = ""  # whoever did that is to know how it is now
+                    self._complaint = ""  # somebody acted, so say again what is still wrong
                 self.signals.again = self._changed = False
                 self._once()
                 self._rest()
@@ -95,7 +99,7 @@ class Watch:
         return self.signals.ended
 
     def _once(self) -> None:
-        """One run, or the reason why there is none."""
+        """Run once, or say why that isn't possible."""
         self._seen = self._glimpse = self._look()
         try:
             cluster = self._wanted()
@@ -113,7 +117,7 @@ class Watch:
             self._conclude(station, result)
 
     def _complain(self, text: str) -> None:
-        """Why there is no run: once, however often it is tried again."""
+        """Print the reason why there is no run. The same reason isn't printed twice in a row."""
         if text != self._complaint:
             self._say(text)
         self._complaint = text
@@ -130,13 +134,13 @@ class Watch:
     def _conclude(self, station: Workstation, result: Result) -> None:
         self.signals.ended = self.signals.ended or station.interruption.number
         if result.outcome and result.outcome.canceled and not self.signals.ended:
-            return  # it was told when it was cut off
+            return  # `_cut_off` has already said so
         end = self.ways.conclude(station, result)
         self._failures = 0 if end.converged else self._failures + 1
         self._say(end.text)
 
     def _rest(self) -> None:
-        """Until the next run is due, asked for, or a file changed."""
+        """Wait until the next run is due, somebody asks for one, or a file changes."""
         due = self.ways.clock() + self.pace.delay(self._failures, self.ways.chance())
         while not (self.signals.ended or self.signals.again or self._changed):
             if self.ways.clock() >= due and not self._stuck:
@@ -146,7 +150,10 @@ class Watch:
 
     @contextmanager
     def _looking(self, work: _Work) -> Iterator[None]:
-        """Look at the files beside a run, which takes the main thread for minutes."""
+        """Check the files in another thread while the block runs.
+
+        This is needed because a run may take minutes.
+        """
         over = threading.Event()
 
         def look() -> None:
@@ -164,7 +171,7 @@ class Watch:
             self._work = None
 
     def _tick(self) -> None:
-        """One look: what changed for good since the last run began, and whether that ends it."""
+        """Check the files once. Cancel the present run if they have changed or a signal came."""
         self.notifier.alive()
         now = self._look()
         settled, self._glimpse = now == self._glimpse, now
@@ -176,7 +183,10 @@ class Watch:
             self._work.station.interruption.event.set()
 
     def _cut_off(self, *, inventory: bool) -> None:
-        """End a run whose files say something else now. A file that says nothing ends none."""
+        """Cancel the run if the files now ask for something else.
+
+        If the manifest is broken, the run goes on.
+        """
         work = self._work
         if work is None:
             return

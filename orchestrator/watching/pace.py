@@ -1,10 +1,10 @@
-"""When the next run comes if nothing changes (pure)."""
+"""Decides how long to wait for the next run if no file changes (pure)."""
 
 from dataclasses import dataclass
 
 FIRST_RETRY_SECONDS = 10.0
 JITTER = 0.1
-"""Runs of many clusters drift apart by so much of their interval."""
+"""The interval varies by this part, so that runs of many clusters don't start together."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -14,9 +14,10 @@ class Pace:
     interval: float
 
     def delay(self, failures: int, chance: float) -> float:
-        """After so many runs in a row that did not converge; `chance` is from 0 to 1.
+        """Seconds until the next run. `chance` is a random number from 0 to 1.
 
-        A failure is tried again soon, and then less and less often, up to the interval.
+        After a failure the next run comes soon. The pause doubles with each failure in a row, up to
+        the interval.
         """
         seconds = self.interval
         if failures:

@@ -1,4 +1,4 @@
-"""Signals of a watch: SIGHUP looks again now, SIGTERM and SIGINT end it in order."""
+"""Signals of `run --watch`: SIGHUP starts a run now, SIGTERM and SIGINT end the command."""
 
 import signal
 from contextlib import AbstractContextManager
@@ -9,13 +9,16 @@ from orchestrator.signals import handled
 
 @dataclass(slots=True)
 class Signals:
-    """What was asked for; plain values, which a handler may set at any point of the program."""
+    """Remembers which signals came.
+
+    The fields are plain values, because a signal handler can set such values safely.
+    """
 
     ended: int = 0
     again: bool = False
 
     def noticed(self) -> AbstractContextManager[None]:
-        """Take the signals for the length of the block; the handlers before are put back."""
+        """Handle the signals within a block. Afterwards the old handlers are restored."""
         return handled((signal.SIGHUP, signal.SIGINT, signal.SIGTERM), self._note)
 
     def _note(self, number: int) -> None:

@@ -1,4 +1,4 @@
-"""What a service of `Type=notify` tells systemd (sd_notify(3)): ready, status, still alive."""
+"""Tells systemd that the service is ready and alive, and its status (see sd_notify(3))."""
 
 import socket
 from collections.abc import Mapping
@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Notifier:
-    """Sends to the socket that systemd has named; without one it is silent."""
+    """Sends messages to the socket of systemd. Without a socket it does nothing."""
 
     address: str
 
@@ -19,7 +19,7 @@ class Notifier:
         self._send("READY=1")
 
     def status(self, text: str) -> None:
-        """One line for `systemctl status`."""
+        """Set the line that `systemctl status` shows."""
         self._send(f"STATUS={' '.join(text.split())}")
 
     def alive(self) -> None:
@@ -29,7 +29,7 @@ class Notifier:
         self._send("STOPPING=1")
 
     def _send(self, text: str) -> None:
-        """A message that cannot be sent is no reason to stop working on a cluster."""
+        """Send a message. Errors are ignored: the work on the cluster must go on."""
         if not self.address:
             return
         name = f"\0{self.address[1:]}" if self.address.startswith("@") else self.address

@@ -1,7 +1,8 @@
-"""Ansible for a cluster in Kubernetes: the same playbooks and roles, another inventory.
+"""Runs the playbooks and roles for a cluster in Kubernetes.
 
-The nodes are the hosts, the objects of a namespace tell which daemons they have, and Ceph is asked
-from here. Only a node's disks need a task on the node itself, which its Job's pod carries.
+The hosts of the inventory are the nodes. The objects of the namespace show which daemons run on the
+nodes. Most tasks run in the operator. Only tasks that need a node's disks run on the node, in the
+pod of a Job.
 """
 
 from orchestrator.ansible.kubernetes.runner import ClusterRunner

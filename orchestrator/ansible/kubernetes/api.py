@@ -1,4 +1,4 @@
-"""What the runner itself needs of the API server: nodes, its Jobs and pods, and its notes."""
+"""Sends requests to the API server for nodes, pods, Jobs, ConfigMaps and Secrets."""
 
 import json
 import time
@@ -18,11 +18,11 @@ PAUSE_SECONDS = 0.3
 
 
 class ApiError(OSError):
-    """An answer that is no success, or none at all; one line."""
+    """The API server refused a request or didn't answer. The text is one line."""
 
 
 class Api:
-    """Plain dictionaries in one namespace; an object that is not there is None."""
+    """Reads and writes objects of one namespace as dictionaries. A missing object is None."""
 
     def __init__(self, client: DynamicClient, namespace: str) -> None:
         self._client, self._namespace = client, namespace
@@ -39,7 +39,10 @@ class Api:
     def create_job(
         self, body: Object, seconds: float, canceled: Callable[[], bool] = lambda: False
     ) -> Object:
-        """Make a Job; one of the same name may for so long still be on its way out."""
+        """Create a Job.
+
+        Waits up to `seconds` while an old Job of the same name is being deleted.
+        """
         until = time.monotonic() + seconds
         while True:
             try:
@@ -69,7 +72,10 @@ class Api:
         self._gone(f"{self._home('/api/v1')}/configmaps/{name}", {})
 
     def put_config_map(self, body: Object) -> None:
-        """Write a note of ours; nobody else writes it, so the last one counts."""
+        """Create a ConfigMap, or replace the old one with the same name.
+
+        Only the operator writes these ConfigMaps, so no change by somebody else gets lost.
+        """
         home, name = f"{self._home('/api/v1')}/configmaps", body["metadata"]["name"]
         try:
             self._ask("PUT", f"{home}/{name}", body)

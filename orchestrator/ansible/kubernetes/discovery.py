@@ -1,7 +1,7 @@
-"""What a discovery daemon tells of a node's disks, and which of it asks for a look (pure).
+"""Decides from a discovery daemon's report whether a node's disks need a new look (pure).
 
-A disk that was put to use is no news, nor is one that went: only one that came, or was emptied. As
-in Rook, the daemon's word is a reason to look, and never what disks are chosen by.
+A new look is needed if a disk was added or emptied, but not if a disk was removed or put to use. As
+in Rook, the report can only cause a new look. It never decides which disks are used.
 """
 
 import json
@@ -14,12 +14,16 @@ _IDENTITY = ("name", "size", "type", "serial", "wwn")
 
 @dataclass(frozen=True, slots=True)
 class Discovered:
-    """The devices by what tells them apart, each with whether it is empty."""
+    """The devices in a discovery daemon's report.
+
+    Each key identifies a device by its name, size, type, serial number and WWN. The value says
+    whether the device is empty.
+    """
 
     devices: Mapping[str, bool] = field(default_factory=dict)
 
     def news(self, before: "Discovered") -> bool:
-        """Whether there is a device that was not there `before`, or is empty and was not."""
+        """Whether a device was added or emptied since the report `before`."""
         return any(
             name not in before.devices or (empty and not before.devices[name])
             for name, empty in self.devices.items()
@@ -30,14 +34,17 @@ class Discovered:
 
 
 def parse(text: str) -> Discovered:
-    """What `text` gave; nothing from any other."""
+    """Read a text that `Discovered.text` has written. Any other text gives no devices."""
     found = _read(text)
     devices = found if isinstance(found, dict) else {}
     return Discovered({str(name): bool(empty) for name, empty in devices.items()})
 
 
 def of_rook(text: str) -> Discovered:
-    """From `devices` of Rook's ConfigMap local-device-<node>; what is not understood is nothing."""
+    """Read the field `devices` of Rook's ConfigMap local-device-<node>.
+
+    A broken text gives no devices.
+    """
     return Discovered({_name(one): bool(one.get("empty")) for one in _objects(_read(text))})
 
 

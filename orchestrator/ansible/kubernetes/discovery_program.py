@@ -1,4 +1,7 @@
-"""How the discovery of a node's disks is started: a program of the collection that stays alone."""
+"""Says how to start the program that reports a node's disks.
+
+The program is part of the Ansible collection.
+"""
 
 import os
 import sys
@@ -8,10 +11,13 @@ from pathlib import Path
 
 from orchestrator.ansible import content
 
-MODULE = "ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_discovery"
+MODULE = "ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.discovery"
 
 
 def program(seconds: float) -> tuple[list[str], Mapping[str, str]]:
-    """Its words and its environment; it looks at everything after so many `seconds`."""
+    """Return the command line and the environment of the program that reports a node's disks.
+
+    The program reads all disks again every `seconds`.
+    """
     path = content.importable(Path(tempfile.mkdtemp(prefix="ceph-orchestrator-")))
     return [sys.executable, "-m", MODULE, str(seconds)], {**os.environ, "PYTHONPATH": str(path)}

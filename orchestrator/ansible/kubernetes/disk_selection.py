@@ -1,7 +1,7 @@
-"""What of the manifest a look into a node's disks is made on (pure).
+"""Reads the part of the manifest that selects a node's disks (pure).
 
-Only what says which disks are meant, and what is made of them: an OSD's class, weight and place
-are Ceph's to change, and ratios, pauses and limits of pods say nothing of any disk.
+If this part changes, the disks are looked at again. Other fields aren't included. For example, the
+class or weight of an OSD is changed in Ceph, without a look at its disk.
 """
 
 from collections.abc import Mapping
@@ -10,16 +10,16 @@ from typing import Any
 from orchestrator.model.names import HostName
 
 SELECTION = ("useAllDevices", "deviceFilter", "devicePathFilter")
-"""Fields of `storage` and of its nodes that choose disks, beside `devices` and `config`."""
+"""Fields of `storage` and of its nodes that select disks. `devices` and `config` do so too."""
 
 OF_CEPH = frozenset({"crushRoot", "deviceClass", "initialWeight", "primaryAffinity"})
-"""Keys of `config` that say what an OSD is to Ceph, whatever disk it is on."""
+"""Keys of `config` that are settings in Ceph and have nothing to do with the disk."""
 
 Raw = Mapping[str, Any]
 
 
 def of_node(spec: Raw, node: HostName) -> dict[str, Any]:
-    """What the spec of a CephCluster, as the API server gives it, says of the disks of `node`."""
+    """The fields of a CephCluster's `spec` that select disks of `node`."""
     storage = spec.get("storage") or {}
     policy = spec.get("cleanupPolicy") or {}
     everywhere = bool(storage.get("useAllNodes"))
@@ -33,7 +33,10 @@ def of_node(spec: Raw, node: HostName) -> dict[str, Any]:
 
 
 def _may_mean(entry: Raw, node: HostName) -> bool:
-    """Whether an entry can be that of `node`, whose names may be short or full, in any case."""
+    """Whether an entry in the manifest's list of nodes may mean `node`.
+
+    Upper and lower case don't matter, and a short name matches its full name.
+    """
     names = (str(entry.get("name") or ""), str(node))
     first, second = (name.lower().partition(".")[0] for name in names)
     return first == second

@@ -1,4 +1,4 @@
-"""The way to nodes' disks: their Jobs while somebody works there, and notes of the last look."""
+"""Gives access to the disks of nodes through Jobs, and stores what was found on the disks."""
 
 import json
 import time
@@ -6,10 +6,10 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from typing import Any
 
-from orchestrator.ansible.kubernetes import discovery, jobs, nodes
+from orchestrator.ansible.kubernetes import discovery, jobs, mon_folders, nodes
 from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.ansible.kubernetes.discovery import Discovered
-from orchestrator.ansible.kubernetes.grounds import Ground, Note
+from orchestrator.ansible.kubernetes.disk_notes import Basis, Note
 from orchestrator.ansible.kubernetes.jobs import Purpose
 from orchestrator.model import kube_names, ownership
 from orchestrator.model.names import HostName
@@ -17,16 +17,33 @@ from orchestrator.model.operator_settings import OperatorSettings
 
 NOTES = "ceph-orchestrator-devices-{}"
 NOTED = ("devices", "osds_lvm", "unfinished")
-"""What only a look on the node itself can tell."""
+"""The parts of a node's report that can only be found on the node itself."""
 
 START_SECONDS = 180.0
+IMAGE_SECONDS = 900.0
+"""How long the first pod on a node may take to start. The node may have to download Ceph's image.
+"""
+
 PAUSE_SECONDS = 0.3
 
 Raw = Mapping[str, Any]
 
 
+def noted(report: Raw) -> dict[str, Any]:
+    """Return the part of a node's report that is stored in its note.
+
+    If the node's OSDs couldn't be listed, this includes the error.
+    """
+    lists = {name: report.get(name) or [] for name in NOTED}
+    error = report.get("volumes_error")
+    return {**lists, "volumes_error": str(error)} if error else lists
+
+
 class Disks:
-    """Jobs and notes of one cluster; `discovery` is where a discovery daemon tells of all nodes."""
+    """Gives access to the disks of one cluster's nodes, and stores notes about these disks.
+
+    `discovery` returns the API for the discovery daemon's reports.
+    """
 
     def __init__(
         self,
@@ -44,26 +61,34 @@ class Disks:
 
     @contextmanager
     def staying(self) -> Iterator[None]:
-        """Within, pods that a look needed are there for the step after it; none stays behind."""
+        """Within this block, keep the pods that were started to look at disks.
+
+        So the next step can use these pods.
+        """
         self._staying = True
         try:
             yield
         finally:
             self._staying = False
             if self._stayed:
-                with suppress(OSError):  # the next look sweeps first
+                with suppress(OSError):  # the next look tries again
                     self.sweep()
 
     @contextmanager
-    def looked_into(self, wanted: Iterable[HostName]) -> Iterator[dict[HostName, str]]:
-        """As `reached`, for a look after which a step may need the same pods."""
+    def looked_into(
+        self, wanted: Iterable[HostName], purpose: Purpose = jobs.PREPARE
+    ) -> Iterator[dict[HostName, str]]:
+        """Yield pods that give access to the disks of the `wanted` nodes, to look at these disks.
+
+        The pods are removed afterwards. But within `staying`, they are kept for the next step.
+        """
         pods = dict[HostName, str]()
         try:
-            pods = self._started(list(dict.fromkeys(wanted)), jobs.PREPARE)
+            pods = self._joined(list(dict.fromkeys(wanted)), purpose)
             yield pods
         finally:
             if self._staying and pods:
-                self._stayed = pods
+                self._stayed |= pods
             else:
                 self.sweep()
 
@@ -71,9 +96,9 @@ class Disks:
     def reached(
         self, wanted: Iterable[HostName], purpose: Purpose = jobs.PREPARE
     ) -> Iterator[dict[HostName, str]]:
-        """The pods in which the nodes' disks are; none of them is left afterwards.
+        """Yield pods that give access to the disks of the `wanted` nodes. Remove them afterwards.
 
-        A node whose pod does not run in time is not among them, nor one that was lost meanwhile.
+        A node is missing in the result if the node was lost, or if its pod didn't start in time.
         """
         names = list(dict.fromkeys(wanted))
         if not names:
@@ -84,8 +109,29 @@ class Disks:
         finally:
             self.sweep()
 
+    def mons(self, pods: Mapping[HostName, str]) -> dict[HostName, tuple[mon_folders.Folder, ...]]:
+        """Return the data of mons that the pods found on each node.
+
+        A node is left out if its pod hasn't finished the search.
+        """
+        words = {str(pod["metadata"]["name"]): mon_folders.told(pod) for pod in self._pods()}
+        found = ((name, words.get(pod)) for name, pod in pods.items())
+        return {name: folders for name, folders in found if folders is not None}
+
+    def _joined(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
+        """Return running pods for these nodes. Pods from the last look are used again."""
+        known = [name for name in names if name in self._stayed]
+        left = self._still_there(known, purpose) if known else {}
+        if not left:
+            return self._started(names, purpose)
+        rest = [name for name in names if name not in left]
+        return {**left, **(self._come(self._made(rest, purpose), purpose) if rest else {})}
+
     def _still_there(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
-        """Those that a look has left, if they are all there and run."""
+        """Return the pods that the last look left on these nodes, if all of them still run.
+
+        If one of them does not, return none.
+        """
         left = {name: self._stayed[name] for name in names if name in self._stayed}
         if purpose is not jobs.PREPARE or len(left) < len(names):
             return {}
@@ -93,7 +139,7 @@ class Disks:
         return left if alive.issuperset(left.values()) else {}
 
     def sweep(self) -> None:
-        """Remove the Jobs of this cluster: those of now, and what a killed operator left."""
+        """Remove all Jobs and pods of this cluster, also those that a killed operator left."""
         api = self._api()
         for job in api.jobs(self._selector):
             api.delete_job(job["metadata"]["name"])
@@ -114,10 +160,10 @@ class Disks:
 
     def _started(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
         self.sweep()
-        return self._come(self._made(names, purpose))
+        return self._come(self._made(names, purpose), purpose)
 
     def _made(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
-        """The uids of new Jobs."""
+        """Create a Job for each node. Returns the uids of the Jobs."""
         api, cluster = self._api(), self._cluster()
         bodies = {name: jobs.job(cluster, name, purpose) for name in names}
         made = {
@@ -126,26 +172,31 @@ class Disks:
         }
         return {name: str(job["metadata"]["uid"]) for name, job in made.items()}
 
-    def _come(self, uids: Mapping[HostName, str]) -> dict[HostName, str]:
-        """The pods of these Jobs that run, as soon as all do that can."""
-        until = time.monotonic() + START_SECONDS
-        found = _running(self._pods(), uids)
-        while len(found) < len(uids) and time.monotonic() < until and not self._canceled():
-            time.sleep(PAUSE_SECONDS)
-            found = _running(self._pods(), uids)
+    def _come(self, uids: Mapping[HostName, str], purpose: Purpose) -> dict[HostName, str]:
+        """Wait until the pods of these Jobs run. Returns the pods that run.
+
+        The wait ends early if none of the missing nodes is ready.
+        """
+        began = time.monotonic()
+        while True:
+            pods = self._pods()
+            found = _running(pods, uids)
             missing = set(uids) - set(found)
-            if missing and not self._awaited(missing):
-                break
-        return found
+            coming = purpose.looks_for_mons and missing <= _coming(pods, uids)
+            patience = IMAGE_SECONDS if coming else START_SECONDS
+            late = time.monotonic() - began >= patience
+            if not missing or late or self._canceled() or not self._awaited(missing):
+                return found
+            time.sleep(PAUSE_SECONDS)
 
     def _awaited(self, names: set[HostName]) -> bool:
-        """Whether a pod may still come: on a node that is lost none does."""
+        """Whether at least one of these nodes is ready, so that its pod may still start."""
         found = nodes.read(self._api().nodes(), self._settings)
         ready = {one.member.name for one in found if not one.trouble}
         return not ready.isdisjoint(names)
 
     def notes(self) -> dict[HostName, Note]:
-        """The last looks by node."""
+        """Return the stored note about the disks of each node."""
         found = {}
         for one in self._api().config_maps(f"app={_APP},cluster={self._namespace}"):
             data = one.get("data") or {}
@@ -153,17 +204,17 @@ class Disks:
                 report = json.loads(data["report"])
             except (KeyError, ValueError):
                 continue
-            ground = Ground(
+            basis = Basis(
                 signature=str(data.get("signature", "")),
                 discovered=discovery.parse(str(data.get("discovered", ""))),
             )
-            found[HostName(data["node"])] = Note(ground=ground, report=report)
+            found[HostName(data["node"])] = Note(basis=basis, report=report)
         return found
 
-    def note(self, node: HostName, ground: Ground, report: Raw) -> None:
-        """Keep what a look on a node told of its disks."""
+    def note(self, node: HostName, basis: Basis, report: Raw) -> None:
+        """Store the result of a look at a node's disks."""
         metadata = self._cluster()["metadata"]
-        kept = {name: report.get(name) or [] for name in NOTED}
+        kept = noted(report)
         self._api().put_config_map(
             {
                 "apiVersion": "v1",
@@ -176,20 +227,23 @@ class Disks:
                 },
                 "data": {
                     "node": node,
-                    "signature": ground.signature,
-                    "discovered": ground.discovered.text(),
+                    "signature": basis.signature,
+                    "discovered": basis.discovered.text(),
                     "report": json.dumps(kept),
                 },
             }
         )
 
     def forget(self, names: Iterable[HostName]) -> None:
-        """What was noted may not be so any more: the next look is one on the nodes."""
+        """Delete the notes of these nodes, so that their disks are looked at again."""
         for node in names:
             self._api().delete_config_map(kube_names.object_name(NOTES, node))
 
     def discovered(self) -> dict[str, Discovered]:
-        """What a discovery daemon says of each node's devices, by the name of the Node object."""
+        """Return the discovery daemon's report for each node.
+
+        The keys are names of Node objects.
+        """
         found = self._discovery().config_maps("app=rook-discover")
         return {
             _node(one): discovery.of_rook(str((one.get("data") or {}).get("devices", "")))
@@ -207,18 +261,37 @@ def _node(raw: Raw) -> str:
 
 
 def _running(pods: Iterable[Raw], uids: Mapping[HostName, str]) -> dict[HostName, str]:
+    found = _by_node(pods, uids)
+    return {node: str(pod["metadata"]["name"]) for node, pod in found if _runs(pod)}
+
+
+def _coming(pods: Iterable[Raw], uids: Mapping[HostName, str]) -> set[HostName]:
+    """Return the nodes whose pod is still starting and has reported no error so far."""
+    return {node for node, pod in _by_node(pods, uids) if _is_made(pod)}
+
+
+def _by_node(pods: Iterable[Raw], uids: Mapping[HostName, str]) -> Iterator[tuple[HostName, Raw]]:
     owned = {uid: name for name, uid in uids.items()}
-    found = {}
     for pod in pods:
         owners = pod["metadata"].get("ownerReferences") or [{}]
         node = owned.get(str(owners[0].get("uid")))
-        if node and _runs(pod):
-            found[node] = str(pod["metadata"]["name"])
-    return found
+        if node:
+            yield node, pod
+
+
+def _is_made(pod: Raw) -> bool:
+    status = pod.get("status") or {}
+    states = (
+        *(status.get("initContainerStatuses") or ()),
+        *(status.get("containerStatuses") or ()),
+    )
+    waiting = [(one.get("state") or {}).get("waiting") for one in states]
+    reasons = {one.get("reason") for one in waiting if one}
+    return bool(reasons) and reasons <= {"ContainerCreating", "PodInitializing"}
 
 
 def _runs(pod: Raw) -> bool:
-    """Whether tasks can run in it: it was not asked to end, and its container has begun."""
+    """Whether tasks can run in the pod: its container runs, and it isn't being deleted."""
     states = (pod.get("status") or {}).get("containerStatuses") or ()
     going = "deletionTimestamp" in pod["metadata"]
     return not going and any((one.get("state") or {}).get("running") for one in states)

@@ -1,7 +1,8 @@
-"""The inventory of a step in Kubernetes: nodes are hosts, whose tasks run in the operator (pure).
+"""Makes the inventory for a step in Kubernetes. Its hosts are the nodes (pure).
 
-Where a node's own disks are needed, its tasks run in the pod of its Job instead. Beside the nodes
-there is one host for the operator itself, on which Ceph and the API server are asked and told.
+The tasks for a node run in the operator. If they need the node's disks, they run in the pod of a
+Job on that node. One more host stands for the operator itself. The tasks of this host talk to Ceph
+and to the API server.
 """
 
 import sys
@@ -25,7 +26,10 @@ def hosts(
     allow_loop_devices: bool = False,
     secrets: Mapping[str, Mapping[str, str]] | None = None,
 ) -> dict[str, Any]:
-    """The whole inventory; `pods` are those in which the tasks of a host run."""
+    """Return the whole inventory.
+
+    `pods` has the name of a pod for each node whose disks are needed.
+    """
     named = {
         str(name): {**values, **connection(cluster, pods.get(name, ""))}
         for name, values in variables.hosts.items()
@@ -67,7 +71,11 @@ def local() -> dict[str, Any]:
 
 
 def told(variables: Variables, facts_hosts: list[str]) -> dict[str, Any]:
-    """The extra variables: the operator is the admin host, and its Lease is the lock."""
+    """Return the extra variables for a run: the variables of its step, and a few fixed ones.
+
+    The admin host is always the operator itself. Locks on hosts are always off, because the
+    operator's Lease already keeps others away.
+    """
     return {
         **variables.extra,
         "ceph_admin_host": str(OPERATOR),

@@ -1,12 +1,14 @@
-"""The Job in whose pod a node's disks can be reached, as Rook names and labels it (pure).
+"""Makes the Job whose pod gives access to a node's disks (pure).
 
-It does nothing by itself: Ansible's tasks run in it as on a host, and it is gone after them.
+The Job has the same names and labels as in Rook. The pod only waits. Ansible's tasks run in the pod
+as on a host, and afterwards the Job is deleted.
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
+from orchestrator.ansible.kubernetes import mon_folders
 from orchestrator.ansible.kubernetes.inventory import CONTAINER
 from orchestrator.model import kube_names, ownership
 from orchestrator.model.operator_settings import HOSTNAME
@@ -14,15 +16,19 @@ from orchestrator.model.operator_settings import HOSTNAME
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Purpose:
-    """What a Job is for: its name with `{}` for the node, and its labels.
+    """What a Job is for.
 
-    `key` is Rook's name of its kind in the manifest's sections; it goes where pods of `beside` go.
+    - `template`: the name of the Job, with `{}` in place of the node
+    - `key`: the name of the Job in sections of the manifest such as `resources`
+    - `beside`: kinds of daemons whose tolerations the Job gets too
+    - `looks_for_mons`: the first container searches the node for data of mons
     """
 
     template: str
     labels: Mapping[str, str]
     key: str
     beside: tuple[str, ...]
+    looks_for_mons: bool = False
 
 
 PREPARE = Purpose(
@@ -31,6 +37,12 @@ PREPARE = Purpose(
     key="prepareosd",
     beside=("all", "osd"),
 )
+BEGIN = replace(PREPARE, beside=("all", "mon", "osd"), looks_for_mons=True)
+"""The Job on a node that will get one of the first mons. It also searches for data of other mons.
+
+Its pod stays, and is used again when the node's disks are looked at.
+"""
+
 CLEANUP = Purpose(
     template="cluster-cleanup-job-{}",
     labels={"app": "rook-ceph-cleanup", "rook-ceph-cleanup": "true"},
@@ -39,23 +51,31 @@ CLEANUP = Purpose(
 )
 APPS = ",".join(one.labels["app"] for one in (PREPARE, CLEANUP))
 DEADLINE_SECONDS = 1800
-"""What ends the pod if nobody is left to do it."""
+"""Kubernetes ends the pod after this time, in case the operator was killed."""
 
 WAITING = (
     "install -d -o ceph -g ceph -m 0770 /run/ceph; "
     "chown ceph:ceph /var/log/ceph /var/lib/ceph/crash; "
     "trap 'exit 0' TERM; sleep {} & wait"
 )
-"""Ceph's programs need folders of their own user, which a package would have made at boot."""
+"""What the pod runs: it makes the folders that Ceph's programs need, and then waits.
+
+On a host, the Ceph packages make these folders.
+"""
 
 OSD_ENVIRONMENT = {"configMapRef": {"name": "rook-ceph-osd-env-override", "optional": True}}
-"""Rook's ConfigMap of variables for OSDs and for what prepares them."""
+"""Rook's ConfigMap with environment variables for OSDs and for the Jobs that prepare them."""
+
+_DATA = "rook-data"
 
 Object = dict[str, Any]
 
 
 def job(cluster: Mapping[str, Any], node: str, purpose: Purpose = PREPARE) -> Object:
-    """The Job of one node; `cluster` is the CephCluster, with the operator's settings beside it."""
+    """Make the Job for one node.
+
+    `cluster` is the CephCluster. Its key `operator` has the operator's settings.
+    """
     metadata, spec = cluster["metadata"], cluster.get("spec") or {}
     own = {**purpose.labels, "rook_cluster": metadata["namespace"]}
     labels = {**_given(spec, "labels", purpose), **own}
@@ -94,8 +114,7 @@ def _label(cluster: Mapping[str, Any]) -> str:
 
 
 def _pod(metadata: Mapping[str, Any], spec: Mapping[str, Any], purpose: Purpose) -> Object:
-    version = spec.get("cephVersion") or {}
-    data = str(spec.get("dataDirHostPath") or "/var/lib/rook").rstrip("/")
+    data = data_dir(spec)
     home = f"{data}/{metadata['namespace']}"
     network = spec.get("network") or {}
     on_host = network.get("provider") == "host" or bool(network.get("hostNetwork"))
@@ -107,7 +126,7 @@ def _pod(metadata: Mapping[str, Any], spec: Mapping[str, Any], purpose: Purpose)
         "/var/lib/ceph-orchestrator": ("records", f"{home}/orchestrator"),
         "/var/log/ceph": ("rook-ceph-log", f"{home}/log"),
         "/var/lib/ceph/crash": ("rook-ceph-crash", f"{home}/crash"),
-        "/rook-data": ("rook-data", data),
+        mon_folders.PLACE: (_DATA, data),
     }
     return {
         "restartPolicy": "Never",
@@ -116,15 +135,17 @@ def _pod(metadata: Mapping[str, Any], spec: Mapping[str, Any], purpose: Purpose)
         "tolerations": _tolerations(spec, purpose),
         **({"priorityClassName": priority} if priority else {}),
         **({"hostNetwork": True, "dnsPolicy": "ClusterFirstWithHostNet"} if on_host else {}),
+        **(
+            {"initContainers": [_looking_for_mons(spec, purpose)]} if purpose.looks_for_mons else {}
+        ),
         "containers": [
             {
                 "name": CONTAINER,
-                "image": str(version.get("image") or ""),
-                "imagePullPolicy": version.get("imagePullPolicy") or "IfNotPresent",
-                **({"envFrom": [OSD_ENVIRONMENT]} if purpose is PREPARE else {}),
+                **_image(spec),
+                **({"envFrom": [OSD_ENVIRONMENT]} if purpose is not CLEANUP else {}),
                 "command": ["sh", "-c", WAITING.format(DEADLINE_SECONDS)],
                 "securityContext": {"privileged": True, "runAsUser": 0},
-                "resources": (spec.get("resources") or {}).get(purpose.key) or {},
+                "resources": _resources(spec, purpose),
                 "volumeMounts": [
                     {"name": volume, "mountPath": path} for path, (volume, _) in volumes.items()
                 ],
@@ -137,8 +158,37 @@ def _pod(metadata: Mapping[str, Any], spec: Mapping[str, Any], purpose: Purpose)
     }
 
 
+def data_dir(spec: Mapping[str, Any]) -> str:
+    """Return the folder on the nodes in which the cluster has its data."""
+    return str(spec.get("dataDirHostPath") or "/var/lib/rook").rstrip("/")
+
+
+def _image(spec: Mapping[str, Any]) -> Object:
+    version = spec.get("cephVersion") or {}
+    return {
+        "image": str(version.get("image") or ""),
+        "imagePullPolicy": version.get("imagePullPolicy") or "IfNotPresent",
+    }
+
+
+def _resources(spec: Mapping[str, Any], purpose: Purpose) -> Object:
+    return (spec.get("resources") or {}).get(purpose.key) or {}
+
+
+def _looking_for_mons(spec: Mapping[str, Any], purpose: Purpose) -> Object:
+    """Make the container that searches the node for data of mons. It can only read this data."""
+    return {
+        "name": mon_folders.STEP,
+        **_image(spec),
+        "command": ["sh", "-c", mon_folders.SCRIPT],
+        "securityContext": {"runAsUser": 0},
+        "resources": _resources(spec, purpose),
+        "volumeMounts": [{"name": _DATA, "mountPath": mon_folders.PLACE, "readOnly": True}],
+    }
+
+
 def _tolerations(spec: Mapping[str, Any], purpose: Purpose) -> list[Object]:
-    """Its own, and those of whatever it prepares or clears away."""
+    """Return the tolerations of the Job itself and of the daemons that it prepares or removes."""
     placement = spec.get("placement") or {}
     kinds = (*purpose.beside, purpose.key)
     return [

@@ -1,7 +1,7 @@
-"""A look at a namespace and its Ceph cluster, in a short process of its own.
+"""Reads the state of a namespace and its Ceph cluster in a separate process.
 
-librados may block whatever its time limits say, and the collection's code is loaded from where
-Ansible has it; a process can be given up.
+Ceph's library librados may hang in spite of its time limits. A separate process can then be killed.
+The process runs code of the Ansible collection.
 """
 
 import json
@@ -16,20 +16,23 @@ from typing import Any
 
 from orchestrator.ansible import content
 
-MODULE = "ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes_view"
+MODULE = "ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.view"
 GRACE_SECONDS = 45.0
-"""What the API server and the start of the process may take beside Ceph's own time limits."""
+"""Time for the API server and for the start of the process, on top of Ceph's time limits."""
 
 PAUSE_SECONDS = 0.3
-"""How often somebody asks meanwhile whether the look is still wanted."""
+"""How often we check whether the look was cancelled."""
 
 
 class LookError(OSError):
-    """Nothing can be told; the text says why."""
+    """The state of the cluster couldn't be read. The text says why."""
 
 
 class Looker:
-    """Runs looks with one environment; `home` is a folder of its own on tmpfs."""
+    """Starts the processes that read the state of a cluster.
+
+    `home` is a private folder in memory.
+    """
 
     def __init__(self, home: Path, environment: Mapping[str, str]) -> None:
         self._home = home
@@ -39,9 +42,9 @@ class Looker:
     def look(
         self, parameters: Mapping[str, Any], canceled: Callable[[], bool] = lambda: False
     ) -> Mapping[str, Any]:
-        """`hosts` and `cluster`, as `kubernetes_view.collect` gives them.
+        """Read the state of a cluster. The result has the keys `hosts` and `cluster`.
 
-        Mons that are silent are waited for, so a cancel ends the look.
+        This may take long if the mons don't answer. It ends early if `canceled` returns true.
         """
         seconds = 3 * float(parameters.get("timeout") or 10.0) + GRACE_SECONDS
         with self._started(parameters) as process:
@@ -58,7 +61,10 @@ class Looker:
         return answer
 
     def _started(self, parameters: Mapping[str, Any]) -> "subprocess.Popen[str]":
-        """It reads a file: what `communicate` has not written to a pipe in time never comes."""
+        """Start the process. It reads its parameters from a file.
+
+        A pipe can't be used, because `communicate` stops writing to a pipe after its first timeout.
+        """
         with tempfile.TemporaryFile("w+", dir=self._home) as asked:
             json.dump(parameters, asked)
             asked.seek(0)
@@ -77,7 +83,7 @@ class Looker:
 def _ended(
     process: "subprocess.Popen[str]", seconds: float, canceled: Callable[[], bool]
 ) -> tuple[str, str]:
-    """What the process wrote, once it has ended. Raises LookError when that is not waited for."""
+    """Wait for the process and return its output. Raises LookError after a timeout or a cancel."""
     until = time.monotonic() + seconds
     while True:
         try:
@@ -87,9 +93,9 @@ def _ended(
         if canceled():
             raise LookError("the look was cancelled")
         if time.monotonic() > until:
-            raise LookError(f"the cluster was asked and nothing came in {seconds:.0f} s")
+            raise LookError(f"the cluster did not answer within {seconds:.0f} s")
 
 
 def _last_line(text: str) -> str:
     lines = [line.strip() for line in text.splitlines() if line.strip()]
-    return lines[-1] if lines else "the look at the cluster ended without a word"
+    return lines[-1] if lines else "the program that asks Ceph ended without a message"

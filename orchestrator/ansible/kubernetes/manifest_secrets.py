@@ -1,6 +1,7 @@
-"""Secrets that a manifest names, as the roles take them: `ceph_secrets` by name and key.
+"""Reads the Secrets that a manifest names, for the variable `ceph_secrets` of the roles.
 
-They go into the private inventory of a run and nowhere else; facts have their digests.
+The values are written only to the private inventory of a run. Facts have only digests of the
+values.
 """
 
 import base64
@@ -16,7 +17,7 @@ Values = dict[str, dict[str, str]]
 
 
 def names(spec: Raw) -> tuple[str, ...]:
-    """The Secrets that a spec takes values from."""
+    """Return the names of the Secrets from which a spec takes values."""
     sections = (spec.get("cephConfigFromSecret") or {}).values()
     found = [str(one["name"]) for options in sections for one in options.values()]
     dashboard = [DASHBOARD] if (spec.get("dashboard") or {}).get("enabled") else []
@@ -24,7 +25,10 @@ def names(spec: Raw) -> tuple[str, ...]:
 
 
 def read(spec: Raw, secret: Callable[[str], Raw | None]) -> Values:
-    """The values of those that are there; what is no text is left out."""
+    """Read the values of the Secrets that a spec names.
+
+    Missing Secrets and values that aren't text are left out.
+    """
     stored = {name: (secret(name) or {}).get("data") or {} for name in names(spec)}
     return {
         name: {str(key): text for key, raw in data.items() if (text := _text(raw)) is not None}
@@ -41,7 +45,10 @@ def _text(raw: object) -> str | None:
 
 
 def digests(values: Values) -> Values:
-    """What they can be compared by, as the filter `digests` makes it."""
+    """Return a digest of each value, so that values can be compared and stay secret.
+
+    The Ansible filter `digests` makes the same digests.
+    """
     return {
         name: {
             key: f"sha256:{hashlib.sha256(value.encode('utf-8', 'replace')).hexdigest()}"

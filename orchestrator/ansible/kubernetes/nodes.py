@@ -1,8 +1,8 @@
-"""The nodes of a Kubernetes cluster as the hosts of an inventory (pure).
+"""Turns the nodes of a Kubernetes cluster into hosts of an inventory (pure).
 
-A host is known by the label kubernetes.io/hostname, as Rook's manifests name nodes, or by the one
-of Rook's setting. One that is not ready is unknown and not empty; one that is cordoned takes
-nothing new, as its taint says.
+As in Rook, a node's name is the value of its label kubernetes.io/hostname, or of the label that
+Rook's setting names. If a node isn't ready, its daemons are unknown, so it doesn't count as empty.
+A cordoned node has a taint, so it gets no new daemons.
 """
 
 import hashlib
@@ -26,9 +26,10 @@ Raw = Mapping[str, Any]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Node:
-    """What of a node is needed: `trouble` says why nothing can be told of it, or is empty.
+    """A node of the Kubernetes cluster.
 
-    `object_name` is the node's own, which need not be that of its label.
+    If the node isn't ready, `trouble` says why. Otherwise `trouble` is empty. `object_name` is the
+    name of the Node object, which may differ from the node's name in the inventory.
     """
 
     member: Member
@@ -39,7 +40,7 @@ class Node:
 
 
 def read(raw: Iterable[Raw], settings: OperatorSettings = USUAL) -> tuple[Node, ...]:
-    """All nodes, in the order of their names."""
+    """Read all nodes, and sort them by name."""
     found = (_node(one, settings) for one in raw)
     return tuple(sorted(found, key=lambda node: node.member.name))
 
@@ -65,7 +66,7 @@ def _node(raw: Raw, settings: OperatorSettings) -> Node:
 
 
 def _address(status: Raw) -> str:
-    """Rook's choice: the internal one, or else the external one."""
+    """Return the node's internal address, or else its external address, as Rook does."""
     listed = status.get("addresses") or ()
     found = {str(one["type"]): str(one["address"]) for one in reversed(listed)}
     return found.get("InternalIP") or found.get("ExternalIP") or ""
@@ -97,7 +98,7 @@ def _bytes(quantity: str) -> int:
 
 
 def failures(nodes: Iterable[Node]) -> tuple[Failure, ...]:
-    """What stands for the answers of nodes of which nothing is known."""
+    """Make a failure for each node that isn't ready. It takes the place of the node's report."""
     return tuple(
         Failure(host=node.member.name, task="", message=node.trouble, unreachable=True)
         for node in nodes
@@ -106,9 +107,10 @@ def failures(nodes: Iterable[Node]) -> tuple[Failure, ...]:
 
 
 def signature(node: Node, asked: Mapping[str, Any]) -> str:
-    """What the last look into a node's disks depended on: another one asks for a new look.
+    """Return a hash that changes when the node's disks need a new look.
 
-    That is what the manifest says of its disks (`asked`), and the node with its boot.
+    It depends on the manifest's fields for these disks (`asked`), on the node's device class and on
+    its last boot.
     """
     own = {key: value for key, value in node.member.labels.items() if key == NODE_CLASS}
     text = json.dumps([asked, node.boot, own], sort_keys=True, default=str)

@@ -1,20 +1,20 @@
-"""What looks at nodes tell, as reports and failures of hosts (pure)."""
+"""Turns what was read about nodes into reports and failures of hosts (pure)."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
 from orchestrator.ansible.kubernetes import nodes
-from orchestrator.ansible.kubernetes.disks import NOTED
-from orchestrator.ansible.kubernetes.grounds import NO_NOTE, Note
+from orchestrator.ansible.kubernetes.disk_notes import NO_NOTE, Note
+from orchestrator.ansible.kubernetes.disks import noted
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Failure, Outcome
 
 LOOK = "facts.yml"
-"""The playbook whose reports these are, also where no Ansible ran for them."""
+"""The reports are named after this playbook, even if they were made without Ansible."""
 
 REACHING = "Reach the disks of the node"
-"""What failed, in the words of a task, where there was none yet."""
+"""Failures before the first task get this text in place of the task's name."""
 
 Raw = Mapping[str, Any]
 
@@ -24,7 +24,10 @@ def ready(found: Sequence[nodes.Node]) -> list[nodes.Node]:
 
 
 def told(found: Sequence[nodes.Node], answer: Raw, notes: Mapping[HostName, Note]) -> Outcome:
-    """Reports of all nodes, with what is noted of their disks; the first has Ceph's view."""
+    """Make the reports of all nodes. The state of the disks comes from `notes`.
+
+    The report of the first ready node also has the state of the Ceph cluster.
+    """
     up = ready(found)
     reports = {
         HostName(name): {
@@ -42,11 +45,14 @@ def told(found: Sequence[nodes.Node], answer: Raw, notes: Mapping[HostName, Note
 
 
 def _known(note: Note) -> dict[str, Any]:
-    return {name: note.report.get(name) or [] for name in NOTED}
+    return noted(note.report)
 
 
 def unseen(names: Sequence[HostName], outcome: Outcome) -> tuple[Failure, ...]:
-    """Why each of those is not known that gave no report; what failed as a whole failed for all."""
+    """Make a failure for each node in `names` that gave no report.
+
+    If the whole run failed, these failures get the message of that run.
+    """
     said = {failure.host: failure.message for failure in outcome.failures}
     whole = "; ".join(text for host, text in said.items() if host not in names)
     return tuple(
@@ -56,8 +62,31 @@ def unseen(names: Sequence[HostName], outcome: Outcome) -> tuple[Failure, ...]:
     )
 
 
+def with_mons(
+    outcome: Outcome, names: Iterable[HostName], others: Mapping[HostName, list[dict[str, str]]]
+) -> Outcome:
+    """Add the data of other clusters' mons to the reports.
+
+    A node in `names` is marked as unreachable if it couldn't be searched for such data.
+    """
+    told = {
+        name: {**report, "host": {**report["host"], "other_mons": others[name]}}
+        for name, report in outcome.reports.items()
+        if name in others
+    }
+    text = "no pod came up to look for mons of another cluster; see the events of the node's Job"
+    silent = tuple(
+        Failure(host=name, task=REACHING, message=text) for name in names if name not in others
+    )
+    seen = replace(outcome, reports={**outcome.reports, **told})
+    return with_doubts(seen, silent) if silent else seen
+
+
 def with_doubts(outcome: Outcome, failures: Sequence[Failure]) -> Outcome:
-    """Nothing is done on hosts whose disks nobody could look into: those are no blank ones."""
+    """Mark the hosts in `failures` as unreachable, because their disks couldn't be looked at.
+
+    Otherwise the plan would treat these disks as empty.
+    """
     doubtful = {
         failure.host: _doubtful(outcome.reports[failure.host], failure)
         for failure in failures
@@ -78,13 +107,13 @@ def _doubtful(report: Raw, failure: Failure) -> dict[str, Any]:
 
 
 def podless(playbook: str, names: Iterable[HostName], *, canceled: bool) -> Outcome:
-    """Each such node fails by itself, so that the others are brought on without it."""
+    """Make an outcome with a failure for each node whose pod didn't start."""
     text = "no pod came up to look into the disks; see the events of the node's Job"
     failures = tuple(Failure(host=name, task=REACHING, message=text) for name in names)
     return Outcome(ok=False, run="", playbook=playbook, failures=failures, canceled=canceled)
 
 
 def lost(playbook: str, message: str) -> Outcome:
-    """A run of which nothing is known but why."""
+    """Make the outcome of a run that failed before it had any result."""
     failure = Failure(host=HostName("localhost"), task="", message=message)
     return Outcome(ok=False, run="", playbook=playbook, failures=(failure,))

@@ -1,4 +1,7 @@
-"""Looks at a cluster in Kubernetes and runs its steps: `reconcile.Ansible` for the operator."""
+"""Reads the state of a cluster in Kubernetes and runs the steps of its plan.
+
+For clusters on hosts, `orchestrator.ansible.run` does the same over SSH.
+"""
 
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -13,48 +16,58 @@ from kubernetes.dynamic import DynamicClient
 from orchestrator.ansible import facts as answers
 from orchestrator.ansible import private
 from orchestrator.ansible.facts import Member
-from orchestrator.ansible.kubernetes import given, grounds, inventory, jobs, nodes, reports
+from orchestrator.ansible.kubernetes import (
+    disk_notes,
+    inventory,
+    jobs,
+    manifest_secrets,
+    mon_folders,
+    nodes,
+    reports,
+)
 from orchestrator.ansible.kubernetes.api import Api
+from orchestrator.ansible.kubernetes.disk_notes import Basis
 from orchestrator.ansible.kubernetes.disks import Disks
-from orchestrator.ansible.kubernetes.grounds import Ground
 from orchestrator.ansible.kubernetes.jobs import Purpose
 from orchestrator.ansible.kubernetes.looking import Looker, LookError
 from orchestrator.ansible.kubernetes.reports import LOOK
 from orchestrator.ansible.kubernetes.versions import Detector
 from orchestrator.ansible.processes import Processes
-from orchestrator.ansible.run import OnProgress, Order, Runner, Watch, forks, unheard
+from orchestrator.ansible.run import Callbacks, OnProgress, Order, Runner, forks, silent
 from orchestrator.ansible.variables import Variables
-from orchestrator.model import mon_objects
+from orchestrator.model import consent, mon_objects
 from orchestrator.model.facts import NO_RESTARTS, Restarts
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.outcome import Failure, Outcome
+from orchestrator.planning.services import read_affinity
 
 Raw = Mapping[str, Any]
 
 LASTING_SECONDS = 20.0
-"""For so long what the objects and Ceph told is believed while disks are looked into."""
+"""If a look at disks takes longer than this, the state of the pods and of Ceph is read again."""
 
 NEED_DISKS: Mapping[str, Purpose] = {"osd.yml": jobs.PREPARE, "cleanup.yml": jobs.CLEANUP}
-"""Playbooks whose tasks on a node work on its disks, and what its Job is for."""
+"""Playbooks that need the disks of nodes, and the kind of Job for each."""
 
 FORM = "mon.yml"
-"""What a quorum comes of; disks are looked into beside it, for the steps that follow."""
+"""The playbook that creates the first mons. The disks are looked at while it runs, to save time."""
 
 IN_PROCESS = "CEPH_ORCHESTRATOR_IN_PROCESS"
-"""Lets the collection's modules run in Ansible's own process, where they are not for a node."""
+"""This variable lets modules that don't run on a node run in Ansible's own process: it's faster."""
 
 SECONDS = "CEPH_ORCHESTRATOR_COMMAND_SECONDS"
-"""Tells the collection's modules how long a command of Ceph may take."""
+"""This variable tells the modules how long a command of Ceph may take."""
 
 
 class ClusterRunner:
-    """One CephCluster: `cluster` gives it as the API server does, with metadata and spec.
+    """Runs playbooks for one CephCluster. `cluster` returns the present object.
 
-    Unless it is `alone`, somebody else may have Jobs at work: a look starts and removes none then.
+    `alone` returns False if another process may be using the Jobs of this cluster. Then `observe`
+    works without Jobs.
     """
 
-    def __init__(  # noqa: PLR0913 - one keyword for each thing that it needs of outside
+    def __init__(  # noqa: PLR0913 - one keyword for each thing that it is given
         self,
         *,
         cluster: Callable[[], Raw],
@@ -99,7 +112,10 @@ class ClusterRunner:
         return tuple(node.member for node in self._nodes())
 
     def observe(self, restarts: Restarts = NO_RESTARTS) -> Outcome:
-        """Look at the objects and at Ceph, and into disks of which nothing is known any more."""
+        """Read the state of the nodes, their daemons and Ceph.
+
+        Disks are looked at only if their notes are outdated.
+        """
         started = time.monotonic()
         try:
             if self._alone():
@@ -113,7 +129,7 @@ class ClusterRunner:
         return replace(outcome, seconds=time.monotonic() - started)
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
-        """Run one step's playbook; where disks are needed, in the pods of their nodes' Jobs."""
+        """Run the playbook of one step. If it needs disks, its tasks run in the pods of Jobs."""
         purpose = NEED_DISKS.get(variables.playbook)
         soon = self._soon if variables.playbook == FORM and not check else []
         needed = variables.targets if purpose else ()
@@ -122,7 +138,7 @@ class ClusterRunner:
                 lost = [name for name in needed if name not in pods]
                 if lost:
                     return self._podless(variables.playbook, lost)
-                made_on = self._grounds(self._nodes()) if pods else {}
+                made_on = self._bases(self._nodes()) if pods else {}
                 with self._looking_into(soon):
                     outcome = self._ran(variables, pods, check=check)
             if not outcome.ok and not check:
@@ -134,27 +150,50 @@ class ClusterRunner:
             return self._lost(variables.playbook, str(error))
 
     def _lost(self, playbook: str, why: str) -> Outcome:
-        """What a cancel cut off has not failed."""
+        """Make the outcome of a run that failed as a whole. `why` is the message.
+
+        If the run was cancelled, the outcome says so.
+        """
         return replace(reports.lost(playbook, why), canceled=self._canceled())
 
+    def glance(self, canceled: Callable[[], bool]) -> Outcome:
+        """Read the state of the nodes, their daemons and Ceph.
+
+        The state of the disks comes from the stored notes, even if these are outdated.
+        """
+        found = self._nodes()
+        answer = self._answer(found, NO_RESTARTS, canceled)
+        return reports.told(found, answer, self._disks.notes())
+
+    def beside(self, variables: Variables, canceled: Callable[[], bool]) -> Outcome:
+        """Run a playbook that needs no disks. Another playbook may run at the same time."""
+        try:
+            return self._ran(variables, {}, silent(canceled))
+        except OSError as error:
+            return replace(reports.lost(variables.playbook, str(error)), canceled=canceled())
+
     def at_work(self) -> AbstractContextManager[None]:
-        """Around steps that follow one another: they share the pods that reach the disks."""
+        """Within this block, steps share the pods that give access to the disks."""
         return self._disks.staying()
 
     def _image_trouble(self) -> str:
-        """Why nothing may be made of the manifest's image; one that goes is not asked any more."""
+        """Say why the image in the manifest may not be used. Returns "" if it may be used.
+
+        The image isn't checked while the cluster is being deleted.
+        """
         deleting = "deletionTimestamp" in self._object()["metadata"]
         return "" if deleting else self._images.trouble()
 
     def release(self, variables: Variables) -> Outcome:
-        """Nothing: whoever holds the Lease is the only one, and no lock lies in the cluster."""
+        """Do nothing: in Kubernetes, the operator's Lease is the only lock."""
         return Outcome(ok=True, run="", playbook=variables.playbook)
 
     def health(self) -> Raw | None:
-        """Ceph's own view now, None while there is no cluster to ask; starts no Job.
+        """Ask Ceph for its state, without a Job. Returns None if there is no cluster yet.
 
-        What leads to Ceph is read here: a process that loads the API server's client for it would
-        cost more than the question. Raises OSError when a cluster that once had a quorum is silent.
+        The mons' addresses and the key are read here and passed to the process that asks Ceph. That
+        process would need longer to read them. Raises OSError if the cluster once had a quorum and
+        doesn't answer now.
         """
         secret = self._api.secret(mon_objects.SECRET)
         endpoints = self._api.config_map(mon_objects.ENDPOINTS)
@@ -177,12 +216,15 @@ class ClusterRunner:
 
     @contextmanager
     def _looking_into(self, names: list[HostName]) -> Iterator[None]:
-        """Look into disks meanwhile; what this look does not see is looked into again later."""
+        """Look at the disks of these nodes in the background, while the block runs.
+
+        Errors are ignored, because a later look tries again.
+        """
         if not names:
             yield
             return
         with ThreadPoolExecutor(max_workers=1) as pool:
-            looked = pool.submit(self._look_into, names, unheard(self._canceled))
+            looked = pool.submit(self._look_into, names, silent(self._canceled))
             yield
         with suppress(OSError):
             looked.result()
@@ -191,13 +233,13 @@ class ClusterRunner:
         self,
         variables: Variables,
         pods: Mapping[HostName, str],
-        watch: Watch | None = None,
+        callbacks: Callbacks | None = None,
         *,
         check: bool = False,
     ) -> Outcome:
         overlay = inventory.hosts(
             variables,
-            self._object(),
+            read_affinity.applied(self._object(), self._images.found().version),
             pods,
             allow_loop_devices=self._settings.allow_loop_devices,
             secrets=self._secrets(),
@@ -209,12 +251,12 @@ class ClusterRunner:
             forks=forks(variables),
             check=check,
         )
-        return self._runner.run(order, watch)
+        return self._runner.run(order, callbacks)
 
     def _reported(
-        self, outcome: Outcome, variables: Variables, made_on: Mapping[HostName, Ground]
+        self, outcome: Outcome, variables: Variables, made_on: Mapping[HostName, Basis]
     ) -> Outcome:
-        """The outcome with what is there now; what was seen of disks is noted first."""
+        """Store notes about the disks, and add the cluster's new state to the outcome."""
         self._note(outcome, made_on)
         restarts = Restarts(
             waiting=tuple(variables.extra.get("facts_restarting_osds") or ()),
@@ -227,14 +269,19 @@ class ClusterRunner:
         return replace(outcome, reports=seen.reports)
 
     def _complete(self, restarts: Restarts) -> Outcome:
-        """What is there now, with disks that nobody looked into since something changed."""
+        """Read the state of the whole cluster.
+
+        If our notes about a node's disks are old, these disks are looked at as well.
+        """
         found = self._nodes()
         answer, began = self._answer(found, restarts), time.monotonic()
         outcome = reports.told(found, answer, self._disks.notes())
         asked = answers.cluster_of(outcome) is not None
-        stale = self._unlooked(found, outcome, asked=asked) if self._alone() else []
+        if not asked and self._alone():
+            outcome = self._before_mons(found, outcome)
+        stale = self._outdated(found, outcome, asked=asked) if self._alone() else []
         new = not asked and not stale and self._alone()
-        self._soon = self._unlooked(found, outcome, asked=True) if new else []
+        self._soon = self._outdated(found, outcome, asked=True) if new else []
         if not stale:
             return outcome
         failures = self._look_into(stale)
@@ -244,17 +291,43 @@ class ClusterRunner:
         outcome = reports.told(found, answer, self._disks.notes())
         return reports.with_doubts(outcome, failures)
 
-    def _note(self, outcome: Outcome, made_on: Mapping[HostName, Ground]) -> None:
-        for name, report in outcome.reports.items():
-            self._disks.note(name, made_on.get(name, Ground()), report["host"])
+    def _before_mons(self, found: Sequence[nodes.Node], outcome: Outcome) -> Outcome:
+        """Search for mons of other clusters on the nodes that get the first mons.
 
-    def _answer(self, found: Sequence[nodes.Node], restarts: Restarts) -> Raw:
-        """What the objects tell of all nodes that are ready, and Ceph's view."""
+        The data that is found is added to the reports of these nodes.
+        """
+        names = () if self._is_lost() else disk_notes.first_mons(self._object(), found, outcome)
+        if not names:
+            return outcome
+        with self._disks.looked_into(names, jobs.BEGIN) as pods:
+            seen = self._disks.mons(pods)
+        secret, folder = self._api.secret(mon_objects.SECRET), jobs.data_dir(self._object()["spec"])
+        others = {name: mon_folders.others(one, secret, folder) for name, one in seen.items()}
+        return reports.with_mons(outcome, names, others)
+
+    def _is_lost(self) -> bool:
+        """Whether the cluster's Secret is lost, and the user hasn't agreed to a new cluster."""
+        raw = self._cluster()
+        fsid = ((raw.get("status") or {}).get("ceph") or {}).get("fsid")
+        despite = consent.despite(raw["metadata"].get("annotations") or {})
+        return bool(fsid) and fsid not in despite and self._api.secret(mon_objects.SECRET) is None
+
+    def _note(self, outcome: Outcome, made_on: Mapping[HostName, Basis]) -> None:
+        for name, report in outcome.reports.items():
+            self._disks.note(name, made_on.get(name, Basis()), report["host"])
+
+    def _answer(
+        self,
+        found: Sequence[nodes.Node],
+        restarts: Restarts,
+        canceled: Callable[[], bool] | None = None,
+    ) -> Raw:
+        """Ask the API server about all nodes that are ready, and ask Ceph for its state."""
         ready = reports.ready(found)
-        digests = given.digests(self._secrets())
+        digests, image = manifest_secrets.digests(self._secrets()), self._images.found()
         answer = self._looker.look(
             {
-                "cluster": self._object(),
+                "cluster": read_affinity.applied(self._object(), image.version),
                 "nodes": {
                     str(node.member.name): {
                         "memory_bytes": node.memory_bytes,
@@ -267,29 +340,34 @@ class ClusterRunner:
                 "restarting_at_once": restarts.at_once,
                 "grown_osds": _asks_for_sizes(self._object()),
                 "digests": digests,
-                "image": asdict(self._images.found()),
+                "image": asdict(image),
             },
-            self._canceled,
+            canceled or self._canceled,
         )
         return {**answer, "digests": digests}
 
-    def _unlooked(
+    def _outdated(
         self, found: Sequence[nodes.Node], outcome: Outcome, *, asked: bool
     ) -> list[HostName]:
-        """Nodes that may hold OSDs and whose disks were not looked into since something changed."""
-        hosts = grounds.searched(self._object(), found, outcome, asked=asked)
-        return grounds.unlooked(hosts, self._grounds(found), self._disks.notes()) if hosts else []
+        """Return the nodes that may hold OSDs and whose disks need a new look."""
+        hosts = disk_notes.possible_osd_nodes(self._object(), found, outcome, asked=asked)
+        return disk_notes.outdated(hosts, self._bases(found), self._disks.notes()) if hosts else []
 
-    def _look_into(self, names: list[HostName], watch: Watch | None = None) -> tuple[Failure, ...]:
-        """Look on the nodes themselves; gives a failure for each that was not seen."""
+    def _look_into(
+        self, names: list[HostName], callbacks: Callbacks | None = None
+    ) -> tuple[Failure, ...]:
+        """Look at the disks of these nodes with Ansible, and store notes about the disks.
+
+        Returns a failure for each node that gave no report.
+        """
         with self._disks.looked_into(names) as pods:
-            made_on = self._grounds(self._nodes())
+            made_on = self._bases(self._nodes())
             there = [name for name in names if name in pods]
             outcome = self._podless(LOOK, [name for name in names if name not in pods])
             if there:
                 hosts: dict[HostName, dict[str, Any]] = {name: {} for name in there}
                 wanted = Variables(playbook=LOOK, targets=(), hosts=hosts, extra={})
-                looked = self._ran(wanted, pods, watch)
+                looked = self._ran(wanted, pods, callbacks)
                 outcome = replace(looked, failures=(*outcome.failures, *looked.failures))
         self._note(outcome, made_on)
         return reports.unseen(names, outcome)
@@ -297,18 +375,21 @@ class ClusterRunner:
     def _podless(self, playbook: str, names: list[HostName]) -> Outcome:
         return reports.podless(playbook, names, canceled=self._canceled())
 
-    def _grounds(self, found: Sequence[nodes.Node]) -> dict[HostName, Ground]:
-        return grounds.of_nodes(found, self._object()["spec"], self._disks.discovered())
+    def _bases(self, found: Sequence[nodes.Node]) -> dict[HostName, Basis]:
+        return disk_notes.bases(found, self._object()["spec"], self._disks.discovered())
 
-    def _secrets(self) -> given.Values:
-        return given.read(self._object()["spec"], self._api.secret)
+    def _secrets(self) -> manifest_secrets.Values:
+        return manifest_secrets.read(self._object()["spec"], self._api.secret)
 
     def _nodes(self) -> tuple[nodes.Node, ...]:
         return nodes.read(self._api.nodes(), self._settings)
 
     @property
     def _discovery(self) -> Api:
-        """As with Rook the discovery of disks is the operator's, not a cluster's."""
+        """The API for the discovery daemon's reports.
+
+        As in Rook, these reports are in the operator's namespace.
+        """
         own = self._operator_namespace
         return Api(self._dynamic(), own) if own else self._api
 
@@ -317,9 +398,9 @@ class ClusterRunner:
         return Api(self._dynamic(), str(self._object()["metadata"]["namespace"]))
 
     def _object(self) -> dict[str, Any]:
-        """The CephCluster without its status, which is nothing to make objects of.
+        """Return the CephCluster without its status.
 
-        Beside it stands what the operator's settings say to those who make them.
+        The key `operator` has the operator's settings.
         """
         raw = self._settings.applied(self._cluster())
         told = self._settings.told

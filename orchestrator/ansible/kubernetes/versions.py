@@ -1,7 +1,7 @@
-"""Which Ceph an image holds: asked once for each image, by a Job as Rook's.
+"""Finds out which version of Ceph an image holds. Like Rook, it runs a Job once for each image.
 
-Rook's rules say what is supported. An image that is not makes nothing: a cluster that was begun
-with it could not be brought back to an older one.
+The supported versions are the same as in Rook. An unsupported image is never deployed, because Ceph
+can't go back to an older version.
 """
 
 import re
@@ -16,12 +16,12 @@ from orchestrator.model import ownership
 NAME = "rook-ceph-detect-version"
 OLDEST = (19, 2, 0)
 NEWEST = 20
-"""ROOK-COMPAT 0: 19 and 20 are supported, a newer one with allowUnsupported."""
+"""The newest supported release of Ceph. Newer ones need `cephVersion.allowUnsupported`."""
 
 SECONDS = 900.0
 PAUSE_SECONDS = 0.5
 PROGRAMS = ("ceph-crash", "ceph-exporter")
-"""Programs beside the daemons' own that not every image has."""
+"""Optional programs: not every image has them."""
 
 _VERSION = re.compile(r"ceph version (\d+)\.(\d+)\.(\d+)")
 _ASK = (
@@ -34,7 +34,10 @@ Raw = Mapping[str, Any]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Image:
-    """What an image holds: its Ceph, like 20.2.4, and which of PROGRAMS; None where not known."""
+    """What an image holds: the version of Ceph (such as 20.2.4), and which of PROGRAMS it has.
+
+    `programs` is None if it isn't known yet which programs the image has.
+    """
 
     version: str = ""
     programs: tuple[str, ...] | None = None
@@ -46,7 +49,7 @@ def version_of(told: str) -> str:
 
 
 def _line(told: str) -> str:
-    """What Ceph itself said, without what may stand before and the programs behind it."""
+    """Return only the line with the version of Ceph. `told` may have other lines around it."""
     return next((line for line in told.splitlines() if _VERSION.search(line)), told)
 
 
@@ -56,7 +59,10 @@ def programs_of(told: str) -> tuple[str, ...]:
 
 
 def trouble(told: str, image: str, *, allow_unsupported: bool) -> str:
-    """Why an image may not be used, by what `ceph --version` says in it; "" when it may."""
+    """Say why an image may not be used. Returns "" if it may be used.
+
+    `told` is the output of `ceph --version` in the image.
+    """
     found = _VERSION.search(told)
     if found is None:
         return f"no version of Ceph can be read from the image {image}: {told[:200] or 'no answer'}"
@@ -77,7 +83,10 @@ def trouble(told: str, image: str, *, allow_unsupported: bool) -> str:
 
 
 def job(cluster: Raw) -> Object:
-    """The Job that asks; its word is the pod's termination message."""
+    """Make the Job that asks the image for its version of Ceph.
+
+    The answer is the termination message of the Job's pod.
+    """
     metadata, spec = cluster["metadata"], cluster.get("spec") or {}
     version = spec.get("cephVersion") or {}
     labels = {"app": NAME, "rook_cluster": metadata["namespace"]}
@@ -116,14 +125,20 @@ def job(cluster: Raw) -> Object:
 
 
 def _network(cluster: Raw) -> Object:
-    """It speaks to nobody, so that only what is enforced for all pods counts."""
+    """Return the network settings of the Job.
+
+    The Job uses the host network only if the operator's settings demand it for all pods.
+    """
     if not (cluster.get("operator") or {}).get("hostNetwork"):
         return {}
     return {"hostNetwork": True, "dnsPolicy": "ClusterFirstWithHostNet"}
 
 
 def _placement(spec: Raw) -> Object:
-    """That of the mons, which this asks for; it keeps no distance from other pods."""
+    """Return the Job's placement: the node affinity and the tolerations of the mons.
+
+    The mons' rules about other pods are left out.
+    """
     placement = spec.get("placement") or {}
     every, mon = placement.get("all") or {}, placement.get("mon") or {}
     affinity = mon.get("nodeAffinity") or every.get("nodeAffinity")
@@ -135,9 +150,10 @@ def _placement(spec: Raw) -> Object:
 
 
 class Detector:
-    """Asks the images of one cluster, and remembers the last answer in Rook's ConfigMap.
+    """Finds out which version of Ceph the image of one cluster holds.
 
-    `begun` hears of it before an image is asked, which takes as long as the image takes to come.
+    The last answer is stored in Rook's ConfigMap. `begun` is called before a Job asks an image for
+    its version. The answer may take long, because the image must be downloaded first.
     """
 
     def __init__(
@@ -150,7 +166,10 @@ class Detector:
         self._api, self._cluster, self._canceled, self._begun = api, cluster, canceled, begun
 
     def trouble(self) -> str:
-        """Why the manifest's image may not be used; asks the image if nobody has yet."""
+        """Say why the image in the manifest may not be used. Returns "" if it may be used.
+
+        If the image is new, a Job asks it for its version first.
+        """
         version = self._wanted()
         image = str(version.get("image") or "")
         if not image:
@@ -161,7 +180,7 @@ class Detector:
         return trouble(told, image, allow_unsupported=bool(version.get("allowUnsupported")))
 
     def found(self) -> Image:
-        """What is known of the manifest's image, without asking it; nothing of a new one."""
+        """Return what is stored about the image in the manifest. This starts no Job."""
         known = self._remembered(str(self._wanted().get("image") or ""))
         programs = known.get("programs")
         return Image(
@@ -173,7 +192,7 @@ class Detector:
         return (self._cluster().get("spec") or {}).get("cephVersion") or {}
 
     def _remembered(self, image: str) -> Raw:
-        """What was noted of this image, by Rook or by us; nothing of another."""
+        """Return what is stored about this image. Empty if the ConfigMap is about another image."""
         known = (self._api().config_map(NAME) or {}).get("data") or {}
         return known if known.get("image") == image else {}
 
@@ -234,7 +253,7 @@ class Detector:
 
 
 def _words(pod: Raw) -> tuple[str, bool]:
-    """What a pod told, and whether that is its last word."""
+    """Return the message in a pod's status, and whether the pod has ended."""
     for one in (pod.get("status") or {}).get("containerStatuses") or ():
         state = one.get("state") or {}
         ended, waiting = state.get("terminated"), state.get("waiting") or {}

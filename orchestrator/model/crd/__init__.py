@@ -1,79 +1,114 @@
-"""The CustomResourceDefinition of CephCluster, from the models that read its objects.
+"""The CustomResourceDefinition of a kind, made from the models that read its objects.
 
-One source of truth: what the API server accepts is what the parser of manifests understands.
-`python -m orchestrator.model.crd` prints it; deploy/crds holds what it printed.
+So the API server accepts exactly what the parser understands. deploy/crds has a file for each kind
+that is read.
 """
 
 from typing import Any
 
+import yaml
+
 from orchestrator.model.crd import structural
-from orchestrator.model.crd.status import Status
-from orchestrator.model.spec import KIND, CephClusterSpec
+from orchestrator.model.manifest.kind import Column, Kind
 
-GROUP = "ceph.rook.io"
-VERSION = "v1"
-PLURAL = "cephclusters"
-
-COLUMNS = (
-    ("DataDirHostPath", "string", ".spec.dataDirHostPath", "Directory used on the nodes"),
-    ("MonCount", "string", ".spec.mon.count", "Number of mons"),
-    ("Age", "date", ".metadata.creationTimestamp", ""),
-    ("Phase", "string", ".status.phase", ""),
-    ("Message", "string", ".status.message", "What happens, or what keeps it from happening"),
-    ("Health", "string", ".status.ceph.health", "Ceph's health"),
-    ("External", "boolean", ".spec.external.enable", ""),
-    ("FSID", "string", ".status.ceph.fsid", "Ceph's id of the cluster"),
-)
-"""Rook's columns of `kubectl get`, in Rook's order: scripts read them."""
+HEAD = """\
+# Made from the models in orchestrator by `make crds`; not edited by hand.
+# yamllint disable rule:line-length
+"""
 
 
-def crd() -> dict[str, Any]:
-    """Return the whole object, as plain values."""
+ANY_OBJECT = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
+"""The schema of a status for which we have no model. It allows all fields.
+
+Without a schema, the API server would drop every field of the status.
+"""
+
+
+class _Plain(yaml.SafeDumper):
+    """YAML as people write it: a value that occurs twice is written twice, without aliases."""
+
+    def ignore_aliases(self, _data: object) -> bool:
+        return True
+
+    def increase_indent(self, flow: bool = False, indentless: bool = False) -> None:  # noqa: FBT001, FBT002
+        del indentless
+        super().increase_indent(flow, indentless=False)
+
+
+def text(kind: Kind) -> str:
+    """The CustomResourceDefinition of a kind as YAML text, for a file in deploy/crds."""
+    return HEAD + yaml.dump(crd(kind), Dumper=_Plain, sort_keys=False, width=100)
+
+
+def crd(kind: Kind) -> dict[str, Any]:
+    """The whole CustomResourceDefinition of a kind, as plain values."""
     return {
         "apiVersion": "apiextensions.k8s.io/v1",
         "kind": "CustomResourceDefinition",
-        "metadata": {"name": f"{PLURAL}.{GROUP}"},
+        "metadata": {"name": kind.crd},
         "spec": {
-            "group": GROUP,
+            "group": kind.group,
             "names": {
-                "kind": KIND,
-                "listKind": f"{KIND}List",
-                "plural": PLURAL,
-                "shortNames": ["ceph"],
-                "singular": KIND.lower(),
+                "kind": kind.name,
+                "listKind": f"{kind.name}List",
+                "plural": kind.resource,
+                "shortNames": list(kind.short_names),
+                "singular": kind.name.lower(),
             },
             "scope": "Namespaced",
-            "versions": [_version()],
+            "versions": [_version(kind)],
         },
     }
 
 
-def _version() -> dict[str, Any]:
+def _version(kind: Kind) -> dict[str, Any]:
     return {
-        "name": VERSION,
+        "name": kind.version,
         "served": True,
         "storage": True,
-        "subresources": {"status": {}},
-        "additionalPrinterColumns": [_column(*column) for column in COLUMNS],
-        "schema": {"openAPIV3Schema": _schema()},
+        "subresources": {"status": {}, **_scale(kind)},
+        "additionalPrinterColumns": [_column(column) for column in kind.columns],
+        "schema": {"openAPIV3Schema": _schema(kind)},
     }
 
 
-def _column(name: str, kind: str, path: str, description: str) -> dict[str, str]:
-    column = {"name": name, "type": kind, "jsonPath": path, "description": description}
-    return {key: value for key, value in column.items() if value}
+def _scale(kind: Kind) -> dict[str, Any]:
+    """What `kubectl scale` and autoscalers need to know about a kind."""
+    if not kind.replicas:
+        return {}
+    paths = {
+        "specReplicasPath": kind.replicas,
+        "statusReplicasPath": ".status.replicas",
+        "labelSelectorPath": ".status.selector",
+    }
+    return {"scale": paths}
 
 
-def _schema() -> dict[str, Any]:
+def _column(column: Column) -> dict[str, Any]:
+    found = {
+        "name": column.name,
+        "type": column.type,
+        "jsonPath": column.path,
+        "description": column.description,
+        "priority": int(column.wide),
+    }
+    return {key: value for key, value in found.items() if value}
+
+
+def _schema(kind: Kind) -> dict[str, Any]:
+    properties: dict[str, Any] = {
+        "apiVersion": {"type": "string"},
+        "kind": {"type": "string"},
+        "metadata": {"type": "object"},
+    }
+    if kind.spec:
+        properties["spec"] = structural.schema(kind.spec, kind.opened)
+    properties["status"] = (
+        structural.schema(kind.status, kind.opened_status) if kind.status else ANY_OBJECT
+    )
     return {
-        "description": "A Ceph cluster: which daemons run where, and which disks hold its data.",
+        "description": kind.about,
         "type": "object",
         "required": ["metadata", "spec"],
-        "properties": {
-            "apiVersion": {"type": "string"},
-            "kind": {"type": "string"},
-            "metadata": {"type": "object"},
-            "spec": structural.schema(CephClusterSpec, structural.OPEN),
-            "status": structural.schema(Status, structural.OPEN_STATUS),
-        },
+        "properties": properties,
     }

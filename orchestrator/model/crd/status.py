@@ -1,6 +1,6 @@
-"""The status of a CephCluster, as Rook's readers know it and with what is added to it.
+"""The fields of a CephCluster's status: Rook's own, and those that this product adds.
 
-Only the schema of the CRD is made from these: `orchestrator.status` makes the values.
+These models are only used for the schema of the CRD. `orchestrator.status` makes the values.
 """
 
 from collections.abc import Mapping

@@ -1,49 +1,13 @@
-"""From a pydantic model to a structural schema, the only kind that a CRD may have.
+"""Converts a pydantic model to a structural schema, the only kind that a CRD may have.
 
-It is written out in full, without references, and holds nothing that Kubernetes 1.20 lacks (no
-rules in CEL): the rules that need more than one field are the operator's, which says in the status
-what a server would only refuse.
+The schema has no references, and it only uses what Kubernetes 1.20 knows. Rules in CEL are newer.
+So the operator itself checks the rules that compare fields, and reports mistakes in the status.
 """
 
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
 from pydantic import BaseModel
-
-OPEN = frozenset(
-    {
-        "annotations",
-        "external",
-        "labels",
-        "mon.stretchCluster.zones[].volumeClaimTemplate",
-        "mon.volumeClaimTemplate",
-        "mon.zones[].volumeClaimTemplate",
-        "network",
-        "placement",
-        "priorityClassNames",
-        "resources",
-        "security.kms.connectionDetails",
-        "storage.config",
-        "storage.devices",
-        "storage.devices[].config",
-        "storage.nodes[].config",
-        "storage.nodes[].devices",
-        "storage.nodes[].devices[].config",
-        "storage.nodes[].resources",
-        "storage.storageClassDeviceSets[].config",
-        "storage.storageClassDeviceSets[].placement",
-        "storage.storageClassDeviceSets[].preparePlacement",
-        "storage.storageClassDeviceSets[].resources",
-        "storage.storageClassDeviceSets[].volumeClaimTemplates[].metadata.annotations",
-    }
-)
-"""Where Rook's CRD keeps fields it does not know, below spec: objects in use may hold some there.
-
-Elsewhere the server drops them, as it does with Rook's CRD.
-"""
-
-OPEN_STATUS = frozenset({"", "ceph", "storage"})
-"""A newer operator may write more than an older CRD names."""
 
 _FORMATS = {(-(2**31), 2**31 - 1): "int32", (-(2**63), 2**63 - 1): "int64"}
 _KEPT = (
@@ -68,7 +32,7 @@ _KEPT = (
 
 
 def schema(model: type[BaseModel], opened: Collection[str]) -> dict[str, Any]:
-    """Return the schema of a model; `opened` names the objects that keep unknown fields."""
+    """The structural schema of a model. `opened` has the paths where unknown fields are kept."""
     raw = model.model_json_schema(by_alias=True)
     return _Writer(raw.get("$defs", {}), opened).write(raw, "")
 
@@ -79,7 +43,10 @@ class _Writer:
         self._opened = opened
 
     def write(self, raw: Mapping[str, Any], path: str) -> dict[str, Any]:
-        """Write the schema at a path; `[]` stands for any element, `*` for any key."""
+        """Convert the schema `raw`, which belongs to the field at `path`.
+
+        In a path, `[]` means any element and `*` any key.
+        """
         raw = self._resolved(raw)
         written = _bounded({key: raw[key] for key in _KEPT if key in raw})
         if "properties" in raw:
@@ -101,13 +68,16 @@ class _Writer:
         return {**({"required": required} if required else {}), "properties": fields}
 
     def _resolved(self, raw: Mapping[str, Any]) -> Mapping[str, Any]:
-        """Follow a reference, and take the one choice that is not null."""
+        """Replace a reference by the schema that it names.
+
+        A choice between null and one schema is replaced by that schema.
+        """
         choices = [one for one in raw.get("anyOf", ()) if one.get("type") != "null"]
         if len(choices) == 1:
             return self._resolved({**raw, **choices[0], "anyOf": ()})
         if "$ref" in raw:
             name = raw["$ref"].rpartition("/")[2]
-            # The words about a class are for those who read the code.
+            # The docstring of a class is for developers, so it is left out.
             described = {key: raw[key] for key in ("description",) if key in raw}
             whole = {key: v for key, v in self._definitions[name].items() if key != "description"}
             return self._resolved({**whole, **described})
@@ -115,14 +85,17 @@ class _Writer:
 
 
 def _values(raw: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
-    """Yield what a map holds; a structural schema cannot say how its keys look."""
+    """The schemas of a map's values. A structural schema cannot describe the keys."""
     if isinstance(raw.get("additionalProperties"), Mapping):
         yield raw["additionalProperties"]
     yield from raw.get("patternProperties", {}).values()
 
 
 def _bounded(written: dict[str, Any]) -> dict[str, Any]:
-    """Say the width of a number by its format; only narrower bounds are written as bounds."""
+    """Replace the limits of an integer by a format such as `int32`, if this means the same.
+
+    Narrower limits stay as they are.
+    """
     written = {key: value for key, value in written.items() if value != ()}
     if written.get("type") != "integer":
         return written
@@ -138,8 +111,8 @@ def _bounded(written: dict[str, Any]) -> dict[str, Any]:
 
 
 def _nullable(written: dict[str, Any]) -> dict[str, Any]:
-    """Null is the same as absent everywhere, as it is in manifests read from a file.
+    """Allow null for an optional field, with the same meaning as a missing field.
 
-    It is no choice of an enum all the same: kubectl does not apply a CRD that holds null.
+    The values of an enum do not get null, because kubectl refuses a CRD with such an enum.
     """
     return {**written, "nullable": True}

@@ -1,6 +1,6 @@
-"""Manifests: YAML text in, a CephCluster and warnings out, or every problem at once.
+"""Reads a manifest: YAML text becomes a CephCluster with warnings, or a list of all problems.
 
-Pure: no file is opened here. The first arrow of the data flow: spec ← store.
+No file is opened here.
 """
 
 from orchestrator.model.manifest.parsing import Manifest, parse_manifest, parse_object

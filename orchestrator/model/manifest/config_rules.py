@@ -1,42 +1,76 @@
-"""What Ceph's mons would refuse of cephConfig, and what Ceph itself does not keep."""
+"""Finds options in cephConfig that the mons would refuse, or that Ceph would not keep."""
 
 import re
 from collections.abc import Iterator, Mapping
 
+from orchestrator.model import mclock
 from orchestrator.model.manifest import fields
 from orchestrator.model.manifest.problems import Finding
 from orchestrator.model.spec import CephClusterSpec
 
 _TYPES = ("global", "mon", "mgr", "osd", "mds", "client")
-_SECTION = re.compile(r"(?:global|(?:mon|mgr|osd|mds|client)(?:\.[^/\s]+)?)(?:/[^/:\s]+:[^/:\s]+)*")
-_NEVER_STORED = frozenset({"chdir", "daemonize", "fsid", "host", "mon_host", "monmap"})
-"""Those with Ceph's flag `no_mon_update` that people meet (src/common/options/global.yaml.in)."""
-
-_OVERRIDE = "osd_mclock_override_recovery_settings"
-_MCLOCKS = frozenset(
-    {
-        "osd_max_backfills",
-        "osd_recovery_max_active",
-        "osd_recovery_max_active_hdd",
-        "osd_recovery_max_active_ssd",
-    }
+_SECTION = re.compile(
+    r"(?:global|(?:mon|mgr|osd|mds|client)(?:\.[^/\s*]+)?)(?:/[^/:\s]+:[^/:\s]+)*"
 )
-"""Limits that the scheduler mClock sets itself: an OSD takes another value out of the store."""
+_LEVELS = (
+    "class",
+    "host",
+    "chassis",
+    "rack",
+    "row",
+    "pdu",
+    "pod",
+    "room",
+    "datacenter",
+    "zone",
+    "region",
+    "root",
+    "osd",
+)
+"""Words with which a mask may begin: the class of a disk, or a level of Ceph's CRUSH maps."""
+_NEVER_STORED = frozenset({"chdir", "daemonize", "fsid", "host", "mon_host", "monmap"})
+"""The mons refuse to store these options. In Ceph's sources they have the flag `no_mon_update`."""
 
 
 def refusals(spec: CephClusterSpec) -> Iterator[Finding]:
-    """`ceph config set` would fail in the middle of a run, for a section or for an option."""
+    """Sections and options for which `ceph config set` would fail in the middle of a run."""
     for field, sections in (
         ("cephConfig", spec.ceph_config),
         ("cephConfigFromSecret", spec.ceph_config_from_secret),
     ):
         for section, options in sections.items():
-            if not _SECTION.fullmatch(section):
+            if not _SECTION.fullmatch(section) or _repaired(section) != section:
                 yield Finding((field, section), "is no section of Ceph's options", _meant(section))
             yield from _not_stored(field, section, options)
 
 
+def _repaired(section: str) -> str:
+    """The name of the section, corrected to a form that Ceph applies.
+
+    For example, Ceph stores `osd.*/store-1:host` but never applies it. `osd/host:store-1` works.
+    """
+    owner, *masks = section.split("/")
+    return "/".join((owner.removesuffix(".*"), *map(_mask, masks)))
+
+
+def _mask(mask: str) -> str:
+    """The mask, corrected to the form `host:store-1`: first the kind of place, then its name.
+
+    Users can add other kinds to the CRUSH map, so an unknown kind is kept unless it looks like a
+    spelling mistake.
+    """
+    kind, colon, value = mask.partition(":")
+    if kind in _LEVELS or not colon:
+        return mask
+    if value in _LEVELS:
+        return f"{value}:{kind}"
+    return f"{fields.closest(kind, _LEVELS) or kind}:{value}"
+
+
 def _meant(section: str) -> str:
+    repaired = _repaired(section)
+    if repaired != section and _SECTION.fullmatch(repaired):
+        return f"did you mean {repaired}?"
     near = fields.closest(section, _TYPES)
     forms = f"use {', '.join(_TYPES)}, an id as in osd.3, or a mask as in osd/class:ssd"
     return f"did you mean {near}?" if near else forms
@@ -50,16 +84,19 @@ def _not_stored(field: str, section: str, options: Mapping[str, object]) -> Iter
 
 
 def taken_back(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Such an option would be set by each run and never be there (seen with Ceph 20)."""
+    """Finds options that do not last, because the scheduler of the OSDs removes them again.
+
+    Every run would set these options once more. This was seen with Ceph 20.
+    """
     named = {name: value for values in spec.ceph_config.values() for name, value in values.items()}
-    if named.get(_OVERRIDE) == "true" or named.get("osd_op_queue") == "wpq":
+    if named.get(mclock.OVERRIDE) == "true" or named.get("osd_op_queue") == "wpq":
         return
     for section, values in spec.ceph_config.items():
         for name in values:
-            if name.replace(" ", "_") in _MCLOCKS:
+            if name.replace(" ", "_") in mclock.LIMITS:
                 yield Finding(
                     ("cephConfig", section, name),
-                    "is taken back by OSDs of Ceph 17 and later, whose scheduler sets it itself",
-                    f'set {_OVERRIDE}: "true" beside it, or leave it out',
+                    "is removed again by OSDs since Ceph 17, because their scheduler sets it",
+                    f'also set {mclock.OVERRIDE}: "true", or remove the option',
                     values[name],
                 )

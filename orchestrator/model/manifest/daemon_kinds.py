@@ -1,6 +1,7 @@
-"""The maps whose keys are kinds of daemons, in which Rook takes any key and ignores strange ones.
+"""Finds misspelt keys in maps whose keys are kinds of daemons.
 
-A mistyped one would place or limit nothing, so it is told.
+Rook accepts any key there and ignores unknown keys. A misspelt kind would have no effect, so it
+causes a warning.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -47,7 +48,10 @@ _OF_A_CLASS = "osd-"
 
 
 def unknown(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Keys that are no kind of daemon; OSDs of any device class have resources of their own."""
+    """Finds keys that name no kind of daemon.
+
+    In `resources`, a key may also be `osd-` with the name of a device class.
+    """
     named: tuple[tuple[str, Mapping[str, object]], ...] = (
         ("annotations", spec.annotations),
         ("labels", spec.labels),

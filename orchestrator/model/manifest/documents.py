@@ -1,14 +1,17 @@
-"""Which document of the text is the cluster: files often hold pools and volumes beside it."""
+"""Finds the CephCluster in a text. Files often contain pools and volumes too."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
 from orchestrator.model import names
-from orchestrator.model.manifest import fields, metadata, nodes
-from orchestrator.model.manifest.problems import Problem, SpecError, value_text
-from orchestrator.model.spec import API_VERSION, KIND
+from orchestrator.model.manifest import metadata, missing, nodes, traces
+from orchestrator.model.manifest.problems import Problem, SpecError
+from orchestrator.model.spec import KIND
 
-_EXPECTED = f"apiVersion: {API_VERSION} and kind: {KIND}"
+_NO_OBJECT = (
+    "is not a Kubernetes object: it must be a mapping of fields",
+    f"begin the document with {missing.EXPECTED}",
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,7 +47,10 @@ class Document:
 def split(
     values: tuple[nodes.Node, ...], source: str
 ) -> tuple[tuple[Document, ...], list[Problem]]:
-    """Make documents of the text's values, those inside a List too; empty ones are no documents."""
+    """All Kubernetes objects in the text, including those inside a List.
+
+    Empty documents are ignored.
+    """
     documents: list[Document] = []
     problems: list[Problem] = []
     for node in values:
@@ -54,20 +60,22 @@ def split(
         if isinstance(raw, Mapping):
             documents.extend(_members(Document(node, raw)))
         else:
-            problems.append(
-                Problem(
-                    source=source,
-                    line=node.line,
-                    column=node.column,
-                    message="is not a Kubernetes object: it must be a mapping of fields",
-                    remedy=f"begin the document with {_EXPECTED}",
-                )
-            )
+            problems.append(_no_object(node, raw, source))
     return tuple(documents), problems
 
 
+def _no_object(node: nodes.Node, raw: object, source: str) -> Problem:
+    trace = traces.in_text(raw) if isinstance(raw, str) else None
+    message, remedy = trace or _NO_OBJECT
+    line, column = node.line, node.column
+    return Problem(source=source, line=line, column=column, message=message, remedy=remedy)
+
+
 def choose(documents: tuple[Document, ...], *, source: str, name: str) -> Document:
-    """Give the one CephCluster, or the one asked for."""
+    """The CephCluster with the name `name`.
+
+    Without a name, the text must have only one CephCluster.
+    """
     clusters = [document for document in documents if document.is_cluster]
     if name:
         clusters = [document for document in clusters if document.answers_to(name)]
@@ -80,8 +88,8 @@ def choose(documents: tuple[Document, ...], *, source: str, name: str) -> Docume
             raise SpecError([_several(clusters, source)])
 
 
-def others(documents: tuple[Document, ...], source: str) -> Iterator[Problem]:
-    """Name what else the text holds in one warning."""
+def others(documents: Iterable[Document], source: str) -> Iterator[Problem]:
+    """One warning that names all objects of other kinds."""
     ignored = [document for document in documents if not document.is_cluster]
     if ignored:
         kinds = ", ".join(
@@ -97,7 +105,7 @@ def others(documents: tuple[Document, ...], source: str) -> Iterator[Problem]:
 
 
 def _members(document: Document) -> Iterator[Document]:
-    """Open the List that `kubectl get -o yaml` writes."""
+    """The objects in a List, as `kubectl get -o yaml` writes it."""
     items = document.raw.get("items")
     node = document.node
     if not document.kind.endswith("List") or not isinstance(items, tuple):
@@ -115,7 +123,7 @@ def _none(documents: tuple[Document, ...], *, source: str, name: str) -> Problem
         return Problem(
             source=source,
             message="holds no object: the file is empty",
-            remedy=f"write a CephCluster into it, with {_EXPECTED}",
+            remedy=f"write a CephCluster into it, with {missing.EXPECTED}",
         )
     if name and any(document.is_cluster for document in documents):
         return Problem(
@@ -123,18 +131,7 @@ def _none(documents: tuple[Document, ...], *, source: str, name: str) -> Problem
             message=f"holds no CephCluster named {name}",
             remedy=f"choose one of: {_listed(documents)}",
         )
-    first = documents[0]
-    near = fields.closest(first.kind, (KIND,))
-    line, column = nodes.place(first.node, ("kind",))
-    return Problem(
-        source=source,
-        line=line,
-        column=column,
-        path="kind",
-        value=value_text(first.kind) if first.kind else "",
-        message=f"is not a {KIND}" if first.kind else "is required",
-        remedy=f"did you mean {near}?" if near else f"begin the manifest with {_EXPECTED}",
-    )
+    return missing.problem([(one.node, one.raw) for one in documents], source)
 
 
 def _several(clusters: list[Document], source: str) -> Problem:

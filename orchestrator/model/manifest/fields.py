@@ -1,4 +1,4 @@
-"""Which fields the spec knows at a path, for remedies that name the field that was meant."""
+"""The fields that the spec has at a path, so that a message can suggest the right one."""
 
 import difflib
 from collections.abc import Collection, Iterable, Mapping
@@ -8,12 +8,15 @@ from pydantic import BaseModel
 
 from orchestrator.model.manifest.problems import Path
 
-# How alike two names must be; lower and unrelated fields are proposed.
+# How similar two names must be. With a lower value, unrelated fields are suggested.
 _ALIKE = 0.7
 
 
 def names_at(model: type[BaseModel], path: Path) -> tuple[str, ...]:
-    """Give the fields of the object at a path; none when it is a free map or no object."""
+    """The names of all fields that the object at this path may have.
+
+    Empty if the object may have any key, or if the value is not an object.
+    """
     annotation: object = model
     for part in path:
         annotation = _step(_bare(annotation), part)
@@ -22,7 +25,7 @@ def names_at(model: type[BaseModel], path: Path) -> tuple[str, ...]:
 
 
 def closest(name: str, candidates: Collection[str]) -> str:
-    """Give the candidate that was probably meant, or an empty text."""
+    """The candidate that was probably meant. Empty if none is similar."""
     by_lower = {candidate.lower(): candidate for candidate in candidates}
     found = difflib.get_close_matches(name.lower().replace("_", ""), by_lower, 1, _ALIKE)
     return by_lower[found[0]] if found else ""
@@ -41,7 +44,7 @@ def _step(annotation: object, part: str | int) -> object:
 
 
 def _bare(annotation: object) -> object:
-    """Take `Annotated` and `| None` off."""
+    """The type without `Annotated` and `| None`."""
     while hasattr(annotation, "__metadata__"):
         annotation = get_args(annotation)[0]
     if get_origin(annotation) is None or type(None) not in get_args(annotation):

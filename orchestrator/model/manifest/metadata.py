@@ -1,14 +1,15 @@
-"""The part of an object's metadata that a pass reads; Kubernetes may add whatever else."""
+"""The part of an object's metadata that a pass needs. Other fields are ignored."""
 
 import re
 from typing import Annotated
 
 from pydantic import ConfigDict, Field
 
+from orchestrator.model import consent
 from orchestrator.model.manifest.problems import ABSENT, Finding
 from orchestrator.model.spec.base import Int64, Section, StringMap
 
-# What kubectl takes when a manifest names none.
+# kubectl uses it if a manifest names none.
 DEFAULT_NAMESPACE = "default"
 
 _LABEL = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?"
@@ -30,8 +31,18 @@ class Metadata(Section):
 
 
 def names(metadata: Metadata) -> tuple[Finding, ...]:
-    """Check the names as Kubernetes does (DNS-1123): they become parts of other names."""
+    """Checks the names as Kubernetes does (DNS-1123), because they become parts of other names."""
     return (*_name(metadata.name), *_namespace(metadata.namespace))
+
+
+def words(metadata: Metadata) -> tuple[Finding, ...]:
+    """Checks the annotation that names other clusters: each word must be an fsid."""
+    path = ("metadata", "annotations", consent.DESPITE)
+    remedy = "write its fsid; the message that refuses the new cluster shows it"
+    return tuple(
+        Finding(path, "must be the fsid of another Ceph cluster", remedy, word)
+        for word in consent.misspelt(metadata.annotations)
+    )
 
 
 def _name(name: str) -> tuple[Finding, ...]:

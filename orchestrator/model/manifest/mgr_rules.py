@@ -1,4 +1,4 @@
-"""Warnings about mgr modules and the dashboard: what works, but not as it reads."""
+"""Warnings about mgr modules and the dashboard: settings that work, but not as expected."""
 
 from collections.abc import Iterator
 
@@ -10,7 +10,7 @@ _OTHER_FIELDS = {"dashboard": "spec.dashboard", "prometheus": "spec.monitoring"}
 
 
 def well_known_modules(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Rook refuses to configure these by the list of modules; here the list is not asked."""
+    """Finds modules that another field turns on and off. Their entry in the list has no effect."""
     for index, module in enumerate(spec.mgr.modules):
         field = _OTHER_FIELDS.get(module.name)
         if field:
@@ -19,24 +19,27 @@ def well_known_modules(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def shared_ports(spec: CephClusterSpec) -> Iterator[Finding]:
-    """On bare hosts mgrs of one host share its addresses, and each wants the module's port."""
+    """Finds a setting with which several mgrs on one host would need the port of the dashboard."""
     mgr = spec.mgr
     if mgr.allow_multiple_per_node and mgr.count > 1 and spec.dashboard.enabled:
         yield Finding(
             ("mgr", "allowMultiplePerNode"),
-            "lets several mgrs share a host, of which one alone can have the dashboard's port",
-            "set it to false where there are hosts enough",
+            "lets several mgrs share a host, but only one of them can use the dashboard's port",
+            "set it to false if there are enough hosts",
             mgr.allow_multiple_per_node,
         )
 
 
 def low_port(spec: CephClusterSpec) -> Iterator[Finding]:
-    """A mgr runs as the user ceph; Rook maps such a port to the default one too."""
+    """Finds a port of the dashboard that a mgr cannot use, because it runs as the user ceph.
+
+    Like Rook, we use the default port instead.
+    """
     dashboard = spec.dashboard
     if dashboard.enabled and 0 < dashboard.port < _LOWEST_PORT:
         yield Finding(
             ("dashboard", "port"),
-            "is below 1024, which a mgr cannot have; the default one is used",
+            "is below 1024, which a mgr cannot use; the default port is used",
             "leave it out, and redirect the port in front of the mgrs",
             dashboard.port,
         )

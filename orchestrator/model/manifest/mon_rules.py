@@ -1,4 +1,4 @@
-"""Rules of `spec.mon`, `spec.network` and of how mons are looked after, checked before any host."""
+"""Rules for `spec.mon`, `spec.network` and the health checks of mons."""
 
 import ipaddress
 from collections.abc import Iterator
@@ -34,7 +34,7 @@ def network(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def families(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Refuse ranges in which no daemon could find an address of a family that it must have."""
+    """Finds lists of address ranges that lack IPv4 or IPv6, although the manifest asks for it."""
     network = spec.network
     wanted = {4, 6} if network.dual_stack else {4 if network.ip_family == "IPv4" else 6}
     if not network.dual_stack and network.ip_family is None:
@@ -51,7 +51,7 @@ def families(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def mons_share_a_host(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Refuse several mons on one host's network: they would want the same ports."""
+    """Finds settings with which several mons on one host would need the same ports."""
     on_host = spec.network.provider == "host" or spec.network.host_network
     if on_host and spec.mon.allow_multiple_per_node and spec.mon.count > 1:
         yield Finding(

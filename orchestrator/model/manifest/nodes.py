@@ -1,5 +1,6 @@
-"""A manifest's values with the place of each: what a message needs to name a line."""
+"""The values of a manifest with their places in the text, so that messages can name a line."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from orchestrator.model.manifest.problems import Path
@@ -8,7 +9,10 @@ from orchestrator.model.manifest.scalars import Value
 
 @dataclass(slots=True, kw_only=True)
 class Node:
-    """One value of the text. `size` counts the values it stands for, aliases included."""
+    """One value of the text.
+
+    `size` counts this value and all values inside it. The values of aliases count too.
+    """
 
     line: int
     column: int
@@ -29,7 +33,7 @@ class Items(Node):
 
 @dataclass(slots=True, kw_only=True)
 class Fields(Node):
-    """A mapping; `keys` holds where each key stands."""
+    """A mapping. `keys` has the place of each key."""
 
     values: dict[str, Node] = field(default_factory=dict)
     keys: dict[str, tuple[int, int]] = field(default_factory=dict)
@@ -37,7 +41,7 @@ class Fields(Node):
 
 
 def plain(node: Node) -> object:
-    """Give the bare value. An explicit null is absent: its key goes."""
+    """The value without its places. Keys with the value null are left out."""
     match node:
         case Fields(values=values):
             pairs = ((key, plain(value)) for key, value in values.items())
@@ -50,7 +54,10 @@ def plain(node: Node) -> object:
 
 
 def place(node: Node, path: Path) -> tuple[int, int]:
-    """Find line and column of the field at a path, or of the nearest one above it."""
+    """Line and column of the field at a path.
+
+    If the text has no such field, the place is that of the nearest object above it.
+    """
     line, column = node.line, node.column
     for part in path:
         match node:
@@ -63,3 +70,33 @@ def place(node: Node, path: Path) -> tuple[int, int]:
             case _:
                 break
     return line, column
+
+
+def written(node: Node, path: Path) -> str:
+    """The value at a path exactly as the text writes it. Empty if there is none."""
+    for part in path:
+        match node:
+            case Fields(values=values) if part in values:
+                node = values[str(part)]
+            case Items(items=items) if isinstance(part, int) and part < len(items):
+                node = items[part]
+            case _:
+                return ""
+    return node.text if isinstance(node, Scalar) else ""
+
+
+def without_nulls(value: object) -> dict[str, object]:
+    """An object of the Kubernetes API without the fields that are null.
+
+    `plain` does so for YAML.
+    """
+    cleaned = _cleaned(value)
+    return cleaned if isinstance(cleaned, dict) else {}
+
+
+def _cleaned(value: object) -> object:
+    if isinstance(value, Mapping):
+        return {str(key): _cleaned(item) for key, item in value.items() if item is not None}
+    if isinstance(value, list | tuple):
+        return tuple(_cleaned(item) for item in value)
+    return value

@@ -1,10 +1,9 @@
-"""The `config` maps of storage: text by Rook's schema, numbers by meaning.
+"""Checks the `config` maps of storage. Their values are texts, but many must be numbers.
 
-Rook reads a number it cannot parse as 0 and any `encryptedDevice` but "true" as false, so a slip
-gives an OSD of another shape or without encryption. Here such a value is refused.
-
-Beside Rook's keys stand selectors of devices, named as in cephadm's drive groups: Rook ignores keys
-that it does not know, so a manifest with them stays valid for it.
+Rook reads an invalid number as 0, and any `encryptedDevice` except "true" as false. So a mistake
+would create an OSD of a wrong size or without encryption. Here such values are refused. The maps
+may also have selectors of devices with cephadm's names. Rook ignores unknown keys, so it still
+accepts these manifests.
 """
 
 import math
@@ -23,14 +22,17 @@ _DIGITS = re.compile(r"[0-9]{1,18}")
 def refusals(spec: CephClusterSpec) -> Iterator[Finding]:
     for path, config in configs(spec):
         for key, value in config.items():
-            # Empty is absent, as in Rook.
+            # As in Rook, an empty value means that the key is not set.
             if value and key in _known(path) and (message := _known(path)[key](value)):
                 remedy = f'write it as in {key}: "{_EXAMPLES[key]}", or remove it'
                 yield Finding((*path, key), message, remedy, value)
 
 
 def unknown_keys(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Warn only: old manifests carry keys that Rook itself has forgotten (storeType)."""
+    """Finds unknown keys, for which there is only a warning.
+
+    Old manifests have keys that Rook no longer knows, such as storeType.
+    """
     for path, config in configs(spec):
         for key, value in config.items():
             if key not in _known(path):
@@ -46,7 +48,10 @@ def _unknown(path: Path, key: str) -> tuple[str, str]:
 
 
 def _known(path: Path) -> Mapping[str, Callable[[str], str]]:
-    """A selector narrows what many devices are; of one named device it would say nothing."""
+    """The keys that are allowed in the map at this path, each with the check of its value.
+
+    Selectors are only allowed where many devices are selected, not for one named device.
+    """
     narrows = path == ("storage", "config") or (path[1] == "nodes" and "devices" not in path)
     return {**_CHECKS, **_SELECTORS} if narrows else _CHECKS
 
@@ -96,7 +101,7 @@ def _anything(_: str) -> str:
 
 
 def _number(text: str) -> float:
-    """Give the number, or NaN, which no comparison accepts."""
+    """The number in the text. If there is none, NaN, for which every comparison is false."""
     try:
         number = float(text)
     except ValueError:

@@ -1,45 +1,58 @@
-"""From text or a Kubernetes object to a CephCluster: the edge where a manifest is parsed once."""
+"""Makes a CephCluster from a text or from a Kubernetes object.
 
-from collections.abc import Callable, Iterable, Mapping
+Each manifest is parsed only once.
+"""
+
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 
 from orchestrator.model import names
 from orchestrator.model.manifest import (
+    children,
     documents,
-    fields,
+    effects,
+    frame,
     metadata,
+    misplaced,
     nodes,
-    problems,
+    override,
+    place,
+    rule,
     rules,
     support,
+    texts,
     tree,
     validation,
 )
-from orchestrator.model.manifest.problems import ABSENT, Finding, Path, Problem, SpecError, in_order
+from orchestrator.model.manifest.kind import Kind
+from orchestrator.model.manifest.place import Place
+from orchestrator.model.manifest.problems import Finding, Path, Problem, SpecError, in_order
 from orchestrator.model.manifest.support import Platform
+from orchestrator.model.objects import Children
 from orchestrator.model.spec import API_VERSION, KIND, CephCluster, CephClusterSpec
-
-_TOP = ("apiVersion", "kind", "metadata", "spec", "status")
-
-Locate = Callable[[Path], tuple[int, int]]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Manifest:
-    """A manifest that can be acted on, and what its author should know."""
+    """A valid manifest: the cluster, the objects that belong to it, and warnings for the author."""
 
     cluster: CephCluster
+    children: Children = ()
     warnings: tuple[Problem, ...] = ()
 
 
 def parse_manifest(
-    text: str, *, source: str, name: str = "", platform: Platform = Platform.HOSTS
+    text: str,
+    *,
+    source: str,
+    name: str = "",
+    platform: Platform = Platform.HOSTS,
+    kinds: Collection[Kind] = (),
 ) -> Manifest:
-    """Read the CephCluster of a YAML text.
+    """Reads the CephCluster in a YAML text, and the objects of `kinds` that belong to it.
 
-    `source` names the text in messages; `name` (or namespace/name) chooses when there are several;
-    `platform` is where the cluster is to run.
-    Raises SpecError with every problem found, and nothing else.
+    `source` names the text in messages. `name`, or namespace/name, selects one of several clusters.
+    `platform` is where the cluster will run. Raises SpecError, which lists every problem.
     """
     reading = tree.read(text, source)
     if reading.problems and not reading.documents:
@@ -50,117 +63,109 @@ def parse_manifest(
         chosen = documents.choose(found, source=source, name=name)
     except SpecError as error:
         raise SpecError((*earlier, *(() if earlier else error.problems))) from None
-    reader = _Reader(source, lambda path: nodes.place(chosen.node, path), platform)
+    reader = _Reader(place=place.of_text(chosen.node, source), platform=platform)
     manifest = reader.read(chosen.raw, earlier)
-    others = documents.others(found, source)
-    return Manifest(cluster=manifest.cluster, warnings=in_order((*others, *manifest.warnings)))
+    known = [(one, kind) for one in found if (kind := children.kind_of(one, kinds))]
+    here = [pair for pair in known if pair[0].key.namespace == chosen.key.namespace]
+    beside = children.read(
+        (children.in_text(one, kind, source) for one, kind in here), manifest.cluster
+    )
+    if beside.refused:
+        raise SpecError(beside.refused)
+    options = [one for one in found if override.is_one(one, chosen)]
+    objects = [one for one, _ in known]
+    understood = {id(one) for one in (*options, *objects)}
+    clusters = [one for one in found if one.is_cluster]
+    astray = children.astray(objects, clusters, chosen, source)
+    others = documents.others((one for one in found if id(one) not in understood), source)
+    lost = () if platform is Platform.KUBERNETES else _lost(options, manifest.cluster.spec, source)
+    warnings = in_order((*others, *astray, *lost, *beside.told, *manifest.warnings))
+    return replace(manifest, children=beside.children, warnings=warnings)
+
+
+def _lost(
+    options: Iterable[documents.Document], spec: CephClusterSpec, source: str
+) -> Iterable[Problem]:
+    for one in options:
+        yield from override.lost(one, spec, source)
 
 
 def parse_object(raw: Mapping[str, object], *, source: str) -> Manifest:
-    """Read a CephCluster as the Kubernetes API gives it: the same rules, but no lines to name."""
-    reader = _Reader(source, lambda _: (0, 0), Platform.KUBERNETES)
-    return reader.read(_without_nulls(raw), ())
+    """Reads a CephCluster from the Kubernetes API.
+
+    The rules are the same as for a text, but messages have no line numbers.
+    """
+    reader = _Reader(place=Place(source=source), platform=Platform.KUBERNETES)
+    return reader.read(nodes.without_nulls(raw), ())
 
 
-def _without_nulls(value: object) -> dict[str, object]:
-    cleaned = _cleaned(value)
-    return cleaned if isinstance(cleaned, dict) else {}
-
-
-def _cleaned(value: object) -> object:
-    if isinstance(value, Mapping):
-        return {str(key): _cleaned(item) for key, item in value.items() if item is not None}
-    if isinstance(value, list | tuple):
-        return tuple(_cleaned(item) for item in value)
-    return value
-
-
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class _Reader:
-    """Reads one object of one source."""
+    """Reads one object from one source."""
 
-    source: str
-    locate: Locate
+    place: Place
     platform: Platform
 
     def read(self, raw: Mapping[str, object], earlier: Iterable[Problem]) -> Manifest:
         meta = validation.check(metadata.Metadata, raw.get("metadata", {}), ("metadata",))
         spec = validation.check(CephClusterSpec, raw.get("spec", {}), ("spec",))
-        errors = (*_header(raw), *_metadata(meta), *_refusals(spec))
-        refused = (*earlier, *self._problems(errors))
+        strange = (*frame.strange(raw, KIND, CephClusterSpec), *spec.unknown)
+        errors = (
+            *frame.header(raw, API_VERSION, KIND),
+            *frame.names(meta),
+            *_refusals(spec, strange, self.platform),
+        )
+        costly = [error for error in errors if effects.matters(error, self.platform)]
+        refused = (*earlier, *self.place.problems(texts.besides(costly, texts.findings(raw))))
         if refused:
             raise SpecError(refused)
-        warned = (*_strange(raw), *_warnings(spec))
+        harmless = [error for error in errors if not effects.matters(error, self.platform)]
+        warned = (*map(effects.told, harmless), *_warnings(spec, strange))
         ignored = tuple(one.path for one in warned if one.message.endswith(": ignored"))
         return Manifest(
             cluster=_cluster(meta.model, spec.model),
             warnings=(
-                *self._problems(warned),
+                *self.place.problems(warned),
                 *self._unsupported(spec.model, ignored),
             ),
         )
 
-    def _problems(self, findings: Iterable[Finding]) -> tuple[Problem, ...]:
-        return tuple(self._problem(finding) for finding in findings)
-
-    def _problem(self, finding: Finding) -> Problem:
-        line, column = self.locate(finding.path)
-        return problems.problem(finding, source=self.source, line=line, column=column)
-
     def _unsupported(self, spec: CephClusterSpec, told: tuple[Path, ...]) -> tuple[Problem, ...]:
-        """Fields without effect, but for those below a path of which more was told already."""
+        """Warnings about fields that have no effect.
+
+        `told` has the fields about which there is a warning already. Fields below them are left
+        out.
+        """
         found = [("spec", *path) for path in support.unsupported(spec, self.platform)]
         below = [path for path in found if not any(path[: len(one)] == one for one in told)]
         if not below:
             return ()
         paths = tuple(path[1:] for path in below)
-        line, column = min(self.locate(path) for path in below)
+        line, column = min(self.place.locate(path) for path in below)
         message = support.sentence(paths)
-        return (Problem(source=self.source, line=line, column=column, message=message),)
+        return (Problem(source=self.place.source, line=line, column=column, message=message),)
 
 
-def _header(raw: Mapping[str, object]) -> Iterable[Finding]:
-    for key, expected in (("apiVersion", API_VERSION), ("kind", KIND)):
-        value = raw.get(key, ABSENT)
-        if value != expected:
-            message = "is required" if value is ABSENT else f"must be {expected}"
-            yield Finding((key,), message, f"write {key}: {expected}", value)
-    if "spec" not in raw:
-        yield Finding(("spec",), "is required", "add spec")
-
-
-def _strange(raw: Mapping[str, object]) -> Iterable[Finding]:
-    for key, value in raw.items():
-        if key not in _TOP:
-            near = fields.closest(key, _TOP)
-            remedy = f"did you mean {near}?" if near else "remove it"
-            yield Finding((key,), "is not a field of CephCluster: ignored", remedy, value)
-
-
-def _metadata(meta: validation.Checked[metadata.Metadata]) -> Iterable[Finding]:
-    yield from meta.refused
-    broken = {finding.path for finding in meta.refused}
-    for finding in metadata.names(meta.model):
-        if finding.path not in broken and ("metadata",) not in broken:
-            yield finding
-
-
-def _refusals(spec: validation.Checked[CephClusterSpec]) -> Iterable[Finding]:
+def _refusals(
+    spec: validation.Checked[CephClusterSpec], strange: Iterable[Finding], platform: Platform
+) -> Iterable[Finding]:
     yield from spec.refused
-    yield from (finding for finding in spec.unknown if _selects(finding))
-    yield from _under_spec(rules.apply(rules.REFUSALS, spec.model, _broken(spec)))
+    yield from (finding for finding in strange if misplaced.narrows(finding))
+    yield from _under_spec(rule.apply(rules.REFUSALS[platform], spec.model, _broken(spec)))
 
 
-def _warnings(spec: validation.Checked[CephClusterSpec]) -> Iterable[Finding]:
-    for finding in spec.unknown:
-        if not _selects(finding):
+def _warnings(
+    spec: validation.Checked[CephClusterSpec], strange: Iterable[Finding]
+) -> Iterable[Finding]:
+    """The findings that only cause a warning.
+
+    Unknown fields that were perhaps meant to limit the choice of disks are left out, because they
+    are handled as errors.
+    """
+    for finding in strange:
+        if not misplaced.narrows(finding):
             yield replace(finding, message=f"{finding.message}: ignored")
-    yield from _under_spec(rules.apply(rules.WARNINGS, spec.model, ()))
-
-
-def _selects(finding: Finding) -> bool:
-    """Tell whether an unknown field could have selected a disk: a mistyped filter must not pass."""
-    return finding.path[:2] == ("spec", "storage")
+    yield from _under_spec(rule.apply(rules.WARNINGS, spec.model, ()))
 
 
 def _broken(spec: validation.Checked[CephClusterSpec]) -> tuple[Path, ...]:

@@ -1,7 +1,7 @@
-"""What Kubernetes would refuse of `spec.placement` when it gets the pods.
+"""Mistakes in `spec.placement` that Kubernetes would refuse when the pods are created.
 
-Rook's schema takes any text for an operator or an effect. Such a slip would leave daemons pending
-there, and would place them anywhere or nowhere here, so it is refused with the manifest.
+Rook's schema accepts any text for an operator or an effect. In Kubernetes, such a mistake would
+leave pods pending. On hosts, daemons would go anywhere or nowhere. So the manifest is refused.
 """
 
 import re
@@ -34,7 +34,7 @@ _INTEGER = re.compile(r"[+-]?[0-9]{1,18}")
 
 
 def refusals(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Findings of every kind of daemon, also of kinds that this release does not place."""
+    """The mistakes for every kind of daemon, also for kinds that this release does not place."""
     for kind, placement in spec.placement.items():
         yield from _placement(("placement", kind), placement)
 

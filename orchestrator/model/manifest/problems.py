@@ -1,7 +1,7 @@
-"""What is wrong with a manifest, said so that a person can put it right.
+"""Mistakes in a manifest, described so that a person can correct them.
 
-A rule finds something at a path of the values (`Finding`); the reader, which knows the text, makes
-a `Problem` of it: file, line, field path, value, message and remedy.
+A rule returns a `Finding` for a path. The reader knows the text and makes a `Problem` of it, with
+file, line, field, value, message and remedy.
 """
 
 import json
@@ -13,12 +13,15 @@ Path = tuple[str | int, ...]
 
 _SHOWN = 60
 _PLAIN_KEY = re.compile(r"[A-Za-z0-9_-]+|\*")
-# Their values may be secrets; a message goes to logs and to the status.
+# Their values may be secrets, and messages appear in logs and in the status.
 _HIDDEN = ("spec.security.kms",)
+
+IN_QUOTES = "write it in quotes"
+"""The remedy if a number or true/false is given where text is needed. The text is appended."""
 
 
 class _Absent:
-    """No value: the field is missing, or the message says it all."""
+    """Stands for a value that is missing, or that the message does not need."""
 
 
 ABSENT = _Absent()
@@ -26,7 +29,7 @@ ABSENT = _Absent()
 
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """Something a rule has to say about the value at a path."""
+    """What a rule says about the value at a path."""
 
     path: Path
     message: str
@@ -36,7 +39,7 @@ class Finding:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Problem:
-    """One sentence about one place of a manifest. Line 0 means: no text, or the text as a whole."""
+    """One sentence about one place in a manifest. Line 0 means that there is no line to name."""
 
     source: str
     line: int = 0
@@ -54,7 +57,7 @@ class Problem:
 
 
 class SpecError(Exception):
-    """The manifest cannot be understood: the one terminal error, with all problems at once."""
+    """The manifest is invalid. The error has all problems at once, and a retry does not help."""
 
     def __init__(self, problems: Iterable[Problem]) -> None:
         self.problems = in_order(problems)
@@ -62,25 +65,36 @@ class SpecError(Exception):
 
 
 def in_order(problems: Iterable[Problem]) -> tuple[Problem, ...]:
-    """Sort by the place in the text."""
+    """The problems, sorted by their place in the text."""
     return tuple(sorted(problems, key=lambda problem: (problem.line, problem.column)))
 
 
-def problem(finding: Finding, *, source: str, line: int = 0, column: int = 0) -> Problem:
+def problem(
+    finding: Finding, *, source: str, line: int = 0, column: int = 0, written: str = ""
+) -> Problem:
+    """The finding as a problem.
+
+    `written` is the value as the text writes it, such as 0123 and not 83.
+    """
     path = path_text(finding.path)
+    hidden = path.startswith(_HIDDEN)
+    value, remedy = value_text(finding.value), finding.remedy
+    if remedy == IN_QUOTES and not hidden:
+        value = written or value
+        remedy = f"{IN_QUOTES}: {value_text(value)}"
     return Problem(
         source=source,
         line=line,
         column=column,
         path=path,
-        value="" if path.startswith(_HIDDEN) else value_text(finding.value),
+        value="" if hidden else value,
         message=finding.message,
-        remedy=finding.remedy,
+        remedy=remedy,
     )
 
 
 def path_text(path: Path) -> str:
-    """Write a path the way people write it: spec.storage.nodes[0].name."""
+    """The path as people write it: spec.storage.nodes[0].name."""
     text = ""
     for part in path:
         if isinstance(part, int):
@@ -93,7 +107,7 @@ def path_text(path: Path) -> str:
 
 
 def value_text(value: object) -> str:
-    """Show a value on one line, cut when long."""
+    """The value on one line, shortened if it is long."""
     if isinstance(value, _Absent):
         return ""
     text = json.dumps(value, ensure_ascii=False, default=str)

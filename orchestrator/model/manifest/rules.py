@@ -1,62 +1,32 @@
-"""What the schema cannot say: rules that compare fields, checked before any host is touched.
+"""Rules that compare several fields, which the schema cannot do. They run before any host is used.
 
-Refusals are what Rook refuses too, or what it would take silently in a way that nobody means.
-Warnings are for manifests that work, but perhaps not as intended.
+A manifest is refused if Rook refuses it too, or if Rook would accept it with an effect that nobody
+wants. Warnings are for manifests that work, but perhaps not as intended.
 """
 
 import posixpath
-from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping
 
 from orchestrator.model.manifest import (
     config_rules,
-    kinds,
+    daemon_kinds,
     mgr_rules,
     mon_rules,
     osd_config,
     placement_rules,
+    resource_rules,
     storage_rules,
 )
 from orchestrator.model.manifest.problems import Finding, Path
+from orchestrator.model.manifest.rule import Rule
 from orchestrator.model.manifest.selections import devices, selections
+from orchestrator.model.manifest.support import Platform
 from orchestrator.model.spec import CephClusterSpec, patterns
-
-Check = Callable[[CephClusterSpec], Iterator[Finding]]
 
 _STRETCH_ZONES = 3
 _STRETCH_COUNTS = (3, 5)
-# Mounts of Rook's own inside its pods; a data directory there would hide them.
+# Rook mounts these in its pods. A data directory at the same path would hide them.
 _RESERVED = frozenset({"/etc/ceph", "/rook", "/var/log/ceph"})
-
-
-@dataclass(frozen=True, slots=True)
-class Rule:
-    """A check and the fields it reads: it says nothing when one of them was refused already.
-
-    `*` stands for any key or index, a final `**` for everything below.
-    """
-
-    check: Check
-    reads: tuple[str, ...] = ()
-
-    def readable(self, refused: tuple[Path, ...]) -> bool:
-        return not any(_read(pattern, path) for pattern in self.reads for path in refused)
-
-
-def apply(
-    rules: tuple[Rule, ...], spec: CephClusterSpec, refused: tuple[Path, ...]
-) -> tuple[Finding, ...]:
-    """Run the rules that can be run; `refused` are the paths, below spec, of unreadable fields."""
-    return tuple(found for rule in rules if rule.readable(refused) for found in rule.check(spec))
-
-
-def _read(pattern: str, path: Path) -> bool:
-    """Tell whether reading the pattern's field meets the value at the path."""
-    parts = pattern.split(".")
-    below = parts[-1] == "**"
-    parts = parts[:-1] if below else parts
-    met = all(part in {"*", str(at)} for part, at in zip(parts, path, strict=False))
-    return met and (below or len(path) <= len(parts))
 
 
 def _stretch(spec: CephClusterSpec) -> Iterator[Finding]:
@@ -175,10 +145,7 @@ def _filter_with_path(spec: CephClusterSpec) -> Iterator[Finding]:
             )
 
 
-REFUSALS = (
-    Rule(mon_rules.zones, ("mon.zones", "mon.count")),
-    Rule(_stretch, ("mon.stretchCluster.**", "mon.count")),
-    Rule(mon_rules.network, ("network.provider", "network.selectors.**", "network.hostNetwork")),
+_EVERYWHERE = (
     Rule(
         mon_rules.families,
         ("network.ipFamily", "network.dualStack", "network.addressRanges.**"),
@@ -187,8 +154,6 @@ REFUSALS = (
         mon_rules.mons_share_a_host,
         ("network.provider", "network.hostNetwork", "mon.allowMultiplePerNode", "mon.count"),
     ),
-    Rule(_reserved_data_dir, ("dataDirHostPath",)),
-    Rule(_missing_data_dir, ("dataDirHostPath", "storage.useAllNodes")),
     Rule(_node_names, ("storage.nodes.*.name",)),
     Rule(
         _devices,
@@ -205,14 +170,28 @@ REFUSALS = (
         ("storage.nearFullRatio", "storage.backfillFullRatio", "storage.fullRatio"),
     ),
     Rule(placement_rules.refusals, ("placement.**",)),
+    Rule(resource_rules.refusals, ("resources.**", "storage.nodes.*.resources.**")),
     Rule(config_rules.refusals, ("cephConfig", "cephConfigFromSecret")),
 )
-# These run on a manifest that is valid throughout.
+# For fields without an effect on bare hosts. There, only a warning says so.
+_IN_PODS = (
+    Rule(mon_rules.zones, ("mon.zones", "mon.count")),
+    Rule(_stretch, ("mon.stretchCluster.**", "mon.count")),
+    Rule(mon_rules.network, ("network.provider", "network.selectors.**", "network.hostNetwork")),
+    Rule(_reserved_data_dir, ("dataDirHostPath",)),
+    Rule(_missing_data_dir, ("dataDirHostPath", "storage.useAllNodes")),
+)
+REFUSALS: Mapping[Platform, tuple[Rule[CephClusterSpec], ...]] = {
+    Platform.HOSTS: _EVERYWHERE,
+    Platform.KUBERNETES: (*_EVERYWHERE, *_IN_PODS),
+}
+# These only run if the whole manifest is valid.
 WARNINGS = (
     Rule(mon_rules.even_mons),
     Rule(mon_rules.timeouts),
     Rule(_ignored_nodes),
     Rule(_no_nodes),
+    Rule(storage_rules.outranked),
     Rule(_pattern_names),
     Rule(_filter_with_path),
     Rule(mgr_rules.well_known_modules),
@@ -220,5 +199,5 @@ WARNINGS = (
     Rule(mgr_rules.shared_ports),
     Rule(osd_config.unknown_keys),
     Rule(config_rules.taken_back),
-    Rule(kinds.unknown),
+    Rule(daemon_kinds.unknown),
 )

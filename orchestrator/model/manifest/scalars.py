@@ -1,7 +1,7 @@
-"""What a plain YAML word means: null, true, a number, or itself.
+"""The meaning of a plain word in YAML: null, true, a number, or the text itself.
 
-As kubectl reads it, so that a manifest means the same here and there: dates and base-60 numbers
-(`12:30`) stay text.
+The rules are those of kubectl, so a manifest means the same everywhere: dates and numbers such as
+`12:30` stay text.
 """
 
 import re
@@ -15,7 +15,7 @@ _INTEGER = re.compile(r"[-+]?(0|[1-9][0-9_]*)")
 _BASED = re.compile(r"[-+]?0(b[01_]+|o?[0-7_]+|x[0-9a-fA-F_]+)")
 _FLOAT = re.compile(r"[-+]?(\.[0-9]+|[0-9][0-9_]*(\.[0-9_]*)?)([eE][-+]?[0-9]+)?")
 _SPECIAL = re.compile(r"([-+]?\.(?:inf|Inf|INF)|\.(?:nan|NaN|NAN))")
-# Longer numbers are no numbers anybody means, and Python refuses to convert the longest.
+# Nobody means a longer number, and Python refuses to convert very long ones.
 _MAX_DIGITS = 64
 
 

@@ -1,4 +1,4 @@
-"""Where the spec selects devices: at the cluster's level and at every node's, with the paths."""
+"""Lists all places in the spec that select devices: the whole cluster, and each node."""
 
 from collections.abc import Iterator, Mapping
 
@@ -19,7 +19,7 @@ def devices(spec: CephClusterSpec) -> Iterator[tuple[Path, Device]]:
 
 
 def configs(spec: CephClusterSpec) -> Iterator[tuple[Path, Mapping[str, str]]]:
-    """Give every map of OSD settings."""
+    """Every `config` map with settings of OSDs, and its path."""
     for path, selection in selections(spec):
         yield (*path, "config"), selection.config
     for path, device in devices(spec):

@@ -1,15 +1,25 @@
-"""Rules of `spec.storage` that compare fields."""
+"""Rules that compare fields of `spec.storage`."""
 
 from collections.abc import Iterator
 from itertools import combinations
 
 from orchestrator.model.manifest.problems import Finding
+from orchestrator.model.manifest.selections import selections
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.storage import FULL_RATIOS, Storage
 
+_CHOICES = ("devices", "device_filter", "device_path_filter")
+"""The fields that select disks. As in Rook, only the first one that is set has an effect.
+
+If a node does not set a field, it gets the value of the whole cluster.
+"""
+
 
 def full_ratios(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Ceph calls it an error when a ratio is above the next one, and does not do what they say."""
+    """Finds ratios of full OSDs that are in the wrong order.
+
+    Ceph reports such ratios as an error and does not use them as written.
+    """
     named = {name: getattr(spec.storage, name) for name in FULL_RATIOS.values()}
     given = [(name, value) for name, value in named.items() if value is not None]
     for (lower, value), (higher, limit) in combinations(given, 2):
@@ -22,3 +32,15 @@ def full_ratios(spec: CephClusterSpec) -> Iterator[Finding]:
                 value,
             )
             return
+
+
+def outranked(spec: CephClusterSpec) -> Iterator[Finding]:
+    """Finds fields that select disks but have no effect, because another field wins."""
+    for path, own in selections(spec):
+        given = [one for one in _CHOICES if getattr(own, one) or getattr(spec.storage, one)]
+        for name in given[1:]:
+            if value := getattr(own, name):
+                winner, field = (str(Storage.model_fields[one].alias) for one in (given[0], name))
+                place = "" if getattr(own, given[0]) else "spec.storage."
+                message = f"is ignored: {place}{winner} wins"
+                yield Finding((*path, field), message, "keep one of them", value)

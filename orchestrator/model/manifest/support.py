@@ -1,8 +1,7 @@
-"""Which fields this release acts on: tables, read by the warning and by the documents.
+"""Tables of the fields that have an effect. The warnings and the documentation use these tables.
 
-A field of Rook's schema that is set, differs from Rook's default and has no effect here is named,
-never dropped in silence. A new feature adds its fields to `ACTED_ON`, or to what only one platform
-has, and nothing else.
+If a field of Rook's schema is set to another value than the default and has no effect here, a
+warning names it. For a new feature, add its fields to `ACTED_ON`, or to the table of one platform.
 """
 
 import re
@@ -10,12 +9,13 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from enum import StrEnum
 
+from orchestrator.model.daemon_types import DaemonType
 from orchestrator.model.manifest.problems import Path, path_text
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.base import Section
 from orchestrator.model.spec.kube import KubeObject
 
-# Of the `config` maps below storage: what each OSD gets, and what chooses devices.
+# Keys of the `config` maps in storage: settings of OSDs, and selectors of devices.
 _SETTINGS = (
     "databaseSizeMB",
     "deviceClass",
@@ -26,8 +26,9 @@ _SETTINGS = (
     "primaryAffinity",
 )
 _SELECTORS = ("limit", "model", "rotational", "size", "vendor")
-# Kinds of pods that a section may speak of, and of all.
-_PODS = ("all", "mon", "mgr", "osd")
+# Kinds of pods that may be keys of a section.
+_KEPT = tuple(one.about for one in DaemonType if one.about.kept)
+_PODS = ("all", *(str(one) for one in DaemonType if one.about.kept))
 _BESIDE = ("crashcollector", "exporter")
 _JOBS = ("prepareosd", "cleanup")
 
@@ -52,7 +53,7 @@ ACTED_ON = frozenset(
         "dashboard.urlPrefix",
         "disruptionManagement.pgHealthyRegex",
         "healthCheck.muteHealthWarning.*.policy",
-        *(f"labels.{kind}.*" for kind in _PODS),  # what affinities between daemons select by
+        *(f"labels.{kind}.*" for kind in _PODS),  # affinities between daemons use them
         "logCollector.enabled",
         "logCollector.maxLogSize",
         "logCollector.periodicity",
@@ -70,8 +71,9 @@ ACTED_ON = frozenset(
         "monitoring.port",
         "network.addressRanges.cluster",
         "network.addressRanges.public",
-        *(f"placement.{kind}" for kind in ("all", "mon", "mgr", "osd", "prepareosd")),
-        *(f"resources.{kind}" for kind in ("mon", "mgr", "osd", "osd-hdd", "osd-ssd", "osd-nvme")),
+        "placement.all",
+        *(f"placement.{key}" for one in _KEPT for key in one.placement),
+        *(f"resources.{key}" for one in _KEPT for key in one.resources),
         "resources.crashcollector",
         "resources.logcollector",
         "network.connections.compression.enabled",
@@ -113,7 +115,7 @@ ACTED_ON = frozenset(
     }
 )
 
-# What shapes pods, and hosts have no use for.
+# Fields for pods, which have no effect on hosts.
 _IN_PODS = frozenset(
     {
         *(f"annotations.{kind}.*" for kind in (*_PODS, *_BESIDE, *_JOBS)),
@@ -155,6 +157,8 @@ _IN_PODS = frozenset(
             for kind in ("cleanup", "cmd-reporter", "exporter", "mgr-sidecar", "prepareosd")
         ),
         "removeOSDsIfOutAndSafeToRemove",
+        "security.cephx.allowedCiphers",
+        "security.cephx.csi.keyType",
         "storage.flappingRestartIntervalHours",
     }
 )
@@ -171,9 +175,9 @@ EFFECTS: Mapping[Platform, frozenset[str]] = {
     Platform.HOSTS: ACTED_ON,
     Platform.KUBERNETES: ACTED_ON | _IN_PODS,
 }
-"""What is acted on, by platform."""
+"""The fields that have an effect on each platform."""
 
-# Values that ask for what bare hosts give anyway.
+# Values that only ask for what is always true on bare hosts.
 SATISFIED: Mapping[str, object] = {
     "dataDirHostPath": "/var/lib/rook",
     "mgr.hostNetwork": True,
@@ -185,17 +189,23 @@ GIVEN: Mapping[Platform, Mapping[str, object]] = {
     Platform.HOSTS: SATISFIED,
     Platform.KUBERNETES: {},
 }
-"""Values that a platform gives anyway."""
+"""Fields without an effect cause no warning if they have these values.
+
+They only ask for what is always true on the platform.
+"""
 
 
 def unsupported(spec: CephClusterSpec, platform: Platform = Platform.HOSTS) -> tuple[Path, ...]:
-    """Name the fields below spec that are set and have no effect, in the order of the schema."""
+    """The fields below spec that are set but have no effect, in the order of the schema."""
     return tuple(_Search(EFFECTS[platform], GIVEN[platform]).section((), "", spec))
 
 
 @dataclass(frozen=True, slots=True)
 class _Search:
-    """Looks for what is set and neither acted on nor given anyway."""
+    """Searches for fields that are set but have no effect.
+
+    A field is left out if it only asks for what happens anyway.
+    """
 
     acted_on: frozenset[str]
     given: Mapping[str, object]
@@ -225,7 +235,7 @@ class _Search:
                 yield path
 
     def _key_pattern(self, pattern: str, key: str) -> str:
-        """Name the key as the table does: by itself, or as any key."""
+        """The key in the form of the table: the key itself, or `*` for any key."""
         exact = f"{pattern}.{key}"
         known = any(one == exact or one.startswith(f"{exact}.") for one in self.acted_on)
         return exact if known else f"{pattern}.*"
@@ -235,7 +245,7 @@ class _Search:
 
 
 def _empty(value: object) -> bool:
-    """Tell whether a value says nothing, as Go's empty values do."""
+    """Whether the value is an empty text or list, or an object in which all values are empty."""
     match value:
         case "":
             return True
@@ -257,6 +267,9 @@ def _set_fields(section: Section) -> Iterator[str]:
 
 
 def sentence(paths: tuple[Path, ...]) -> str:
-    """Name the fields once each, whatever number of list entries hold them."""
+    """The text of the warning.
+
+    It names each field once, even if several entries of a list have it.
+    """
     texts = (re.sub(r"\[\d+\]", "[]", path_text(("spec", *path))) for path in paths)
     return f"this release does not act on: {', '.join(dict.fromkeys(texts))}"

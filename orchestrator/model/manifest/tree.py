@@ -1,17 +1,16 @@
-"""YAML text to nodes that know their line: text in, values out.
+"""Converts YAML text to nodes that know their line.
 
-Built from YAML's events rather than by PyYAML's constructors, because a manifest needs what these
-do not give: the line of every field, duplicate keys as errors, the scalar types of Kubernetes
-(dates and `1:30` stay text), and a bound on depth and on aliases however the text is nested.
+PyYAML's own constructors are not used, because a manifest needs more: the line of every field,
+errors for duplicate keys, the types of Kubernetes (dates and `1:30` stay text), and limits for
+depth and aliases.
 """
 
-import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
 import yaml
 
-from orchestrator.model.manifest import scalars
+from orchestrator.model.manifest import scalars, syntax
 from orchestrator.model.manifest.nodes import Fields, Items, Node, Scalar
 from orchestrator.model.manifest.problems import Problem
 
@@ -19,11 +18,9 @@ MAX_DEPTH = 64
 MAX_NODES = 500_000
 
 _LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
-_UNPRINTABLE = yaml.reader.Reader.NON_PRINTABLE
 _CORE_TAGS = frozenset(f"tag:yaml.org,2002:{name}" for name in ("null", "bool", "int", "float"))
 _TEXT_TAGS = frozenset({"!", "tag:yaml.org,2002:str"})
 _COLLECTION_TAGS = frozenset({"!", "tag:yaml.org,2002:map", "tag:yaml.org,2002:seq"})
-_TAB_INDENT = re.compile(r"[ ]*\t")
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,59 +36,25 @@ class _StopReading(Exception):  # noqa: N818 (the text is not read further; not 
 
 
 def read(text: str, source: str) -> Reading:
-    """Read every document of the text; what is wrong with it as YAML is in `problems`."""
+    """Reads every document in the text. `problems` in the result has the errors in the YAML."""
+    if unprintable := syntax.unprintable(text, source):
+        return Reading((), (unprintable,))
     builder = _Builder(source)
     try:
-        _refuse_unprintable(text, source)
         for event in yaml.parse(text.removeprefix("\ufeff"), Loader=_LOADER):
             builder.take(event)
     except _StopReading as stop:
         builder.problems.append(stop.problem)
     except yaml.YAMLError as error:
-        builder.problems.append(_syntax_problem(error, text, source))
+        builder.problems.append(syntax.problem(error, text, source))
+    if builder.problems and (template := syntax.unrendered(text, source)):
+        return Reading((), (template,))
     return Reading(tuple(builder.documents), tuple(builder.problems))
-
-
-def _refuse_unprintable(text: str, source: str) -> None:
-    if found := _UNPRINTABLE.search(text):
-        before = text[: found.start()]
-        line_start = before.rfind("\n") + 1
-        raise _StopReading(
-            Problem(
-                source=source,
-                line=before.count("\n") + 1,
-                column=found.start() - line_start + 1,
-                message=f"holds a character that YAML does not allow: U+{ord(found.group()):04X}",
-                remedy="save the file as plain UTF-8 text",
-            )
-        )
-
-
-def _syntax_problem(error: yaml.YAMLError, text: str, source: str) -> Problem:
-    mark = getattr(error, "problem_mark", None) or getattr(error, "context_mark", None)
-    line = mark.line + 1 if mark else 0
-    reason = getattr(error, "problem", None) or getattr(error, "reason", None) or str(error)
-    context = getattr(error, "context", None)
-    start = getattr(error, "context_mark", None)
-    if context:
-        since = f" that starts on line {start.line + 1}" if start and start is not mark else ""
-        reason = f"{reason} {context}{since}"
-    message, remedy = f"is not valid YAML: {reason}", "correct the indentation or the quotes there"
-    lines = text.splitlines()
-    if 0 < line <= len(lines) and _TAB_INDENT.match(lines[line - 1]):
-        message, remedy = "is indented with a tab, which YAML does not allow", "indent with spaces"
-    return Problem(
-        source=source,
-        line=line,
-        column=mark.column + 1 if mark else 0,
-        message=message,
-        remedy=remedy,
-    )
 
 
 @dataclass(slots=True)
 class _Frame:
-    """A collection that is not complete yet."""
+    """A list or mapping whose end was not read yet."""
 
     node: Items | Fields
     anchor: str | None
@@ -100,7 +63,10 @@ class _Frame:
 
 
 class _Builder:
-    """Puts events together, with a stack of its own: deep nesting is counted, not crashed on."""
+    """Builds nodes from YAML's events.
+
+    It has its own stack, so deep nesting is an error in the manifest and not a crash.
+    """
 
     def __init__(self, source: str) -> None:
         self.source = source
@@ -226,7 +192,7 @@ class _Builder:
             fields.keys[key.text] = (key.line, key.column)
 
     def _merge(self, node: Node) -> None:
-        """Take over what `<<` names; the mapping's own keys go before."""
+        """Copies the values that `<<` refers to. The mapping's own keys win."""
         for source in _merged(node):
             if not isinstance(source, Fields):
                 self.problems.append(

@@ -1,8 +1,8 @@
-"""Raw values to models, with every problem at once.
+"""Converts plain values to models, and reports every mistake at once.
 
-Pydantic says everything about the fields of an object, but nothing about the object as a whole
-when a field is wrong. So what it refuses is taken out and the rest is tried again, until it
-passes: the rules that compare fields (`rules`) then have a model to read even from a bad manifest.
+Some rules compare several fields (`rules`). They can only run on a valid model. So wrong values are
+removed, and the rest is checked again until it is valid. Then these rules run even for a manifest
+with mistakes.
 """
 
 from collections.abc import Iterable, Mapping
@@ -12,34 +12,35 @@ from typing import Generic, TypeVar
 from pydantic import BaseModel, ValidationError
 from pydantic_core import ErrorDetails
 
-from orchestrator.model.manifest import fields, wording
+from orchestrator.model.manifest import misplaced, wording
 from orchestrator.model.manifest.problems import Finding, Path
+from orchestrator.model.spec import KIND
 
 Model = TypeVar("Model", bound=BaseModel)
 
 
 @dataclass(frozen=True, slots=True)
 class Checked(Generic[Model]):
-    """The model as far as the values could be understood, and what could not be."""
+    """The model without the invalid values, and the mistakes."""
 
     model: Model
     refused: tuple[Finding, ...]
     unknown: tuple[Finding, ...]
 
 
-def check(model: type[Model], raw: object, root: Path) -> Checked[Model]:
-    """Validate values that stand at `root` in their document."""
+def check(model: type[Model], raw: object, root: Path, kind: str = KIND) -> Checked[Model]:
+    """Checks the values at the path `root` of a document."""
     refused: list[Finding] = []
     unknown: list[Finding] = []
     while True:
         try:
-            # Only Rook's own names count in a manifest; attribute names are for code.
+            # A manifest must use Rook's names. The names of attributes are only for code.
             valid = model.model_validate(raw, by_alias=True, by_name=False)
         except ValidationError as error:
             round_ = error.errors(include_url=False)
             strange = [one for one in round_ if one["type"] == "extra_forbidden"]
             known = [one for one in round_ if one["type"] != "extra_forbidden"]
-            unknown.extend(_unknown(model, details, root) for details in strange)
+            unknown.extend(_unknown(model, details, root, kind) for details in strange)
             refused.extend(_new((wording.finding(details, root) for details in known), refused))
             raw = _stripped(raw, round_)
         else:
@@ -47,7 +48,11 @@ def check(model: type[Model], raw: object, root: Path) -> Checked[Model]:
 
 
 def _new(findings: Iterable[Finding], earlier: Iterable[Finding]) -> list[Finding]:
-    """Leave out what is only said because a value below it is wrong."""
+    """The findings, but each mistake only once.
+
+    For example, if a value inside an object is wrong, there is also an error about the whole
+    object. This second error is left out.
+    """
     found = tuple(findings)
     before = {finding.path for finding in earlier}
     below = {finding.path[:depth] for finding in found for depth in range(len(finding.path))}
@@ -64,25 +69,18 @@ def _stripped(raw: object, errors: Iterable[ErrorDetails]) -> object:
     return left
 
 
-def _unknown(model: type[BaseModel], details: ErrorDetails, root: Path) -> Finding:
-    loc = details["loc"]
-    name = str(loc[-1])
-    siblings = fields.names_at(model, loc[:-1])
-    near = fields.closest(name, siblings)
-    remedy = f"did you mean {near}?" if near else _elsewhere(model, loc)
-    return Finding((*root, *loc), "is not a field of CephCluster", remedy, details["input"])
-
-
-def _elsewhere(model: type[BaseModel], loc: Path) -> str:
-    """Look whether the field belongs to an object further up: the usual slip of indentation."""
-    for depth in range(len(loc) - 2, -1, -1):
-        if loc[-1] in fields.names_at(model, loc[:depth]):
-            return wording.belongs_under(loc, depth)
-    return "remove it, or correct its name"
+def _unknown(model: type[BaseModel], details: ErrorDetails, root: Path, kind: str) -> Finding:
+    loc, value = details["loc"], details["input"]
+    remedy = misplaced.remedy(model, loc, value)
+    return Finding((*root, *loc), f"is not a field of {kind}", remedy, value)
 
 
 def _removable(details: ErrorDetails) -> Path:
-    """Say what must go for the rest to be valid: of a list, the whole list, as indexes shift."""
+    """The path of the value that must be removed, so that the rest can be checked.
+
+    If the value is an entry of a list, the whole list is removed. Otherwise the indexes of the
+    other entries would change.
+    """
     loc = wording.field_loc(details)
     if details["type"] == "missing":
         loc = loc[:-1]

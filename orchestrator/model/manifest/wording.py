@@ -1,11 +1,11 @@
-"""Pydantic's errors in our words: what the field must be, and how to get there."""
+"""Pydantic's errors in our own words: what the field must be, and how to correct it."""
 
 from collections.abc import Mapping
 
 from pydantic_core import ErrorDetails
 
 from orchestrator.model.manifest import fields
-from orchestrator.model.manifest.problems import ABSENT, Finding, Path, value_text
+from orchestrator.model.manifest.problems import ABSENT, IN_QUOTES, Finding, Path
 
 _KEY = "[key]"
 _STORAGE_CONFIG: Path = ("storage", "config")
@@ -42,14 +42,18 @@ def finding(details: ErrorDetails, root: Path) -> Finding:
 
 
 def field_loc(details: ErrorDetails) -> Path:
-    """Give the path without pydantic's mark for "the key itself is wrong"."""
+    """The path without pydantic's mark for a wrong key."""
     loc = details["loc"]
     return loc[:-1] if loc and loc[-1] == _KEY else loc
 
 
-def belongs_under(loc: Path, depth: int) -> str:
-    parent = ".".join(("spec", *(str(part) for part in loc[:depth])))
-    return f"{loc[-1]} belongs under {parent}: correct the indentation"
+def belongs_under(name: str, *parents: Path) -> str:
+    """The remedy for a field at a wrong place.
+
+    `parents` are the objects below spec that have this field.
+    """
+    places = " or ".join(".".join(("spec", *(str(part) for part in one))) for one in parents)
+    return f"{name} belongs under {places}: correct the indentation"
 
 
 def _message(details: ErrorDetails) -> str:
@@ -78,12 +82,12 @@ def _remedy(details: ErrorDetails, loc: Path) -> str:
 
 
 def _is_named(loc: Path) -> bool:
-    """Tell whether this is an entry of a list that people know by their names."""
+    """Whether the path is an entry of a list whose entries have names."""
     return len(loc) > 1 and isinstance(loc[-1], int) and loc[-2] in _NAMED
 
 
 def _context(details: ErrorDetails) -> dict[str, object]:
-    """Give the numbers of a message as people write them: 1, not 1.0."""
+    """The numbers for a message as people write them: 1, not 1.0."""
     context = details.get("ctx", {})
     return {
         name: int(value) if isinstance(value, float) and value.is_integer() else value
@@ -93,9 +97,9 @@ def _context(details: ErrorDetails) -> dict[str, object]:
 
 def _string(value: object, loc: Path) -> str:
     if isinstance(value, bool | int | float):
-        return f"write it in quotes: {value_text(value_text(value))}"
+        return IN_QUOTES
     if loc[:2] == _STORAGE_CONFIG and len(loc) > len(_STORAGE_CONFIG):
-        return belongs_under(loc, 1)
+        return belongs_under(str(loc[-1]), loc[:1])
     return "write one text"
 
 

@@ -1,7 +1,6 @@
-"""What every section of the spec has in common: frozen, strict, Rook's camelCase names.
+"""What all sections of the spec have in common: they are frozen, strict, and use Rook's names.
 
-The formats of the CRD that are more than a plain type (quantities, durations, patterns, 32-bit
-numbers) are defined here once.
+Formats such as quantities, durations, patterns and 32-bit numbers are defined here once.
 """
 
 import json
@@ -37,8 +36,8 @@ _RE2_LACKS = "write it without look-around, back-references and possessive repet
 class Section(BaseModel):
     """One object of the spec.
 
-    Unknown fields are errors of the model; the reader of manifests decides which of them refuse
-    the manifest and which are only named.
+    Unknown fields are errors here. The reader of manifests decides which of them only cause a
+    warning.
     """
 
     model_config = ConfigDict(
@@ -53,14 +52,16 @@ class Section(BaseModel):
 
 
 def refuse(message: str, remedy: str) -> PydanticCustomError:
-    """Make the error of one field; the remedy travels beside the message."""
+    """The error for one field, with its remedy."""
     return PydanticCustomError("refused", "{message}", {"message": message, "remedy": remedy})
 
 
 def judged_bare(check: Callable[[str], object]) -> Callable[[object], object]:
-    """Refuse a number or a switch for what its text lacks, where quotes alone would not help.
+    """Makes a check for texts that users often write without quotes, such as `yes`.
 
-    `confirmation: yes` is true to YAML, and "true" in quotes would confirm nothing either.
+    YAML reads `confirmation: yes` as true. This check treats true like the text "true", which is no
+    valid confirmation, and its message says what is valid. Otherwise the message would only ask for
+    quotes, and the text in quotes would be refused as well.
     """
 
     def judged(value: object) -> object:
@@ -72,13 +73,19 @@ def judged_bare(check: Callable[[str], object]) -> Callable[[object], object]:
 
 
 def zero_means(default: int) -> AfterValidator:
-    """Go cannot tell 0 from absent, so Rook gives both the same default."""
+    """Replaces 0 by the default.
+
+    Rook does so too, because Go cannot distinguish 0 from a missing value.
+    """
     return AfterValidator(lambda value: value or default)
 
 
 @dataclass(frozen=True, slots=True)
 class Matching:
-    """Requires the whole text to match a pattern of the CRD, with words instead of the pattern."""
+    """Checks that a whole text matches a pattern of the CRD.
+
+    `message` describes the pattern in words.
+    """
 
     pattern: str
     message: str
@@ -106,7 +113,7 @@ def matching(pattern: str, message: str, remedy: str) -> Matching:
 
 
 def confirming(word: str) -> Matching:
-    """Take a confirmation of Rook's: the one word, or nothing."""
+    """Makes the check of a confirmation: the text must be exactly `word`, or empty."""
     remedy = f"write {word} to confirm, or remove the field"
     return matching(f"({word})?", f"must be empty or {word}", remedy)
 
@@ -142,7 +149,7 @@ def _duration(value: str) -> str:
 
 
 def unique(what: str) -> Callable[[tuple[str, ...]], tuple[str, ...]]:
-    """Require every element to be there once."""
+    """Makes a check that every element of a list occurs only once."""
 
     def check(values: tuple[str, ...]) -> tuple[str, ...]:
         if len(set(values)) != len(values):

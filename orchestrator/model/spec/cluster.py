@@ -1,4 +1,4 @@
-"""The whole CephCluster: Rook's `ceph.rook.io/v1` spec and the metadata a pass needs."""
+"""The whole CephCluster: the spec of Rook's `ceph.rook.io/v1`, and metadata that a pass needs."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -79,10 +79,9 @@ class CephClusterSpec(Section):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CephCluster:
-    """One manifest, understood.
+    """One valid manifest.
 
-    `deleting` is a state of the spec like any other: the plan of a cluster that is being deleted
-    takes it away.
+    `deleting` says that the cluster must be deleted. The plan then has the steps for that.
     """
 
     key: names.ClusterKey

@@ -1,4 +1,4 @@
-"""Durations as Go writes them: `10m`, `1h30m`, `0`."""
+"""Durations in the format of Go: `10m`, `1h30m`, `0`."""
 
 import re
 
@@ -8,7 +8,7 @@ _WHOLE = re.compile(rf"[+-]?(?:0|(?:{_PART.pattern})+)")
 
 
 def seconds(text: str) -> float | None:
-    """The seconds of a duration; None for what is none."""
+    """The duration in seconds. None if the text is no duration."""
     if not _WHOLE.fullmatch(text):
         return None
     total = sum(float(number) * _UNITS[unit] for number, unit in _PART.findall(text))

@@ -1,4 +1,4 @@
-"""`spec.healthCheck`: how often daemons are looked at, and which warnings are muted."""
+"""`spec.healthCheck`: how often daemons are checked, and which warnings are muted."""
 
 from collections.abc import Mapping
 from typing import Annotated, Literal
@@ -19,7 +19,11 @@ HealthCode = Annotated[
 
 
 class MonCheck(Section):
-    """`timeout` is any text in Rook's schema: what is no duration has Rook's default (C29)."""
+    """How the mons are checked.
+
+    Rook's schema allows any text for `timeout`. If the text is not a duration, Rook's default
+    applies.
+    """
 
     disabled: bool = False
     interval: Duration = "45s"

@@ -1,6 +1,6 @@
-"""Kubernetes objects inside the spec: accepted and checked as the CRD does.
+"""The parts of the spec that are Kubernetes objects, checked as strictly as by Rook's CRD.
 
-They say where pods run and what they may use. Nothing reads them on bare hosts.
+They describe where pods run and which resources they get.
 """
 
 from collections.abc import Mapping
@@ -18,7 +18,10 @@ from orchestrator.model.spec.base import (
 
 
 class KubeObject(Section):
-    """A Kubernetes object, named as a whole when nothing acts on it."""
+    """A Kubernetes object.
+
+    If it has no effect, the warning names the whole object, not its fields.
+    """
 
 
 class Requirement(KubeObject):

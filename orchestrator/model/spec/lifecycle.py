@@ -1,4 +1,4 @@
-"""The small sections: version, upgrades' disruption, logs, crashes, CSI, and the cluster's end."""
+"""Small sections: the version, disruptions by upgrades, logs, crashes, CSI, and the deletion."""
 
 from typing import Annotated, Literal
 

@@ -6,7 +6,7 @@ from pydantic import Field
 
 from orchestrator.model.spec.base import Port, Section, zero_means
 
-# Rook's documents say 2; its code takes 1 when the count is absent or 0, and the code decides.
+# Rook's documentation says 2, but its code uses 1 if the count is missing or 0.
 DEFAULT_COUNT = 1
 
 

@@ -11,7 +11,7 @@ DEFAULT_COUNT = 3
 
 
 class Zone(Section):
-    """One failure domain that monitors are spread over."""
+    """One of the failure domains over which the mons are spread."""
 
     arbiter: bool = False
     name: str = ""

@@ -1,4 +1,4 @@
-"""`spec.monitoring`: what Prometheus may read."""
+"""`spec.monitoring`: which metrics Prometheus can read."""
 
 from typing import Annotated
 

@@ -1,4 +1,4 @@
-"""`spec.network`: the addresses daemons use and how they talk."""
+"""`spec.network`: which addresses daemons use, and how they connect to each other."""
 
 import ipaddress
 import re

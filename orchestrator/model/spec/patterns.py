@@ -1,8 +1,8 @@
-"""Regular expressions as Rook reads them.
+"""Regular expressions, as Rook reads them.
 
-Rook is written in Go, whose engine is RE2. A filter that Python's `re` accepts but RE2 refuses
-(look-around, back-references) would select other disks in Kubernetes than on bare hosts, or none;
-so the same engine is used here, both to check a pattern and to search with it.
+Rook is written in Go and uses the engine RE2. Python's `re` accepts patterns that RE2 refuses, such
+as look-around and back-references. Then the same filter would select other disks in Kubernetes than
+on bare hosts. So RE2 is used here too.
 """
 
 import re
@@ -19,21 +19,21 @@ class _Compiled(Protocol):
 
 
 class PatternError(ValueError):
-    """A pattern that RE2 refuses, with RE2's own reason."""
+    """RE2 refuses the pattern. The text is RE2's own reason."""
 
 
 def check(pattern: str) -> None:
-    """Refuse what Rook's engine would refuse."""
+    """Raises PatternError if RE2 refuses the pattern."""
     _compiled(pattern)
 
 
 def search(pattern: str, text: str) -> bool:
-    """Tell whether the pattern is found anywhere in the text: a search, never a full match."""
+    """Whether the pattern occurs anywhere in the text. It need not match the whole text."""
     return _compiled(pattern).search(text) is not None
 
 
 def resembles(text: str) -> bool:
-    """Tell whether a text that is taken literally was probably meant as a pattern."""
+    """Whether a text that is taken literally was probably meant as a pattern."""
     return _SIGNS.search(text) is not None
 
 

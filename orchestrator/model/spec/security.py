@@ -1,4 +1,4 @@
-"""`spec.security`: key types, key rotation and where disk keys are kept."""
+"""`spec.security`: types of keys, their rotation, and where the keys of disks are stored."""
 
 from typing import Annotated, Literal
 

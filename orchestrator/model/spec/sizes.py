@@ -1,7 +1,7 @@
-"""Sizes of devices as cephadm's drive groups write them: `480G`, `1T:4T`, `:10G`, `40G:`.
+"""Sizes of devices, in the format of cephadm's drive groups: `480G`, `1T:4T`, `:10G`, `40G:`.
 
-Units are decimal, as on a drive's label. A single size means the drives that are sold as that size:
-those that round to it, for no drive has exactly 480,000,000,000 bytes.
+Units are decimal, as on the label of a drive. A single size matches every drive that rounds to it,
+because no drive has exactly 480,000,000,000 bytes.
 """
 
 import re
@@ -14,12 +14,12 @@ _SIZE = re.compile(r"(\d{1,15})(?:\.(\d{1,6}))?([KMGT])B?")
 
 
 class SizeError(ValueError):
-    """A text that is no size and no range of sizes."""
+    """The text is neither a size nor a range of sizes."""
 
 
 @dataclass(frozen=True, slots=True)
 class SizeRange:
-    """From the lowest to the highest number of bytes, both included; None has no limit."""
+    """The lowest and the highest number of bytes, both included. None means no limit."""
 
     low: Decimal | None
     high: Decimal | None
@@ -30,7 +30,7 @@ class SizeRange:
 
 @lru_cache(maxsize=256)
 def parse(text: str) -> SizeRange:
-    """Read a size or a range; raises SizeError with the reason."""
+    """The size or range in the text. Raises SizeError with the reason if there is none."""
     low, colon, high = text.partition(":")
     if not colon:
         return _about(text)
@@ -43,7 +43,10 @@ def parse(text: str) -> SizeRange:
 
 
 def _about(text: str) -> SizeRange:
-    """Half of the last digit that is written, up and down."""
+    """The range of all sizes that round to the size in the text.
+
+    For example, `480G` gives 479.5 to 480.5 GB, and `1.8T` gives 1.75 to 1.85 TB.
+    """
     value, match = _bytes(text), _matched(text)
     half = Decimal(_UNITS[match[3]]) / (2 * 10 ** len(match[2] or ""))
     return SizeRange(value - half, value + half)

@@ -1,4 +1,4 @@
-"""`spec.storage`: which nodes and devices hold data."""
+"""`spec.storage`: which nodes and devices store data."""
 
 from typing import Annotated, Literal
 
@@ -14,11 +14,11 @@ FULL_RATIOS = {
     "backfillfull": "backfill_full_ratio",
     "full": "full_ratio",
 }
-"""Ceph's words for when an OSD counts as full, the lowest first, and our fields."""
+"""Ceph's names for the ratios at which an OSD counts as full, lowest first, and our fields."""
 
 
 class Device(Section):
-    """One device: by its kernel name or a link (`name`), or by a full path."""
+    """One device. `name` is its kernel name or a link to it, and `fullpath` is its whole path."""
 
     name: str = ""
     fullpath: str = ""
@@ -26,7 +26,7 @@ class Device(Section):
 
 
 class Selection(Section):
-    """Which devices to take. A node's own values go before the cluster's (`Storage`)."""
+    """Which devices to use. The values of a node win over those of the cluster (`Storage`)."""
 
     use_all_devices: bool | None = None
     device_filter: Pattern = ""

@@ -1,11 +1,12 @@
-"""The mon store: what a new cluster begins with, and what the manifest asks for.
+"""Options that the mons store for all daemons: which ones are set, changed and unset.
 
-`cephConfig` is kept as the manifest says. Rook's defaults are given to a new cluster only: an
-admin who later turns, say, mon_allow_pool_delete off is not overruled by a tool. An option that we
-set and that leaves the manifest is unset, unless somebody else has given it another value since.
+The options in `cephConfig` always get the values in the manifest. Rook's defaults are set only in a
+new cluster: if an admin later turns off mon_allow_pool_delete, for example, it stays off. When an
+option leaves the manifest, it is unset, or gets the value that it had before. If somebody else has
+changed the option since, it stays as it is.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from types import MappingProxyType
 
 from orchestrator.model.facts import Cluster, DaemonType, Owned
@@ -19,21 +20,21 @@ from orchestrator.model.plan import (
     Reason,
 )
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import (
-    caps,
+from orchestrator.planning.config import mclock, osd_faults, osd_release, overruled, secrets
+from orchestrator.planning.context import Context
+from orchestrator.planning.daemons import mon_release
+from orchestrator.planning.network import network_options
+from orchestrator.planning.options import (
     full_ratios,
-    host_services,
     mgr_ports,
     module_options,
     mutes,
-    network,
     option_values,
-    osd_release,
-    osd_updates,
-    secrets,
 )
-from orchestrator.planning.context import Context
-from orchestrator.planning.option_names import option_key
+from orchestrator.planning.options.option_names import option_key
+from orchestrator.planning.osds import osd_updates
+from orchestrator.planning.services import host_services
+from orchestrator.planning.users import caps, csi_users
 
 Key = tuple[str, str]
 Current = Mapping[Key, str]
@@ -45,19 +46,32 @@ NEW_CLUSTER: Mapping[str, str] = {
     "mon_allow_pool_size_one": "true",
     "auth_allow_insecure_global_id_reclaim": "false",
 }
-"""The first two as Rook sets them (ROOK-COMPAT section 4); the last closes CVE-2021-20288."""
+"""Options that every new cluster gets.
+
+The first two are Rook's defaults. The last one closes the security hole CVE-2021-20288.
+"""
 
 
 def all_wanted(context: Context) -> tuple[ConfigSetting, ...]:
-    """What the manifest itself says, for the mons and mgrs that there are to be."""
-    return wanted(context.spec, context.mons, context.mgrs)
+    """All options that the manifest sets, without options whose value is in a Secret."""
+    lacked = mon_release.unknown_options(context)
+    return wanted(context.spec, context.mons, context.mgrs, lacked)
 
 
 def wanted(
-    spec: CephClusterSpec, mons: Sequence[PlacedMon] = (), mgrs: mgr_ports.Places = NOWHERE
+    spec: CephClusterSpec,
+    mons: Sequence[PlacedMon] = (),
+    mgrs: mgr_ports.Places = NOWHERE,
+    lacked: Collection[str] = (),
 ) -> tuple[ConfigSetting, ...]:
-    """What the manifest itself says, sorted: networks, modules, and `cephConfig`, which wins."""
-    found: dict[Key, str] = dict(network.settings(spec, mons))
+    """The options that the manifest asks for, sorted by section and name.
+
+    They come from `cephConfig` and from other fields, such as `spec.network`. If both set the same
+    option, `cephConfig` wins. `lacked` has options that the mons' release does not know. They are
+    left out unless `cephConfig` names them.
+    """
+    meant = network_options.settings(spec, mons).items()
+    found: dict[Key, str] = {key: value for key, value in meant if key[1] not in lacked}
     found |= host_services.settings(spec)
     found |= module_options.wanted(spec) | mgr_ports.wanted(spec, mgrs)
     for section, options in spec.ceph_config.items():
@@ -67,13 +81,17 @@ def wanted(
 
 
 def for_new_cluster(
-    spec: CephClusterSpec, mons: Sequence[PlacedMon] = (), mgrs: mgr_ports.Places = NOWHERE
+    spec: CephClusterSpec,
+    mons: Sequence[PlacedMon] = (),
+    mgrs: mgr_ports.Places = NOWHERE,
+    lacked: Collection[str] = (),
 ) -> tuple[ConfigSetting, ...]:
-    """Rook's defaults, which are not ours to keep, under the manifest's own settings.
+    """The options of a new cluster: all options in the manifest, and some defaults of Rook.
 
-    What must be shown nowhere comes with a step of its own.
+    If somebody later changes one of these defaults, the new value stays. Secret values are left out
+    here; a later step sets them.
     """
-    own = [one for one in wanted(spec, mons, mgrs) if not option_values.is_secret(one.name)]
+    own = [one for one in wanted(spec, mons, mgrs, lacked) if not option_values.is_secret(one.name)]
     named = {_key(setting) for setting in own}
     defaults = (
         ConfigSetting(section="global", name=name, value=value, owned=False)
@@ -96,24 +114,30 @@ def _key(setting: ConfigSetting | ConfigOption) -> Key:
 
 
 def steps(context: Context) -> Iterator[ConfigStep]:
-    """At most one step with all that differs in the mon store."""
+    """One step that corrects all settings in the mons. There is no step if nothing differs."""
     cluster = context.facts.cluster
     if cluster and "config" in cluster.unanswered:
         return
     owned = cluster.owned if cluster else Owned()
     current = _current(cluster)
     differing = tuple(_differing(context, current, owned))
-    removed, released = _gone(context, current, owned)
+    files = overruled.lines(context, differing)
+    left, released = _gone(context, current, owned)
+    restored = tuple(_restored(left, owned))
+    removed = tuple(one for one in left if _key(one) not in {_key(back) for back in restored})
     # A new cluster begins with its mutes, as with its options.
-    muting = mutes.planned(context.spec, cluster) if cluster else mutes.NO_MUTES
-    repaired = tuple(caps.drifted(context.facts))
-    changed = {one.name for one in differing} | {one.name for one in removed}
+    expected = csi_users.muted(context.spec, context.facts)
+    muting = mutes.planned(context.spec, cluster, expected) if cluster else mutes.NO_MUTES
+    collects = not context.spec.crash_collector.disable
+    repaired = tuple(caps.drifted(context.facts, crashes=collects))
+    changed = {one.name for one in differing} | {one.name for one in left}
     restarts = _restarts(context, changed)
     ratios = full_ratios.differing(context.spec, cluster) if cluster else {}
     release = osd_release.due(cluster)
     updates = osd_updates.Updates(context=context)
     changes = (
-        *(_set(setting, current) for setting in differing),
+        *(_set(setting, current, files) for setting in differing),
+        *(_put_back(setting, current) for setting in restored),
         *(_unset(option, current) for option in removed),
         *(_released(option, current) for option in released),
         *(_restart(name) for name in restarts),
@@ -129,7 +153,7 @@ def steps(context: Context) -> Iterator[ConfigStep]:
             fsid=context.fsid,
             mons=context.mons,
             admin_host=context.admin_host,
-            settings=differing,
+            settings=(*differing, *restored),
             removed=removed,
             released=released,
             restarts=restarts,
@@ -144,22 +168,33 @@ def steps(context: Context) -> Iterator[ConfigStep]:
 
 
 def blocked(context: Context) -> Iterator[Reason]:
-    """Secrets that the manifest names and the inventory lacks, ratios that cannot be so."""
+    """Reports secrets that the inventory lacks, and impossible ratios for full OSDs."""
     yield from secrets.resolved(context).reasons()
     yield from full_ratios.blocked(context.spec, context.facts.cluster)
 
 
+def notices(context: Context) -> Iterator[Reason]:
+    """Reports options of the manifest that have no effect, and says why."""
+    yield from overruled.notices(overruled.lines(context, _due(context)))
+    yield from mon_release.notices(context)
+    cluster = context.facts.cluster
+    yield from mclock.notices(mclock.taken_back(_due(context), cluster, _current(cluster)))
+
+
 def _differing(context: Context, current: Current, owned: Owned) -> Iterator[ConfigSetting]:
-    for setting in _due(context):
-        if not _same(current.get(_key(setting)), setting, owned):
+    due = _due(context)
+    futile = mclock.taken_back(due, context.facts.cluster, current)
+    for setting in due:
+        if setting not in futile and not _same(current.get(_key(setting)), setting, owned):
             yield setting
 
 
 def _due(context: Context) -> tuple[ConfigSetting, ...]:
-    """All that must be set once the mons have a quorum.
+    """The options that the mons must have once they have a quorum.
 
-    The first mons come with the settings that are no secret. A creation may have been cut right
-    after its first quorum, before those settings came.
+    For a new cluster, these are only secrets, because it starts with all other options. For an
+    existing cluster, these are all options in the manifest. Rook's defaults are added until the
+    cluster has an OSD or a mgr, because an interrupted creation may not have set them.
     """
     cluster, own = context.facts.cluster, all_wanted(context)
     named = {_key(setting) for setting in own}
@@ -167,9 +202,10 @@ def _due(context: Context) -> tuple[ConfigSetting, ...]:
     if cluster is None:
         return _sorted((*(one for one in own if option_values.is_secret(one.name)), *found))
     begun = cluster.osds or context.facts.daemons(DaemonType.MGR)
-    first = () if begun else for_new_cluster(context.spec, context.mons, context.mgrs)
+    lacked = mon_release.unknown_options(context)
+    first = () if begun else for_new_cluster(context.spec, context.mons, context.mgrs, lacked)
     defaults = (one for one in first if not one.owned)
-    return _sorted((*defaults, *own, *found))
+    return _sorted((*defaults, *own, *found, *osd_faults.settings(context)))
 
 
 def _current(cluster: Cluster | None) -> Current:
@@ -177,7 +213,11 @@ def _current(cluster: Cluster | None) -> Current:
 
 
 def _same(current: str | None, setting: ConfigSetting, owned: Owned) -> bool:
-    """Of a secret only digests can be compared, and Ceph may have stored it in another form."""
+    """Whether the option already has the wanted value.
+
+    `current` is the present value in Ceph. A secret is compared by its digest. Ceph may write a
+    secret in another form than we did, so `owned` has a digest of each form.
+    """
     if current is None:
         return False
     kept = owned.secrets.get(setting.section, {}).get(setting.name)
@@ -189,7 +229,11 @@ def _same(current: str | None, setting: ConfigSetting, owned: Owned) -> bool:
 def _gone(
     context: Context, current: Current, owned: Owned
 ) -> tuple[tuple[ConfigOption, ...], tuple[ConfigOption, ...]]:
-    """Options that are ours and no longer wanted: those to unset, and those that others changed."""
+    """Options that this product has set and that the manifest no longer asks for, in two groups.
+
+    Options in the first group still have our value, so they are unset. Options in the second group
+    were changed or unset by somebody else, so they stay as they are.
+    """
     cluster = context.facts.cluster
     if cluster is None:
         return (), ()
@@ -203,6 +247,17 @@ def _gone(
         if key in current and option_values.same(current[key], value)
     }
     return _options(ours), _options(set(left) - ours)
+
+
+def _restored(left: Iterable[ConfigOption], owned: Owned) -> Iterator[ConfigSetting]:
+    """Gives options in `left` the value that they had before the manifest set them.
+
+    Options that had no value before are left out.
+    """
+    for one in left:
+        before = owned.replaced.get(one.section, {}).get(one.name)
+        if before is not None:
+            yield ConfigSetting(section=one.section, name=one.name, value=before, owned=False)
 
 
 def _recorded(owned: Owned) -> Iterator[tuple[Key, str]]:
@@ -219,7 +274,10 @@ def _options(keys: set[Key]) -> tuple[ConfigOption, ...]:
 
 
 def _restarts(context: Context, names: set[str]) -> tuple[str, ...]:
-    """Modules that run and read the changed options only when they start."""
+    """The mgr modules that must restart because the options in `names` have changed.
+
+    These modules read their options only when they start.
+    """
     cluster = context.facts.cluster
     if cluster is None or not cluster.mgr.available:
         return ()
@@ -229,30 +287,41 @@ def _restarts(context: Context, names: set[str]) -> tuple[str, ...]:
     return tuple(sorted(changed & running & module_options.serving(context.spec)))
 
 
-def _set(setting: ConfigSetting, current: Current) -> Change:
+def _set(setting: ConfigSetting, current: Current, files: overruled.Lines) -> Change:
     before = current.get(_key(setting))
     was = "nothing" if before is None else option_values.shown(setting.name, before)
     if setting.secret and before is not None:
         was = option_values.hidden(before)
-    return Change(
-        action=Action.SET, subject=_subject(setting), reason=f"{shown(setting)} instead of {was}"
-    )
+    reason = f"{shown(setting)} instead of {was}{overruled.beside(setting, files)}"
+    if setting.name == osd_faults.OPTION and not setting.owned:
+        reason += f": {osd_faults.REASON}"
+    return Change(action=Action.SET, subject=_subject(setting), reason=reason)
+
+
+def _put_back(setting: ConfigSetting, current: Current) -> Change:
+    was = option_values.shown(setting.name, current[_key(setting)])
+    reason = f"{shown(setting)} again instead of {was}: the manifest no longer sets it"
+    return Change(action=Action.SET, subject=_subject(setting), reason=reason)
 
 
 def _unset(option: ConfigOption, current: Current) -> Change:
     value = option_values.shown(option.name, current[_key(option)])
-    reason = f"it is {value}, and the manifest that set it no longer does"
+    reason = f"it is {value}, and the manifest no longer sets it"
     return Change(action=Action.UNSET, subject=_subject(option), reason=reason)
 
 
 def _released(option: ConfigOption, current: Current) -> Change:
-    """One that is not there was unset by somebody, or a run was cut off before it set it."""
+    """The line of the plan which says that this product no longer manages the option.
+
+    Nothing is changed in Ceph: somebody else has set or unset the option, or an interrupted run has
+    never set it.
+    """
     value = current.get(_key(option))
     fate = "it is not set"
     if value is not None:
         shown = option_values.shown(option.name, value) or "empty"
-        fate = f"it is now {shown} by somebody else, and stays so"
-    reason = f"{fate}; it is no longer taken for ours"
+        fate = f"somebody else has set it to {shown}, and it stays so"
+    reason = f"{fate}; the orchestrator no longer manages it"
     return Change(action=Action.RELEASE, subject=_subject(option), reason=reason)
 
 
@@ -266,5 +335,5 @@ def _subject(option: ConfigSetting | ConfigOption) -> str:
 
 
 def shown(setting: ConfigSetting) -> str:
-    """The value for a plan that anybody may read."""
+    """The value as a plan may show it: secrets are hidden."""
     return option_values.shown(setting.name, setting.value)

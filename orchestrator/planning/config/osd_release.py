@@ -1,7 +1,8 @@
-"""The end of an upgrade: once all OSDs run a release, none of an older one may come up any more.
+"""The end of an upgrade: Ceph is told to refuse OSDs of older releases.
 
-Rook does it with `require-osd-release` when all OSDs agree (ROOK-COMPAT section 6). Until then the
-cluster does without what the new release brings, and Ceph warns of OSD_UPGRADE_FINISHED.
+Ceph's name for this setting is `require-osd-release`. As in Rook, it is changed once all OSDs run
+the same new release. Until then, the cluster cannot use the features of the new release, and Ceph
+shows the warning OSD_UPGRADE_FINISHED.
 """
 
 import re
@@ -14,10 +15,11 @@ _RELEASE = re.compile(r"ceph version \S+ \(\S*\) ([a-z]+)\b")
 
 
 def due(cluster: Cluster | None) -> str:
-    """The release to ask for; "" where it is asked for already, or not all run it yet.
+    """The oldest release that OSDs may have from now on. Empty if the present setting stays.
 
-    An OSD that is in has data and must be able to come back: one that is down may be an older one.
-    The names of Ceph's releases are in the order of the alphabet.
+    The setting changes only if all OSDs and mons run the same newer release. An OSD that is in but
+    down may run an older release, and must be able to start again. So the setting stays while there
+    is such an OSD. Releases can be compared as text, because their names are in alphabetical order.
     """
     if cluster is None or not cluster.required_osd_release or "osds" in cluster.unanswered:
         return ""
@@ -33,14 +35,17 @@ def due(cluster: Cluster | None) -> str:
 def changes(release: str, cluster: Cluster | None) -> Iterator[Change]:
     if release and cluster:
         reason = (
-            f"{release} instead of {cluster.required_osd_release}: all OSDs run it, and no older "
-            "one may come up from now on"
+            f"{release} instead of {cluster.required_osd_release}: all OSDs run it, and OSDs "
+            "of older releases can no longer start"
         )
         yield Change(action=Action.SET, subject="oldest release of OSDs", reason=reason)
 
 
 def _releases(cluster: Cluster, kind: str) -> set[str]:
-    """The names of the releases that daemons run; a version without one counts as its own."""
+    """The names of the releases that daemons of this `kind` run.
+
+    If a version has no release name, its whole text is used.
+    """
     listed = cluster.versions.get(kind)
     texts = [str(text) for text in listed] if isinstance(listed, Mapping) else []
     matches = ((text, _RELEASE.match(text)) for text in texts)

@@ -1,7 +1,7 @@
-"""Values that the manifest takes from a Secret, known here by their digests alone.
+"""Options that take their value from a Secret. The plan only knows digests of these values.
 
-On hosts a Secret is an entry of the inventory's `ceph_secrets`, which may be encrypted. Ansible
-itself reads it, on the host where the value is needed; what planning compares are digests.
+On bare hosts, a Secret is an entry of the inventory's `ceph_secrets`, which may be encrypted. Only
+Ansible reads the value, on the host that needs it.
 """
 
 from collections.abc import Iterator
@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 from orchestrator.model.plan import ConfigSetting, Reason, SecretKey
 from orchestrator.planning.context import Context
-from orchestrator.planning.option_names import option_key
+from orchestrator.planning.options.option_names import option_key
 
 Key = tuple[str, str]
 PATH = "spec.cephConfigFromSecret"
@@ -17,7 +17,11 @@ PATH = "spec.cephConfigFromSecret"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Secrets:
-    """Settings whose values are there, and the sections and names of those that are not."""
+    """Options that take their value from a Secret.
+
+    - `settings`: the options whose value exists
+    - `missing`: for each other option, its section and name, and the key that its Secret lacks
+    """
 
     settings: tuple[ConfigSetting, ...]
     missing: tuple[tuple[Key, SecretKey], ...]
@@ -30,13 +34,16 @@ class Secrets:
 
 
 def digest(context: Context, secret: SecretKey) -> str:
-    """The digest of a value as the admin host sees it; empty when it is not there."""
+    """The digest of a Secret's value, as the admin host reports it. Empty if there is no value."""
     host = context.facts.hosts.get(context.admin_host)
     return host.secrets.get(secret.name, {}).get(secret.key, "") if host else ""
 
 
 def resolved(context: Context) -> Secrets:
-    """An optional value that is not there is not asked for; any other that is not is missing."""
+    """Looks up the value of each option that the manifest takes from a Secret.
+
+    If an optional value does not exist, its option is left out.
+    """
     settings, missing = [], []
     for section, options in context.spec.ceph_config_from_secret.items():
         for option, source in options.items():

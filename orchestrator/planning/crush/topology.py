@@ -1,16 +1,18 @@
-"""Labels of hosts as CRUSH locations, with Rook's keys and names.
+"""Places new hosts in the CRUSH map as their labels say, for example in a zone or a rack.
 
-A host whose bucket is in the CRUSH map stays where that is: Ceph itself does not move a host for
-what its OSDs say at their start, and neither does Rook. Moving it moves data, and is a person's
-decision; the plan names the command.
+The labels have the same keys as in Rook. A host that is in the CRUSH map already keeps its place,
+even if its labels change. To move a host means to move its data, so a person decides that. The plan
+names the command.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 
+from orchestrator.model import wording
 from orchestrator.model.facts import Facts, Host
-from orchestrator.model.names import HostName
+from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.crush.crush_names import Buckets, crush_name
 
 ROOK = "topology.rook.io/"
 LEVELS: Mapping[str, str] = {
@@ -21,18 +23,13 @@ LEVELS: Mapping[str, str] = {
         for level in ("datacenter", "room", "pod", "pdu", "row", "rack", "chassis")
     },
 }
-"""CRUSH levels above a host, the widest first, and the labels that name their buckets."""
+"""CRUSH levels above a host, widest first, and the label that names the bucket of each level."""
 
 ROOT = "default"
 
 
-def crush_name(text: str) -> str:
-    """CRUSH names know no dots: Rook writes dashes in their place."""
-    return text.replace(".", "-")
-
-
 def labelled(host: Host) -> dict[str, str]:
-    """The buckets that a host's labels put it into, the widest first."""
+    """The buckets that the host's labels name, by level. The widest level comes first."""
     return {
         level: crush_name(host.labels[label])
         for level, label in LEVELS.items()
@@ -44,58 +41,82 @@ def root(spec: CephClusterSpec) -> str:
     return spec.storage.config.get("crushRoot") or ROOT
 
 
-def location(spec: CephClusterSpec, facts: Facts, host: Host) -> str:
-    """The value of `crush_location` in the host's ceph.conf, in Rook's order."""
-    buckets, present = labelled(host), _in_map(facts, host)
-    if present is not None:
-        buckets = {level: present[level] for level in buckets if level in present}
-    levels = "".join(f" {level}={name}" for level, name in sorted(buckets.items()))
-    return f"root={root(spec)} host={crush_name(str(host.name))}{levels}"
+def location(spec: CephClusterSpec, buckets: Buckets, host: Host, bucket: str = "") -> str:
+    """The text of `crush_location` for the host's OSDs. Its parts have the same order as in Rook.
 
-
-def _in_map(facts: Facts, host: Host) -> Mapping[str, str] | None:
-    """Where the CRUSH map has the host; None when it does not have it."""
-    return facts.cluster.crush_hosts.get(crush_name(str(host.name))) if facts.cluster else None
-
-
-def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
-    """Hosts that are elsewhere in the CRUSH map than their labels say."""
-    for host in facts.hosts.values():
-        wanted, present = labelled(host), _in_map(facts, host)
-        if present is None or all(present.get(level) == wanted[level] for level in wanted):
-            continue
-        words = " ".join(f"{level}={name}" for level, name in wanted.items())
-        name = crush_name(str(host.name))
-        text = f"its labels say {words}, and its OSDs are elsewhere in the CRUSH map; they stay. "
-        move = f"`ceph osd crush move {name} root={present.get('root', root(spec))} {words}`"
-        yield Reason(
-            code="TopologyDiffers", host=host.name, message=f"{text}{move} moves them, and data"
-        )
-
-
-def conflicts(spec: CephClusterSpec, facts: Facts) -> dict[HostName, str]:
-    """New hosts whose labels cannot be one CRUSH map with what there is and the hosts before.
-
-    A name belongs to one bucket: of one level, and in one bucket of each wider level.
+    `bucket` is the host's bucket, if its OSDs are already in one.
     """
-    types = {root(spec): "root", **{crush_name(str(name)): "host" for name in facts.hosts}}
+    wanted, present = labelled(host), buckets.above(host)
+    if present is not None:
+        wanted = {level: present[level] for level in wanted if level in present}
+    levels = "".join(f" {level}={name}" for level, name in sorted(wanted.items()))
+    return f"root={root(spec)} host={bucket or buckets.of(host)}{levels}"
+
+
+def notices(spec: CephClusterSpec, buckets: Buckets) -> Iterator[Reason]:
+    """Reports hosts whose place in the CRUSH map differs from the manifest or from their labels."""
+    for host in buckets.facts.hosts.values():
+        present = buckets.above(host)
+        if present is None:
+            continue
+        top = spec.storage.config.get("crushRoot") or present.get("root", ROOT)
+        wanted = {"root": top, **labelled(host)}
+        if wanted.items() - {"root": top, **present}.items():
+            yield _differs(buckets, host, wanted)
+
+
+def _differs(buckets: Buckets, host: Host, wanted: Mapping[str, str]) -> Reason:
+    """Says that the host keeps its place, which command moves it, and how much data that moves."""
+    name, words = buckets.of(host), " ".join(f"{level}={one}" for level, one in wanted.items())
+    cluster = buckets.facts.cluster
+    osds = [osd.id for osd in cluster.osds if osd.host == name] if cluster else []
+    said = " ".join(f"{level}={one}" for level, one in labelled(host).items())
+    who = f"its labels say {said}" if said else f"storage.config.crushRoot is {wanted['root']}"
+    text = (
+        f"{who}, but its OSDs are elsewhere in the CRUSH map; they stay there. "
+        f"`ceph osd crush move {name} {words}` moves them, and {amount(buckets.facts, osds)}"
+    )
+    return Reason(code="TopologyDiffers", host=host.name, message=text)
+
+
+def amount(facts: Facts, osds: Collection[OsdId]) -> str:
+    """A text that says how much data these OSDs hold. It is estimated from their CRUSH weights."""
+    weights = facts.cluster.crush_weights if facts.cluster else {}
+    used = facts.cluster.df.get("total_used_raw_bytes") if facts.cluster else None
+    total = sum(weights.values())
+    if not isinstance(used, int) or not total:
+        return "data"
+    share = sum(weights.get(osd, 0.0) for osd in osds) / total
+    return f"about {wording.size(used * share)} of data"
+
+
+def conflicts(spec: CephClusterSpec, buckets: Buckets) -> dict[HostName, str]:
+    """New hosts whose labels contradict the CRUSH map or other hosts' labels, each with the reason.
+
+    For example, one rack cannot be in two zones, and a rack cannot have the name of a zone.
+    """
+    hosts = buckets.facts.hosts.values()
+    types = {root(spec): "root", **{buckets.of(host): "host" for host in hosts}}
     above: dict[str, dict[str, str]] = {}
     found: dict[HostName, str] = {}
-    for host, present in _present_first(facts):
-        buckets = labelled(host) if present is None else present
-        why = next(_conflicts(buckets, types, above), "") if present is None else ""
+    for host, present in _present_first(buckets):
+        levels = labelled(host) if present is None else present
+        why = next(_conflicts(levels, types, above), "") if present is None else ""
         if why:
             found[host.name] = why
             continue
-        for level, name in buckets.items():
+        for level, name in levels.items():
             types[name] = level
-            above.setdefault(name, {}).update(_wider(buckets, level))
+            above.setdefault(name, {}).update(_wider(levels, level))
     return found
 
 
-def _present_first(facts: Facts) -> list[tuple[Host, dict[str, str] | None]]:
-    """Hosts with the levels that the CRUSH map has them in; None for those that are not there."""
-    seen = [(host, _in_map(facts, host)) for host in facts.hosts.values()]
+def _present_first(buckets: Buckets) -> list[tuple[Host, dict[str, str] | None]]:
+    """All hosts, each with the buckets above it in the CRUSH map.
+
+    Hosts that are not in the map have None instead, and come last.
+    """
+    seen = [(host, buckets.above(host)) for host in buckets.facts.hosts.values()]
     levels = [
         (host, None if place is None else {one: place[one] for one in LEVELS if one in place})
         for host, place in seen

@@ -1,4 +1,4 @@
-"""The step that takes daemons away, for all rules that find such as are to go."""
+"""Makes the step that removes daemons. Rules for several types of daemons use it."""
 
 from collections.abc import Iterator, Sequence
 
@@ -9,7 +9,10 @@ from orchestrator.planning.context import Context
 def steps(
     context: Context, gone: Sequence[tuple[Change, RemovedDaemon]], users: Sequence[str] = ()
 ) -> Iterator[AbsentStep]:
-    """One step for all of `gone`; none where there is nothing. The keys of `users` go, too."""
+    """One step that removes all daemons in `gone` and the keys of `users`.
+
+    There is no step if `gone` is empty.
+    """
     if gone:
         yield AbsentStep(
             changes=tuple(change for change, _ in gone),

@@ -1,26 +1,26 @@
-"""Why a daemon that exists needs work: one rule for mons, mgrs and OSDs."""
+"""Finds out whether an existing daemon needs a repair. Mons, mgrs and OSDs share these rules."""
 
 import re
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
 
 from orchestrator.model import endpoints
 from orchestrator.model.facts import Daemon, DaemonType, Host
-from orchestrator.model.names import Fsid
+from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Action, Change, PlacedMon
-from orchestrator.planning import addresses
+from orchestrator.planning.network import addresses
 
 CONF = "/etc/ceph/ceph.conf"
 Listed = tuple[str, str, int]
-"""Messenger, bare IP and port."""
+"""One address of a mon: the messenger (v1 or v2), the IP and the port."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Upkeep:
-    """A change for an existing daemon.
+class Repair:
+    """A change that repairs an existing daemon.
 
-    `restarts` when a running daemon may be stopped for it; `conf_only` when nothing but the host's
-    ceph.conf is behind, which can wait for the mons that are still to come.
+    If `restarts` is true, the repair may restart the running daemon. If `conf_only` is true, only
+    the host's ceph.conf is outdated. Then the repair can wait until all new mons exist.
     """
 
     change: Change
@@ -28,7 +28,7 @@ class Upkeep:
     conf_only: bool
 
 
-def upkeep(  # noqa: PLR0913 - all that a daemon is compared with
+def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     host: Host,
     daemon: Daemon,
     *,
@@ -36,30 +36,61 @@ def upkeep(  # noqa: PLR0913 - all that a daemon is compared with
     fsid: Fsid | None,
     mons: Sequence[PlacedMon],
     location: str = "",
-) -> Upkeep | None:
-    """The first thing wrong with `daemon`; setting it up again mends all of them at once.
+) -> Repair | None:
+    """The repair that `daemon` needs. None if it needs no repair.
 
-    `location` is what ceph.conf must say of where the host's OSDs are; empty does not look.
+    It names only the first fault, because one repair removes all faults. `record` is the hash of
+    the description that the daemon should have. `location` is the `crush_location` that ceph.conf
+    should have. If `location` is empty, that line is not checked.
     """
+    if daemon.store:
+        return None  # it cannot start, and every step would try to start it
     own = None if daemon.left_alone else _unit(daemon) or _files(daemon, record)
     found = own or _conf(host, daemon, fsid, mons) or _location(host, location)
     if found is None:
         return None
     action, reason = found
     subject = daemon.name if own else CONF
-    return Upkeep(
+    return Repair(
         change=Change(action=action, subject=subject, host=host.name, reason=reason),
         restarts=own is not None and daemon.running and _differs(daemon, record),
         conf_only=own is None,
     )
 
 
+def shared_lines(changes: Sequence[Change]) -> Iterator[Change]:
+    """The changes as a plan shows them: each host's ceph.conf is named only once.
+
+    Several daemons on a host share this file, so several of the `changes` may concern it.
+    """
+    reasons: dict[HostName | None, dict[str, None]] = {}
+    for change in changes:
+        if change.subject == CONF:
+            reasons.setdefault(change.host, {})[change.reason] = None
+    for change in changes:
+        if change.subject != CONF:
+            yield change
+        elif found := reasons.pop(change.host, None):
+            yield replace(change, reason="; ".join(found))
+
+
 def _differs(daemon: Daemon, record: str) -> bool:
     return bool(daemon.drifted) or daemon.record != record
 
 
+def did_not_come_back(daemon: Daemon, record: str) -> bool:
+    """Whether the daemon was started with its new description, but does not run.
+
+    Then no other daemon is restarted. `record` is the hash of the new description. A host gets this
+    hash only after a successful start. So if the daemon's files have changed, but its hash has not,
+    a start has failed.
+    """
+    tried = daemon.record == record or bool(daemon.drifted)
+    return tried and bool(daemon.record) and not daemon.running and not daemon.left_alone
+
+
 def _unit(daemon: Daemon) -> tuple[Action, str] | None:
-    unit = f"ceph-{daemon.type}@{daemon.id}"
+    unit = daemon.type.about.unit(daemon.id)
     if not daemon.running:
         return Action.START, f"{unit} is {daemon.active or 'not loaded'}"
     if not daemon.enabled:
@@ -93,7 +124,11 @@ def _conf(
 
 
 def _location(host: Host, wanted: str) -> tuple[Action, str] | None:
-    """The line that only the step of the OSDs writes, whoever has written the rest."""
+    """What is wrong with the line `crush_location` in ceph.conf. None if it is right.
+
+    Only the step for OSDs writes this line. For other daemons `wanted` is empty, and the line is
+    not checked.
+    """
     found = host.conf.crush_location
     if not wanted or found is None or found == wanted:
         return None
@@ -101,8 +136,11 @@ def _location(host: Host, wanted: str) -> tuple[Action, str] | None:
 
 
 def _first_kind(host: Host) -> DaemonType:
-    """The kind whose step writes a host's ceph.conf, so that it is planned once."""
-    present = {daemon.type for daemon in host.daemons if daemon.data}
+    """The type of daemon whose step writes the host's ceph.conf.
+
+    So only one step writes this file, even if the host has daemons of several types.
+    """
+    present = {one.type for one in host.daemons if one.data and not one.store}
     return next((kind for kind in DaemonType if kind in present), DaemonType.OSD)
 
 
@@ -121,9 +159,9 @@ def _listable(mons: Sequence[PlacedMon]) -> set[Listed]:
 
 
 def listed_mons(mon_host: str) -> set[Listed]:
-    """What a `mon_host` line lists; its order says nothing (ROOK-COMPAT section 1).
+    """The addresses of mons in the line `mon_host` of ceph.conf.
 
-    Ceph tries both messengers at an address without a port.
+    If an address has no port, it counts for both messengers (v1 and v2), because Ceph tries both.
     """
     found: set[Listed] = set()
     for word in re.split(r"[,\s]+", mon_host):

@@ -1,7 +1,8 @@
-"""Whether the daemons that run have reported to the mons; a new one needs some seconds for that.
+"""Finds running daemons that have not reported to the mons yet.
 
-The playbook of the mgrs does not wait for them, so that OSDs are made meanwhile; and a run that was
-cut may have left OSDs that boot. The passes that follow wait for both.
+A new daemon needs some seconds for that. The playbook does not wait for new mgrs, so that it can
+create OSDs meanwhile. An interrupted run may also leave OSDs that are still starting. The next
+passes wait for these mgrs and OSDs.
 """
 
 from collections.abc import Iterator
@@ -12,17 +13,17 @@ from orchestrator.planning.context import Context
 
 
 def starting(context: Context) -> Iterator[Reason]:
-    """One transient reason for all mgrs, and one for all OSDs, that run and are not there yet."""
+    """Names mgrs and OSDs that run, but have not reported to the mons yet."""
     cluster = context.facts.cluster
     if cluster is None:
         return
     mgrs = () if "mgr" in cluster.unanswered else sorted(_mgrs(context.facts, cluster))
     if mgrs:
-        text = f"running, and not yet active or standby in Ceph's view: {', '.join(mgrs)}"
+        text = f"running, but Ceph does not list them as active or standby yet: {', '.join(mgrs)}"
         yield Reason(code="MgrStarting", message=text, transient=True)
     osds = () if "osds" in cluster.unanswered else sorted(_osds(context.facts, cluster))
     if osds:
-        text = f"running, and not up in Ceph's view: {', '.join(osds)}"
+        text = f"running, but Ceph does not list them as up yet: {', '.join(osds)}"
         yield Reason(code="OsdStarting", message=text, transient=True)
 
 

@@ -1,15 +1,22 @@
-"""When another release of Ceph may not be begun with: pods get what the manifest's image holds.
+"""Decides whether the cluster may change to the release of Ceph in the manifest's image.
 
-Rook's rule (ROOK-COMPAT section 5): a cluster that is in error is not upgraded, unless the manifest
-skips the checks. An upgrade that was begun goes on: mons by their quorum, OSDs by `ok-to-stop`.
+As in Rook, a cluster whose health is an error is not upgraded, unless the manifest skips the
+checks. An upgrade that has begun continues. This is safe, because the mons keep their quorum, and
+each OSD waits until Ceph allows it to stop.
 """
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 
-from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
+
+UPGRADED = frozenset({"overall", *map(str, DaemonType)})
+"""The types of daemons that get the new image. MDS and gateways get it after all others."""
+
+FIRST = (DaemonType.MON, DaemonType.MGR, DaemonType.OSD)
+"""The types of daemons that are upgraded before all others."""
 
 HEALTHY = ("HEALTH_OK", "HEALTH_WARN")
 _VERSION = re.compile(r"(?:ceph version )?(\d+)\.(\d+)\.(\d+)")
@@ -17,7 +24,7 @@ Version = tuple[int, int, int]
 
 
 def refused(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
-    """Why the image of the manifest may not be rolled out to the cluster that runs."""
+    """The reason why the running cluster may not change to the release in the manifest's image."""
     cluster, image = facts.cluster, _in_image(facts)
     running = _running(cluster) if cluster else set()
     if cluster is None or image is None or not running or running == {image}:
@@ -30,29 +37,57 @@ def refused(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
             f"{newest[0]} or newer"
         )
         yield Reason(code="DowngradeRefused", message=text)
+    elif (left := _left_behind(cluster)) and image[0] > newest[0] and not spec.skip_upgrade_checks:
+        text = (
+            f"the cluster has daemons that this release does not upgrade ({', '.join(left)}): they "
+            f"would stay at Ceph {_text(newest)}; let Rook upgrade the cluster, or set "
+            "spec.skipUpgradeChecks and upgrade them yourself after the OSDs"
+        )
+        yield Reason(code="UpgradeRefused", message=text)
     elif image not in running and not spec.skip_upgrade_checks and _health(cluster) not in HEALTHY:
         text = (
             f"the cluster runs Ceph {_text(newest)} and is not upgraded to {_text(image)} while "
-            f"its health is {_health(cluster) or 'not known'}; mend that first, name the image of "
-            "before, or set spec.skipUpgradeChecks"
+            f"its health is {_health(cluster) or 'not known'}; repair that first, name the "
+            "previous image, or set spec.skipUpgradeChecks"
         )
         yield Reason(code="UpgradeRefused", message=text, transient=True)
 
 
+def is_unfinished(facts: Facts, kinds: Collection[DaemonType] = FIRST) -> bool:
+    """Whether daemons of these types run another release than the one in the image for pods."""
+    image, listed = _in_image(facts), facts.cluster.versions if facts.cluster else {}
+    texts = (text for kind in kinds for text in _listed(listed.get(str(kind))))
+    return bool(image) and any(found and found != image for found in map(version, texts))
+
+
+def _listed(found: object) -> list[str]:
+    return [str(text) for text in found] if isinstance(found, Mapping) else []
+
+
+def _left_behind(cluster: Cluster) -> list[str]:
+    """The types of running daemons that this product does not upgrade."""
+    listed = cluster.versions.items()
+    return sorted(kind for kind, found in listed if found and kind not in UPGRADED)
+
+
 def _in_image(facts: Facts) -> Version | None:
-    """What new pods run; hosts have packages instead, which people upgrade."""
-    found = {_version(host.ceph_version) for host in facts.hosts.values() if host.pods}
+    """The release of Ceph in the image for pods. None if it is unknown.
+
+    On bare hosts there is no image: people upgrade the packages.
+    """
+    found = {version(host.ceph_version) for host in facts.hosts.values() if host.pods}
     known = {one for one in found if one}
     return known.pop() if len(known) == 1 else None
 
 
 def _running(cluster: Cluster) -> set[Version]:
     overall = cluster.versions.get("overall")
-    found = (_version(str(one)) for one in overall) if isinstance(overall, Mapping) else ()
+    found = (version(str(one)) for one in overall) if isinstance(overall, Mapping) else ()
     return {one for one in found if one}
 
 
-def _version(text: str) -> Version | None:
+def version(text: str) -> Version | None:
+    """The release in a text that begins like `ceph version 19.2.3`. None if it has no release."""
     found = _VERSION.match(text)
     return (int(found[1]), int(found[2]), int(found[3])) if found else None
 

@@ -1,7 +1,7 @@
-"""What on a host belongs to one cluster: only what says so itself, daemon by daemon, disk by disk.
+"""Finds everything on a host that belongs to a cluster: daemons, disks, keys and other files.
 
-Two clusters may share a host. Mons, OSDs and disks name their cluster; a mgr names none, so the
-host's ceph.conf speaks for it, by which it found its cluster.
+Two clusters may share a host. The data of mons and OSDs names their cluster. The data of a mgr does
+not, so the host's ceph.conf decides to which cluster the mgr belongs.
 """
 
 from collections.abc import Sequence
@@ -9,14 +9,16 @@ from dataclasses import dataclass
 
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host, PutAside
 from orchestrator.model.names import Fsid, OsdId
-from orchestrator.planning.identity import claims_of
+from orchestrator.planning.identity.identity import claims_of
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Belongings:
-    """One host's share of a cluster. `disks` are stable paths with the OSD that each holds.
+class ClusterParts:
+    """Everything on one host that belongs to the cluster.
 
-    `aside` is the data of daemons that were taken away before, `crashes` counts dumps.
+    `disks` has the path of each disk and its OSD. If `conf` is true, ceph.conf or our lines in it
+    must be removed. `old_data` is data of daemons that were removed earlier. `crashes` is the
+    number of crash dumps.
     """
 
     host: Host
@@ -27,7 +29,7 @@ class Belongings:
     services: tuple[str, ...]
     conf: bool
     keys: bool
-    aside: tuple[PutAside, ...]
+    old_data: tuple[PutAside, ...]
     crashes: int
 
     @property
@@ -40,12 +42,16 @@ class Belongings:
 
     @property
     def holds_data(self) -> bool:
-        disks, rest = (*self.devices, *self.volumes), (self.keys, self.aside, self.crashes)
+        disks, rest = (*self.devices, *self.volumes), (self.keys, self.old_data, self.crashes)
         return bool(self.with_data or disks or any(rest))
 
 
 def fsid_of(facts: Facts) -> Fsid | None:
-    """The one cluster that these hosts are of, once there is no doubt; None when there is none."""
+    """The fsid of the cluster on these hosts. None if there is no cluster.
+
+    Call this function only if `identity.doubtful` has returned None. Otherwise the hosts may have
+    parts of several clusters, and the fsid may be the wrong one.
+    """
     if facts.cluster and facts.cluster.fsid:
         return facts.cluster.fsid
     if facts.identity:
@@ -53,8 +59,8 @@ def fsid_of(facts: Facts) -> Fsid | None:
     return next((one.fsid for host in facts.hosts.values() for one in claims_of(host)), None)
 
 
-def of(host: Host, fsid: Fsid) -> Belongings:
-    """The share of a host that answered."""
+def of(host: Host, fsid: Fsid) -> ClusterParts:
+    """Everything on `host` that belongs to the cluster. The host must have answered."""
     volumes = {osd.uuid: osd for osd in host.osds_lvm if osd.fsid == fsid}
     raw = {
         disk.stable_path: disk.osd.id
@@ -66,24 +72,28 @@ def of(host: Host, fsid: Fsid) -> Belongings:
     }
     disks = (*raw.items(), *((osd.path, osd.id) for osd in volumes.values()))
     daemons = tuple(one for one in host.daemons if _is_ours(host, one, fsid))
-    aside = tuple(one for one in host.put_aside if one.fsid == fsid)
-    member = host.conf.fsid == fsid or bool(daemons or disks or aside)
-    return Belongings(
+    old_data = tuple(one for one in host.put_aside if one.fsid == fsid)
+    member = host.conf.fsid == fsid or bool(daemons or disks or old_data)
+    return ClusterParts(
         host=host,
         daemons=daemons,
         disks=disks,
         devices=tuple(raw),
         volumes=tuple(volumes),
-        services=tuple(one.name for one in host.services if one.record and _speaks_for(host, fsid)),
-        conf=host.conf.fsid == fsid,
-        keys=host.admin_keyring and _speaks_for(host, fsid),
-        aside=aside,
-        crashes=host.crash_dumps if member and _speaks_for(host, fsid) else 0,
+        services=tuple(one.name for one in host.services if one.record and _is_host_of(host, fsid)),
+        conf=host.conf.fsid == fsid and host.conf.ours != "nothing",
+        keys=host.admin_keyring and _is_host_of(host, fsid),
+        old_data=old_data,
+        crashes=host.crash_dumps if member and _is_host_of(host, fsid) else 0,
     )
 
 
 def _is_ours(host: Host, daemon: Daemon, fsid: Fsid) -> bool:
-    """By its own word; else by the label of its disk; else by the host's configuration."""
+    """Whether the daemon belongs to the cluster `fsid`.
+
+    The fsid in the daemon's data decides. If there is none, the label of its disk decides, and then
+    the host's ceph.conf.
+    """
     if daemon.fsid:
         return daemon.fsid == fsid
     labels = (
@@ -93,22 +103,22 @@ def _is_ours(host: Host, daemon: Daemon, fsid: Fsid) -> bool:
     )
     if labels:
         return labels == {fsid}
-    return _speaks_for(host, fsid) and (bool(host.conf.fsid or daemon.record) or daemon.data)
+    return _is_host_of(host, fsid) and (bool(host.conf.fsid or daemon.record) or daemon.data)
 
 
-def _speaks_for(host: Host, fsid: Fsid) -> bool:
-    """Whether what names no cluster on this host is taken for this one's.
+def _is_host_of(host: Host, fsid: Fsid) -> bool:
+    """Whether keys and other things that name no cluster belong to the cluster `fsid` on this host.
 
-    Its ceph.conf decides. Without one, because an earlier pass removed it, it is ours unless
-    another cluster's daemon is here.
+    The host's ceph.conf decides. If an earlier pass has removed that file, these things belong to
+    the cluster, unless the host has a daemon of another cluster.
     """
     if host.conf.fsid:
         return host.conf.fsid == fsid
     return all(daemon.fsid in {"", fsid} for daemon in host.daemons)
 
 
-def set_up(found: Sequence[Belongings], *kinds: DaemonType) -> list[tuple[Host, Daemon]]:
-    """The daemons of these kinds that still run or may start again, kind by kind."""
+def set_up(found: Sequence[ClusterParts], *kinds: DaemonType) -> list[tuple[Host, Daemon]]:
+    """The daemons of these kinds that still run or may start again, ordered by kind."""
     return [
         (one.host, daemon)
         for kind in kinds
@@ -119,6 +129,6 @@ def set_up(found: Sequence[Belongings], *kinds: DaemonType) -> list[tuple[Host, 
 
 
 def _is_set_up(daemon: Daemon) -> bool:
-    """Whether there is more to it than its data."""
+    """Whether the daemon runs, may start again, or still has its configuration."""
     idle = daemon.active in {"", "inactive"}
     return not idle or daemon.enabled or bool(daemon.record or daemon.drifted)

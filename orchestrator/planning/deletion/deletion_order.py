@@ -1,11 +1,12 @@
-"""How a cluster that is to be deleted goes: a state of the spec, planned like any other.
+"""Plans the deletion of a cluster.
 
-First the mgrs and OSDs stop, then the mons, which until then tell what is; then each host's
-configuration goes, and only with Rook's confirmation its disks, stores and keys. Every step leaves
-what the next pass needs to find the rest. Whatever belongs to another cluster is not looked at.
+First the mgrs, the OSDs and other daemons stop. The mons stop last, because they answer questions
+until then. Then the configuration is removed from each host. Disks, data and keys are removed only
+if the manifest confirms that, in the same field as in Rook. After each step, the next pass can
+still find what is left. Things of other clusters are not touched.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import Fsid, HostName
@@ -23,36 +24,64 @@ from orchestrator.model.plan import (
 )
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.lifecycle import DESTROY
-from orchestrator.planning import belongings, volumes
-from orchestrator.planning.belongings import Belongings
-from orchestrator.planning.identity import doubtful
+from orchestrator.planning.deletion import cluster_parts, volumes
+from orchestrator.planning.deletion.cluster_parts import ClusterParts
+from orchestrator.planning.identity.identity import doubtful
+from orchestrator.planning.osds import osd_reasons
+from orchestrator.planning.services import host_services
 
 CONF = "/etc/ceph/ceph.conf"
 LOST = "HostUnreachable"
 DELETED = "the cluster is deleted"
+EVERYWHERE = frozenset({"mon", "mgr", "osd", "crash", "ceph-exporter"})
+"""Ceph reports these services in every cluster that we set up."""
 CONFIRMED = "confirmed by cleanupPolicy"
 
 
 def plan(spec: CephClusterSpec, facts: Facts) -> Plan:
-    """Every step until nothing of the cluster is left on the hosts, or only its data."""
+    """All steps that remove the cluster from its hosts.
+
+    The data of the cluster stays, unless the manifest confirms that it may be destroyed.
+    """
     doubt = doubtful(facts)
     if doubt:
         return Plan(blocked=(doubt,))
-    fsid = belongings.fsid_of(facts)
+    fsid = cluster_parts.fsid_of(facts)
     destroy = _sanitizing(spec)
     silent = tuple(_silent(facts, destroy))
     if fsid is None:
         return Plan(blocked=silent)
-    found = [belongings.of(host, fsid) for host in facts.hosts.values() if host.reachable]
+    found = [cluster_parts.of(host, fsid) for host in facts.hosts.values() if host.reachable]
     holding = tuple(volumes.blocked(spec, facts, found)) if destroy else ()
     if holding:
         return Plan(blocked=(*holding, *silent), fsid=fsid)
     steps: tuple[Step, ...] = (
-        *_stopping(found, fsid, (DaemonType.MGR, DaemonType.OSD)),
+        *_stopping(found, fsid, tuple(kind for kind in DaemonType if kind is not DaemonType.MON)),
         *_stopping(found, fsid, (DaemonType.MON,)),
         *_cleaning(found, fsid, destroy),
     )
-    return Plan(steps=steps, blocked=silent, fsid=fsid)
+    return Plan(steps=steps, blocked=silent, notices=tuple(_others(facts)), fsid=fsid)
+
+
+def _others(facts: Facts) -> Iterator[Reason]:
+    """Names daemons that keep running without their cluster, because others have set them up."""
+    names = sorted(_served(facts)) if not facts.in_kubernetes else ()
+    if names:
+        text = f"{', '.join(names)}: set up by others; they are not stopped, and lose their cluster"
+        yield Reason(code="OthersStay", message=text)
+
+
+def _served(facts: Facts) -> Iterator[str]:
+    """Daemons that Ceph reports but no host of the inventory has, such as MDS and RGW."""
+    held = [daemon for host in facts.hosts.values() for daemon in host.daemons]
+    names = {daemon.name for daemon in held}
+    told = facts.cluster.status if facts.cluster else {}
+    ranks = (told.get("fsmap") or {}).get("by_rank") or ()
+    active = (f"mds.{one.get('name', '?')}" for one in ranks if isinstance(one, Mapping))
+    yield from (name for name in active if name not in names)
+    services = (told.get("servicemap") or {}).get("services") or {}
+    types = {str(daemon.type) for daemon in held} | EVERYWHERE
+    yield from (str(name) for name in services if name not in types)
 
 
 def _sanitizing(spec: CephClusterSpec) -> Sanitizing | None:
@@ -64,26 +93,28 @@ def _sanitizing(spec: CephClusterSpec) -> Sanitizing | None:
 
 
 def _silent(facts: Facts, destroy: Sanitizing | None) -> Iterator[Reason]:
-    """Hosts that hold the deletion up because they do not answer.
+    """Reports hosts that must answer before the deletion can end.
 
-    A lost node of Kubernetes holds no configuration, and its daemons' objects go with their owner:
-    only for its disks and folders, if these are to go, it has to come back.
+    The deletion does not wait for a lost node of Kubernetes, because Kubernetes itself removes the
+    daemons of the node. But if disks must be cleared, the node has to come back.
     """
     for host in facts.hosts.values():
         lost = host.pods and host.refusal == LOST
         if not host.reachable and (destroy or not lost):
             text = (
-                f"it cannot be told what it holds of the cluster: {host.error or 'no answer'}; the "
-                "deletion is not finished before it answers, or leaves the inventory"
+                f"it may still have parts of the cluster: {host.error or 'no answer'}; the "
+                "deletion ends only when it answers, or leaves the inventory"
             )
             yield Reason(code=host.refusal, host=host.name, message=text)
+        elif destroy and host.volumes_error:
+            yield osd_reasons.volumes_unknown(host)
 
 
 def _stopping(
-    found: Sequence[Belongings], fsid: Fsid, kinds: tuple[DaemonType, ...]
+    found: Sequence[ClusterParts], fsid: Fsid, kinds: tuple[DaemonType, ...]
 ) -> Iterator[AbsentStep]:
-    """All daemons of these kinds at once: none of them is needed any more."""
-    pairs = belongings.set_up(found, *kinds)
+    """One step that stops and removes all daemons of these `kinds`. No step if there are none."""
+    pairs = cluster_parts.set_up(found, *kinds)
     if pairs:
         yield AbsentStep(
             changes=tuple(_removal(host, daemon) for host, daemon in pairs),
@@ -102,7 +133,7 @@ def _removal(host: Host, daemon: Daemon) -> Change:
 
 
 def _cleaning(
-    found: Sequence[Belongings], fsid: Fsid, destroy: Sanitizing | None
+    found: Sequence[ClusterParts], fsid: Fsid, destroy: Sanitizing | None
 ) -> Iterator[CleanupStep]:
     work = [one for one in found if one.configured or (destroy and one.holds_data)]
     if work:
@@ -116,11 +147,11 @@ def _cleaning(
         )
 
 
-def _bare(one: Belongings) -> CleanHost:
+def _bare(one: ClusterParts) -> CleanHost:
     return CleanHost(host=one.host.name, services=one.services)
 
 
-def _clean_host(one: Belongings) -> CleanHost:
+def _clean_host(one: ClusterParts) -> CleanHost:
     return CleanHost(
         host=one.host.name,
         services=one.services,
@@ -130,7 +161,7 @@ def _clean_host(one: Belongings) -> CleanHost:
     )
 
 
-def _lines(one: Belongings, destroy: Sanitizing | None) -> Iterator[Change]:
+def _lines(one: ClusterParts, destroy: Sanitizing | None) -> Iterator[Change]:
     name = one.host.name
     if destroy:
         how = f"{CONFIRMED}, {_how(destroy)}"
@@ -138,7 +169,7 @@ def _lines(one: Belongings, destroy: Sanitizing | None) -> Iterator[Change]:
             yield _change(Action.DESTROY, f"osd.{osd} on {path}", name, how)
         for daemon in one.with_data:
             yield _change(Action.DESTROY, f"data of {daemon.name}", name, CONFIRMED)
-        for left in one.aside:
+        for left in one.old_data:
             yield _change(
                 Action.DESTROY, f"data of {left.type}.{left.id} that was put aside", name, CONFIRMED
             )
@@ -146,10 +177,15 @@ def _lines(one: Belongings, destroy: Sanitizing | None) -> Iterator[Change]:
             yield _change(Action.DESTROY, "keys of the cluster", name, CONFIRMED)
         if one.crashes:
             yield _change(Action.DESTROY, f"{one.crashes} dump(s) of crashes", name, CONFIRMED)
-    for service in one.services:
-        yield _change(Action.REMOVE, f"service {service}", name, DELETED)
+    for service in one.host.services:
+        if service.name in one.services:
+            why = f"{DELETED}{host_services.staying(service)}"
+            yield _change(Action.REMOVE, f"service {service.name}", name, why)
     if one.conf:
-        yield _change(Action.REMOVE, CONF, name, DELETED)
+        some = one.host.conf.ours == "lines"
+        subject = f"lines of {CONF}" if some else CONF
+        why = f"{DELETED}; what others wrote into it stays" if some else DELETED
+        yield _change(Action.REMOVE, subject, name, why)
 
 
 def _how(destroy: Sanitizing) -> str:

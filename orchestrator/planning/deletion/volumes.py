@@ -1,7 +1,8 @@
-"""Pools that hold up a confirmed deletion: Rook does not delete a cluster whose volumes are there.
+"""Stops a confirmed deletion that would destroy data in pools. Rook has the same rule.
 
-That nobody tells of pools does not mean that there are none (CASES C23). They are asked for until
-the deletion has stopped the OSDs, or has taken so many mons that no quorum can come back to tell.
+The manifest can allow the loss of this data. If Ceph does not answer, there may still be such data,
+so the deletion waits for an answer. It no longer waits once it has stopped the OSDs, or has removed
+so many mons that they cannot get a quorum again.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -10,21 +11,25 @@ from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import PlacedMon, Reason
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import belongings, mon_members
-from orchestrator.planning.belongings import Belongings
+from orchestrator.planning.deletion import cluster_parts
+from orchestrator.planning.deletion.cluster_parts import ClusterParts
+from orchestrator.planning.mons import mon_members
 
 REMEDY = "set spec.cleanupPolicy.allowUninstallWithVolumes"
 
 
-def blocked(spec: CephClusterSpec, facts: Facts, found: Sequence[Belongings]) -> Iterator[Reason]:
-    """Why no data may be destroyed yet, unless the manifest allows it whatever pools hold."""
+def blocked(spec: CephClusterSpec, facts: Facts, found: Sequence[ClusterParts]) -> Iterator[Reason]:
+    """The reason why the cluster's data may not be destroyed yet.
+
+    There is no such reason if the manifest allows the loss of data in pools.
+    """
     if spec.cleanup_policy.allow_uninstall_with_volumes:
         return
     pools = facts.cluster.df.get("pools") if facts.cluster else None
     if isinstance(pools, dict):
         yield from _filled(pools)
-    elif belongings.set_up(found, DaemonType.OSD) and _may_be_told(facts, found):
-        yield _untold(facts)
+    elif cluster_parts.set_up(found, DaemonType.OSD) and _may_quorum_return(facts, found):
+        yield _unknown(facts)
 
 
 def _filled(pools: Mapping[str, int]) -> Iterator[Reason]:
@@ -34,23 +39,26 @@ def _filled(pools: Mapping[str, int]) -> Iterator[Reason]:
         yield Reason(code="VolumesExist", message=f"{text}{REMEDY}")
 
 
-def _untold(facts: Facts) -> Reason:
+def _unknown(facts: Facts) -> Reason:
     why = "the mons have no quorum"
     if facts.cluster:
         why = "; ".join(facts.cluster.errors) or "Ceph did not say"
-    text = f"it cannot be told whether pools of the cluster hold data ({why}), and it would be "
+    text = f"it is unknown whether pools of the cluster hold data ({why}), and it would be "
     message = f"{text}destroyed: bring the mons back, or {REMEDY}"
     return Reason(code="VolumesUnknown", message=message, transient=True)
 
 
-def _may_be_told(facts: Facts, found: Sequence[Belongings]) -> bool:
-    """Whether a quorum is there or may come back: who is on a silent host may be well."""
+def _may_quorum_return(facts: Facts, found: Sequence[ClusterParts]) -> bool:
+    """Whether the mons have a quorum or can get one again.
+
+    Mons on hosts that do not answer count too, because they may still run.
+    """
     if facts.cluster:
         return True
     members = mon_members.members(facts)
     if not members:
         return any(not host.reachable for host in facts.hosts.values())
-    here = {(host.name, mon.id) for host, mon in belongings.set_up(found, DaemonType.MON)}
+    here = {(host.name, mon.id) for host, mon in cluster_parts.set_up(found, DaemonType.MON)}
     return 2 * sum(_may_run(mon, here) for mon in members) > len(members)
 
 

@@ -1,7 +1,8 @@
-"""The device that holds the databases of others: one device, whatever it is called (CASES C11).
+"""The metadata device: it holds the databases of OSDs whose data is on other disks.
 
-It is never data itself. A manifest that asks of it what cannot be done gets a reason before
-anything is written; a device that is not there stops every preparation on its host.
+The manifest may use any name of the device. The device never holds data itself. If it cannot be
+used as the manifest wants, the plan says so before anything is written. If a host does not have the
+device, no OSD is created on that host.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -11,19 +12,22 @@ from orchestrator.model.decisions import Decision, State
 from orchestrator.model.facts import Device as Disk
 from orchestrator.model.facts import LvmOsd
 from orchestrator.model.names import Fsid
-from orchestrator.planning.osd_settings import OsdSettings
-from orchestrator.planning.refusals import Finding, Tree
-from orchestrator.planning.selectors import Selector, named, names
+from orchestrator.planning.disks.osd_settings import OsdSettings
+from orchestrator.planning.disks.refusals import Finding, Tree
+from orchestrator.planning.disks.selectors import Selector, named, names
 
 OURS = "/dev/mapper/ceph--"
-"""How the volumes begin that ceph-volume makes; a device that holds others is somebody else's."""
+"""The path of each volume that ceph-volume makes begins with this. Other volumes are not ours."""
 
 PARTS = frozenset({"part", "lvm"})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Metadata:
-    """The metadata devices of one host by the names that the manifest gives them."""
+    """The metadata devices of one host, by the names that the manifest uses.
+
+    The value is None if the host does not have the device.
+    """
 
     disks: Mapping[str, Disk | None]
 
@@ -47,7 +51,11 @@ Draft = tuple[Decision, OsdSettings]
 def applied(
     metadata: Metadata, tree: Tree, fsid: Fsid | None, drafts: Sequence[Draft]
 ) -> Iterator[Decision]:
-    """Selected devices with their metadata device, or with the reason why they cannot be taken."""
+    """The verdicts on selected devices, after the check of their metadata devices.
+
+    If the metadata device cannot be used, the selected device is not used either, and the verdict
+    says why.
+    """
     missing = next(_missing(metadata, drafts), "")
     conflicts = _conflicts(metadata, drafts)
     for decision, wanted in drafts:
@@ -80,7 +88,11 @@ def _stopped(decision: Decision, finding: Finding) -> Decision:
 
 
 def _conflicts(metadata: Metadata, drafts: Sequence[Draft]) -> dict[str, Finding]:
-    """Metadata devices for which two devices want different divisions (Rook refuses these too)."""
+    """Metadata devices that get contradicting settings, each with the reason.
+
+    Disks that share a metadata device must have the same number of OSDs and the same size of
+    database. Rook has the same rule.
+    """
     wishes: dict[str, tuple[str, set[tuple[int, int]]]] = {}
     for _, wanted in drafts:
         found = metadata.disks.get(wanted.metadata_device)

@@ -1,7 +1,9 @@
-"""Whose OSD is where: an OSD is its uuid and fsid, whatever disk, name or host shows it.
+"""Finds the host and the device of each OSD.
 
-A disk may have moved to another host, and then its OSD starts there. Two devices that show the same
-OSD are a clone or a disk that two hosts reach: starting either could destroy both.
+An OSD is known by its uuid and fsid, because its disk may move to another host. Then the OSD starts
+on the new host. Sometimes the same OSD is found on two devices: one device is a copy of the other,
+or two hosts can reach the same disk. Such an OSD is not started, because that could destroy the
+data on both devices.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -14,7 +16,7 @@ from orchestrator.model.plan import Reason
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Place:
-    """One sight of an OSD."""
+    """One device on which an OSD was found."""
 
     host: HostName
     osd: OsdId
@@ -22,11 +24,14 @@ class Place:
 
 
 Places = Mapping[str, Sequence[Place]]
-"""By uuid. More than one place is a duplicate."""
+"""The places of each OSD, by its uuid. More than one place means a duplicate."""
 
 
 def places(facts: Facts, fsid: Fsid | None) -> Places:
-    """Where each OSD of this cluster is seen; several views of one disk are one place."""
+    """The devices on which each OSD of this cluster was found, by the OSD's uuid.
+
+    Several paths to one disk count as one place.
+    """
     found: dict[str, list[Place]] = {}
     for host in facts.hosts.values():
         seen: dict[str, list[Device]] = {}
@@ -43,7 +48,11 @@ def places(facts: Facts, fsid: Fsid | None) -> Places:
 
 
 def _distinct(host: HostName, disks: Sequence[Device]) -> Iterator[Place]:
-    """Without devices that stand on another one of them, and second paths to the same disk."""
+    """One place for each different disk in `disks`.
+
+    Two devices may lead to the same disk. Then only one of them counts. A device on top of another
+    one, such as a volume, does not count either.
+    """
     names = {disk.name for disk in disks}
     identities: set[str] = set()
     for disk in disks:
@@ -64,14 +73,14 @@ def refused(found: Places) -> Iterator[Reason]:
         listed = " and ".join(f"{place.path} on {place.host}" for place in where)
         text = (
             f"osd.{where[0].osd}, uuid {uuid}, is on {listed}: a cloned disk, or one that both "
-            "reach. Neither is started; take one of them away"
+            "reach. Neither is started; remove one of them"
         )
         yield Reason(code="DuplicateOsd", message=text)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Moved:
-    """An OSD whose unit is left on one host while its disk is on another."""
+    """An OSD whose disk is now in another host. Its systemd unit is still on the old host."""
 
     daemon: Daemon
     old: HostName
@@ -94,11 +103,11 @@ def _elsewhere(host: Host, daemon: Daemon, found: Places) -> Place | None:
 
 
 def advice(one: Moved) -> Reason:
-    """A unit that was left behind stays as long as its OSD does not run where its disk is now."""
+    """Says that the disk of an OSD has moved, and what happens to the unit on the old host."""
     unit = f"ceph-osd@{one.daemon.id}"
     text = f"the disk of {one.daemon.name} is now {one.new.path} on {one.new.host}; "
     if one.daemon.running:
         text += f"{unit} still runs here, so it is not started there: stop one of them"
     else:
-        text += f"when it runs there, {unit} is taken away from here"
+        text += f"when it runs there, {unit} is removed here"
     return Reason(code="OsdMoved", host=one.old, message=text)

@@ -1,6 +1,6 @@
-"""The `config` maps of storage as values: what each OSD is to be, and which devices are meant.
+"""The `config` maps of `spec.storage` as typed values: how OSDs are made, and on which devices.
 
-The manifest has been checked, so a text that is no number does not come here; empty is absent.
+The manifest has been checked before, so every number is valid. An empty text means "not set".
 """
 
 from collections.abc import Iterator, Mapping
@@ -14,9 +14,10 @@ from orchestrator.model.spec import sizes
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OsdSettings:
-    """How the OSDs of one device are prepared. `metadata_device` is a name as the manifest has it.
+    """How the OSDs of one device are prepared.
 
-    `shared_metadata` when it was given for all devices and not for this one.
+    `metadata_device` is a name as the manifest writes it. `shared_metadata` is true if the manifest
+    gives this name for all devices, and false if it is only for this device.
     """
 
     device_class: str = ""
@@ -29,7 +30,10 @@ class OsdSettings:
     primary_affinity: str = ""
 
     def mode(self, disk: Disk) -> Mode:
-        """Rook's rule: raw, but for what only logical volumes can do."""
+        """Whether the OSD uses the device directly (raw) or a logical volume.
+
+        As in Rook, it is raw unless something needs logical volumes, such as encryption.
+        """
         needs_lvm = self.encrypted or self.metadata_device or self.osds_per_device > 1
         return Mode.LVM if needs_lvm or disk.type == "lvm" else Mode.RAW
 
@@ -49,7 +53,10 @@ class OsdSettings:
 
 
 def settings(config: Mapping[str, str], own: Mapping[str, str] | None = None) -> OsdSettings:
-    """Settings of all devices of a host, with the `own` ones of a device in front."""
+    """The settings for one device.
+
+    `config` is for all devices of the host. `own` is only for this device, and wins over `config`.
+    """
     mine = {key: value for key, value in (own or {}).items() if value}
     merged = {**config, **mine}
     return OsdSettings(
@@ -70,7 +77,10 @@ def _number(config: Mapping[str, str], key: str) -> int:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Narrowing:
-    """Selectors beside Rook's, as cephadm names them. They narrow what the manifest selects."""
+    """Fields that exclude some of the selected devices, for example by their size or model.
+
+    Rook does not have these fields. They have the same names as in cephadm.
+    """
 
     size: str = ""
     model: str = ""
@@ -83,7 +93,7 @@ class Narrowing:
         return bool(self.size or self.model or self.vendor or self.rotational)
 
     def mismatch(self, disk: Disk) -> str:
-        """Why a device is not one of those that are meant; "" when it is."""
+        """The reason why these fields exclude the device. Empty if they do not."""
         return next(chain(self._size(disk), self._words(disk), self._kind(disk)), "")
 
     def _size(self, disk: Disk) -> Iterator[str]:

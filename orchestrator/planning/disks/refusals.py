@@ -1,7 +1,8 @@
-"""What rules a device out, whoever asks for it: anything that it holds, or is.
+"""Reasons why a device cannot be used, even if the manifest asks for it.
 
-Safer than Rook where a mistake would cost data (CASES C01, C03, C09): each rule is a code and a
-sentence, and the first that applies is the one that people see.
+They follow from the type of the device and from its content. The rules are stricter than Rook's
+where a mistake would destroy data. Each reason has a code and a sentence. If several reasons apply,
+users see the first one.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -9,32 +10,32 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from orchestrator.model.facts import Device as Disk
-from orchestrator.model.facts import Host, OsdLabel
+from orchestrator.model.facts import Host, LvmOsd, OsdLabel
 from orchestrator.model.names import Fsid, OsdId
-from orchestrator.planning.selectors import Request, names
+from orchestrator.planning.disks.selectors import Request, names
 
 MINIMUM_BYTES = 5 * 1024**3
-"""ceph-volume rejects anything smaller."""
+"""ceph-volume refuses smaller devices."""
 
 DATA_TYPES = frozenset({"disk", "ssd", "part", "loop", "lvm", "mpath", "crypt", "linear"})
 
 VOLATILE = ("zram", "ram", "nbd", "rbd", "zd")
-"""Kernel names of devices whose content is lost at a reboot, or is kept on something else."""
+"""Kernel names of devices that lose their content at a reboot, or store it on another device."""
 
 ATARI = "atari"
 
 HALF_MADE = frozenset({"ceph_bluestore", "LVM2_member", "crypto_LUKS", "data of no known kind"})
-"""What a preparation that was cut off can leave behind."""
+"""What an interrupted preparation can leave on a disk."""
 
 LEVELS = 5
-"""How far devices are followed up or down: crypt on a volume on a multipath on its disk."""
+"""How many layers of devices are followed, such as: encryption, volume, multipath, disk."""
 
 Finding = tuple[str, str]
 
 
 @dataclass(frozen=True, kw_only=True)
 class Tree:
-    """The devices of a host with what stands on what."""
+    """The devices of a host, and which device is on top of which, such as a volume on a disk."""
 
     host: Host
 
@@ -44,7 +45,10 @@ class Tree:
 
     @cached_property
     def _lvm_devices(self) -> Mapping[str, Sequence[OsdLabel]]:
-        """Labels of OSDs in logical volumes by the disks below, which no head of a disk shows."""
+        """OSDs in logical volumes, by the path of the volume and of each disk below it.
+
+        This list is needed because such a disk has no label that names its OSDs.
+        """
         found: dict[str, list[OsdLabel]] = {}
         for osd in self.host.osds_lvm:
             label = OsdLabel(id=osd.id, uuid=osd.uuid, fsid=osd.fsid)
@@ -59,7 +63,7 @@ class Tree:
         return [self.by_name[name] for name in disk.children if name in self.by_name]
 
     def labels(self, disk: Disk, levels: int = LEVELS) -> tuple[OsdLabel, ...]:
-        """OSDs on the device itself, or in the volumes that fill it; never those of a partition."""
+        """The OSDs on the device itself or in its volumes. OSDs on its partitions do not count."""
         if disk.osd is None and not disk.children and not self.host.osds_lvm:
             return ()
         found = {disk.osd.uuid: disk.osd} if disk.osd else {}
@@ -71,14 +75,26 @@ class Tree:
                 found |= {label.uuid: label for label in self.labels(child, levels - 1)}
         return tuple(found.values())
 
+    def served(self, disk: Disk) -> tuple[LvmOsd, ...]:
+        """OSDs that have their database or WAL on this device.
+
+        They are found in the list of logical volumes, because the device itself has no label that
+        names them.
+        """
+        above = self.parent(disk) if disk.type == "crypt" else None
+        known = {*names(disk), *(names(above) if above else ())} - {""}
+        return tuple(
+            osd for osd in self.host.osds_lvm if known & {osd.db, osd.wal, *osd.db_devices}
+        )
+
     def ours(self, disk: Disk, fsid: Fsid | None) -> tuple[OsdId, ...]:
-        """The OSDs of this cluster that the device holds."""
+        """The ids of this cluster's OSDs on the device."""
         found = {one.id for one in self.labels(disk) if one.fsid == fsid and one.id >= 0}
         return tuple(sorted(found))
 
 
 def refusals(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Finding]:
-    """Each reason why a device cannot be taken, the most telling first."""
+    """All reasons why a device cannot be used. The most important reason comes first."""
     yield from _owned(disk, tree, fsid)
     yield from _unfit(disk)
     if disk.error:
@@ -89,7 +105,10 @@ def refusals(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Finding]:
 
 def _owned(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Finding]:
     parent = tree.parent(disk)
-    if disk.osd and disk.osd.id < 0 and disk.osd.fsid in {"", fsid}:
+    served = tree.served(disk)
+    if served:
+        yield _serving(served, fsid)
+    elif disk.osd and disk.osd.id < 0 and disk.osd.fsid in {"", fsid}:
         if not disk.unfinished:
             yield (
                 "BlueStore",
@@ -103,15 +122,23 @@ def _owned(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Finding]:
     if parent and (parent.osd or parent.filesystem == "ceph_bluestore") and disk.type == "part":
         yield "PartOfOsd", f"{parent.stable_path} is an OSD; its partitions are misread data"
     if ATARI in {disk.udev_partition_scheme, disk.partition_table}:
-        text = "the kernel sees atari partitions here, as it does on the data of a large OSD"
+        text = "the kernel sees atari partitions here, as it does when it misreads a large OSD"
         yield "PhantomPartition", text
+
+
+def _serving(served: Sequence[LvmOsd], fsid: Fsid | None) -> Finding:
+    foreign = [one for one in served if one.fsid != fsid]
+    text = f"holds the database of {', '.join(f'osd.{one.id}' for one in foreign or served)}"
+    if foreign:
+        return "ForeignOsd", f"{text} of cluster {foreign[0].fsid or 'unknown'}"
+    return "OsdDatabase", text
 
 
 def _unfit(disk: Disk) -> Iterator[Finding]:
     if disk.type not in DATA_TYPES:
         yield "TypeNotSupported", f"type {disk.type or 'unknown'} cannot hold an OSD"
     if disk.name.startswith(VOLATILE):
-        yield "Volatile", "its content does not outlive a reboot or lives elsewhere"
+        yield "Volatile", "it loses its content at a reboot, or keeps it on another device"
     if disk.size == 0:
         yield "NoSize", "has size 0"
     if disk.read_only:
@@ -121,9 +148,10 @@ def _unfit(disk: Disk) -> Iterator[Finding]:
 
 
 def _around(disk: Disk, tree: Tree) -> Iterator[Finding]:
-    """What the disk around a partition is as a whole: its partitions are then not to be believed.
+    """Reasons why a partition cannot be used, because its whole disk is already in use.
 
-    A RAID whose mark is at the end of its disks shows the partitions of what it holds on each.
+    For example, a disk that is part of a RAID may seem to have partitions. In fact, these are
+    inside the RAID.
     """
     whole = tree.parent(disk)
     if whole is None or disk.type != "part":
@@ -173,7 +201,7 @@ def _is_partition(tree: Tree, name: str) -> bool:
 
 
 def limits(disk: Disk, host: Host, request: Request) -> Iterator[Finding]:
-    """What rules out a device that the manifest asks for, in the way that it asks for it."""
+    """Reasons why a device cannot be used in the way that the manifest asks for."""
     if disk.type == "loop" and not host.allow_loop_devices:
         yield "LoopNotAllowed", "set ceph_allow_loop_devices in the inventory to use loop devices"
     if disk.type == "loop" and not request.name:

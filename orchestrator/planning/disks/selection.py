@@ -1,7 +1,7 @@
-"""Which disks of a host become OSDs, and for every other one the reason why not.
+"""Decides which disks of a host become OSDs, and gives the reason for each other disk.
 
-Every device gets exactly one verdict. Here are the rules that look at several devices of a host:
-two paths to one disk, metadata devices, and the limit.
+Every device gets exactly one verdict. This module has the rules that compare several devices of a
+host: two paths to one disk, metadata devices, and the limit for a host.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -11,11 +11,11 @@ from orchestrator.model.decisions import Decision, State
 from orchestrator.model.facts import Device as Disk
 from orchestrator.model.facts import Host
 from orchestrator.model.names import Fsid
-from orchestrator.planning import metadata
-from orchestrator.planning.osd_settings import Narrowing
-from orchestrator.planning.refusals import Finding, Tree
-from orchestrator.planning.selectors import Selector
-from orchestrator.planning.verdicts import Bench
+from orchestrator.planning.disks import metadata
+from orchestrator.planning.disks.osd_settings import Narrowing
+from orchestrator.planning.disks.refusals import Finding, Tree
+from orchestrator.planning.disks.selectors import Selector
+from orchestrator.planning.disks.verdicts import DeviceJudge
 
 
 def decide(
@@ -25,26 +25,27 @@ def decide(
     cloned: Collection[str] = (),
     unasked: str = "",
 ) -> tuple[Decision, ...]:
-    """One verdict for every device of `host`, in the order of discovery.
+    """One verdict for every device of `host`.
 
-    `cloned` are uuids of OSDs that more than one device shows; `unasked` says why the host has no
-    selector.
+    `selector` says which devices the manifest asks for. If it is None, the host gets no new OSDs,
+    and `unasked` is the reason. `cloned` has the uuids of OSDs that were found on more than one
+    device.
     """
-    bench = replace(_bench(host, selector, fsid, cloned), unasked=unasked)
-    verdicts = [bench.verdict(disk) for disk in host.devices]
+    judge = replace(_judge(host, selector, fsid, cloned), unasked=unasked)
+    verdicts = [judge.verdict(disk) for disk in host.devices]
     if selector is None or not any(one.state is State.SELECTED for one in verdicts):
         return tuple(verdicts)
     verdicts = _without_second_paths(verdicts)
-    verdicts = _with_metadata(bench, verdicts)
+    verdicts = _with_metadata(judge, verdicts)
     return tuple(_within_limit(selector.narrowing, verdicts))
 
 
-def _bench(
+def _judge(
     host: Host, selector: Selector | None, fsid: Fsid | None, cloned: Collection[str]
-) -> Bench:
+) -> DeviceJudge:
     tree = Tree(host=host)
     found = ((disk.name, selector.request(disk)) for disk in host.devices) if selector else ()
-    return Bench(
+    return DeviceJudge(
         tree=tree,
         selector=selector,
         requests={name: request for name, request in found if request},
@@ -60,7 +61,7 @@ def skipped(decision: Decision, finding: Finding) -> Decision:
 
 
 def _without_second_paths(verdicts: Sequence[Decision]) -> list[Decision]:
-    """One disk that is seen twice is taken once; which of the two is first does not matter."""
+    """Makes sure that a disk is selected only once, even if two devices lead to it."""
     first: dict[tuple[str, int], str] = {}
     for one in verdicts:
         if one.state is not State.SKIPPED and _is_whole(one.disk):
@@ -81,21 +82,25 @@ def _once(decision: Decision, first: str) -> Decision:
     )
 
 
-def _with_metadata(bench: Bench, verdicts: Sequence[Decision]) -> list[Decision]:
+def _with_metadata(judge: DeviceJudge, verdicts: Sequence[Decision]) -> list[Decision]:
     chosen = [
-        (one, bench.requests[one.disk.name].settings)
+        (one, judge.requests[one.disk.name].settings)
         for one in verdicts
         if one.state is State.SELECTED
     ]
     settled = {
         one.disk.name: one
-        for one in metadata.applied(bench.metadata, bench.tree, bench.fsid, chosen)
+        for one in metadata.applied(judge.metadata, judge.tree, judge.fsid, chosen)
     }
     return [settled.get(one.disk.name, one) for one in verdicts]
 
 
 def _within_limit(narrowing: Narrowing, verdicts: Sequence[Decision]) -> Iterator[Decision]:
-    """Existing OSDs count first, then devices in the order of their stable names."""
+    """Leaves out selected devices beyond the manifest's limit for one host.
+
+    Disks that already have OSDs count towards the limit. The other devices are sorted by path, and
+    the first ones are kept.
+    """
     present = {
         one.osds
         for one in verdicts

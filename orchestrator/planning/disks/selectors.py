@@ -1,7 +1,8 @@
-"""What the manifest asks for on one host, and by which of its fields.
+"""Finds the devices of a host that the manifest asks for.
 
-Rook's rules (ROOK-COMPAT section 7): `devices` before `deviceFilter` before `devicePathFilter`
-before `useAllDevices`; values of a node before those of the cluster, and `config` maps merged.
+As in Rook, only the first of these fields that is set has an effect: `devices`, `deviceFilter`,
+`devicePathFilter`, `useAllDevices`. If a node and the whole cluster set the same field, the value
+of the node wins. The `config` maps of both are merged.
 """
 
 from collections.abc import Mapping, Sequence
@@ -9,14 +10,14 @@ from dataclasses import dataclass
 
 from orchestrator.model.facts import Device as Disk
 from orchestrator.model.spec import CephClusterSpec, Device, Node, patterns
-from orchestrator.planning.osd_settings import Narrowing, OsdSettings, narrowing, settings
+from orchestrator.planning.disks.osd_settings import Narrowing, OsdSettings, narrowing, settings
 
 EVERY = "useAllDevices"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Entry:
-    """One device that the manifest names: by kernel name, path or any link."""
+    """One entry of `devices`. Its `name` is a kernel name, a path or a link of the device."""
 
     name: str
     order: int
@@ -25,9 +26,10 @@ class Entry:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Request:
-    """That the manifest asks for a device: by which of its fields, and as what.
+    """Says that the manifest asks for a device.
 
-    `name` is the one that a `devices` entry gives it; empty when a rule for many devices does.
+    `asked_by` is the field that selects the device. `name` is the name in a `devices` entry. It is
+    empty if another field selects the device, such as `deviceFilter`.
     """
 
     asked_by: str
@@ -37,7 +39,7 @@ class Request:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Selector:
-    """The storage section as it holds for one host."""
+    """The storage section of the manifest as it applies to one host."""
 
     entries: Mapping[str, Entry]
     device_filter: str
@@ -47,21 +49,24 @@ class Selector:
     narrowing: Narrowing
 
     def request(self, disk: Disk) -> Request | None:
-        """None when nothing in the manifest asks for this device."""
+        """Says how the manifest asks for this device. None if it does not ask for the device."""
         if self.entries:
             return self._by_name(disk)
         rule = self._rule(disk)
         return Request(asked_by=rule, settings=self.settings) if rule else None
 
     def unmet(self, disks: Sequence[Disk]) -> tuple[str, ...]:
-        """Names of entries that no device of the host has."""
+        """The names in `devices` entries that fit no device of the host."""
         if not self.entries:
             return ()
         present = {name for disk in disks for name in names(disk)}
         return tuple(name for name in self.entries if name not in present)
 
     def _by_name(self, disk: Disk) -> Request | None:
-        """Of several entries for one device the first counts, as in Rook."""
+        """The request of the first `devices` entry that names this device, as in Rook.
+
+        None if no entry names the device.
+        """
         found = [self.entries[name] for name in names(disk) if name in self.entries]
         if not found:
             return None
@@ -70,7 +75,11 @@ class Selector:
         return Request(asked_by=asked_by, settings=entry.settings, name=entry.name)
 
     def _rule(self, disk: Disk) -> str:
-        """The one rule of the highest precedence that is set, if it takes this device."""
+        """The field that selects this device, or an empty text.
+
+        Only the first of these fields that is set counts: `deviceFilter`, `devicePathFilter`,
+        `useAllDevices`. If it does not fit the device, the others are not tried.
+        """
         if self.device_filter:
             found = patterns.search(self.device_filter, disk.name)
             return f"deviceFilter {self.device_filter}" if found else ""
@@ -79,15 +88,29 @@ class Selector:
             return f"devicePathFilter {self.device_path_filter}" if found else ""
         return EVERY if self.use_all_devices else ""
 
+    def filtered_link(self, disk: Disk) -> str:
+        """A link to this device that fits `deviceFilter`. Empty if no link fits.
+
+        Such a filter does not select the device, because `deviceFilter` is only compared with
+        kernel names such as `sda`. The link shows which device the user probably meant.
+        """
+        if self.entries or not self.device_filter:
+            return ""
+        return next((one for one in disk.links if self._finds(one)), "")
+
+    def _finds(self, link: str) -> bool:
+        names = (link.removeprefix("/dev/"), link.rpartition("/")[2])
+        return any(patterns.search(self.device_filter, name) for name in names)
+
     @property
     def metadata_names(self) -> tuple[str, ...]:
-        """Every device that is named to hold metadata, used or not."""
+        """The names of all metadata devices that the manifest has for this host."""
         every = (self.settings, *(entry.settings for entry in self.entries.values()))
         return tuple(dict.fromkeys(one.metadata_device for one in every if one.metadata_device))
 
 
 def paths(disk: Disk) -> tuple[str, ...]:
-    """The device's own node first: `/dev/dm-0`, `/dev/mapper/data` and every link to it."""
+    """All paths of the device: its own node, such as `/dev/dm-0`, comes first, then every link."""
     return tuple(dict.fromkeys((f"/dev/{disk.name}", disk.path, *disk.links)))
 
 
@@ -96,12 +119,15 @@ def names(disk: Disk) -> tuple[str, ...]:
 
 
 def named(name: str, disks: Sequence[Disk]) -> Disk | None:
-    """The device of this name, path or link; all of them are one device."""
+    """The device that has this name, path or link."""
     return next((disk for disk in disks if name in names(disk)), None)
 
 
 def selector(spec: CephClusterSpec, node: Node | None) -> Selector:
-    """The storage section for every host, or for the host of a `nodes` entry."""
+    """The storage section as it applies to the host of `node`.
+
+    If `node` is None, it is the section that applies to all hosts.
+    """
     storage = spec.storage
     chosen = node.use_all_devices if node else None
     if chosen is None:

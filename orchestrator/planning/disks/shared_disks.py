@@ -1,7 +1,7 @@
-"""Disks that several hosts reach, and on which each of them would make an OSD.
+"""Refuses new disks that several hosts can reach, so that two OSDs never write to one disk.
 
-Every host finds such a disk blank, and all hosts prepare at the same time: two OSDs would write to
-one disk. Which host is meant only a person can tell.
+Each of these hosts sees an empty disk, and all hosts create their OSDs at the same time. Only a
+person can say which host should have the disk.
 """
 
 from collections.abc import Mapping, Sequence
@@ -11,18 +11,21 @@ from orchestrator.model.decisions import Decision, State
 from orchestrator.model.facts import Device as Disk
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName
-from orchestrator.planning.refusals import LEVELS, Tree
-from orchestrator.planning.selection import skipped
+from orchestrator.planning.disks.refusals import LEVELS, Tree
+from orchestrator.planning.disks.selection import skipped
 
 MADE_UP = ("nvme.", "t10.")
-"""How names begin that are made of model and serial number: emulated disks may share them."""
+"""A WWN with one of these prefixes is made of the disk's model and serial number.
+
+Two emulated disks may have the same one.
+"""
 
 Decided = Mapping[HostName, tuple[Decision, ...]]
 Identity = tuple[str, str, str, int]
 
 
-def left(facts: Facts, decided: Decided) -> Decided:
-    """The verdicts, but that of what two hosts would take neither does."""
+def without_shared(facts: Facts, decided: Decided) -> Decided:
+    """The verdicts in `decided`, but disks that two hosts would use are refused."""
     refused = {
         (one.host, one.disk.name): _refused(one, reached)
         for reached in _by_identity(facts, decided).values()
@@ -53,7 +56,10 @@ def _is_fresh(decision: Decision) -> bool:
 
 
 def _identity(disk: Disk, tree: Tree) -> Identity | None:
-    """What tells the disk at the bottom from all others in the world, if anything does."""
+    """The WWN, serial number, model and size of the disk that `disk` is on.
+
+    None if these values do not identify a single disk.
+    """
     for _ in range(LEVELS):
         parent = tree.parent(disk) if disk.parent else None
         if parent is None:
@@ -67,7 +73,7 @@ def _identity(disk: Disk, tree: Tree) -> Identity | None:
 def _refused(decision: Decision, reached: Sequence[Decision]) -> Decision:
     others = sorted({one.host for one in reached} - {decision.host})
     text = (
-        f"{', '.join(others)} would take the same disk, which has the WWN of this one; name it on "
-        "the one host that is to have it"
+        f"{', '.join(others)} would use the same disk, as its WWN shows; name it only for "
+        "the host that should use it"
     )
     return replace(skipped(decision, ("SharedDisk", text)), missed=True)

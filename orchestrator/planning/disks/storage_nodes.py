@@ -1,8 +1,8 @@
-"""Which entry of `storage.nodes` means which host (CASES C13).
+"""Finds the host that each entry of `storage.nodes` means.
 
-Names are the inventory's, short or full, in any case. One name for two hosts, or two for one host,
-is refused: a guess would choose whose disks are taken. The inventory's name is the one that is used
-everywhere after this.
+An entry may have the short or the full name in the inventory, in upper or lower case. If one name
+fits two hosts, or two entries fit one host, the disks of these hosts are not used: a wrong guess
+would use the disks of the wrong host. All later rules use the name in the inventory.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -13,15 +13,20 @@ from orchestrator.model.facts import Host
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec, Node
-from orchestrator.planning.selectors import Selector, selector
+from orchestrator.planning.disks.selectors import Selector, selector
 
 SHOWN = 8
-"""Names that one message lists; an inventory can have hundreds."""
+"""How many names one message lists. An inventory can have hundreds."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Assignment:
-    """The selector of each host that is used for storage; the others are not in `selectors`."""
+    """The hosts that are used for storage.
+
+    `selectors` says which devices of each host the manifest asks for. `nodes` has the entry of each
+    host in the manifest. `refused` reports ambiguous entries, and `unknown` reports entries that
+    fit no host.
+    """
 
     selectors: Mapping[HostName, Selector]
     nodes: Mapping[HostName, Node] = field(default_factory=dict)
@@ -30,32 +35,35 @@ class Assignment:
 
 
 def assign(spec: CephClusterSpec, hosts: Sequence[Host]) -> Assignment:
-    """Give every host of `hosts` its selector."""
+    """Decides which of `hosts` are used for storage, and which of their devices."""
     if spec.storage.use_all_nodes:
         common = selector(spec, None)
         return Assignment(selectors={host.name: common for host in hosts})
     nodes = spec.storage.nodes
-    found = tuple(zip(nodes, _matches(nodes, hosts), strict=True))
+    found = tuple(zip(nodes, matching_hosts([node.name for node in nodes], hosts), strict=True))
     ambiguous = tuple(_ambiguous(found))
     doubted = {name for _, names in ambiguous for name in names}
-    meant = {names[0]: node for node, names in found if names and names[0] not in doubted}
+    chosen = {names[0]: node for node, names in found if names and names[0] not in doubted}
     return Assignment(
-        selectors={name: selector(spec, node) for name, node in meant.items()},
-        nodes=meant,
+        selectors={name: selector(spec, node) for name, node in chosen.items()},
+        nodes=chosen,
         refused=tuple(reason for reason, _ in ambiguous),
         unknown=tuple(_unknown(node, hosts) for node, names in found if not names),
     )
 
 
-def _matches(nodes: Iterable[Node], hosts: Sequence[Host]) -> Iterator[tuple[HostName, ...]]:
-    """The hosts that each node's name may mean; an exact name means its host alone."""
+def matching_hosts(names: Iterable[str], hosts: Sequence[Host]) -> Iterator[tuple[HostName, ...]]:
+    """For each name in `names`, the hosts that the name may mean.
+
+    If a host has exactly this name, only that host counts.
+    """
     full = {str(host.name).lower(): host.name for host in hosts}
     short: dict[str, list[HostName]] = {}
     for name, host in full.items():
         if not endpoints.is_address(name):
             short.setdefault(_first(name), []).append(host)
-    for node in nodes:
-        wanted = node.name.lower()
+    for given in names:
+        wanted = given.lower()
         if wanted in full:
             yield (full[wanted],)
         elif "." in wanted:
@@ -85,7 +93,7 @@ def _ambiguous(
 
 def _refusal(message: str) -> Reason:
     return Reason(
-        code="AmbiguousNode", message=f"{message}. No disk of such a host is taken until then"
+        code="AmbiguousNode", message=f"{message}. No disk of such a host is used until then"
     )
 
 

@@ -1,30 +1,30 @@
-"""The disks of all hosts, judged once for a plan: steps, reasons and status are drawn from it."""
+"""The verdicts on the disks of all hosts. Steps, reasons and status all use these verdicts."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
 
+from orchestrator.model import inventory_groups
 from orchestrator.model.decisions import Decision
 from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.inventory_groups import GROUPS
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import (
-    host_rules,
-    labels,
-    nodes,
-    placement,
-    selection,
-    shared_disks,
-    topology,
-)
-from orchestrator.planning.selectors import Selector
+from orchestrator.planning.crush import topology
+from orchestrator.planning.crush.crush_names import Buckets
+from orchestrator.planning.disks import osd_places, selection, shared_disks, storage_nodes
+from orchestrator.planning.disks.selectors import Selector
+from orchestrator.planning.placement import host_choice, host_rules
 
-OUTSIDE = f"it is not in the inventory's group {host_rules.GROUPS[DaemonType.OSD]}"
+OUTSIDE = f"it is not in the inventory's group {GROUPS[DaemonType.OSD]}"
 
 
 @dataclass(frozen=True, kw_only=True)
 class Survey:
-    """Every part is computed when it is first asked for, and then kept."""
+    """The verdicts on the disks of all hosts.
+
+    Each property is computed when it is first needed, and then kept.
+    """
 
     spec: CephClusterSpec
     facts: Facts
@@ -32,32 +32,32 @@ class Survey:
 
     @cached_property
     def hosts(self) -> tuple[Host, ...]:
-        """Hosts that may hold OSDs, whether they answered or not."""
-        return placement.eligible(self.facts, DaemonType.OSD)
+        """Hosts that may have OSDs, whether they answered or not."""
+        return host_choice.eligible(self.facts, DaemonType.OSD)
 
     @cached_property
-    def assignment(self) -> nodes.Assignment:
-        return nodes.assign(self.spec, self.hosts)
+    def assignment(self) -> storage_nodes.Assignment:
+        return storage_nodes.assign(self.spec, self.hosts)
 
     @cached_property
-    def places(self) -> labels.Places:
-        return labels.places(self.facts, self.fsid)
+    def places(self) -> osd_places.Places:
+        return osd_places.places(self.facts, self.fsid)
 
     @cached_property
     def cloned(self) -> frozenset[str]:
-        return labels.duplicates(self.places)
+        return osd_places.duplicates(self.places)
 
     @cached_property
-    def moved(self) -> tuple[labels.Moved, ...]:
-        return tuple(labels.moved(self.facts, self.places))
+    def moved(self) -> tuple[osd_places.Moved, ...]:
+        return tuple(osd_places.moved(self.facts, self.places))
 
     @cached_property
     def decisions(self) -> Mapping[HostName, tuple[Decision, ...]]:
-        """The verdicts on the devices of every host of the inventory that answered."""
+        """The verdicts on all devices of every host that answered."""
         alone = {
             host.name: self._decided(host) for host in self.facts.hosts.values() if host.reachable
         }
-        return shared_disks.left(self.facts, alone)
+        return shared_disks.without_shared(self.facts, alone)
 
     @property
     def devices(self) -> tuple[Decision, ...]:
@@ -69,7 +69,11 @@ class Survey:
 
     @cached_property
     def excluded(self) -> Mapping[HostName, str]:
-        """Why no OSD is made on hosts that a group, the placement or their labels leave out."""
+        """Hosts that may not get a new OSD, each with the reason.
+
+        The reason may be the host's groups, its labels, the placement, or its bucket in the CRUSH
+        map.
+        """
         members = {host.name for host in self.hosts}
         found = {
             host.name: self._refusal(host) if host.name in members else OUTSIDE
@@ -78,18 +82,53 @@ class Survey:
         return {name: why for name, why in found.items() if why}
 
     def _refusal(self, host: Host) -> str:
-        return host_rules.osd_refusal(self.spec, host) or self.conflicts.get(host.name, "")
+        return (
+            inventory_groups.outside(host, self.alike)
+            or host_rules.osd_refusal(self.spec, host)
+            or self.conflicts.get(host.name, "")
+            or self.buckets.shared.get(host.name, "")
+        )
+
+    @cached_property
+    def alike(self) -> tuple[str, ...]:
+        """Groups of the inventory that are probably meant as the group `osds`.
+
+        They have names such as `ceph_osd`. If the manifest names the hosts itself, such groups do
+        not matter, and the result is empty.
+        """
+        groups = inventory_groups.existing(self.facts.hosts.values())
+        every = self.spec.storage.use_all_nodes
+        return inventory_groups.alike(DaemonType.OSD, groups) if every else ()
 
     @cached_property
     def conflicts(self) -> Mapping[HostName, str]:
-        return topology.conflicts(self.spec, self.facts)
+        return topology.conflicts(self.spec, self.buckets)
+
+    @cached_property
+    def buckets(self) -> Buckets:
+        return Buckets(facts=self.facts)
+
+    @cached_property
+    def unplaced(self) -> Mapping[HostName, str]:
+        """Hosts that get no OSD only because another host owns their bucket in the CRUSH map.
+
+        Each has a text that says why.
+        """
+        shared = self.buckets.shared
+        return {name: why for name, why in shared.items() if self._would_get(name, why)}
+
+    def _would_get(self, name: HostName, why: str) -> bool:
+        host, selector = self.facts.hosts[name], self.assignment.selectors.get(name)
+        if not host.reachable or selector is None or self.excluded.get(name) != why:
+            return False
+        return any(one.wanted for one in selection.decide(host, selector, self.fsid, self.cloned))
 
     def selector(self, host: Host) -> Selector | None:
-        """The storage section as it holds for a host; None where no new OSD may be made."""
+        """The storage section as it applies to this host. None if the host may not get new OSDs."""
         return None if host.name in self.excluded else self.assignment.selectors.get(host.name)
 
     def exclusion(self, host: Host) -> str:
-        """Why the manifest asks for no device of a host, or nothing."""
+        """The reason why this host may not get new OSDs. Empty if it may."""
         if host.name in self.assignment.selectors or host.name in self.excluded:
             return self.excluded.get(host.name, "")
         return "this host is not in storage.nodes"

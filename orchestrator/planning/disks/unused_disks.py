@@ -1,4 +1,4 @@
-"""Why a disk or a host that the manifest asks for holds no OSD: never in silence."""
+"""Says why a disk or host that the manifest asks for has no OSD."""
 
 from collections.abc import Iterator, Sequence
 
@@ -6,14 +6,17 @@ from orchestrator.model.decisions import Decision, State
 from orchestrator.model.facts import Host
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import patterns
-from orchestrator.planning.selectors import Selector
+from orchestrator.planning.disks.selectors import Selector
 
 SHOWN = 8
-"""Reasons or names that one message lists; a host can have hundreds of devices."""
+"""How many reasons or names one message lists. A host can have hundreds of devices."""
 
 
 def mistakes(decisions: Sequence[Decision]) -> Iterator[Reason]:
-    """What the manifest asks of a device that can never be, each said once for a host."""
+    """Reports settings of the manifest that are impossible for a device.
+
+    If several devices of a host have the same problem, it is reported once.
+    """
     said = set()
     for one in decisions:
         what = "" if one.code.startswith("Metadata") else f"{one.asked_by}: "
@@ -23,7 +26,10 @@ def mistakes(decisions: Sequence[Decision]) -> Iterator[Reason]:
 
 
 def devices(host: Host, selector: Selector, decisions: Sequence[Decision]) -> Iterator[Reason]:
-    """One notice for a host: that none of its devices is used, or which asked-for ones are not."""
+    """Says which devices of the host are not used, although the manifest asks for them.
+
+    If no device of the host is used at all, the message says that.
+    """
     missed = [one for one in decisions if one.missed and not one.mistaken]
     if decisions and all(one.state is State.SKIPPED for one in decisions):
         yield _none_used(host, _reasons(decisions))
@@ -34,7 +40,7 @@ def devices(host: Host, selector: Selector, decisions: Sequence[Decision]) -> It
 
 
 def absent(host: Host, selector: Selector) -> Iterator[Reason]:
-    """What is asked of a host and is not there: any device at all, and those of entries."""
+    """Says that the host has no devices at all, or lacks devices that the manifest names."""
     if not host.devices:
         yield _none_used(host, "it has no block devices")
     yield from _unmet(host, selector)
@@ -52,7 +58,11 @@ def _reasons(decisions: Sequence[Decision]) -> str:
 
 
 def _unmet(host: Host, selector: Selector) -> Iterator[Reason]:
-    """Entries for devices that this host does not have, the usual slip among them (CASES C05)."""
+    """Reports `devices` entries for which the host has no device.
+
+    A common mistake is a pattern in `name`. Patterns do not work there, so the message explains
+    that.
+    """
     unmet = selector.unmet(host.devices)
     if unmet:
         text = f"no device of this host is named {_listed(unmet)}"
@@ -67,9 +77,9 @@ def _listed(names: Sequence[str]) -> str:
 
 
 def kept(host: Host, decisions: Sequence[Decision], excluded: str = "") -> Iterator[Reason]:
-    """OSDs whose devices the manifest does not name: they stay, and the reader is told.
+    """Says that OSDs keep running, although the manifest does not ask for their devices.
 
-    `excluded` says why no new OSD is made on the host at all.
+    `excluded` is the reason why this host gets no new OSDs. It is empty if the host may get some.
     """
     asked = {osd for one in decisions if one.asked_by for osd in one.osds}
     present = {osd for one in decisions for osd in one.osds}

@@ -1,7 +1,7 @@
-"""The verdict on one device by itself, before rules that look at several of them.
+"""The verdict on a single device. Later rules compare several devices.
 
-What a device is comes before what the manifest asks: an OSD stays one, and anything that a device
-could hold rules it out, whoever named it.
+The content of the device counts first, and then the manifest. So an existing OSD stays an OSD, and
+a device with other content is never used, even if the manifest names it.
 """
 
 from collections.abc import Collection, Mapping
@@ -11,9 +11,16 @@ from orchestrator.model.decisions import Decision, State
 from orchestrator.model.facts import Device as Disk
 from orchestrator.model.facts import OsdLabel
 from orchestrator.model.names import Fsid, OsdId
-from orchestrator.planning.metadata import Metadata
-from orchestrator.planning.refusals import LEVELS, MINIMUM_BYTES, Finding, Tree, limits, refusals
-from orchestrator.planning.selectors import EVERY, Request, Selector
+from orchestrator.planning.disks.metadata import Metadata
+from orchestrator.planning.disks.refusals import (
+    LEVELS,
+    MINIMUM_BYTES,
+    Finding,
+    Tree,
+    limits,
+    refusals,
+)
+from orchestrator.planning.disks.selectors import EVERY, Request, Selector
 
 STRUCTURAL = frozenset(
     {
@@ -24,11 +31,15 @@ STRUCTURAL = frozenset(
         "MultipathMember",
         "NotExplicit",
         "NotMatched",
+        "OsdDatabase",
         "PartOfOsd",
         "PhantomPartition",
     }
 )
-"""Why a device that a rule for many takes in is not used, and nobody wonders."""
+"""If a filter selects a device that is refused for one of these reasons, users get no notice.
+
+A filter often selects such devices too, for example the parts of a disk that is already an OSD.
+"""
 
 OBVIOUS = STRUCTURAL | {
     "LoopNotAllowed",
@@ -39,7 +50,10 @@ OBVIOUS = STRUCTURAL | {
     "TypeNotSupported",
     "Volatile",
 }
-"""The same where the rule is useAllDevices: a filter was written with some devices in mind."""
+"""If useAllDevices selects a device that is refused for one of these reasons, users get no notice.
+
+A filter has fewer such reasons, because somebody has written it for certain devices.
+"""
 
 IMPOSSIBLE = frozenset(
     {
@@ -52,15 +66,21 @@ IMPOSSIBLE = frozenset(
         "Volatile",
     }
 )
-"""What a `devices` entry can never have: the entry is a mistake, and only it is (CASES C09)."""
+"""If `devices` names a device that is refused for one of these reasons, the manifest has a mistake.
+
+The device can never become an OSD in the way that the manifest asks for.
+"""
 
 ROOM = 0.9
-"""Of an equal share of the disk: what rounding to extents may take from a volume."""
+"""How much of its share of a disk must be free for one more OSD.
+
+It is less than the whole share, because LVM rounds the sizes of volumes.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Bench:
-    """All that verdicts on the devices of one host are made from."""
+class DeviceJudge:
+    """Makes the verdicts on the devices of one host."""
 
     tree: Tree
     selector: Selector | None
@@ -77,7 +97,7 @@ class Bench:
             return self._existing(disk, osds, request)
         found = self._refusal(disk)
         if request is None or self.selector is None:
-            return self._verdict(disk, found or _not_selected(self.selector, self.unasked))
+            return self._verdict(disk, found or self._not_selected(disk))
         mismatch = self.selector.narrowing.mismatch(disk)
         found = found or (("NotMatched", mismatch) if mismatch else None)
         found = found or next(limits(disk, self.tree.host, request), None)
@@ -87,8 +107,17 @@ class Bench:
 
     def _refusal(self, disk: Disk) -> Finding | None:
         if self.metadata.disks and self.metadata.is_one(disk):
-            return "MetadataDevice", "holds the metadata of others, as metadataDevice says"
+            return "MetadataDevice", "is the metadataDevice of other disks"
         return next(refusals(disk, self.tree, self.fsid), None)
+
+    def _not_selected(self, disk: Disk) -> Finding:
+        if self.selector is None:
+            return "HostNotSelected", self.unasked or "this host is not in storage.nodes"
+        link = "" if self.requests else self.selector.filtered_link(disk)
+        if link:
+            text = f"deviceFilter {self.selector.device_filter} matches no kernel name, but the "
+            return "NotSelected", f"{text}link {link}: use devicePathFilter"
+        return "NotSelected", "the manifest's storage section does not ask for it"
 
     def _verdict(self, disk: Disk, finding: Finding) -> Decision:
         code, reason = finding
@@ -97,7 +126,8 @@ class Bench:
         )
 
     def _selected(self, disk: Disk, request: Request) -> Decision:
-        code, before = ("Unfinished", "cut off before; ") if disk.unfinished else ("Selected", "")
+        before = "its preparation was interrupted; " if disk.unfinished else ""
+        code = "Unfinished" if disk.unfinished else "Selected"
         found = self._verdict(disk, (code, f"{before}matched by {request.asked_by}"))
         return replace(found, state=State.SELECTED, asked_by=request.asked_by)
 
@@ -113,7 +143,10 @@ class Bench:
         )
 
     def _existing(self, disk: Disk, osds: tuple[OsdId, ...], request: Request | None) -> Decision:
-        """A device with OSDs of this cluster; one that was to hold more may still get them."""
+        """The verdict on a device that already has OSDs of this cluster.
+
+        If the manifest asks for more OSDs on the device, the missing ones may be created.
+        """
         labels = [label for label in self.tree.labels(disk) if label.id in osds]
         asked = request or self._asked_above(disk)
         code, reason = self._identity(labels)
@@ -137,7 +170,10 @@ class Bench:
         return "ExistingOsd", text
 
     def _asked_above(self, disk: Disk) -> Request | None:
-        """A volume is asked for with the disk that it is on."""
+        """The request for the disk that contains this volume. It counts for the volume too.
+
+        None if the manifest does not ask for the disk.
+        """
         for _ in range(LEVELS):
             parent = self.tree.parent(disk)
             if parent is None or disk.type == "part":
@@ -148,14 +184,11 @@ class Bench:
         return None
 
 
-def _not_selected(selector: Selector | None, unasked: str) -> Finding:
-    if selector is None:
-        return "HostNotSelected", unasked or "this host is not in storage.nodes"
-    return "NotSelected", "the manifest's storage section does not ask for it"
-
-
 def _has_room(disk: Disk, tree: Tree, present: int, wanted: int) -> bool:
-    """Whether the disk holds nothing but OSDs in volumes, and an equal share for each missing."""
+    """Whether the missing OSDs can still be created on a disk that already has some.
+
+    The disk must have only volumes with OSDs, and enough free space for each missing OSD.
+    """
     if present >= wanted or disk.osd or disk.filesystem not in {"LVM2_member", ""}:
         return False
     if disk.read_only or disk.removable or disk.error or disk.mountpoints:

@@ -1,7 +1,7 @@
-"""Where the mons of a cluster in Kubernetes keep their data: that is said once, for its life.
+"""Refuses to change the folder where mons in Kubernetes keep their data.
 
-Rook's CustomResourceDefinition refuses another `dataDirHostPath` where the server checks such rules
-(ROOK-COMPAT section 0). Without that, mons would begin anew in empty folders, one after the other.
+Rook's CustomResourceDefinition also refuses a new `dataDirHostPath`, but not every API server
+checks such rules. With a new folder, one mon after the other would start again without its data.
 """
 
 import posixpath
@@ -15,7 +15,7 @@ DEFAULT = "/var/lib/rook"
 
 
 def refused(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
-    """Why nothing is done: the manifest names another folder than mons have."""
+    """Stops the plan if the manifest names another folder than the one that the mons use."""
     wanted = posixpath.normpath(spec.data_dir_host_path or DEFAULT)
     held = {posixpath.normpath(one) for host in facts.hosts.values() for one in host.data_dirs}
     others = sorted(held - {wanted})

@@ -1,7 +1,8 @@
-"""Hosts that hold something of another cluster are set aside, and our own cluster goes on (C25).
+"""Leaves out hosts that belong to another cluster, so that work on our cluster can continue.
 
-Only where it is beyond doubt which cluster is ours: its mons have quorum, or its identity is stored
-and nothing of the other cluster runs. In every other case planning.identity refuses all.
+This is done only if it is certain which cluster is ours. There are two such cases. Either the mons
+of our cluster have a quorum. Or the fsid of our cluster is stored, and no daemon of the other
+cluster runs. In all other cases, identity.py refuses all changes.
 """
 
 from collections.abc import Mapping, Sequence
@@ -11,24 +12,43 @@ from types import MappingProxyType
 from orchestrator.model.facts import Facts, Host
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Reason
-from orchestrator.planning.identity import Claim, claims_of, listed
+from orchestrator.planning.identity import other_clusters
+from orchestrator.planning.identity.identity import Claim, claims_of, listed
 
 Foreign = Mapping[HostName, Sequence[Claim]]
 
 
-def set_aside(facts: Facts) -> tuple[Facts, tuple[Reason, ...]]:
-    """Facts in which strangers are out of reach, and why."""
+def exclude(facts: Facts) -> tuple[Facts, tuple[Reason, ...]]:
+    """The facts with hosts of other clusters marked as unreachable, and the reasons for that."""
     ours = _ours(facts)
     found = _foreign(facts, ours) if ours else {}
-    if not found or (facts.cluster is None and _alive(found)):
+    if facts.cluster is None and _alive(found):
         return facts, ()
-    hosts = {name: _without(host) if name in found else host for name, host in facts.hosts.items()}
-    reasons = (_reason(name, ours, claims) for name, claims in found.items())
-    return replace(facts, hosts=MappingProxyType(hosts)), tuple(reasons)
+    reasons = {name: _reason(name, ours, claims) for name, claims in found.items()}
+    if facts.cluster is not None:
+        reasons |= _taken_over(facts, ours)
+    if not reasons:
+        return facts, ()
+    hosts = {
+        name: _without(host) if name in reasons else host for name, host in facts.hosts.items()
+    }
+    return replace(facts, hosts=MappingProxyType(hosts)), tuple(reasons.values())
+
+
+def _taken_over(facts: Facts, ours: Fsid) -> dict[HostName, Reason]:
+    """Hosts on which another tool runs daemons of our cluster, each with a reason.
+
+    A new mon would be in conflict with these daemons, so such hosts are left out.
+    """
+    return {
+        host.name: other_clusters.unmanaged(host, other)
+        for host in facts.hosts.values()
+        if (other := other_clusters.taken_over(host, ours))
+    }
 
 
 def _ours(facts: Facts) -> Fsid:
-    """The cluster that is ours beyond doubt, or nothing."""
+    """The fsid of our cluster if it is certain, else empty."""
     seen = facts.cluster.fsid if facts.cluster else Fsid("")
     stored = facts.identity.fsid if facts.identity else Fsid("")
     return Fsid("") if seen and stored and seen != stored else seen or stored

@@ -1,35 +1,41 @@
-"""Which cluster is this? The one rule that keeps a slow answer from becoming a second cluster.
+"""Finds out which cluster this is, so that no second cluster is created by mistake.
 
-An fsid is proven by a mon's data, a ceph.conf, the mons' own answer, or what was stored. Two
-different ones are a refusal. None at all is a new cluster only when every host that may hold a mon
-answered and holds nothing (CASES C23, C25).
+The fsid of the cluster is in the data of its mons, in ceph.conf, in answers of the mons, and in the
+stored identity. If two of them differ, nothing is done. If there is no fsid at all, a new cluster
+is created. But first, every host that may have a mon must answer.
 """
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, replace
 
+from orchestrator.model.consent import DESPITE
 from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.inventory_groups import GROUPS
 from orchestrator.model.names import Fsid
 from orchestrator.model.plan import Reason
+from orchestrator.planning.identity import other_clusters
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Known:
-    """A cluster exists: its mons were in quorum at least once."""
+    """The cluster exists already: its mons once had a quorum."""
 
     fsid: Fsid
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Fresh:
-    """No mon was ever in quorum; `fsid` is the one that an interrupted beginning chose, if any."""
+    """The cluster does not exist yet: its mons never had a quorum.
+
+    `fsid` is the one that an interrupted creation chose, if there was one.
+    """
 
     fsid: Fsid | None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Unknown:
-    """It cannot be told, so nothing may be changed."""
+    """It is uncertain which cluster this is, so nothing may be changed."""
 
     reasons: tuple[Reason, ...]
 
@@ -39,31 +45,39 @@ Identity = Known | Fresh | Unknown
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Claim:
-    """One place that names an fsid; `alive` where a daemon of that cluster runs."""
+    """One place that names an fsid. `alive` says that a daemon of that cluster runs."""
 
     fsid: Fsid
     where: str
     alive: bool = False
 
 
-def identify(facts: Facts, mon_hosts: Sequence[Host]) -> Identity:
-    """Decide from `facts`; `mon_hosts` are all hosts that are allowed to hold a mon."""
+def identify(facts: Facts, mon_hosts: Sequence[Host], despite: Collection[Fsid] = ()) -> Identity:
+    """Decides from `facts` which cluster this is.
+
+    `mon_hosts` are all hosts that may have a mon. `despite` names other clusters: a new cluster is
+    created although parts of them exist.
+    """
+    contained = tuple(_contained(facts))
+    if contained:
+        return Unknown(reasons=contained)
     claims = tuple(_claims(facts))
     if len({claim.fsid for claim in claims}) > 1:
         return Unknown(reasons=(_mismatch(claims),))
+    if claims and _was_in_quorum(facts):
+        return Known(fsid=claims[0].fsid)  # this holds even if one mon cannot be read
     unreadable = tuple(_unreadable(facts))
     if unreadable:
         return Unknown(reasons=unreadable)
-    if claims and _was_in_quorum(facts):
-        return Known(fsid=claims[0].fsid)
-    return _beginning(facts, mon_hosts, claims)
+    return _beginning(facts, mon_hosts, claims, despite)
 
 
 def doubtful(facts: Facts) -> Reason | None:
-    """Why it cannot be told which of several clusters is meant, if so.
+    """The reason why it is uncertain which cluster is meant. None if it is certain.
 
-    What the mons in quorum say, or what was stored, decides; only if these two differ, or neither
-    is there, more than one cluster on the hosts is a doubt.
+    The mons in quorum tell their fsid, and an fsid may be stored. If the two differ, it is
+    uncertain which cluster is meant. If there is neither, the hosts must have parts of one cluster
+    only.
     """
     claims = tuple(_claims(facts))
     sure = [claim for claim in claims if claim.where in {STORED, QUORUM}]
@@ -72,7 +86,11 @@ def doubtful(facts: Facts) -> Reason | None:
 
 
 def _was_in_quorum(facts: Facts) -> bool:
-    """Every monmap has epoch 0 until the first quorum; an unreadable epoch counts as a cluster."""
+    """Whether the mons ever had a quorum.
+
+    Before the first quorum, every monmap has epoch 0. If an epoch cannot be read, the mon counts as
+    one that had a quorum.
+    """
     held = facts.daemons(DaemonType.MON)
     return facts.cluster is not None or any(mon.fsid and mon.monmap_epoch for _, mon in held)
 
@@ -80,6 +98,10 @@ def _was_in_quorum(facts: Facts) -> bool:
 STORED = "the stored identity"
 QUORUM = "the mons in quorum"
 SHOWN = 3
+
+NO_MEMBER = (
+    ". If this host is no part of the cluster, put the cluster's hosts into groups mons, mgrs, osds"
+)
 
 
 def _claims(facts: Facts) -> Iterator[Claim]:
@@ -92,7 +114,10 @@ def _claims(facts: Facts) -> Iterator[Claim]:
 
 
 def claims_of(host: Host) -> Iterator[Claim]:
-    """What a host holds of a cluster; a stopped OSD is its disk's business alone."""
+    """The places on a host that name an fsid: ceph.conf, data of mons, and running OSDs.
+
+    The disk of a stopped OSD does not count here.
+    """
     if host.conf.fsid:
         yield Claim(fsid=host.conf.fsid, where=f"{host.name}:/etc/ceph/ceph.conf")
     for mon in host.daemons_of(DaemonType.MON):
@@ -125,30 +150,55 @@ def listed(wheres: Sequence[str]) -> str:
 def _unreadable(facts: Facts) -> Iterator[Reason]:
     for host, mon in facts.daemons(DaemonType.MON):
         if mon.data and not mon.fsid:
+            cause = mon.problem.removeprefix(f"{mon.name}: ")
             yield Reason(
                 code="ClusterStateUnknown",
                 host=host.name,
-                message=f"{mon.name} has data whose fsid cannot be read; "
+                message=f"{mon.name} does not tell its cluster: {cause}"
+                if cause
+                else f"{mon.name} has data whose fsid cannot be read; "
                 f"look at /var/lib/ceph/mon/ceph-{mon.id}",
+                transient=bool(cause) and not mon.store,
             )
 
 
-def _beginning(facts: Facts, mon_hosts: Sequence[Host], claims: Sequence[Claim]) -> Identity:
+def _contained(facts: Facts) -> Iterator[Reason]:
+    for host in facts.hosts.values():
+        if other := other_clusters.contained(host):
+            yield other_clusters.unmanaged(host, other)
+
+
+def _beginning(
+    facts: Facts, mon_hosts: Sequence[Host], claims: Sequence[Claim], despite: Collection[Fsid]
+) -> Identity:
+    if facts.identity and facts.identity.established and facts.identity.fsid in despite:
+        facts = replace(facts, identity=None)  # the user has given up this cluster
+        claims = [claim for claim in claims if claim.where != STORED]
+    begun = facts.identity or any(mon.data for _, mon in facts.daemons(DaemonType.MON))
+    others = other_clusters.refused(
+        facts, despite, begun=bool(begun), claimed={claim.fsid for claim in claims}
+    )
+    if others:
+        return Unknown(reasons=others)
     silent = tuple(host for host in mon_hosts if not host.reachable)
     if silent:
         return Unknown(reasons=tuple(_cannot_tell(host) for host in silent))
     if facts.identity and facts.identity.established:
-        return Unknown(reasons=(_lost(facts.identity.fsid),))
+        in_pods = facts.in_kubernetes
+        lost = _without_secret if in_pods else _lost
+        return Unknown(reasons=(lost(facts.identity.fsid),))
     if claims and (where := next(_osds_of(facts, claims[0].fsid), "")):
         return Unknown(reasons=(_outlived(claims[0].fsid, where),))
-    begun = facts.identity or any(mon.data for _, mon in facts.daemons(DaemonType.MON))
     if claims and not begun:
         return Unknown(reasons=(_orphaned(claims[0]),))
     return Fresh(fsid=claims[0].fsid if claims else None)
 
 
 def _osds_of(facts: Facts, fsid: Fsid) -> Iterator[str]:
-    """Where OSDs of a cluster are: each one was made while its mons had a quorum."""
+    """The OSDs of the cluster `fsid` on these hosts.
+
+    They prove that the cluster's mons had a quorum, because OSDs cannot be created without one.
+    """
     for host in facts.hosts.values():
         labels = [(disk.osd.id, disk.osd.fsid) for disk in host.devices if disk.osd]
         labels += [(osd.id, osd.fsid) for osd in host.osds_lvm]
@@ -163,7 +213,28 @@ def _cannot_tell(host: Host) -> Reason:
         host=host.name,
         message=f"cluster state unknown: this host may hold a mon of an existing cluster, and it "
         f"did not tell ({host.error or 'no answer'}); no new cluster is begun before every mon "
-        "host has answered",
+        f"host has answered{'' if _is_meant(host) else NO_MEMBER}",
+    )
+
+
+def _is_meant(host: Host) -> bool:
+    """Whether the host is a node of Kubernetes, or is in the inventory's group for mons."""
+    return host.pods or GROUPS[DaemonType.MON] in host.groups
+
+
+def _without_secret(fsid: Fsid) -> Reason:
+    return Reason(
+        code="MonsLost",
+        message=f"this CephCluster had the cluster {fsid}, and nothing of its mons is left in the "
+        "namespace. Restore the Secret rook-ceph-mon and the ConfigMap rook-ceph-mon-endpoints; "
+        f"the mons' data is still on their nodes. {_words(fsid)}",
+    )
+
+
+def _words(fsid: Fsid) -> str:
+    return (
+        "If it is gone and a new cluster is meant, say so in the manifest: metadata.annotations "
+        f"{DESPITE}: {fsid}"
     )
 
 
@@ -171,8 +242,7 @@ def _lost(fsid: Fsid) -> Reason:
     return Reason(
         code="MonsLost",
         message=f"cluster {fsid} had mons in quorum, yet no host holds any of its data now. "
-        "Restore a mon, or begin a new cluster by removing identity.json from the directory in "
-        "which the orchestrator keeps this cluster's state",
+        f"Restore a mon, or add its host to the inventory. {_words(fsid)}",
     )
 
 

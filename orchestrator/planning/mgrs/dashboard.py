@@ -1,7 +1,8 @@
-"""The dashboard's certificate and its admin, once the module is on.
+"""Creates the dashboard's certificate and its user `admin`.
 
-Both need a mgr that runs the module, so their step comes last: a dashboard that does not come keeps
-no OSD waiting, and the next run tries again (C33). An existing certificate is never replaced.
+Both need a mgr that runs the dashboard, so their step comes last. If the dashboard does not start,
+the OSDs need not wait for it, and the next run tries again. An existing certificate is never
+replaced.
 """
 
 from collections.abc import Iterator
@@ -9,17 +10,22 @@ from collections.abc import Iterator
 from orchestrator.model.facts import Cluster
 from orchestrator.model.facts import Dashboard as Seen
 from orchestrator.model.plan import Action, Change, DashboardSetup, Reason, SecretKey
-from orchestrator.planning import modules, option_values, secrets
+from orchestrator.planning.config import secrets
 from orchestrator.planning.context import Context
+from orchestrator.planning.mgrs import modules
+from orchestrator.planning.options import option_values
 
 NAME = "dashboard"
 ADMIN = "admin"
 PASSWORD = SecretKey(name="rook-ceph-dashboard-password", key="password")
-"""Rook's own Secret of the password, which a user may make before Rook does."""
+"""Rook's own Secret with the password. A user may create it before Rook does."""
 
 
 def planned(context: Context) -> tuple[DashboardSetup | None, tuple[Change, ...]]:
-    """What the dashboard lacks."""
+    """What must be set up for the dashboard, and the lines of the plan for that.
+
+    The first value is None if nothing must be set up.
+    """
     if not modules.is_wanted(context, NAME):
         return None, ()
     seen = _seen(context.facts.cluster)
@@ -36,7 +42,10 @@ def planned(context: Context) -> tuple[DashboardSetup | None, tuple[Change, ...]
 
 
 def _seen(cluster: Cluster | None) -> Seen | None:
-    """What is there; nothing while the module is off, and None when Ceph did not tell."""
+    """The certificate and the users that the dashboard has now. None if Ceph did not answer.
+
+    The result has no certificate and no users while the dashboard is off.
+    """
     if cluster and "mgr_modules" in cluster.unanswered:
         return None
     if cluster and NAME in cluster.mgr_modules.enabled:
@@ -53,9 +62,13 @@ def _certificate(context: Context, seen: Seen) -> Iterator[Change]:
 
 
 def _admin(seen: Seen, given: str) -> Iterator[Change]:
-    """An admin whom others made keeps the password, unless one is given."""
+    """The change that creates the user `admin`, or gives the user another password.
+
+    `given` is the digest of the password that somebody has chosen. If it is empty, an existing
+    password stays.
+    """
     if ADMIN not in seen.users:
-        source = f"of ceph_secrets, {PASSWORD.name}" if given else "that is made up on the host"
+        source = f"of ceph_secrets, {PASSWORD.name}" if given else "that the host makes at random"
         reason = f"there is none; it gets the password {source}"
         yield Change(action=Action.CREATE, subject=f"dashboard user {ADMIN}", reason=reason)
     elif given and seen.password != given:
@@ -65,7 +78,7 @@ def _admin(seen: Seen, given: str) -> Iterator[Change]:
 
 
 def starting(context: Context) -> Iterator[Reason]:
-    """A dashboard that is set up and does not serve yet; it comes by itself or not at all."""
+    """Says that the dashboard is set up, but is still starting."""
     cluster = context.facts.cluster
     if cluster is None or not _awaited(context, cluster) or modules.faults(cluster):
         return
@@ -74,7 +87,7 @@ def starting(context: Context) -> Iterator[Reason]:
 
 
 def notices(context: Context) -> Iterator[Reason]:
-    """Why a dashboard does not come by itself."""
+    """Says that the dashboard does not work because its mgr module has a fault."""
     cluster = context.facts.cluster
     if cluster is None or not _awaited(context, cluster):
         return

@@ -1,43 +1,52 @@
-"""Daemons that the manifest does not want any more, and which of them go first."""
+"""Removes mgrs that the manifest no longer asks for, and decides which ones."""
 
 from collections.abc import Iterator
 
 from orchestrator.model.facts import Daemon, Host
 from orchestrator.model.plan import AbsentStep, Action, Change, Remains, RemovedDaemon
-from orchestrator.planning import absence, mgrs
 from orchestrator.planning.context import Context
+from orchestrator.planning.daemons import daemon_removal
+from orchestrator.planning.mgrs import mgrs
 
 
 def mgr_steps(context: Context) -> Iterator[AbsentStep]:
-    """The mgrs beyond `spec.mgr.count`, all at once: those that stay serve without them.
+    """One step that removes all mgrs beyond `spec.mgr.count`.
 
-    None while the mgr map is not known or a host is silent: what counts may be where nobody looks.
+    No mgr is removed while Ceph does not list its mgrs, or while a mgr may be on a host that does
+    not answer. That mgr may be one that should stay.
     """
     cluster = context.facts.cluster
-    if cluster is None or "mgr" in cluster.unanswered or mgrs.unseen(context):
+    if cluster is None or "mgr" in cluster.unanswered or mgrs.on_silent_hosts(context):
         return
     count = context.spec.mgr.count
-    found = sorted(mgrs.held(context), key=lambda one: _worth(context, one[1]))
-    gone = found[count:]
-    yield from absence.steps(
+    found = sorted(mgrs.existing(context), key=lambda one: _worth(context, one[1]))
+    gone = [(host, mgr) for host, mgr in found[count:] if not host.skipped]
+    staying = {mgr.name for host, mgr in found if (host, mgr) not in gone}
+    yield from daemon_removal.steps(
         context,
         [(_change(context, host, mgr, len(found)), _removed(host, mgr)) for host, mgr in gone],
-        users=[mgr.name for _, mgr in gone],
+        users=[mgr.name for _, mgr in gone if mgr.name not in staying],
     )
 
 
 def _worth(context: Context, mgr: Daemon) -> tuple[bool, bool, bool, int, str]:
-    """The smaller, the sooner it stays: the active one, then any that runs where it may be."""
+    """The sort key that puts the mgrs to keep first, and the mgrs to remove last.
+
+    The order is: the active mgr, other running mgrs, stopped mgrs, mgrs that must leave their host.
+    """
     active = context.facts.cluster.mgr.active if context.facts.cluster else ""
-    return mgr.id in mgrs.leaving(context), mgr.id != active, not mgr.running, len(mgr.id), mgr.id
+    return mgr.id in mgrs.evicted(context), mgr.id != active, not mgr.running, len(mgr.id), mgr.id
 
 
 def _change(context: Context, host: Host, mgr: Daemon, existing: int) -> Change:
-    _, why = mgrs.leaving(context).get(mgr.id, ("", ""))
+    _, why = mgrs.evicted(context).get(mgr.id, ("", ""))
     reason = why or f"{existing} exist, {context.spec.mgr.count} wanted"
     return Change(action=Action.REMOVE, subject=mgr.name, host=host.name, reason=reason)
 
 
 def _removed(host: Host, mgr: Daemon) -> RemovedDaemon:
-    """A mgr's whole data is its key, which Ceph forgets as well."""
+    """Describes the removal of a mgr and its data.
+
+    Nothing of value is lost: the data is only the mgr's key, which is deleted from Ceph too.
+    """
     return RemovedDaemon(type=mgr.type, id=mgr.id, host=host.name, data=Remains.DELETE)

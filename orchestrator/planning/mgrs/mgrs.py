@@ -1,9 +1,9 @@
-"""How many mgrs, where, and which modules they run."""
+"""Decides which hosts get mgrs, and creates, repairs and restarts them."""
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host, Mgr
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import (
     Action,
@@ -14,16 +14,25 @@ from orchestrator.model.plan import (
     Reason,
 )
 from orchestrator.model.resources import UNLIMITED, DaemonResources
-from orchestrator.planning import dashboard, host_rules, modules, placement, resources
 from orchestrator.planning.context import Context
-from orchestrator.planning.host_rules import Rules
-from orchestrator.planning.records import record
-from orchestrator.planning.upkeep import upkeep
+from orchestrator.planning.daemons.daemon_repair import (
+    did_not_come_back,
+    needed_repair,
+    shared_lines,
+)
+from orchestrator.planning.mgrs import dashboard, modules
+from orchestrator.planning.options import resources
+from orchestrator.planning.options.records import record
+from orchestrator.planning.placement import host_choice, host_rules
+from orchestrator.planning.placement.host_rules import Rules
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Work:
-    """A target with its change; `alone` when a running mgr is restarted for it."""
+    """The work on one mgr, which is created or repaired.
+
+    `alone` is true if a running mgr must restart for that. Such work gets its own step.
+    """
 
     change: Change
     target: PlacedDaemon
@@ -31,23 +40,49 @@ class Work:
 
 
 def steps(context: Context) -> Iterator[MgrStep]:
-    """New and stopped mgrs in one step; running ones are restarted one by one.
+    """The steps that create, start and restart mgrs.
 
-    While no mgr is active the modules are turned on with them, so that the first one starts with
-    them and need not start again.
+    New and stopped mgrs start in one step. Running mgrs restart one after the other. While no mgr
+    is active, the first step also turns on the modules. So the first mgr starts with its modules
+    and need not restart.
     """
-    work = [*_missing(context), *_mending(context)]
+    work = [*_new_mgrs(context), *_repairs(context)]
     together = [item for item in work if not item.alone]
     found = () if _active(context) else tuple(modules.planned(context))
     if together or found:
         yield _step(context, together, found)
-    for item in work:
+    for item in work if not _failed_restarts(context) else ():
         if item.alone:
             yield _step(context, [item], ())
 
 
-def finishing(context: Context, restarted: Collection[str]) -> Iterator[MgrStep]:
-    """Modules of mgrs that run, and the dashboard: last, for nothing may wait for them (C33)."""
+def delayed_restarts(context: Context) -> Iterator[Reason]:
+    """Says that running mgrs must not restart now, because another mgr failed to restart."""
+    lost = _failed_restarts(context)
+    waiting = [item.change.subject for item in _repairs(context) if item.alone]
+    if lost and waiting:
+        host, mgr = lost[0]
+        text = (
+            f"{mgr.name} does not run since it was started with its new description; "
+            f"the same restart of {', '.join(waiting)} waits until it does"
+        )
+        yield Reason(code="MgrNotBack", host=host.name, message=text)
+
+
+def _failed_restarts(context: Context) -> tuple[tuple[Host, Daemon], ...]:
+    return tuple(
+        (host, mgr)
+        for host, mgr in _existing(context.facts)
+        if did_not_come_back(mgr, _target(context, mgr.id, host.name).record)
+    )
+
+
+def last_steps(context: Context, restarted: Collection[str]) -> Iterator[MgrStep]:
+    """The step that turns modules on or off in running mgrs, and sets up the dashboard.
+
+    It comes last, so that no other step waits for it. Modules in `restarted` are not restarted
+    here, because an earlier step does that.
+    """
     found = tuple(modules.planned(context, restarted)) if _active(context) else ()
     setup, changes = dashboard.planned(context)
     if found or setup:
@@ -63,7 +98,7 @@ def _active(context: Context) -> bool:
 def _step(context: Context, work: Sequence[Work], found: tuple[ModuleSetting, ...]) -> MgrStep:
     return MgrStep(
         changes=(
-            *(item.change for item in work),
+            *shared_lines([item.change for item in work]),
             *(modules.change(context, one) for one in found),
         ),
         fsid=context.fsid,
@@ -83,45 +118,53 @@ def _target(context: Context, name: str, host: HostName) -> PlacedDaemon:
     return PlacedDaemon(id=name, host=host, record=mgr_record(name, limits), resources=limits)
 
 
-def _held(facts: Facts) -> tuple[tuple[Host, Daemon], ...]:
+def _existing(facts: Facts) -> tuple[tuple[Host, Daemon], ...]:
     return tuple((host, mgr) for host, mgr in facts.daemons(DaemonType.MGR) if _exists(mgr))
 
 
-def held(context: Context) -> tuple[tuple[Host, Daemon], ...]:
-    """The mgrs that exist on hosts that answered."""
-    return _held(context.facts)
+def existing(context: Context) -> tuple[tuple[Host, Daemon], ...]:
+    """The existing mgrs on hosts that answered."""
+    return _existing(context.facts)
 
 
 def places(context: Context) -> dict[str, HostName]:
-    """The mgrs that exist and those that are to come, with their hosts."""
-    missing = (work.target for work in _missing(context))
-    existing = {mgr.id: host.name for host, mgr in held(context)}
-    return {**existing, **{target.id: target.host for target in missing}}
+    """The host of each existing or planned mgr, by the mgr's id."""
+    missing = (work.target for work in _new_mgrs(context))
+    present = {mgr.id: host.name for host, mgr in existing(context)}
+    return {**present, **{target.id: target.host for target in missing}}
 
 
-def unseen(context: Context) -> set[str]:
-    """Mgrs that may be on hosts that did not answer."""
-    return _silent(context.facts, {mgr.id for _, mgr in held(context)})
+def on_silent_hosts(context: Context) -> set[str]:
+    """Ids of mgrs that Ceph knows, but that were not found on any host.
+
+    They may be on hosts that did not answer. The result is empty if all hosts answered.
+    """
+    facts = context.facts
+    return _known(facts) - _names(facts) if _someone_is_silent(facts) else set()
 
 
 def _exists(mgr: Daemon) -> bool:
-    """A mgr's whole data is its keyring: without that it is to be mended, not made elsewhere."""
+    """Whether there is more of the mgr than the name of its systemd unit.
+
+    A mgr that only lacks its keyring exists too: it is repaired, not replaced.
+    """
     return mgr.data or mgr.running or bool(mgr.record)
 
 
-def _missing(context: Context) -> Iterator[Work]:
-    held = _held(context.facts)
-    absent = _silent(context.facts, {mgr.id for _, mgr in held})
-    places = placement.choose(
-        _lacking(context),
+def _new_mgrs(context: Context) -> Iterator[Work]:
+    existing = _existing(context.facts)
+    places = host_choice.choose(
+        _missing_count(context),
         _ready(context),
         load=lambda host: sum(map(_exists, host.daemons_of(DaemonType.MGR))),
         per_host=_limit(context),
         rules=rules(context),
     )
-    letters = placement.next_names(len(places), {mgr.id for _, mgr in held} | absent)
-    leavers = [f"mgr.{name} leaves {place}" for name, (place, _) in leaving(context).items()]
-    exist = ", ".join([f"{len(held)} exist", *leavers])
+    letters = host_choice.next_names(len(places), _taken(context.facts))
+    leavers = [f"mgr.{name} leaves {place}" for name, (place, _) in evicted(context).items()]
+    lost = sorted(on_silent_hosts(context) - _alive_on_silent_hosts(context.facts))
+    losses = [f"Ceph does not hear mgr.{name} any more" for name in lost]
+    exist = ", ".join([f"{len(existing)} exist", *leavers, *losses])
     for letter, host in zip(letters, places, strict=True):
         yield Work(
             change=Change(
@@ -134,35 +177,79 @@ def _missing(context: Context) -> Iterator[Work]:
         )
 
 
-def _lacking(context: Context) -> int:
+def _missing_count(context: Context) -> int:
     cluster = context.facts.cluster
     if cluster and "mgr" in cluster.unanswered:
         return 0
-    held = {mgr.id for _, mgr in _held(context.facts)}
-    staying = held - set(leaving(context))
-    return context.spec.mgr.count - len(staying) - len(_silent(context.facts, held))
+    staying = _names(context.facts) - set(evicted(context))
+    return context.spec.mgr.count - len(staying) - len(_alive_on_silent_hosts(context.facts))
 
 
-def leaving(context: Context) -> dict[str, tuple[HostName, str]]:
-    """Mgrs by id that have to leave their host, and why: they go when others have come."""
-    held = ((host, mgr, rules(context).eviction(host)) for host, mgr in _held(context.facts))
-    return {mgr.id: (host.name, why) for host, mgr, why in held if why and host.reachable}
+def evicted(context: Context) -> dict[str, tuple[HostName, str]]:
+    """Mgrs that must leave their host, by id, each with the host and the reason.
+
+    They are removed after other mgrs have replaced them.
+    """
+    existing = (
+        (host, mgr, rules(context).eviction(host)) for host, mgr in _existing(context.facts)
+    )
+    return {mgr.id: (host.name, why) for host, mgr, why in existing if why and host.reachable}
 
 
 def _ready(context: Context) -> tuple[Host, ...]:
     return tuple(host for host in candidates(context) if "ceph-mgr" in host.binaries)
 
 
-def _silent(facts: Facts, seen: set[str]) -> set[str]:
-    """Mgrs that Ceph knows while a host does not answer: they may be there, so none is made.
+def _names(facts: Facts) -> set[str]:
+    return {mgr.id for _, mgr in _existing(facts)}
 
-    A stopped mgr is no longer in the mgr map, but its key still is in the mons' store.
+
+def _someone_is_silent(facts: Facts) -> bool:
+    return not all(host.reachable for host in facts.hosts.values())
+
+
+def _in_map(facts: Facts) -> set[str]:
+    found = facts.cluster.mgr if facts.cluster else Mgr()
+    return {name for name in (found.active, *found.standbys) if name}
+
+
+def _alive_on_silent_hosts(facts: Facts) -> set[str]:
+    """Ids of mgrs that Ceph still hears, although their host does not answer us.
+
+    No new mgr replaces them. If Ceph has not heard a mgr for 30 seconds, the mgr is no longer in
+    the result, and a new mgr replaces it. If the old host comes back, there is one mgr too many,
+    which is better than no mgr. In Kubernetes, every mgr with a key is in the result, because
+    Kubernetes itself moves a mgr to another node.
     """
-    if facts.cluster is None or all(host.reachable for host in facts.hosts.values()):
-        return set()
-    users = {one.entity.removeprefix("mgr.") for one in facts.cluster.auth if _is_mgr(one.entity)}
-    known = {facts.cluster.mgr.active, *facts.cluster.mgr.standbys, *users}
-    return {name for name in known if name and name not in seen}
+    moved = facts.in_kubernetes
+    found = _known(facts) if moved else _in_map(facts)
+    return found - _names(facts) if _someone_is_silent(facts) else set()
+
+
+def _known(facts: Facts) -> set[str]:
+    """Ids of all mgrs that Ceph lists or that have a key in Ceph.
+
+    The keys are needed to find stopped mgrs, because Ceph lists only mgrs that run.
+    """
+    return _in_map(facts) | _with_key(facts)
+
+
+def _with_key(facts: Facts) -> set[str]:
+    users = facts.cluster.auth if facts.cluster else ()
+    return {one.entity.removeprefix("mgr.") for one in users if _is_mgr(one.entity)}
+
+
+def _taken(facts: Facts) -> set[str]:
+    """Ids that no new mgr may get, because another mgr has them.
+
+    That mgr may be on a host that does not answer or is not in the inventory, and may come back.
+    Its id is free again if every host has answered, and nothing but the name of its systemd unit
+    was found. Ceph lists a removed mgr for some seconds more. Its key is gone at once, so the keys
+    count and not that list.
+    """
+    seen = {mgr.id for _, mgr in facts.daemons(DaemonType.MGR)}
+    remains = set() if _someone_is_silent(facts) else seen - _names(facts)
+    return _names(facts) | (_with_key(facts) or _in_map(facts)) - remains
 
 
 def _is_mgr(entity: str) -> bool:
@@ -178,28 +265,34 @@ def rules(context: Context) -> Rules:
 
 
 def candidates(context: Context) -> tuple[Host, ...]:
-    return placement.eligible(context.facts, DaemonType.MGR)
+    return host_choice.eligible(context.facts, DaemonType.MGR)
 
 
-def _mending(context: Context) -> Iterator[Work]:
-    for host, mgr in _held(context.facts):
+def _repairs(context: Context) -> Iterator[Work]:
+    for host, mgr in _existing(context.facts):
+        if host.skipped:
+            continue
         target = _target(context, mgr.id, host.name)
-        need = upkeep(host, mgr, record=target.record, fsid=context.fsid, mons=context.mons)
+        need = needed_repair(host, mgr, record=target.record, fsid=context.fsid, mons=context.mons)
         if need:
             yield Work(change=need.change, target=target, alone=need.restarts)
 
 
 def notices(context: Context) -> Iterator[Reason]:
-    """Why there are fewer mgrs than wanted, and modules that these mgrs do not have."""
+    """Says why there are fewer mgrs than wanted, and which modules have a problem."""
     yield from _shortfall(context)
     yield from modules.notices(context)
     yield from dashboard.notices(context)
 
 
 def _shortfall(context: Context) -> Iterator[Reason]:
-    places = [work.target.host for work in _missing(context)]
-    lacking = _lacking(context) - len(places)
+    places = [work.target.host for work in _new_mgrs(context)]
+    lacking = _missing_count(context) - len(places)
     if lacking <= 0:
+        return
+    hosts = tuple(context.facts.hosts.values())
+    if unlabelled := tuple(host_rules.unlabelled(rules(context).placement, hosts)):
+        yield from unlabelled
         return
     for host in candidates(context):
         if host.reachable and "ceph-mgr" not in host.binaries:
@@ -213,7 +306,9 @@ def _shortfall(context: Context) -> Iterator[Reason]:
 
 
 def _excluded(context: Context, places: Sequence[HostName]) -> Iterator[Reason]:
-    staying = [host.name for host, one in _held(context.facts) if one.id not in leaving(context)]
+    staying = [
+        host.name for host, one in _existing(context.facts) if one.id not in evicted(context)
+    ]
     taken = {*places, *staying}
     hosts = context.facts.hosts
     free = [host for host in hosts.values() if host.name not in taken]

@@ -1,4 +1,4 @@
-"""Which mgr modules are on, and whether they serve where the manifest says."""
+"""Decides which mgr modules are turned on, turned off or restarted."""
 
 from collections.abc import Collection, Iterator, Mapping
 from urllib.parse import urlsplit
@@ -6,21 +6,30 @@ from urllib.parse import urlsplit
 from orchestrator.model.facts import Cluster, DaemonType, Facts, MgrModules
 from orchestrator.model.plan import Action, Change, ModuleSetting, Reason, Service
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import config, module_options, placement
+from orchestrator.planning.config import config
 from orchestrator.planning.context import Context
+from orchestrator.planning.options import module_options
+from orchestrator.planning.placement import host_choice
 
 BUILT_IN_OF_ROOK = "rook"
-"""Rook's own mgr module speaks to a Kubernetes operator and has no meaning on hosts."""
+"""Rook's own mgr module. It talks to an operator in Kubernetes, so it is useless on hosts."""
+
+ROOKS_MODULE = Reason(
+    code="RookModuleOn",
+    message="the mgr module rook is on, but it only works with Rook's operator: `ceph orch` and "
+    "`ceph nfs export` fail. If you do not need them, turn it off: ceph orch set backend '' && "
+    "ceph mgr module disable rook",
+)
 
 FIELDS: Mapping[str, str] = {"dashboard": "spec.dashboard", "prometheus": "spec.monitoring"}
-"""Modules that other fields than `spec.mgr.modules` turn on and off, as in Rook."""
+"""Modules that have their own field in the manifest. `spec.mgr.modules` has no effect on them."""
 
 FAULTS = ("MGR_MODULE_DEPENDENCY", "MGR_MODULE_ERROR")
-"""Health checks that tell of modules that will not come by themselves."""
+"""With these health checks, Ceph reports modules that cannot run until somebody helps."""
 
 
 def wanted(spec: CephClusterSpec) -> dict[str, bool]:
-    """Module name → on or off. Those that are not named stay as they are."""
+    """For each module, whether it must be on. Modules that are not listed stay as they are."""
     named = {module.name: module.enabled for module in spec.mgr.modules}
     return {
         **{name: on for name, on in named.items() if name != BUILT_IN_OF_ROOK},
@@ -30,7 +39,10 @@ def wanted(spec: CephClusterSpec) -> dict[str, bool]:
 
 
 def planned(context: Context, restarted: Collection[str] = ()) -> Iterator[ModuleSetting]:
-    """What differs; a module that `restarted` names is restarted by an earlier step already."""
+    """The modules that must be turned on, turned off or restarted.
+
+    Modules in `restarted` are not restarted here, because an earlier step does that.
+    """
     cluster = context.facts.cluster
     if cluster and "mgr_modules" in cluster.unanswered:
         return
@@ -45,7 +57,10 @@ def planned(context: Context, restarted: Collection[str] = ()) -> Iterator[Modul
 
 
 def _elsewhere(context: Context, cluster: Cluster, name: str) -> Iterator[ModuleSetting]:
-    """A module that took its port before the option was changed keeps it until it starts anew."""
+    """Restarts a module whose web server does not use the wanted port or path yet.
+
+    A module reads these options only when it starts.
+    """
     url = cluster.mgr.services.get(name, "") if cluster.mgr.available else ""
     place = expected(context, cluster, name)
     if url and place and not is_at(url, place):
@@ -53,7 +68,10 @@ def _elsewhere(context: Context, cluster: Cluster, name: str) -> Iterator[Module
 
 
 def expected(context: Context, cluster: Cluster, name: str) -> Service | None:
-    """Where a module must serve, unless others have set options of the active mgr alone."""
+    """The port and the path that the web server of a module should use.
+
+    None if somebody has set other options for the active mgr. Then this address is not checked.
+    """
     active, prefix = cluster.mgr.active, f"mgr/{name}/"
     options = {(one.section, one.name): one.value for one in config.all_wanted(context)}
     for one in cluster.config:
@@ -64,7 +82,7 @@ def expected(context: Context, cluster: Cluster, name: str) -> Service | None:
 
 
 def is_at(url: str, place: Service) -> bool:
-    """Whether a URL of `ceph mgr services` is at a place."""
+    """Whether the web server at `url` has the port and the path in `place`."""
     parts = urlsplit(url)
     return (
         place.port in (0, parts.port)
@@ -74,26 +92,37 @@ def is_at(url: str, place: Service) -> bool:
 
 
 def _is_unknown(facts: Facts, name: str) -> bool:
-    """A mgr tells which modules it has; before the first one runs, the hosts' folders do."""
+    """Whether the mgrs do not have this module.
+
+    A running mgr lists its modules. Before the first mgr runs, the modules that are installed on
+    the hosts count.
+    """
     known = facts.cluster.mgr_modules if facts.cluster else MgrModules()
     if known.available:
         return name not in known.available
-    hosts = placement.eligible(facts, DaemonType.MGR)
+    hosts = host_choice.eligible(facts, DaemonType.MGR)
     installed = {module for host in hosts if host.reachable for module in host.mgr_modules}
     return bool(installed) and name not in installed
 
 
+RESTARTING = "; all mgrs restart"
+"""A note in the plan: Ceph restarts all mgrs whenever a module is turned on or off."""
+
+
 def change(context: Context, module: ModuleSetting) -> Change:
+    """The line of the plan for a module that is turned on, turned off or restarted."""
+    cluster = context.facts.cluster
     field = FIELDS.get(module.name, "spec.mgr.modules")
     subject = f"mgr module {module.name}"
-    if module.serves and context.facts.cluster:
-        url = context.facts.cluster.mgr.services.get(module.name, "")
+    if module.serves and cluster:
+        url = cluster.mgr.services.get(module.name, "")
         reason = f"it serves at {url}, and {field} wants {_text(module.serves)}"
         return Change(action=Action.RESTART, subject=subject, reason=reason)
+    restarting = RESTARTING if cluster and cluster.mgr.available else ""
     return Change(
         action=Action.ENABLE if module.enabled else Action.DISABLE,
         subject=subject,
-        reason=f"{field} has it {'on' if module.enabled else 'off'}",
+        reason=f"{field} has it {'on' if module.enabled else 'off'}{restarting}",
     )
 
 
@@ -104,13 +133,15 @@ def _text(place: Service) -> str:
 
 
 def notices(context: Context) -> Iterator[Reason]:
-    """Modules that these mgrs do not have, and those that Ceph always runs."""
+    """Reports modules that cannot be turned on or off, and Rook's own module if it is on."""
     cluster = context.facts.cluster
+    if cluster and BUILT_IN_OF_ROOK in cluster.mgr_modules.enabled:
+        yield ROOKS_MODULE
     always_on = cluster.mgr_modules.always_on if cluster else ()
     for name, on in sorted(wanted(context.spec).items()):
         if name in always_on:
             if not on and name != module_options.BALANCER:
-                text = f"spec.mgr.modules has {name} off, and Ceph runs it always"
+                text = f"spec.mgr.modules has {name} off, but Ceph always runs it"
                 yield Reason(code="MgrModuleAlwaysOn", message=text)
         elif on and _is_unknown(context.facts, name):
             text = f"the mgr has no module named {name}; its package may not be installed"
@@ -118,12 +149,12 @@ def notices(context: Context) -> Iterator[Reason]:
 
 
 def is_wanted(context: Context, name: str) -> bool:
-    """Whether a module is asked for and can be had."""
+    """Whether the manifest asks for the module and the mgrs have it."""
     return wanted(context.spec).get(name, False) and not _is_unknown(context.facts, name)
 
 
 def faults(cluster: Cluster) -> str:
-    """What Ceph says of modules that failed or cannot run; empty when all is well."""
+    """What Ceph says about modules that failed or cannot run. Empty if there are none."""
     health = cluster.status.get("health")
     checks = health.get("checks") if isinstance(health, Mapping) else None
     found = checks if isinstance(checks, Mapping) else {}

@@ -1,38 +1,46 @@
-"""Which hosts may get a mon, and the address and ports that it would have there."""
+"""Decides which hosts may get a mon, and which address and ports the mon gets there."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 
+from orchestrator.model import endpoints
 from orchestrator.model.endpoints import MSGR1_PORT, MSGR2_PORT, Ports
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.plan import PlacedMon, Reason
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import addresses, host_rules, network, placement
-from orchestrator.planning.host_rules import Rules
+from orchestrator.planning.mons.mon_networks import MonNetworks
+from orchestrator.planning.network import addresses, network_options
+from orchestrator.planning.placement import host_choice, host_rules
+from orchestrator.planning.placement.host_rules import Rules
 
 MOST_MONS = 9
-"""Rook's limit of spec.mon.count."""
+"""Rook's limit for spec.mon.count."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class Places:
-    """The hosts that may get a mon, and the address that it would have there."""
+    """Finds hosts for new mons, and the address and ports that each mon gets there."""
 
     spec: CephClusterSpec
     facts: Facts
 
     @property
     def members(self) -> frozenset[str]:
-        """Members of the monmap, which exist whatever is decided."""
+        """The names of the mons in the monmap, which is Ceph's own list of mons."""
         cluster = self.facts.cluster
         return frozenset(mon.name for mon in cluster.mons) if cluster else frozenset()
 
     @property
     def candidates(self) -> tuple[Host, ...]:
-        return placement.eligible(self.facts, DaemonType.MON)
+        return host_choice.eligible(self.facts, DaemonType.MON)
 
     def rules(self, taken: Sequence[PlacedMon] = (), existing: Collection[str] = ()) -> Rules:
-        """Placement's rules; mons that are no members will go, or are made anew."""
+        """The rules that decide which hosts may get a new mon.
+
+        `taken` are mons that already have a place. `existing` are the names of mons that stay.
+        Other mons on the hosts do not count, because they will be removed or created again.
+        """
         mons = (mon for _, mon in self.facts.daemons(DaemonType.MON) if mon.id not in existing)
         hosts = [mon.host for mon in taken if mon.host and mon.name not in existing]
         return Rules(
@@ -44,25 +52,67 @@ class Places:
         )
 
     def evicted(self, host: Host) -> str:
-        """Why a mon has to leave a host, or nothing."""
+        """The reason why a mon must leave this host. Empty if it may stay."""
         why = self.rules().eviction(host)
         return f"its host {host.name} may not keep it: {why}" if why else ""
 
     def excluded(self, taken: Sequence[PlacedMon], existing: Collection[str]) -> tuple[Reason, ...]:
-        """Why hosts without a mon get none."""
+        """The reasons why hosts without a mon may not get one."""
         free = [host for host in self.candidates if host.name not in {mon.host for mon in taken}]
         return (*self.unfit(), *host_rules.excluded(self.rules(taken, existing), free))
 
+    def unlabelled(self) -> tuple[Reason, ...]:
+        """Says that the placement asks for a label that no host has."""
+        hosts = tuple(self.facts.hosts.values())
+        return tuple(host_rules.unlabelled(self.rules().placement, hosts))
+
     def unfit(self) -> tuple[Reason, ...]:
-        return tuple(reason for host in self.candidates if (reason := self._unfit(host)))
+        found = tuple(reason for host in self.candidates if (reason := self._unfit(host)))
+        return (self.doubt, *found) if self.doubt else found
 
     def address(self, host: Host) -> str | None:
-        """The IP of a mon on a host: empty where its supervisor will make one for it."""
+        """The IP that a mon on this host gets. None if the host has no suitable IP.
+
+        The IP is empty if it is only known after the mon is created. That is possible in
+        Kubernetes.
+        """
         if host.mon_services:
             return ""
-        shared = addresses.shared(self.facts.hosts.values())
-        family = self.spec.network.ip_family
-        return addresses.mon_address(host, self.spec.public_ranges, family, shared)
+        if host.pods:  # Kubernetes names one address of a node, and Rook uses the same
+            found = self.networks
+            return addresses.mon_address(host, found.ranges, found.family, found.shared)
+        return self.networks.address(host)
+
+    @cached_property
+    def begun(self) -> Mapping[str, str]:
+        """The address of each mon whose data is already on a host, by the mon's name.
+
+        An interrupted run may have created these mons. Until they have a quorum, they look for each
+        other at these addresses.
+        """
+        held = (mon for host, mon in self.facts.daemons(DaemonType.MON) if not host.pods)
+        return {one.name: one.addr for mon in held if mon.data for one in mon.monmap if one.addr}
+
+    def may_keep(self, host: Host, address: str) -> bool:
+        """Whether a mon that an earlier run created on this host can keep this address."""
+        return address in addresses.of_host(host, own=True) and self.networks.accepts(address)
+
+    @cached_property
+    def networks(self) -> MonNetworks:
+        """The network of the mons. It is chosen so that it suits all hosts that may get a mon."""
+        rules = self.rules()
+        able = (host for host in self.candidates if _has_programs(host) and not host.pods)
+        hosts = [host for host in able if not rules.unfit(host)]
+        cluster = self.facts.cluster
+        return MonNetworks(
+            hosts=hosts,
+            needed=min(self.spec.mon.count, len(hosts)),
+            ranges=self.spec.public_ranges,
+            family=self.spec.network.ip_family,
+            mons=[endpoints.read(mon.addrs)[0] for mon in cluster.mons] if cluster else (),
+            begun=tuple(self.begun.values()),
+            shared=addresses.shared(self.facts.hosts.values()),
+        )
 
     def place(
         self,
@@ -71,16 +121,18 @@ class Places:
         existing: Collection[str] = (),
         only: Host | None = None,
     ) -> PlacedMon | None:
-        """A place for one more mon beside those that are there; `existing` ones are made.
+        """The host, address and ports for one more mon. None if no host is left.
 
-        With `only` that host or none.
+        `taken` are the mons that already have a place. `existing` are the names of mons that are
+        already created. If `only` is given, no other host is considered.
         """
         ready = [host for host in self.candidates if self._unfit(host) is None]
+        ready.sort(key=self.networks.is_on_other_network)
         if only is not None:
             ready = [host for host in ready if host.name == only.name]
         hosts = [mon.host for mon in taken]
         per_host = None if self.spec.mon.allow_multiple_per_node else 1
-        chosen = placement.choose(
+        chosen = host_choice.choose(
             1,
             ready,
             load=lambda host: hosts.count(host.name),
@@ -101,25 +153,36 @@ class Places:
         )
 
     def ports(self, used: Collection[Ports]) -> Ports:
-        """The first pair that no mon at the same address has; Ceph's own for the first mon."""
+        """The ports for a new mon, if other mons at the same address have the ports in `used`.
+
+        The first mon at an address gets Ceph's usual ports.
+        """
         v2 = {ports.v2 for ports in used} | {ports.v1 - MSGR1_PORT + MSGR2_PORT for ports in used}
         step = next(step for step in range(2 * MOST_MONS + 1) if MSGR2_PORT + step not in v2)
-        old = 0 if network.requires_msgr2(self.spec) else MSGR1_PORT + step
+        old = 0 if network_options.requires_msgr2(self.spec) else MSGR1_PORT + step
         return Ports(v2=MSGR2_PORT + step, v1=old)
 
     def _unfit(self, host: Host) -> Reason | None:
         if not host.reachable:
             return None  # the plan itself names hosts that did not answer
-        if "ceph-mon" not in host.binaries:
+        if not _has_programs(host):
             text = "ceph-mon is not installed; install the package ceph-mon"
             return Reason(code="MissingPackage", host=host.name, message=text)
-        if self.address(host) is None:
-            return Reason(code="NoAddress", host=host.name, message=self._no_address())
+        if self.address(host) is None and not self.networks.is_doubtful:
+            text = self.networks.lacking(host)
+            return Reason(code="NoAddress", host=host.name, message=text)
         return None
 
-    def _no_address(self) -> str:
-        ranges, family = self.spec.public_ranges, self.spec.network.ip_family
-        where = f" inside {', '.join(ranges)}" if ranges else ""
-        kind = f"{family} address" if family else "address"
-        text = f"has no {kind}{where} for a mon that no other host has too"
-        return f"{text}; set ansible_host to an IP"
+    @property
+    def doubt(self) -> Reason | None:
+        """Says that no mon can get an address, because several networks are possible.
+
+        None if the network of the mons is clear.
+        """
+        if not self.networks.is_doubtful:
+            return None
+        return Reason(code="NoAddress", message=self.networks.doubt)
+
+
+def _has_programs(host: Host) -> bool:
+    return host.reachable and "ceph-mon" in host.binaries

@@ -1,10 +1,10 @@
-"""Mons that their own peers keep out, and which of these have to start again for it.
+"""Finds mons that cannot join the quorum because of another mon, and restarts that other mon.
 
-A mon that gets other addresses starts anew by itself. A peer that has run since before may go on
-with its connection to the former one: it takes the new connection for a race with the old, and the
-mon stays in `probing` for ever. Its own restart does not help, that of the peer does (seen with
-Ceph 20). Such a peer is known by its process being older than the last change of the monmap, so
-each is restarted once at most, and no memory is needed for that.
+When the address of a mon changes, this mon restarts by itself. Another mon may still keep its
+connection to the old address, and reject the new connection. Then the first mon stays in the state
+`probing` for ever (seen with Ceph 20). Only a restart of the other mon helps. Only mons that
+started before the last change of the monmap are restarted. So each mon restarts at most once, and
+nothing has to be stored for that.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -14,33 +14,39 @@ from orchestrator.model.facts import Daemon, DaemonType, Facts
 from orchestrator.model.plan import PlacedMon, Reason
 
 GRACE = 20.0
-"""Seconds in which a mon that merely starts has found its peers, and in which it is heard again
-after one of them was restarted."""
+"""How many seconds a mon may need after its start to find the other mons."""
 
 SOON = 300.0
-"""A mon that went out so many seconds after the map's last change, or later, has another reason."""
+"""If a mon leaves the quorum soon after a change of the monmap, the change may be the cause.
+
+This is the longest time between the two, in seconds. After that, other mons are not suspected.
+"""
 
 SURE = 90.0
-"""Seconds after which a pod's mon that is out is not merely on a node that has just died.
+"""For a mon in a pod: how many seconds it must be out of quorum before other mons are suspected.
 
-Nobody asks it, so it counts as probing until Kubernetes takes its node for lost.
+Its node may just have died. Until Kubernetes notices that, the mon seems to run.
 """
 
 PROBING = "probing"
 OUTSIDE = (PROBING, "electing")
-"""While some of its peers hear it and others do not, a mon calls elections that come to nothing."""
+"""The states of a mon that other mons keep out of the quorum.
+
+It looks for the others (`probing`). If some of them hear it, it also starts elections, which fail.
+"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class KeptOut:
-    """`mon` runs and probes in vain; `peers` may be why, the leader last.
+    """A mon that runs, but that other mons keep out of the quorum.
 
-    `ripe` once it is sure that it does not merely start.
+    One of the mons in `peers` may be the cause. The leader of the mons is the last one in this
+    list. `certain` is true if the mon has had enough time to join.
     """
 
     mon: PlacedMon
     peers: tuple[PlacedMon, ...]
-    ripe: bool
+    certain: bool
 
     @property
     def waiting(self) -> Reason:
@@ -52,25 +58,30 @@ class KeptOut:
 
 
 def kept_out(facts: Facts, members: Sequence[PlacedMon], faulty: Collection[str]) -> KeptOut | None:
-    """The first mon that a quorum keeps out, if there is one; `faulty` ones are to be replaced."""
+    """The first mon that runs, but that other mons keep out of the quorum. None if there is none.
+
+    Mons in `faulty` are ignored, because they will be replaced.
+    """
     quorum = facts.cluster.quorum_names if facts.cluster else ()
     voters = [(mon, one) for mon in members if mon.name in quorum for one in _daemon(facts, mon)]
     age = min((one.monmap_age for _, one in voters if one.monmap_age >= 0), default=None)
     if age is None:
         return None
     older = (mon for mon, one in voters if one.running_seconds > age)
-    peers = tuple(sorted(older, key=lambda mon: mon.name == quorum[0]))
     mons = (mon for mon in members if mon.name not in faulty and _is_out(facts, mon, age))
     mon = next(mons, None)
+    cut = {name for one in (_daemon(facts, mon) if mon else ()) for name in one.unreached}
+    heard = [peer for peer in older if peer.name not in cut]
+    peers = tuple(sorted(heard, key=lambda mon: mon.name == quorum[0]))
     if mon is None or not peers:
         return None
     running = [one for _, one in voters] + list(_daemon(facts, mon))
-    ripe = age >= GRACE and all(one.running_seconds >= GRACE for one in running)
-    return KeptOut(mon=mon, peers=peers, ripe=ripe)
+    certain = age >= GRACE and all(one.running_seconds >= GRACE for one in running)
+    return KeptOut(mon=mon, peers=peers, certain=certain)
 
 
 def _is_out(facts: Facts, mon: PlacedMon, age: float) -> bool:
-    """Whether it runs and has been out since about the map's change."""
+    """Whether the mon runs and has been out of quorum since about the last change of the monmap."""
     outage = facts.outages.get(mon.name)
     running = any(one.running and one.mon_state in OUTSIDE for one in _daemon(facts, mon))
     if outage is None or outage.seconds < _patience(facts, mon):
@@ -83,12 +94,30 @@ def _patience(facts: Facts, mon: PlacedMon) -> float:
     return SURE if host is not None and host.pods else 0.0
 
 
+def cut_off(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[Reason]:
+    """Reports mons that cannot reach the quorum because of the network. A restart does not help."""
+    quorum = facts.cluster.quorum_names if facts.cluster else ()
+    for mon in members:
+        cut = {name for one in _daemon(facts, mon) if one.running for name in one.unreached}
+        names = ", ".join(f"mon.{name}" for name in quorum if name in cut)
+        if names:
+            text = (
+                f"mon.{mon.name} runs and its host cannot connect to {names}: look at the network "
+                "between them, and at firewalls (ports 3300 and 6789)"
+            )
+            yield Reason(code="MonCutOff", host=mon.host, message=text)
+
+
 def deadlocked(facts: Facts, members: Sequence[PlacedMon]) -> tuple[PlacedMon, ...]:
-    """Without a quorum, the mons to restart: all run and probe, so none can be harmed by it."""
+    """The mons that must restart, because the mons do not find each other.
+
+    This concerns only clusters without a quorum. All mons run and look for each other, so a restart
+    does no harm.
+    """
     found = [(mon, one) for mon in members for one in _daemon(facts, mon)]
     if facts.cluster or len(found) < len(members):
         return ()
-    if not all(one.running and one.mon_state == PROBING for _, one in found):
+    if not all(one.running and one.mon_state == PROBING and not one.unreached for _, one in found):
         return ()
     ages = [one.monmap_age for _, one in found]
     if min(ages) < GRACE or any(one.running_seconds < GRACE for _, one in found):

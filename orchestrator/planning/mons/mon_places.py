@@ -1,7 +1,7 @@
-"""Where the mons are, where those that are missing will be, and which of them have to go.
+"""Decides where the mons are, where new mons will be, and which mons are removed.
 
-Members of the monmap come first, whatever the manifest says: a mon is never lost sight of because
-its host did not answer. Places for new ones are chosen by placement's rules.
+All mons in the monmap count, whatever the manifest says. So a mon is not forgotten if its host does
+not answer. The rules of placement choose the hosts of new mons.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -12,40 +12,37 @@ from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.plan import PlacedMon, Reason
 from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import (
-    addresses,
-    mon_members,
-    mon_peers,
-    network,
-    placement,
-    resources,
-)
-from orchestrator.planning.identity import Fresh, Known
-from orchestrator.planning.mon_hosts import MOST_MONS, Places
-from orchestrator.planning.mon_peers import KeptOut
-from orchestrator.planning.mon_quorum import (
+from orchestrator.planning.identity.identity import Fresh, Known
+from orchestrator.planning.mons import mon_faults, mon_members, mon_peers
+from orchestrator.planning.mons.mon_hosts import MOST_MONS, Places
+from orchestrator.planning.mons.mon_peers import KeptOut
+from orchestrator.planning.mons.monmap_order import (
     Add,
     Remove,
     Seats,
     Transition,
+    out_of_quorum,
     transitions,
-    unsteady,
 )
+from orchestrator.planning.network import addresses, network_options
+from orchestrator.planning.options import resources
+from orchestrator.planning.placement import host_choice
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Mons:
-    """The mons as they are to be: `placed` exist, `missing` are still to be made.
+    """The mons of the cluster: `placed` exist, and `missing` will be created.
 
-    `remade` are members whose data is gone. `moves` are the changes of the monmap in their
-    order, `going` are members that it ends without, `readdressed` those that get other ports.
-    `kept_out` is one that its peers keep out of quorum.
+    `remade` are mons whose data is lost. `moves` are the changes of the monmap in their order.
+    `removed` are mons that these changes remove. `readdressed` are mons that get other ports.
+    `kept_out` is a mon that other mons keep out of the quorum. `forming` is true if the cluster is
+    new.
     """
 
     placed: tuple[PlacedMon, ...] = ()
     remade: tuple[PlacedMon, ...] = ()
     missing: tuple[PlacedMon, ...] = ()
-    going: tuple[PlacedMon, ...] = ()
+    removed: tuple[PlacedMon, ...] = ()
     readdressed: tuple[PlacedMon, ...] = ()
     moves: tuple[Transition, ...] = ()
     kept_out: KeptOut | None = None
@@ -59,13 +56,13 @@ class Mons:
         return (*self.placed, *self.remade, *self.missing)
 
     @property
-    def asked(self) -> tuple[PlacedMon, ...]:
-        """Those on whose hosts the cluster can be asked, or from which a new one begins."""
-        return self.wanted if self.forming else (*self.placed, *self.remade, *self.going)
+    def contacts(self) -> tuple[PlacedMon, ...]:
+        """Mons whose hosts can run `ceph` commands. For a new cluster: all mons."""
+        return self.wanted if self.forming else (*self.placed, *self.remade, *self.removed)
 
 
 def locate(spec: CephClusterSpec, facts: Facts, identity: Known | Fresh) -> Mons:
-    """Existing mons with their places, and places for those that are missing."""
+    """Finds the hosts of existing mons, and chooses hosts for new ones."""
     places = Places(spec=spec, facts=facts)
     found = _forming(places) if isinstance(identity, Fresh) else _existing(places)
     return replace(found, limits=resources.of(spec, DaemonType.MON))
@@ -77,7 +74,7 @@ def _existing(places: Places) -> Mons:
 
 
 def _split(facts: Facts, found: Mons) -> Mons:
-    """Members whose host has nothing of them are made again there."""
+    """Moves mons that have lost their data from `placed` to `remade`. They are created again."""
     empty = tuple(mon for mon in found.placed if mon_members.lacks_data(facts, mon))
     return replace(
         found, placed=tuple(mon for mon in found.placed if mon not in empty), remade=empty
@@ -85,15 +82,22 @@ def _split(facts: Facts, found: Mons) -> Mons:
 
 
 def _forming(places: Places) -> Mons:
-    """The same places as at the first try, computed as if the mons made so far were not there."""
+    """The mons of a new cluster.
+
+    Some of them may exist already, because an earlier run was interrupted. The choice of hosts
+    ignores these mons, so that it gives the same hosts again.
+    """
+    if places.doubt:
+        return Mons(blocked=(places.doubt,))
     count = places.spec.mon.count
     found: list[PlacedMon] = []
-    for name in placement.next_names(count, ()):
+    for name in host_choice.next_names(count, ()):
         mon = places.place(name, found)
         if mon is None:
-            return Mons(blocked=(_too_few(places.spec, len(found)), *places.excluded(found, ())))
-        found.append(mon)
-    stray = (*_strays(places.facts, found), *_mixed(places.spec, found))
+            why = (_too_few(places.spec, len(found)), *places.excluded(found, ()))
+            return Mons(blocked=places.unlabelled() or why)
+        found.append(_as_begun(places, mon))
+    stray = (*_strays(places, found), *_mixed(places.spec, found))
     if stray:
         return Mons(blocked=stray, notices=places.unfit())
     made = {mon.id for _, mon in places.facts.daemons(DaemonType.MON) if mon.data}
@@ -105,10 +109,21 @@ def _forming(places: Places) -> Mons:
     )
 
 
-def _strays(facts: Facts, places: Sequence[PlacedMon]) -> Iterator[Reason]:
-    expected = {(mon.name, mon.host) for mon in places}
-    for host, mon in facts.daemons(DaemonType.MON):
-        if mon.data and (mon.id, host.name) not in expected:
+def _as_begun(places: Places, mon: PlacedMon) -> PlacedMon:
+    """The mon with the address that it got in an earlier run that was interrupted.
+
+    Other mons from that run look for the mon at this address.
+    """
+    known = places.begun.get(mon.name, "")
+    host = places.facts.hosts.get(mon.host) if mon.host else None
+    return replace(mon, address=known) if host and places.may_keep(host, known) else mon
+
+
+def _strays(places: Places, found: Sequence[PlacedMon]) -> Iterator[Reason]:
+    expected = {(mon.name, mon.host): mon.address for mon in found}
+    for host, mon in places.facts.daemons(DaemonType.MON):
+        address = expected.get((mon.id, host.name))
+        if mon.data and (address is None or places.begun.get(mon.id, address) != address):
             yield Reason(
                 code="InterruptedCreation",
                 host=host.name,
@@ -119,7 +134,10 @@ def _strays(facts: Facts, places: Sequence[PlacedMon]) -> Iterator[Reason]:
 
 
 def _mixed(spec: CephClusterSpec, mons: Sequence[PlacedMon]) -> Iterator[Reason]:
-    """Daemons bind to one family unless told otherwise, so mons of both would be half reachable."""
+    """Says that some mons would have IPv4 addresses, and others IPv6 addresses.
+
+    By default a daemon uses only one of these families, so it would reach only some of the mons.
+    """
     families = {addresses.family_of(mon.address) for mon in mons}
     if len(families) > 1 and not spec.network.dual_stack:
         found = ", ".join(f"mon.{mon.name} {mon.address}" for mon in mons)
@@ -128,35 +146,39 @@ def _mixed(spec: CephClusterSpec, mons: Sequence[PlacedMon]) -> Iterator[Reason]
 
 
 def _moved(places: Places, members: tuple[PlacedMon, ...]) -> Mons:
-    """Members, and what has to come and to go until they are as the manifest says."""
+    """The existing mons, and all changes that lead to the mons that the manifest asks for."""
     spec, facts = places.spec, places.facts
     unread = tuple(mon.name for mon in members if not mon.address)
     if 2 * len(unread) > len(members):
         return Mons(blocked=(_unread(unread),))
     if unread:
-        return Mons(placed=members)  # a map that is not understood is not changed
-    judge = mon_members.Judge(spec=spec, facts=facts, evicted=places.evicted)
+        return Mons(placed=members)  # a monmap that cannot be read is not changed
+    judge = mon_faults.Judge(spec=spec, facts=facts, evicted=places.evicted)
     faults = judge.faults(members)
     seats = Seats(members=members, quorum=_quorum(facts, members, faults), faults=faults)
-    names = iter(placement.next_names(2 * MOST_MONS, _taken(facts, members)))
+    names = iter(host_choice.next_names(2 * MOST_MONS, _taken(facts, members)))
     begun = _begun(facts, members)
     found = tuple(transitions(seats, spec.mon.count, lambda now: _next(places, now, begun, names)))
     moves = tuple(one for one in found if not isinstance(one, Reason))
     reasons = tuple(one for one in found if isinstance(one, Reason))
     gone = {move.mon.name for move in moves if isinstance(move, Remove)}
     staying = tuple(mon for mon in members if mon.name not in gone)
-    spoken = tuple(_respoken(spec, mon) if _may_respeak(seats, mon) else mon for mon in staying)
+    spoken = tuple(
+        _with_wanted_ports(spec, mon) if _may_change_ports(seats, mon) else mon for mon in staying
+    )
     kept_out = mon_peers.kept_out(facts, staying, faults)
     added = tuple(move.mon for move in moves if isinstance(move, Add))
     short = len(members) + len(added) < spec.mon.count and not reasons
     stuck = short or any(reason.code == "MonNotReplaced" for reason in reasons)
-    blocked = (_too_few(spec, len(members) + len(added)),) if short else ()
-    why = places.excluded((*members, *added), places.members) if stuck else ()
+    why = places.unlabelled() if stuck else ()
+    blocked = (_too_few(spec, len(members) + len(added)),) if short and not why else ()
+    if stuck and not why:
+        why = places.excluded((*members, *added), places.members)
     return Mons(
         placed=spoken,
         readdressed=tuple(mon for mon in spoken if mon not in staying),
         missing=tuple(mon for mon in added if mon.name not in gone),
-        going=tuple(mon for mon in members if mon.name in gone),
+        removed=tuple(mon for mon in members if mon.name in gone),
         moves=moves,
         kept_out=kept_out,
         blocked=(
@@ -166,6 +188,7 @@ def _moved(places: Places, members: tuple[PlacedMon, ...]) -> Mons:
             *why,
         ),
         notices=(
+            *mon_peers.cut_off(facts, staying),
             *(places.unfit() if added and not stuck else ()),
             *(one for one in reasons if one.code == "MonSurplus"),
         ),
@@ -173,40 +196,53 @@ def _moved(places: Places, members: tuple[PlacedMon, ...]) -> Mons:
 
 
 def _unread(names: Sequence[str]) -> Reason:
-    """Every step writes the mons' addresses into ceph.conf, by which nobody would find them."""
+    """Says that nothing is changed, because the monmap has no readable address for these mons.
+
+    Every step writes the addresses of the mons into ceph.conf. Without these addresses, nobody
+    would find the mons.
+    """
     listed = ", ".join(f"mon.{name}" for name in names)
     text = f"the monmap has no address for {listed} that can be read; nothing is changed: "
     return Reason(code="MonmapUnreadable", message=f"{text}look at `ceph mon dump`")
 
 
-def _respoken(spec: CephClusterSpec, mon: PlacedMon) -> PlacedMon:
-    """A mon with the messengers that the manifest asks for; its ports stay where it has them."""
+def _with_wanted_ports(spec: CephClusterSpec, mon: PlacedMon) -> PlacedMon:
+    """The mon with ports for the messengers that the manifest asks for: v1 and v2, or only v2.
+
+    Ports that the mon already has stay the same.
+    """
     step = (mon.ports.v2 or MSGR2_PORT) - MSGR2_PORT
-    old = 0 if network.requires_msgr2(spec) else mon.ports.v1 or MSGR1_PORT + step
+    old = 0 if network_options.requires_msgr2(spec) else mon.ports.v1 or MSGR1_PORT + step
     return replace(mon, ports=Ports(v2=MSGR2_PORT + step, v1=old))
 
 
 def _waiting(
     spec: CephClusterSpec, seats: Seats, mons: Sequence[PlacedMon], kept_out: KeptOut | None
 ) -> Iterator[Reason]:
-    """What does not happen while a mon is out of quorum, and that this may end by itself."""
-    if kept_out and not kept_out.ripe:
+    """Says which changes must wait until a mon is in quorum again."""
+    if kept_out and not kept_out.certain:
         yield kept_out.waiting
-    elif seats.outside and not kept_out and any(_respoken(spec, mon) != mon for mon in mons):
-        yield unsteady(seats, "no address of a mon is changed")
+    elif (
+        seats.outside and not kept_out and any(_with_wanted_ports(spec, mon) != mon for mon in mons)
+    ):
+        yield out_of_quorum(seats, "no address of a mon is changed")
 
 
-def _may_respeak(seats: Seats, mon: PlacedMon) -> bool:
-    """It starts again with its new addresses, so all must be in quorum, and we must know it."""
+def _may_change_ports(seats: Seats, mon: PlacedMon) -> bool:
+    """Whether the mon may get new ports now.
+
+    The mon must restart for that. So all mons must be in quorum, and the mon's host must be known.
+    """
     return mon.host is not None and bool(mon.address) and not seats.outside and not seats.faults
 
 
 def _next(
     places: Places, seats: Seats, begun: Iterator[tuple[str, Host]], names: Iterator[str]
 ) -> PlacedMon | None:
-    """A place for a new mon; who has to go for its address alone leaves its host free for it.
+    """The name, host and address of the next new mon. None if no host is left.
 
-    One that a run began before it was cut off comes first, where it is and as what it is.
+    Mons that an interrupted run has created come first, and keep their name and host. If an old mon
+    is replaced because of its address, the new mon may use the same host.
     """
     kept = [mon for mon in seats.members if not _frees_its_host(places, seats, mon)]
     for name, host in begun:
@@ -217,7 +253,7 @@ def _next(
 
 
 def _begun(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[tuple[str, Host]]:
-    """Mons of this cluster that were made and never joined."""
+    """Mons of this cluster that were created, but never joined the other mons."""
     known = {mon.name for mon in members}
     for host, mon in facts.daemons(DaemonType.MON):
         ours = facts.cluster is not None and mon.fsid == facts.cluster.fsid
@@ -233,14 +269,14 @@ def _frees_its_host(places: Places, seats: Seats, mon: PlacedMon) -> bool:
 
 
 def _quorum(facts: Facts, members: Sequence[PlacedMon], faults: Collection[str]) -> frozenset[str]:
-    """Who is in quorum, and who will be once it was started or made again where it belongs."""
+    """Names of mons that are in quorum, or will be after they are started or created again."""
     present = set(facts.cluster.quorum_names if facts.cluster else ())
     mended = {mon.name for mon in members if mon_members.can_be_mended(facts, mon)}
     return frozenset(present | mended - set(faults))
 
 
 def _taken(facts: Facts, members: Sequence[PlacedMon]) -> tuple[str, ...]:
-    """Every id that was ever used, as far as anything tells."""
+    """All mon ids that are known to be in use, or that were in use before."""
     seen = [mon.id for _, mon in facts.daemons(DaemonType.MON)]
     aside = [name for host in facts.hosts.values() for name in host.removed_mons]
     return (*(mon.name for mon in members), *seen, *aside)
@@ -260,7 +296,7 @@ def _too_few(spec: CephClusterSpec, possible: int) -> Reason:
 
 
 def electing(facts: Facts) -> bool:
-    """True while mons that are a majority of their map run, and none of them leads yet."""
+    """Whether a majority of the mons runs and has not elected a leader yet."""
     if facts.cluster:
         return False
     held = [mon for _, mon in facts.daemons(DaemonType.MON) if mon.fsid]

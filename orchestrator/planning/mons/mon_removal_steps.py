@@ -1,8 +1,8 @@
-"""Mons that go: out of the monmap first, and only then stopped and put aside.
+"""Removes mons: first from the monmap, then the daemon is stopped and its data moved aside.
 
-What a mon leaves on its host is put aside and not destroyed: it holds the whole cluster's maps and
-keys, and is the last resort when all other mons are lost. It never comes back as a mon: its id is
-not used again, and its directory has another name.
+The data is not deleted, because it has the maps and keys of the whole cluster. It is the last hope
+if all other mons are lost. The data is never used for a mon again: its folder gets another name,
+and the mon's id is not given to a new mon.
 """
 
 from collections.abc import Iterator
@@ -17,14 +17,14 @@ from orchestrator.model.plan import (
     Remains,
     RemovedDaemon,
 )
-from orchestrator.planning.mon_places import Mons
-from orchestrator.planning.mon_quorum import Remove
+from orchestrator.planning.mons.mon_places import Mons
+from orchestrator.planning.mons.monmap_order import Remove
 
 
 def step(
     facts: Facts, fsid: Fsid | None, mons: Mons, move: Remove, admin_host: HostName
 ) -> AbsentStep:
-    """One member leaves the map; its daemon is stopped after that where its host answers."""
+    """Removes one mon from the monmap, and then stops its daemon if its host answers."""
     mon = move.mon
     host = facts.hosts.get(mon.host) if mon.host else None
     here = host is not None and host.reachable and _has(host, mon)
@@ -45,10 +45,11 @@ def _has(host: Host, mon: PlacedMon) -> bool:
 def leftovers(
     facts: Facts, fsid: Fsid | None, mons: Mons, admin_host: HostName
 ) -> Iterator[AbsentStep]:
-    """Stores of mons that the map does not have, and units without one, all together.
+    """One step that removes old mons from hosts, if they are not in the monmap.
 
-    A removal that was cut, or a host that came back after its mon was replaced, leaves them. A mon
-    that joins meanwhile would be stopped as a member, so it is taken out of the map as well.
+    Such a mon remains after an interrupted removal, or if its host comes back after the mon was
+    replaced. The mon may join the others before this step runs. So the step also removes it from
+    the monmap.
     """
     if facts.cluster is None:
         return
@@ -72,8 +73,12 @@ def leftovers(
 
 
 def _is_left(mons: Mons, host: Host, mon: Daemon, fsid: Fsid | None) -> bool:
-    """A member whose home is not known may be this one, so it is left alone."""
-    known = (*mons.wanted, *mons.going)
+    """Whether the mon on this host is an old one that must be removed.
+
+    The cluster may have a mon with the same name, but it may be unknown on which host. It could be
+    this one, so it stays.
+    """
+    known = (*mons.wanted, *mons.removed)
     if any(one.name == mon.id and one.host in (host.name, None) for one in known):
         return False
     return not mon.fsid or mon.fsid == fsid

@@ -1,8 +1,8 @@
-"""In what order the monmap changes: a pure generator that never gives the majority away.
+"""Decides in which order mons are added and removed, so that there is always a majority.
 
-One member at a time. A new mon comes before the one that it stands in for goes, and a member only
-goes when those that are left are a majority of what is left. Two never become one: the last but
-one would have to agree to its own removal, and Ceph hangs when it cannot (CASES C27).
+One mon is added or removed at a time. A new mon joins before the mon that it replaces is removed. A
+mon is removed only if the remaining mons in quorum are a majority. 2 mons are never reduced to 1:
+the second mon must agree to its own removal, and Ceph hangs if it cannot.
 """
 
 from collections.abc import Callable, Iterator, Mapping
@@ -16,9 +16,9 @@ SHOWN = 3
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Seats:
-    """The monmap: its members, and who of them is in quorum.
+    """The members of the monmap, and which of them are in quorum.
 
-    `faults` tells why a member has to be replaced.
+    `faults` says why a member must be replaced.
     """
 
     members: tuple[PlacedMon, ...]
@@ -31,7 +31,7 @@ class Seats:
 
     @property
     def outside(self) -> tuple[str, ...]:
-        """Members that are to stay and are not in quorum."""
+        """Names of mons that should stay in the monmap, but are not in quorum."""
         return tuple(mon.name for mon in self.good if mon.name not in self.quorum)
 
     def has_majority(self) -> bool:
@@ -48,7 +48,7 @@ class Seats:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Add:
-    """A mon joins; `seats` are those before it."""
+    """A change of the monmap: `mon` is added. `seats` is the state before this change."""
 
     mon: PlacedMon
     seats: Seats
@@ -56,7 +56,7 @@ class Add:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Remove:
-    """A mon leaves the monmap, and only then is its daemon stopped."""
+    """A change of the monmap: `mon` is removed. After that, its daemon is stopped."""
 
     mon: PlacedMon
     reason: str
@@ -65,11 +65,14 @@ class Remove:
 
 Transition = Add | Remove
 Place = Callable[[Seats], PlacedMon | None]
-"""Where the next mon goes; None when no host is left for it."""
+"""Finds a place for the next mon. None if no host is left."""
 
 
 def transitions(seats: Seats, count: int, place: Place) -> Iterator[Transition | Reason]:
-    """Every change in its order until `count` good members are left, or why it ends before."""
+    """The changes of the monmap, in their order, until `count` mons without faults are left.
+
+    If that is impossible, the last item is the reason.
+    """
     while True:
         found = _next(seats, count, place)
         if found is None:
@@ -96,7 +99,7 @@ def _addition(seats: Seats, count: int, place: Place) -> Transition | Reason | N
     if len(seats.members) == 1 and count == 1:
         return _alone(seats)
     if seats.outside:
-        return unsteady(seats, "no mon is added")
+        return out_of_quorum(seats, "no mon is added")
     mon = place(seats)
     if mon is not None:
         return Add(mon=mon, seats=seats)
@@ -106,23 +109,27 @@ def _addition(seats: Seats, count: int, place: Place) -> Transition | Reason | N
 def _removal(seats: Seats, count: int) -> Transition | Reason:
     if len(seats.members) == PAIR:
         text = (
-            f"2 mons exist and spec.mon.count is {count}; two are never made one, for a single "
-            "mon could not agree to it if the other failed on the way"
+            f"2 mons exist and spec.mon.count is {count}; 2 mons are never reduced to 1: a removal "
+            "that fails halfway leaves no majority"
         )
         return Reason(code="MonSurplus", message=text)
     victim = _victim(seats)
     rest = seats.without(victim)
     others = {mon.name for mon in rest.members}
     if victim.name in seats.quorum and not others <= seats.quorum:
-        return unsteady(replace(seats, faults={}), "no mon is removed")
+        return out_of_quorum(replace(seats, faults={}), "no mon is removed")
     if not rest.has_majority():
-        return unsteady(replace(seats, faults={}), "no mon is removed")
+        return out_of_quorum(replace(seats, faults={}), "no mon is removed")
     surplus = f"{len(seats.members)} mons exist, {count} wanted"
     return Remove(mon=victim, reason=seats.faults.get(victim.name, surplus), seats=seats)
 
 
 def _victim(seats: Seats) -> PlacedMon:
-    """Who goes first: who is to be replaced, is out of quorum, shares its host, came last."""
+    """The mon to remove first.
+
+    Mons with a fault are removed first, then mons that are out of quorum, then mons that share
+    their host, and then the newest mon.
+    """
     faulty = [mon for mon in seats.members if mon.name in seats.faults]
     candidates = faulty or list(seats.members)
     hosts = [mon.host for mon in seats.members]
@@ -137,8 +144,8 @@ def _victim(seats: Seats) -> PlacedMon:
 def _alone(seats: Seats) -> Reason | None:
     mon = seats.members[0]
     text = (
-        f"mon.{mon.name} would have to be replaced ({seats.faults[mon.name]}), and a single mon "
-        "is not: raise spec.mon.count to 3 first"
+        f"mon.{mon.name} should be replaced ({seats.faults[mon.name]}), but a single mon "
+        "cannot be: raise spec.mon.count to 3 first"
     )
     return Reason(code="MonNotReplaced", message=text, host=mon.host)
 
@@ -149,7 +156,7 @@ def _unreplaced(seats: Seats) -> Reason:
     return Reason(code="MonNotReplaced", message=text)
 
 
-def unsteady(seats: Seats, what: str) -> Reason:
+def out_of_quorum(seats: Seats, what: str) -> Reason:
     names = ", ".join(f"mon.{name}" for name in seats.outside)
     text = f"{what} while {names} is out of quorum: bring it back, or let it be replaced"
     return Reason(code="MonOutOfQuorum", message=text, transient=True)

@@ -1,8 +1,8 @@
-"""In what order mons are made, mended and added.
+"""Decides in which order mons are created, repaired and added.
 
-A new cluster's mons are made in one step: each starts with the full monmap, so they find each
-other and form quorum at once. Mons of a living cluster are added one at a time, and running ones
-are restarted one at a time, so that the majority is never in doubt.
+The mons of a new cluster are created in one step. Each starts with the full monmap, so they find
+each other and get a quorum at once. In an existing cluster, mons are added one at a time, and
+running mons are restarted one at a time. So a majority is always left.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 
 from orchestrator.model.endpoints import BOTH
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
-from orchestrator.model.names import Fsid, HostName
+from orchestrator.model.names import Fsid
 from orchestrator.model.plan import (
     AbsentStep,
     Action,
@@ -22,23 +22,25 @@ from orchestrator.model.plan import (
     Reason,
 )
 from orchestrator.model.resources import UNLIMITED, DaemonResources
-from orchestrator.planning import (
-    full_ratios,
-    mon_peers,
-    mon_removal,
-    option_values,
-    resources,
+from orchestrator.planning.daemons.admin_hosts import admin_host, reachable_hosts
+from orchestrator.planning.daemons.daemon_repair import (
+    did_not_come_back,
+    needed_repair,
+    shared_lines,
 )
-from orchestrator.planning.mon_places import Mons
-from orchestrator.planning.mon_quorum import Remove, Transition
-from orchestrator.planning.mutes import NO_MUTES, Mutes
-from orchestrator.planning.records import record
-from orchestrator.planning.upkeep import upkeep
+from orchestrator.planning.mons import mon_messengers, mon_peers, mon_removal_steps
+from orchestrator.planning.mons.mon_places import Mons
+from orchestrator.planning.mons.monmap_order import Remove, Transition
+from orchestrator.planning.options import full_ratios, option_values, resources
+from orchestrator.planning.options.mutes import NO_MUTES, Mutes
+from orchestrator.planning.options.records import record
+
+__all__ = ["admin_host", "reachable_hosts"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Beginning:
-    """What a new cluster begins with: options, mutes of health checks, when OSDs are full."""
+    """Settings of a new cluster: options, muted health checks, and the ratios of full OSDs."""
 
     settings: tuple[ConfigSetting, ...] = ()
     muting: Mutes = NO_MUTES
@@ -51,18 +53,25 @@ def steps(
     mons: Mons,
     beginning: Beginning,
 ) -> Iterator[MonStep | AbsentStep]:
-    """Ordered mon steps."""
     if mons.forming:
         yield from _begin(facts, fsid, mons, beginning)
         return
-    batches = _mending(facts, fsid, mons)
+    heard = mon_messengers.with_present_ports(facts, mons.wanted)
+    late = mon_messengers.listed_later(heard)
+    batches = _repairs(facts, fsid, mons)
     earlier: list[MonStep | AbsentStep] = [
         *(_mend(facts, fsid, mons, batch) for batch in batches.first),
-        *(_changes(facts, fsid, mons) if facts.cluster else _freed(facts, fsid, mons)),
+        *(
+            _changes(facts, fsid, mons)
+            if facts.cluster
+            else _restarts_of_deadlocked(facts, fsid, mons)
+        ),
     ]
-    yield from earlier
-    written = {target.host for step in earlier for target in _targets(step)}
-    for batch in batches.last if mons.kept_out is None else ():  # it ends when all are in quorum
+    yield from (replace(step, mons=heard) for step in earlier) if late else earlier
+    written = {target.host for step in earlier for target in _targets(step) if not late}
+    for batch in [late] if late and mons.readdressed else batches.last:
+        if mons.kept_out is not None:
+            return  # first all mons must be in quorum
         if left := [(change, mon) for change, mon in batch if mon.host not in written]:
             yield _mend(facts, fsid, mons, left)
 
@@ -72,12 +81,12 @@ def _targets(step: MonStep | AbsentStep) -> tuple[PlacedDaemon, ...]:
 
 
 def _changes(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[MonStep | AbsentStep]:
-    """What a cluster in quorum allows: members come, go and change, and remains are put aside."""
-    yield from _let_in(fsid, mons)
+    """The steps that need a quorum: they add, remove and change mons."""
+    yield from _restart_of_peer(fsid, mons)
     yield from (_remake(facts, fsid, mons, mon) for mon in mons.remade)
     yield from (_move(facts, fsid, mons, move) for move in mons.moves)
     yield from _readdress(facts, fsid, mons)
-    yield from mon_removal.leftovers(facts, fsid, mons, admin_host(facts, mons.asked))
+    yield from mon_removal_steps.leftovers(facts, fsid, mons, admin_host(facts, mons.contacts))
 
 
 Batch = list[tuple[Change, PlacedMon]]
@@ -85,7 +94,12 @@ Batch = list[tuple[Change, PlacedMon]]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Batches:
-    """What is mended together: before new mons come, and after; `waiting` are not mended now."""
+    """Groups of mons. Each group is repaired in one step.
+
+    - `first`: groups that are repaired before new mons are added
+    - `last`: groups that are repaired after new mons were added
+    - `waiting`: mons that cannot be repaired now
+    """
 
     first: list[Batch]
     last: list[Batch]
@@ -131,20 +145,25 @@ def _begin(facts: Facts, fsid: Fsid | None, mons: Mons, beginning: Beginning) ->
     )
 
 
-def _mending(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
-    """Stopped mons together, running ones that restart one by one, and ceph.conf at the end."""
+def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
+    """All repairs that existing mons need.
+
+    Stopped mons start together. Running mons restart one by one. Changes that concern only
+    ceph.conf come last.
+    """
     together: Batch = []
     alone: list[Batch] = []
     conf: Batch = []
     waiting: list[str] = []
+    lost = any(_is_lost(facts, mons, mon) for mon in mons.placed)
     for mon in mons.placed:
         for host, daemon in _daemon(facts, mon):
-            need = upkeep(
+            need = needed_repair(
                 host, daemon, record=mon_record(mon, mons.limits), fsid=fsid, mons=mons.wanted
             )
             if need is None:
                 continue
-            if need.restarts and may_restart(facts, mon.name):
+            if need.restarts and not lost and may_restart(facts, mon.name):
                 alone.append([(need.change, mon)])
             elif need.restarts:
                 waiting.append(mon.name)
@@ -157,8 +176,23 @@ def _mending(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
     )
 
 
+def _is_lost(facts: Facts, mons: Mons, mon: PlacedMon) -> bool:
+    """Whether the mon was restarted and does not run since then.
+
+    This is also checked on hosts where a task has failed in this run.
+    """
+    host = facts.hosts.get(mon.host) if mon.host else None
+    own = (one for one in (host.daemons_of(DaemonType.MON) if host else ()) if one.id == mon.name)
+    return any(did_not_come_back(one, mon_record(mon, mons.limits)) for one in own)
+
+
 def may_restart(facts: Facts, name: str) -> bool:
-    """Whether those that are left are a majority, or all are there and there is no better time."""
+    """Whether the mon may restart now.
+
+    A mon that is out of quorum may always restart. A mon in quorum may restart if the other mons in
+    quorum are still a majority. If all mons are in quorum, any mon may restart. Without this
+    exception, a cluster with 1 or 2 mons could never restart a mon.
+    """
     if facts.cluster is None:
         return True
     members = {member.name for member in facts.cluster.mons}
@@ -169,8 +203,8 @@ def may_restart(facts: Facts, name: str) -> bool:
 
 
 def postponed(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[Reason]:
-    """Mons that would have to restart and are needed for the quorum meanwhile."""
-    names = () if mons.forming else _mending(facts, fsid, mons).waiting
+    """Says which mons cannot restart now, because the quorum needs them."""
+    names = () if mons.forming else _repairs(facts, fsid, mons).waiting
     if names and facts.cluster:
         there = facts.cluster.quorum_names
         outside = [f"mon.{one.name}" for one in facts.cluster.mons if one.name not in there]
@@ -183,10 +217,10 @@ def postponed(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[Reason]:
 
 def _mend(facts: Facts, fsid: Fsid | None, mons: Mons, batch: Batch) -> MonStep:
     return MonStep(
-        changes=tuple(change for change, _ in batch),
+        changes=tuple(shared_lines([change for change, _ in batch])),
         fsid=fsid,
         mons=mons.wanted,
-        admin_host=admin_host(facts, mons.asked),
+        admin_host=admin_host(facts, mons.contacts),
         targets=tuple(_target(mons, mon) for _, mon in batch),
         new_cluster=False,
     )
@@ -205,7 +239,7 @@ def _remake(facts: Facts, fsid: Fsid | None, mons: Mons, mon: PlacedMon) -> MonS
 
 def _move(facts: Facts, fsid: Fsid | None, mons: Mons, move: Transition) -> MonStep | AbsentStep:
     if isinstance(move, Remove):
-        return mon_removal.step(facts, fsid, mons, move, admin_host(facts, mons.asked))
+        return mon_removal_steps.step(facts, fsid, mons, move, admin_host(facts, mons.contacts))
     count, wanted = len(move.seats.members), len(mons.wanted)
     why = next(iter(move.seats.faults.values()), "")
     reason = f"{count} of {wanted} mons exist" if count < wanted else f"a mon goes: {why}"
@@ -213,15 +247,21 @@ def _move(facts: Facts, fsid: Fsid | None, mons: Mons, move: Transition) -> MonS
     return _step(facts, fsid, mons, move.mon, change)
 
 
-def _let_in(fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
-    """One peer alone, and its own host is asked: whether another one helps is seen after that."""
-    if mons.kept_out is not None and mons.kept_out.ripe:
+def _restart_of_peer(fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
+    """Restarts one of the mons that may keep another mon out of the quorum.
+
+    The next pass sees whether that was enough.
+    """
+    if mons.kept_out is not None and mons.kept_out.certain:
         why = f"mon.{mons.kept_out.mon.name} is kept out"
         yield _again(fsid, mons, mons.kept_out.peers[:1], why)
 
 
-def _freed(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
-    """Without a quorum there is none to lose, so they start again together."""
+def _restarts_of_deadlocked(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
+    """Restarts mons that do not find each other.
+
+    There is no quorum that a restart could break, so they restart together.
+    """
     if found := mon_peers.deadlocked(facts, mons.wanted):
         yield _again(fsid, mons, found, "the mons do not find each other")
 
@@ -241,14 +281,14 @@ def _again(fsid: Fsid | None, mons: Mons, found: Sequence[PlacedMon], why: str) 
 
 
 def _where(mon: PlacedMon) -> str:
-    """Its address, and its ports where they are not Ceph's own."""
+    """The mon's address, with its ports if they are not Ceph's own."""
     if not mon.address:
         return "with an address of its own"
     return mon.address if mon.ports == BOTH else mon.addrs
 
 
 def _readdress(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
-    """Members whose messengers are others than the manifest asks for, one at a time."""
+    """One step for each mon that must get other ports, as the manifest asks."""
     for mon in mons.readdressed:
         change = _change(Action.UPDATE, mon, f"its addresses become {mon.addrs}")
         yield replace(_step(facts, fsid, mons, mon, change), readdressed=(mon.name,))
@@ -263,40 +303,23 @@ def _step(facts: Facts, fsid: Fsid | None, mons: Mons, mon: PlacedMon, change: C
         changes=(change,),
         fsid=fsid,
         mons=mons.wanted,
-        admin_host=admin_host(facts, mons.asked),
+        admin_host=admin_host(facts, mons.contacts),
         targets=(_target(mons, mon),),
         new_cluster=False,
     )
 
 
 def _target(mons: Mons, mon: PlacedMon) -> PlacedDaemon:
-    assert mon.host is not None  # noqa: S101 - only mons with a place are made or mended
+    assert mon.host is not None  # noqa: S101 - only mons with a host are created or repaired
     record_ = mon_record(mon, mons.limits)
     return PlacedDaemon(id=mon.name, host=mon.host, record=record_, resources=mons.limits)
 
 
 def mon_record(mon: PlacedMon, limits: DaemonResources = UNLIMITED) -> str:
-    """The hash of a mon's description: its name, its address and what it may use.
+    """The hash of a mon's description: its name, its address and its resources.
 
-    Its ports are not part of it: the monmap has them, and a mon follows the map by itself.
-    Nor is an address that its supervisor made.
+    The ports are not included: they are in the monmap, and a mon follows the monmap by itself. An
+    address that Kubernetes creates for the mon is not included either.
     """
     address = {} if mon.served else {"address": mon.address}
     return record(type="mon", id=mon.name, **address, **resources.recorded(limits))
-
-
-def admin_host(facts: Facts, mons: Sequence[PlacedMon]) -> HostName:
-    """Where `ceph` commands run: a mon in quorum, else the first mon whose host answers."""
-    quorum = facts.cluster.quorum_names if facts.cluster else ()
-    best = reachable_hosts(facts, [mon for mon in mons if mon.name in quorum])
-    return (best or reachable_hosts(facts, mons))[0]
-
-
-def reachable_hosts(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[HostName, ...]:
-    """Known hosts of `mons` that answer."""
-    return tuple(mon.host for mon in mons if mon.host and _reachable(facts, mon.host))
-
-
-def _reachable(facts: Facts, name: HostName) -> bool:
-    host = facts.hosts.get(name)
-    return host is not None and host.reachable

@@ -1,4 +1,4 @@
-"""The IP address by which a mon is known for all its life."""
+"""IP addresses of hosts: which of them others can reach, and which are permanent."""
 
 import ipaddress
 from collections import Counter
@@ -7,6 +7,8 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from orchestrator.model.facts import Host
 
 Address = ipaddress.IPv4Address | ipaddress.IPv6Address
+Interface = ipaddress.IPv4Interface | ipaddress.IPv6Interface
+Network = ipaddress.IPv4Network | ipaddress.IPv6Network
 FAMILIES = {"IPv4": 4, "IPv6": 6}
 
 
@@ -16,40 +18,88 @@ def mon_address(
     family: str | None = None,
     shared: Collection[str] = (),
 ) -> str | None:
-    """A bare IP of `host`, inside `public_ranges` (CIDRs) when there are any; None if it has none.
+    """The first IP of the host that a mon can use. None if there is none.
 
-    The address that the inventory uses comes first: it is the one that is known to be reachable.
-    One that is `shared`, as the bridges of containers have it on every host, names no host.
+    If `public_ranges` is not empty, the IP must be in one of these ranges. Addresses in `shared`
+    are left out, because several hosts have them. For example, bridges of containers have the same
+    address on every host.
     """
-    own = (text for text in of_host(host) if text not in shared)
+    own = (str(one.ip) for one in lasting(host) if str(one.ip) not in shared)
     return next((text for text in own if fits(text, public_ranges, family)), None)
 
 
+def lasting(host: Host) -> tuple[Interface, ...]:
+    """The host's own permanent addresses. The address that Ansible uses comes first.
+
+    The address in the inventory may belong to a gateway. So only addresses that the host itself
+    reports are used. For a node of Kubernetes, the address in the inventory is used too.
+    """
+    texts = (host.address, *host.addresses) if host.pods or not host.addresses else host.addresses
+    found = [one for one in map(_interface, texts) if one and is_usable(one.ip)]
+    if host.pods:
+        return tuple(found)
+    moving = {one.ip for one in map(_interface, host.moving_addresses) if one}
+    own = [one for one in found if one.ip not in moving and not _is_added(one, found)]
+    return tuple(sorted(own, key=lambda one: _rank(host, one)))
+
+
+def is_reached_on(host: Host, network: Network) -> bool:
+    """Whether Ansible reaches the host through this network.
+
+    The address in the inventory decides, if it is one of the host's own addresses. Otherwise it may
+    belong to a gateway. Then the address at which Ansible has reached the host decides.
+    """
+    own = {str(one.ip) for one in map(_interface, host.addresses) if one}
+    reached = _parse(host.address if host.address in own else host.reached_at)
+    return reached is not None and inside(reached, network)
+
+
+def _rank(host: Host, one: Interface) -> int:
+    known = (host.address, host.reached_at)
+    return known.index(str(one.ip)) if str(one.ip) in known else len(known)
+
+
+def _is_added(one: Interface, others: Iterable[Interface]) -> bool:
+    """Whether this is an additional address of the host, usually for a service.
+
+    Such an address has a prefix length like /32, so its own network has only one address. But the
+    address is also inside the network of another address of the host.
+    """
+    return one.network.num_addresses == 1 and any(
+        other.network.num_addresses > 1 and inside(one.ip, other.network) for other in others
+    )
+
+
 def shared(hosts: Iterable[Host]) -> frozenset[str]:
-    """The IPs that more than one host claims to have."""
+    """IPs that more than one host has."""
     counts = Counter(text for host in hosts for text in set(of_host(host)))
     return frozenset(text for text, count in counts.items() if count > 1)
 
 
-def of_host(host: Host) -> Iterator[str]:
-    """The bare IPs by which others may reach a host: never loopback or link-local ones."""
-    for text in (host.address, *host.addresses):
+def of_host(host: Host, *, own: bool = False) -> Iterator[str]:
+    """The IPs at which other hosts may reach the host.
+
+    Loopback and link-local addresses are left out.
+
+    With `own`, the address in the inventory only counts if the host itself reports it.
+    """
+    for text in host.addresses if own else (host.address, *host.addresses):
         address = _parse(text)
         if address and is_usable(address):
             yield str(address)
 
 
 def fits(text: str, ranges: Sequence[str], family: str | None) -> bool:
-    """Whether an IP is of the family, and inside one of the ranges if there are any."""
+    """Whether the IP has this family, and is inside one of the ranges if there are any."""
     address = _parse(text)
     if address is None or (family and address.version != FAMILIES[family]):
         return False
     networks = [ipaddress.ip_network(one, strict=False) for one in ranges]
-    return not networks or any(_inside(address, network) for network in networks)
+    return not networks or any(inside(address, network) for network in networks)
 
 
 def is_usable(address: Address) -> bool:
-    """Whether other hosts can know a mon by it."""
+    """Whether a mon can use this address. Loopback addresses, for example, are not usable."""
     special = (address.is_loopback, address.is_link_local, address.is_unspecified)
     return not any((*special, address.is_multicast))
 
@@ -60,17 +110,22 @@ def is_reachable(text: str) -> bool:
 
 
 def family_of(text: str) -> str:
-    """IPv4, IPv6, or nothing for what is no address."""
+    """The family of the address: IPv4 or IPv6. Empty if the text is not an address."""
     address = _parse(text)
     return f"IPv{address.version}" if address else ""
 
 
 def _parse(text: str) -> Address | None:
+    found = _interface(text)
+    return found.ip if found else None
+
+
+def _interface(text: str) -> Interface | None:
     try:
-        return ipaddress.ip_interface(text).ip
+        return ipaddress.ip_interface(text)
     except ValueError:
         return None
 
 
-def _inside(address: Address, network: ipaddress.IPv4Network | ipaddress.IPv6Network) -> bool:
+def inside(address: Address, network: Network) -> bool:
     return address.version == network.version and address in network

@@ -1,20 +1,23 @@
-"""What `spec.network` means to Ceph: the options of the mon store and the messengers of mons.
+"""Translates `spec.network` into options of Ceph.
 
-The options are those that Rook sets, and no others; what is turned off again leaves them unset.
+These are exactly the options that Rook sets. If a field is turned off again, its options are unset.
 """
 
 from collections.abc import Iterable, Mapping
 
 from orchestrator.model.plan import PlacedMon
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import addresses
+from orchestrator.planning.network import addresses
 
 GLOBAL = "global"
 MAP_OPTIONS = "rbd_default_map_options"
 
 
 def settings(spec: CephClusterSpec, mons: Iterable[PlacedMon]) -> Mapping[tuple[str, str], str]:
-    """Options by section and name; without a family in the manifest the mons' own counts."""
+    """The options of Ceph that follow from `spec.network`, by section and name.
+
+    If the manifest does not choose between IPv4 and IPv6, the addresses of the mons decide.
+    """
     return {
         (GLOBAL, name): value
         for name, value in {**_ranges(spec), **binds(spec, mons), **_connections(spec)}.items()
@@ -22,7 +25,7 @@ def settings(spec: CephClusterSpec, mons: Iterable[PlacedMon]) -> Mapping[tuple[
 
 
 def requires_msgr2(spec: CephClusterSpec) -> bool:
-    """Encryption and compression are abilities of the new messenger alone."""
+    """Whether the mons must use only messenger v2. Encryption and compression need v2."""
     asked = spec.network.connections
     return asked.require_msgr2 or asked.encryption.enabled or asked.compression.enabled
 
@@ -33,7 +36,12 @@ def _ranges(spec: CephClusterSpec) -> dict[str, str]:
 
 
 def binds(spec: CephClusterSpec, mons: Iterable[PlacedMon] = ()) -> dict[str, str]:
-    """Ceph binds to IPv4 alone unless told otherwise, and must not bind to what hosts lack."""
+    """The options that make daemons use IPv4, IPv6 or both.
+
+    If the manifest does not choose, daemons use IPv6 when all mons have IPv6 addresses. Otherwise
+    they use Ceph's default, which is IPv4, and the result is empty. A family that is not chosen is
+    turned off, because the hosts may not have it.
+    """
     if spec.network.dual_stack:
         return {"ms_bind_ipv4": "true", "ms_bind_ipv6": "true"}
     families = {addresses.family_of(mon.address) for mon in mons}

@@ -1,7 +1,7 @@
-"""The ratios at which OSDs count as full: those that the manifest names are kept, others stay.
+"""Sets the ratios at which OSDs count as full, if the manifest names them.
 
-As in Rook they go into the OSD map, where `ceph osd set-full-ratio` and its like put them, and a
-ratio that leaves the manifest stays as it was last.
+As in Rook, the ratios are in the OSD map, where `ceph osd set-full-ratio` and similar commands set
+them. If a ratio leaves the manifest, it keeps its last value.
 """
 
 from collections.abc import Iterator, Mapping
@@ -13,19 +13,22 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.storage import FULL_RATIOS
 
 DIGITS = 6
-"""Of a ratio: Ceph keeps short numbers and gives back a bit more than was set."""
+"""How many decimal digits of a ratio are compared. Ceph stores ratios less precisely than we do."""
 
 Ratios = Mapping[str, float]
 
 
 def wanted(spec: CephClusterSpec) -> dict[str, float]:
-    """Those that the manifest names, by Ceph's word for each; the lowest first."""
+    """The ratios in the manifest by Ceph's names, the lowest first."""
     named = {kind: getattr(spec.storage, name) for kind, name in FULL_RATIOS.items()}
     return {kind: round(value, DIGITS) for kind, value in named.items() if value is not None}
 
 
 def differing(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, float]:
-    """What is to be set; of a new cluster all that is wanted, and nothing out of Ceph's order."""
+    """The ratios that must be set. For a new cluster, these are all ratios in the manifest.
+
+    Nothing is set if the ratios would be in the wrong order, for example `nearfull` above `full`.
+    """
     asked = wanted(spec)
     if cluster is None:
         return asked
@@ -35,7 +38,6 @@ def differing(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, float
 
 
 def changes(ratios: Ratios, cluster: Cluster | None) -> Iterator[Change]:
-    """One for each of `ratios`."""
     for kind, value in ratios.items():
         before = cluster.full_ratios[kind] if cluster else None
         was = "new cluster" if before is None else f"instead of {before:g}"
@@ -44,7 +46,10 @@ def changes(ratios: Ratios, cluster: Cluster | None) -> Iterator[Change]:
 
 
 def blocked(spec: CephClusterSpec, cluster: Cluster | None) -> Iterator[Reason]:
-    """Ratios of the manifest that are out of order with those that it leaves as they are."""
+    """Reports ratios in the manifest that do not fit the ratios that Ceph has now.
+
+    For example, `nearfull` must not be above `full`.
+    """
     found = _out_of_order(wanted(spec), cluster.full_ratios) if cluster else ()
     for lower, higher, values in found:
         text = (
@@ -55,7 +60,10 @@ def blocked(spec: CephClusterSpec, cluster: Cluster | None) -> Iterator[Reason]:
 
 
 def _out_of_order(asked: Ratios, current: Ratios) -> list[tuple[str, str, Ratios]]:
-    """Neighbours of which the manifest names one, and that would be the wrong way round."""
+    """Pairs of ratios in the wrong order, if the manifest names at least one of the two.
+
+    Each pair comes with the values of all ratios.
+    """
     if not current:
         return []
     values = {**current, **asked}

@@ -1,8 +1,9 @@
-"""Ports of the modules' web servers where several mgrs share a host, and with it its addresses.
+"""Chooses ports for the web servers of mgr modules, if several mgrs use the same host.
 
-Each mgr serves, a standby too, so only one of them can have the port of the manifest. Ceph knows
-options of a single mgr for that (`mgr/dashboard/b/ssl_server_port`): the first mgr of a host keeps
-the port, and each later one has the next. Who looks for the active one asks `ceph mgr services`.
+Standby mgrs run web servers too, so only one mgr can use the port in the manifest. The first mgr of
+a host keeps this port, and each later mgr gets the next one. The port of a later mgr is set in an
+option for this mgr alone, such as `mgr/dashboard/b/ssl_server_port`. Users find the address of the
+active mgr with `ceph mgr services`.
 """
 
 from collections.abc import Iterator, Mapping
@@ -10,16 +11,19 @@ from collections.abc import Iterator, Mapping
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import module_options
+from orchestrator.planning.options import module_options
 
 HIGHEST_PORT = 65535
 
 Places = Mapping[str, HostName]
-"""Mgrs by id, and where each is or will be."""
+"""The host of each mgr, by the mgr's id, now or in future."""
 
 
 def sharing(spec: CephClusterSpec, facts: Facts, places: Places) -> dict[str, HostName]:
-    """Those of `places` that have their host's addresses; a pod has one of its own."""
+    """The mgrs that use the IP addresses of their host, each with this host.
+
+    Mgrs in pods that have their own IP address are left out.
+    """
     own = spec.mgr.host_network
     if own is None:
         own = spec.network.host_network or spec.network.provider == "host"
@@ -27,7 +31,10 @@ def sharing(spec: CephClusterSpec, facts: Facts, places: Places) -> dict[str, Ho
 
 
 def wanted(spec: CephClusterSpec, places: Places) -> dict[tuple[str, str], str]:
-    """Section and name → value, for every mgr but the first of its host."""
+    """The options for ports of all mgrs except the first one on each host.
+
+    The keys are the section and the name of the option.
+    """
     ports = module_options.ports(spec)
     return {
         (module_options.SECTION, f"mgr/{module}/{mgr}/{option}"): str(_next(port, index))
@@ -46,5 +53,5 @@ def _later(places: Places) -> Iterator[tuple[str, int]]:
 
 
 def _next(port: int, index: int) -> int:
-    """The port so many places on; at the end of all ports, so many before it."""
+    """The port number plus `index`. If that is too high for a port, the number minus `index`."""
     return port + index if port + index <= HIGHEST_PORT else port - index

@@ -1,7 +1,7 @@
-"""Options of mgr modules that the manifest has fields for, as Rook sets them.
+"""Options of mgr modules that have their own field in the manifest, such as `spec.dashboard`.
 
-They are kept in the mon store like `cephConfig`, and are there before a mgr first starts. Only what
-differs from Ceph's default is asked for, except where Rook's default is not Ceph's.
+The mons store these options, like those in `cephConfig`, before the first mgr starts. As in Rook,
+most options are left out if the manifest asks for Ceph's own default.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -14,27 +14,27 @@ SECTION = "mgr"
 PROMETHEUS, DASHBOARD, BALANCER = "prometheus", "dashboard", "balancer"
 PROMETHEUS_PORT = 9283
 HTTP_PORT, HTTPS_PORT = 7000, 8443
-"""Rook's ports of the dashboard; Ceph's own for HTTP is 8080."""
+"""Rook's ports of the dashboard. Ceph's own port for HTTP is 8080."""
 
 LOWEST_PORT = 1024
-"""A mgr runs as the user ceph, who cannot have lower ones."""
+"""A mgr runs as the user ceph, which may not use lower ports."""
 
 BALANCER_MODE = "upmap"
 LIVE = ("mgr/dashboard/PROMETHEUS_API_", "mgr/balancer/", "mgr/crash/")
-"""Options that are read whenever they are needed, so that nothing is restarted for them."""
+"""Options that a module reads each time it needs them, so it needs no restart."""
 
 
 SERVING = (DASHBOARD, PROMETHEUS)
 
 
 def serving(spec: CephClusterSpec) -> set[str]:
-    """The modules with a web server that the manifest has on."""
+    """The modules with a web server that the manifest turns on."""
     on = {DASHBOARD: spec.dashboard.enabled, PROMETHEUS: not spec.monitoring.metrics_disabled}
     return {name for name in SERVING if on[name]}
 
 
 def wanted(spec: CephClusterSpec) -> dict[tuple[str, str], str]:
-    """Section and name → value."""
+    """The options of mgr modules that follow from the manifest, by section and name."""
     found = (*_prometheus(spec), *_dashboard(spec), *_balancer(spec))
     return {(SECTION, f"mgr/{name}"): value for name, value in found}
 
@@ -65,7 +65,7 @@ def _dashboard(spec: CephClusterSpec) -> Iterator[tuple[str, str]]:
 
 
 def ports(spec: CephClusterSpec) -> dict[str, tuple[str, int]]:
-    """Of each module that serves: the option for its port, and the port."""
+    """For each module with a web server: the option for its port, and the port."""
     found = {
         DASHBOARD: (_port_option(spec), dashboard_port(spec)),
         PROMETHEUS: ("server_port", spec.monitoring.port),
@@ -78,13 +78,16 @@ def _port_option(spec: CephClusterSpec) -> str:
 
 
 def dashboard_port(spec: CephClusterSpec) -> int:
-    """Rook maps a port below 1024 to the default one, and so do we."""
+    """The port of the dashboard. As in Rook, a port below 1024 means the default port."""
     default = HTTPS_PORT if spec.dashboard.ssl else HTTP_PORT
     return spec.dashboard.port if spec.dashboard.port >= LOWEST_PORT else default
 
 
 def _balancer(spec: CephClusterSpec) -> Iterator[tuple[str, str]]:
-    """The balancer is a module that is always on; what is turned on or off is its work."""
+    """The options that turn the balancer on or off.
+
+    The module `balancer` itself is always on, so these options decide whether it does any work.
+    """
     for module in spec.mgr.modules:
         if module.name == BALANCER:
             yield "balancer/active", _switch(on=module.enabled)
@@ -97,10 +100,10 @@ def _switch(*, on: bool) -> str:
 
 
 def module_of(name: str, mgrs: Collection[str]) -> str:
-    """The module whose option this is; empty when it is none, or nobody has to read it anew.
+    """The mgr module that must restart to read the option `name`. Empty if no restart is needed.
 
-    A module reads most of its options when it starts, and those of a single mgr only there; `mgrs`
-    are those that run.
+    Most options are read only when a module starts. An option for a single mgr counts only if this
+    mgr is in `mgrs`, which has the running mgrs.
     """
     if not name.startswith("mgr/") or name.startswith(LIVE):
         return ""
@@ -109,7 +112,11 @@ def module_of(name: str, mgrs: Collection[str]) -> str:
 
 
 def service(module: str, options: Mapping[tuple[str, str], str], mgr: str = "") -> Service | None:
-    """Where a module of a mgr must serve, as far as `options` (all that are wanted) say so."""
+    """The port and the path that the web server of `module` should use.
+
+    `options` has all wanted options, and `mgr` is the mgr that runs the module. None if the options
+    do not name a port.
+    """
 
     def option(name: str) -> str:
         common = options.get((SECTION, f"mgr/{module}/{name}"), "")

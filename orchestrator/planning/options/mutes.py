@@ -1,9 +1,10 @@
-"""Health warnings that the manifest mutes, and those that it does so no more.
+"""Mutes health warnings that the manifest names, and unmutes those that it no longer names.
 
-As in Rook a mute is sticky: it stays when the warning clears and comes again. Mutes of others stay.
+As in Rook, a mute is sticky: if the warning ends and comes again, it is still muted. If somebody
+else has muted a warning that the manifest does not name, it stays muted.
 """
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 
 from orchestrator.model.facts import Cluster
@@ -11,11 +12,12 @@ from orchestrator.model.plan import Action, Change
 from orchestrator.model.spec import CephClusterSpec
 
 FIELD = "spec.healthCheck.muteHealthWarning"
+EXPECTED = "users of CSI have keys that Linux before 7.0 can use, and Ceph warns of such keys"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Mutes:
-    """Codes to mute, and codes to unmute."""
+    """Codes of warnings to mute (`on`) and to unmute (`off`)."""
 
     on: tuple[str, ...] = ()
     off: tuple[str, ...] = ()
@@ -25,10 +27,17 @@ class Mutes:
 NO_MUTES = Mutes()
 
 
-def planned(spec: CephClusterSpec, cluster: Cluster | None) -> Mutes:
-    """What differs; of a cluster that is yet to be made, all that is wanted."""
+def planned(
+    spec: CephClusterSpec, cluster: Cluster | None, expected: Collection[str] = ()
+) -> Mutes:
+    """The warnings to mute and to unmute.
+
+    For a new cluster, these are all warnings that should be muted. `expected` are warnings that the
+    manifest's own settings cause. They are muted unless the manifest says otherwise.
+    """
     policies = spec.health_check.mute_health_warning
     wanted = {code for code, mute in policies.items() if mute.policy == "mute"}
+    wanted |= set(expected) - set(policies)
     present = {mute.code for mute in cluster.mutes} if cluster else set()
     sticky = {mute.code for mute in cluster.mutes if mute.sticky} if cluster else set()
     if cluster and (not cluster.status or "mutes" in cluster.unanswered):
@@ -39,13 +48,14 @@ def planned(spec: CephClusterSpec, cluster: Cluster | None) -> Mutes:
     return Mutes(
         on=tuple(sorted(on)),
         off=tuple(sorted(asked | left)),
-        changes=(*_muted(on), *_unmuted(asked | left, asked, present)),
+        changes=(*_muted(on, set(policies)), *_unmuted(asked | left, asked, present)),
     )
 
 
-def _muted(codes: set[str]) -> Iterator[Change]:
+def _muted(codes: set[str], asked: set[str]) -> Iterator[Change]:
     for code in sorted(codes):
-        yield Change(action=Action.MUTE, subject=f"health {code}", reason=f"{FIELD} mutes it")
+        reason = f"{FIELD} mutes it" if code in asked else EXPECTED
+        yield Change(action=Action.MUTE, subject=f"health {code}", reason=reason)
 
 
 def _unmuted(codes: set[str], asked: set[str], present: set[str]) -> Iterator[Change]:

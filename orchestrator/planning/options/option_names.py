@@ -1,12 +1,18 @@
-"""Sections and options as Ceph itself writes them, so that equal ones are one."""
+"""Brings sections and names of options into Ceph's own form, so that they can be compared."""
 
 
 def option_key(section: str, name: str) -> tuple[str, str]:
-    """`("osd/class:ssd/rack:r1", "osd max-backfills")` → its section and name in Ceph's form."""
+    """The section and the name of an option in Ceph's own form.
+
+    For example, the name `osd max-backfills` becomes `osd_max_backfills`.
+    """
     return _section(section), name.strip().replace(" ", "_").replace("-", "_")
 
 
 def _section(section: str) -> str:
-    """Ceph names the place of a mask first, and the device class after it."""
+    """The section in Ceph's own form: the device class comes last.
+
+    For example, `osd/class:ssd/rack:r1` becomes `osd/rack:r1/class:ssd`.
+    """
     who, *masks = (part.strip() for part in section.split("/"))
     return "/".join([who, *sorted(masks, key=lambda mask: mask.startswith("class:"))])

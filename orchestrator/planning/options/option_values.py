@@ -1,8 +1,7 @@
-"""What an option's value means to Ceph, so that equal ones are left alone.
+"""Compares values of options by their meaning, so that equal values are not set again.
 
-Ceph writes values in its own form: `4G` becomes 4294967296 (for counts 4000000000), `1` of a switch
-becomes true, `10m` 600, and `1` of a level of debugging 1/1. A difference that is only one of
-writing would be set again for ever.
+Ceph stores values in its own form. For example, the size `4G` becomes 4294967296, and the time
+`10m` becomes 600. If only the texts were compared, such a value would be set again in every run.
 """
 
 import hashlib
@@ -13,21 +12,21 @@ TRUE, FALSE = frozenset({"true", "yes", "on", "1"}), frozenset({"false", "no", "
 POWERS = " KMGTPE"
 SECONDS = {"s": 1, "m": 60, "h": 3600, "d": 86400, "w": 604800}
 DIGEST = "sha256:"
-"""How facts give the value of an option that holds a secret."""
+"""In the facts, secret values are replaced by digests with this prefix."""
 
 SHOWN = len(DIGEST) + 12
 
 _SECRET = re.compile(
     r"passw|secret|token|credential|api[ _-]?key|private|encryption[ _-]?key", re.IGNORECASE
 )
-"""As in plugins/module_utils/redact.py."""
+"""Finds names of options whose values are secret. redact.py in plugins/module_utils has a copy."""
 _NUMBER = re.compile(r"([+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?)\s*([KMGTPE]?)(i?)[bB]?")
 _LEVELS = re.compile(r"(\d+)(?:/(\d+))?")
 _DURATION = re.compile(r"(\d+)\s*(s|sec|m|min|h|hr|d|day|w|wk|week)s?")
 
 
 def shown(name: str, value: str) -> str:
-    """The value for a plan that anybody may read: of a secret the beginning of its digest."""
+    """The value as a plan may show it. Of a secret, only the start of its digest is shown."""
     return hidden(value) if is_secret(name) or value.startswith(DIGEST) else value
 
 
@@ -41,7 +40,11 @@ def hidden(value: str) -> str:
 
 
 def same(current: str, wanted: str) -> bool:
-    """`current` is in Ceph's own form, `wanted` as a person wrote it; either may be a digest."""
+    """Whether both values mean the same to Ceph.
+
+    `current` is in Ceph's own form, and `wanted` is as a person wrote it. Each of them may also be
+    the digest of a secret.
+    """
     if current.startswith(DIGEST) or wanted.startswith(DIGEST):
         return _digest(current) == _digest(wanted)
     return current == wanted or bool(_meanings(current) & _meanings(wanted))
@@ -77,6 +80,10 @@ def _duration(text: str) -> list[Decimal]:
 
 
 def _levels(text: str) -> list[str]:
-    """What is logged and what is kept in memory; a single level is meant for both."""
+    """A log level as Ceph writes it, such as `1/5`. Empty if the text is not a log level.
+
+    The first number is for the log file, and the second one for the log in memory. A single number
+    means both.
+    """
     found = _LEVELS.fullmatch(text)
     return [f"{int(found[1])}/{int(found[2] or found[1])}"] if found else []

@@ -1,36 +1,38 @@
-"""`spec.resources` and those of nodes, merged as Rook and Kubernetes do.
+"""The memory and CPU that daemons may use, from `spec.resources` and from the entries of nodes.
 
-Ceph's own OSDs know what a pod may use: with POD_MEMORY_LIMIT and POD_MEMORY_REQUEST in their
-environment they set `osd_memory_target` to the smaller of the request and the limit times
-`osd_memory_target_cgroup_limit_ratio`. Mons and mgrs have no such target, in Rook neither.
+These values are merged as in Rook and Kubernetes. An OSD learns from its environment how much
+memory it may use. With POD_MEMORY_LIMIT and POD_MEMORY_REQUEST it sets `osd_memory_target` to the
+smaller of two values: the request, and the limit times `osd_memory_target_cgroup_limit_ratio`. As
+in Rook, mons and mgrs get no such target.
 """
 
 from collections.abc import Iterator, Mapping
 from dataclasses import asdict
 
+from orchestrator.model import daemon_types
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.plan import Reason
 from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.model.spec import CephClusterSpec, Node
 from orchestrator.model.spec.kube import Resources
-from orchestrator.planning import quantities
+from orchestrator.planning.options import quantities
 
 Amounts = Mapping[str, int | str]
-
-MINIMUM_MIB: Mapping[str, int] = {"mon": 1024, "mgr": 512, "osd": 2048}
-"""Memory below which Rook warns that a daemon may not run."""
 
 MIB = 1024**2
 
 
 def of(spec: CephClusterSpec, kind: DaemonType | str) -> DaemonResources:
-    """What the manifest lets a kind of daemon use: such as `mon` or `mgr`."""
+    """The resources of one kind of daemon, such as `mon` or `mgr`."""
     given = spec.resources.get(str(kind))
     return read(given.limits, given.requests) if given else UNLIMITED
 
 
 def of_osd(spec: CephClusterSpec, node: Node | None, device_class: str) -> DaemonResources:
-    """The node's own amounts, and where it has none those of the OSD's class, else of all OSDs."""
+    """The resources of an OSD.
+
+    Values for its node win over values for its device class. Those win over values for all OSDs.
+    """
     every = spec.resources.get("osd", Resources())
     common = spec.resources.get(f"osd-{device_class}", every) if device_class else every
     own = node.resources if node else Resources()
@@ -38,12 +40,12 @@ def of_osd(spec: CephClusterSpec, node: Node | None, device_class: str) -> Daemo
 
 
 def osd_classes(spec: CephClusterSpec) -> tuple[str, ...]:
-    """Device classes that have resources of their own."""
+    """The device classes that have their own resources in the manifest."""
     return tuple(name.removeprefix("osd-") for name in spec.resources if name.startswith("osd-"))
 
 
 def read(limits: Amounts, requests: Amounts) -> DaemonResources:
-    """A request that is not given is the limit, as in Kubernetes."""
+    """Limits and requests as numbers. As in Kubernetes, a missing request equals the limit."""
     memory = quantities.whole(limits.get("memory", 0))
     return DaemonResources(
         memory_limit=memory,
@@ -53,13 +55,13 @@ def read(limits: Amounts, requests: Amounts) -> DaemonResources:
 
 
 def recorded(resources: DaemonResources) -> dict[str, dict[str, int]]:
-    """Their part of a daemon's description: nothing for one without any."""
+    """The resources as part of a daemon's description. Empty if there are none."""
     amounts = {name: amount for name, amount in asdict(resources).items() if amount}
     return {"resources": amounts} if amounts else {}
 
 
 def environment(resources: DaemonResources) -> dict[str, str]:
-    """What tells an OSD how much memory it has, as Rook tells it."""
+    """The variables that tell an OSD how much memory it has. Rook sets the same variables."""
     found = {
         "POD_MEMORY_LIMIT": resources.memory_limit,
         "POD_MEMORY_REQUEST": resources.memory_request,
@@ -68,13 +70,10 @@ def environment(resources: DaemonResources) -> dict[str, str]:
 
 
 def notices(spec: CephClusterSpec) -> Iterator[Reason]:
-    """Limits that are too low for the daemon to live with, by Rook's own minimum."""
+    """Reports memory limits that are too low for a daemon."""
     for name in spec.resources:
-        kind = name.partition("-")[0]
-        least = MINIMUM_MIB.get(kind, 0) * MIB
-        limit = of(spec, name).memory_limit
-        if 0 < limit < least and name != "mgr-sidecar":
+        daemon, limit = daemon_types.with_resources(name), of(spec, name).memory_limit
+        if daemon and 0 < limit < daemon.usual_memory * MIB:
             text = f"spec.resources.{name} allows {limit // MIB} MiB of memory, and one needs "
-            yield Reason(
-                code="MemoryLimitLow", message=f"{text}{MINIMUM_MIB[kind]} MiB; raise limits.memory"
-            )
+            text += f"{daemon.usual_memory} MiB; raise limits.memory"
+            yield Reason(code="MemoryLimitLow", message=text)

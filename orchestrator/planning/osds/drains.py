@@ -1,8 +1,9 @@
-"""Which OSDs Kubernetes may evict: one failure domain at a time, and none while data is at risk.
+"""Decides which OSDs Kubernetes may evict from their nodes, so that data stays available.
 
-Rook's rules (ROOK-COMPAT section 3). While all is well one budget lets one OSD go. Once OSDs of a
-failure domain are down and placement groups are not whole, that domain may lose its others too, so
-that its node can be drained, and all other domains none, until the placement groups are whole.
+These are Rook's rules. While all is well, one OSD may be evicted. If OSDs of a failure domain are
+down and placement groups lack copies, all other OSDs of the same domain may be evicted too. So the
+nodes of this domain can be drained. OSDs of other domains must stay until the placement groups have
+all copies again.
 """
 
 from collections.abc import Iterator, Mapping
@@ -11,33 +12,38 @@ from dataclasses import asdict, dataclass
 from orchestrator.model import durations
 from orchestrator.model.facts import Cluster, DaemonType, Osd
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import safety, topology
 from orchestrator.planning.context import Context
+from orchestrator.planning.crush import topology
+from orchestrator.planning.osds import stop_consent
 
 CORDONED = "node.kubernetes.io/unschedulable"
 SETTLING = 60.0
-"""Seconds after which Ceph has surely noticed what the first evictions of a drain did."""
+"""Seconds after which Ceph has certainly noticed the first evictions of a drain."""
 
 LOOK_SECONDS = 60.0
-"""Rook's own time between two looks at OSDs."""
+"""Rook's default time between two looks at OSDs."""
 
 OSD, HOST = "osd", "host"
 LEVELS = (OSD, HOST, *reversed(tuple(topology.LEVELS)))
-"""Failure domains, the narrowest first."""
+"""Failure domains, narrowest first."""
 
 WEAK = ("degraded", "undersized", "stale", "down", "incomplete")
-"""What in a placement group's state says that it has fewer copies than it should.
+"""Words in the state of a placement group that has fewer copies than it should.
 
-One that is new, or only moves, has all of them: no drain waits for it.
+A new or moving placement group has all its copies, so no drain waits for it.
 """
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Wanted:
-    """What may be evicted: of `draining` all, and then of the other `domains` nothing.
+    """The rules that say which OSDs may be evicted.
 
-    While nothing is drained, `most` OSDs of the whole cluster. With `noout` the data of the domain
-    is not moved elsewhere; `released` are those whose data may be moved again.
+    - `level`: the type of failure domain, such as `host`
+    - `draining`: the domain that is drained now; all its OSDs may be evicted
+    - `domains`: while a domain is drained, all other domains; their OSDs must stay
+    - `most`: while no domain is drained, how many OSDs of the whole cluster may be evicted
+    - `noout`: Ceph does not copy the data of the drained domain to other OSDs
+    - `released`: domains whose data Ceph may copy again
     """
 
     level: str
@@ -48,8 +54,8 @@ class Wanted:
     released: tuple[str, ...] = ()
 
     @property
-    def passing(self) -> bool:
-        """Whether it is for a while: until OSDs are back, data is whole, or time is up."""
+    def is_temporary(self) -> bool:
+        """Whether these rules only hold for some time, for example until OSDs are up again."""
         return bool(self.draining) or not self.most
 
     @property
@@ -68,7 +74,10 @@ class Wanted:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Drain:
-    """What is so now; `noted` was the draining domain for `seconds`, if there was one."""
+    """The present state of the cluster, from which the rules for evictions follow.
+
+    `noted` is the domain that was draining at the last look. It has been draining for `seconds`.
+    """
 
     context: Context
     cluster: Cluster
@@ -79,7 +88,7 @@ class _Drain:
     @property
     def clean(self) -> bool:
         pattern = self.context.spec.disruption_management.pg_healthy_regex
-        return safety.clean(safety.pgmap(self.cluster), pattern)
+        return stop_consent.clean(stop_consent.pgmap(self.cluster), pattern)
 
     def domain(self, osd: Osd) -> str:
         if self.level == HOST:
@@ -88,14 +97,17 @@ class _Drain:
 
     @property
     def down(self) -> tuple[Osd, ...]:
-        """Those that should run: an OSD without a Deployment is nobody's to evict.
+        """OSDs that should run but are down.
 
-        What a lost node has nobody tells; all that Ceph knows of it counts.
+        An OSD counts if it has a Deployment. If a node does not answer, all its OSDs that Ceph
+        knows count too.
         """
         facts = self.context.facts
         made = {daemon.id for _, daemon in facts.daemons(DaemonType.OSD)}
         hosts = facts.hosts.values()
-        lost = {topology.crush_name(str(host.name)) for host in hosts if not host.reachable}
+        buckets = self.context.survey.buckets
+        silent = (host for host in hosts if not host.reachable and not host.failed_in_run)
+        lost = {buckets.of(host) for host in silent}
         return tuple(
             one
             for one in self.cluster.osds
@@ -104,9 +116,9 @@ class _Drain:
 
     @property
     def cordoned(self) -> set[str]:
-        """Domains of OSDs that are down on nodes that somebody drains."""
+        """Failure domains with OSDs that are down because somebody drains their node."""
         nodes = {
-            topology.crush_name(str(host.name))
+            self.context.survey.buckets.of(host)
             for host in self.context.facts.hosts.values()
             if any(taint.key == CORDONED for taint in host.taints)
         }
@@ -127,7 +139,10 @@ class _Drain:
 
     @property
     def _over(self) -> bool:
-        """Whether the manifest waits no longer for placement groups that do not get whole."""
+        """Whether the time limit for the recovery of placement groups has passed.
+
+        The manifest sets this limit.
+        """
         minutes = self.context.spec.disruption_management.pg_health_check_timeout
         return minutes > 0 and self.seconds >= 60 * minutes
 
@@ -147,17 +162,21 @@ class _Drain:
 
 
 def is_whole(cluster: Cluster) -> bool:
-    """Whether no placement group is known to have fewer copies than it should."""
-    states = safety.pgmap(cluster).get("pgs_by_state")
+    """Whether all placement groups have all their copies.
+
+    This is also true if Ceph does not list any placement groups.
+    """
+    states = stop_consent.pgmap(cluster).get("pgs_by_state")
     listed = states if isinstance(states, list) else []
     names = [str(one.get("state_name", "")) for one in listed if isinstance(one, Mapping)]
     return not any(word in name for name in names for word in WEAK)
 
 
 def wanted(context: Context, notes: Mapping[str, str]) -> Wanted | None:
-    """What the budgets must say; None while that is not known.
+    """The rules for the PodDisruptionBudgets. None if the state of the cluster is unknown.
 
-    `notes` are those of the last time: `draining`, `seconds` since then, and `noout`.
+    `notes` come from the last look. They name the domain that was `draining`, for how many
+    `seconds`, and whether `noout` was set.
     """
     cluster = context.facts.cluster
     if cluster is None or {"osds", "status", "failure_domains"} & set(cluster.unanswered):
@@ -184,13 +203,19 @@ def wanted(context: Context, notes: Mapping[str, str]) -> Wanted | None:
 
 
 def pause(spec: CephClusterSpec) -> float:
-    """Seconds between two looks at what is for a while: those between two looks at OSDs."""
+    """Seconds until the PodDisruptionBudgets are checked again, while their rules are temporary.
+
+    It is the time that the manifest sets between two checks of OSDs.
+    """
     found = float(durations.seconds(spec.health_check.daemon_health.osd.interval))
     return found if found > 0 else LOOK_SECONDS
 
 
 def narrowest(domains: tuple[str, ...]) -> str:
-    """The failure domain that every pool can lose; hosts as long as there is no pool."""
+    """The smallest failure domain that a pool has, such as `osd` or `host`.
+
+    Every pool can lose one such domain. If there is no pool, the result is `host`.
+    """
     return next((level for level in LEVELS if level in domains), HOST)
 
 

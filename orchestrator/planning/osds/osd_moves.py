@@ -1,28 +1,30 @@
-"""Units of OSDs that stayed on the host from which the disk was carried away: they are taken away.
+"""Removes the unit of an OSD from its old host, if the disk is now in another host.
 
-Proof is the label: it is seen once, on another host. Nothing is lost, for an OSD's folder is made
-anew from its label; it is put aside all the same.
+The label on the disk proves that the disk was moved: only one device has this label, and it is in
+the other host. No data is lost, because the folder of an OSD can be made again from the label.
+Still, the old folder is only moved aside.
 """
 
 from collections.abc import Iterator
 
 from orchestrator.model.facts import Osd
 from orchestrator.model.plan import AbsentStep, Action, Change, Remains, RemovedDaemon
-from orchestrator.planning import absence, labels
 from orchestrator.planning.context import Context
+from orchestrator.planning.daemons import daemon_removal
+from orchestrator.planning.disks import osd_places
 
 
 def steps(context: Context) -> Iterator[AbsentStep]:
-    """One step for all that are left behind."""
-    gone = [one for one in context.survey.moved if leaves(context, one)]
-    yield from absence.steps(context, [(_change(one), _removed(one)) for one in gone])
+    gone = [one for one in context.survey.moved if is_obsolete(context, one)]
+    yield from daemon_removal.steps(context, [(_change(one), _removed(one)) for one in gone])
 
 
-def leaves(context: Context, one: labels.Moved) -> bool:
-    """Whether it runs where its disk is; or it still runs here, of no use to Ceph.
+def is_obsolete(context: Context, one: osd_places.Moved) -> bool:
+    """Whether the unit of a moved OSD can be removed from the old host.
 
-    One that Ceph has up may well have its disk, and what the other host shows be a copy. So may one
-    whose host has a disk that cannot be read.
+    If the unit is stopped, it can be removed once the OSD runs on the new host. If the unit still
+    runs, the disk may still be in the old host. So the unit is removed only if Ceph says that the
+    OSD is down, and all disks of the old host can be read.
     """
     if not one.daemon.running:
         return _runs_there(context, one)
@@ -32,21 +34,21 @@ def leaves(context: Context, one: labels.Moved) -> bool:
     return osd is not None and osd.uuid == one.daemon.osd_uuid and not osd.up and not unread
 
 
-def _runs_there(context: Context, one: labels.Moved) -> bool:
+def _runs_there(context: Context, one: osd_places.Moved) -> bool:
     daemons = context.facts.hosts[one.new.host].daemons
     return any(each.running and each.osd_uuid == one.daemon.osd_uuid for each in daemons)
 
 
-def _known(context: Context, one: labels.Moved) -> Osd | None:
+def _known(context: Context, one: osd_places.Moved) -> Osd | None:
     known = context.known_osds or {}
     return next((osd for osd in known.values() if str(osd.id) == one.daemon.id), None)
 
 
-def _change(one: labels.Moved) -> Change:
+def _change(one: osd_places.Moved) -> Change:
     reason = f"its disk is {one.new.path} on {one.new.host} now"
     return Change(action=Action.REMOVE, subject=one.daemon.name, host=one.old, reason=reason)
 
 
-def _removed(one: labels.Moved) -> RemovedDaemon:
+def _removed(one: osd_places.Moved) -> RemovedDaemon:
     data = Remains.ASIDE
     return RemovedDaemon(type=one.daemon.type, id=one.daemon.id, host=one.old, data=data)

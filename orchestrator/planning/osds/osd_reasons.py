@@ -1,26 +1,25 @@
-"""What people must know about OSDs and disks: what stops work, and what is merely worth a note."""
+"""What users must know about OSDs and disks: what prevents work, and what is only a notice."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from orchestrator.model.facts import DaemonType, Device, Host, Osd
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Reason
-from orchestrator.planning import labels, osd_moves, topology, unused
 from orchestrator.planning.context import Context
+from orchestrator.planning.crush import crush_line, topology
+from orchestrator.planning.disks import osd_places, unused_disks
+from orchestrator.planning.osds import osd_moves
+from orchestrator.planning.placement import host_rules, placing
 
 PROGRAMS = frozenset({"ceph-osd", "ceph-volume"})
 
 SHOWN = 8
-"""Hosts that one message lists."""
+"""How many hosts one message lists."""
 
 
 def ready(hosts: Iterable[Host]) -> tuple[Host, ...]:
-    """Hosts that answered and are able to run OSDs."""
+    """Hosts that answered and have the programs for OSDs."""
     return tuple(host for host in hosts if host.reachable and set(host.binaries) >= PROGRAMS)
-
-
-def crush_host(host: Host) -> str:
-    return topology.crush_name(str(host.name))
 
 
 def listed(names: Sequence[str]) -> str:
@@ -33,46 +32,54 @@ def same(osd: Osd | None, uuid: str) -> bool:
 
 
 def blocked(context: Context) -> Iterator[Reason]:
-    """Names that mean two hosts, entries that cannot be, and OSDs that two places show."""
+    """Reports problems that prevent work on OSDs, such as an OSD that is on two devices."""
     survey = context.survey
     yield from survey.assignment.refused
     yield from _conflicts(context)
-    yield from labels.refused(survey.places)
-    yield from (labels.advice(one) for one in _staying(context) if one.daemon.running)
+    yield from osd_places.refused(survey.places)
+    yield from (osd_places.advice(one) for one in _needed_units(context) if one.daemon.running)
     for decisions in survey.decisions.values():
-        yield from unused.mistakes(decisions)
+        yield from unused_disks.mistakes(decisions)
 
 
 def _conflicts(context: Context) -> Iterator[Reason]:
     for name, why in context.survey.conflicts.items():
         text = f"{why}; no OSD is made on this host until its labels agree with the others'"
         yield Reason(code="TopologyConflict", host=name, message=text)
+    for name, why in context.survey.unplaced.items():
+        text = f"no OSD is made on this host: {why}"
+        yield Reason(code="CrushHostTaken", host=name, message=text)
 
 
-def _staying(context: Context) -> list[labels.Moved]:
-    return [one for one in context.survey.moved if not osd_moves.leaves(context, one)]
+def _needed_units(context: Context) -> list[osd_places.Moved]:
+    return [one for one in context.survey.moved if not osd_moves.is_obsolete(context, one)]
 
 
 def runs_elsewhere(
     context: Context, host: Host, osd: OsdId, uuid: str, known: Osd | None
 ) -> Reason | None:
-    """Why an OSD whose disk is here is not started: it may still write to it from elsewhere."""
+    """The reason why an OSD is not started on this host: it may still run on another host.
+
+    Then both would write to the same disk. None if the OSD can start here.
+    """
     if any(one.daemon.osd_uuid == uuid and one.daemon.running for one in context.survey.moved):
         text = f"osd.{osd} still runs on the host that its disk came from"
         return Reason(code="OsdStillUp", host=host.name, message=text)
-    if known is None or not known.up or known.host in {"", crush_host(host)}:
+    buckets = context.survey.buckets
+    if known is None or not known.up or known.host in {"", buckets.of(host), *buckets.places(host)}:
         return None
     text = f"the disk of osd.{osd} is here, and Ceph says that it still runs on {known.host}"
     return Reason(code="OsdStillUp", host=host.name, message=text, transient=True)
 
 
 def notices(context: Context, known: Mapping[OsdId, Osd] | None) -> Iterator[Reason]:
-    """What is not used and why, labels that Ceph does not know, and OSDs whose disk is missing."""
+    """Reports unused devices, OSDs that Ceph does not know, and OSDs without a disk."""
     survey = context.survey
     yield from survey.assignment.unknown
     yield from _excluded(context)
-    yield from topology.notices(context.spec, context.facts)
-    yield from (labels.advice(one) for one in _staying(context) if not one.daemon.running)
+    yield from topology.notices(context.spec, survey.buckets)
+    yield from crush_line.notices(survey.buckets)
+    yield from (osd_places.advice(one) for one in _needed_units(context) if not one.daemon.running)
     gone = {one.daemon.osd_uuid for one in survey.moved}
     for host in survey.hosts:
         if host.reachable:
@@ -82,10 +89,17 @@ def notices(context: Context, known: Mapping[OsdId, Osd] | None) -> Iterator[Rea
 
 
 def _excluded(context: Context) -> Iterator[Reason]:
-    """Hosts that the manifest names and placement leaves out; all of them when none is left."""
+    """Reports hosts that the manifest names for storage, but that its placement excludes.
+
+    If the manifest uses all nodes, this is reported only if no host is left.
+    """
     survey, every = context.survey, context.spec.storage.use_all_nodes
     if every and any(survey.selector(host) for host in survey.hosts):
         return
+    asked = (placing.of(context.spec, DaemonType.OSD), placing.of_preparation(context.spec))
+    hosts = tuple(context.facts.hosts.values())
+    lacking = [reason for one in asked for reason in host_rules.unlabelled(one, hosts)]
+    yield from lacking[:1]
     found: dict[str, list[str]] = {}
     for host in survey.hosts:
         if host.name in survey.excluded and host.name in survey.assignment.selectors:
@@ -98,11 +112,11 @@ def _unused(context: Context, host: Host) -> Iterator[Reason]:
     selector = context.survey.selector(host)
     decisions = context.survey.decisions[host.name]
     if selector and set(host.binaries) >= PROGRAMS:
-        yield from unused.devices(host, selector, decisions)
+        yield from unused_disks.devices(host, selector, decisions)
     elif selector:
         text = "ceph-osd or ceph-volume is not installed; install the packages to use its disks"
         yield Reason(code="MissingPackage", host=host.name, message=text)
-    yield from unused.kept(host, decisions, context.survey.excluded.get(host.name, ""))
+    yield from unused_disks.kept(host, decisions, context.survey.excluded.get(host.name, ""))
 
 
 def _orphans(context: Context, host: Host, known: Mapping[OsdId, Osd] | None) -> Iterator[Reason]:
@@ -121,9 +135,17 @@ def _orphan(host: Host, disk: Device, known: Mapping[OsdId, Osd]) -> Iterator[Re
 
 
 def _lost_disks(host: Host, moved: set[str]) -> Iterator[Reason]:
+    if host.volumes_error:
+        yield volumes_unknown(host)
+        return
     present = {disk.osd.uuid for disk in host.devices if disk.osd}
     present |= {osd.uuid for osd in host.osds_lvm} | moved
     for daemon in host.daemons_of(DaemonType.OSD):
         if daemon.osd_uuid and daemon.osd_uuid not in present and not daemon.running:
             text = f"{daemon.name}: no device of this host carries its uuid {daemon.osd_uuid}"
             yield Reason(code="OsdDiskMissing", host=host.name, message=text)
+
+
+def volumes_unknown(host: Host) -> Reason:
+    text = f"it is unknown which OSDs are on its logical volumes: {host.volumes_error}"
+    return Reason(code="VolumesNotListed", host=host.name, message=text)

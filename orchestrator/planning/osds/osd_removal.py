@@ -1,9 +1,9 @@
-"""OSDs that Ceph does without for good: their Deployments go where the manifest wants that.
+"""Removes the Deployments of OSDs that the cluster no longer needs, if the manifest wants that.
 
-Rook's rule (ROOK-COMPAT section 6): an OSD that is down, out and safe to destroy has no data that
-is not elsewhere. Its Deployment goes once it is older than an hour, so that one that was just made
-has the time to come up. Nothing is purged: its id, its key, its place in the CRUSH map and its disk
-stay, and as long as Ceph says the same of it no pass makes the Deployment anew.
+These are Rook's rules. If an OSD is down, out and safe to destroy, other OSDs have all its data.
+Its Deployment is removed once it is older than an hour, so a new OSD has time to start. Nothing
+else is removed: the OSD keeps its id, its key, its place in the CRUSH map and its disk. The
+Deployment is not created again while the OSD is down, out and safe to destroy.
 """
 
 from collections.abc import Iterator, Mapping
@@ -12,18 +12,21 @@ from dataclasses import dataclass
 from orchestrator.model.facts import Daemon, DaemonType, Host, Osd
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import AbsentStep, Action, Change, Reason, RemovedDaemon
-from orchestrator.planning import absence
 from orchestrator.planning.context import Context
+from orchestrator.planning.daemons import daemon_removal
 
 GRACE_SECONDS = 3600.0
-"""Rook's own, from the creation of the Deployment."""
+"""A Deployment is only removed if it is older than this, as in Rook."""
 
 FIELD = "spec.removeOSDsIfOutAndSafeToRemove"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Spare:
-    """A Deployment of a spare OSD; one that is `stranded` belongs to a node that tells nothing."""
+    """An OSD that the cluster no longer needs, and whose Deployment is removed.
+
+    `stranded` is true if the node of the OSD does not answer.
+    """
 
     host: Host
     daemon: Daemon
@@ -31,7 +34,10 @@ class _Spare:
 
 
 def spare(context: Context) -> Mapping[OsdId, Osd]:
-    """OSDs that are to run no more, by id; none unless the manifest wants that, in Kubernetes."""
+    """OSDs that the cluster no longer needs, by id.
+
+    The result is empty on bare hosts, and if the manifest does not want to remove such OSDs.
+    """
     cluster = context.facts.cluster
     if cluster is None or not _asked(context):
         return {}
@@ -41,21 +47,25 @@ def spare(context: Context) -> Mapping[OsdId, Osd]:
 
 def _asked(context: Context) -> bool:
     wanted = context.spec.remove_osds_if_out_and_safe_to_remove
-    return wanted and any(host.pods for host in context.facts.hosts.values())
+    return wanted and context.facts.in_kubernetes
 
 
 def _idle(osd: Osd) -> bool:
     return not osd.up and not osd.in_
 
 
-def staying(context: Context, host: Host, present: Mapping[OsdId, str]) -> dict[OsdId, str]:
-    """Those of `present` on a host that are to run: no spare without a Deployment, or losing it.
+def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> dict[OsdId, str]:
+    """The OSDs in `present` that should run on the host.
 
-    While Ceph cannot tell whether one is spare, what has no Deployment gets none either.
+    An OSD that the cluster no longer needs is left out once its Deployment is old enough to be
+    removed. If Ceph cannot say whether an OSD is needed, its Deployment stays, but no new
+    Deployment is created for it.
     """
     found = spare(context)
     idle = _doubtful(context, present) | set(found)
-    kept = {daemon.id for daemon in host.daemons_of(DaemonType.OSD) if not _goes(daemon, found)}
+    kept = {
+        daemon.id for daemon in host.daemons_of(DaemonType.OSD) if not _is_removable(daemon, found)
+    }
     return {osd: uuid for osd, uuid in present.items() if osd not in idle or str(osd) in kept}
 
 
@@ -70,19 +80,24 @@ def _doubtful(context: Context, present: Mapping[OsdId, str]) -> set[OsdId]:
 
 
 def steps(context: Context) -> Iterator[AbsentStep]:
-    """One step for all whose time is over."""
-    yield from absence.steps(context, [(_change(one), _removed(one)) for one in _gone(context)])
+    """One step that removes the Deployments of OSDs that the cluster no longer needs.
+
+    Only Deployments that are older than an hour are removed.
+    """
+    yield from daemon_removal.steps(
+        context, [(_change(one), _removed(one)) for one in _gone(context)]
+    )
 
 
 def notices(context: Context) -> Iterator[Reason]:
-    """What is left to a person: spares that run no more and that the cluster still knows."""
+    """Names OSDs that the cluster no longer needs, and that a person may purge."""
     hosts = context.facts.hosts.values()
     made = {one.id for host in hosts for one in (*host.daemons, *host.stranded)}
     for osd in sorted(spare(context)):
         if str(osd) not in made:
             text = (
                 f"osd.{osd} is down, out and safe to destroy, so it is not started ({FIELD}); "
-                f"`ceph osd purge {osd}` ends it for good, `ceph osd in {osd}` brings it back"
+                f"`ceph osd purge {osd}` removes it for good, `ceph osd in {osd}` brings it back"
             )
             yield Reason(code="SpareOsd", message=text)
 
@@ -91,15 +106,18 @@ def _gone(context: Context) -> Iterator[_Spare]:
     found = spare(context)
     for host in context.facts.hosts.values():
         for daemon in host.daemons_of(DaemonType.OSD):
-            if _goes(daemon, found):
+            if _is_removable(daemon, found):
                 yield _Spare(host=host, daemon=daemon, stranded=False)
         for daemon in host.stranded:
-            if _goes(daemon, found):
+            if _is_removable(daemon, found):
                 yield _Spare(host=host, daemon=daemon, stranded=True)
 
 
-def _goes(daemon: Daemon, found: Mapping[OsdId, Osd]) -> bool:
-    """Its number alone says nothing: Ceph gives it again once the OSD was purged."""
+def _is_removable(daemon: Daemon, found: Mapping[OsdId, Osd]) -> bool:
+    """Whether the daemon is one of the OSDs in `found`, and its Deployment is old enough.
+
+    The uuid must be the same too, because Ceph may give the id of a purged OSD to a new one.
+    """
     known = next((osd for osd in found.values() if str(osd.id) == daemon.id), None)
     same = known is not None and known.uuid == daemon.osd_uuid
     return same and daemon.made_seconds >= GRACE_SECONDS and not daemon.left_alone

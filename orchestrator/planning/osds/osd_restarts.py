@@ -1,6 +1,7 @@
-"""Restarts of running OSDs: a batch at a time, across hosts, of those that Ceph allows to stop.
+"""Restarts running OSDs in groups. Ceph must allow that all OSDs of a group stop together.
 
-Level-based: whoever still runs with an old description waits, and each pass asks anew.
+The OSDs of a group may be on several hosts. No list of the restarts is stored. Instead, each pass
+finds the OSDs that still run with an old description, and asks Ceph again.
 """
 
 import math
@@ -10,46 +11,53 @@ from dataclasses import dataclass, replace
 from orchestrator.model.facts import NO_RESTARTS, Restarts
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Reason
-from orchestrator.planning import safety
 from orchestrator.planning.context import Context
+from orchestrator.planning.osds import osd_trials, stop_consent
 
 SHOWN = 8
-"""OSDs that one message lists."""
+"""How many OSDs one message lists."""
 
 REGARDLESS = (
-    "wait, or let spec.continueUpgradeAfterChecksEvenIfNotHealthy restart them one at a time all "
-    "the same, which stops the clients of such placement groups meanwhile"
+    "wait, or set spec.continueUpgradeAfterChecksEvenIfNotHealthy to restart them one at a time; "
+    "meanwhile clients cannot use such placement groups"
 )
-"""What helps where Ceph can never say yes: as with three OSDs, all on one host."""
+"""What helps if Ceph can never allow a restart, for example with three OSDs on one host."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Round:
-    """What becomes of those that wait: the `batch` that restarts now, and those to ask about next.
+    """Says what happens to the OSDs that wait for a restart.
 
-    `blocked` or `notices` say why the others do not restart now.
+    The OSDs in `batch` restart now. Ceph is then asked about the OSDs in `next`. `blocked` and
+    `notices` say why the others do not restart now.
     """
 
-    batch: safety.Batch = safety.NOBODY
+    batch: stop_consent.Batch = stop_consent.NOBODY
     restarts: Restarts = NO_RESTARTS
     next: Restarts = NO_RESTARTS
     blocked: tuple[Reason, ...] = ()
     notices: tuple[Reason, ...] = ()
 
 
-def planned(context: Context, waiting: Sequence[OsdId], osds: int | None) -> Round:
-    """Who of `waiting` restarts next; the cluster has so many `osds`, if that is known."""
+def planned(
+    context: Context, waiting: Sequence[OsdId], osds: int | None, trials: osd_trials.Trials
+) -> Round:
+    """Decides which of the `waiting` OSDs restart next.
+
+    `osds` is the number of OSDs in the cluster, or None if it is unknown.
+    """
     if not waiting:
         return Round()
     cluster = context.facts.cluster
     answers = cluster.ok_to_stop if cluster else None
-    how = safety.consent(context.spec, osds)
-    order = safety.asking_order(waiting, answers)
+    how = stop_consent.consent(context.spec, osds)
+    order = stop_consent.asking_order(waiting, answers)
     restarts = _restarts(context, order, how.most)
-    held = _held(context, waiting)
-    if held:
-        return Round(restarts=restarts, blocked=(held,))
-    batch = safety.next_batch(order, answers, how, restarts.refused_seconds)
+    obstacle = trials.obstacle(waiting) or _unhealthy_pgs(context, waiting)
+    if obstacle:
+        return Round(restarts=restarts, blocked=(obstacle,))
+    batch = stop_consent.next_batch(order, answers, how, restarts.refused_seconds)
+    batch = replace(batch, osds=trials.first(batch.osds))
     restarts = replace(restarts, refused=bool(batch.refused) and not batch.consented)
     rest = [osd for osd in order if osd not in batch.osds]
     reason = _reason(restarts, batch, rest, how)
@@ -68,9 +76,12 @@ def _restarts(context: Context, order: Sequence[OsdId], most: int) -> Restarts:
     return Restarts(waiting=tuple(order), begun=tuple(begun), at_once=most, refused_seconds=seconds)
 
 
-def _held(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
-    """All wait for healthy placement groups where the manifest wants that (CASES C39)."""
-    why = safety.restarts_wait(context.spec, safety.pgmap(context.facts.cluster))
+def _unhealthy_pgs(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
+    """The reason why all restarts must wait for healthy placement groups.
+
+    None if the restarts need not wait.
+    """
+    why = stop_consent.restarts_wait(context.spec, stop_consent.pgmap(context.facts.cluster))
     if not why:
         return None
     text = f"{names(waiting)} wait for their restart: {why}"
@@ -78,10 +89,10 @@ def _held(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
 
 
 def _reason(
-    restarts: Restarts, batch: safety.Batch, rest: Sequence[OsdId], how: safety.Consent
+    restarts: Restarts, batch: stop_consent.Batch, rest: Sequence[OsdId], how: stop_consent.Consent
 ) -> Reason:
-    """How far the restarts are and what Ceph has against the others (CASES C37)."""
-    said = list(_said(batch, rest))
+    """Says how many OSDs have restarted, and why the others in `rest` must wait."""
+    said = list(_answers(batch, rest))
     more = f" and {len(said) - SHOWN} more" if len(said) > SHOWN else ""
     text = f"OSDs restarted so far: {restarts.progress}; {'; '.join(said[:SHOWN])}{more}"
     if batch.osds:
@@ -90,21 +101,21 @@ def _reason(
     return Reason(code="NotOkToStop", message=f"{text}{remedy}", transient=True)
 
 
-def _remedy(restarts: Restarts, how: safety.Consent) -> str:
+def _remedy(restarts: Restarts, how: stop_consent.Consent) -> str:
     if how.patience is None:
         return REGARDLESS
     minutes = math.ceil((how.patience - restarts.refused_seconds) / 60)
     return (
-        f"one of them restarts all the same in {minutes} min, unless Ceph allows it before "
+        f"one of them restarts anyway in {minutes} min, if Ceph does not allow it before "
         "(spec.waitTimeoutForHealthyOSDInMinutes)"
     )
 
 
-def _said(batch: safety.Batch, rest: Sequence[OsdId]) -> Iterator[str]:
+def _answers(batch: stop_consent.Batch, rest: Sequence[OsdId]) -> Iterator[str]:
     yield from (f"osd.{osd}: {batch.refused[osd]}" for osd in rest if osd in batch.refused)
     others = [osd for osd in rest if osd not in batch.refused]
     if others and batch.osds:
-        yield f"{names(others)} after these, as Ceph allows it"
+        yield f"{names(others)} will follow when Ceph allows it"
     elif others:
         yield f"Ceph did not say yet whether {names(others)} may be stopped"
 

@@ -1,9 +1,9 @@
-"""What may be changed of OSDs that are there, if the manifest allows it: device class and weight.
+"""Changes of existing OSDs that the manifest must allow: device class and CRUSH weight.
 
-A new OSD gets what the manifest says. Of one that has data another class or weight moves it, so as
-in Rook a manifest has to ask for that by fields of their own: `storage.allowDeviceClassUpdate` for
-the class that it gives, and `storage.allowOsdCrushWeightUpdate` for the weight of an OSD whose
-disk or volume has grown. The latter is no matter of `initialWeight`, with which an OSD begins.
+A new OSD gets what the manifest says. If an existing OSD gets another class or weight, data moves.
+So, as in Rook, the manifest must allow it: `storage.allowDeviceClassUpdate` for the class, and
+`storage.allowOsdCrushWeightUpdate` for the weight of an OSD whose disk or volume has grown.
+`initialWeight` does not matter here: it is only for new OSDs.
 """
 
 from collections.abc import Iterable, Iterator
@@ -15,10 +15,13 @@ from orchestrator.model.facts import GrownOsd, Host, Osd
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.planning.context import Context
-from orchestrator.planning.osd_reasons import listed
+from orchestrator.planning.osds.osd_reasons import listed
 
 CERTAIN = frozenset({"ExistingOsd", "PartlyPrepared"})
-"""Verdicts on a device whose OSDs are what Ceph calls by their numbers."""
+"""If the verdict on a device has one of these codes, we surely know which OSDs are on the device.
+
+With other codes, Ceph may mean other OSDs by the same ids.
+"""
 
 
 DIGITS = 6
@@ -26,7 +29,10 @@ DIGITS = 6
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Class:
-    """The class that the manifest gives to an OSD of another one, which may be none."""
+    """The device class that an OSD has (`current`), and the one in the manifest (`wanted`).
+
+    `current` is empty if the OSD has no class.
+    """
 
     host: HostName
     osd: OsdId
@@ -36,19 +42,22 @@ class Class:
 
 @dataclass(frozen=True, kw_only=True)
 class Updates:
-    """What differs, and whether it may be changed."""
+    """Finds OSDs whose device class or CRUSH weight should change, and whether that is allowed."""
 
     context: Context
 
     @cached_property
     def classes(self) -> dict[OsdId, str]:
-        """The classes that are to be set, by the OSD's number."""
+        """The classes to set, by the id of the OSD."""
         allowed = self.context.spec.storage.allow_device_class_update
         return {one.osd: one.wanted for one in self._differing} if allowed else {}
 
     @cached_property
     def weights(self) -> dict[OsdId, float]:
-        """The CRUSH weights that are to be set, by the OSD's number: its size. They only rise."""
+        """The CRUSH weights to set, by the id of the OSD.
+
+        The weight of an OSD follows from its size. Weights only become larger.
+        """
         return {one.id: round(one.size, DIGITS) for one in self._grown}
 
     @property
@@ -81,14 +90,17 @@ class Updates:
 
     @property
     def notices(self) -> Iterator[Reason]:
-        """Classes that the manifest gives in vain, one for each pair of them."""
+        """Reports OSDs whose device class differs from the manifest and is not changed.
+
+        OSDs with the same present class and the same wanted class share a message.
+        """
         found: dict[tuple[str, str], list[str]] = {}
         for one in () if self.classes else self._differing:
             found.setdefault((one.wanted, one.current), []).append(f"osd.{one.osd}")
         for (wanted, current), osds in sorted(found.items()):
             text = (
                 f"the manifest gives {listed(osds)} the device class {wanted}, and Ceph has "
-                f"{current or 'none'}; it stays so, as a change may move data. Set "
+                f"{current or 'none'}; it is not changed, because that may move data. Set "
                 "spec.storage.allowDeviceClassUpdate to true to change it"
             )
             yield Reason(code="DeviceClassDiffers", message=text)
@@ -99,14 +111,14 @@ class Updates:
         return tuple(one for _, one in sorted(found.items()) if one.current != one.wanted)
 
     def _classes(self) -> Iterator[Class]:
-        """The classes that the manifest gives to OSDs which Ceph has in its CRUSH map."""
+        """The present and the wanted device class of each OSD that the manifest gives a class."""
         for name, decisions in self.context.survey.decisions.items():
             uuids = _uuids(self.context.facts.hosts[name])
             yield from _of_host(decisions, self._placed, uuids)
 
     @cached_property
     def _placed(self) -> dict[OsdId, Osd]:
-        """The OSDs of the CRUSH map, by number; none as long as Ceph does not tell."""
+        """The OSDs in the CRUSH map by id. Empty while Ceph does not answer."""
         known = self.context.known_osds or {}
         return {number: osd for number, osd in known.items() if osd.host}
 
@@ -124,7 +136,10 @@ def _of_host(
 
 
 def _uuids(host: Host) -> set[str]:
-    """Those of OSDs that the host's devices show: one number may have been given twice."""
+    """The uuids of the OSDs on the host's devices.
+
+    OSDs are compared by uuid, because Ceph may give the id of a removed OSD to a new one.
+    """
     return {disk.osd.uuid for disk in host.devices if disk.osd} | {
         osd.uuid for osd in host.osds_lvm
     }

@@ -1,12 +1,14 @@
-"""OSDs: blank selected devices are prepared, labelled ones are kept running. All hosts at once.
+"""Creates OSDs on selected empty devices, and keeps existing OSDs running.
 
-An OSD is its uuid and its cluster's fsid, as the label on the device says; paths are only where it
-was last seen. What the manifest no longer names keeps running: removal is never an omission.
+An OSD is identified by its uuid and the fsid of its cluster, which are in the label on the device.
+The path of the device may change. If the manifest no longer names an OSD, it keeps running: an OSD
+is never removed just because it is not mentioned.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from orchestrator.model import wording
 from orchestrator.model.decisions import Decision, WantedDevice
 from orchestrator.model.facts import (
     NO_RESTARTS,
@@ -21,23 +23,26 @@ from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Action, Change, OsdClass, OsdHost, OsdStep, Reason
 from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import (
-    network,
+from orchestrator.planning.context import Context
+from orchestrator.planning.crush import crush_line, topology
+from orchestrator.planning.crush.crush_names import crush_name
+from orchestrator.planning.daemons.daemon_repair import needed_repair
+from orchestrator.planning.network import network_options
+from orchestrator.planning.options import resources
+from orchestrator.planning.options.records import record
+from orchestrator.planning.osds import (
     osd_classes,
+    osd_keys,
     osd_reasons,
     osd_removal,
     osd_restarts,
-    resources,
-    topology,
+    osd_trials,
 )
-from orchestrator.planning.context import Context
-from orchestrator.planning.records import record
-from orchestrator.planning.upkeep import upkeep
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Part:
-    """What a plan has of OSDs."""
+    """The part of the plan that concerns OSDs."""
 
     steps: tuple[OsdStep, ...] = ()
     blocked: tuple[Reason, ...] = ()
@@ -48,9 +53,9 @@ class Part:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Work:
-    """A part of what one host needs.
+    """What one step does on one host.
 
-    OSDs with uuids in `ignored` are not touched by it, and only `restarts` may be stopped for it.
+    OSDs with uuids in `ignored` are not touched. Only OSDs in `restarts` may be stopped.
     """
 
     host: Host
@@ -68,29 +73,36 @@ class Work:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HostWork:
-    """What one host needs: what stops nothing (`quiet`), and the OSDs that have to restart.
+    """All work for OSDs on one host.
 
-    `present` has the uuids of its OSDs, `never` those that must not run there.
+    - `quiet`: work that stops no OSD
+    - `restarts`: the OSDs that must restart
+    - `present`: the uuid of each OSD on the host
+    - `never`: the uuids of OSDs that must not run on this host
     """
 
     quiet: Work
     restarts: Mapping[OsdId, Change]
     present: Mapping[OsdId, str]
     never: frozenset[str]
-    held: tuple[Reason, ...] = ()
+    blocked: tuple[Reason, ...] = ()
 
 
 def planned(context: Context) -> Part:
-    """Steps, and what stands in their way. Making OSDs never waits for restarts (CASES C37)."""
+    """The steps for OSDs, and the reasons why other work must wait.
+
+    New OSDs are created without waiting for restarts.
+    """
     known = context.known_osds
     works = [_work(context, host) for host in osd_reasons.ready(context.survey.hosts)]
     waiting = sorted(osd for work in works for osd in work.restarts)
-    found = osd_restarts.planned(context, waiting, None if known is None else len(known))
+    trials = osd_trials.seen(context, lambda host, daemon: _expected(context, host, daemon))
+    found = osd_restarts.planned(context, waiting, None if known is None else len(known), trials)
     return Part(
         steps=tuple(_steps(context, works, found)),
         blocked=(
             *osd_reasons.blocked(context),
-            *(reason for work in works for reason in work.held),
+            *(reason for work in works for reason in work.blocked),
             *found.blocked,
         ),
         notices=(
@@ -106,7 +118,7 @@ def planned(context: Context) -> Part:
 def _steps(
     context: Context, works: Sequence[HostWork], found: osd_restarts.Round
 ) -> Iterator[OsdStep]:
-    """One step for everything that stops nothing, then one for the OSDs that restart together."""
+    """First a step for all work that stops no OSD, then a step for OSDs that restart together."""
     quiet = [work.quiet for work in works if work.quiet.changes]
     if quiet:
         yield _step(context, quiet)
@@ -118,7 +130,7 @@ def _steps(
 
 
 def _restarting(work: HostWork, batch: frozenset[OsdId]) -> Work:
-    """The restarts of one host; its others, and those that still wait, are left alone."""
+    """The restarts on one host. Its other OSDs are not touched, even if they wait for a restart."""
     now = {osd: change for osd, change in work.restarts.items() if osd in batch}
     waiting = {work.present[osd] for osd in work.restarts if osd not in batch}
     return Work(
@@ -140,15 +152,23 @@ def _step(context: Context, works: Sequence[Work]) -> OsdStep:
 
 
 def _host(context: Context, work: Work) -> OsdHost:
+    spec, buckets = context.spec, context.survey.buckets
+    location = crush_line.wanted(spec, buckets, work.host)
+    weighted = any(device.initial_weight for _, device in work.devices)
+    rekeyed = osd_keys.changed(context, work.host)
+    changed = [osd for _, osd in work.osds if osd in rekeyed]
     return OsdHost(
         host=work.host.name,
-        crush_location=topology.location(context.spec, context.facts, work.host),
+        crush_location=location,
+        first_place="" if location or not weighted else topology.location(spec, buckets, work.host),
         record=osd_record(context.spec, work.host),
         devices=tuple(device for _, device in work.devices),
         osds=tuple(osd for _, osd in work.osds),
         ignored=work.ignored,
         restarts=work.restarts,
         restart_on=restart_on(context.spec),
+        rekeyed={} if work.host.pods else {osd: rekeyed[osd] for osd in changed},
+        renewed=tuple(changed) if work.host.pods else (),
         classes=_classes(context, work.host),
         device_classes=context.told_classes,
     )
@@ -166,11 +186,13 @@ def _classes(context: Context, host: Host) -> dict[str, OsdClass]:
 
 
 def osd_record(spec: CephClusterSpec, host: Host, limits: DaemonResources = UNLIMITED) -> str:
-    """Behind a dot stands what only a restart brings in.
+    """The record of an OSD: a hash of the description with which it should be set up.
 
-    Levels between root and host are no part of it: Ceph moves no host for them at a start.
+    The part after the dot is for options that an OSD reads only when it starts. The description
+    names the root of the CRUSH map, and the host as in the inventory. Other levels, such as the
+    rack, are left out, because Ceph does not move a host when they change.
     """
-    location = f"root={topology.root(spec)} host={osd_reasons.crush_host(host)}"
+    location = f"root={topology.root(spec)} host={crush_name(str(host.name))}"
     found = record(type="osd", crush_location=location, **resources.recorded(limits))
     read, environment = restart_on(spec), resources.environment(limits)
     told = {"environment": environment} if environment else {}
@@ -178,20 +200,25 @@ def osd_record(spec: CephClusterSpec, host: Host, limits: DaemonResources = UNLI
 
 
 def restart_on(spec: CephClusterSpec) -> str:
-    """What an OSD reads from the cluster's options only when it starts: where it binds to."""
+    """A text with the network options that an OSD reads only when it starts.
+
+    If this text changes, the OSDs must restart.
+    """
     ranges = spec.network.address_ranges
     networks = {"public": ranges.public, "cluster": ranges.cluster}
     found = {name: ",".join(map(str, given)) for name, given in networks.items() if given}
-    return " ".join(f"{name}={value}" for name, value in {**found, **network.binds(spec)}.items())
+    return " ".join(
+        f"{name}={value}" for name, value in {**found, **network_options.binds(spec)}.items()
+    )
 
 
 def _work(context: Context, host: Host) -> HostWork:
     decisions = context.survey.decisions[host.name]
-    present = osd_removal.staying(context, host, _present(context, host))
-    needs = list(_upkeep(context, host, present))
-    held = {present[one.osd] for one in needs if one.held}
+    present = osd_removal.needed_osds(context, host, _present(context, host))
+    needs = list(_needs(context, host, present))
+    blocked = {present[one.osd] for one in needs if one.blocked}
     restarts = {one.osd: one.change for one in needs if one.change and one.restarts}
-    never = {label.uuid for label in _ours(context, host)} - set(present.values()) | held
+    never = {label.uuid for label in _ours(context, host)} - set(present.values()) | blocked
     return HostWork(
         quiet=Work(
             host=host,
@@ -203,7 +230,7 @@ def _work(context: Context, host: Host) -> HostWork:
         restarts=restarts,
         present=present,
         never=frozenset(never),
-        held=tuple(one.held for one in needs if one.held),
+        blocked=tuple(one.blocked for one in needs if one.blocked),
     )
 
 
@@ -214,17 +241,15 @@ def _prepare(host: Host, decision: Decision) -> Change:
         action=Action.PREPARE,
         subject=f"{'osd' if count == 1 else f'{count} osds'} on {disk.stable_path}",
         host=host.name,
-        reason=f"{_size(disk.size)} {disk.model or disk.type}, {decision.reason}",
+        reason=f"{wording.size(disk.size)} {disk.model or disk.type}, {decision.reason}",
     )
 
 
-def _size(size: int) -> str:
-    gib = size / 1024**3
-    return f"{gib / 1024:.1f} TiB" if gib >= 1024 else f"{gib:.1f} GiB"  # noqa: PLR2004
-
-
 def _cleaning(context: Context, host: Host, decisions: Sequence[Decision]) -> Iterator[Change]:
-    """Preparations that were cut off on devices which are not selected now are cleared up too."""
+    """The changes that remove what interrupted preparations left on devices.
+
+    Devices that are selected now are left out, because they are prepared again.
+    """
     again = {one.disk.stable_path for one in decisions if one.wanted}
     for one in host.unfinished:
         if one.fsid in {"", context.fsid} and one.by_id not in again:
@@ -232,70 +257,85 @@ def _cleaning(context: Context, host: Host, decisions: Sequence[Decision]) -> It
                 action=Action.REPAIR,
                 subject=f"unfinished osd on {one.by_id}",
                 host=host.name,
-                reason="an earlier preparation was cut off here",
+                reason="an earlier preparation was interrupted here",
             )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Need:
-    """What an OSD on a host needs, or why it is held back."""
+    """What must be done for one OSD on a host, or the reason why nothing can be done."""
 
     osd: OsdId
     change: Change | None = None
     restarts: bool = False
-    held: Reason | None = None
+    blocked: Reason | None = None
 
 
-def _upkeep(context: Context, host: Host, present: Mapping[OsdId, str]) -> Iterator[Need]:
+def _needs(context: Context, host: Host, present: Mapping[OsdId, str]) -> Iterator[Need]:
     known = context.known_osds or {}
     daemons = {daemon.id: daemon for daemon in host.daemons_of(DaemonType.OSD)}
-    classes = context.told_classes
+    location = crush_line.wanted(context.spec, context.survey.buckets, host)
+    rekeyed = osd_keys.changed(context, host)
     conf_named = False
     for osd, uuid in sorted(present.items()):
         daemon = daemons.get(str(osd))
         if daemon is None:
             elsewhere = osd_reasons.runs_elsewhere(context, host, osd, uuid, known.get(osd))
-            yield Need(osd=osd, held=elsewhere) if elsewhere else _activation(host, osd)
+            yield Need(osd=osd, blocked=elsewhere) if elsewhere else _activation(context, host, osd)
             continue
-        limits = osd_classes.limits(context, host, classes.get(osd, osd_classes.REST))
-        expected = osd_record(context.spec, host, limits)
-        if osd_classes.unknown(context):
-            expected = daemon.record or expected
-        need = upkeep(
+        expected = _expected(context, host, daemon)
+        need = needed_repair(
             host,
             daemon,
             record=expected,
             fsid=context.fsid,
             mons=context.mons,
-            location=topology.location(context.spec, context.facts, host),
+            location=location,
         )
         restarts = _is_outdated(daemon, expected)
         if restarts and context.survey.selector(host) is None:
-            continue  # as in Rook, an OSD that the manifest gave up is neither changed nor removed
-        if need and not (need.conf_only and conf_named):
+            continue  # as in Rook, an OSD that left the manifest is neither changed nor removed
+        if osd in rekeyed:
+            stops = restarts or osd_keys.needs_consent(context, host, osd)
+            yield Need(osd=osd, change=osd_keys.change(host, daemon), restarts=stops)
+        elif need and not (need.conf_only and conf_named):
             conf_named = conf_named or need.conf_only
             yield Need(osd=osd, change=need.change, restarts=restarts)
 
 
+def _expected(context: Context, host: Host, daemon: Daemon) -> str:
+    """The record that the OSD should have.
+
+    If it differs from the record that the OSD has, the OSD is set up again.
+    """
+    kind = context.told_classes.get(OsdId(int(daemon.id)), osd_classes.REST)
+    found = osd_record(context.spec, host, osd_classes.limits(context, host, kind))
+    return daemon.record or found if osd_classes.unknown(context) else found
+
+
 def _is_outdated(daemon: Daemon, expected: str) -> bool:
-    """Whether it runs by what it once read at its start; all else is changed without a restart."""
-    known, wanted = (text.partition(".")[2] for text in (daemon.record, expected))
+    """Whether the running OSD must restart, because its start options have changed."""
+    known, wanted = map(osd_trials.read_at_start, (daemon.record, expected))
     changed = bool(daemon.record) and known != wanted
     return daemon.running and changed and not daemon.left_alone
 
 
-def _activation(host: Host, osd: OsdId) -> Need:
+def _activation(context: Context, host: Host, osd: OsdId) -> Need:
+    move = crush_line.arrival(context.spec, context.survey.buckets, host, osd)
     change = Change(
         action=Action.ACTIVATE,
         subject=f"osd.{osd}",
         host=host.name,
-        reason="its disk is here and no unit starts it",
+        reason=f"its disk is here and no unit starts it{move}",
     )
     return Need(osd=osd, change=change)
 
 
 def _present(context: Context, host: Host) -> dict[OsdId, str]:
-    """OSDs of this cluster on `host` by id, but those unknown to Ceph and those seen twice."""
+    """The uuids of this cluster's OSDs on the host, by id.
+
+    OSDs that Ceph does not know and OSDs that are on two devices are left out.
+    """
     known = context.known_osds
     return {
         label.id: label.uuid

@@ -1,7 +1,8 @@
-"""When a running OSD may be stopped: Ceph's own ok-to-stop, and the placement groups if asked for.
+"""Decides when a running OSD may stop. Usually Ceph must allow it.
 
-Pure decisions from what Ceph answered (CASES C37, C39). No answer is a no, and an answer never
-becomes a yes for more OSDs than wait.
+If the manifest asks for it, all placement groups must be healthy too. If Ceph does not answer, no
+OSD is stopped. Even if Ceph allows more OSDs to stop, only those that wait for a restart are
+stopped.
 """
 
 from collections.abc import Mapping, Sequence
@@ -17,22 +18,25 @@ HEALTHY_PGS = (
     r"^(active\+clean|active\+clean\+scrubbing|active\+clean\+scrubbing\+deep"
     r"|active\+clean\+snaptrim|active\+clean\+snaptrim_wait)$"
 )
-"""Rook's default: scrubbing and trimming are no reason to wait."""
+"""The states of healthy placement groups, as in Rook. They may be scrubbed or trimmed meanwhile."""
 
 SHOWN_STATES = 5
 
 FEW = 3
-"""With fewer OSDs Ceph can hardly ever say yes, and Rook does not ask."""
+"""With fewer OSDs, Ceph almost never agrees, so it is not asked. Rook does the same."""
 
 
 def pgmap(cluster: Cluster | None) -> Mapping[str, Any]:
-    """What Ceph's status says of placement groups; nothing while that is not known."""
+    """What Ceph's status says about placement groups. Empty if that is unknown."""
     found = cluster.status.get("pgmap") if cluster else None
     return found if isinstance(found, Mapping) else {}
 
 
 def clean(pgmap: Mapping[str, Any], pattern: str = "") -> bool:
-    """Whether every placement group is in a state that `pattern` takes for healthy."""
+    """Whether the state of every placement group matches `pattern`.
+
+    If `pattern` is empty, Rook's default is used.
+    """
     total = pgmap.get("num_pgs")
     if not isinstance(total, int):
         return False
@@ -48,10 +52,11 @@ def _state(entry: object) -> tuple[str, int]:
 
 
 def restarts_wait(spec: CephClusterSpec, pgmap: Mapping[str, Any]) -> str:
-    """Why no OSD may be restarted now, whatever Ceph would say of it; "" when one may.
+    """The reason why OSDs must wait for placement groups before a restart.
 
-    Only with `upgradeOSDRequiresHealthyPGs`, as in Rook: a placement group that is not clean is no
-    danger as long as it keeps enough copies, and ok-to-stop looks at that.
+    Empty if they need not wait. As in Rook, this is only checked if the manifest sets
+    `upgradeOSDRequiresHealthyPGs`. Without this field, it is enough that Ceph allows the restart:
+    Ceph checks that the data has enough copies.
     """
     if spec.skip_upgrade_checks or not spec.upgrade_osd_requires_healthy_pgs:
         return ""
@@ -70,9 +75,11 @@ def _states(pgmap: Mapping[str, Any]) -> str:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Consent:
-    """How far Ceph is heard: not at all, or in the end to no avail. `most` restart at once.
+    """The rules for restarts of OSDs.
 
-    `patience` are the seconds for which a no counts before it goes on regardless; None: for ever.
+    `asked` says whether Ceph is asked first. At most `most` OSDs restart at once. If Ceph refuses
+    for longer than `patience` seconds, one OSD restarts anyway. If `patience` is None, that never
+    happens.
     """
 
     asked: bool = True
@@ -81,7 +88,10 @@ class Consent:
 
 
 def consent(spec: CephClusterSpec, osds: int | None) -> Consent:
-    """What the manifest wants; `osds` is how many the cluster has, None where that is not known."""
+    """The rules for restarts of OSDs that follow from the manifest.
+
+    `osds` is the number of OSDs in the cluster, or None if it is unknown.
+    """
     few = osds is not None and osds < FEW
     going_on = spec.continue_upgrade_after_checks_even_if_not_healthy
     return Consent(
@@ -93,9 +103,10 @@ def consent(spec: CephClusterSpec, osds: int | None) -> Consent:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Batch:
-    """Restart `osds` now, with Ceph's consent or without; or, with `asks`, ask Ceph first.
+    """The OSDs that restart now.
 
-    `refused` says of which Ceph said no, and why.
+    `consented` says whether Ceph has allowed their restart. If `asks` is true, Ceph must be asked
+    first. `refused` has Ceph's reason for each OSD that may not stop.
     """
 
     osds: tuple[OsdId, ...] = ()
@@ -113,10 +124,10 @@ def next_batch(
     how: Consent,
     refused_seconds: float = 0.0,
 ) -> Batch:
-    """The first OSD that may stop, with those that may stop together with it.
+    """The OSDs that restart now: the first one that may stop, and others that may stop with it.
 
-    Whoever may not stop keeps nobody waiting: when all were refused there is no batch, unless that
-    was so for long enough and the manifest goes on regardless, one OSD at a time.
+    An OSD that may not stop does not delay the others. If Ceph refuses all of them, the batch is
+    empty. But if Ceph has refused for longer than the manifest allows, one OSD restarts anyway.
     """
     if not waiting or not how.asked:
         return Batch(osds=tuple(waiting[:1]))
@@ -139,6 +150,6 @@ def _together(allowed: StopAnswer, waiting: Sequence[OsdId], most: int) -> tuple
 
 
 def asking_order(waiting: Sequence[OsdId], answers: Sequence[StopAnswer] | None) -> list[OsdId]:
-    """In which order Ceph is asked next: whoever was refused goes to the back of the queue."""
+    """The order in which Ceph is asked about OSDs. OSDs that Ceph has refused come last."""
     refused = {one.osd for one in answers or () if not one.ok}
     return sorted(waiting, key=lambda osd: osd in refused)

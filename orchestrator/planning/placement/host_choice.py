@@ -1,22 +1,25 @@
-"""Which hosts a kind of daemon may use, and where the next one goes.
+"""Decides which hosts may have a type of daemon, and which host gets the next daemon.
 
-A group named `mons`, `mgrs` or `osds` in the inventory restricts its daemons to its members; an
-inventory without the group leaves every host eligible. Of these, `spec.placement` rules some out
-and ranks the others (planning.host_rules). Hosts with the fewest daemons of the kind come first,
-then those that rank highest, then inventory order: the same input always gives the same placement.
+If the inventory has a group `mons`, `mgrs` or `osds`, these daemons only go to its members. Without
+the group, every host is possible. `spec.placement` excludes some of these hosts and gives the
+others a score (host_rules.py). The next daemon goes to the host with the fewest daemons of its
+type. If several hosts have the same number, the highest score decides. After that, mgrs prefer the
+hosts of mons. At last, the order in the inventory decides. So the same input always gives the same
+result.
 """
 
 from collections.abc import Callable, Collection, Sequence
 
 from orchestrator.model import names
 from orchestrator.model.facts import DaemonType, Facts, Host
-from orchestrator.planning.host_rules import GROUPS, Rules
+from orchestrator.model.inventory_groups import GROUPS
+from orchestrator.planning.placement.host_rules import Rules
 
 LONGEST_ID = 2
 
 
 def eligible(facts: Facts, kind: DaemonType) -> tuple[Host, ...]:
-    """Hosts that may hold daemons of `kind`, reachable or not."""
+    """Hosts that may have daemons of this type, even if they do not answer."""
     group = GROUPS[kind]
     members = tuple(host for host in facts.hosts.values() if group in host.groups)
     return members or tuple(facts.hosts.values())
@@ -30,7 +33,11 @@ def choose(
     per_host: int | None,
     rules: Rules | None = None,
 ) -> tuple[Host, ...]:
-    """Up to `count` places among reachable candidates, `per_host` at most on each (None: any)."""
+    """Chooses hosts for up to `count` new daemons. Only hosts that answer are chosen.
+
+    `load` gives the number of daemons that a host already has. At most `per_host` daemons go to one
+    host. None means no limit.
+    """
     places: list[Host] = []
     usable = [host for host in candidates if host.reachable]
     while len(places) < count:
@@ -39,10 +46,24 @@ def choose(
             free = [host for host in free if not rules.refusal(host, places)]
         if not free:
             break
-        scores = rules.scores(free, places) if rules else [0] * len(free)
-        ranked = zip(free, scores, strict=True)
-        places.append(min(ranked, key=lambda one: (_used(one[0], places, load), -one[1]))[0])
+        places.append(_best(free, places, load, rules))
     return tuple(places)
+
+
+def _best(
+    free: Sequence[Host], places: Sequence[Host], load: Callable[[Host], int], rules: Rules | None
+) -> Host:
+    if rules is None:
+        return min(free, key=lambda host: _used(host, places, load))
+    scores = dict(zip((host.name for host in free), rules.scores(free, places), strict=True))
+    return min(
+        free,
+        key=lambda host: (
+            _used(host, places, load),
+            -scores[host.name],
+            rules.is_unusual(host),
+        ),
+    )
 
 
 def _used(host: Host, places: Sequence[Host], load: Callable[[Host], int]) -> int:
@@ -50,11 +71,17 @@ def _used(host: Host, places: Sequence[Host], load: Callable[[Host], int]) -> in
 
 
 def next_names(count: int, taken: Collection[str]) -> tuple[str, ...]:
-    """The next free letter ids after the highest one taken: ids are never used again."""
+    """Ids for `count` new daemons: the letters after the highest id in `taken`.
+
+    So an id is never used again.
+    """
     highest = max((names.letter_index(name) for name in taken if _is_letter(name)), default=-1)
     return tuple(names.daemon_letter(highest + 1 + step) for step in range(count))
 
 
 def _is_letter(name: str) -> bool:
-    """Ids of one or two letters count; `store` is somebody's host name and no 9,000,000th id."""
+    """Whether the id has only one or two letters.
+
+    A longer id, such as `store`, is the name of a host.
+    """
     return len(name) <= LONGEST_ID and name.isascii() and name.isalpha() and name.islower()

@@ -1,34 +1,37 @@
-"""What the manifest and the inventory say of a host for a kind of daemon, in words.
+"""Decides whether a host may run a type of daemon, and gives the reason if it may not.
 
-A new daemon is held to all of Kubernetes' rules. A running one leaves its host only for what would
-make Rook start it elsewhere: the group, the required nodeAffinity, or a taint with NoExecute.
+A new daemon must meet all rules of Kubernetes. A running daemon leaves its host only if the host is
+not in the inventory's group, does not meet the required nodeAffinity, or has a taint with
+NoExecute. Rook would also move a daemon for such reasons. Some inventories have a group with a
+similar name, such as `ceph_osd` for `osds`. Such a group only matters for new daemons.
 """
 
-from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 
+from orchestrator.model import inventory_groups
 from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.inventory_groups import GROUPS
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import Placement
-from orchestrator.planning import node_affinity, placing, pods, tolerations
-from orchestrator.planning.pod_affinity import Neighbours
-from orchestrator.planning.pods import Placed, Pod
-from orchestrator.planning.spreading import Spread
-
-GROUPS = {DaemonType.MON: "mons", DaemonType.MGR: "mgrs", DaemonType.OSD: "osds"}
+from orchestrator.planning.placement import node_affinity, placing, pods, tolerations
+from orchestrator.planning.placement.pod_affinity import Neighbours
+from orchestrator.planning.placement.pods import Placed, Pod
+from orchestrator.planning.placement.spreading import Spread
 
 BEST = 100
 TAINTS, NODES, SPREAD, PODS = 3, 2, 2, 2
-"""Weights of the scheduler's plugins, as Kubernetes has them by default."""
+"""The default weights of the plugins in Kubernetes' scheduler."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class Rules:
-    """The rules for new daemons of a kind; those in `leaving` (like `mon.a`) count as gone.
+    """The rules that decide which hosts may get new daemons of one type.
 
-    `joining` are hosts that have been chosen for daemons of the kind already.
+    Existing daemons in `leaving`, such as `mon.a`, are ignored. `joining` are hosts that were
+    already chosen for new daemons of this type. `labels` are additional labels of the new daemons.
     """
 
     spec: CephClusterSpec
@@ -36,6 +39,7 @@ class Rules:
     kind: DaemonType
     leaving: frozenset[str] = frozenset()
     joining: tuple[Host, ...] = ()
+    labels: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def namespace(self) -> str:
@@ -43,7 +47,8 @@ class Rules:
 
     @cached_property
     def pod(self) -> Pod:
-        return pods.pod(self.spec, self.kind, "", self.namespace)
+        usual = pods.pod(self.spec, self.kind, "", self.namespace)
+        return replace(usual, labels={**usual.labels, **self.labels})
 
     @cached_property
     def others(self) -> tuple[Placed, ...]:
@@ -56,32 +61,61 @@ class Rules:
         return self.pod.placement
 
     @cached_property
-    def group(self) -> str:
-        """The inventory's group for this kind; empty when there is none."""
-        name = GROUPS[self.kind]
-        return name if any(name in host.groups for host in self.facts.hosts.values()) else ""
+    def group(self) -> tuple[str, ...]:
+        """The inventory's group for this type of daemon. Empty if there is no such group."""
+        return tuple({GROUPS[self.kind]} & self._groups)
+
+    @cached_property
+    def alike(self) -> tuple[str, ...]:
+        """Groups that are probably meant for this type of daemon, such as `ceph_osd` for `osds`.
+
+        New daemons only go to hosts in these groups.
+        """
+        return inventory_groups.alike(self.kind, self._groups)
+
+    def is_unusual(self, host: Host) -> bool:
+        """Whether a new mgr should avoid this host if another host is possible.
+
+        As in ceph-ansible, mgrs go to the hosts of mons first. This rule only applies if the
+        inventory has no group for mgrs.
+        """
+        if self.kind is not DaemonType.MGR or self.group or self.alike:
+            return False
+        return bool(inventory_groups.outside(host, self._of_mons))
+
+    @cached_property
+    def _of_mons(self) -> tuple[str, ...]:
+        return inventory_groups.restricting(DaemonType.MON, self._groups)
+
+    @cached_property
+    def _groups(self) -> frozenset[str]:
+        return inventory_groups.existing(self.facts.hosts.values())
 
     def eviction(self, host: Host) -> str:
-        """Why a daemon that runs on this host has to leave it, or nothing."""
+        """The reason why a running daemon must leave this host. Empty if it may stay."""
         return (
-            self._outside(host)
+            inventory_groups.outside(host, self.group)
             or node_affinity.refusal(host, self.placement.node_affinity)
             or _tainted(tolerations.evicting(host.taints, self.placement.tolerations))
         )
 
     def refusal(self, host: Host, added: Sequence[Host] = ()) -> str:
-        """Why no new daemon goes to this host, given those just placed on `added`, or nothing."""
+        """The reason why this host may not get a new daemon. Empty if it may.
+
+        `added` are hosts that have just got new daemons.
+        """
         return self.unfit(host) or self._crowded(host, added)
 
     def unfit(self, host: Host) -> str:
-        """The part of a refusal that holds whatever else is placed where."""
-        return self.eviction(host) or _tainted(
-            tolerations.refusing(host.taints, self.placement.tolerations)
-        )
+        """The reason why this host may not get a new daemon. Empty if it may.
 
-    def _outside(self, host: Host) -> str:
-        outside = self.group and self.group not in host.groups
-        return f"it is not in the inventory's group {self.group}" if outside else ""
+        The places of other daemons are not considered here.
+        """
+        return (
+            self.eviction(host)
+            or inventory_groups.outside(host, self.alike)
+            or _tainted(tolerations.refusing(host.taints, self.placement.tolerations))
+        )
 
     def _crowded(self, host: Host, added: Sequence[Host]) -> str:
         if not self._among_others:
@@ -90,7 +124,7 @@ class Rules:
 
     @cached_property
     def _among_others(self) -> bool:
-        """Whether it matters at all where other daemons are."""
+        """Whether the manifest has rules that depend on the places of other daemons."""
         return any(
             one.pod_affinity or one.pod_anti_affinity or one.topology_spread_constraints
             for one in self.spec.placement.values()
@@ -110,7 +144,7 @@ class Rules:
         )
 
     def scores(self, hosts: Sequence[Host], added: Sequence[Host] = ()) -> list[int]:
-        """How well each of these hosts fits, as Kubernetes adds it up; more is better."""
+        """A score for each host, computed as in Kubernetes. A higher score is better."""
         placement = self.placement
         if not self.spec.placement or not hosts:
             return [0] * len(hosts)
@@ -130,7 +164,6 @@ class Rules:
 
 
 def _tainted(taints: Collection[object]) -> str:
-    """Name the taints that nothing tolerates."""
     names = ", ".join(str(one) for one in taints)
     return f"nothing tolerates its taint{'s' if len(taints) > 1 else ''} {names}" if names else ""
 
@@ -146,13 +179,14 @@ def _between(values: Sequence[int]) -> list[int]:
 
 
 UNSCHEDULABLE = "node.kubernetes.io/unschedulable"
-"""The taint of a cordoned node, which `storage.scheduleAlways` overrules."""
+"""The taint of a cordoned node. It is ignored with `storage.scheduleAlways`."""
 
 
 def osd_refusal(spec: CephClusterSpec, host: Host) -> str:
-    """Why no new OSD is made on this host: `osd` and `prepareosd` both have to take it.
+    """The reason why this host may not get a new OSD. Empty if it may.
 
-    An OSD is where its disk is, so other daemons and domains do not matter.
+    Both placements, `osd` and `prepareosd`, must allow the host. The places of other daemons do not
+    matter, because an OSD must be where its disk is.
     """
     always = spec.storage.schedule_always
     taints = [one for one in host.taints if not (always and one.key == UNSCHEDULABLE)]
@@ -169,7 +203,10 @@ def osd_refusal(spec: CephClusterSpec, host: Host) -> str:
 
 
 def excluded(rules: Rules, hosts: Sequence[Host], added: Sequence[Host] = ()) -> Iterator[Reason]:
-    """Why hosts that answer are left out, those with the same reason in one sentence."""
+    """Reports hosts that answer, but may not get a new daemon.
+
+    Hosts with the same reason share one message.
+    """
     found: dict[str, list[str]] = {}
     for host in hosts:
         why = rules.refusal(host, added) if host.reachable else ""
@@ -178,3 +215,12 @@ def excluded(rules: Rules, hosts: Sequence[Host], added: Sequence[Host] = ()) ->
     for why, names in found.items():
         text = f"no new {rules.kind} goes to {', '.join(names)}: {why}"
         yield Reason(code="HostExcluded", message=text)
+
+
+def unlabelled(placement: Placement, hosts: Sequence[Host]) -> Iterator[Reason]:
+    """Says that the placement requires a label that no host has."""
+    if labels := node_affinity.unlabelled(hosts, placement.node_affinity):
+        text = f"no host has the label {labels}; set it with ceph_labels in the inventory, or "
+        if any(host.pods for host in hosts):
+            text = f"no node has the label {labels}; set it with `kubectl label node`, or "
+        yield Reason(code="HostExcluded", message=f"{text}remove spec.placement")

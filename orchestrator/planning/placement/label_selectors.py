@@ -1,7 +1,7 @@
-"""Which labels a requirement takes: Kubernetes' selectors of nodes and of pods.
+"""Compares labels with the requirements in a manifest, by the rules of Kubernetes.
 
-What Kubernetes would refuse (an operator that it does not know, a number that is none) is refused
-with the manifest, and matches nothing here.
+Requirements that Kubernetes would refuse, such as an unknown operator or an invalid number, are
+refused when the manifest is read. Here they match nothing.
 """
 
 import re
@@ -17,7 +17,10 @@ _INTEGER = re.compile(r"[+-]?[0-9]+")
 
 
 def matches(requirement: Requirement, labels: Labels) -> bool:
-    """Whether labels meet one requirement; a missing label meets NotIn, and neither Gt nor Lt."""
+    """Whether the labels meet one requirement.
+
+    If the label is missing, `NotIn` is met, but `Gt` and `Lt` are not.
+    """
     present = requirement.key in labels
     value = labels.get(requirement.key, "")
     match requirement.operator:
@@ -45,13 +48,16 @@ def _ordered(requirement: Requirement, value: str) -> bool:
 
 
 def _integer(text: str) -> int | None:
-    """A decimal integer of 64 bits, as Go reads it."""
+    """The text as a number. None if it is not an integer of at most 64 bits."""
     number = int(text) if _INTEGER.fullmatch(text) else None
     return number if number is not None and -(2**63) <= number < 2**63 else None
 
 
 def unmet(term: NodeSelectorTerm, labels: Labels, name: str) -> tuple[Requirement, ...] | None:
-    """Requirements of a term that a node does not meet; None for an empty term: it takes none."""
+    """The requirements of `term` that the node does not meet.
+
+    None if the term has no requirements, because such a term matches no node.
+    """
     if not term.match_expressions and not term.match_fields:
         return None
     fields = {NAME_FIELD: name}
@@ -63,12 +69,15 @@ def unmet(term: NodeSelectorTerm, labels: Labels, name: str) -> tuple[Requiremen
     )
 
 
-def takes(term: NodeSelectorTerm, labels: Labels, name: str) -> bool:
+def matches_term(term: NodeSelectorTerm, labels: Labels, name: str) -> bool:
     return unmet(term, labels, name) == ()
 
 
 def selects(selector: LabelSelector | None, labels: Labels) -> bool:
-    """Whether a selector takes labels: an absent one takes nothing, an empty one everything."""
+    """Whether the selector matches the labels.
+
+    If `selector` is None, it matches nothing. If it is empty, it matches everything.
+    """
     if selector is None:
         return False
     equal = all(labels.get(key) == value for key, value in selector.match_labels.items())
@@ -76,7 +85,7 @@ def selects(selector: LabelSelector | None, labels: Labels) -> bool:
 
 
 def shown(requirement: Requirement) -> str:
-    """A requirement for people: `zone In [a, b]`."""
+    """A requirement as text, such as `zone In [a, b]`."""
     values = f" [{', '.join(requirement.values)}]" if requirement.values else ""
     return f"{requirement.key} {requirement.operator}{values}"
 

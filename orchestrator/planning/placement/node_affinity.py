@@ -1,18 +1,23 @@
-"""nodeAffinity: which hosts are out of the question, and which are preferred."""
+"""Applies nodeAffinity: which hosts are excluded, and which hosts are preferred."""
+
+from collections.abc import Sequence
 
 from orchestrator.model.facts import Host
 from orchestrator.model.spec.kube import NodeAffinity, NodeSelectorTerm, Requirement
-from orchestrator.planning import label_selectors
-from orchestrator.planning.pods import node_labels
+from orchestrator.planning.placement import label_selectors
+from orchestrator.planning.placement.pods import HOSTNAME, node_labels
 
 
 def refusal(host: Host, affinity: NodeAffinity | None) -> str:
-    """Why the required terms do not take this host, or nothing. One term is enough."""
+    """The reason why the required nodeAffinity excludes the host. Empty if it does not.
+
+    A host must match at least one of the required terms.
+    """
     required = affinity.required_during_scheduling_ignored_during_execution if affinity else None
     if required is None:
         return ""
     terms, labels = required.node_selector_terms, node_labels(host)
-    if any(label_selectors.takes(term, labels, str(host.name)) for term in terms):
+    if any(label_selectors.matches_term(term, labels, str(host.name)) for term in terms):
         return ""
     texts = [text for term in terms if (text := _unmet(term, host))]
     return f"nodeAffinity asks for {', or for '.join(texts)}" if texts else "nodeAffinity is empty"
@@ -33,12 +38,37 @@ def _has(requirement: Requirement, host: Host) -> str:
 
 
 def score(host: Host, affinity: NodeAffinity | None) -> int:
-    """The sum of the weights of preferred terms that take this host; an empty term says nothing."""
+    """The sum of the weights of all preferred terms that match the host.
+
+    Terms without requirements do not count.
+    """
     if affinity is None:
         return 0
     labels = node_labels(host)
     return sum(
         one.weight
         for one in affinity.preferred_during_scheduling_ignored_during_execution
-        if label_selectors.takes(one.preference, labels, str(host.name))
+        if label_selectors.matches_term(one.preference, labels, str(host.name))
+    )
+
+
+def unlabelled(hosts: Sequence[Host], affinity: NodeAffinity | None) -> str:
+    """The labels that the required nodeAffinity asks for, but that no host has.
+
+    A host only has to match one of the required terms. If all labels of one term exist, nothing is
+    missing, and the result is empty.
+    """
+    required = affinity.required_during_scheduling_ignored_during_execution if affinity else None
+    terms = required.node_selector_terms if required else ()
+    lacking = [_missing_labels(term, hosts) for term in terms]
+    return " or ".join(dict.fromkeys(lacking)) if all(lacking) else ""
+
+
+def _missing_labels(term: NodeSelectorTerm, hosts: Sequence[Host]) -> str:
+    labels = [node_labels(host) for host in hosts]
+    return " and ".join(
+        f"{one.key}={' or '.join(one.values)}" if one.values else one.key
+        for one in term.match_expressions
+        if one.operator in {"In", "Exists"} and one.key != HOSTNAME
+        if not any(label_selectors.matches(one, each) for each in labels)
     )

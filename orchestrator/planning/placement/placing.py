@@ -1,8 +1,9 @@
-"""What `spec.placement` asks for a kind of daemon: `all` merged with its own, as Rook merges.
+"""The placement of a type of daemon: its own placement, merged with `all` as in Rook.
 
-For mons and mgrs a part of their own replaces that of `all`, and tolerations add up. For OSDs, to
-which Rook applies both, the first terms of both node affinities have to hold; the preparation of
-disks has its own key. `storage.onlyApplyOSDPlacement` leaves `all` out of both.
+For mons and mgrs, each part of their own placement replaces the same part of `all`. Only the
+tolerations of both placements are added up. For OSDs, both placements count: a host must match the
+first terms of both node affinities. The preparation of disks has its own placement, `prepareosd`.
+With `storage.onlyApplyOSDPlacement`, `all` is ignored for OSDs and for the preparation.
 """
 
 from typing import TypeVar
@@ -24,13 +25,18 @@ NONE = Placement()
 
 
 def of(spec: CephClusterSpec, kind: DaemonType) -> Placement:
-    """The placement of mons, mgrs, or OSDs once they are made."""
+    """The placement of mons, of mgrs, or of OSDs that exist already.
+
+    Other daemons have no key in the placement of the CephCluster, so `all` does not count for them.
+    """
     own = spec.placement.get(str(kind), NONE)
+    if not kind.about.placement:
+        return own
     return _added(_base(spec), own) if kind is DaemonType.OSD else merged(_base_of_all(spec), own)
 
 
 def of_preparation(spec: CephClusterSpec) -> Placement:
-    """The placement of what makes OSDs of disks."""
+    """The placement of the jobs that create OSDs on disks."""
     return _added(_base(spec), spec.placement.get(PREPARE, NONE))
 
 
@@ -43,7 +49,10 @@ def _base(spec: CephClusterSpec) -> Placement:
 
 
 def merged(base: Placement, own: Placement) -> Placement:
-    """`own` where it says something, and `base` elsewhere; tolerations of both."""
+    """Merges two placements: each part of `own` replaces the same part of `base`.
+
+    The tolerations of both are kept.
+    """
     return Placement(
         node_affinity=_first(own.node_affinity, base.node_affinity),
         pod_affinity=_first(own.pod_affinity, base.pod_affinity),
@@ -81,7 +90,10 @@ def _affinities(base: NodeAffinity | None, own: NodeAffinity | None) -> NodeAffi
 
 
 def _required(base: NodeSelector | None, own: NodeSelector | None) -> NodeSelector | None:
-    """Of the first terms all requirements have to hold; further terms stay the daemon's own."""
+    """Joins two node affinities: a host must match the first term of both.
+
+    Further terms of `own` are kept as alternatives. Further terms of `base` are ignored.
+    """
     if base is None or own is None or not base.node_selector_terms or not own.node_selector_terms:
         own_says = own is not None and (own.node_selector_terms or base is None)
         return own if own_says else base

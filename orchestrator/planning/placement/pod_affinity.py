@@ -1,7 +1,8 @@
-"""podAffinity and podAntiAffinity, as the scheduler of Kubernetes decides them.
+"""Applies podAffinity and podAntiAffinity as the scheduler of Kubernetes does.
 
-A domain is all hosts with the same value of a topology key, which for `kubernetes.io/hostname` is
-one host. Anti-affinity holds both ways: a daemon that wants to be apart keeps others away too.
+A domain consists of all hosts with the same value for a topology key. For `kubernetes.io/hostname`,
+each host is its own domain. Anti-affinity works in both directions: if a daemon must be apart from
+others, new daemons cannot go near it either.
 """
 
 from collections import Counter
@@ -10,69 +11,77 @@ from dataclasses import dataclass
 
 from orchestrator.model.facts import Host
 from orchestrator.model.spec.kube import Placement, PodAffinityTerm, PreferredPod
-from orchestrator.planning.label_selectors import Labels
-from orchestrator.planning.pods import Placed, Pod, node_labels, term_takes
+from orchestrator.planning.placement.label_selectors import Labels
+from orchestrator.planning.placement.pods import Placed, Pod, node_labels, term_selects
 
 Domain = tuple[str, str]
 """A topology key and its value."""
 
 HARD_WEIGHT = 1
-"""What a required affinity of a daemon that is there already adds to a host's score."""
+"""If an existing daemon must be near daemons like the new one, its host gets this many points."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Neighbours:
-    """A pod that is to be placed among others."""
+    """Decides whether a new pod may be near the existing pods in `others`."""
 
     pod: Pod
     others: Sequence[Placed]
     namespace: str
 
     def refusal(self, host: Host) -> str:
-        """Why the pod cannot be on this host, or nothing."""
+        """The reason why the new pod may not be on this host. Empty if it may."""
         labels = node_labels(host)
         return (
-            self._lonely(labels)
-            or next(self._crowded(labels), "")
-            or next(self._unwelcome(labels), "")
+            self._missing_neighbour(labels)
+            or next(self._unwanted_neighbour(labels), "")
+            or next(self._unwanted_by_neighbour(labels), "")
         )
 
-    def _lonely(self, labels: Labels) -> str:
-        """Only daemons that all terms mean count; the first of a group may be anywhere."""
+    def _missing_neighbour(self, labels: Labels) -> str:
+        """Says that the pod must be near a certain daemon, which is missing here.
+
+        The text is empty if nothing is missing. Only daemons that match all terms count. If no host
+        has such a daemon yet, a pod that matches its own terms may go anywhere, because it is the
+        first of its group.
+        """
         terms = required(self.pod.placement)
         if not terms:
             return ""
         lacking = next((one.topology_key for one in terms if one.topology_key not in labels), "")
         if lacking:
-            return f"podAffinity goes by the label {lacking}, which it does not have"
-        meant = [one for one in self.others if self._means_all(terms, one.pod)]
+            return f"podAffinity uses the label {lacking}, which it does not have"
+        meant = [one for one in self.others if self._match_all(terms, one.pod)]
         apart = [one for one in terms if not _joined(one.topology_key, labels, meant)]
-        if not apart or (not meant and self._means_all(terms, self.pod)):
+        if not apart or (not meant and self._match_all(terms, self.pod)):
             return ""
         key = apart[0].topology_key
         return f"no daemon that podAffinity asks for is in its {key} ({labels[key]})"
 
-    def _means_all(self, terms: Sequence[PodAffinityTerm], other: Pod) -> bool:
-        return all(term_takes(one, self.pod, other, self.namespace) for one in terms)
+    def _match_all(self, terms: Sequence[PodAffinityTerm], other: Pod) -> bool:
+        return all(term_selects(one, self.pod, other, self.namespace) for one in terms)
 
-    def _crowded(self, labels: Labels) -> Iterator[str]:
+    def _unwanted_neighbour(self, labels: Labels) -> Iterator[str]:
         for term in required_apart(self.pod.placement):
             for other in self.others:
-                if _same_domain(term.topology_key, labels, other.host) and term_takes(
+                if _same_domain(term.topology_key, labels, other.host) and term_selects(
                     term, self.pod, other.pod, self.namespace
                 ):
                     yield _apart(other, term, labels, "podAntiAffinity")
 
-    def _unwelcome(self, labels: Labels) -> Iterator[str]:
+    def _unwanted_by_neighbour(self, labels: Labels) -> Iterator[str]:
         for other in self.others:
             for term in required_apart(other.pod.placement):
-                if _same_domain(term.topology_key, labels, other.host) and term_takes(
+                if _same_domain(term.topology_key, labels, other.host) and term_selects(
                     term, other.pod, self.pod, self.namespace
                 ):
                     yield _apart(other, term, labels, "its podAntiAffinity")
 
     def score(self, host: Host) -> int:
-        """How much the preferences of all speak for a host; more is better, and it may be < 0."""
+        """How well the host fits the preferences of the new pod and of existing pods.
+
+        Higher is better. The score may be negative.
+        """
         labels = node_labels(host)
         return sum(
             weight for (key, value), weight in self.weights().items() if labels.get(key) == value
@@ -88,14 +97,17 @@ class Neighbours:
         return found
 
     def _wishes(self, other: Pod) -> Iterator[tuple[PodAffinityTerm, int]]:
-        """Terms of the pod that mean the other one, and the other's that mean the pod."""
+        """The preferences that the new pod and the pod `other` have about each other.
+
+        Each preference comes with its weight.
+        """
         for of, meant in ((self.pod, other), (other, self.pod)):
             for preferred, sign in _preferred(of.placement):
                 term = preferred.pod_affinity_term
-                if term_takes(term, of, meant, self.namespace):
+                if term_selects(term, of, meant, self.namespace):
                     yield term, sign * preferred.weight
         for term in required(other.placement):
-            if term_takes(term, other, self.pod, self.namespace):
+            if term_selects(term, other, self.pod, self.namespace):
                 yield term, HARD_WEIGHT
 
 

@@ -1,7 +1,6 @@
-"""Daemons as the pods that Rook would make of them: what affinities between pods select.
+"""Describes daemons as the pods that Rook would create, so that affinities between pods work.
 
-Selectors in `spec.placement` are written for Rook's labels (ROOK-COMPAT section 4), so daemons on
-hosts are given the same ones.
+Selectors in `spec.placement` use Rook's labels, so daemons on bare hosts get the same labels here.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -10,16 +9,18 @@ from dataclasses import dataclass
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import LabelSelector, Placement, PodAffinityTerm
-from orchestrator.planning import placing
-from orchestrator.planning.label_selectors import Labels, selects
+from orchestrator.planning.placement import placing
+from orchestrator.planning.placement.label_selectors import Labels, selects
 
 HOSTNAME = "kubernetes.io/hostname"
+FILESYSTEM = "rook_file_system"
+"""This label of an MDS has the name of its filesystem. The id of the MDS begins with this name."""
 NAMESPACE_NAME = "kubernetes.io/metadata.name"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pod:
-    """A daemon with its labels and placement; `name` is for people."""
+    """A daemon with its labels and placement. `name` is used in messages."""
 
     name: str
     labels: Labels
@@ -28,20 +29,18 @@ class Pod:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Placed:
-    """A pod on its host."""
-
     pod: Pod
     host: Host
 
 
 def node_labels(host: Host) -> dict[str, str]:
-    """Labels of a host with those that every node of Kubernetes has."""
+    """The labels of the host, and the labels that every node of Kubernetes has."""
     implied = {HOSTNAME: str(host.name), "kubernetes.io/os": "linux"}
     return {**implied, **host.labels}
 
 
 def pod(spec: CephClusterSpec, kind: DaemonType, daemon_id: str, namespace: str) -> Pod:
-    """The pod of a daemon; one without an id is still to be made, and its id is not known yet."""
+    """The pod of a daemon. An empty id means a new daemon, whose id is not known yet."""
     return Pod(
         name=f"{kind}.{daemon_id}" if daemon_id else f"a new {kind}",
         labels={
@@ -71,13 +70,15 @@ def _common(kind: DaemonType, namespace: str) -> dict[str, str]:
 def _own(kind: DaemonType, daemon_id: str) -> dict[str, str]:
     extra = {DaemonType.MGR: "instance", DaemonType.OSD: "ceph-osd-id"}
     names = ("ceph_daemon_id", "app.kubernetes.io/instance", str(kind))
-    return dict.fromkeys((*names, *([extra[kind]] if kind in extra else [])), daemon_id)
+    served = {FILESYSTEM: daemon_id.rpartition("-")[0]} if kind is DaemonType.MDS else {}
+    own = dict.fromkeys((*names, *([extra[kind]] if kind in extra else [])), daemon_id)
+    return {**own, **served}
 
 
 def present(
     spec: CephClusterSpec, facts: Facts, namespace: str, leaving: Collection[str] = ()
 ) -> Iterator[Placed]:
-    """All daemons of the hosts but those that are to go, named like `mon.a`."""
+    """All daemons on the hosts, except those in `leaving`, which has names such as `mon.a`."""
     for host in facts.hosts.values():
         for daemon in host.daemons:
             if daemon.name not in leaving and (daemon.data or daemon.running or daemon.record):
@@ -85,8 +86,8 @@ def present(
                 yield Placed(pod=one, host=host)
 
 
-def term_takes(term: PodAffinityTerm, of: Pod, other: Pod, namespace: str) -> bool:
-    """Whether a term of the pod `of` means the pod `other`; all of ours are in one namespace."""
+def term_selects(term: PodAffinityTerm, of: Pod, other: Pod, namespace: str) -> bool:
+    """Whether `term`, which belongs to the pod `of`, matches the pod `other`."""
     return _in_namespace(term, namespace) and selects(
         with_label_keys(term.label_selector, of.labels, term), other.labels
     )
@@ -95,7 +96,10 @@ def term_takes(term: PodAffinityTerm, of: Pod, other: Pod, namespace: str) -> bo
 def with_label_keys(
     selector: LabelSelector | None, own: Labels, term: PodAffinityTerm | None
 ) -> LabelSelector | None:
-    """The selector with the pod's own values of `matchLabelKeys` and `mismatchLabelKeys`."""
+    """The selector with the conditions from `matchLabelKeys` and `mismatchLabelKeys`.
+
+    `own` are the labels of the pod that has the `term`.
+    """
     if selector is None or term is None:
         return selector
     return narrowed(selector, own, term.match_label_keys, term.mismatch_label_keys)
@@ -107,7 +111,11 @@ def narrowed(
     equal: Collection[str],
     different: Collection[str] = (),
 ) -> LabelSelector:
-    """A selector that also asks for the same, or for other, values than `own` of some labels."""
+    """The selector with more conditions for the labels of other pods.
+
+    For labels in `equal`, other pods must have the same value as in `own`. For labels in
+    `different`, they must have another value.
+    """
     added: list[Mapping[str, object]] = [
         {"key": key, "operator": operator, "values": (own[key],)}
         for keys, operator in ((equal, "In"), (different, "NotIn"))

@@ -1,4 +1,4 @@
-"""topologySpreadConstraints, as the scheduler of Kubernetes decides them."""
+"""Applies topologySpreadConstraints as the scheduler of Kubernetes does."""
 
 import math
 from collections import Counter
@@ -7,23 +7,26 @@ from dataclasses import dataclass
 
 from orchestrator.model.facts import Host
 from orchestrator.model.spec.kube import TopologySpreadConstraint
-from orchestrator.planning import node_affinity, tolerations
-from orchestrator.planning.label_selectors import selects
-from orchestrator.planning.pods import HOSTNAME, Placed, Pod, narrowed, node_labels
+from orchestrator.planning.placement import node_affinity, tolerations
+from orchestrator.planning.placement.label_selectors import selects
+from orchestrator.planning.placement.pods import HOSTNAME, Placed, Pod, narrowed, node_labels
 
 BEST = 100
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Spread:
-    """A pod that is to be placed on one of `hosts`, which are all that there are."""
+    """Decides where a new pod may go, so that pods are spread evenly over `hosts`.
+
+    `others` are the pods that exist already.
+    """
 
     pod: Pod
     others: Sequence[Placed]
     hosts: Sequence[Host]
 
     def refusal(self, host: Host) -> str:
-        """Why the pod would be out of balance on this host, or nothing."""
+        """The reason why the pod may not go to this host. Empty if it may."""
         return next(self._refusals(host), "")
 
     def _refusals(self, host: Host) -> Iterator[str]:
@@ -31,7 +34,7 @@ class Spread:
         for one in self._of("DoNotSchedule"):
             key = one.topology_key
             if key not in labels:
-                yield f"topologySpreadConstraints go by the label {key}, which it does not have"
+                yield f"topologySpreadConstraints use the label {key}, which it does not have"
                 continue
             counts = self._counts(one, "DoNotSchedule")
             own = int(self._means(one, self.pod))
@@ -51,7 +54,10 @@ class Spread:
         return selects(selector, other.labels)
 
     def _counts(self, constraint: TopologySpreadConstraint, wanted: str) -> Counter[str]:
-        """Matching daemons in each domain, those without any included."""
+        """The number of matching daemons in each domain, for example in each zone.
+
+        A domain without such daemons has the number 0.
+        """
         key = constraint.topology_key
         found: Counter[str] = Counter()
         counted = list(self._eligible(constraint, wanted))
@@ -64,7 +70,11 @@ class Spread:
         return found
 
     def _eligible(self, constraint: TopologySpreadConstraint, wanted: str) -> Iterable[Host]:
-        """Hosts that count: with all keys, and fit for the pod as the policies say."""
+        """The hosts that count for the constraint.
+
+        They have a label for every topology key, and the policies of the constraint do not exclude
+        them.
+        """
         keys = {one.topology_key for one in self._of(wanted)}
         placement = self.pod.placement
         for host in self.hosts:
@@ -78,7 +88,7 @@ class Spread:
                 yield host
 
     def scores(self, feasible: Sequence[Host]) -> list[int]:
-        """How evenly the pod would be spread on each of these hosts, from 0 to 100."""
+        """A score from 0 to 100 for each host. A higher score means that pods are spread better."""
         soft = self._of("ScheduleAnyway")
         if not soft:
             return [0] * len(feasible)
@@ -109,7 +119,10 @@ def _least(constraint: TopologySpreadConstraint, counts: Counter[str]) -> int:
 
 
 def _weight(constraint: TopologySpreadConstraint, known: Sequence[Host]) -> float:
-    """Domains of a key with many values count more: each of them holds fewer."""
+    """The weight of the constraint in the scores.
+
+    A topology key with many values has more weight, because each domain has fewer daemons.
+    """
     key = constraint.topology_key
     size = len(known) if key == HOSTNAME else len({node_labels(host)[key] for host in known})
     return math.log(size + 2)

@@ -1,4 +1,4 @@
-"""Which taints of a host a daemon tolerates: Kubernetes' rules."""
+"""Decides which taints of a host a daemon tolerates, by the rules of Kubernetes."""
 
 from collections.abc import Sequence
 
@@ -11,7 +11,11 @@ AVOIDS = "PreferNoSchedule"
 
 
 def tolerates(toleration: Toleration, taint: Taint) -> bool:
-    """An empty effect or key stands for all of them; an empty operator is Equal."""
+    """Whether the toleration matches the taint.
+
+    An empty effect matches all effects, and an empty key matches all keys. An empty operator means
+    `Equal`.
+    """
     if toleration.effect not in {"", taint.effect} or toleration.key not in {"", taint.key}:
         return False
     if toleration.operator in {"", "Equal"}:
@@ -24,18 +28,22 @@ def tolerated(taint: Taint, tolerations: Sequence[Toleration]) -> bool:
 
 
 def refusing(taints: Sequence[Taint], tolerations: Sequence[Toleration]) -> tuple[Taint, ...]:
-    """Taints for which no new daemon is placed here."""
+    """The taints that keep new daemons away from the host.
+
+    Taints that `tolerations` allow are left out.
+    """
     return tuple(one for one in taints if one.effect in REFUSES and not tolerated(one, tolerations))
 
 
 def evicting(taints: Sequence[Taint], tolerations: Sequence[Toleration]) -> tuple[Taint, ...]:
-    """Taints for which a running daemon leaves.
+    """The taints that make a running daemon leave the host.
 
-    `tolerationSeconds` only delays that, and a pass has no clock: such a daemon stays.
+    Taints that `tolerations` allow are left out. With `tolerationSeconds`, Kubernetes allows a
+    taint only for some time. Planning has no clock, so here the daemon stays.
     """
     return tuple(one for one in taints if one.effect in EVICTS and not tolerated(one, tolerations))
 
 
 def avoided(taints: Sequence[Taint], tolerations: Sequence[Toleration]) -> int:
-    """How many taints speak against a host without ruling it out."""
+    """The number of taints that make the host less suitable, but do not exclude it."""
     return sum(one.effect == AVOIDS and not tolerated(one, tolerations) for one in taints)

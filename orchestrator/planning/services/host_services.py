@@ -1,7 +1,7 @@
-"""What hosts run beside their daemons: the collector of crashes, the exporter, rotation of logs.
+"""Services that run beside the daemons, such as the crash collector and the rotation of logs.
 
-Each host with a daemon, or one that is about to get one, has them, as in Rook. They come with the
-last step that makes OSDs: a new cluster takes no run more for them.
+As in Rook, each host that has or will get a daemon has these services. They are set up in the last
+step that creates OSDs, so a new cluster needs no extra run for them.
 """
 
 from collections.abc import Iterator, Sequence
@@ -23,11 +23,13 @@ from orchestrator.model.plan import (
     WantedService,
 )
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import drains, quantities, resources
 from orchestrator.planning.context import Context
-from orchestrator.planning.records import record
+from orchestrator.planning.options import quantities, resources
+from orchestrator.planning.options.records import record
+from orchestrator.planning.osds import drains
+from orchestrator.planning.users import csi_users
 
-CRASH, LOGROTATE, EXPORTER, CSI = "crash", "logrotate", "exporter", "csi"
+CRASH, LOGROTATE, EXPORTER, CSI = "crash", "logrotate", "exporter", csi_users.NAME
 BUDGETS, MONITORS, PRUNER = "budgets", "monitors", "pruner"
 FIELDS = {
     CRASH: "spec.crashCollector",
@@ -40,27 +42,31 @@ FIELDS = {
 }
 WITH_KEYRING = (CRASH, EXPORTER)
 NAMESPACED = (CSI, BUDGETS, MONITORS, PRUNER)
-"""What a namespace of Kubernetes has once, whichever of its nodes it is told with."""
+"""Kubernetes has each of these services only once in a namespace, not once for each node."""
 
 PROGRAMS = {CRASH: "ceph-crash", EXPORTER: "ceph-exporter"}
 PERIODS = {"1h": "hourly", "24h": "daily", "1d": "daily", "": "daily"}
-"""Rook's other words for logrotate's."""
+"""The periods that Rook accepts, each with logrotate's word for it."""
 
 MEGABYTE = 1000**2
 
 UNSERVED = Reason(
     code="ServiceMonitorsNotServed",
-    message="spec.monitoring.enabled asks for ServiceMonitors, and Kubernetes serves none "
-    "(monitoring.coreos.com/v1), or not to this account; install the Prometheus operator, or leave "
-    "spec.monitoring.enabled out",
+    message="spec.monitoring.enabled asks for ServiceMonitors, but Kubernetes does not have them "
+    "(monitoring.coreos.com/v1), or this account may not use them; install the Prometheus "
+    "operator, or leave out spec.monitoring.enabled",
 )
-"""All else goes on; Prometheus may read the same metrics from the Services."""
+"""This is only a notice, because Prometheus can still read the same metrics from the Services."""
 
 Work = tuple[Change, WantedService]
 
 
 def added(context: Context, steps: Sequence[Step]) -> tuple[Step, ...]:
-    """`steps` with what hosts need for their services, in the last step or in one of its own."""
+    """The steps of a plan, with the services that hosts need.
+
+    If the last step creates OSDs, it also sets up the services. Otherwise they get a step of their
+    own.
+    """
     found = list(_needed(context, steps))
     if not found:
         return tuple(steps)
@@ -83,8 +89,10 @@ def added(context: Context, steps: Sequence[Step]) -> tuple[Step, ...]:
 
 
 def _needed(context: Context, steps: Sequence[Step]) -> Iterator[tuple[HostName, tuple[Work, ...]]]:
-    busy, off = _busy(context, steps), context.spec.crash_collector.disable
+    busy, off = _hosts_with_daemons(context, steps), context.spec.crash_collector.disable
     for host in context.facts.hosts.values():
+        if host.skipped:
+            continue
         work = tuple(
             (change, one)
             for service in host.services
@@ -97,18 +105,38 @@ def _needed(context: Context, steps: Sequence[Step]) -> Iterator[tuple[HostName,
 
 
 def _asked(context: Context, service: Service, *, present: bool) -> Iterator[WantedService]:
-    """What the manifest asks for; what may be evicted also depends on what Ceph says now."""
-    if service.name != BUDGETS or not context.spec.disruption_management.manage_pod_budgets:
+    """The state that the manifest wants for this service.
+
+    The PodDisruptionBudgets also depend on the state of the cluster. If that state is unknown,
+    there is no result.
+    """
+    if service.name == CSI:
+        yield _drivers(context, present=present)
+    elif service.name != BUDGETS or not context.spec.disruption_management.manage_pod_budgets:
         yield wanted(context.spec, service.name, present=present)
     elif drain := drains.wanted(context, service.notes):
         yield _budgets(drain)
 
 
-def again(context: Context) -> float | None:
-    """Seconds until what may be evicted may be another, as time passes or data gets whole.
+def _drivers(context: Context, *, present: bool) -> WantedService:
+    """The wanted state of the service that creates Ceph users for CSI drivers.
 
-    The monitor wakes a pass for OSDs that go or come back; this is for all else, so that nothing
-    that was missed between two looks keeps OSDs from being evicted.
+    The record does not depend on the type of new keys. So if only this type changes, existing keys
+    stay as they are.
+    """
+    spec, cluster = context.spec, context.facts.cluster
+    one = wanted(spec, CSI, present=present)
+    if not one.settings.get("users"):
+        return one
+    own = {**one.settings, **csi_users.settings(spec, cluster)}
+    return replace(one, settings=own, reason=csi_users.reason(spec, cluster))
+
+
+def next_look(context: Context) -> float | None:
+    """Seconds until the PodDisruptionBudgets must be checked again. None if that is not needed.
+
+    When OSDs stop or come back, a pass starts at once. The check after this time finds all other
+    changes. Without it, a change that was missed could block evictions for ever.
     """
     if not context.spec.disruption_management.manage_pod_budgets:
         return None
@@ -118,11 +146,14 @@ def again(context: Context) -> float | None:
         for service in host.services
         if service.name == BUDGETS
     )
-    return drains.pause(context.spec) if any(one and one.passing for one in found) else None
+    return drains.pause(context.spec) if any(one and one.is_temporary for one in found) else None
 
 
 def _budgets(drain: drains.Wanted) -> WantedService:
-    """Which data may be moved again is told in passing: it is no part of what is to last."""
+    """The wanted state of the PodDisruptionBudgets.
+
+    The record leaves out the domains in `released`, because they matter only once.
+    """
     lasting = {name: value for name, value in drain.settings.items() if name != "released"}
     return WantedService(
         name=BUDGETS,
@@ -133,10 +164,11 @@ def _budgets(drain: drains.Wanted) -> WantedService:
     )
 
 
-def _busy(context: Context, steps: Sequence[Step]) -> set[HostName]:
+def _hosts_with_daemons(context: Context, steps: Sequence[Step]) -> set[HostName]:
     """Hosts that have daemons of the cluster, or will have some."""
     hosts = context.facts.hosts.values()
-    found = {host.name for host in hosts if host.reachable and any(_is_ours(host, context))}
+    known = (host for host in hosts if host.reachable or host.failed_in_run)
+    found = {host.name for host in known if any(_is_ours(host, context))}
     for step in steps:
         match step:
             case MonStep() | MgrStep():
@@ -154,10 +186,14 @@ def _is_ours(host: Host, context: Context) -> Iterator[bool]:
 
 
 def wanted(spec: CephClusterSpec, name: str, *, present: bool) -> WantedService:
-    """The service as the manifest asks for it, on a host with daemons or on one without."""
+    """The state that the manifest wants for the service `name`.
+
+    `present` is true if the host has daemons. Without daemons, a host does not need the service.
+    """
     asked, settings = _ASKED[name](spec)
     if not asked or not present:
-        return WantedService(name=name, present=False)
+        found = {"as_found": True} if name == CRASH and not present else {}
+        return WantedService(name=name, present=False, settings=found)
     return WantedService(
         name=name, present=True, record=record(service=name, **settings), settings=settings
     )
@@ -183,7 +219,10 @@ def _logrotate(spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
 
 
 def _csi(spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
-    """What drivers read is always there; their users only as long as the manifest wants them."""
+    """Says that the service `csi` is always wanted, and gives its settings.
+
+    The setting `users` says whether the service creates Ceph users for the CSI drivers.
+    """
     return True, {"users": not spec.csi.skip_user_creation}
 
 
@@ -196,7 +235,10 @@ def _pruner(spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
 
 
 def _no_budgets(_spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
-    """Where the manifest asks for budgets, what they say is planned with what Ceph says."""
+    """Says that there should be no PodDisruptionBudgets.
+
+    This is only used if the manifest does not want them. Otherwise `_budgets` describes them.
+    """
     return False, {}
 
 
@@ -244,25 +286,38 @@ def _difference(service: Service, one: WantedService) -> tuple[Action, str] | No
         return Action.REPAIR, "a Secret of its users is missing"
     if service.drifted:
         return Action.REPAIR, "; ".join(service.drifted)
-    if service.record == one.record:
+    if service.record == one.record and not (one.name == CSI and one.reason):
         return None
     return Action.UPDATE, one.reason or "its description changed"
 
 
 def _absent(service: Service, *, forbidden: bool) -> tuple[Action, str] | None:
-    """What this manifest set up goes, and the packaged collector where it is to be disabled.
+    """What must be done to remove or disable a service. None if nothing must be done.
 
-    On a host without daemons, a unit that somebody else started is left alone.
+    A service that this product has set up is removed. If `forbidden` is true, the crash collector
+    of Ceph's package is disabled. Otherwise a unit that somebody else has started stays.
     """
     if service.record:
-        return Action.REMOVE, "the manifest does not ask for it here"
+        return (
+            Action.REMOVE,
+            f"the manifest does not ask for it here{staying(service, off=forbidden)}",
+        )
     if service.name == CRASH and forbidden and (service.enabled or service.active == "active"):
         return Action.DISABLE, "spec.crashCollector.disable is true"
     return None
 
 
+def staying(service: Service, *, off: bool = False) -> str:
+    """Text for the removal of a service: which parts stay, because they were there before it."""
+    found = [one for one in service.stays if not off or one.startswith("/")]
+    if not found:
+        return ""
+    was, stay = ("was", "stays") if len(found) == 1 else ("were", "stay")
+    return f"; {' and '.join(found)} {was} there before and {stay}"
+
+
 def notices(spec: CephClusterSpec, hosts: Sequence[Host]) -> Iterator[Reason]:
-    """Hosts, or the one image of all pods, without the program of a service that is asked for."""
+    """Reports programs that services need, but that a host or the image for pods does not have."""
     lacking = [
         (host, PROGRAMS.get(service.name, service.name))
         for host in hosts
@@ -277,12 +332,17 @@ def notices(spec: CephClusterSpec, hosts: Sequence[Host]) -> Iterator[Reason]:
             text = f"{program} is not installed; install its package"
             yield Reason(code="MissingPackage", host=host.name, message=text)
     for program in sorted({program for host, program in lacking if host.pods}):
-        text = f"the image has no {program}, so none is run; take one of spec.cephVersion that has"
+        text = (
+            f"the image of spec.cephVersion has no {program}, so it is not run; use one that has it"
+        )
         yield Reason(code="MissingPackage", message=text)
 
 
 def settings(spec: CephClusterSpec) -> dict[tuple[str, str], str]:
-    """Options of the mon store: the crash module of the mgr prunes by itself, once a day or so."""
+    """The option that says after how long the mgr deletes reports of old crashes.
+
+    It is empty if the manifest sets no time.
+    """
     days = spec.crash_collector.days_to_retain
     if not days or spec.crash_collector.disable:
         return {}

@@ -1,23 +1,23 @@
-"""Caps of the entities that are ours, compared as maps (C31).
+"""Repairs the capabilities (caps) of Ceph users that belong to our daemons and services.
 
-`ceph auth get-or-create` fails when a key exists with other caps, so a daemon made later would not
-start. They are repaired in place: the key stays, and no daemon is restarted for it.
+`ceph auth get-or-create` fails if a key exists with other caps, so a daemon that is created later
+would not start. Only the caps are changed: the key stays, and no daemon restarts.
 """
 
 from collections.abc import Iterator, Mapping
 
-from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.facts import AuthEntity, DaemonType, Facts
 from orchestrator.model.plan import Action, Change, User
+from orchestrator.planning.users import csi_users
 
 ADMIN = "client.admin"
 CRASH, EXPORTER = "client.crash", "client.ceph-exporter"
-CSI = ("rbd-provisioner", "rbd-node", "cephfs-provisioner", "cephfs-node")
 COLLECTORS = {
     "crash": (CRASH,),
     "exporter": (EXPORTER,),
-    "csi": tuple(f"client.csi-{name}" for name in CSI),
+    "csi": csi_users.ENTITIES,
 }
-"""Users of what hosts run beside their daemons, by its name."""
+"""The Ceph users of services that run beside the daemons, by the name of the service."""
 
 _BLOCKLIST = "allow command 'osd blocklist'"
 
@@ -48,33 +48,58 @@ CAPS: Mapping[str, Mapping[str, str]] = {
         "mon": "allow r",
         "osd": "allow rwx tag cephfs metadata=*, allow rw tag cephfs data=*",
     },
-    "mgr": {"mds": "allow *", "mon": "allow profile mgr", "osd": "allow *"},
-    "osd": {"mgr": "allow profile osd", "mon": "allow profile osd", "osd": "allow *"},
+    **{str(kind): kind.about.caps for kind in DaemonType if kind.about.caps},
 }
-"""Today's caps by entity or kind of daemon, as Rook gives them (ROOK-COMPAT section 1)."""
+"""The caps that each user should have, by the user's name or the type of daemon. Rook sets the
+same.
+"""
 
 
-def drifted(facts: Facts) -> Iterator[tuple[Change, User]]:
-    """Users of this cluster whose caps are not what they must be."""
+def drifted(facts: Facts, *, crashes: bool = False) -> Iterator[tuple[Change, User]]:
+    """Users of this cluster that have wrong caps, each with the change that repairs them.
+
+    `crashes` is true if hosts will get the crash collector. Then its user is checked too.
+    """
     if facts.cluster is None:
         return
-    ours = _ours(facts)
+    ours = {**_ours(facts), **({CRASH: CAPS[CRASH]} if crashes else {})}
     for one in facts.cluster.auth:
         wanted = ours.get(one.entity)
-        if wanted and _normal(one.caps) != _normal(wanted):
+        if wanted and not _is_enough(one, wanted):
             yield _change(one.entity, one.caps, wanted), User(entity=one.entity, caps=dict(wanted))
 
 
+def _is_enough(one: AuthEntity, wanted: Mapping[str, str]) -> bool:
+    """Whether the user has the right caps.
+
+    The caps must be equal to `wanted`. The crash collector is an exception: it may also have the
+    caps in Ceph's manual, or more caps than it needs.
+    """
+    has, needs = _normal(one.caps), _normal(wanted)
+    if one.entity != CRASH:
+        return has == needs
+    return all(has.get(service) in {cap, *HANDING_IN} for service, cap in needs.items())
+
+
+HANDING_IN = ("profile crash", "allow *")
+"""A user with one of these caps can report crashes."""
+
+
 def _ours(facts: Facts) -> dict[str, Mapping[str, str]]:
-    """The admin, the daemons that the hosts hold, and the users of services that we set up."""
+    """The right caps of each user that this product checks.
+
+    These are the admin, the daemons on the hosts, and the services that this product has set up.
+    """
     daemons: dict[str, Mapping[str, str]] = {
-        daemon.name: CAPS[kind]
-        for kind in (DaemonType.MGR, DaemonType.OSD)
+        kind.about.entity(daemon.id): kind.about.caps
+        for kind in DaemonType
+        if kind.about.caps
         for _, daemon in facts.daemons(kind)
-        if daemon.data or daemon.running
+        if daemon.record or (kind.about.kept and (daemon.data or daemon.running))
     }
+    known = {one.entity for one in facts.cluster.auth} if facts.cluster else set()
     collectors = {
-        user: CAPS[user]
+        csi_users.newest(known, user): CAPS[user]
         for host in facts.hosts.values()
         for service in host.services
         if service.record
@@ -84,7 +109,10 @@ def _ours(facts: Facts) -> dict[str, Mapping[str, str]]:
 
 
 def _normal(caps: Mapping[str, str]) -> dict[str, str]:
-    """Ceph takes `profile osd` and `allow profile osd` for the same."""
+    """The caps in a form that can be compared.
+
+    For example, Ceph treats `profile osd` and `allow profile osd` as equal.
+    """
     found = {service: cap.strip() for service, cap in caps.items() if cap.strip()}
     return {
         service: cap.removeprefix("allow ") if "," not in cap and " profile " in f" {cap}" else cap

@@ -1,1 +1,1 @@
-"""The home of specs, status and identity in Kubernetes: the API server, in plain dictionaries."""
+"""Stores the spec, status and identity of clusters in the API server of Kubernetes."""

@@ -1,4 +1,4 @@
-"""CephClusters of the API server: the spec that a pass reads, and the finalizer that holds them."""
+"""Reads CephClusters from the API server, and sets and removes their finalizer."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
@@ -18,7 +18,7 @@ from orchestrator.stores.kubernetes.connection import (
 Finalizers = Callable[[list[str]], list[str]]
 
 FINALIZER = "cephcluster.ceph.rook.io"
-"""Rook's: the kind in lower case and its group."""
+"""Rook's finalizer of a CephCluster."""
 
 
 def key_of(raw: Mapping[str, Any]) -> ClusterKey:
@@ -40,11 +40,11 @@ def deleting(raw: Mapping[str, Any]) -> bool:
 
 
 def reference(raw: Mapping[str, Any]) -> dict[str, Any]:
-    """What an Event says of the object that it is about."""
+    """Return the reference with which an Event names the object `raw`."""
     key = key_of(raw)
     return {
-        "apiVersion": CEPH_CLUSTER.api_version,
-        "kind": CEPH_CLUSTER.name,
+        "apiVersion": str(raw.get("apiVersion") or CEPH_CLUSTER.api_version),
+        "kind": str(raw.get("kind") or CEPH_CLUSTER.name),
         "namespace": key.namespace,
         "name": key.name,
         "uid": uid_of(raw),
@@ -54,9 +54,10 @@ def reference(raw: Mapping[str, Any]) -> dict[str, Any]:
 
 @dataclass(slots=True)
 class OneCluster:
-    """One CephCluster, read anew for each step; one of the same name and another uid is not it.
+    """One CephCluster in the API server. Its uid identifies it.
 
-    It `counts_as` what the operator's settings make of it, and is only ever written as it is.
+    The object is read again for each step. `counts_as` applies the operator's settings to the spec
+    that was read. These settings are never written to the object.
     """
 
     connection: Connection
@@ -66,14 +67,14 @@ class OneCluster:
     counts_as: Callable[[Object], Object] = dict
 
     def get(self, key: ClusterKey) -> CephCluster | None:
-        """The spec as it stands now; None once the object is gone. Raises SpecError."""
+        """The present spec. None if the object is gone. Raises SpecError."""
         found = self.read() if key == self.key else None
         if not found:
             return None
         return parse_object(self.counts_as(found), source=f"CephCluster {key}").cluster
 
     def read(self) -> Object | None:
-        """The object as it is now, noted as `latest`; None when it, with its uid, is gone."""
+        """Read the object and keep it as `latest`. None if it is gone or has another uid."""
         found = self.connection.get(CEPH_CLUSTER, self.key.namespace, self.key.name)
         if found is None or uid_of(found) != self.uid:
             return None
@@ -81,11 +82,11 @@ class OneCluster:
         return found
 
     def hold(self) -> None:
-        """Put the finalizer on: the object stays until its cluster was taken away."""
+        """Set the finalizer, so that the object stays until its cluster is removed."""
         self._finalizers(lambda names: names if FINALIZER in names else [*names, FINALIZER])
 
     def release(self) -> None:
-        """Take the finalizer off: the object may go."""
+        """Remove the finalizer, so that Kubernetes can delete the object."""
         self._finalizers(lambda names: [name for name in names if name != FINALIZER])
 
     def _finalizers(self, change: Finalizers) -> None:
@@ -95,9 +96,10 @@ class OneCluster:
 def change_finalizers(
     connection: Connection, kind: Kind, read: Callable[[], Object | None], change: Finalizers
 ) -> None:
-    """Give the object that `read` gives the finalizers that `change` makes of its own.
+    """Change the finalizers of the object that `read` returns.
 
-    Nothing is written when they are the same or the object is gone. Raises StoreError.
+    `change` gets the old list and returns the new one. Nothing is written if both are the same or
+    if the object is gone. Raises StoreError.
     """
 
     def changed() -> Object | None:

@@ -1,9 +1,10 @@
-"""One API server, spoken to in plain dictionaries through the dynamic client.
+"""Reads and writes objects in an API server as dictionaries, with the dynamic client.
 
-Generated models would refuse what real servers send (a `null` where a list is expected, CASES C45),
-and what the server offers is asked of it and not assumed. This and its neighbours are the only
-importers of the kubernetes client, which takes a second to import: commands that do not need it
-must not pay for it.
+The client's typed models aren't used: they refuse answers of real servers, such as `null` in place
+of a list.
+
+The import of the kubernetes client takes a second. So only modules that always need the client
+import it, and other commands start faster.
 """
 
 import json
@@ -12,6 +13,7 @@ import threading
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -24,35 +26,36 @@ from urllib3.exceptions import HTTPError, MaxRetryError
 from yaml import YAMLError
 
 from orchestrator.stores import AccessError, SilentError, StoreError
+from orchestrator.stores.kubernetes import pages
 
 Object = dict[str, Any]
 
 CONNECT_SECONDS, ANSWER_SECONDS = 5.0, 30.0
 MOST_CONNECTIONS = 64
-"""Each watch holds one; further ones are opened and closed at once."""
+"""Each informer keeps one connection open. Connections above this number are closed after use."""
 
 NOT_FOUND, CONFLICT, GONE, BROKEN = 404, 409, 410, 500
 NO_CACHE = "/dev/null/none"
-"""The client would keep what the server offers in a file of a name that anyone can guess."""
+"""The client stores the kinds of the server in a cache file. This path makes it impossible.
+
+The usual path is easy to guess, so another user could put a false file there.
+"""
 
 IN_A_POD = "KUBERNETES_SERVICE_HOST"
 MERGE = "application/merge-patch+json"
 
 
 class ConflictError(StoreError):
-    """The object was changed, or made, by somebody else in the meantime."""
+    """Somebody else has changed or created the object in the meantime."""
 
 
 class NotServedError(StoreError):
-    """The API server knows no such kind: its CustomResourceDefinition is not there."""
+    """The API server doesn't know the kind: its CustomResourceDefinition is missing."""
 
 
 @dataclass(frozen=True, slots=True)
 class Kind:
-    """A kind of object with the version that is spoken.
-
-    `older` is what servers have that do not know that version yet.
-    """
+    """A kind of object and its API version. Old servers have the API version `older` instead."""
 
     api_version: str
     name: str
@@ -78,7 +81,10 @@ SERVICE_MONITOR = Kind("monitoring.coreos.com/v1", "ServiceMonitor")
 
 
 class Connection:
-    """Reads and writes objects; what goes wrong is a StoreError that names the object."""
+    """Reads and writes objects in the API server.
+
+    All errors are raised as a StoreError that names the object.
+    """
 
     def __init__(self, api: client.ApiClient) -> None:
         self.api = api
@@ -87,16 +93,17 @@ class Connection:
 
     @property
     def dynamic(self) -> DynamicClient:
-        """The dynamic client; making it asks the server what it offers."""
+        """The dynamic client. The first call asks the server which kinds it has."""
         with self._discovering:
             if self._dynamic is None:
                 self._dynamic = DynamicClient(self.api, cache_file=NO_CACHE)
             return self._dynamic
 
     def resource(self, kind: Kind) -> Any:  # noqa: ANN401 - the dynamic client has no types
-        """What the server offers for a kind; NotServedError when it does not offer it.
+        """Return the client's resource for a kind.
 
-        One thread at a time: the client empties what it has learnt while it looks for more.
+        Raises NotServedError if the server lacks the kind. Only one thread at a time may ask the
+        client, because the client's cache is empty for a moment while it is refreshed.
         """
         try:
             with self._discovering:
@@ -107,7 +114,7 @@ class Connection:
             raise NotServedError(f"the API server serves no {kind}") from error
 
     def served(self, api_version: str) -> tuple[Kind, ...]:
-        """The kinds of a group's version that the server offers now; none if it has no such."""
+        """The kinds that the server has in an API version such as ceph.rook.io/v1."""
         with told(f"cannot list the kinds of {api_version}"):
             try:
                 response = self.dynamic.request("get", f"/apis/{api_version}", serialize=False)
@@ -119,7 +126,10 @@ class Connection:
         return tuple(Kind(api_version, one["kind"]) for one in found if "/" not in one["name"])
 
     def get(self, kind: Kind, namespace: str, name: str) -> Object | None:
-        """The object, None when there is none; `namespace` is empty for what has none."""
+        """Return the object, or None if it doesn't exist.
+
+        `namespace` is empty for kinds that have no namespaces, such as Node.
+        """
         with told(f"cannot read {_where(kind, namespace, name)}"):
             try:
                 return self._ask(kind, "get", name=name, namespace=namespace or None)
@@ -129,20 +139,19 @@ class Connection:
                 raise
 
     def list(self, kind: Kind, namespace: str = "", *, labels: str = "") -> list[Object]:
-        """All objects of a kind, in a namespace or in all; `items: null` is no object (C45)."""
+        """Return all objects of a kind, in one namespace or in all namespaces."""
+        wanted: Object = {"namespace": namespace or None, "label_selector": labels or None}
         with told(f"cannot list {_where(kind, namespace, '')}"):
-            found = self._ask(
-                kind, "get", namespace=namespace or None, label_selector=labels or None
-            )
+            found = pages.whole(partial(self._ask, kind, "get", **wanted))
             return list(found.get("items") or ())
 
     def create(self, kind: Kind, body: Mapping[str, Any]) -> Object:
-        """Make the object; ConflictError when there is one of its name."""
+        """Create the object. Raises ConflictError if an object with this name exists."""
         with told(f"cannot create {_named(kind, body)}"):
             return self._ask(kind, "create", body=dict(body), namespace=_namespace(body))
 
     def replace(self, kind: Kind, body: Mapping[str, Any], *, subresource: str = "") -> Object:
-        """Put the object as it is; ConflictError when it was changed since it was read."""
+        """Replace the object. Raises ConflictError if it was changed since it was read."""
         with told(f"cannot write {_named(kind, body)}"):
             return self._ask(
                 kind,
@@ -154,7 +163,7 @@ class Connection:
             )
 
     def patch(self, kind: Kind, namespace: str, name: str, body: Mapping[str, Any]) -> Object:
-        """Merge `body` into the object (RFC 7396: null removes)."""
+        """Merge `body` into the object. A null removes a field (RFC 7396)."""
         with told(f"cannot change {_where(kind, namespace, name)}"):
             return self._ask(
                 kind,
@@ -166,7 +175,10 @@ class Connection:
             )
 
     def delete(self, kind: Kind, namespace: str, name: str, *, uid: str = "") -> None:
-        """Delete the object, with `uid` only that very one; one that is gone is as wanted."""
+        """Delete the object if it exists.
+
+        If `uid` is given, only the object with this uid is deleted.
+        """
         body = {"preconditions": {"uid": uid}} if uid else {}
         with told(f"cannot delete {_where(kind, namespace, name)}"):
             try:
@@ -186,9 +198,10 @@ class Connection:
 
 
 def connect(kubeconfig: Path | None = None, context: str = "") -> Connection:
-    """Connect as the pod's service account, or as the kubeconfig says (default: $KUBECONFIG).
+    """Make a connection to the API server. This sends no request yet.
 
-    Nothing is asked of the server yet. Raises AccessError.
+    Without `kubeconfig`, a pod uses its service account, and other machines use $KUBECONFIG. Raises
+    AccessError if the settings can't be used.
     """
     try:
         settings = client.Configuration()
@@ -204,7 +217,7 @@ def connect(kubeconfig: Path | None = None, context: str = "") -> Connection:
         text = _first_line(error).removesuffix(f" in {kubeconfig}")
         raise AccessError(_unusable(kubeconfig, text)) from error
     except (AttributeError, KeyError, TypeError, YAMLError) as error:
-        # The client looks into whatever it is given.
+        # The client raises these for a file that isn't a kubeconfig.
         raise AccessError(_unusable(kubeconfig, "it is no kubeconfig")) from error
     settings.connection_pool_maxsize = MOST_CONNECTIONS
     settings.tcp_keepalive = True
@@ -214,10 +227,10 @@ def connect(kubeconfig: Path | None = None, context: str = "") -> Connection:
 
 
 def limited(request: Callable[..., Any]) -> Callable[..., Any]:
-    """The client's transport, which waits for no answer longer than for ours.
+    """Add a time limit to requests that have none.
 
-    The client sets no limit where it asks by itself, for what the server offers: what is lost on
-    its way would be waited for until the kernel gives up, a quarter of an hour.
+    The client sends some requests by itself, without a limit, to learn which kinds the server has.
+    If such a request got lost, the client would wait for 15 minutes.
     """
 
     def asked(*arguments: Any, **named: Any) -> Any:  # noqa: ANN401 - the client's own
@@ -236,7 +249,10 @@ def _unusable(kubeconfig: Path | None, reason: str) -> str:
 
 @contextmanager
 def told(what: str) -> Iterator[None]:
-    """Turn what the client and its transport raise into a StoreError of one line."""
+    """Within the block, turn exceptions of the client into a StoreError.
+
+    Its text is one line, which begins with `what`.
+    """
     try:
         yield
     except (DynamicApiError, ApiException) as error:
@@ -250,14 +266,20 @@ def told(what: str) -> Iterator[None]:
 
 
 def _kind(error: Any) -> type[StoreError]:  # noqa: ANN401 - two classes without types
-    """A server that is broken, or none (status 0: its certificate was refused), says nothing."""
+    """Choose the class of StoreError that fits an error of the client.
+
+    The status 0 means that the certificate was refused.
+    """
     if error.status == CONFLICT:
         return ConflictError
     return SilentError if not error.status or error.status >= BROKEN else StoreError
 
 
 def retried(change: Callable[[], Object | None], *, times: int = 10) -> Object | None:
-    """Read, change and write again while somebody else writes in between."""
+    """Call `change`. Call it again if somebody else has changed the object in the meantime.
+
+    So `change` must read the object anew in each call.
+    """
     for _ in range(times - 1):
         try:
             return change()
@@ -275,7 +297,7 @@ def _cause(error: Any) -> str:  # noqa: ANN401 - two classes without types
 
 
 def _silence(error: MaxRetryError) -> str:
-    """Say which server did not answer, and why, without the names of the client's classes."""
+    """Say which server didn't answer and why, without names of Python classes."""
     pool = error.pool
     reason = _first_line(error.reason or error).rpartition(": ")[2]
     return f"no answer from {pool.host}:{pool.port}: {reason}"

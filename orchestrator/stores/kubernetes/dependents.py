@@ -1,55 +1,40 @@
-"""What still stands on a CephCluster that is to be deleted: its children, and volumes in use."""
+"""Finds the objects that block the deletion of a CephCluster, such as pools and volumes."""
 
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from orchestrator.kinds.table import KINDS
 from orchestrator.stores.kubernetes.clusters import metadata
 from orchestrator.stores.kubernetes.connection import (
-    CEPH_CLUSTER,
     PERSISTENT_VOLUME,
     Connection,
     Kind,
 )
 
-PLURALS: Mapping[str, str] = {
-    "CephBlockPool": "CephBlockPools",
-    "CephBlockPoolRadosNamespace": "CephBlockPoolRadosNamespaces",
-    "CephBucketNotification": "CephBucketNotifications",
-    "CephBucketTopic": "CephBucketTopics",
-    "CephClient": "CephClients",
-    "CephFilesystem": "CephFilesystems",
-    "CephFilesystemMirror": "CephFilesystemMirrors",
-    "CephFilesystemSubVolumeGroup": "CephFilesystemSubVolumeGroups",
-    "CephNFS": "CephNFSes",
-    "CephObjectRealm": "CephObjectRealms",
-    "CephObjectStore": "CephObjectStores",
-    "CephObjectStoreUser": "CephObjectStoreUsers",
-    "CephObjectZone": "CephObjectZones",
-    "CephObjectZoneGroup": "CephObjectZoneGroups",
-    "CephRBDMirror": "CephRBDMirrors",
-}
-"""The 15 kinds that Rook waits for (ROOK-COMPAT 8), as its condition names them."""
+BLOCKING = sorted((kind for kind in KINDS if kind.blocks_deletion), key=lambda kind: kind.name)
+"""The kinds whose objects block a deletion, in the order of Rook's condition."""
 
 CSI_DRIVERS = ("rbd.csi.ceph.com", "cephfs.csi.ceph.com")
-"""The ends of the drivers' names: an operator's namespace stands before them."""
+"""The name of a driver is the operator's namespace, a dot, and one of these."""
 
 
 def children(connection: Connection, namespace: str) -> Iterator[tuple[str, tuple[str, ...]]]:
-    """The plural of each kind with the names of its objects; kinds that are not served have none.
+    """Yield each kind that has objects in the namespace: its plural and the objects' names.
 
-    Raises StoreError when they cannot be listed: then nobody can tell, and nothing is deleted.
+    Raises StoreError if a kind can't be listed. The cluster isn't deleted then, because such
+    objects may exist.
     """
-    served = {kind.name for kind in connection.served(CEPH_CLUSTER.api_version)}
-    for name, plural in PLURALS.items():
-        if name not in served:
-            continue
-        found = connection.list(Kind(CEPH_CLUSTER.api_version, name), namespace)
+    versions = {kind.api_version for kind in BLOCKING}
+    served = {one for version in versions for one in connection.served(version)}
+    for kind in BLOCKING:
+        asked = Kind(kind.api_version, kind.name)
+        found = connection.list(asked, namespace) if asked in served else ()
         if found:
-            yield plural, tuple(sorted(str(metadata(one).get("name")) for one in found))
+            yield kind.plural, tuple(sorted(str(metadata(one).get("name")) for one in found))
 
 
 def volumes(connection: Connection, namespace: str) -> tuple[str, ...]:
-    """PersistentVolumes that Ceph's CSI drivers made on the cluster of `namespace`."""
+    """Return the PersistentVolumes whose data is in the Ceph cluster of `namespace`."""
     found = connection.list(PERSISTENT_VOLUME)
     return tuple(
         sorted(str(metadata(one).get("name")) for one in found if _stands_on(one, namespace))
@@ -57,8 +42,13 @@ def volumes(connection: Connection, namespace: str) -> tuple[str, ...]:
 
 
 def _stands_on(volume: Mapping[str, Any], namespace: str) -> bool:
+    """Whether the data of a volume is in the Ceph cluster of `namespace`.
+
+    A volume in a part of a pool or filesystem has another clusterID. Its keys are still in the
+    namespace of the cluster.
+    """
     csi = (volume.get("spec") or {}).get("csi") or {}
     attributes = csi.get("volumeAttributes") or {}
-    return str(csi.get("driver") or "").endswith(CSI_DRIVERS) and (
-        attributes.get("clusterID") == namespace
-    )
+    secret = csi.get("nodeStageSecretRef") or {}
+    places = (attributes.get("clusterID"), secret.get("namespace"))
+    return str(csi.get("driver") or "").endswith(CSI_DRIVERS) and namespace in places

@@ -1,17 +1,15 @@
-"""Events of a CephCluster, as `kubectl describe` shows them."""
+"""Writes Events about a CephCluster or another object. `kubectl describe` shows them."""
 
 import hashlib
+import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from orchestrator.conditions import timestamp
+from orchestrator.condition_times import timestamp
 from orchestrator.stores.kubernetes.clusters import key_of, reference
 from orchestrator.stores.kubernetes.connection import EVENT, Connection
-
-COMPONENT = "rook-ceph-cluster-controller"
-"""Rook's own source of a CephCluster's events, which people filter by."""
 
 NORMAL, WARNING = "Normal", "Warning"
 LONGEST_MESSAGE = 1000
@@ -19,13 +17,13 @@ LONGEST_MESSAGE = 1000
 
 @dataclass(frozen=True, slots=True)
 class Events:
-    """Tells what happened; the same thing again is counted and not repeated."""
+    """Writes Events. If the same Event is written again, only its count grows."""
 
     connection: Connection
     now: Callable[[], datetime]
 
     def tell(self, raw: Mapping[str, Any], kind: str, reason: str, message: str) -> None:
-        """Note an event of the CephCluster `raw`; `kind` is Normal or Warning."""
+        """Write an event about the object `raw`. `kind` is Normal or Warning."""
         text = message[:LONGEST_MESSAGE]
         key, about = key_of(raw), reference(raw)
         name = f"{key.name}.{_digest(about['uid'], kind, reason, text)}"
@@ -48,7 +46,7 @@ class Events:
             "type": kind,
             "reason": reason,
             "message": message,
-            "source": {"component": COMPONENT},
+            "source": {"component": component(about["kind"])},
             "firstTimestamp": self._stamp(),
             "lastTimestamp": self._stamp(),
             "count": 1,
@@ -56,6 +54,16 @@ class Events:
 
     def _stamp(self) -> str:
         return timestamp(self.now())
+
+
+def component(kind: str) -> str:
+    """Return the name that stands as the source in Events about this kind.
+
+    For a CephCluster, this is rook-ceph-cluster-controller. The names are the same as in Rook,
+    because people filter Events by them.
+    """
+    words = re.sub(r"(?<=[a-z])(?=[A-Z])", "-", kind).lower()
+    return f"rook-{words}-controller"
 
 
 def _digest(*parts: str) -> str:

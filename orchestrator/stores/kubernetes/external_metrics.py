@@ -1,7 +1,7 @@
-"""What leads Prometheus to the mgrs of a cluster made elsewhere, by Rook's names (ROOK-COMPAT 3).
+"""Writes the objects with which Prometheus finds the mgrs of an external cluster.
 
-A Service without pods behind it, the Endpoints that the manifest names, of which the first follows
-the active mgr, and a ServiceMonitor where the server knows the kind.
+These are a Service without pods, its Endpoints with the addresses in the manifest, and a
+ServiceMonitor if the server has that kind. Names and fields are the same as in Rook.
 """
 
 from collections.abc import Mapping
@@ -30,13 +30,17 @@ MANAGED_BY = "rook.io/managedBy"
 
 @dataclass(frozen=True, slots=True)
 class Metrics:
-    """The objects of one external cluster in its namespace."""
+    """Writes the objects with which Prometheus finds the mgrs of one external cluster."""
 
     connection: Connection
     raw: Mapping[str, Any]
 
     def keep(self, cluster: CephCluster, seen: Cluster) -> bool:
-        """Have them as the manifest says; whether there is nothing that the server lacks for it."""
+        """Write the objects, or delete them if the manifest doesn't ask for metrics.
+
+        Returns False if the manifest asks for metrics, but the server lacks the kind
+        ServiceMonitor.
+        """
         served = SERVICE_MONITOR in self.connection.served(SERVICE_MONITOR.api_version)
         asked = cluster.spec.monitoring
         wanted = asked.enabled and not asked.metrics_disabled
@@ -48,7 +52,7 @@ class Metrics:
         return served or not wanted
 
     def _kept(self, kind: Kind, body: Object, *, present: bool) -> None:
-        """Write what differs; only what is this cluster's own is ever taken away."""
+        """Create, change or delete one object. An object with another owner is never deleted."""
         meta = metadata(self.raw)
         namespace, name = str(meta["namespace"]), body["metadata"]["name"]
         body["metadata"]["ownerReferences"] = [ownership.reference(meta)]
@@ -70,7 +74,7 @@ def _is_ours(live: Mapping[str, Any], uid: str) -> bool:
 
 
 def _holds(live: Any, wanted: Any) -> bool:  # noqa: ANN401 - JSON
-    """Whether the live object has all that is wanted; what else it has is others'."""
+    """Whether the `live` object has all fields of `wanted`. It may have more fields."""
     if isinstance(wanted, Mapping):
         held = live if isinstance(live, Mapping) else {}
         return all(_holds(held.get(key), value) for key, value in wanted.items())
@@ -85,7 +89,7 @@ def _labels(cluster: CephCluster) -> dict[str, str]:
 
 
 def service(cluster: CephCluster) -> Object:
-    """The Service; without a selector Kubernetes leaves its Endpoints to us."""
+    """Make the Service. It has no selector, so that Kubernetes doesn't overwrite our Endpoints."""
     port = cluster.spec.monitoring.external_mgr_prometheus_port
     listed = {"name": PORT_NAME, "port": port, "targetPort": port, "protocol": "TCP"}
     return {
@@ -95,7 +99,7 @@ def service(cluster: CephCluster) -> Object:
 
 
 def endpoints(cluster: CephCluster, active: str) -> Object:
-    """The mgrs that the manifest names, the first of them where the active one is now."""
+    """Make the Endpoints from the addresses in the manifest. The active mgr comes first."""
     asked = cluster.spec.monitoring
     named = list(asked.external_mgr_endpoints)
     ips = [one.ip for one in named]
@@ -113,18 +117,19 @@ def endpoints(cluster: CephCluster, active: str) -> Object:
 
 
 def monitor(cluster: CephCluster) -> Object:
-    """The ServiceMonitor, which has the name of a cluster's own."""
+    """Make the ServiceMonitor. Its name is the same as for a cluster that isn't external."""
     theirs = dict(cluster.spec.labels.get("monitoring") or {})
     managed = theirs.get(MANAGED_BY)
+    told = {"cluster": cluster.key.namespace, **({"managedBy": managed} if managed else {})}
     found = {
         "port": PORT_NAME,
         "path": "/metrics",
         "interval": cluster.spec.monitoring.interval or INTERVAL,
-        **(
-            {"relabelings": [{"targetLabel": "managedBy", "replacement": managed}]}
-            if managed
-            else {}
-        ),
+        # Ceph's alerts and dashboards need Ceph's own labels and the label `cluster`.
+        "honorLabels": True,
+        "relabelings": [
+            {"targetLabel": label, "replacement": value} for label, value in told.items()
+        ],
     }
     labels = {"rook_cluster": cluster.key.namespace, "team": "rook", **theirs}
     return {

@@ -1,7 +1,9 @@
-"""Which Ceph cluster a CephCluster is: Rook's Secret and ConfigMap, which the mons' role writes.
+"""Reads the identity of a Ceph cluster from Rook's Secret and ConfigMap.
 
-The Secret is there before the first mon is, so an interrupted creation goes on with its fsid. That
-the mons were once in quorum is told as Rook tells it: the highest mon id is noted (ROOK-COMPAT 2).
+The role `mon` makes both objects. The Secret exists before the first mon, so an interrupted
+creation continues with the same fsid. If the ConfigMap has a highest mon id (`maxMonId`), the mons
+were once in quorum, as in Rook. If the Secret is lost, the fsid in the status of the CephCluster
+still shows that there was a cluster.
 """
 
 import base64
@@ -18,6 +20,7 @@ from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes import clusters
 from orchestrator.stores.kubernetes.clusters import metadata
 from orchestrator.stores.kubernetes.connection import (
+    CEPH_CLUSTER,
     CONFIG_MAP,
     SECRET,
     Connection,
@@ -29,30 +32,50 @@ PROTECTION = "ceph.rook.io/disaster-protection"
 
 @dataclass(frozen=True, slots=True)
 class IdentityObjects:
-    """The identity of the CephCluster in a namespace; Rook allows one of each."""
+    """Reads the identity of a namespace's CephCluster. Rook allows only one in a namespace."""
 
     connection: Connection
 
     def remembered(self, key: ClusterKey) -> StoredIdentity | None:
-        """None while there is no Secret, or none with an fsid; StoreError when that is no UUID."""
-        secret = self.connection.get(SECRET, key.namespace, mon_objects.SECRET)
-        fsid = _fsid(secret, key) if secret else None
-        if fsid is None:
-            return None
-        return StoredIdentity(fsid=fsid, established=self._had_quorum(key))
+        """Return the identity, or None.
+
+        Raises StoreError if the fsid in the Secret isn't a UUID.
+        """
+        fsid = self._stored(key)
+        if fsid is not None:
+            return StoredIdentity(fsid=fsid, established=self._had_quorum(key))
+        lost = self._reported(key)
+        return StoredIdentity(fsid=lost, established=True) if lost else None
 
     def begin(self, key: ClusterKey, fsid: Fsid | None) -> Fsid:
-        """The fsid to make a cluster with: given, stored, or else new; the role stores it."""
-        stored = self.remembered(key)
-        return fsid or (stored.fsid if stored else Fsid(str(uuid.uuid4())))
+        """Choose the fsid for a new cluster: the given one, else the stored one, else a new one.
+
+        The role `mon` stores the fsid.
+        """
+        return fsid or self._stored(key) or Fsid(str(uuid.uuid4()))
 
     def establish(self, key: ClusterKey, fsid: Fsid) -> None:
-        """Nothing: the mons' role has noted their ids."""
+        """Do nothing: the role `mon` has already stored the fact that the mons were in quorum."""
 
     def forget(self, key: ClusterKey) -> None:
-        """The cluster is gone: what protects its identity goes, and its owner takes the rest."""
+        """Remove the finalizers, so that Kubernetes deletes the identity with the CephCluster."""
         for kind, name in ((SECRET, mon_objects.SECRET), (CONFIG_MAP, mon_objects.ENDPOINTS)):
             self._unprotect(kind, key.namespace, name)
+
+    def _stored(self, key: ClusterKey) -> Fsid | None:
+        secret = self.connection.get(SECRET, key.namespace, mon_objects.SECRET)
+        return _fsid(secret, key) if secret else None
+
+    def _reported(self, key: ClusterKey) -> Fsid | None:
+        """Return the fsid in the status of the CephCluster, or None.
+
+        Returns None for a cluster that is being deleted, because it needs no identity any more.
+        """
+        found = self.connection.get(CEPH_CLUSTER, key.namespace, key.name)
+        if found is None or clusters.deleting(found):
+            return None
+        ceph = (found.get("status") or {}).get("ceph") or {}
+        return Fsid(str(ceph["fsid"])) if ceph.get("fsid") else None
 
     def _had_quorum(self, key: ClusterKey) -> bool:
         found = self.connection.get(CONFIG_MAP, key.namespace, mon_objects.ENDPOINTS)
@@ -70,7 +93,7 @@ class IdentityObjects:
 def owning(connection: Connection, namespace: str, uid: str) -> bool:
     """Whether the Ceph cluster of a namespace belongs to the CephCluster with this uid.
 
-    One that nobody owns may be anybody's; without one there is nothing to own.
+    This is also true if the cluster has no owner, and false if there is no cluster.
     """
     secret = connection.get(SECRET, namespace, mon_objects.SECRET)
     if secret is None:

@@ -1,4 +1,4 @@
-"""The status subresource of one CephCluster: written whole, and only over what was just read."""
+"""Reads and writes the status of one CephCluster in the API server."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
@@ -15,9 +15,9 @@ Status = dict[str, Any]
 class StatusSubresource:
     """The status of the CephCluster with this uid.
 
-    Rook's own CustomResourceDefinition has no place for what is added to its status and the server
-    drops it; `_dropped` remembers that for the life of the process, so that what is put is what
-    `get` gives.
+    We add some fields to Rook's status. If the server has Rook's CustomResourceDefinition, the
+    server drops these fields. `_dropped` keeps them in memory, so that `get` still returns what
+    `put` has written.
     """
 
     connection: Connection
@@ -25,7 +25,10 @@ class StatusSubresource:
     _dropped: Status = field(default_factory=dict)
 
     def get(self, key: ClusterKey) -> Status:
-        """The status with what the server dropped of it; empty when the object is gone."""
+        """Return the status, together with the fields that the server has dropped.
+
+        The result is empty if the object is gone.
+        """
         found = self._read(key)
         return self._completed(found) if found else {}
 
@@ -33,15 +36,15 @@ class StatusSubresource:
         self.change(key, lambda _: status)
 
     def change(self, key: ClusterKey, change: Callable[[Status], Status]) -> None:
-        """Write what `change` makes of the status, and of a later one when it was not the last.
+        """Change the status. `change` gets the old status and returns the new one.
 
-        It may be called several times. An object that is gone, or another one by now, has no
-        status to write.
+        If somebody else writes the status in between, `change` is called again. Nothing is written
+        if the object is gone or has another uid.
         """
         retried(lambda: self._changed(key, change))
 
     def forget(self, key: ClusterKey) -> None:
-        """The status goes with its object."""
+        """Do nothing: Kubernetes deletes the status with the object."""
 
     def _changed(self, key: ClusterKey, change: Callable[[Status], Status]) -> Object | None:
         found = self._read(key)

@@ -1,0 +1,177 @@
+"""Makes the environment variables for Ansible.
+
+The working directory may have the ansible.cfg of another project. Its settings for connections are
+used. Settings that would change how our playbooks work are replaced.
+"""
+
+import locale
+import os
+import re
+import sys
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cache
+from pathlib import Path
+
+from orchestrator.ansible import config_file
+from orchestrator.ansible.config_file import Config
+
+LARGEST_RESULT = 50_000_000
+"""ansible-runner keeps the results of tasks up to this number of characters.
+
+Its own limit of 700,000 is too low for a large cluster.
+"""
+
+MOST_RETRIES = 1
+MOST_SECONDS = 30
+"""When facts are read from all hosts, Ansible waits at most this long for a connection to a host.
+
+A longer wait would not help: if a host is off, it does not come back within seconds.
+"""
+
+HOST_KEYS = "ANSIBLE_HOST_KEY_CHECKING"
+_SSH = "ssh_connection"
+_SSH_ARGS = "-C -o ControlMaster=auto -o ControlPersist=60s"
+"""The arguments that Ansible gives to ssh by default."""
+
+_COLLECTIONS = ("~/.ansible/collections", "/usr/share/ansible/collections")
+
+_ATTEMPTS = re.compile(r"ConnectionAttempts", re.IGNORECASE)
+_LOCALES = ("C.UTF-8", "C.utf8", "en_US.UTF-8")
+_LOCALE_VARIABLES = ("LC_ALL", "LC_CTYPE", "LANG")
+
+OURS = {
+    "ANSIBLE_PIPELINING": "True",
+    "ANSIBLE_RETRY_FILES_ENABLED": "False",
+    "ANSIBLE_NOCOLOR": "True",
+    "ANSIBLE_DEPRECATION_WARNINGS": "False",
+    # Fail before the first task if meta/runtime.yml doesn't allow this version of Ansible.
+    "ANSIBLE_COLLECTIONS_ON_ANSIBLE_VERSION_MISMATCH": "error",
+    "ANSIBLE_LOCALHOST_WARNING": "False",
+    # Without our own prefix, facts cached by other playbooks would be variables of our roles.
+    "ANSIBLE_CACHE_PLUGIN_PREFIX": "ceph_orchestrator_",
+    # Ansible must not ask for passwords: it has no terminal. We have asked for them before.
+    "ANSIBLE_ASK_PASS": "False",
+    "ANSIBLE_BECOME_ASK_PASS": "False",
+    "ANSIBLE_ASK_VAULT_PASS": "False",
+    # If Ansible skipped a broken file, the plan would take its hosts for removed ones.
+    "ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED": "True",
+    "MAX_EVENT_RES": str(LARGEST_RESULT),
+    "PYTHONUNBUFFERED": "1",
+}
+
+LISTING = {
+    "ANSIBLE_INVENTORY_EXPORT": "False",
+    "ANSIBLE_VERBOSITY": "0",
+}
+"""With these, `ansible-inventory` prints only JSON, and each host has its groups' variables."""
+
+PLAYS = {
+    "ANSIBLE_ANY_ERRORS_FATAL": "False",
+    # It prints what modules answer, with keys, even for tasks with `no_log`.
+    "ANSIBLE_DEBUG": "False",
+    "ANSIBLE_ERROR_ON_UNDEFINED_VARS": "True",
+    "ANSIBLE_NO_LOG": "False",
+    "ANSIBLE_RUN_TAGS": "all",
+    "ANSIBLE_SKIP_TAGS": "never",
+    "ANSIBLE_STDOUT_CALLBACK": "default",
+    "ANSIBLE_STRATEGY": "linear",
+    "ANSIBLE_TASK_TIMEOUT": "0",
+}
+"""Our playbooks need these values. They are Ansible's defaults.
+
+The ansible.cfg of another project may have other values.
+"""
+
+
+@dataclass(frozen=True, slots=True)
+class AnsibleEnvironment:
+    """Makes the environment variables for Ansible's programs.
+
+    `config` is the user's ansible.cfg. `here` is the working directory at the start of the command.
+    """
+
+    config: Config
+    here: Path
+
+    def environment(self, forks: int) -> dict[str, str]:
+        """Return the environment variables that every program of Ansible gets."""
+        path = self.config.environment.get("PATH", os.defpath)
+        chosen = {"ANSIBLE_CONFIG": str(self.config.path)} if self.config.path else {}
+        plugins = self.config.get("ANSIBLE_INVENTORY_ENABLED", ("inventory", "enable_plugins"))
+        # If this variable is missing, ansible-runner sets it to False and ignores the file.
+        checked = self.config.get(HOST_KEYS, ("defaults", "host_key_checking"))
+        return {
+            **chosen,
+            **({HOST_KEYS: checked} if checked else {}),
+            # Our own inventory for each step is YAML.
+            **({"ANSIBLE_INVENTORY_ENABLED": f"{plugins},yaml"} if plugins else {}),
+            **_locale(tuple(os.environ.get(name) for name in _LOCALE_VARIABLES)),
+            **OURS,
+            "PATH": f"{Path(sys.executable).parent}{os.pathsep}{path}",
+            "ANSIBLE_FORKS": str(forks),
+        }
+
+    def patience(self) -> dict[str, str]:
+        """Return environment variables with shorter timeouts and fewer retries.
+
+        They are used when facts are read from all hosts, because some hosts may be off.
+        """
+        retries = self.config.number(
+            "ANSIBLE_SSH_RETRIES", ("connection", "retries"), (_SSH, "retries")
+        )
+        found = {"ANSIBLE_SSH_RETRIES": str(MOST_RETRIES)} if retries > MOST_RETRIES else {}
+        given = self.config.get("ANSIBLE_SSH_ARGS", (_SSH, "ssh_args"))
+        if bounds := self._bounds(given):  # ssh takes the first value of an option
+            found["ANSIBLE_SSH_ARGS"] = f"{bounds}{given or _SSH_ARGS}"
+        return found
+
+    def _bounds(self, given: str) -> str:
+        common = self.config.get("ANSIBLE_SSH_COMMON_ARGS", (_SSH, "ssh_common_args"))
+        extra = self.config.get("ANSIBLE_SSH_EXTRA_ARGS", (_SSH, "ssh_extra_args"))
+        seconds = self.config.number("ANSIBLE_TIMEOUT", ("defaults", "timeout"))
+        attempts = _ATTEMPTS.search(f"{given} {common} {extra}")
+        return "".join(
+            (
+                "-o ConnectionAttempts=1 " if attempts else "",
+                f"-o ConnectTimeout={MOST_SECONDS} " if seconds > MOST_SECONDS else "",
+            )
+        )
+
+    def collections(self, own: Path) -> str:
+        """Return the paths where Ansible looks for collections. The path `own` comes first."""
+        variable = "ANSIBLE_COLLECTIONS_PATH"
+        said = self.config.get(variable, ("defaults", "collections_path"))
+        start = self.config.start(variable, self.here)
+        theirs = [str(start / config_file.expanded(one)) for one in said.split(":")]
+        return ":".join((str(own), *(theirs if said else _COLLECTIONS)))
+
+
+def found(environment: Mapping[str, str]) -> AnsibleEnvironment:
+    """Read the ansible.cfg that counts for this process. Raises ConfigError if it is broken."""
+    here = Path.cwd()
+    return AnsibleEnvironment(config_file.find(environment, here), here)
+
+
+@cache
+def _locale(_variables: tuple[str | None, ...]) -> dict[str, str]:
+    """Return a variable that sets a UTF-8 locale, if the present locale doesn't work here.
+
+    This may happen after a login with ssh, which passes on the locale of the user's own computer.
+    """
+    before = locale.setlocale(locale.LC_ALL)
+    try:
+        if _is_usable(""):
+            return {}
+        return next(({"LC_ALL": name} for name in _LOCALES if _is_usable(name)), {})
+    finally:
+        locale.setlocale(locale.LC_ALL, before)
+
+
+def _is_usable(name: str) -> bool:
+    try:
+        locale.setlocale(locale.LC_ALL, name)
+        encoding = locale.getlocale()[1] or ""
+    except (locale.Error, ValueError):
+        return False
+    return encoding.lower() in {"utf-8", "utf8"}

@@ -1,0 +1,103 @@
+"""The files that a run leaves on the workstation: its events, Ansible's output and its result.
+
+People and the report read these files. The run itself doesn't need them, so it goes on when the
+disk is full. The files of a run that is still at work are never removed.
+"""
+
+import json
+import os
+import shutil
+from collections import deque
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+from typing import Any
+
+from orchestrator.ansible import processes
+
+KEPT_RUNS = 20
+MOST_REPORTED = 200
+"""The report covers the last `orchestrator run`. At most this many of its Ansible runs are kept."""
+
+_KEPT_LINES = 50
+
+
+def trouble(path: Path, error: OSError) -> str:
+    """Say in one sentence why `path` cannot be written."""
+    return f"cannot write {error.filename or path}: {error.strerror or error}"
+
+
+class Artifacts:
+    """Writes the files of one run into its folder.
+
+    If a file can't be written, `problem` says why. Otherwise `problem` is empty.
+    """
+
+    def __init__(self, folder: Path) -> None:
+        self._folder = folder
+        self._last: deque[str] = deque(maxlen=_KEPT_LINES)
+        self.problem = ""
+
+    def begin(self, command: Iterable[str]) -> None:
+        """Write the command to a file.
+
+        The environment of the command isn't written, because it may hold secrets.
+        """
+        try:
+            processes.make(self._folder / "job_events")
+        except OSError as error:
+            self.problem = trouble(self._folder, error)
+        self._write("command", json.dumps({"command": list(command), "cwd": str(Path.cwd())}))
+
+    def keep(self, event: Mapping[str, Any]) -> None:
+        text = str(event.get("stdout") or "")
+        if text:
+            self._last.append(text)
+            self._write("stdout", f"{text}\n")
+        name = f"job_events/{event.get('counter', 0)}-{event.get('uuid', '')}.json"
+        self._write(name, json.dumps(dict(event)))
+
+    def end(self, status: str, rc: int | None) -> None:
+        self._write("status", status)
+        self._write("rc", str(rc))
+
+    def output(self) -> str:
+        """The last lines that Ansible printed."""
+        return "\n".join(self._last)
+
+    def _write(self, name: str, text: str) -> None:
+        """Append to a file. After the first failure nothing more is written."""
+        path = self._folder / name
+        if self.problem:
+            return
+        try:
+            with open(path, "a", encoding="utf-8", opener=_private) as file:
+                file.write(text)
+        except OSError as error:
+            self.problem = trouble(path, error)
+
+
+def _private(path: str, flags: int) -> int:
+    return os.open(path, flags, 0o600)
+
+
+def rotate(folder: Path, at_work: Iterable[str]) -> None:
+    """Remove the folders of old runs.
+
+    The newest runs, the runs `at_work` and the runs in the last report are kept. Several processes
+    may do this at the same time, so a folder may be gone already.
+    """
+    kept = {*at_work, *_reported(folder.with_name("last-run.json"))}
+    try:
+        others = sorted(path for path in folder.iterdir() if path.name not in kept)
+    except OSError:
+        return
+    for path in others[:-KEPT_RUNS]:
+        shutil.rmtree(path, ignore_errors=True)
+
+
+def _reported(record: Path) -> list[str]:
+    try:
+        runs = json.loads(record.read_text())["runs"]
+        return [str(run["run"]) for run in runs][-MOST_REPORTED:]
+    except (OSError, ValueError, LookupError, TypeError):
+        return []

@@ -1,0 +1,104 @@
+"""Finds and reads the ansible.cfg that Ansible itself would use.
+
+A mistake in this file is reported here, with its line. Otherwise Ansible would report the mistake
+later, as if the inventory were wrong.
+"""
+
+import configparser
+import os
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from orchestrator.ansible.inventory import InventoryError
+
+NAME = "ansible.cfg"
+YES = frozenset({"1", "on", "t", "true", "y", "yes"})
+
+Key = tuple[str, str]
+"""A section of ansible.cfg, and the name of an option in it."""
+
+
+class ConfigError(InventoryError):
+    """The ansible.cfg cannot be read. The text names the file, the line and the remedy."""
+
+
+@dataclass(frozen=True, slots=True)
+class Config:
+    """The settings of the ansible.cfg, if there is one. Environment variables override them."""
+
+    path: Path | None = None
+    environment: Mapping[str, str] = field(default_factory=dict)
+    values: Mapping[Key, str] = field(default_factory=dict)
+
+    def get(self, variable: str, *keys: Key) -> str:
+        if variable in self.environment:
+            return self.environment[variable]
+        return next((self.values[key] for key in reversed(keys) if key in self.values), "")
+
+    def wants(self, variable: str, *keys: Key) -> bool:
+        return self.get(variable, *keys).strip().strip("'\"").lower() in YES
+
+    def number(self, variable: str, *keys: Key) -> int:
+        text = self.get(variable, *keys).strip()
+        return int(text) if text.isdecimal() else 0
+
+    def start(self, variable: str, here: Path) -> Path:
+        """Return the folder from which a relative path in the setting `variable` starts.
+
+        A path in ansible.cfg starts from the folder of that file. A path in an environment variable
+        starts from `here`.
+        """
+        return self.path.parent if self.path and variable not in self.environment else here
+
+
+def find(environment: Mapping[str, str], here: Path) -> Config:
+    """Read the ansible.cfg that Ansible itself would choose. Raises ConfigError if it is broken."""
+    path = next((one for one in _places(environment, here) if os.access(one, os.R_OK)), None)
+    return Config(path, environment, _values(path, here) if path else {})
+
+
+def expanded(text: str) -> Path:
+    """Return the path with environment variables and `~` replaced.
+
+    In a pod the user may have no home directory. Then `~` stays in the path.
+    """
+    return Path(os.path.expanduser(os.path.expandvars(text)))  # noqa: PTH111 - Path's own raises
+
+
+def _places(environment: Mapping[str, str], here: Path) -> tuple[Path, ...]:
+    given = environment.get("ANSIBLE_CONFIG")
+    usual = (here / NAME, expanded(f"~/.{NAME}"), Path("/etc/ansible") / NAME)
+    if not given:
+        return usual
+    path = here / expanded(given)
+    return (path / NAME if path.is_dir() else path, *usual)
+
+
+def _values(path: Path, here: Path) -> dict[Key, str]:
+    shown = path.relative_to(here) if path.is_relative_to(here) else path
+    parser = configparser.RawConfigParser(inline_comment_prefixes=(";",))
+    try:
+        parser.read_string(path.read_text(encoding="utf-8"))
+    except UnicodeDecodeError as error:
+        raise ConfigError(f"{shown}: is no text in UTF-8; remedy: save it in UTF-8") from error
+    except configparser.Error as error:
+        raise ConfigError(f"{shown}:{_mistake(error)}") from error
+    return {(name, key): value for name in parser.sections() for key, value in parser.items(name)}
+
+
+def _mistake(error: configparser.Error) -> str:
+    match error:
+        case configparser.DuplicateOptionError():
+            text = f"the option {error.option} is there a second time"
+            return f"{error.lineno}: {text}; remedy: remove one of them"
+        case configparser.DuplicateSectionError():
+            text = f"the section [{error.section}] is there a second time"
+            return f"{error.lineno}: {text}; remedy: put its options together"
+        case configparser.MissingSectionHeaderError():
+            text = "this line stands in no section"
+            return f"{error.lineno}: {text}; remedy: write [defaults] above it"
+        case configparser.ParsingError():
+            number, line = error.errors[0]
+            return f"{number}: {line} is no option; remedy: write name = value, or a # before it"
+    return f" {error.message}; remedy: correct it"

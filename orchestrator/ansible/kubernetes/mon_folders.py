@@ -1,0 +1,103 @@
+"""Finds data of mons on a node before a new cluster begins there (pure).
+
+A container in the node's Job searches for this data. The result is the container's termination
+message, so one request for all pods is enough. The container opens copies of the data, because
+opening a mon's store writes to it.
+"""
+
+import base64
+import binascii
+import hashlib
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any
+
+STEP = "look-for-mons"
+PLACE = "/rook-data"
+
+# A store is large because of its .sst files. Ceph never changes them, so links are enough.
+SCRIPT = """exec 2>/dev/null
+ls /rook-data >/dev/null || exit 0
+exec >/dev/termination-log
+for data in /rook-data/mon-*/data; do
+  [ -e "$data/store.db" ] || [ -s "$data/keyring" ] || continue
+  key=$(ceph-authtool "$data/keyring" --name=mon. --print-key)
+  copy=$(mktemp -d)
+  mkdir "$copy/store.db"
+  cp -a "$data/kv_backend" "$copy"
+  for one in "$data"/store.db/*; do
+    case $one in
+      *.sst) ln -s "$one" "$copy/store.db" ;;
+      *) cp -a "$one" "$copy/store.db" ;;
+    esac
+  done
+  timeout 60 ceph-mon --id=any --mon-data="$copy" --extract-monmap="$copy/map" >/dev/null
+  fsid=$(monmaptool --print "$copy/map" | sed -n 's/^fsid //p')
+  rm -rf "$copy"
+  mon=${data%/data}
+  echo "${mon##*/mon-} ${fsid:--} $(printf %s "$key" | sha256sum)"
+done
+echo done
+"""
+_LINE = re.compile(r"([a-z]+) (-|[0-9a-f-]{36}) ([0-9a-f]{64})\b.*")
+
+Raw = Mapping[str, Any]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Folder:
+    """The data of one mon on a node.
+
+    `fsid` is the id of the mon's cluster. It is empty if the id is unknown. `key` is a digest of
+    the key that the mons of that cluster share.
+    """
+
+    mon: str
+    fsid: str
+    key: str
+
+
+def told(pod: Raw) -> tuple[Folder, ...] | None:
+    """Return the data that the pod's container found, or None if the search did not finish."""
+    statuses = (pod.get("status") or {}).get("initContainerStatuses") or ()
+    words = [_last_word(one) for one in statuses if one.get("name") == STEP]
+    *lines, end = (words[0] if words else "").split("\n")
+    if end != "done":
+        return None
+    found = (_LINE.fullmatch(line) for line in lines)
+    return tuple(
+        Folder(mon=one[1], fsid=one[2].strip("-"), key=one[3]) for one in found if one is not None
+    )
+
+
+def _last_word(status: Raw) -> str:
+    ended = (status.get("state") or {}).get("terminated") or {}
+    return str(ended.get("message") or "").strip()
+
+
+def others(found: tuple[Folder, ...], secret: Raw | None, data_dir: str) -> list[dict[str, str]]:
+    """Return the data that belongs to mons of other clusters.
+
+    `secret` has the fsid and the key of our own cluster. Data with this fsid or this key is left
+    out, because it comes from an interrupted creation of our own cluster.
+    """
+    fsid, key = _own(secret)
+    return [
+        {"id": one.mon, "fsid": one.fsid, "path": f"{data_dir}/mon-{one.mon}"}
+        for one in found
+        if not (fsid and fsid == one.fsid) and not (key and key == one.key)
+    ]
+
+
+def _own(secret: Raw | None) -> tuple[str, str]:
+    data = (secret or {}).get("data") or {}
+    fsid, key = (_decoded(data.get(name)) for name in ("fsid", "mon-secret"))
+    return fsid.decode("utf-8", "replace"), hashlib.sha256(key).hexdigest() if key else ""
+
+
+def _decoded(value: object) -> bytes:
+    try:
+        return base64.b64decode(str(value or ""), validate=True).strip()
+    except binascii.Error:
+        return b""

@@ -1,0 +1,53 @@
+"""Gives Ansible's programs the passwords for SSH, for becoming root and for vaults.
+
+The passwords are written to files in the private directory of a run and removed with it. They are
+never in an environment variable or on a command line, where other users could read them.
+"""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from pathlib import Path
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Passwords:
+    """The passwords that the user typed, and the password files that the user named.
+
+    An empty value means that this password isn't needed.
+    """
+
+    connection: str = field(default="", repr=False)
+    become: str = field(default="", repr=False)
+    vault: str = field(default="", repr=False)
+    connection_file: Path | None = None
+    become_file: Path | None = None
+    vault_files: tuple[Path, ...] = ()
+
+    def for_playbook(self, folder: Path) -> list[str]:
+        """Return the password options for ansible-playbook.
+
+        Passwords that the user typed are written to files in the private `folder`.
+        """
+        return [
+            *_option("--connection-password-file", self.connection, self.connection_file, folder),
+            *_option("--become-password-file", self.become, self.become_file, folder),
+            *self.for_inventory(folder),
+        ]
+
+    def for_inventory(self, folder: Path) -> list[str]:
+        """Return the password options for a program that only reads the inventory."""
+        files = (word for path in self.vault_files for word in ("--vault-password-file", str(path)))
+        return [*files, *_option("--vault-password-file", self.vault, None, folder)]
+
+
+NONE = Passwords()
+
+
+def _option(name: str, typed: str, given: Path | None, folder: Path) -> Iterator[str]:
+    path = given
+    if typed:
+        path = folder / name.removeprefix("--")
+        path.touch(mode=0o600)
+        path.write_text(f"{typed}\n", encoding="utf-8")
+    if path is not None:
+        yield from (name, str(path))

@@ -1,0 +1,37 @@
+"""Makes sure that our roles don't use variables of the user's inventory as their arguments.
+
+The inventory may have variables with the same names, for example from another project. But only the
+plan decides what is done. If the plan gives no value, the role's default is used, not the value in
+the inventory. The user's values are still used for timeouts, for `daemon_supervisor`, and for all
+names that begin with `ceph_`.
+"""
+
+from collections.abc import Mapping
+from functools import cache
+from typing import Any
+
+import yaml
+
+from orchestrator.ansible import content
+
+USERS = frozenset({"daemon_supervisor"})
+
+
+def neutral(names: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the roles' default value for each variable in `names` that is an argument of a role.
+
+    Arguments that users may set in their inventory, such as timeouts, are left out.
+    """
+    roles = {name.partition("_")[0] for name in names}
+    known = {name: value for role in roles for name, value in _defaults(role).items()}
+    return {name: known[name] for name in names if name in known and not _is_theirs(name)}
+
+
+def _is_theirs(name: str) -> bool:
+    return name in USERS or name.endswith("_timeout")
+
+
+@cache
+def _defaults(role: str) -> dict[str, Any]:
+    path = content.root() / "roles" / role / "defaults" / "main.yml"
+    return (yaml.safe_load(path.read_text()) or {}) if role and path.is_file() else {}

@@ -1,0 +1,84 @@
+"""Writes the variables of a run to files in its private directory.
+
+A host's variables go to `host_vars`, beside our own inventory. Ansible reads that inventory last,
+so our variables override the user's `host_vars`, `group_vars` and inventory files.
+"""
+
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+Overlay = Mapping[str, Any]
+
+PYTHONS = (
+    "/usr/bin/python3",
+    "python3",
+    *(f"python3.{minor}" for minor in range(14, 8, -1)),
+)
+"""Where Ansible looks for Python on a host, if the inventory doesn't say.
+
+Modules need the package `rados`, which belongs to /usr/bin/python3. By default Ansible would take
+the newest Python that it finds.
+"""
+
+
+def written(folder: Path, overlay: Overlay | None, extra: Mapping[str, Any]) -> list[str]:
+    """Write the variables to files. Returns inventories that must be read after the user's."""
+    env = folder / "env"
+    env.mkdir(mode=0o700)
+    (env / "extravars").write_text(yaml.safe_dump(dict(extra)))
+    if overlay is None:
+        return []
+    path = folder / "overlay.yml"
+    path.write_text(yaml.safe_dump(dict(overlay)))
+    _write_host_vars(folder / "host_vars", hosts(overlay))
+    return [str(path)]
+
+
+def usual(folder: Path) -> str:
+    """Write an inventory with default values. Returns its path.
+
+    Ansible must read it first, so that the user's inventories can override these values.
+    """
+    path = folder / "usual.yml"
+    variables = {"ansible_interpreter_python_fallback": list(PYTHONS)}
+    path.write_text(yaml.safe_dump({"all": {"vars": variables}}))
+    return str(path)
+
+
+def hosts(overlay: Overlay | None) -> dict[str, dict[str, Any]]:
+    """Return the variables of each host in `overlay`."""
+    whole = (overlay or {}).get("all") or {}
+    return {name: dict(own or {}) for name, own in (whole.get("hosts") or {}).items()}
+
+
+def under(neutral: Mapping[str, Mapping[str, Any]], overlay: Overlay | None) -> Overlay | None:
+    """Return `overlay` with the values of `neutral` added for each of its hosts.
+
+    If both have a value for a variable, the value in `overlay` is kept.
+    """
+    if not overlay:
+        return overlay
+    found = {name: {**neutral.get(name, {}), **own} for name, own in hosts(overlay).items()}
+    return {**overlay, "all": {**overlay["all"], "hosts": found}}
+
+
+def _write_host_vars(folder: Path, found: Mapping[str, Mapping[str, Any]]) -> None:
+    folder.mkdir(mode=0o700)
+    for name, own in found.items():
+        if own and "/" not in name:
+            (folder / name).write_text(yaml.safe_dump(dict(own)))
+
+
+def arguments(limit: Sequence[str] | None, path: Path, *, check: bool) -> list[str]:
+    """Return the options for ansible-playbook.
+
+    `limit` may name a thousand hosts, so the names are written to the file `path`.
+    """
+    words = ["--check", "--diff"] if check else []
+    if limit is not None:
+        path.write_text("\n".join(limit) + "\n")
+        words += ["--limit", f"@{path}"]
+    return words

@@ -1,0 +1,87 @@
+"""`orchestrator credentials`: prints what an application needs to reach the cluster."""
+
+import sys
+from pathlib import Path
+from typing import Any, NoReturn
+
+import click
+
+from orchestrator import app
+from orchestrator.cli import ending, options, passwords, reading
+from orchestrator.console import credentials as printed
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.access import Granting
+from orchestrator.model.manifest.kind import Kind
+from orchestrator.model.objects import Child, Children
+
+GRANTING = tuple((kind, kind.access) for kind in CHILDREN if kind.access)
+"""The kinds whose objects have credentials, with the function that knows these."""
+
+
+@click.command()
+@click.argument("wanted", metavar="KIND/NAME")
+@options.manifest_option
+@options.name_option
+@options.inventory_option
+@click.option(
+    "-o",
+    "--output",
+    type=click.Choice(list(printed.FORMS)),
+    default="text",
+    show_default=True,
+    help="text: a ceph.conf with a keyring; env: lines for a shell.",
+)
+@passwords.password_options
+@ending.clear_errors
+def credentials(  # noqa: PLR0913, PLR0917 - one for each option
+    wanted: str,
+    manifest: Path,
+    name: str,
+    inventories: tuple[Path, ...],
+    output: str,
+    asked: passwords.Asked,
+) -> NoReturn:
+    """Print what an application needs to reach an object of the manifest, with its key.
+
+    For example: orchestrator credentials CephClient/app -f cluster.yaml -i hosts.yml
+
+    The key is only printed. It is in no file, log or report of this program. In Kubernetes an
+    application reads the Secret of the object instead.
+    """
+    kind, grant, called = _chosen(wanted)
+    found = reading.manifest(manifest, name, warn=False)
+    child = _named(found.children, kind, called)
+    given = passwords.passwords(asked)
+    station = app.workstation(found, inventories, reading.home(), reading.silent(), given)
+    shown, seen = station.credentials(child, grant)
+    ending.leave_if_unseen(station, seen)
+    if shown.access.problem:
+        ending.complain(f"Error: {child.key}: {shown.access.problem}")
+        sys.exit(ending.BLOCKED)
+    if not shown.secrets:
+        ending.complain(ending.failure_text(seen) if seen else "Error: nothing was read")
+        sys.exit(ending.FAILED)
+    click.echo(printed.FORMS[output](shown))
+    sys.exit(ending.CONVERGED)
+
+
+def _chosen(wanted: str) -> tuple[Kind, Granting, str]:
+    """Find the kind and the name of the object that the user `wanted`, such as CephClient/app.
+
+    The kind may have any name that kubectl accepts. The second value is the function that knows
+    which credentials this kind has.
+    """
+    word, _, name = wanted.partition("/")
+    for kind, grant in GRANTING:
+        if name and kind.answers_to(word):
+            return kind, grant, name
+    known = ", ".join(f"{kind.name}/NAME" for kind, _ in GRANTING)
+    raise click.UsageError(f"{wanted!r} has no credentials; use {known}")
+
+
+def _named(children: Children, kind: Kind, name: str) -> Child[Any]:
+    known = {child.key.name: child for child in children if child.key.kind == kind.name}
+    if name not in known:
+        names = ", ".join(known) or "none"
+        raise click.UsageError(f"there is no {kind.name} {name} in the manifest; it has: {names}")
+    return known[name]

@@ -1,0 +1,57 @@
+"""The part of `orchestrator delete` that deletes single objects, such as a pool."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+import click
+
+from orchestrator import app
+from orchestrator.cli import ending
+from orchestrator.kinds import leaving
+from orchestrator.model.manifest.kind import Kind
+from orchestrator.model.objects import Child, Children
+from orchestrator.model.plan import Plan, Reason
+
+LOST = "\nWhat is removed is lost. There is no way back."
+
+
+def plan(station: app.Workstation, wanted: Mapping[str, Kind]) -> Plan:
+    """The plan that deletes the `wanted` objects, which the user has named.
+
+    It is blocked if something is still inside an object. Only Ceph can tell what that is, so it is
+    asked in a run that changes nothing.
+    """
+    known, seen = station.deletable()
+    ending.leave_if_unseen(station, seen)
+    station.world.leaving = tuple(_named(name, kind, known) for name, kind in wanted.items())
+    found, _ = station.plan()
+    rehearsed = station.rehearse() if found.steps else ()
+    reasons = tuple(
+        Reason(code="ObjectNotDeleted", message=part)
+        for _, outcome in rehearsed
+        for failure in outcome.failures
+        for part in dict.fromkeys(failure.message.split("; "))
+    )
+    return replace(found, steps=(), blocked=reasons) if reasons else found
+
+
+def kind(name: str) -> Kind:
+    """The kind of an object that the user has named, such as CephBlockPool/replicapool."""
+    word, _, called = name.partition("/")
+    found = next((one for one in leaving.DELETABLE if one.answers_to(word)), None)
+    if found is None or not called:
+        known = ", ".join(f"{one.name}/NAME" for one in leaving.DELETABLE)
+        raise click.UsageError(f"{name!r} is no object that can be deleted; use {known}")
+    return found
+
+
+def _named(name: str, wanted: Kind, known: Children) -> Child[Any]:
+    called = name.partition("/")[2]
+    own = [child for child in known if child.key.kind == wanted.name]
+    found = [child for child in own if called in {child.key.name, wanted.called(child)}]
+    if len(found) == 1:
+        return found[0]
+    names = ", ".join(leaving.label(child) for child in found or own) or "none"
+    text = "several objects have this name" if found else "there is no such object"
+    raise click.UsageError(f"{name}: {text}; these can be deleted: {names}")

@@ -1,0 +1,197 @@
+"""The options for passwords, named as in Ansible, and the questions at the terminal.
+
+Passwords are asked for when a command begins. Ansible can't ask for them later, because it has no
+terminal.
+"""
+
+import os
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import wraps
+from pathlib import Path
+from typing import Any, TypeVar
+
+import click
+
+from orchestrator.ansible import ansible_environment
+from orchestrator.ansible.config_file import Config
+from orchestrator.ansible.passwords import Passwords
+
+R = TypeVar("R")
+
+Setting = tuple[str, tuple[str, str]]
+"""An environment variable, and the section and option of ansible.cfg with the same meaning."""
+
+SECRET = click.Path(exists=True, dir_okay=False, resolve_path=True, path_type=Path)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Asked:
+    """The values of the password options."""
+
+    ask_pass: bool = False
+    ask_become_pass: bool = False
+    ask_vault_pass: bool = False
+    connection_password_file: Path | None = None
+    become_password_file: Path | None = None
+    vault_password_files: tuple[Path, ...] = ()
+
+    def __bool__(self) -> bool:
+        return self != Asked()
+
+
+NOTHING = Asked()
+
+OPTIONS = (
+    click.option("-k", "--ask-pass", is_flag=True, help="Ask for the password of SSH."),
+    click.option(
+        "-K",
+        "--ask-become-pass",
+        is_flag=True,
+        help="Ask for the password of sudo.",
+    ),
+    click.option(
+        "-J",
+        "--ask-vault-pass",
+        "--ask-vault-password",
+        is_flag=True,
+        help="Ask for the password of encrypted variables.",
+    ),
+    click.option(
+        "--connection-password-file",
+        "--conn-pass-file",
+        type=SECRET,
+        help="A file with the password of SSH, or a program that prints it.",
+    ),
+    click.option(
+        "--become-password-file",
+        "--become-pass-file",
+        type=SECRET,
+        help="The same for sudo.",
+    ),
+    click.option(
+        "--vault-password-file",
+        "--vault-pass-file",
+        "vault_password_files",
+        multiple=True,
+        type=SECRET,
+        help="The same for encrypted variables; may be given more than once.",
+    ),
+)
+
+
+def taken(given: dict[str, Any]) -> Asked:
+    """Take the password options out of the arguments of a command."""
+    return Asked(**{name: given.pop(name) for name in Asked.__dataclass_fields__})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Kind:
+    """A kind of password, such as the password of SSH.
+
+    `asks` are the settings that make a command ask for this password. `file` are the settings that
+    name a file with it.
+    """
+
+    prompt: str
+    option: str
+    asks: Setting
+    file: Setting
+    remedy: str
+
+
+SSH = _Kind(
+    prompt="SSH password",
+    option="ask_pass",
+    asks=("ANSIBLE_ASK_PASS", ("defaults", "ask_pass")),
+    file=("ANSIBLE_CONNECTION_PASSWORD_FILE", ("defaults", "connection_password_file")),
+    remedy="use an SSH key, or name a file with the password: --connection-password-file",
+)
+BECOME = _Kind(
+    prompt="BECOME password",
+    option="ask_become_pass",
+    asks=("ANSIBLE_BECOME_ASK_PASS", ("privilege_escalation", "become_ask_pass")),
+    file=("ANSIBLE_BECOME_PASSWORD_FILE", ("defaults", "become_password_file")),
+    remedy="name a file with the password (--become-password-file, or become_password_file in "
+    "ansible.cfg), or ask for none and put ansible_become_password into an encrypted inventory",
+)
+VAULT = _Kind(
+    prompt="Vault password",
+    option="ask_vault_pass",
+    asks=("ANSIBLE_ASK_VAULT_PASS", ("defaults", "ask_vault_pass")),
+    file=("ANSIBLE_VAULT_PASSWORD_FILE", ("defaults", "vault_password_file")),
+    remedy="name a file with the password: --vault-password-file",
+)
+
+
+def passwords(asked: Asked) -> Passwords:
+    """Ask for the passwords that the options or ansible.cfg demand.
+
+    Raises click.UsageError if there is no terminal where the user can type.
+    """
+    config = ansible_environment.found(os.environ).config
+    given = {
+        SSH: asked.connection_password_file,
+        BECOME: asked.become_password_file,
+        VAULT: asked.vault_password_files,
+    }
+    reasons = {kind: _reason(kind, asked, config) for kind, file in given.items() if not file}
+    wanted = {kind: reason for kind, reason in reasons.items() if reason}
+    if wanted and not _is_attended():
+        kind, reason = next(iter(wanted.items()))
+        text = f"{reason} asks for a password, and there is no terminal to type it at"
+        raise click.UsageError(f"{text}; remedy: {kind.remedy}")
+    connection = _typed(SSH.prompt) if SSH in wanted else ""
+    also = "[defaults to SSH password]" if connection else ""
+    return Passwords(
+        connection=connection,
+        become=(_typed(f"{BECOME.prompt}{also}") or connection) if BECOME in wanted else "",
+        vault=_typed(VAULT.prompt) if VAULT in wanted else "",
+        connection_file=asked.connection_password_file,
+        become_file=asked.become_password_file,
+        vault_files=asked.vault_password_files,
+    )
+
+
+def _typed(prompt: str) -> str:
+    return str(click.prompt(prompt, default="", show_default=False, hide_input=True, err=True))
+
+
+def _reason(kind: _Kind, asked: Asked, config: Config) -> str:
+    """Return the option or setting that makes a command ask for this password.
+
+    Returns "" if there is none, or if a file has the password.
+    """
+    if getattr(asked, kind.option):
+        return f"--{kind.option.replace('_', '-')}"
+    variable, place = kind.asks
+    if not config.wants(variable, place) or config.get(kind.file[0], kind.file[1]):
+        return ""
+    return variable if variable in config.environment else f"{place[1]} = True in {config.path}"
+
+
+def _is_attended() -> bool:
+    """Whether somebody can type: there is a terminal, and this command is in its foreground."""
+    try:
+        terminal = os.open("/dev/tty", os.O_RDWR | os.O_NOCTTY)
+    except OSError:
+        return False
+    try:
+        return os.tcgetpgrp(terminal) == os.getpgrp()
+    except OSError:
+        return False
+    finally:
+        os.close(terminal)
+
+
+def password_options(command: Callable[..., R]) -> Callable[..., R]:
+    """Add the password options. The command gets them as the argument `asked`."""
+
+    @wraps(command)
+    def called(**given: Any) -> R:  # noqa: ANN401 - whatever the other options are
+        return command(asked=taken(given), **given)
+
+    with_options: Callable[..., R] = called
+    for option in reversed(OPTIONS):
+        with_options = option(with_options)
+    return with_options

@@ -1,0 +1,58 @@
+"""Reads the text of a manifest from a file, a pipe or standard input (`-`, as with kubectl)."""
+
+import codecs
+import sys
+from pathlib import Path
+
+import click
+
+STANDARD_INPUT = Path("-")
+_MARKS = (
+    (codecs.BOM_UTF8, "utf-8-sig"),
+    (codecs.BOM_UTF16_LE, "utf-16"),
+    (codecs.BOM_UTF16_BE, "utf-16"),
+)
+"""Byte order marks and their encodings. PowerShell writes UTF-16."""
+
+
+def source(path: Path) -> str:
+    """Return the name of a manifest's source for messages: its path or `standard input`."""
+    return "standard input" if path == STANDARD_INPUT else str(path)
+
+
+def passes_by(path: Path) -> bool:
+    """Whether the text can be read only once, for example because it comes from a pipe."""
+    return path == STANDARD_INPUT or (path.exists() and not path.is_file())
+
+
+def text(path: Path) -> str:
+    """Return the text of a manifest. Raises click.UsageError if it can't be read.
+
+    Text from a pipe is kept in memory, because a command may need it twice.
+    """
+    if not passes_by(path):
+        return _decoded(path)
+    kept: dict[Path, str] = click.get_current_context().meta.setdefault(__name__, {})
+    if path not in kept:
+        kept[path] = _decoded(path)
+    return kept[path]
+
+
+def _decoded(path: Path) -> str:
+    found = _bytes(path)
+    encoding = next((name for mark, name in _MARKS if found.startswith(mark)), "utf-8")
+    try:
+        decoded = found.decode(encoding)
+    except UnicodeDecodeError as error:
+        words = "is no text in UTF-8; remedy: name a YAML file, or save it in UTF-8"
+        raise click.UsageError(f"{source(path)}: {words}") from error
+    return decoded.replace("\r\n", "\n").replace("\r", "\n")
+
+
+def _bytes(path: Path) -> bytes:
+    if path == STANDARD_INPUT:
+        return sys.stdin.buffer.read()
+    try:
+        return path.read_bytes()
+    except OSError as error:
+        raise click.UsageError(f"{path}: cannot be read: {error.strerror}") from error

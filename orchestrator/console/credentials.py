@@ -1,0 +1,95 @@
+"""Prints what an application needs to reach the cluster: as files, for a shell, or as JSON."""
+
+import json
+import shlex
+from collections.abc import Callable, Mapping
+
+from orchestrator.model.access import Credentials
+
+
+def as_text(found: Credentials) -> str:
+    """Return the text of a file that is both a ceph.conf and a keyring.
+
+    Ceph's programs can use this one file for both. For a user of an object store, this returns a
+    configuration file for S3 clients.
+    """
+    access = found.access
+    if access.store:
+        return _for_s3(found)
+    more = (f"# {name}: {value}" for name, value in access.values.items())
+    return "\n".join(
+        (
+            *(("# for example: " + access.example,) if access.example else ()),
+            *more,
+            "[global]",
+            f"fsid = {found.fsid}",
+            f"mon_host = {found.mon_host}",
+            "",
+            f"[{access.user}]",
+            *(f"{name} = {value}" for name, value in found.secrets.items()),
+        )
+    )
+
+
+def _for_s3(found: Credentials) -> str:
+    """Return a configuration file of the program `aws`. Other S3 clients read it too."""
+    names = {"AWS_ENDPOINT_URL": "endpoint_url"}
+    lines = (f"{names.get(key, key.lower())} = {text}" for key, text in _of_aws(found).items())
+    return "\n".join((f"# for example: {found.access.example}", "[default]", *lines))
+
+
+def _of_aws(found: Credentials) -> dict[str, str]:
+    return {
+        "AWS_ACCESS_KEY_ID": found.secrets["access_key"],
+        "AWS_SECRET_ACCESS_KEY": found.secrets["secret_key"],
+        "AWS_ENDPOINT_URL": found.access.values["endpoint"],
+    }
+
+
+def as_json(found: Credentials) -> str:
+    return json.dumps(_values(found), indent=2)
+
+
+def as_environment(found: Credentials) -> str:
+    """Return lines for a shell, which set environment variables.
+
+    Ceph's programs read the variable CEPH_ARGS, so they need no ceph.conf.
+    """
+    if found.access.store:
+        return _shell(_of_aws(found))
+    values = _values(found)
+    words = {
+        "conf": "/dev/null",
+        "id": values["user"],
+        **found.secrets,
+        "fsid": found.fsid,
+        "mon-host": found.mon_host,
+    }
+    own = {f"CEPH_{name.upper()}": value for name, value in values.items()}
+    arguments = " ".join(f"--{name}={value}" for name, value in words.items())
+    return _shell({**own, "CEPH_ARGS": arguments})
+
+
+def _shell(lines: Mapping[str, str]) -> str:
+    return "\n".join(f"{name}={shlex.quote(value)}" for name, value in lines.items())
+
+
+def _values(found: Credentials) -> dict[str, str]:
+    if found.access.store:
+        own = {"user": found.access.user, "store": found.access.store}
+        return {**own, **found.secrets, **found.access.values}
+    return {
+        "user": found.access.user.removeprefix("client."),
+        **found.secrets,
+        "fsid": str(found.fsid),
+        "mon_host": found.mon_host,
+        **found.access.values,
+    }
+
+
+FORMS: Mapping[str, Callable[[Credentials], str]] = {
+    "text": as_text,
+    "json": as_json,
+    "env": as_environment,
+}
+"""The formats by their names on the command line."""

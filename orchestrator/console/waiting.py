@@ -1,0 +1,54 @@
+"""A progress view that only names hosts that are slow to answer."""
+
+import threading
+from collections.abc import Callable
+from contextlib import AbstractContextManager, nullcontext
+
+from orchestrator.ansible.events import Progress
+from orchestrator.model import wording
+from orchestrator.model.plan import Plan, Reason, Step
+
+PATIENCE_SECONDS = 10.0
+MOST_NAMES = 4
+
+Later = Callable[[float, Callable[[], None]], None]
+"""Calls a function after the given number of seconds, unless the process ends before."""
+
+
+def _later(seconds: float, call: Callable[[], None]) -> None:
+    timer = threading.Timer(seconds, call)
+    timer.daemon = True
+    timer.start()
+
+
+class Waiting:
+    """Names the hosts that haven't answered after 10 seconds. It shows nothing else."""
+
+    def __init__(self, echo: Callable[[str], None], later: Later = _later) -> None:
+        self._echo = echo
+        self._later = later
+        self._awaited: dict[str, None] = {}
+        self._is_timed = False
+
+    def on_step(self, plan: Plan, step: Step) -> None:
+        """Show nothing: `plan --diff` prints its steps at the end."""
+
+    def on_wait(self, reason: Reason) -> None:
+        """Do nothing: only `run` waits."""
+
+    def on_progress(self, progress: Progress) -> None:
+        if progress.kind == "start":
+            self._awaited[progress.host] = None
+            if not self._is_timed:
+                self._is_timed = True
+                self._later(PATIENCE_SECONDS, self._tell)
+        elif progress.host:
+            self._awaited.pop(progress.host, None)
+
+    def showing(self) -> AbstractContextManager[None]:
+        return nullcontext()
+
+    def _tell(self) -> None:
+        names = list(self._awaited)
+        if names:
+            self._echo(f"waiting for an answer from {wording.some(names, MOST_NAMES)}")

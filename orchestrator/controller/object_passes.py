@@ -1,0 +1,304 @@
+"""Makes one pass over the objects of a CephCluster, such as its CephBlockPools.
+
+This pass never waits for the pass over the CephCluster itself, which may take hours while OSDs
+restart. If something goes wrong with an object, only the status of that object says so.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from orchestrator import planning
+from orchestrator.ansible import variables
+from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.object_changes import cluster_view
+from orchestrator.controller.passes import Tell
+from orchestrator.controller.verdict import RESYNC_SECONDS
+from orchestrator.kinds import planning as beside
+from orchestrator.kinds import states
+from orchestrator.kinds.states import Phase, State
+from orchestrator.model.facts import Facts
+from orchestrator.model.manifest import SpecError, parse_object
+from orchestrator.model.names import Fsid, ObjectKey
+from orchestrator.model.objects import Objects
+from orchestrator.model.outcome import Failure
+from orchestrator.model.plan import ObjectStep, Plan
+from orchestrator.model.spec import CephCluster
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes import client_profiles, objects
+from orchestrator.stores.kubernetes.client_profiles import LEAVING, UNSERVED
+from orchestrator.stores.kubernetes.clusters import key_of, uid_of
+from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Object
+from orchestrator.stores.kubernetes.events import NORMAL, WARNING
+from orchestrator.stores.kubernetes.objects import Found
+
+WAITING_SECONDS = 10.0
+"""While the CephCluster is not ready, its objects are looked at again after this time, as in Rook.
+"""
+
+USABLE = frozenset({"HEALTH_OK", "HEALTH_WARN"})
+HARMLESS = frozenset(
+    {
+        "MDS_ALL_DOWN",
+        "MGR_MODULE_ERROR",
+        "AUTH_INSECURE_SERVICE_KEY_TYPE",
+        "AUTH_INSECURE_ROTATING_SERVICE_KEY_TYPE",
+        "AUTH_INSECURE_SERVICE_TICKETS",
+    }
+)
+"""If Ceph's health is an error only because of these checks, objects are still made, as in Rook."""
+
+Profiles = Mapping[str, Object] | None
+"""All ClientProfiles by their names. None if the server doesn't have this kind."""
+
+WAITING = State(phase=Phase.PROGRESSING, message="the CephCluster is not ready yet")
+BEGUN = State(phase=Phase.PROGRESSING, message="it is being configured")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ObjectPasses:
+    """Makes passes over the objects of CephClusters. It keeps no state between passes."""
+
+    objects: objects.Objects
+    tell: Tell
+
+    def run(self, managed: ManagedCluster) -> float | None:
+        """Make one pass. Returns the seconds until the next one; None after a failure.
+
+        Raises CanceledError, StoreError or OSError; any other exception is a bug.
+        """
+        raw = self.objects.connection.get(CEPH_CLUSTER, managed.key.namespace, managed.key.name)
+        if raw is None or uid_of(raw) != managed.uid or cluster_view(raw).skipped:
+            return RESYNC_SECONDS
+        try:
+            source = f"CephCluster {managed.key}"
+            cluster = parse_object(managed.source.counts_as(raw), source=source).cluster
+        except SpecError:  # the pass over the CephCluster tells it
+            return WAITING_SECONDS
+        if cluster.spec.external.enable:
+            return self._assumed(cluster)
+        return self._listed(managed, cluster, usable=is_usable(raw.get("status") or {}))
+
+    def _assumed(self, cluster: CephCluster) -> float:
+        """Tell CSI drivers about parts of pools and filesystems of an external cluster.
+
+        The status of its object stores tells where they are. Nothing is made or removed in that
+        cluster: all of this must exist already.
+        """
+        unknown, found = Facts(hosts={}), self.objects.found(cluster)
+        profiles = self._profiles(found)
+        for one in found:
+            told = one.kind.profile is not None or one.kind.is_external(one.child.spec)
+            if not told or cluster_view(one.raw).skipped:
+                continue
+            if one.deleting:
+                self.objects.release(one)
+            elif self._is_valid(one) and self._is_held(one):
+                fields = states.reported(one.kind, one.child, unknown)
+                self._put_state(one, profiles, State(phase=Phase.READY, fields=fields))
+        return RESYNC_SECONDS
+
+    def _listed(
+        self, managed: ManagedCluster, cluster: CephCluster, *, usable: bool
+    ) -> float | None:
+        """Make and remove objects in Ceph. Returns the seconds until the next pass.
+
+        If the cluster is being deleted, objects are only removed. If Ceph isn't `usable`, the
+        objects must wait.
+        """
+        every = self.objects.found(cluster)
+        found = [one for one in every if not cluster_view(one.raw).skipped]
+        staying = [one for one in found if not one.deleting and not cluster.deleting]
+        leaving = [one for one in found if one.deleting and one.held and one.kind.remove]
+        leaving = [one for one in leaving if not self._is_shared(one, every)]
+        if cluster.deleting and cluster.spec.cleanup_policy.confirmation:
+            for one in leaving:  # all data of the cluster will be destroyed
+                self.objects.release(one)
+        elif (staying or leaving) and usable:
+            return self._made(managed, cluster, staying, leaving)
+        elif staying or leaving:
+            for one in staying:
+                if not one.phase:
+                    self._put(one, WAITING)
+            return WAITING_SECONDS
+        return RESYNC_SECONDS
+
+    def _made(
+        self,
+        managed: ManagedCluster,
+        cluster: CephCluster,
+        staying: Sequence[Found],
+        leaving: Sequence[Found],
+    ) -> float | None:
+        """Make the `staying` objects in Ceph and remove the `leaving` ones, in one run.
+
+        Then write the status of each object. Returns the seconds until the next pass; None after a
+        failure.
+        """
+        free = [one for one in leaving if not self._is_needed(one)]
+        valid = [one for one in staying if self._is_valid(one) and self._is_held(one)]
+        if not free and not valid:
+            return WAITING_SECONDS if leaving else RESYNC_SECONDS
+        for one in free:
+            if one.phase != Phase.DELETING:
+                self._put(one, states.leaving(one.kind, one.child))
+        wanted = Objects(cluster=cluster, children=tuple(one.child for one in valid))
+        facts = managed.beside.facts()
+        if facts.cluster is None:
+            return WAITING_SECONDS
+        failures: tuple[Failure, ...] = ()
+        step = _step(wanted, free, facts)
+        if step:
+            fsid = step.fsid or Fsid("")
+            failures = managed.beside.apply(variables.for_step(step, facts, fsid)).failures
+            facts = managed.beside.facts()
+        settled, profiles = _settled(valid, wanted, facts), self._profiles(valid)
+        phases = {
+            self._put_state(
+                one,
+                profiles,
+                states.ready(one.kind, one.child, facts)
+                if one.child.key in settled
+                else states.judged(one.kind, one.child, wanted, facts, failures),
+            )
+            for one in valid
+        }
+        gone = [self._removed(one, facts, failures) for one in free]
+        if Phase.PROGRESSING in phases:  # such as for the first OSD
+            return WAITING_SECONDS
+        return RESYNC_SECONDS if phases <= {Phase.READY} and gone == [True] * len(leaving) else None
+
+    def _is_shared(self, one: Found, every: Sequence[Found]) -> bool:
+        """Whether another object describes the same thing in Ceph.
+
+        This thing then stays, and the deleted object can go at once.
+        """
+        name = one.kind.called(one.child)
+        shared = any(
+            other.kind is one.kind and not other.deleting and other.kind.called(other.child) == name
+            for other in every
+        )
+        if shared:
+            self.objects.release(one)
+        return shared
+
+    def _is_needed(self, one: Found) -> bool:
+        """Whether other objects need this object. If so, its status names them."""
+        dependents = self.objects.dependents(one)
+        if dependents:
+            self._put(one, states.needed(one.kind, one.child, dependents))
+        return bool(dependents)
+
+    def _is_valid(self, one: Found) -> bool:
+        """Whether the object's manifest is valid. If it isn't, the object's status says why."""
+        if one.problems:
+            self._put(one, State(phase=Phase.FAILURE, message=one.problems))
+        return not one.problems
+
+    def _is_held(self, one: Found) -> bool:
+        """Set the finalizer of an object before anything is made for it in Ceph.
+
+        Returns False if the object was deleted or edited in the meantime. This change starts
+        another pass.
+        """
+        held = self.objects.hold(one) if one.kind.remove else True
+        if held and not one.phase:
+            self._put(one, BEGUN)
+        return held
+
+    def _put_state(self, one: Found, profiles: Profiles, found: State) -> Phase:
+        state = self._reachable(one, profiles, found)
+        self._put(one, state)
+        return state.phase
+
+    def _profiles(self, found: Sequence[Found]) -> Profiles:
+        """Read all ClientProfiles at once, if objects need some."""
+        namespaces = [one.child.key.namespace for one in found if one.kind.profile]
+        try:
+            return self.objects.profiles.held(namespaces[0]) if namespaces else {}
+        except StoreError:
+            return {}  # each object then says why it has none
+
+    def _reachable(self, one: Found, profiles: Profiles, state: State) -> State:
+        """Write the object's ClientProfile, if it has one.
+
+        Returns the state, with a message if CSI drivers can't use the object.
+        """
+        if one.kind.profile is None or state.phase is not Phase.READY:
+            return state
+        wanted, namespace = one.kind.profile(one.child), one.child.key.namespace
+        if profiles and client_profiles.is_kept(profiles, namespace, wanted):
+            return state
+        try:
+            unserved = profiles is None
+            told = UNSERVED if unserved else self.objects.profiles.keep(namespace, wanted)
+        except StoreError as error:
+            return replace(state, phase=Phase.FAILURE, message=str(error))
+        phase = Phase.PROGRESSING if told == LEAVING else state.phase
+        text = "; ".join(part for part in (state.message, told) if part)
+        return replace(state, phase=phase, message=text)
+
+    def _removed(self, one: Found, facts: Facts, failures: Sequence[Failure]) -> bool:
+        """Remove the finalizer of a deleted object if nothing of the object is left in Ceph.
+
+        Returns whether the finalizer was removed.
+        """
+        state = states.removed(one.kind, one.child, facts, failures)
+        if state:
+            self._put(one, state)
+        else:
+            self.objects.release(one)
+        return state is None
+
+    def _put(self, one: Found, state: State) -> None:
+        """Write the state into the object's status.
+
+        If the status has changed, write an Event too.
+        """
+        if not self.objects.put(one, state):
+            return
+        name = f'{one.kind.name} "{key_of(one.raw)}"'
+        if state.phase is Phase.READY:
+            self.tell(one.raw, NORMAL, "ReconcileSucceeded", f"successfully configured {name}")
+        elif state.message == states.LEAVING:
+            self.tell(one.raw, NORMAL, "Deleting", f"deleting {name}")
+            self.tell(one.raw, NORMAL, "ReconcileStarted", f"starting the deletion of {name}")
+        elif state.phase is Phase.PROGRESSING:
+            if state is not BEGUN:
+                self.tell(one.raw, NORMAL, "ReconcileRequeuing", f"{name} waits: {state.message}")
+        else:
+            text = f"failed to reconcile {name}. {state.message}"
+            self.tell(one.raw, WARNING, "ReconcileFailed", text)
+
+
+def _settled(valid: Sequence[Found], wanted: Objects, facts: Facts) -> frozenset[ObjectKey]:
+    kinds = {one.kind.name: one.kind for one in valid}
+    return frozenset(
+        key
+        for name, kind in kinds.items()
+        for key in states.settled(kind, wanted.of(name), wanted, facts)
+    )
+
+
+def _step(wanted: Objects, leaving: Sequence[Found], facts: Facts) -> ObjectStep | None:
+    """Plan all work of this pass as one step. Returns None if there is nothing to do.
+
+    If the plan for the CephCluster names no admin host, any node is used as the admin host.
+    """
+    found = planning.plan(wanted.cluster.spec, facts)
+    known = Plan(
+        fsid=facts.cluster.fsid if facts.cluster else None,
+        mons=found.mons,
+        admin_host=found.admin_host or next(iter(facts.hosts), None),
+    )
+    removals = [one.kind.remove(one.child, facts) for one in leaving if one.kind.remove]
+    return beside.step([*beside.plans(wanted, facts), *removals], known)
+
+
+def is_usable(status: Mapping[str, Any]) -> bool:
+    """Whether Ceph is healthy enough to make objects. `status` is the CephCluster's status."""
+    ceph = status.get("ceph") or {}
+    checks = set(ceph.get("details") or ())
+    return ceph.get("health") in USABLE or (
+        ceph.get("health") == "HEALTH_ERR" and bool(checks) and checks <= HARMLESS
+    )

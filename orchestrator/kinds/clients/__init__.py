@@ -1,0 +1,29 @@
+"""The entry for CephClient in the table of kinds.
+
+A CephClient is a Ceph user for an application.
+"""
+
+from orchestrator.kinds.clients import access, planning, removal, rules, secrets
+from orchestrator.kinds.clients.spec import ClientSpec
+from orchestrator.kinds.clients.status import ClientStatus
+from orchestrator.model.manifest.kind import Column, Kind
+
+CLIENT = Kind(
+    name="CephClient",
+    short_names=("cephcl",),
+    about="A user of Ceph for an application: its rights, and a key of its own.",
+    spec=ClientSpec,
+    status=ClientStatus,
+    columns=(
+        Column(name="Phase", type="string", path=".status.phase"),
+        Column(name="Age", type="date", path=".metadata.creationTimestamp"),
+    ),
+    opened=frozenset({"caps"}),
+    refusals=rules.REFUSALS,
+    plan=planning.plan,
+    access=access.of_client,
+    remove=removal.plan,
+    reported=secrets.reported,
+    made=removal.made,
+    called=lambda child: access.entity(child).removeprefix("client."),
+)

@@ -1,0 +1,46 @@
+"""How applications reach the cluster: with the Ceph user that a CephClient describes."""
+
+import re
+from typing import Any
+
+from orchestrator.kinds.clients.spec import ClientSpec
+from orchestrator.model.access import Access
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child, Objects
+
+KIND = "CephClient"
+
+
+def entity(child: Child[ClientSpec]) -> str:
+    """The user's name in Ceph."""
+    return f"client.{child.spec.name or child.key.name}"
+
+
+def of_client(child: Child[ClientSpec], wanted: Objects, facts: Facts) -> Access:
+    del wanted, facts
+    user = entity(child)
+    return Access(user=user, example=f"ceph --id {user.removeprefix('client.')} status")
+
+
+def of_pool(child: Child[Any], wanted: Objects, facts: Facts) -> Access:
+    """How an application reaches a pool: with the first CephClient whose caps name this pool.
+
+    If there is none, the result only says which CephClient is missing. Keys of other users are
+    never given to the application.
+    """
+    del facts
+    pool = child.spec.name or child.key.name
+    user = next((entity(one) for one in wanted.of(KIND) if _uses(one.spec, pool)), "")
+    if not user:
+        text = (
+            f"no CephClient of the manifest may use the pool {pool}; add one with the caps "
+            f"mon: profile rbd and osd: profile rbd pool={pool}"
+        )
+        return Access(problem=text)
+    example = f"rbd --id {user.removeprefix('client.')} ls {pool}"
+    return Access(user=user, values={"pool": pool}, example=example)
+
+
+def _uses(spec: ClientSpec, pool: str) -> bool:
+    named = rf"\bpool[= ]{re.escape(pool)}(?![\w.-])"
+    return bool(re.search(named, spec.caps.get("osd", "")))

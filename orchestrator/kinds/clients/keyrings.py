@@ -1,0 +1,78 @@
+"""Plans the files with keys for applications. Annotations of a CephClient name the hosts."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import PurePosixPath
+
+from orchestrator.kinds.clients.spec import ClientSpec
+from orchestrator.model.facts import AuthEntity, Facts, Host
+from orchestrator.model.names import HostName
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change, Reason
+
+HOSTS = "ceph-orchestrator/keyring-hosts"
+PATH = "ceph-orchestrator/keyring-path"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Files:
+    """The work for the keyring files of one user.
+
+    `changes` has one entry for each host on which the file must be written. `blocked` says why the
+    file cannot be written on some hosts.
+    """
+
+    path: str = ""
+    changes: tuple[Change, ...] = ()
+    blocked: tuple[Reason, ...] = ()
+
+    @property
+    def hosts(self) -> tuple[HostName, ...]:
+        return tuple(change.host for change in self.changes if change.host)
+
+
+def of(client: Child[ClientSpec], entity: str, found: AuthEntity | None, facts: Facts) -> Files:
+    """The keyring files that must be written for one user. `found` is the user as Ceph has it."""
+    path = client.annotations.get(PATH) or f"/etc/ceph/ceph.{entity}.keyring"
+    words = re.split(r"[,\s]+", client.annotations.get(HOSTS, ""))
+    names = [HostName(word) for word in dict.fromkeys(words) if word]
+    if names and not _is_file(path):
+        text = f"CephClient {client.key.name}: {PATH} must be the absolute path of a file: {path}"
+        return Files(blocked=(Reason(code="KeyringNotWritten", message=text),))
+    usable = {name: facts.hosts[name] for name in names if _answers(name, facts)}
+    return Files(
+        path=path,
+        changes=tuple(
+            change for host in usable.values() for change in _changes(host, path, entity, found)
+        ),
+        blocked=tuple(_unwritten(name, path, facts) for name in names if name not in usable),
+    )
+
+
+def _is_file(path: str) -> bool:
+    parts = PurePosixPath(path).parts
+    return path.startswith("/") and not path.endswith("/") and ".." not in parts
+
+
+def _answers(name: HostName, facts: Facts) -> bool:
+    return name in facts.hosts and facts.hosts[name].reachable
+
+
+def _unwritten(name: HostName, path: str, facts: Facts) -> Reason:
+    why = "it does not answer" if name in facts.hosts else "the inventory has no such host"
+    return Reason(code="KeyringNotWritten", host=name, message=f"{path} is not written: {why}")
+
+
+def _changes(host: Host, path: str, entity: str, found: AuthEntity | None) -> Iterator[Change]:
+    """The change that writes the keyring on a host.
+
+    There is no change if the file already has the same key as Ceph.
+    """
+    there = next((one.keys.get(entity, "") for one in host.keyrings if one.path == path), "")
+    if not there:
+        reason = f"applications there are {entity}"
+        yield Change(action=Action.CREATE, subject=path, host=host.name, reason=reason)
+    elif found is None or (found.key_digest and found.key_digest != there):
+        reason = f"{entity} has another key in Ceph"
+        yield Change(action=Action.UPDATE, subject=path, host=host.name, reason=reason)

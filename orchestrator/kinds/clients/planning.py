@@ -1,0 +1,142 @@
+"""Plans the work for CephClients: new users, changed caps, and the places of their keys.
+
+Caps are set as the manifest says, even if somebody else has changed them. The key of a user never
+changes. Applications find it in files on hosts, or in a Secret in Kubernetes.
+"""
+
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from orchestrator.kinds.clients import access, keyrings, rules, secrets
+from orchestrator.kinds.clients.keyrings import Files
+from orchestrator.kinds.clients.spec import ClientSpec
+from orchestrator.model.facts import AuthEntity, Cluster, Facts
+from orchestrator.model.names import HostName
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+
+UNKNOWN = Reason(
+    code="ClientsUnknown",
+    message="Ceph did not tell which users there are, so none is made or changed",
+    transient=True,
+)
+
+
+NO_FILES = Files()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Client:
+    """The work for one user. `entry` describes the user to the module `ceph_auth`."""
+
+    entry: dict[str, Any]
+    changes: tuple[Change, ...]
+    files: Files = NO_FILES
+    secrets: tuple[dict[str, Any], ...] = ()
+    notices: tuple[Reason, ...] = ()
+
+
+def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+    """The plan for all CephClients. In a new cluster, all users must be made."""
+    clients = [child for child in wanted.of(access.KIND) if not child.deleting]
+    if facts.cluster is not None and not facts.cluster.auth:
+        return ObjectPlan(blocked=(UNKNOWN,))
+    named = Counter(access.entity(one) for one in (*clients, *wanted.peers))
+    refused = {client.key: _refusal(client, named, facts.cluster) for client in clients}
+    users = {one.entity: one for one in (facts.cluster.auth if facts.cluster else ())}
+    found = [_planned(client, users, facts) for client in clients if not refused[client.key]]
+    due = [one for one in found if one.changes]
+    files = _by_host(due)
+    return ObjectPlan(
+        changes=tuple(change for one in due for change in one.changes),
+        roles={"clients": _variables(due)} if due else {},
+        hosts={host: {"clients_keyrings": entries} for host, entries in files.items()},
+        blocked=(
+            *(_refused(client, refused[client.key]) for client in clients if refused[client.key]),
+            *(reason for one in found for reason in one.files.blocked),
+        ),
+        notices=tuple(reason for one in found for reason in one.notices),
+    )
+
+
+def _variables(due: list[_Client]) -> dict[str, Any]:
+    entries = [entry for one in due for entry in one.secrets]
+    users = {"clients_wanted": [one.entry for one in due]}
+    return {**users, "clients_secrets": entries} if entries else users
+
+
+def _refusal(client: Child[ClientSpec], named: Counter[str], cluster: Cluster | None) -> str:
+    """Why a CephClient is refused, so that nothing is done for it. Empty if it is valid."""
+    entity, cipher = access.entity(client), client.spec.security.cephx.key_type
+    if message := rules.refusal(entity.removeprefix("client.")):
+        return f"its name {message}"
+    if named[entity] > 1:
+        return f"another CephClient has the same user {entity}; give them different names"
+    if cipher and cluster and cluster.ciphers and cipher not in cluster.ciphers:
+        return (
+            f"the mons accept no keys of the type {cipher}; remove spec.security.cephx.keyType, or "
+            f"run: ceph mon set auth_allowed_ciphers {','.join((*cluster.ciphers, cipher))}"
+        )
+    return ""
+
+
+def _refused(client: Child[ClientSpec], why: str) -> Reason:
+    return Reason(code="ClientRefused", message=f"CephClient {client.key.name}: {why}")
+
+
+def _planned(client: Child[ClientSpec], users: Mapping[str, AuthEntity], facts: Facts) -> _Client:
+    entity, spec = access.entity(client), client.spec
+    found = users.get(entity)
+    ours = facts.cluster is not None and entity in facts.cluster.owned.clients
+    own = tuple(_changes(spec, entity, found, ours=ours))
+    entry = {"entity": entity, "caps": dict(spec.caps)}
+    if key_type := spec.security.cephx.key_type:
+        entry["key_type"] = key_type
+    notices = tuple(_left_out(spec, entity))
+    if facts.in_kubernetes:
+        work = secrets.work(client, found, facts)
+        changes, more = (*own, *work.changes), secrets.left_out(client)
+        return _Client(
+            entry=entry, changes=changes, secrets=work.entries, notices=(*notices, *more)
+        )
+    files = keyrings.of(client, entity, found, facts)
+    return _Client(entry=entry, changes=(*own, *files.changes), files=files, notices=notices)
+
+
+def _changes(
+    spec: ClientSpec, entity: str, found: AuthEntity | None, *, ours: bool
+) -> Iterator[Change]:
+    if found is None:
+        caps = ", ".join(f"{service} {cap}" for service, cap in sorted(spec.caps.items()))
+        yield Change(action=Action.CREATE, subject=f"user {entity}", reason=f"caps: {caps}")
+        return
+    differing = [
+        f"{service} {spec.caps.get(service) or 'nothing'} instead of "
+        f"{found.caps.get(service) or 'nothing'}"
+        for service in sorted({*spec.caps, *found.caps})
+        if spec.caps.get(service, "") != found.caps.get(service, "")
+    ]
+    if differing:
+        taken = "" if ours else "; somebody else made this user, and now the manifest keeps it"
+        reason = f"{', '.join(differing)}; its key stays{taken}"
+        yield Change(action=Action.SET, subject=f"caps of user {entity}", reason=reason)
+
+
+def _left_out(spec: ClientSpec, entity: str) -> Iterator[Reason]:
+    if spec.security.cephx.key_rotation_policy == "KeyGeneration":
+        text = (
+            f"{entity} keeps its key: spec.security.cephx.keyGeneration has no effect yet; "
+            f"`ceph auth rotate {entity}` gives it another one"
+        )
+        yield Reason(code="ClientKeepsKey", message=text)
+
+
+def _by_host(clients: list[_Client]) -> dict[HostName, list[dict[str, str]]]:
+    found: dict[HostName, list[dict[str, str]]] = {}
+    for client in clients:
+        for host in client.files.hosts:
+            entry = {"entity": client.entry["entity"], "path": client.files.path}
+            found.setdefault(host, []).append(entry)
+    return found

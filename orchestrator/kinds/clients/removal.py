@@ -1,0 +1,68 @@
+"""Plans the removal of a CephClient: its user in Ceph, and the keyrings that we wrote for it."""
+
+from collections.abc import Iterator
+
+from orchestrator.kinds.clients import access, planning, rules
+from orchestrator.kinds.clients.spec import ClientSpec
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import HostName, ObjectKey
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change, ObjectPlan
+
+
+def plan(child: Child[ClientSpec], facts: Facts) -> ObjectPlan:
+    """The plan that removes the user.
+
+    A refused CephClient never had a user. The user of its name may belong to the cluster itself, as
+    `client.admin` does.
+    """
+    entity = access.entity(child)
+    if rules.refusal(entity.removeprefix("client.")):
+        return ObjectPlan()
+    if facts.cluster is None or not facts.cluster.auth:
+        return ObjectPlan(blocked=(planning.UNKNOWN,))
+    keyrings = dict(_keyrings(entity, facts))
+    there = any(one.entity == entity for one in facts.cluster.auth)
+    if not there and not keyrings:
+        return ObjectPlan()
+    return ObjectPlan(
+        changes=(*([_user(entity)] if there else []), *_files(keyrings)),
+        roles={"clients": {"clients_removed": [entity]}},
+        hosts={
+            host: {"clients_keyrings_removed": [{"entity": entity, "path": path} for path in paths]}
+            for host, paths in keyrings.items()
+        },
+    )
+
+
+def made(facts: Facts) -> Iterator[Child[ClientSpec]]:
+    """The CephClients whose users we have made, if anything is left of them."""
+    users = {one.entity for one in (facts.cluster.auth or ())} if facts.cluster else set()
+    if facts.cluster is None or not users:
+        return
+    files = (one for host in facts.hosts.values() for one in host.keyrings)
+    left = users.union(*(one.keys for one in files))
+    for entity in facts.cluster.owned.clients:
+        name = entity.removeprefix("client.")
+        if entity in left and not rules.refusal(name):
+            key = ObjectKey(access.KIND, facts.namespace, name)
+            yield Child(key=key, spec=ClientSpec(caps={}))
+
+
+def _keyrings(entity: str, facts: Facts) -> Iterator[tuple[HostName, list[str]]]:
+    """The files with the key of this user that we wrote, by host."""
+    for host in facts.hosts.values():
+        if paths := [one.path for one in host.keyrings if entity in one.keys]:
+            yield host.name, paths
+
+
+def _user(entity: str) -> Change:
+    reason = "applications with its key lose their access"
+    return Change(action=Action.REMOVE, subject=f"user {entity}", reason=reason)
+
+
+def _files(keyrings: dict[HostName, list[str]]) -> Iterator[Change]:
+    for host, paths in keyrings.items():
+        for path in paths:
+            reason = "its key is of no use any more"
+            yield Change(action=Action.REMOVE, subject=path, host=host, reason=reason)

@@ -1,0 +1,64 @@
+"""Finds mistakes in a CephClient. Ceph would refuse most of them, and Rook refuses the others."""
+
+import re
+from collections.abc import Iterator
+from typing import Any
+
+from orchestrator.kinds.clients.spec import ClientSpec
+from orchestrator.model import kube_names
+from orchestrator.model.manifest.problems import Finding
+from orchestrator.model.manifest.rule import Rule
+from orchestrator.planning.users import caps
+
+SERVICES = ("mds", "mgr", "mon", "osd")
+"""The services of Ceph for which a user can have caps."""
+
+_RESERVED = re.compile(
+    r"admin|rgw.*|rbd-mirror(-peer)?|osd\.\d+|bootstrap-(mds|mgr|mon|osd|rgw|rbd-mirror)"
+    r"|ceph-orchestrator-.*"
+)
+_OURS = frozenset(
+    user.removeprefix("client.") for users in caps.COLLECTORS.values() for user in users
+)
+_LONGEST = 253
+_NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.@+:-]*")
+
+
+def refusal(name: str) -> str:
+    """Why a CephClient must not have this name in Ceph. Empty if the name is allowed."""
+    if not _NAME.fullmatch(name):
+        return "must begin with a letter, a digit or _, and may only have these and . @ + : -"
+    if _RESERVED.fullmatch(name) or name in _OURS:
+        return f"is taken: the cluster itself needs the user client.{name}"
+    return ""
+
+
+def _name(spec: ClientSpec) -> Iterator[Finding]:
+    if spec.name and (message := refusal(spec.name)):
+        yield Finding(("name",), message, "use another name", spec.name)
+
+
+def _caps(spec: ClientSpec) -> Iterator[Finding]:
+    if not spec.caps:
+        yield Finding(("caps",), "gives the user no rights", "add mon: profile rbd, or others")
+    for service, cap in spec.caps.items():
+        path = ("caps", service)
+        if service not in SERVICES:
+            message = f"is no service with rights; these are {', '.join(SERVICES)}"
+            yield Finding(path, message, "correct the name")
+        elif not cap.strip():
+            yield Finding(path, "must not be empty", "write the rights, or remove the line", cap)
+
+
+def _secret(spec: ClientSpec) -> Iterator[Finding]:
+    name = spec.secret_name
+    if name and not (len(name) <= _LONGEST and kube_names.VALID.fullmatch(name)):
+        message = "is no name for a Secret: it may only have small letters, digits, - and ."
+        yield Finding(("secretName",), message, "use another name", name)
+
+
+REFUSALS: tuple[Rule[Any], ...] = (
+    Rule(_name, ("name",)),
+    Rule(_caps, ("caps.**",)),
+    Rule(_secret, ("secretName",)),
+)

@@ -1,0 +1,52 @@
+"""Plans the Secret of a CephClient: its name and its content are those of Rook."""
+
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from orchestrator.kinds import user_secrets
+from orchestrator.kinds.clients import access, keyrings
+from orchestrator.kinds.clients.spec import ClientSpec
+from orchestrator.kinds.user_secrets import Wanted, Work
+from orchestrator.model.facts import AuthEntity, Facts
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Reason
+
+_KEY = re.compile(r"[-._a-zA-Z0-9]+")
+"""The characters that Kubernetes allows in the names of a Secret's values."""
+
+
+def name_of(client: Child[ClientSpec]) -> str:
+    return client.spec.secret_name or f"rook-ceph-client-{client.key.name}"
+
+
+def work(client: Child[ClientSpec], found: AuthEntity | None, facts: Facts) -> Work:
+    """The changes of the Secret. `found` is the user as Ceph has it."""
+    if client.spec.remove_secret:
+        return user_secrets.removed(client, facts)
+    entity = access.entity(client)
+    user = entity.removeprefix("client.")
+    names = ("userKey", user) if _KEY.fullmatch(user) else ("userKey",)
+    wanted = Wanted(
+        name=name_of(client),
+        texts={"userID": user},
+        keys=dict.fromkeys(names, entity),
+        digests={entity: found.key_digest} if found else {},
+    )
+    return user_secrets.kept(client, wanted, facts, renewed=found is None)
+
+
+def left_out(client: Child[ClientSpec]) -> Iterator[Reason]:
+    if client.annotations.get(keyrings.HOSTS):
+        text = (
+            f"CephClient {client.key.name}: {keyrings.HOSTS} has no effect in Kubernetes; "
+            f"applications read the Secret {name_of(client)}"
+        )
+        yield Reason(code="KeyringNotWritten", message=text)
+
+
+def reported(client: Child[ClientSpec], facts: Facts) -> Mapping[str, Any]:
+    """The fields of the status that only CephClients have."""
+    name = name_of(client)
+    there = any(one.name == name for one in user_secrets.held(client, facts))
+    return {"info": {"secretName": name} if there else {}}

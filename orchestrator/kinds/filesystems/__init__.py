@@ -1,0 +1,67 @@
+"""The entries for CephFilesystem and CephFilesystemSubVolumeGroup in the table of kinds."""
+
+from orchestrator.kinds.filesystems import (
+    group_removal,
+    group_spec,
+    groups,
+    planning,
+    removal,
+    rules,
+)
+from orchestrator.kinds.filesystems.spec import FilesystemSpec
+from orchestrator.kinds.filesystems.status import FilesystemStatus
+from orchestrator.model.manifest.kind import Column, Kind
+
+FILESYSTEM = Kind(
+    name="CephFilesystem",
+    short_names=("cephfs",),
+    about="A filesystem that many clients use at the same time: its pools, and the daemons (MDS) "
+    "that serve it.",
+    spec=FilesystemSpec,
+    status=FilesystemStatus,
+    columns=(
+        Column(
+            name="ActiveMDS",
+            type="integer",
+            path=".spec.metadataServer.activeCount",
+            description="How many MDS are wanted that are active",
+        ),
+        Column(name="Age", type="date", path=".metadata.creationTimestamp"),
+        Column(name="Phase", type="string", path=".status.phase"),
+    ),
+    refusals=rules.REFUSALS,
+    warnings=rules.WARNINGS,
+    fits=rules.fits,
+    plan=planning.plan,
+    remove=removal.plan,
+    made=removal.made,
+    needed_by={"CephFilesystemSubVolumeGroup": "filesystemName"},
+)
+
+SUB_VOLUME_GROUP = Kind(
+    name="CephFilesystemSubVolumeGroup",
+    short_names=("cephfssvg", "cephsvg"),
+    about="A group of directories in a filesystem, in which volumes of applications are made. It "
+    "can have a quota.",
+    spec=group_spec.GroupSpec,
+    status=group_spec.GroupStatus,
+    columns=(
+        Column(name="Phase", type="string", path=".status.phase"),
+        Column(
+            name="Filesystem",
+            type="string",
+            path=".spec.filesystemName",
+            description="The name of the CephFilesystem",
+        ),
+        Column(name="Quota", type="string", path=".spec.quota"),
+        Column(name="Pinning", type="string", path=".status.info.pinning", wide=True),
+        Column(name="Age", type="date", path=".metadata.creationTimestamp"),
+    ),
+    refusals=group_spec.REFUSALS,
+    plan=groups.plan,
+    remove=group_removal.plan,
+    made=group_removal.made,
+    called=group_removal.called,
+    reported=groups.reported,
+    profile=groups.profile,
+)

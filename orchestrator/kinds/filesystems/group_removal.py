@@ -1,0 +1,46 @@
+"""Plans the removal of a CephFilesystemSubVolumeGroup: its group in the filesystem."""
+
+from collections.abc import Iterator
+
+from orchestrator.kinds.filesystems import groups
+from orchestrator.kinds.filesystems.group_spec import GroupSpec
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change, ObjectPlan
+
+
+def plan(child: Child[GroupSpec], facts: Facts) -> ObjectPlan:
+    """The plan that removes the group.
+
+    The hosts refuse to remove a group that has subvolumes. A group whose filesystem is gone is gone
+    too.
+    """
+    cluster = facts.cluster
+    if cluster is None or cluster.made is None or cluster.filesystems is None:
+        return ObjectPlan(blocked=(groups.UNKNOWN,))
+    if groups.key_of(child) not in groups.made(cluster):
+        return ObjectPlan()
+    name, filesystem = groups.name_of(child), child.spec.filesystem_name
+    change = Change(
+        action=Action.REMOVE,
+        subject=f"group {name} of filesystem {filesystem}",
+        reason="it goes with its quota; a group with subvolumes stays",
+    )
+    entry = {"name": name, "filesystem": filesystem}
+    return ObjectPlan(
+        changes=(change,), roles={"subvolume_groups": {"subvolume_groups_removed": [entry]}}
+    )
+
+
+def called(child: Child[GroupSpec]) -> str:
+    """The name of the group with that of its filesystem, because others may have such a group."""
+    return groups.key_of(child).removeprefix(f"{groups.KIND}/")
+
+
+def made(facts: Facts) -> Iterator[Child[GroupSpec]]:
+    """The CephFilesystemSubVolumeGroups whose groups we have made."""
+    for name in groups.made(facts.cluster) if facts.cluster else ():
+        filesystem, _, group = name.removeprefix(f"{groups.KIND}/").partition("/")
+        key = ObjectKey(groups.KIND, facts.namespace, group)
+        yield Child(key=key, spec=GroupSpec(filesystem_name=filesystem))

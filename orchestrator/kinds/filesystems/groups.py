@@ -1,0 +1,145 @@
+"""Plans the work for CephFilesystemSubVolumeGroups. A group is made once its filesystem exists.
+
+Only a mgr can list the groups. So the mons store a record of each group that we have made, and a
+look at the cluster need not ask the mgr.
+"""
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from orchestrator.kinds.filesystems import planning
+from orchestrator.kinds.filesystems.group_spec import GroupSpec
+from orchestrator.model import client_profiles, quantities, wording
+from orchestrator.model.client_profiles import ClientProfile
+from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.planning.options.records import record
+
+KIND = "CephFilesystemSubVolumeGroup"
+SPREAD = (("distributed", 1),)
+"""Without `pinning`, Rook spreads the directories evenly over the active MDS."""
+UNKNOWN = Reason(
+    code="SubVolumeGroupsUnknown",
+    message="Ceph did not tell which groups for subvolumes we have made, so none is changed",
+    transient=True,
+)
+
+
+def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+    """The plan for all CephFilesystemSubVolumeGroups."""
+    children = [child for child in wanted.of(KIND) if not child.deleting]
+    if facts.cluster and None in (facts.cluster.made, facts.cluster.filesystems):
+        return ObjectPlan(blocked=(UNKNOWN,) if children else ())
+    known = made(facts.cluster) if facts.cluster else {}
+    usable = planning.usable(wanted, facts)
+    waiting = [child for child in children if child.spec.filesystem_name not in usable]
+    due = [
+        child
+        for child in children
+        if child not in waiting and known.get(key_of(child)) != entry(child)["record"]
+    ]
+    return ObjectPlan(
+        changes=tuple(_change(child, known) for child in due),
+        roles={"subvolume_groups": {"subvolume_groups_wanted": [entry(one) for one in due]}}
+        if due
+        else {},
+        blocked=tuple(_waits(child, wanted) for child in waiting),
+        notices=()
+        if facts.in_kubernetes
+        else tuple(reason for child in children for reason in _left_out(child)),
+    )
+
+
+def made(cluster: Cluster) -> dict[str, str]:
+    """The records of groups that we have made.
+
+    If a filesystem was deleted, its groups are gone, so their records are left out.
+    """
+    ids = {one.name: str(one.id) for one in cluster.filesystems or ()}
+    found = {}
+    for key, text in (cluster.made or {}).items():
+        kind, _, name = key.partition("/")
+        known, _, filesystem = text.rpartition("-")
+        if kind == KIND and filesystem == ids.get(name.partition("/")[0]):
+            found[key] = known
+    return found
+
+
+def name_of(child: Child[GroupSpec]) -> str:
+    return child.spec.name or child.key.name
+
+
+def key_of(child: Child[GroupSpec]) -> str:
+    return f"{KIND}/{child.spec.filesystem_name}/{name_of(child)}"
+
+
+def profile(child: Child[GroupSpec]) -> ClientProfile:
+    """How CSI drivers reach the group."""
+    spec = child.spec
+    return client_profiles.of_subvolume_group(
+        child.key.namespace,
+        spec.filesystem_name,
+        name_of(child),
+        chosen=spec.cluster_id,
+        notes=spec.csi_metadata_rados_namespace or "",
+    )
+
+
+def reported(child: Child[GroupSpec], facts: Facts) -> Mapping[str, Any]:
+    """The fields of the status that only groups have."""
+    del facts
+    way, value = (child.spec.pinning.chosen or SPREAD)[0]
+    return {"info": {"pinning": f"{way}={value:g}"}}
+
+
+def _change(child: Child[GroupSpec], made_before: Mapping[str, str]) -> Change:
+    known, size = key_of(child) in made_before, _size(child.spec)
+    limit = f"at most {wording.size(size)}" if size else "no limit"
+    return Change(
+        action=Action.UPDATE if known else Action.CREATE,
+        subject=f"group {name_of(child)} of filesystem {child.spec.filesystem_name}",
+        reason=f"{'its description changed' if known else 'for subvolumes'}; {limit}",
+    )
+
+
+def _waits(child: Child[GroupSpec], wanted: Objects) -> Reason:
+    filesystem = child.spec.filesystem_name
+    text = f"group {name_of(child)} waits for filesystem {filesystem}"
+    if any(one.key.name == filesystem for one in wanted.of(planning.KIND)):
+        return Reason(code="SubVolumeGroupWaits", message=text, transient=True)
+    text += (
+        ", which is not there. Add a CephFilesystem of that name, or correct spec.filesystemName"
+    )
+    return Reason(code="SubVolumeGroupWaits", message=text)
+
+
+def _left_out(child: Child[GroupSpec]) -> Iterator[Reason]:
+    """Tells which fields have no effect, because only CSI drivers in Kubernetes use them."""
+    fields = {
+        "clusterID": child.spec.cluster_id,
+        "csiMetadataRadosNamespace": child.spec.csi_metadata_rados_namespace,
+    }
+    named = [f"spec.{field}" for field, value in fields.items() if value]
+    if named:
+        text = f"group {name_of(child)} is made without {' and '.join(named)}: no effect on hosts"
+        yield Reason(code="FilesystemIncomplete", message=text)
+
+
+def _size(spec: GroupSpec) -> int:
+    return quantities.whole(str(spec.quota)) if spec.quota is not None else 0
+
+
+def entry(child: Child[GroupSpec]) -> dict[str, Any]:
+    """The group as the module `ceph_subvolume_group` reads it."""
+    spec = child.spec
+    way, value = (spec.pinning.chosen or SPREAD)[0]
+    given = {
+        "filesystem": spec.filesystem_name,
+        "name": name_of(child),
+        "size": _size(spec),
+        "pool": spec.data_pool_name,
+        "pinning": way,
+        "pinned": f"{value:g}",
+    }
+    return {**given, "record": record(**given)}

@@ -1,0 +1,240 @@
+"""Plans the MDS daemons of a filesystem: how many there are, where they run, and their options.
+
+The name of an MDS is that of its filesystem with a letter: `files-a`, `files-b`.
+"""
+
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
+
+from orchestrator.kinds.filesystems.spec import FilesystemSpec
+from orchestrator.model import names
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import Action, Change, PlacedDaemon, Reason
+from orchestrator.model.resources import DaemonResources
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.daemons.daemon_repair import needed_repair
+from orchestrator.planning.mons import mon_members
+from orchestrator.planning.options import option_values, resources
+from orchestrator.planning.options.records import record
+from orchestrator.planning.placement import host_choice, host_rules, pods
+from orchestrator.planning.placement.host_rules import Rules
+
+LIMIT_SHARE, REQUEST_SHARE = 0.5, 0.8
+"""The part of its memory that an MDS uses for its cache. As in Rook, it depends on the manifest.
+
+The first number is for a memory limit, and the second one for a request without a limit.
+"""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Work:
+    """An MDS that must be set up or removed, with its line of the plan.
+
+    `daemon` is its description, as the role `mds` reads it.
+    """
+
+    change: Change
+    host: HostName
+    daemon: Mapping[str, Any]
+
+
+def is_of(filesystem: str, daemon_id: str) -> bool:
+    """Whether an MDS with this id belongs to the filesystem of this name."""
+    name, _, letter = daemon_id.rpartition("-")
+    return name == filesystem and letter.isascii() and letter.isalpha() and letter.islower()
+
+
+@dataclass(frozen=True, kw_only=True)
+class Daemons:
+    """The present MDS of the filesystem `name`, and the MDS that it should have."""
+
+    name: str
+    spec: FilesystemSpec
+    cluster: CephClusterSpec
+    facts: Facts
+
+    @cached_property
+    def wanted(self) -> tuple[str, ...]:
+        count = self.spec.metadata_server.daemons
+        return tuple(f"{self.name}-{names.daemon_letter(index)}" for index in range(count))
+
+    @cached_property
+    def present(self) -> Mapping[str, tuple[Host, Daemon]]:
+        """The MDS that are on hosts, by id. Somebody else may have set up some of them."""
+        return {
+            one.id: (host, one)
+            for host, one in self.facts.daemons(DaemonType.MDS)
+            if is_of(self.name, one.id) and (one.data or one.running or one.record)
+        }
+
+    @cached_property
+    def rules(self) -> Rules:
+        """The rules that decide where these MDS may run.
+
+        They come from the filesystem's manifest.
+        """
+        own = {**self.cluster.placement, str(DaemonType.MDS): self.spec.metadata_server.placement}
+        return Rules(
+            spec=self.cluster.model_copy(update={"placement": own}),
+            facts=self.facts,
+            kind=DaemonType.MDS,
+            labels={pods.FILESYSTEM: self.name},
+        )
+
+    @cached_property
+    def candidates(self) -> tuple[Host, ...]:
+        return host_choice.eligible(self.facts, DaemonType.MDS)
+
+    @cached_property
+    def new(self) -> Mapping[str, Host]:
+        """The hosts for missing MDS, by id. Two MDS share a host only if there is no other host."""
+        missing = [one for one in self.wanted if one not in self.present and one not in self.unseen]
+        there = [host.name for host, _ in self.present.values()]
+        places = host_choice.choose(
+            len(missing),
+            [host for host in self.candidates if DaemonType.MDS.about.program in host.binaries],
+            load=lambda host: there.count(host.name),
+            per_host=None,
+            rules=self.rules,
+        )
+        return dict(zip(missing, places, strict=False))
+
+    @cached_property
+    def unseen(self) -> frozenset[str]:
+        """Ids of MDS that have a key in Ceph and may run on a host that does not answer."""
+        if all(host.reachable for host in self.facts.hosts.values()):
+            return frozenset()
+        users = self.facts.cluster.auth if self.facts.cluster else ()
+        known = {one.entity for one in users}
+        entity = DaemonType.MDS.about.entity
+        return frozenset(one for one in self.wanted if entity(one) in known) - set(self.present)
+
+    @cached_property
+    def lacking(self) -> int:
+        """How many of the wanted MDS have no host."""
+        return len(self.wanted) - len({*self.present, *self.new, *self.unseen} & set(self.wanted))
+
+    @property
+    def limits(self) -> DaemonResources:
+        given = self.spec.metadata_server.resources
+        return resources.read(given.limits, given.requests)
+
+    def _target(self, daemon_id: str, host: HostName) -> PlacedDaemon:
+        text = record(type="mds", id=daemon_id, **resources.recorded(self.limits))
+        return PlacedDaemon(id=daemon_id, host=host, record=text, resources=self.limits)
+
+    def _work(self, change: Change, target: PlacedDaemon) -> Work:
+        limits = target.resources.limits
+        own = {"id": target.id, "record": target.record}
+        daemon = {**own, "resources": limits} if limits else own
+        return Work(change=change, host=target.host, daemon=daemon)
+
+    @property
+    def reason(self) -> str:
+        """Why these MDS are wanted."""
+        server = self.spec.metadata_server
+        reason = f"{server.active_count} active wanted for filesystem {self.name}"
+        return f"{reason}, each with a standby" if server.active_standby else reason
+
+    def work(self) -> Iterator[Work]:
+        """The MDS that must be set up or repaired.
+
+        They are missing or stopped, or they differ from their description.
+        """
+        for daemon_id, host in self.new.items():
+            name = f"mds.{daemon_id}"
+            change = Change(action=Action.CREATE, subject=name, host=host.name, reason=self.reason)
+            yield self._work(change, self._target(daemon_id, host.name))
+        for daemon_id, (host, daemon) in self.present.items():
+            target = self._target(daemon_id, host.name)
+            found = None
+            if daemon_id in self.wanted and host.reachable and not host.skipped:
+                found = self._repair(host, daemon, target.record)
+            if found:
+                yield self._work(found, target)
+
+    def _repair(self, host: Host, daemon: Daemon, text: str) -> Change | None:
+        found = needed_repair(
+            host,
+            daemon,
+            record=text,
+            fsid=self.facts.cluster.fsid if self.facts.cluster else None,
+            mons=mon_members.members(self.facts),
+        )
+        return found.change if found else None
+
+    def surplus(self) -> Iterator[Work]:
+        """The MDS that must be removed because there are too many.
+
+        MDS that somebody else has set up stay.
+        """
+        for daemon_id, (host, daemon) in self.present.items():
+            if daemon_id not in self.wanted and daemon.record and not host.skipped:
+                name = f"mds.{daemon_id}"
+                reason = f"filesystem {self.name} wants {len(self.wanted)} MDS"
+                change = Change(action=Action.REMOVE, subject=name, host=host.name, reason=reason)
+                yield Work(change=change, host=host.name, daemon={"id": daemon_id})
+
+    def settings(self) -> Iterator[tuple[str, str, str]]:
+        """Section, name and value of each option that Ceph must have for these MDS."""
+        cache = self._cache()
+        for daemon_id in self.wanted:
+            section = DaemonType.MDS.about.entity(daemon_id)
+            yield section, "mds_join_fs", self.name
+            if cache:
+                yield section, "mds_cache_memory_limit", str(cache)
+
+    def differing(self) -> Iterator[tuple[str, str, str]]:
+        config = self.facts.cluster.config if self.facts.cluster else ()
+        known = {(one.section, one.name): one.value for one in config if not one.mask}
+        for section, name, value in self.settings():
+            if not option_values.same(known.get((section, name), ""), value):
+                yield section, name, value
+
+    def left_settings(self, entities: Collection[str]) -> Iterator[dict[str, str]]:
+        """The options that must be removed from Ceph together with the MDS `entities`."""
+        for one in self.facts.cluster.config if self.facts.cluster else ():
+            if one.section in entities and is_of(self.name, one.section.partition(".")[2]):
+                yield {"section": one.section, "name": one.name}
+
+    def _cache(self) -> int:
+        server, given = self.spec.metadata_server, self.limits
+        if given.memory_limit:
+            share = server.cache_memory_limit_factor
+            return int(given.memory_limit * (LIMIT_SHARE if share is None else share))
+        share = server.cache_memory_request_factor
+        return int(given.memory_request * (REQUEST_SHARE if share is None else share))
+
+    def notices(self) -> Iterator[Reason]:
+        """Why some MDS have no host, and what happens if a host or an active MDS fails."""
+        if self.lacking:
+            text = f"filesystem {self.name} wants {len(self.wanted)} MDS, and {self.lacking} of "
+            text += "them have no place; add hosts, or lower metadataServer.activeCount"
+            yield Reason(code="MdsPlacement", message=text)
+            yield from self._unplaced()
+        hosts = [host.name for host, _ in self.present.values()]
+        hosts += [host.name for host in self.new.values()]
+        shared = sorted({str(name) for name in hosts if hosts.count(name) > 1})
+        if shared:
+            text = f"filesystem {self.name} has several MDS on {', '.join(shared)}: they stop "
+            text += "together with their host. Add hosts for MDS"
+            yield Reason(code="MdsTogether", message=text)
+        yield from self.without_standby()
+
+    def without_standby(self) -> Iterator[Reason]:
+        if not self.spec.metadata_server.active_standby:
+            text = f"filesystem {self.name} has no standby MDS: nobody can use it while an active "
+            text += "one is down. Set metadataServer.activeStandby to true"
+            yield Reason(code="MdsNoStandby", message=text)
+
+    def _unplaced(self) -> Iterator[Reason]:
+        program = DaemonType.MDS.about.program
+        for host in self.candidates:
+            if host.reachable and program not in host.binaries:
+                text = f"{program} is not installed; install the package {program} to place an MDS "
+                yield Reason(code="MissingPackage", host=host.name, message=f"{text}here")
+        ready = [host for host in self.candidates if program in host.binaries]
+        yield from host_rules.excluded(self.rules, ready, tuple(self.new.values()))

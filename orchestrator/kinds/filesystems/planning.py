@@ -1,0 +1,289 @@
+"""Plans the work for CephFilesystems.
+
+One run makes the pools, then the MDS, and then the filesystem itself.
+"""
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from orchestrator.kinds.filesystems.mds import Daemons, Work
+from orchestrator.kinds.filesystems.mds_pods import PodDaemons
+from orchestrator.kinds.filesystems.pool_names import Renamed
+from orchestrator.kinds.filesystems.spec import FilesystemSpec, NamedPool
+from orchestrator.kinds.pools import owners
+from orchestrator.kinds.pools import planning as pools
+from orchestrator.kinds.pools.planning import WantedPool
+from orchestrator.model.facts import Facts, Filesystem
+from orchestrator.model.names import HostName
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+
+KIND = "CephFilesystem"
+APPLICATION = "cephfs"
+UNKNOWN = Reason(
+    code="FilesystemsUnknown",
+    message="Ceph did not tell which filesystems there are, so none is made or changed",
+    transient=True,
+)
+
+
+def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+    """The plan for all CephFilesystems."""
+    children = [child for child in wanted.of(KIND) if not child.deleting]
+    if facts.cluster is not None and facts.cluster.filesystems is None:
+        return ObjectPlan(blocked=(UNKNOWN,))
+    found = [_Judged(child, wanted, facts) for child in children]
+    due = [one for one in found if one.found or not one.held]
+    return ObjectPlan(
+        changes=(
+            *(change for one in due for change in one.stored.changes),
+            *(change for one in due for change in one.changes),
+        ),
+        roles=_roles(due),
+        hosts=_hosts(due),
+        blocked=tuple(
+            dict.fromkeys(reason for one in found for reason in (*one.stored.blocked, *one.blocked))
+        ),
+        notices=tuple(reason for one in found for reason in one.notices),
+    )
+
+
+def usable(wanted: Objects, facts: Facts) -> frozenset[str]:
+    """The names of filesystems that exist already, or will exist after this run."""
+    there = facts.cluster.filesystems or () if facts.cluster else ()
+    found = (_Judged(child, wanted, facts) for child in wanted.of(KIND) if not child.deleting)
+    new = (one.name for one in found if not one.held)
+    return frozenset((*(one.name for one in there), *new))
+
+
+def _mds(
+    child: Child[FilesystemSpec], wanted: Objects, facts: Facts, found: Filesystem | None
+) -> Daemons:
+    cluster = wanted.cluster.spec
+    if not facts.in_kubernetes:
+        return Daemons(name=child.key.name, spec=child.spec, cluster=cluster, facts=facts)
+    return PodDaemons(
+        name=child.key.name,
+        spec=child.spec,
+        cluster=cluster,
+        facts=facts,
+        child=child,
+        active=found.active if found else (),
+    )
+
+
+class _Judged:
+    """Compares a CephFilesystem with the filesystem of this name in Ceph, if there is one.
+
+    `held` is true if the filesystem cannot be made or changed now. Even then, the MDS of an
+    existing filesystem are repaired.
+    """
+
+    def __init__(self, child: Child[FilesystemSpec], wanted: Objects, facts: Facts) -> None:
+        self.name, self.spec = child.key.name, child.spec
+        self.pools = wanted_pools(self.name, self.spec)
+        there = facts.cluster.filesystems or () if facts.cluster else ()
+        self.found = next((one for one in there if one.name == self.name), None)
+        self.renamed = Renamed(self.name, self.pools, self.found)
+        self.stored = pools.of(self.renamed.made(self.pools), facts.cluster)
+        self.mds = _mds(child, wanted, facts, self.found)
+        self.in_pods = facts.in_kubernetes
+        self.work = tuple(self.mds.work())
+        self.held = bool(self.blocked or self.stored.blocked)
+        self.surplus = () if self.held else tuple(self.mds.surplus())
+        self.settings = tuple(self.mds.differing())
+        self.differences = () if self.held else tuple(self._differences())
+
+    @property
+    def _is_served(self) -> bool:
+        """Whether enough MDS are active. On hosts, the plan looks at the daemons instead."""
+        wanted = self.spec.metadata_server.active_count
+        return not self.in_pods or self.found is None or len(self.found.active) >= wanted
+
+    @property
+    def is_shaken(self) -> bool:
+        """Whether the run must wait at its end until MDS that restart are active again."""
+        return self.in_pods and bool(self.work)
+
+    @property
+    def blocked(self) -> tuple[Reason, ...]:
+        """The reasons why the filesystem could not be used. Empty if there are none.
+
+        Ceph would accept such a filesystem, so it is refused here.
+        """
+        return tuple(self._blocked())
+
+    def _blocked(self) -> Iterator[Reason]:
+        yield from self.renamed.blocked
+        active = self.spec.metadata_server.active_count
+        placed = len(self.mds.wanted) - self.mds.lacking
+        if self.found is None and not self.spec.data_pools:
+            text = f"filesystem {self.name} is not there, and its manifest names no dataPools to "
+            text += "make it with. Add dataPools"
+            yield Reason(code="FilesystemImpossible", message=text)
+        elif placed < active:
+            text = f"filesystem {self.name} needs {active} active MDS, and there are places for "
+            text += f"{placed}: it could not be used"
+            yield Reason(code="FilesystemImpossible", message=text)
+        elif isinstance(self.mds, PodDaemons) and self.mds.waits:
+            text = (
+                f"the MDS of filesystem {self.name} wait until all mons, mgrs and OSDs are upgraded"
+            )
+            yield Reason(code="FilesystemWaits", message=text, transient=True)
+
+    @property
+    def changes(self) -> Iterator[Change]:
+        yield from (one.change for one in self.work)
+        for section, name, value in self.settings:
+            if section not in {one.change.subject for one in self.work}:
+                reason = f"{value}, for filesystem {self.name}"
+                yield Change(action=Action.SET, subject=f"config {section}/{name}", reason=reason)
+        yield from self.differences
+        yield from (one.change for one in self.surplus)
+
+    def _differences(self) -> Iterator[Change]:
+        subject, found, entry = f"filesystem {self.name}", self.found, self.entry
+        if found is None:
+            reason = f"on the pools {', '.join(pool.name for pool in self.pools)}"
+            yield Change(action=Action.CREATE, subject=subject, reason=reason)
+            return
+        for pool in entry["data_pools"]:
+            if pool not in found.data_pools:
+                reason = "it is one of its dataPools"
+                yield Change(action=Action.SET, subject=f"pool {pool} of {subject}", reason=reason)
+        for name in ("max_mds", "standby_replay", "standbys_wanted"):
+            if entry[name] != getattr(found, name):
+                reason = f"{entry[name]} instead of {getattr(found, name)}"
+                yield Change(action=Action.SET, subject=f"{name} of {subject}", reason=reason)
+        if not self._is_served:
+            reason = f"{len(found.active)} of {entry['max_mds']} MDS are active"
+            yield Change(action=Action.START, subject=subject, reason=reason)
+
+    @property
+    def entry(self) -> dict[str, Any]:
+        """The filesystem as the module `ceph_filesystem` reads it."""
+        server = self.spec.metadata_server
+        names = [pool.name for pool in self.pools]
+        return {
+            "name": self.name,
+            "metadata_pool": names[0] if names else "",
+            "data_pools": names[1:],
+            "max_mds": server.active_count,
+            "standby_replay": server.active_standby,
+            "standbys_wanted": server.active_count if server.active_standby else 0,
+        }
+
+    @property
+    def reduced(self) -> dict[str, Any]:
+        """The filesystem with a single active MDS, which an upgrade of its MDS needs.
+
+        Empty if there is no upgrade, or if no other MDS is active or follows. The run ends with the
+        filesystem as it is wanted.
+        """
+        upgraded = isinstance(self.mds, PodDaemons) and self.mds.is_upgrade and self.work
+        several = self.found and (self.found.max_mds > 1 or self.found.standby_replay)
+        if not (upgraded and several):
+            return {}
+        return {**self.entry, "max_mds": 1, "standby_replay": False}
+
+    @property
+    def notices(self) -> Iterator[Reason]:
+        yield from self.stored.notices
+        yield from self.mds.notices()
+        yield from _kept(self.name, self.pools, self.found)
+        if self.spec.mirroring and self.spec.mirroring.enabled:
+            text = f"filesystem {self.name} is made without spec.mirroring, which has no effect yet"
+            yield Reason(code="FilesystemIncomplete", message=text)
+
+
+def _kept(name: str, wanted: list[WantedPool], found: Filesystem | None) -> Iterator[Reason]:
+    if found and wanted and found.metadata_pool != wanted[0].name:
+        text = (
+            f"filesystem {name} keeps its metadata in the pool {found.metadata_pool}, and not in "
+        )
+        text += f"{wanted[0].name}: that of an existing filesystem never changes"
+        yield Reason(code="FilesystemDiffers", message=text)
+
+
+def wanted_pools(name: str, spec: FilesystemSpec) -> list[WantedPool]:
+    """The pool for metadata, and the pools for data.
+
+    The list is empty if the manifest describes no pools. Then the filesystem must exist already.
+    """
+    if not spec.data_pools:
+        return []
+    named = [
+        (_pool_name(name, spec, spec.metadata_pool, "metadata"), spec.metadata_pool),
+        *(
+            (_pool_name(name, spec, pool, f"data{index}"), pool)
+            for index, pool in enumerate(spec.data_pools)
+        ),
+    ]
+    stays = spec.preserve_filesystem_on_delete or spec.preserve_pools_on_delete
+    note = owners.note(KIND, name, stays=stays)
+    return [
+        WantedPool(name=full, application=APPLICATION, spec=pool, owner=note)
+        for full, pool in named
+    ]
+
+
+def _pool_name(name: str, spec: FilesystemSpec, pool: NamedPool, usual: str) -> str:
+    if spec.preserve_pool_names and pool.name:
+        return pool.name
+    return f"{name}-{pool.name or usual}"
+
+
+def _roles(due: list[_Judged]) -> dict[str, dict[str, Any]]:
+    """The roles that run, in this order, with their variables.
+
+    Pools and MDS come first, then the filesystem. MDS that are too many are removed at the end.
+    """
+    settings = [
+        {"section": section, "name": name, "value": value}
+        for one in due
+        for section, name, value in one.settings
+    ]
+    changed = [one.entry for one in due if one.differences or one.surplus or one.is_shaken]
+    stored = [pool for one in due for pool in _stored(one)]
+    roles: dict[str, dict[str, Any]] = {}
+    if stored:
+        roles[pools.ROLE] = {pools.VARIABLE: stored}
+    if settings or any(one.work for one in due):
+        alone = [one.reduced for one in due if one.reduced]
+        roles["mds"] = {"mds_settings": settings, **({"mds_alone": alone} if alone else {})}
+    if changed:
+        roles["filesystems"] = {"filesystems_wanted": changed, **_pods(due), **_removals(due)}
+    return roles
+
+
+def _pods(due: list[_Judged]) -> dict[str, Any]:
+    """The MDS in Kubernetes. If they do not serve their filesystem, their pods say why."""
+    names = [name for one in due if one.in_pods for name in one.mds.wanted]
+    return {"filesystems_mds": [{"type": "mds", "id": name} for name in names]} if names else {}
+
+
+def _stored(one: _Judged) -> list[dict[str, Any]]:
+    made: list[dict[str, Any]] = one.stored.roles.get(pools.ROLE, {}).get(pools.VARIABLE, [])
+    return made
+
+
+def _removals(due: list[_Judged]) -> dict[str, Any]:
+    """The users and options in Ceph that are removed together with their MDS."""
+    users = [work.change.subject for one in due for work in one.surplus]
+    settings = [setting for one in due for setting in one.mds.left_settings(users)]
+    found = {"mds_removed_users": users, "mds_removed_settings": settings}
+    return {name: value for name, value in found.items() if value}
+
+
+def _hosts(due: list[_Judged]) -> Mapping[HostName, Mapping[str, Any]]:
+    found: dict[HostName, dict[str, Any]] = {}
+    for one in due:
+        for work in one.work:
+            _add(found, work, "mds_daemons")
+        for work in one.surplus:
+            _add(found, work, "mds_removed")
+    return found
+
+
+def _add(found: dict[HostName, dict[str, Any]], work: Work, name: str) -> None:
+    found.setdefault(work.host, {}).setdefault(name, []).append(dict(work.daemon))

@@ -1,0 +1,130 @@
+"""Plans what must be removed after a CephFilesystem was deleted.
+
+These are the filesystem with its pools, and its MDS with their users and options.
+"""
+
+from collections.abc import Collection, Iterator
+from typing import Any
+
+from orchestrator.kinds.filesystems import mds, planning
+from orchestrator.kinds.filesystems.spec import FilesystemSpec, MetadataServer, NamedPool
+from orchestrator.kinds.pools import owners
+from orchestrator.kinds.pools.removal import lost
+from orchestrator.kinds.pools.spec import Replicated
+from orchestrator.model.facts import Cluster, DaemonType, Facts, Filesystem, Pool
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change, ObjectPlan
+
+ROLE, VARIABLE = "filesystems", "filesystems_removed"
+_POOL, _FILESYSTEM = "pool ", "filesystem "
+
+
+def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
+    """The plan that removes the filesystem of a deleted CephFilesystem.
+
+    The hosts refuse to remove a filesystem that still has subvolumes. Its MDS then keep running.
+    The filesystem and its pools stay if the manifest says so, or if it never described the pools.
+    Its MDS still run as long as it has subvolumes.
+    """
+    cluster = facts.cluster
+    if cluster is None or cluster.filesystems is None or cluster.pools is None:
+        return ObjectPlan(blocked=(planning.UNKNOWN,))
+    name, spec = child.key.name, child.spec
+    asked = spec.preserve_filesystem_on_delete or spec.preserve_pools_on_delete
+    stays = asked or not spec.data_pools
+    data = () if stays else tuple(_data(child, facts, cluster))
+    there = any(one.name == name for one in cluster.filesystems)
+    entry: dict[str, Any] = {
+        "name": name if data or there else "",
+        "preserve": stays,
+        "pools": [one.removeprefix(_POOL) for one in data if one.startswith(_POOL)],
+        **_daemons(name, facts, cluster),
+    }
+    options = (one["section"] for one in entry["settings"])
+    subjects = (*data, *(f"mds.{one['id']}" for one in entry["mds"]), *entry["users"], *options)
+    changes = tuple(
+        Change(action=Action.REMOVE, subject=one, reason=_reason(one, child, cluster))
+        for one in dict.fromkeys(subjects)
+    )
+    hosts = () if facts.in_kubernetes else facts.daemons(DaemonType.MDS)
+    return ObjectPlan(
+        changes=changes,
+        roles={ROLE: {VARIABLE: [entry]}} if changes else {},
+        hosts={host.name: {} for host, one in hosts if mds.is_of(name, one.id)} if changes else {},
+    )
+
+
+def _reason(subject: str, child: Child[FilesystemSpec], cluster: Cluster) -> str:
+    if subject.startswith(_POOL):
+        return lost([subject.removeprefix(_POOL)], cluster)
+    if subject.startswith(_FILESYSTEM):
+        return "all its files are lost; only subvolumes would prevent that"
+    return f"it goes with {child.key}"
+
+
+def made(facts: Facts) -> Iterator[Child[FilesystemSpec]]:
+    """The CephFilesystems that we have made, as their pools tell."""
+    for name in owners.names(planning.KIND, facts.cluster) if facts.cluster else ():
+        own = owners.pools_of(planning.KIND, name, facts.cluster) if facts.cluster else ()
+        if _is_of_others(name, own, facts.cluster):
+            continue
+        copies = Replicated(size=1)
+        pools = tuple(NamedPool(name=pool.name, replicated=copies) for pool in own)
+        spec = FilesystemSpec(
+            metadata_pool=pools[0],
+            data_pools=pools,
+            metadata_server=MetadataServer(active_count=1),
+            preserve_pool_names=True,
+            preserve_filesystem_on_delete=owners.stay(own),
+        )
+        child = Child(key=ObjectKey(planning.KIND, facts.namespace, name), spec=spec)
+        if plan(child, facts).changes:
+            yield child
+
+
+def _is_of_others(name: str, own: Collection[Pool], cluster: Cluster | None) -> bool:
+    """Whether somebody else made this filesystem, and we only added a pool to it."""
+    found = cluster.filesystems or () if cluster else ()
+    names = {pool.name for pool in own}
+    return any(one.name == name and one.metadata_pool not in names for one in found)
+
+
+def _data(child: Child[FilesystemSpec], facts: Facts, cluster: Cluster) -> Iterator[str]:
+    """What is left of the filesystem and of its pools.
+
+    A pool that anything else uses is not named, so it stays. On hosts, this is also true for pools
+    that somebody else has made.
+    """
+    name, spec = child.key.name, child.spec
+    own = next((one for one in cluster.filesystems or () if one.name == name), None)
+    if own:
+        yield f"{_FILESYSTEM}{name}"
+    others = {pool for one in cluster.filesystems or () if one != own for pool in _pools(one)}
+    named = {*(one.name for one in planning.wanted_pools(name, spec)), *_pools(own)}
+    if not facts.in_kubernetes:
+        named &= {one.name for one in owners.pools_of(planning.KIND, name, cluster)}
+    for pool in cluster.pools or ():
+        if pool.name in named - others and pool.applications == (planning.APPLICATION,):
+            yield f"{_POOL}{pool.name}"
+
+
+def _pools(found: Filesystem | None) -> tuple[str, ...]:
+    return (found.metadata_pool, *found.data_pools) if found else ()
+
+
+def _daemons(name: str, facts: Facts, cluster: Cluster) -> dict[str, list[Any]]:
+    """What is left of the MDS: their ids, their users and their options in Ceph."""
+    prefix = DaemonType.MDS.about.entity("")
+    ids = [{"id": one.id} for _, one in facts.daemons(DaemonType.MDS) if mds.is_of(name, one.id)]
+    users = [one.entity for one in cluster.auth if _is_user(name, one.entity, prefix)]
+    settings = [
+        {"section": one.section, "name": one.name}
+        for one in cluster.config
+        if _is_user(name, one.section, prefix)
+    ]
+    return {"mds": ids, "users": users, "settings": settings}
+
+
+def _is_user(name: str, entity: str, prefix: str) -> bool:
+    return entity.startswith(prefix) and mds.is_of(name, entity.removeprefix(prefix))

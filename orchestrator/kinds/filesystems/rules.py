@@ -1,0 +1,83 @@
+"""Finds fields of a filesystem that are valid alone, but not together.
+
+Rook refuses such manifests too.
+"""
+
+from collections import Counter
+from collections.abc import Iterator
+
+from orchestrator.kinds.filesystems.spec import FilesystemSpec, NamedPool
+from orchestrator.kinds.pools import rules as pools
+from orchestrator.model.manifest.problems import Finding, Path
+from orchestrator.model.manifest.rule import Rule
+from orchestrator.model.spec import CephClusterSpec
+
+
+def _every(spec: FilesystemSpec) -> Iterator[tuple[Path, NamedPool]]:
+    """The pools that the manifest describes, each with its path.
+
+    There are none if `data_pools` is empty, because the filesystem must then exist already.
+    """
+    if spec.data_pools:
+        yield ("metadataPool",), spec.metadata_pool
+        for index, pool in enumerate(spec.data_pools):
+            yield ("dataPools", index), pool
+
+
+def _below(path: Path, found: Finding) -> Finding:
+    return Finding((*path, *found.path), found.message, found.remedy, found.value)
+
+
+def _pools(spec: FilesystemSpec) -> Iterator[Finding]:
+    for path, pool in _every(spec):
+        for rule in pools.POOL_REFUSALS:
+            yield from (_below(path, found) for found in rule.check(pool))
+
+
+def _replicated(spec: FilesystemSpec) -> Iterator[Finding]:
+    """Refuses erasure coding for the pool for metadata and for the first pool for data.
+
+    Ceph stores metadata, and the inode of each file, only as whole copies.
+    """
+    for path, pool in tuple(_every(spec))[:2]:
+        if pool.is_erasure_coded:
+            remedy = "use replicated here; further dataPools may be erasure coded"
+            yield Finding((*path, "erasureCoded"), "is not possible for this pool", remedy)
+
+
+def _names(spec: FilesystemSpec) -> Iterator[Finding]:
+    counts = Counter(pool.name for _, pool in _every(spec) if pool.name)
+    for path, pool in _every(spec):
+        if counts[pool.name] > 1:
+            message = "is the name of several pools"
+            yield Finding((*path, "name"), message, "give each pool its own name", pool.name)
+        if spec.preserve_pool_names and not pool.name:
+            message = "is required, as preservePoolNames is true"
+            yield Finding((*path, "name"), message, "add the pool's name")
+
+
+def fits(spec: FilesystemSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
+    for path, pool in _every(spec):
+        yield from (_below(path, found) for found in pools.fits(pool, cluster))
+
+
+def _unnamed(spec: FilesystemSpec) -> Iterator[Finding]:
+    """Warns about pools for data without a name.
+
+    Such a pool is named by its place in the list. If a pool is removed, the next pool gets its
+    name.
+    """
+    for index, pool in enumerate(spec.data_pools if len(spec.data_pools) > 1 else ()):
+        if not pool.name:
+            message = "is missing: the pool is named by its place in the list"
+            remedy = "add a name before you remove or move a pool"
+            yield Finding(("dataPools", index, "name"), message, remedy)
+
+
+_POOLS = ("metadataPool.**", "dataPools.**")
+REFUSALS: tuple[Rule[FilesystemSpec], ...] = (
+    Rule(_pools, _POOLS),
+    Rule(_replicated, _POOLS),
+    Rule(_names, (*_POOLS, "preservePoolNames")),
+)
+WARNINGS: tuple[Rule[FilesystemSpec], ...] = (Rule(_unnamed),)

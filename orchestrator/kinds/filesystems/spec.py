@@ -1,0 +1,74 @@
+"""The fields of a CephFilesystem: its pools, and the daemons (MDS) that serve it."""
+
+from typing import Annotated
+
+from pydantic import Field
+
+from orchestrator.kinds.pools.spec import Peers, PoolSpec, SnapshotSchedule, StatusCheck
+from orchestrator.model.spec.base import Section, StringMap
+from orchestrator.model.spec.health import ProbeSpec
+from orchestrator.model.spec.kube import Placement, Resources
+
+Share = Annotated[float, Field(ge=0, le=1)] | None
+
+
+class NamedPool(PoolSpec):
+    """A pool of a filesystem.
+
+    Its name in Ceph is the filesystem's name, a dash, and `name`. With `preservePoolNames`, it is
+    `name` alone.
+    """
+
+    name: str = ""
+
+
+class MetadataServer(Section):
+    """How many MDS there are, where they run, and how much memory they use.
+
+    With `active_standby`, each active MDS has a standby that follows it and can take over at once.
+    The two factors say which part of the memory is for the cache.
+    """
+
+    active_count: Annotated[int, Field(ge=1, le=50)]
+    active_standby: bool = False
+    annotations: StringMap = Field(default_factory=dict)
+    cache_memory_limit_factor: Share = None
+    cache_memory_request_factor: Share = None
+    labels: StringMap = Field(default_factory=dict)
+    liveness_probe: ProbeSpec | None = None
+    placement: Placement = Placement()
+    priority_class_name: str = ""
+    resources: Resources = Resources()
+    startup_probe: ProbeSpec | None = None
+
+    @property
+    def daemons(self) -> int:
+        return self.active_count * (2 if self.active_standby else 1)
+
+
+class Retention(Section):
+    duration: str = ""
+    path: str = ""
+
+
+class FilesystemMirroring(Section):
+    enabled: bool = False
+    peers: Peers | None = None
+    snapshot_retention: tuple[Retention, ...] = ()
+    snapshot_schedules: tuple[SnapshotSchedule, ...] = ()
+
+
+class FilesystemSpec(Section):
+    """A filesystem.
+
+    If `dataPools` is missing, the filesystem must exist already, and only its MDS are managed.
+    """
+
+    metadata_pool: NamedPool
+    metadata_server: MetadataServer
+    data_pools: tuple[NamedPool, ...] = ()
+    mirroring: FilesystemMirroring | None = None
+    preserve_filesystem_on_delete: bool = False
+    preserve_pool_names: bool = False
+    preserve_pools_on_delete: bool = False
+    status_check: StatusCheck = StatusCheck()

@@ -1,0 +1,140 @@
+"""Deletes objects on hosts, where a user must name each of them.
+
+An object that is no longer in the manifest stays in Ceph, because a line that was lost must never
+delete data. The plan names it, with the command that deletes it. Only objects that were made here
+can be deleted.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Any
+
+from orchestrator.kinds import planning
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.facts import Facts
+from orchestrator.model.manifest.kind import Kind
+from orchestrator.model.objects import Child, Children, Objects
+from orchestrator.model.plan import ObjectPlan, Plan, Reason
+
+Identity = tuple[str, str]
+DELETABLE = tuple(kind for kind in CHILDREN if kind.made and kind.remove)
+
+
+def identity(child: Child[Any]) -> Identity:
+    """The kind of an object, and its name in Ceph."""
+    return child.key.kind, _kind(child).called(child)
+
+
+def label(child: Child[Any]) -> str:
+    """The object as `orchestrator delete` takes it, such as CephBlockPool/replicapool."""
+    return "/".join(identity(child))
+
+
+def _kind(child: Child[Any]) -> Kind:
+    return next(kind for kind in CHILDREN if kind.name == child.key.kind)
+
+
+def made(facts: Facts) -> Children:
+    """The objects that were made here and are still in Ceph."""
+    return tuple(child for kind in DELETABLE if kind.made for child in kind.made(facts))
+
+
+def known(wanted: Objects, facts: Facts) -> Children:
+    """All objects that can be deleted: those in the manifest, and others that were made here."""
+    listed = {identity(child): child for child in made(facts)}
+    names = {kind.name for kind in DELETABLE}
+    described = (child for child in wanted.children if child.key.kind in names)
+    return tuple({**listed, **{identity(child): child for child in described}}.values())
+
+
+def with_notices(plan: Plan, wanted: Objects, facts: Facts) -> Plan:
+    """The plan, with a notice for each object that is no longer in the manifest."""
+    if facts.in_kubernetes:
+        return plan  # there, users delete the objects themselves
+    named = {identity(child) for child in wanted.children}
+    left = (child for child in made(facts) if identity(child) not in named)
+    return replace(plan, notices=(*plan.notices, *map(_left_behind, left)))
+
+
+def _left_behind(child: Child[Any]) -> Reason:
+    text = (
+        f"{label(child)} is no longer in the manifest, and stays in Ceph. To delete it, run "
+        f"`orchestrator delete {label(child)}` with the same -f and -i"
+    )
+    return Reason(code="NotInManifest", message=text)
+
+
+def deletion(chosen: Sequence[Child[Any]], wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
+    """The plan that deletes the `chosen` objects, and nothing else.
+
+    `cluster` is the plan for the whole cluster. It says on which host `ceph` commands run.
+    """
+    if cluster.admin_host is None:
+        return Plan(blocked=cluster.blocked, fsid=cluster.fsid)
+    found = [(child, _removed(child, facts)) for child in in_order(chosen)]
+    refused = (*_made_by_others(found, facts), *_needed(found, wanted, facts))
+    work = planning.step([one for _, one in found], cluster)
+    blocked = tuple(reason for _, one in found for reason in one.blocked)
+    return Plan(
+        steps=(work,) if work and not refused else (),
+        blocked=(*refused, *blocked),
+        notices=tuple(_described(child) for child, one in found if one.changes and child.source),
+        fsid=cluster.fsid,
+        mons=cluster.mons,
+        admin_host=cluster.admin_host,
+    )
+
+
+def in_order(chosen: Sequence[Child[Any]]) -> list[Child[Any]]:
+    """The objects in an order in which they can be deleted: first those that need others."""
+    return sorted(chosen, key=lambda child: _rank(child.key.kind))
+
+
+def _rank(name: str) -> int:
+    """How many kinds stand on each other above this one: 0 if no other kind needs it."""
+    others = (other for kind in CHILDREN if kind.name == name for other in kind.needed_by)
+    return max((1 + _rank(other) for other in others), default=0)
+
+
+def _removed(child: Child[Any], facts: Facts) -> ObjectPlan:
+    remove = _kind(child).remove
+    return remove(child, facts) if remove else ObjectPlan()
+
+
+def _made_by_others(
+    found: Sequence[tuple[Child[Any], ObjectPlan]], facts: Facts
+) -> Iterator[Reason]:
+    """Refuses what somebody else has made, although the manifest describes it."""
+    ours = {identity(child) for child in made(facts)}
+    for child, plan in found:
+        if plan.changes and identity(child) not in ours:
+            what = ", ".join(change.subject for change in plan.changes)
+            text = f"{label(child)} was not made here, so it is not deleted. If nobody needs it, "
+            yield Reason(
+                code="NotMadeHere", message=f"{text}delete it with Ceph's commands: {what}"
+            )
+
+
+def _needed(
+    found: Sequence[tuple[Child[Any], ObjectPlan]], wanted: Objects, facts: Facts
+) -> Iterator[Reason]:
+    """Refuses objects that others need, unless these are deleted too."""
+    leaving = {identity(child) for child, _ in found}
+    staying = [child for child in known(wanted, facts) if identity(child) not in leaving]
+    for child, plan in found:
+        fields = _kind(child).needed_by
+        names = [
+            label(other)
+            for other in staying
+            if other.key.kind in fields
+            and other.spec.model_dump(by_alias=True)[fields[other.key.kind]] == child.key.name
+            and _removed(other, facts).changes
+        ]
+        if plan.changes and names:
+            text = f"{label(child)} is needed by {', '.join(names)}. Delete these first, or name "
+            yield Reason(code="ObjectHasDependents", message=f"{text}them in the same command")
+
+
+def _described(child: Child[Any]) -> Reason:
+    text = f"{label(child)} is still in the manifest: the next run makes it again, and empty. "
+    return Reason(code="StillInManifest", message=f"{text}Remove it there too")

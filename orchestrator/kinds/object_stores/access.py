@@ -1,0 +1,34 @@
+"""How applications reach an object store: with the keys of one of its users."""
+
+from orchestrator.kinds.object_stores import gateways, planning, users
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
+from orchestrator.model.access import Access
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child, Objects
+
+
+def of_user(child: Child[ObjectStoreUserSpec], wanted: Objects, facts: Facts) -> Access:
+    name, store = child.key.name, child.spec.store
+    if not facts.cluster or users.name_of(child) not in users.made(facts.cluster):
+        text = f"object store {store} has no user {name} yet; `orchestrator run` makes it"
+        return Access(problem=text)
+    found = (one.spec for one in wanted.of(planning.KIND) if one.key.name == store)
+    endpoint = next((_endpoint(store, spec, facts) for spec in found), "")
+    if not endpoint:
+        text = f"no gateway of object store {store} runs; `orchestrator run` starts them"
+        return Access(problem=text)
+    example = f"aws --endpoint-url {endpoint} s3 ls"
+    return Access(user=name, store=store, values={"endpoint": endpoint}, example=example)
+
+
+def _endpoint(store: str, spec: ObjectStoreSpec, facts: Facts) -> str:
+    """The URL of the store: from the manifest, or else of a host with a running gateway."""
+    if spec.hosting and spec.hosting.advertise_endpoint:
+        told = spec.hosting.advertise_endpoint
+        return f"http{'s' if told.use_tls else ''}://{told.dns_name}:{told.port}"
+    hosts = (host for host, one in gateways.present(store, facts) if one.running)
+    addresses = (host.address or host.reached_at or str(host.name) for host in hosts)
+    bare = next(addresses, "")
+    address = f"[{bare}]" if ":" in bare else bare
+    return f"http://{address}:{spec.gateway.port}" if address else ""

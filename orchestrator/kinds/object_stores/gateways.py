@@ -1,0 +1,235 @@
+"""Plans the gateways of an object store: where new ones run, and which are repaired or removed."""
+
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import Any
+
+from orchestrator.kinds.object_stores import options
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import Action, Change, Reason
+from orchestrator.model.resources import DaemonResources
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.daemons.daemon_repair import Repair, needed_repair
+from orchestrator.planning.mons import mon_members
+from orchestrator.planning.options import resources
+from orchestrator.planning.options.records import record
+from orchestrator.planning.placement import host_choice, host_rules
+from orchestrator.planning.placement.host_rules import Rules
+
+RGW = DaemonType.RGW
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Work:
+    """A gateway that must be made, repaired or removed, with its line of the plan."""
+
+    change: Change
+    id: str
+    host: HostName
+
+
+@dataclass(frozen=True, kw_only=True)
+class Gateways:
+    """The present gateways of an object store, and the gateways that it should have.
+
+    A host has at most one gateway of each store. `busy` has the hosts where another store uses the
+    same port.
+    """
+
+    store: str
+    spec: ObjectStoreSpec
+    cluster: CephClusterSpec
+    facts: Facts
+    busy: Collection[HostName] = field(default=())
+    settings: tuple[tuple[str, str, str], ...] = ()
+    """Options in the mons' store. There are none, because hosts have them in ceph.conf."""
+
+    @property
+    def count(self) -> int:
+        return max(1, self.spec.gateway.instances)
+
+    @cached_property
+    def present(self) -> tuple[tuple[Host, Daemon], ...]:
+        return tuple(present(self.store, self.facts))
+
+    @cached_property
+    def _unseen(self) -> frozenset[str]:
+        """Ids of gateways that have a key in Ceph and may run on a host that does not answer."""
+        if all(host.reachable for host in self.facts.hosts.values()):
+            return frozenset()
+        return self._keys - {daemon.id for _, daemon in self.present}
+
+    @cached_property
+    def _keys(self) -> frozenset[str]:
+        users = self.facts.cluster.auth if self.facts.cluster else ()
+        ids = (one.entity.removeprefix(RGW.about.entity("")) for one in users)
+        return frozenset(name for name in ids if is_of(self.store, name))
+
+    @cached_property
+    def _rules(self) -> Rules:
+        own = {**self.cluster.placement, str(RGW): self.spec.gateway.placement}
+        return Rules(
+            spec=self.cluster.model_copy(update={"placement": own}), facts=self.facts, kind=RGW
+        )
+
+    @cached_property
+    def _leaving(self) -> frozenset[str]:
+        """Ids of gateways that must leave their host.
+
+        They are removed once others have replaced them.
+        """
+        return frozenset(daemon.id for host, daemon in self.present if self._rules.eviction(host))
+
+    @cached_property
+    def _places(self) -> tuple[Host, ...]:
+        """The hosts that get a new gateway."""
+        taken = {host.name for host, _ in self.present} | set(self.busy)
+        free = [host for host in self._candidates if host.name not in taken]
+        return host_choice.choose(
+            self.count - len(self.present) + len(self._leaving) - len(self._unseen),
+            [host for host in free if RGW.about.program in host.binaries],
+            load=lambda _host: 0,
+            per_host=1,
+            rules=self._rules,
+        )
+
+    @property
+    def _candidates(self) -> tuple[Host, ...]:
+        return host_choice.eligible(self.facts, RGW)
+
+    @property
+    def lacking(self) -> int:
+        staying = len(self.present) - len(self._leaving) + len(self._unseen)
+        return max(0, self.count - staying - len(self._places))
+
+    @property
+    def hosts(self) -> frozenset[HostName]:
+        """The hosts where gateways of this store will use its port after this plan."""
+        return frozenset({*(host.name for host, _ in self.present), *self._hosts_of_new})
+
+    @property
+    def _hosts_of_new(self) -> Iterator[HostName]:
+        yield from (host.name for host in self._places)
+
+    @cached_property
+    def work(self) -> tuple[Work, ...]:
+        """The gateways that must be made or repaired now.
+
+        New and stopped gateways come first, all of them at once. After that, running gateways
+        restart one at a time.
+        """
+        repairs = list(self._repairs())
+        idle = [work for repair, work in repairs if not repair.restarts]
+        running = [work for repair, work in repairs if repair.restarts]
+        found = (*self._new(), *idle)
+        return found or tuple(running[:1])
+
+    def _new(self) -> Iterator[Work]:
+        used = {daemon.id for _, daemon in self.present} | self._keys
+        taken = [name.removeprefix(f"{self.store}.") for name in used]
+        names = host_choice.next_names(len(self._places), taken)
+        reason = f"{self.count} wanted, {len(self.present)} exist"
+        for letter, host in zip(names, self._places, strict=True):
+            yield self._work(Action.CREATE, f"{self.store}.{letter}", host, reason)
+
+    def _repairs(self) -> Iterator[tuple[Repair, Work]]:
+        cluster = self.facts.cluster
+        for host, daemon in self.present if cluster else ():
+            found = needed_repair(
+                host,
+                daemon,
+                record=self.record(daemon.id),
+                fsid=cluster.fsid if cluster else None,
+                mons=mon_members.members(self.facts),
+            )
+            if found and host.reachable:
+                yield found, Work(change=found.change, id=daemon.id, host=host.name)
+
+    @cached_property
+    def surplus(self) -> tuple[Work, ...]:
+        """The gateways that must be removed because there are too many.
+
+        There are none while other gateways must still be made or repaired.
+        """
+        extra = len(self.present) - self.count
+        if extra <= 0 or self.work:
+            return ()
+        first = sorted(self.present, key=lambda one: one[1].id, reverse=True)
+        first.sort(key=lambda one: one[1].id not in self._leaving)
+        reason = f"{self.count} wanted, {len(self.present)} exist"
+        return tuple(
+            self._work(Action.REMOVE, daemon.id, host, reason)
+            for host, daemon in first[:extra]
+            if host.reachable
+        )
+
+    @staticmethod
+    def _work(action: Action, name: str, host: Host, reason: str) -> Work:
+        change = Change(action=action, subject=f"{RGW}.{name}", host=host.name, reason=reason)
+        return Work(change=change, id=name, host=host.name)
+
+    @cached_property
+    def _limits(self) -> DaemonResources:
+        given = self.spec.gateway.resources
+        return resources.read(given.limits, given.requests)
+
+    def record(self, name: str) -> str:
+        settings = options.of(self.store, self.spec)
+        return record(type=str(RGW), id=name, settings=settings, **resources.recorded(self._limits))
+
+    def entry(self, name: str) -> dict[str, Any]:
+        """A gateway as the role `rgw` reads it."""
+        limits = self._limits.limits
+        settings = options.of(self.store, self.spec)
+        own: dict[str, Any] = {"id": name, "record": self.record(name), "settings": settings}
+        if options.FRONTENDS not in self.spec.gateway.rgw_config:
+            own["port"] = self.spec.gateway.port
+        return {**own, "resources": limits} if limits else own
+
+    def removed(self, name: str) -> dict[str, Any]:
+        """A gateway that must be removed, as the role `rgw` reads it.
+
+        Its `settings` are the options that ceph.conf has for it.
+        """
+        return {"id": name, "settings": options.of(self.store, self.spec)}
+
+    def shortfall(self) -> Iterator[Reason]:
+        """Why there are fewer gateways than wanted."""
+        if not self.lacking:
+            return
+        for host in self._candidates:
+            if host.reachable and RGW.about.program not in host.binaries:
+                text = (
+                    "radosgw is not installed; install the package radosgw to place a gateway of "
+                )
+                yield Reason(
+                    code="MissingPackage",
+                    host=host.name,
+                    message=f"{text}object store {self.store} here",
+                )
+        text = (
+            f"object store {self.store}: {self.count} gateways are wanted and "
+            f"{self.count - self.lacking} have a place, at most one on a host; add hosts or lower "
+            "spec.gateway.instances"
+        )
+        yield Reason(code="GatewayPlacement", message=text)
+        free = [host for host in self.facts.hosts.values() if host.name not in self.hosts]
+        yield from host_rules.excluded(self._rules, free, self._places)
+
+
+def is_of(store: str, name: str) -> bool:
+    """Whether the gateway `name` belongs to the store.
+
+    The id of a gateway is the name of its store, a dot, and one or two letters.
+    """
+    prefix, _, letters = name.rpartition(".")
+    return prefix == store and 0 < len(letters) <= host_choice.LONGEST_ID and letters.isalpha()
+
+
+def present(store: str, facts: Facts) -> Iterator[tuple[Host, Daemon]]:
+    for host, daemon in facts.daemons(RGW):
+        if is_of(store, daemon.id) and (daemon.data or daemon.running or daemon.record):
+            yield host, daemon

@@ -1,0 +1,68 @@
+"""Plans what must be removed from hosts and from Ceph after a CephObjectStore was deleted there."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from orchestrator.kinds.object_stores import gateways, options, planning
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.kinds.pools import owners, removal
+from orchestrator.kinds.pools.spec import PoolSpec, Replicated
+from orchestrator.model.facts import Cluster, DaemonType, Facts
+from orchestrator.model.names import HostName, ObjectKey
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change, ObjectPlan
+
+RGW = DaemonType.RGW
+
+
+def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> ObjectPlan:
+    """The plan that removes the store, its gateways, and the pools that we have made for it."""
+    store, spec = child.key.name, child.spec
+    own = owners.pools_of(planning.KIND, store, cluster)
+    names = [pool.name for pool in own if pool.name != planning.ROOT]  # all stores share that one
+    pools = [] if spec.preserve_pools_on_delete else names
+    running = {daemon.id: host.name for host, daemon in gateways.present(store, facts)}
+    ids = sorted({*running, *_users(store, cluster)})
+    if not pools and not ids:
+        return ObjectPlan()
+    reason = removal.lost(pools, cluster) if pools else "its pools stay with their data"
+    change = Change(action=Action.REMOVE, subject=f"object store {store}", reason=reason)
+    settings = options.of(store, spec)
+    entry: dict[str, Any] = {
+        "name": store,
+        "pools": pools,
+        "gateways": [{"id": one, "settings": settings} for one in ids],
+    }
+    return ObjectPlan(
+        changes=(change, *_stopped(store, running)),
+        roles={planning.ROLE: {"object_stores_removed": [entry]}},
+        hosts={host: {} for host in running.values()},
+    )
+
+
+def _users(store: str, cluster: Cluster) -> Iterator[str]:
+    """The ids of gateways that have a key in Ceph."""
+    prefix = RGW.about.entity("")
+    for one in cluster.auth:
+        name = one.entity.removeprefix(prefix)
+        if name != one.entity and gateways.is_of(store, name):
+            yield name
+
+
+def _stopped(store: str, running: dict[str, HostName]) -> Iterator[Change]:
+    for name, host in running.items():
+        reason = f"object store {store} goes"
+        yield Change(action=Action.REMOVE, subject=f"{RGW}.{name}", host=host, reason=reason)
+
+
+def made(facts: Facts) -> Iterator[Child[ObjectStoreSpec]]:
+    """The CephObjectStores that we have made. The notes in their pools say so."""
+    if facts.cluster is None:
+        return
+    pool = PoolSpec(replicated=Replicated(size=1))
+    for name in owners.names(planning.KIND, facts.cluster):
+        stay = owners.stay(owners.pools_of(planning.KIND, name, facts.cluster))
+        spec = ObjectStoreSpec(metadata_pool=pool, data_pool=pool, preserve_pools_on_delete=stay)
+        child = Child(key=ObjectKey(planning.KIND, facts.namespace, name), spec=spec)
+        if plan(child, facts, facts.cluster).changes:
+            yield child

@@ -1,0 +1,94 @@
+"""The options for the gateways of a store.
+
+On hosts, all of them are in ceph.conf. In Kubernetes, as in Rook, some are arguments of the
+gateways, and the others are in the mons' store, where a change needs no restart.
+"""
+
+from collections.abc import Iterator, Mapping
+
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model.names import ObjectKey
+
+FRONTENDS = "rgw_frontends"
+SERVING_CERTIFICATE = "service.beta.openshift.io/serving-cert-secret-name"
+"""With this annotation of a Service, OpenShift makes a Secret with a certificate for it."""
+
+_RECORDED = {
+    "rgw_enable_usage_log": "true",
+    "rgw_log_nonexistent_bucket": "true",
+    "rgw_log_object_name_utc": "true",
+}
+"""What Rook always sets for its gateways."""
+
+
+def of(store: str, spec: ObjectStoreSpec) -> dict[str, str]:
+    """The options on hosts, and their values. Values from the manifest win over our own."""
+    gateway = spec.gateway
+    given = _named({**gateway.rgw_config, **gateway.rgw_command_flags})
+    frontends = {FRONTENDS: f"beast port={gateway.port}"}
+    return {**frontends, **dict(_served(store, spec, _names(spec))), **dict(_swift(spec)), **given}
+
+
+def arguments(store: ObjectKey, spec: ObjectStoreSpec) -> dict[str, str]:
+    """The options that are arguments of the gateways in Kubernetes."""
+    names = list(_names(spec))
+    if names:
+        names.append(service(store))
+    return {**dict(_served(store.name, spec, names)), **_named(spec.gateway.rgw_command_flags)}
+
+
+def live(spec: ObjectStoreSpec) -> dict[str, str]:
+    """The options that are in the mons' store for the gateways in Kubernetes."""
+    return {**_RECORDED, **dict(_swift(spec)), **_named(spec.gateway.rgw_config)}
+
+
+def service(store: ObjectKey) -> str:
+    """The name by which pods reach a store."""
+    return f"rook-ceph-rgw-{store.name}.{store.namespace}.svc"
+
+
+def certificate(spec: ObjectStoreSpec) -> str:
+    """The name of the Secret with the gateways' certificate."""
+    gateway = spec.gateway
+    return gateway.ssl_certificate_ref or gateway.service.annotations.get(SERVING_CERTIFICATE, "")
+
+
+def probed_path(spec: ObjectStoreSpec) -> str:
+    """The path at which a gateway answers everybody. Empty if it has no such path."""
+    served = spec.protocols.enable_apis
+    if not served or "s3" in served:
+        return "/"
+    prefix = (spec.protocols.swift and spec.protocols.swift.url_prefix) or "swift"
+    return f"/{prefix.strip('/')}/info" if "swift" in served else ""
+
+
+def _named(given: Mapping[str, str]) -> dict[str, str]:
+    """Options with their names in Ceph's own form, such as `rgw_enable_apis`."""
+    return {name.replace("-", "_").replace(" ", "_"): value for name, value in given.items()}
+
+
+def _served(
+    store: str, spec: ObjectStoreSpec, names: Iterator[str] | list[str]
+) -> Iterator[tuple[str, str]]:
+    yield from ((name, store) for name in ("rgw_realm", "rgw_zonegroup", "rgw_zone"))
+    if spec.protocols.enable_apis:
+        yield "rgw_enable_apis", ",".join(spec.protocols.enable_apis)
+    if listed := ",".join(names):
+        yield "rgw_dns_name", listed
+
+
+def _swift(spec: ObjectStoreSpec) -> Iterator[tuple[str, str]]:
+    swift = spec.protocols.swift
+    if swift and swift.account_in_url is not None:
+        yield "rgw_swift_account_in_url", str(swift.account_in_url).lower()
+    if swift and swift.url_prefix is not None:
+        yield "rgw_swift_url_prefix", swift.url_prefix
+    if swift and swift.versioning_enabled is not None:
+        yield "rgw_swift_versioning_enabled", str(swift.versioning_enabled).lower()
+
+
+def _names(spec: ObjectStoreSpec) -> Iterator[str]:
+    if spec.hosting and spec.hosting.advertise_endpoint:
+        yield spec.hosting.advertise_endpoint.dns_name
+    if spec.hosting:
+        yield from spec.hosting.dns_names

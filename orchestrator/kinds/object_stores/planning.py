@@ -1,0 +1,219 @@
+"""Plans the work for CephObjectStores: first the pools, then realm and zone, then the gateways."""
+
+from collections.abc import Iterator, Mapping
+from functools import cached_property
+from typing import Any
+
+from orchestrator.kinds.object_stores import unbuilt
+from orchestrator.kinds.object_stores.gateways import Gateways, present
+from orchestrator.kinds.object_stores.pod_gateways import PodGateways
+from orchestrator.kinds.object_stores.rules import own_pools
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.kinds.pools import owners
+from orchestrator.kinds.pools import planning as pools
+from orchestrator.kinds.pools.planning import WantedPool
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import HostName
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+
+KIND = "CephObjectStore"
+ROLE = "object_stores"
+ROOT = ".rgw.root"
+"""The one pool that all stores share: it has the realms and zones."""
+METADATA = ("control", "meta", "log", "buckets.index", "buckets.non-ec", "otp")
+DATA = "buckets.data"
+LEAST_PGS = "8"
+APPLICATION = "rgw"
+
+
+def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+    """The plan for all CephObjectStores."""
+    children = [one for one in wanted.of(KIND) if not one.deleting]
+    found = list(_judged(children, wanted, facts))
+    due = [one for one in found if one.changes and not one.blocked]
+    return ObjectPlan(
+        changes=tuple(change for one in due for change in one.changes),
+        roles=_roles(due),
+        hosts=_hosts(due),
+        blocked=tuple(reason for one in found for reason in one.blocked),
+        notices=tuple(reason for one in found for reason in one.notices),
+    )
+
+
+def usable(wanted: Objects, facts: Facts) -> Mapping[str, bool]:
+    """The stores of the manifest, and whether each of them will exist after this plan."""
+    children = [one for one in wanted.of(KIND) if not one.deleting]
+    return {one.name: not one.blocked for one in _judged(children, wanted, facts)}
+
+
+def _judged(
+    children: list[Child[ObjectStoreSpec]], wanted: Objects, facts: Facts
+) -> Iterator["_Store"]:
+    """Compares each CephObjectStore with what exists of it.
+
+    Two gateways on one host need different ports. So each comparison also gets the hosts on which
+    other stores use the same port.
+    """
+    ports: dict[HostName, set[int]] = {}
+    for child in children:
+        for host, _ in present(child.key.name, facts):
+            ports.setdefault(host.name, set()).add(child.spec.gateway.port)
+    named = {child.spec.name or child.key.name for child in wanted.of(pools.KIND)}
+    if _has_root(facts):
+        named.add(ROOT)
+    for child in children:
+        port = child.spec.gateway.port
+        busy = [host for host, used in ports.items() if port in used]
+        store = _Store(child, wanted, facts, busy=busy, root=ROOT not in named)
+        yield store
+        named.add(ROOT)
+        for name in store.gateways.hosts:
+            ports.setdefault(name, set()).add(port)
+
+
+def _has_root(facts: Facts) -> bool:
+    """Whether the pool that all stores share exists.
+
+    Other stores may use this pool, so it is not changed.
+    """
+    there = (facts.cluster.pools or ()) if facts.cluster else ()
+    return any(pool.name == ROOT and APPLICATION in pool.applications for pool in there)
+
+
+class _Store:
+    """Compares a CephObjectStore with what exists of it.
+
+    If `root` is true, the plan for this store includes the pool that all stores share.
+    """
+
+    def __init__(
+        self,
+        child: Child[ObjectStoreSpec],
+        wanted: Objects,
+        facts: Facts,
+        *,
+        busy: list[HostName],
+        root: bool,
+    ) -> None:
+        self.name, self.spec, self._facts = child.key.name, child.spec, facts
+        self.wanted_pools = list(_pools(self.name, self.spec, root=root))
+        self.stored = pools.of(self.wanted_pools, facts.cluster)
+        self._pods = facts.in_kubernetes
+        self.gateways: Gateways | PodGateways = (
+            PodGateways(child=child, facts=facts)
+            if self._pods
+            else Gateways(
+                store=self.name,
+                spec=self.spec,
+                cluster=wanted.cluster.spec,
+                facts=facts,
+                busy=busy,
+            )
+        )
+
+    @cached_property
+    def blocked(self) -> tuple[Reason, ...]:
+        return tuple(self._blocked())
+
+    def _blocked(self) -> Iterator[Reason]:
+        yield from unbuilt.refused(self.name, self.spec, pods=self._pods)
+        yield from self.stored.blocked
+        if missing := self._missing_pools():
+            text = (
+                f"object store {self.name}: the pools {', '.join(missing)} are not there, and its "
+                "manifest does not describe them. Add metadataPool and dataPool"
+            )
+            yield Reason(code="ObjectStoreImpossible", message=text)
+        if self.gateways.lacking >= self.gateways.count:
+            yield from self.gateways.shortfall()
+
+    def _missing_pools(self) -> list[str]:
+        """The pools that the store lacks, because the manifest does not describe them."""
+        there = (
+            {pool.name for pool in (self._facts.cluster.pools or ())}
+            if self._facts.cluster
+            else set()
+        )
+        made = {pool.name for pool in self.wanted_pools}
+        return [name for name in names(self.name) if name not in there | made | {ROOT}]
+
+    @property
+    def changes(self) -> tuple[Change, ...]:
+        work = (*self.gateways.work, *self.gateways.surplus)
+        return (*self.stored.changes, *self._creation(), *(one.change for one in work))
+
+    def _creation(self) -> Iterator[Change]:
+        if not self.gateways.present:
+            gateway = self.spec.gateway
+            reason = f"served on port {gateway.port or gateway.secure_port}"
+            subject = f"object store {self.name}"
+            yield Change(action=Action.CREATE, subject=subject, reason=reason)
+
+    @property
+    def notices(self) -> Iterator[Reason]:
+        yield from self.stored.notices
+        yield from unbuilt.left_out(self.name, self.spec, pods=self._pods)
+        if self.gateways.lacking < self.gateways.count:
+            yield from self.gateways.shortfall()
+
+    @property
+    def entry(self) -> dict[str, Any]:
+        """The store as the module `ceph_object_store` reads it."""
+        entry = {"name": self.name, "pools": [ROOT, *names(self.name)]}
+        return {**entry, "default": True} if self.spec.default_realm else entry
+
+
+def names(store: str) -> list[str]:
+    """The names of the pools that only this store uses. Ceph expects these names."""
+    return [f"{store}.rgw.{part}" for part in (*METADATA, DATA)]
+
+
+def described(store: str, spec: ObjectStoreSpec) -> list[str]:
+    """The names of the pools that only this store uses, and that its manifest describes."""
+    return [pool.name for pool in _pools(store, spec, root=False)]
+
+
+def _pools(store: str, spec: ObjectStoreSpec, *, root: bool) -> Iterator[WantedPool]:
+    described = dict(own_pools(spec))
+    note = owners.note(KIND, store, stays=spec.preserve_pools_on_delete)
+    if metadata := described.get("metadataPool"):
+        parameters = {"pg_num_min": LEAST_PGS, **metadata.parameters}
+        small = metadata.model_copy(update={"parameters": parameters})
+        for name in (*([ROOT] if root else []), *names(store)[:-1]):
+            yield WantedPool(name=name, application=APPLICATION, spec=small, owner=note)
+    if data := described.get("dataPool"):
+        yield WantedPool(name=names(store)[-1], application=APPLICATION, spec=data, owner=note)
+
+
+def _roles(due: list[_Store]) -> Mapping[str, Mapping[str, Any]]:
+    """The roles that run, in this order, with their variables.
+
+    The pools come first, because `radosgw-admin` would make missing pools with its own settings.
+    """
+    stored = [
+        pool for one in due for pool in one.stored.roles.get(pools.ROLE, {}).get(pools.VARIABLE, ())
+    ]
+    roles: dict[str, Mapping[str, Any]] = {pools.ROLE: {pools.VARIABLE: stored}} if stored else {}
+    if due:
+        roles[ROLE] = {"object_stores_wanted": [one.entry for one in due]}
+    if any(one.gateways.work or one.gateways.surplus for one in due):
+        settings = [
+            {"section": section, "name": name, "value": value}
+            for one in due
+            for section, name, value in one.gateways.settings
+        ]
+        roles["rgw"] = {"rgw_settings": settings} if settings else {}
+    return roles
+
+
+def _hosts(due: list[_Store]) -> Mapping[HostName, Mapping[str, Any]]:
+    found: dict[HostName, dict[str, Any]] = {}
+    for one in due:
+        for work in one.gateways.work:
+            own = found.setdefault(work.host, {})
+            own.setdefault("rgw_daemons", []).append(one.gateways.entry(work.id))
+        for work in one.gateways.surplus:
+            own = found.setdefault(work.host, {})
+            own.setdefault("rgw_removed", []).append(one.gateways.removed(work.id))
+    return found

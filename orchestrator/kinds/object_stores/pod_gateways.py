@@ -1,0 +1,114 @@
+"""Plans the gateways of an object store in Kubernetes.
+
+All gateways of a store are replicas of one Deployment, as in Rook. For the plan they are one
+daemon, and Kubernetes decides on which nodes they run.
+"""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
+
+from orchestrator.kinds import pod_daemons
+from orchestrator.kinds.object_stores import options
+from orchestrator.kinds.object_stores.gateways import Work
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model.facts import Daemon, DaemonType, Facts
+from orchestrator.model.names import HostName
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change, Reason
+from orchestrator.planning.options import option_values
+
+RGW = DaemonType.RGW
+
+
+def daemon_id(store: str) -> str:
+    """The id of a store's gateways in Ceph. As in Rook, it has dots where the name has dashes."""
+    return f"{store.replace('-', '.')}.a"
+
+
+@dataclass(frozen=True, kw_only=True)
+class PodGateways:
+    """The gateways of one store. It can be used in place of `Gateways`, which is for hosts."""
+
+    child: Child[ObjectStoreSpec]
+    facts: Facts
+    surplus: tuple[Work, ...] = ()
+    hosts: frozenset[HostName] = frozenset()
+
+    @property
+    def spec(self) -> ObjectStoreSpec:
+        return self.child.spec
+
+    @property
+    def count(self) -> int:
+        return max(1, self.spec.gateway.instances)
+
+    @property
+    def lacking(self) -> int:
+        """How many gateways are missing. This is 0 if the store can be used, because one runs."""
+        return self.count if any(self.shortfall()) else 0
+
+    @property
+    def _id(self) -> str:
+        return daemon_id(self.child.key.name)
+
+    @cached_property
+    def present(self) -> tuple[Daemon, ...]:
+        found = pod_daemons.present(RGW, self.facts).get(self._id)
+        return (found[1],) if found else ()
+
+    @cached_property
+    def work(self) -> tuple[Work, ...]:
+        reason = f"{self.count} wanted for object store {self.child.key.name}"
+        found = list(pod_daemons.change(RGW, self.entry(self._id), self.facts, reason))
+        if not found and self.settings:
+            names = ", ".join(name for _, name, _ in self.settings)
+            subject = f"{RGW}.{self._id}"
+            found = [Change(action=Action.UPDATE, subject=subject, reason=f"options {names}")]
+        place = pod_daemons.place(self.facts)
+        return tuple(Work(change=one, id=self._id, host=place) for one in found)
+
+    @cached_property
+    def settings(self) -> tuple[tuple[str, str, str], ...]:
+        """The options that must still be set in the mons, each with its section, name and value."""
+        section = RGW.about.entity(self._id)
+        config = self.facts.cluster.config if self.facts.cluster else ()
+        known = {one.name: one.value for one in config if one.section == section and not one.mask}
+        return tuple(
+            (section, name, value)
+            for name, value in options.live(self.spec).items()
+            if not option_values.same(known.get(name, ""), value)
+        )
+
+    def entry(self, name: str) -> dict[str, Any]:
+        """The gateways as the role `rgw` reads them."""
+        owner = pod_daemons.owner(self.child, self.spec.gateway, self.count - 1)
+        probes = self.spec.health_check.model_dump(mode="json", by_alias=True, exclude_unset=True)
+        pods = {**owner, "settings": {**owner["settings"], **probes}, "gateway": self._gateway()}
+        settings = options.arguments(self.child.key, self.spec)
+        return pod_daemons.description(RGW, name, settings=settings, object=pods)
+
+    def _gateway(self) -> dict[str, Any]:
+        """The settings from which the Deployment and the Service of the gateways are built."""
+        gateway = self.spec.gateway
+        service = gateway.service.model_dump(mode="json", by_alias=True, exclude_unset=True)
+        return {
+            "instances": self.count,
+            "port": gateway.port,
+            "secure_port": gateway.secure_port,
+            "certificate": options.certificate(self.spec),
+            "host_network": gateway.host_network,
+            "service": service,
+            "path": options.probed_path(self.spec),
+        }
+
+    def removed(self, name: str) -> Mapping[str, Any]:
+        return {"id": name}
+
+    def shortfall(self) -> Iterator[Reason]:
+        """Why nobody can use the store yet: its gateways are there, and none of them runs."""
+        if self.present and not self.work and self.present[0].running_seconds < 0:
+            text = f"object store {self.child.key.name} waits for its first gateway: "
+            text += f"kubectl get pods -l rgw={self.child.key.name}"
+            yield Reason(code="GatewaysStart", message=text, transient=True)

@@ -1,0 +1,61 @@
+"""Plans what must be removed from Ceph after a CephObjectStore was deleted.
+
+These are the store's gateways, its realm and zone, and its pools.
+"""
+
+from orchestrator.kinds.object_stores import host_removal, planning
+from orchestrator.kinds.object_stores.pod_gateways import RGW, daemon_id
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.kinds.object_stores.unbuilt import shares_pools
+from orchestrator.kinds.pools.planning import UNKNOWN
+from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+
+
+def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
+    """The plan that removes a deleted CephObjectStore.
+
+    The hosts refuse to remove a store that has buckets. Pools that the manifest does not describe
+    were there before, so they stay.
+    """
+    store, spec, cluster = child.key.name, child.spec, facts.cluster
+    if cluster is None or cluster.pools is None:
+        return ObjectPlan(blocked=(UNKNOWN,))
+    if not facts.in_kubernetes:
+        return host_removal.plan(child, facts, cluster)
+    pools = [] if spec.preserve_pools_on_delete else planning.described(store, spec)
+    if not _left(store, pools, cluster):
+        return ObjectPlan()
+    if spec.zone.name or shares_pools(spec):
+        return ObjectPlan(blocked=(_elsewhere(store),))
+    reason = f"{child.key} was deleted"
+    change = Change(action=Action.REMOVE, subject=f"object store {store}", reason=reason)
+    user = RGW.about.entity(daemon_id(store))
+    entry = {
+        "name": store,
+        "pools": pools,
+        "gateways": [{"id": daemon_id(store)}],
+        "settings": [
+            {"section": one.section, "name": one.name}
+            for one in cluster.config
+            if one.section == user
+        ],
+    }
+    return ObjectPlan(changes=(change,), roles={planning.ROLE: {"object_stores_removed": [entry]}})
+
+
+def _elsewhere(store: str) -> Reason:
+    """Rook made this store. Its buckets are in pools or in a zone that we do not look into."""
+    text = (
+        f"object store {store}: spec.zone and spec.sharedPools are not built yet, so nobody knows "
+        "whether it still has buckets, and it stays; delete it with Rook or with Ceph's commands"
+    )
+    return Reason(code="ObjectStoreNotBuilt", message=text)
+
+
+def _left(store: str, pools: list[str], cluster: Cluster) -> bool:
+    """Whether something of the store still exists. The user of its gateways is removed last."""
+    user = RGW.about.entity(daemon_id(store))
+    there = {pool.name for pool in cluster.pools or ()}
+    return any(one.entity == user for one in cluster.auth) or not there.isdisjoint(pools)

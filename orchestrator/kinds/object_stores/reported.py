@@ -1,0 +1,62 @@
+"""The fields of the status that only CephObjectStores have: how clients reach the store."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from orchestrator.kinds.object_stores import options
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child
+
+
+def fields(child: Child[ObjectStoreSpec], facts: Facts) -> Mapping[str, Any]:
+    """The endpoints, and what `kubectl scale` and autoscalers need."""
+    del facts
+    plain, secure = endpoints(child)
+    told = {"endpoint": plain, "secureEndpoint": secure}
+    return {
+        "info": {name: listed[0] for name, listed in told.items() if listed},
+        "endpoints": {"insecure": plain, "secure": secure},
+        "replicas": 0 if is_external(child.spec) else max(1, child.spec.gateway.instances),
+        "selector": "" if is_external(child.spec) else _selector(child),
+    }
+
+
+def endpoints(child: Child[ObjectStoreSpec]) -> tuple[list[str], list[str]]:
+    """The URLs of a store: first all URLs without TLS, then all URLs with TLS.
+
+    If the manifest has an `advertiseEndpoint`, it is the first URL of its list. The gateways of an
+    external store are elsewhere, and its manifest names them.
+    """
+    gateway = child.spec.gateway
+    others = [one.hostname or one.ip for one in gateway.external_rgw_endpoints]
+    names = [_in_url(one) for one in others] or [options.service(child.key)]
+    plain = [f"http://{name}:{gateway.port}" for name in names if gateway.port]
+    secure = [f"https://{name}:{gateway.secure_port}" for name in names if gateway.secure_port]
+    told = child.spec.hosting and child.spec.hosting.advertise_endpoint
+    if told and told.use_tls:
+        return plain, [f"https://{told.dns_name}:{told.port}", *secure]
+    if told:
+        return [f"http://{told.dns_name}:{told.port}", *plain], secure
+    return plain, secure
+
+
+def _in_url(address: str) -> str:
+    return f"[{address}]" if ":" in address else address
+
+
+def is_external(spec: ObjectStoreSpec) -> bool:
+    """Whether the store is elsewhere, so that only its status has to tell how to reach it."""
+    return bool(spec.gateway.external_rgw_endpoints)
+
+
+def _selector(child: Child[ObjectStoreSpec]) -> str:
+    store = child.key.name
+    labels = {
+        "app": "rook-ceph-rgw",
+        "ceph_daemon_id": store,
+        "rgw": store,
+        "rook_cluster": child.key.namespace,
+        "rook_object_store": store,
+    }
+    return ",".join(f"{name}={value}" for name, value in labels.items())

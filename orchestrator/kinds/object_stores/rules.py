@@ -1,0 +1,80 @@
+"""Finds fields of an object store that are valid alone, but not together.
+
+Rook refuses such manifests too.
+"""
+
+from collections.abc import Iterator
+
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.kinds.pools import rules as pools
+from orchestrator.kinds.pools.spec import PoolSpec
+from orchestrator.model.manifest.problems import Finding
+from orchestrator.model.manifest.rule import Rule
+from orchestrator.model.spec import CephClusterSpec
+
+_HIGHEST_PORT = 65535
+
+
+def own_pools(spec: ObjectStoreSpec) -> Iterator[tuple[str, PoolSpec]]:
+    """The pools that the manifest describes, with the names of their fields.
+
+    Pools without settings are left out, because they must exist already.
+    """
+    for name, pool in (("metadataPool", spec.metadata_pool), ("dataPool", spec.data_pool)):
+        if pool.model_fields_set:
+            yield name, pool
+
+
+def _below(name: str, found: Finding) -> Finding:
+    return Finding((name, *found.path), found.message, found.remedy, found.value)
+
+
+def _pools(spec: ObjectStoreSpec) -> Iterator[Finding]:
+    for name, pool in own_pools(spec):
+        for rule in pools.POOL_REFUSALS:
+            yield from (_below(name, found) for found in rule.check(pool))
+
+
+def _metadata(spec: ObjectStoreSpec) -> Iterator[Finding]:
+    """Refuses erasure coding for metadata.
+
+    Metadata includes indexes, which Ceph cannot store in erasure coded pools.
+    """
+    if spec.metadata_pool.is_erasure_coded:
+        path = ("metadataPool", "erasureCoded")
+        yield Finding(path, "is not possible for metadata", "use replicated here")
+
+
+def _ports(spec: ObjectStoreSpec) -> Iterator[Finding]:
+    gateway = spec.gateway
+    if not 0 <= gateway.port <= _HIGHEST_PORT:
+        path = ("gateway", "port")
+        yield Finding(path, f"must be from 0 to {_HIGHEST_PORT}", "use port: 80", gateway.port)
+    elif not gateway.port and not gateway.secure_port and not gateway.external_rgw_endpoints:
+        yield Finding(("gateway", "port"), "is required without securePort", "add port: 80")
+
+
+def _instances(spec: ObjectStoreSpec) -> Iterator[Finding]:
+    wanted = spec.gateway.instances
+    if wanted < 0:
+        path = ("gateway", "instances")
+        yield Finding(path, "must not be negative", "use 1 or more", wanted)
+
+
+def _realm(spec: ObjectStoreSpec) -> Iterator[Finding]:
+    if spec.default_realm and spec.zone.name:
+        yield Finding(("defaultRealm",), "cannot stand beside zone", "keep one of them")
+
+
+def fits(spec: ObjectStoreSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
+    for name, pool in own_pools(spec):
+        yield from (_below(name, found) for found in pools.fits(pool, cluster))
+
+
+REFUSALS: tuple[Rule[ObjectStoreSpec], ...] = (
+    Rule(_pools, ("metadataPool.**", "dataPool.**")),
+    Rule(_metadata, ("metadataPool.**",)),
+    Rule(_ports, ("gateway.**",)),
+    Rule(_instances, ("gateway.**",)),
+    Rule(_realm, ("defaultRealm", "zone.**")),
+)

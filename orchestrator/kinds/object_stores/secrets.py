@@ -1,0 +1,55 @@
+"""Plans the Secret of a CephObjectStoreUser: its name and its content are those of Rook."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from orchestrator.kinds import user_secrets
+from orchestrator.kinds.object_stores import options, reported
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
+from orchestrator.kinds.user_secrets import Wanted, Work
+from orchestrator.model import kube_names
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child
+
+
+def name_of(user: Child[ObjectStoreUserSpec]) -> str:
+    return f"rook-ceph-object-user-{user.spec.store}-{user.key.name}"
+
+
+def work(
+    user: Child[ObjectStoreUserSpec], store: Child[ObjectStoreSpec], facts: Facts, *, renewed: bool
+) -> Work:
+    """The changes of the Secret. `renewed` says that the user is made or changed in this run."""
+    if not facts.in_kubernetes:
+        return Work()
+    name, certificate = user.key.name, options.certificate(store.spec)
+    secret = Wanted(
+        name=name_of(user),
+        texts={
+            "Endpoint": endpoint(store),
+            **({"SSLCertSecretName": certificate} if certificate else {}),
+        },
+        keys={"AccessKey": f"{name}/access_key", "SecretKey": f"{name}/secret_key"},
+        labels={
+            "app": "rook-ceph-rgw",
+            "user": kube_names.label_value(name),
+            "rook_object_store": kube_names.label_value(store.key.name),
+        },
+    )
+    return user_secrets.kept(user, secret, facts, renewed=renewed)
+
+
+def endpoint(store: Child[ObjectStoreSpec]) -> str:
+    """The URL for applications: the advertised one, or else one with TLS if there is one."""
+    plain, secure = reported.endpoints(store)
+    told = store.spec.hosting and store.spec.hosting.advertise_endpoint
+    ordered = (*plain, *secure) if told and not told.use_tls else (*secure, *plain)
+    return next(iter(ordered), "")
+
+
+def fields(user: Child[ObjectStoreUserSpec], facts: Facts) -> Mapping[str, Any]:
+    """The fields of the status that only CephObjectStoreUsers have."""
+    name = name_of(user)
+    there = any(one.name == name for one in user_secrets.held(user, facts))
+    return {"info": {"secretName": name} if there else {}}

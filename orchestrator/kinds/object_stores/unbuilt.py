@@ -1,0 +1,70 @@
+"""Finds fields of a CephObjectStore that have no effect yet.
+
+Some of these fields are only ignored. With others, the store is not made, because it would not do
+what the manifest says.
+"""
+
+from collections.abc import Iterator
+
+from orchestrator.kinds.object_stores import options
+from orchestrator.kinds.object_stores.spec import LONGEST_NAME, ObjectStoreSpec
+from orchestrator.model.plan import Reason
+
+
+def refused(store: str, spec: ObjectStoreSpec, *, pods: bool = False) -> Iterator[Reason]:
+    """Why the store is not made: it has fields that do not work yet, or its name is too long."""
+    gateway, security = spec.gateway, spec.security
+    fields = {
+        "zone": spec.zone.name,
+        "sharedPools": shares_pools(spec),
+        "gateway.externalRgwEndpoints": gateway.external_rgw_endpoints,
+        "security": security
+        and (security.kms.connection_details or security.s3.connection_details),
+        "gateway.port: 0": not gateway.port and not pods,
+    }
+    for field, value in fields.items():
+        if value:
+            text = f"object store {store}: spec.{field} is not built yet, so nothing is made of it"
+            yield Reason(code="ObjectStoreNotBuilt", message=text)
+    if len(store) > LONGEST_NAME:
+        text = f"object store {store}: its name has more than {LONGEST_NAME} characters; shorten it"
+        yield Reason(code="ObjectStoreNotBuilt", message=text)
+    if pods:
+        yield from _impossible_in_pods(store, spec)
+
+
+def shares_pools(spec: ObjectStoreSpec) -> bool:
+    """Whether the store keeps its data in pools that are not its own."""
+    shared = spec.shared_pools
+    return bool(shared.metadata_pool_name or shared.data_pool_name or shared.pool_placements)
+
+
+def _impossible_in_pods(store: str, spec: ObjectStoreSpec) -> Iterator[Reason]:
+    """Why Kubernetes could not run or reach the gateways of this store."""
+    if "." in store:
+        text = f"object store {store}: names of Services cannot have dots; choose a name without"
+        yield Reason(code="ObjectStoreImpossible", message=text)
+    if spec.gateway.secure_port and not options.certificate(spec):
+        text = (
+            f"object store {store}: spec.gateway.securePort needs a certificate; name its Secret "
+        )
+        text += "in spec.gateway.sslCertificateRef"
+        yield Reason(code="ObjectStoreImpossible", message=text)
+
+
+def left_out(store: str, spec: ObjectStoreSpec, *, pods: bool = False) -> Iterator[Reason]:
+    """Tells which fields of the manifest are ignored when the store is made."""
+    gateway = spec.gateway
+    fields = {
+        "auth.keystone": spec.auth.keystone,
+        "gateway.caBundleRef": gateway.ca_bundle_ref,
+        "gateway.disableMultisiteSyncTraffic": gateway.disable_multisite_sync_traffic,
+        "gateway.opsLogSidecar": gateway.ops_log_sidecar,
+        "gateway.readAffinity": gateway.read_affinity,
+        "gateway.rgwConfigFromSecret": gateway.rgw_config_from_secret,
+        "gateway.securePort": gateway.secure_port and not pods,
+    }
+    named = [f"spec.{field}" for field, value in fields.items() if value]
+    if named:
+        text = f"object store {store} is made without {', '.join(named)}: no effect yet"
+        yield Reason(code="ObjectStoreIncomplete", message=text)

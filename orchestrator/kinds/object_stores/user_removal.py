@@ -1,0 +1,43 @@
+"""Plans the removal of a CephObjectStoreUser: its user in the object store."""
+
+from collections.abc import Iterator
+
+from orchestrator.kinds.object_stores import users
+from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change, ObjectPlan
+
+
+def plan(child: Child[ObjectStoreUserSpec], facts: Facts) -> ObjectPlan:
+    """The plan that removes the user.
+
+    The hosts refuse to remove a user who has buckets. A user whose store is gone is gone too.
+    """
+    cluster = facts.cluster
+    if cluster is None or cluster.made is None or cluster.pools is None:
+        return ObjectPlan(blocked=(users.UNKNOWN,))
+    if users.name_of(child) not in users.made(cluster):
+        return ObjectPlan()
+    name, store = child.key.name, child.spec.store
+    change = Change(
+        action=Action.REMOVE,
+        subject=f"user {name} of object store {store}",
+        reason="applications with its keys lose their access",
+    )
+    entry = {"name": name, "store": store}
+    return ObjectPlan(changes=(change,), roles={"object_users": {"object_users_removed": [entry]}})
+
+
+def called(child: Child[ObjectStoreUserSpec]) -> str:
+    """The name of the user with that of its store, because others may have such a user."""
+    return users.name_of(child).removeprefix(f"{users.KIND}/")
+
+
+def made(facts: Facts) -> Iterator[Child[ObjectStoreUserSpec]]:
+    """The CephObjectStoreUsers that we have made."""
+    for name in users.made(facts.cluster) if facts.cluster else ():
+        store, _, user = name.removeprefix(f"{users.KIND}/").partition("/")
+        key = ObjectKey(users.KIND, facts.namespace, user)
+        yield Child(key=key, spec=ObjectStoreUserSpec(store=store))

@@ -1,0 +1,148 @@
+"""Plans the work for CephObjectStoreUsers. A user is made once its object store exists."""
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from orchestrator.kinds.object_stores import planning, secrets
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
+from orchestrator.kinds.user_secrets import Work
+from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.planning.options import quantities
+from orchestrator.planning.options.records import record
+
+KIND = "CephObjectStoreUser"
+ANY_NAMESPACE = "*"
+MOST_BUCKETS = 1000
+"""How many buckets a user may have by default, in Ceph and in Rook."""
+NO_LIMIT = -1
+UNKNOWN = Reason(
+    code="ObjectUsersUnknown",
+    message="Ceph did not tell which users of object stores there are, so none is made or changed",
+    transient=True,
+)
+
+
+def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+    """The plan for all CephObjectStoreUsers."""
+    children = [one for one in wanted.of(KIND) if not one.deleting]
+    if facts.cluster is not None and facts.cluster.made is None and children:
+        return ObjectPlan(blocked=(UNKNOWN,))
+    known = made(facts.cluster) if facts.cluster else {}
+    usable = planning.usable(wanted, facts)
+    stores = {one.key.name: one for one in wanted.of(planning.KIND) if one.key.name in usable}
+    blocked = {
+        one.key.name: tuple(_blocked(one, stores.get(one.spec.store), usable)) for one in children
+    }
+    free = [one for one in children if not blocked[one.key.name]]
+    due = [one for one in free if known.get(name_of(one)) != entry(one)["record"]]
+    work = [
+        (one, secrets.work(one, stores[one.spec.store], facts, renewed=one in due)) for one in free
+    ]
+    variables = _variables(due, work)
+    return ObjectPlan(
+        changes=(
+            *(_change(one, known) for one in due),
+            *(change for _, one in work for change in one.changes),
+        ),
+        roles={"object_users": variables} if variables else {},
+        blocked=tuple(reason for reasons in blocked.values() for reason in reasons),
+    )
+
+
+def _variables(
+    due: list[Child[ObjectStoreUserSpec]], work: list[tuple[Child[ObjectStoreUserSpec], Work]]
+) -> dict[str, Any]:
+    """The users that are made or changed, and the Secrets that get the keys of users."""
+    entries = [entry for _, one in work for entry in one.entries]
+    shown = [{"name": user.key.name, "store": user.spec.store} for user, one in work if one.entries]
+    return {
+        **({"object_users_wanted": [entry(one) for one in due]} if due else {}),
+        **({"object_users_secrets": entries, "object_users_shown": shown} if entries else {}),
+    }
+
+
+def made(cluster: Cluster) -> dict[str, str]:
+    """The records of users that we have made.
+
+    Users are stored in a pool of their store. If this pool was deleted, its users are gone, so
+    their records are left out.
+    """
+    pools = {pool.name: pool.id for pool in cluster.pools or ()}
+    found = {}
+    for name, text in (cluster.made or {}).items():
+        kind, _, user = name.partition("/")
+        known, _, pool = text.rpartition("-")
+        if kind == KIND and pool == str(pools.get(f"{user.partition('/')[0]}.rgw.meta")):
+            found[name] = known
+    return found
+
+
+def name_of(child: Child[ObjectStoreUserSpec]) -> str:
+    return f"{KIND}/{child.spec.store}/{child.key.name}"
+
+
+def _change(child: Child[ObjectStoreUserSpec], made_before: Mapping[str, str]) -> Change:
+    known = name_of(child) in made_before
+    return Change(
+        action=Action.UPDATE if known else Action.CREATE,
+        subject=f"user {child.key.name} of object store {child.spec.store}",
+        reason="its description changed" if known else "it was not made by this manifest yet",
+    )
+
+
+def _blocked(
+    child: Child[ObjectStoreUserSpec],
+    store: Child[ObjectStoreSpec] | None,
+    usable: Mapping[str, bool],
+) -> Iterator[Reason]:
+    spec, user = child.spec, f"user {child.key.name}"
+    if store is None:
+        text = f"{user}: no manifest describes its object store {spec.store or '(none is named)'}"
+        yield Reason(code="ObjectUserImpossible", message=f"{text}; correct spec.store")
+    elif not usable[spec.store]:
+        text = f"{user} waits for its object store {spec.store}"
+        yield Reason(code="ObjectUserWaits", message=text, transient=True)
+    elif not _is_allowed(child, store):
+        text = f"{user}: object store {spec.store} takes no users from the namespace "
+        text += f"{child.key.namespace}; add it to allowUsersInNamespaces of the store"
+        yield Reason(code="ObjectUserImpossible", message=text)
+    fields = {
+        "accountRef": spec.account_ref,
+        "keys": spec.keys,
+        "opMask: []": spec.op_mask == (),
+    }
+    for field, value in fields.items():
+        if value:
+            text = f"{user}: spec.{field} is not built yet, so the user is not made; remove it"
+            yield Reason(code="ObjectUserNotBuilt", message=text)
+
+
+def _is_allowed(child: Child[ObjectStoreUserSpec], store: Child[ObjectStoreSpec]) -> bool:
+    allowed = store.spec.allow_users_in_namespaces
+    own = child.key.namespace
+    return own == store.key.namespace or own in allowed or ANY_NAMESPACE in allowed
+
+
+def entry(child: Child[ObjectStoreUserSpec]) -> dict[str, Any]:
+    """The user as the module `ceph_object_user` reads it."""
+    spec, quotas = child.spec, child.spec.quotas
+    caps = spec.capabilities.model_dump(by_alias=True, exclude_none=True)
+    size, objects = quotas.max_size, quotas.max_objects
+    values: dict[str, Any] = {
+        "name": child.key.name,
+        "store": spec.store,
+        "display_name": spec.display_name or child.key.name,
+        "caps": caps,
+        "operations": ", ".join(
+            one
+            for one in ("read", "write", "delete")
+            if spec.op_mask is None or one in spec.op_mask
+        ),
+        "max_buckets": MOST_BUCKETS if quotas.max_buckets is None else quotas.max_buckets,
+        "max_size": NO_LIMIT if size is None else quantities.whole(size),
+        "max_objects": NO_LIMIT if objects is None else objects,
+    }
+    return {**values, "record": record(**values)}

@@ -1,0 +1,77 @@
+"""Plans the work for all objects beside the CephCluster, such as pools. All of it is one run."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from itertools import chain
+from typing import Any, TypeVar
+
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.facts import Facts
+from orchestrator.model.manifest.kind import Kind
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import ObjectPlan, ObjectStep, Plan, Reason
+
+Name = TypeVar("Name", bound=str)
+
+
+def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
+    """The plan `cluster`, followed by a step for the objects beside the CephCluster.
+
+    Without a host for `ceph` commands, there is no such step. Then the plan `cluster` already says
+    why.
+    """
+    found = plans(wanted, facts)
+    work = step(found, cluster)
+    return replace(
+        cluster,
+        steps=(*cluster.steps, *((work,) if work else ())),
+        blocked=(*cluster.blocked, *chain.from_iterable(one.blocked for one in found)),
+        notices=(*cluster.notices, *chain.from_iterable(one.notices for one in found)),
+    )
+
+
+def plans(wanted: Objects, facts: Facts) -> list[ObjectPlan]:
+    """The plan of each kind that has objects, in the order of the table."""
+    return [_planned(kind, wanted, facts) for kind in CHILDREN if wanted.of(kind.name)]
+
+
+def step(found: Sequence[ObjectPlan], cluster: Plan) -> ObjectStep | None:
+    """One step with the changes for all objects.
+
+    None if there are no changes, or if no host for `ceph` commands is known.
+    """
+    changes = tuple(chain.from_iterable(one.changes for one in found))
+    if not changes or cluster.admin_host is None:
+        return None
+    return ObjectStep(
+        changes=changes,
+        fsid=cluster.fsid,
+        mons=cluster.mons,
+        admin_host=cluster.admin_host,
+        roles=_joined(one.roles for one in found),
+        hosts=_joined(one.hosts for one in found),
+    )
+
+
+def _joined(found: Iterable[Mapping[Name, Mapping[str, Any]]]) -> dict[Name, dict[str, Any]]:
+    """The variables of each role or host, joined from the plans of all kinds.
+
+    If several kinds set the same list, their entries are put together.
+    """
+    joined: dict[Name, dict[str, Any]] = {}
+    for name, given in (pair for one in found for pair in one.items()):
+        own = joined.setdefault(name, {})
+        for variable, value in given.items():
+            more = isinstance(value, list) and variable in own
+            own[variable] = [*own[variable], *value] if more else value
+    return joined
+
+
+def _planned(kind: Kind, wanted: Objects, facts: Facts) -> ObjectPlan:
+    return kind.plan(wanted, facts) if kind.plan else ObjectPlan(notices=(_not_made(kind, wanted),))
+
+
+def _not_made(kind: Kind, wanted: Objects) -> Reason:
+    names = ", ".join(child.key.name for child in wanted.of(kind.name))
+    text = f"{kind.plural} are read and checked, and not made yet: {names}"
+    return Reason(code="KindNotMade", message=text)

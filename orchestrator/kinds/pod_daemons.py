@@ -1,0 +1,91 @@
+"""Plans the daemons of an object in Kubernetes, such as the MDS of a CephFilesystem.
+
+Such a daemon belongs to the object and not to a node, because Kubernetes chooses its node. But
+Ansible runs each role for a host. So one node, which `place` chooses, is this host for all such
+daemons.
+"""
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.names import HostName
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change
+from orchestrator.model.spec.base import Section
+from orchestrator.planning.daemons import upgrades
+from orchestrator.planning.daemons.daemon_repair import needed_repair
+from orchestrator.planning.mons import mon_members
+from orchestrator.planning.options.records import record
+
+_OF_PODS = frozenset(
+    {
+        "annotations",
+        "labels",
+        "livenessProbe",
+        "placement",
+        "priorityClassName",
+        "readinessProbe",
+        "resources",
+        "startupProbe",
+    }
+)
+"""The fields about pods that a section of a manifest can have, with Rook's names."""
+
+
+def place(facts: Facts) -> HostName:
+    """The node for which Ansible runs the roles that make these daemons.
+
+    This does not mean that the daemons run there: Kubernetes chooses their nodes.
+    """
+    return next(name for name, host in facts.hosts.items() if host.reachable)
+
+
+def owner(child: Child[Any], section: Section, staying: int) -> dict[str, Any]:
+    """The `object` in the description of a daemon, as `ceph_kubernetes_daemon` reads it.
+
+    `section` is the part of the object's spec that is about the pods. `staying` says how many of
+    the object's daemons must run while nodes are drained.
+    """
+    given = section.model_dump(mode="json", by_alias=True, exclude_unset=True)
+    return {
+        "kind": child.key.kind,
+        "name": child.key.name,
+        "uid": child.uid,
+        "settings": {name: value for name, value in given.items() if name in _OF_PODS and value},
+        "staying": staying,
+    }
+
+
+def description(kind: DaemonType, daemon_id: str, **own: Any) -> dict[str, Any]:  # noqa: ANN401 - any JSON
+    """The description of a daemon for its role. Its `record` shows later whether it has changed."""
+    return {"id": daemon_id, "record": record(type=str(kind), id=daemon_id, **own), **own}
+
+
+def present(kind: DaemonType, facts: Facts) -> Mapping[str, tuple[Host, Daemon]]:
+    """All daemons of this type, by id."""
+    return {one.id: (host, one) for host, one in facts.daemons(kind)}
+
+
+def change(
+    kind: DaemonType, wanted: Mapping[str, Any], facts: Facts, reason: str
+) -> Iterator[Change]:
+    """The line of the plan for a daemon with this description, if it is missing or differs.
+
+    `reason` says why the daemon is wanted.
+    """
+    found = present(kind, facts).get(wanted["id"])
+    if found is None:
+        yield Change(action=Action.CREATE, subject=f"{kind}.{wanted['id']}", reason=reason)
+        return
+    if upgrades.is_unfinished(facts):  # mons, mgrs and OSDs get the new image first
+        return
+    repair = needed_repair(
+        *found,
+        record=wanted["record"],
+        fsid=facts.cluster.fsid if facts.cluster else None,
+        mons=mon_members.members(facts),
+    )
+    if repair and not repair.conf_only:
+        told = repair.change
+        yield Change(action=told.action, subject=told.subject, reason=told.reason)

@@ -1,0 +1,73 @@
+"""The entries for CephBlockPool and CephBlockPoolRadosNamespace in the table of kinds."""
+
+from orchestrator.kinds.clients import access
+from orchestrator.kinds.pools import namespace_spec, namespaces, planning, removal, rules
+from orchestrator.kinds.pools.spec import BlockPoolSpec
+from orchestrator.kinds.pools.status import BlockPoolStatus
+from orchestrator.model.manifest.kind import Column, Kind
+
+BLOCK_POOL = Kind(
+    name="CephBlockPool",
+    short_names=("cephbp",),
+    about="A pool of the cluster, for images of block devices: how its data is kept safe, and on "
+    "which disks.",
+    spec=BlockPoolSpec,
+    status=BlockPoolStatus,
+    columns=(
+        Column(name="Phase", type="string", path=".status.phase"),
+        Column(name="Type", type="string", path=".status.info.type"),
+        Column(name="FailureDomain", type="string", path=".status.info.failureDomain"),
+        Column(name="Replication", type="integer", path=".spec.replicated.size", wide=True),
+        Column(
+            name="EC-CodingChunks",
+            type="integer",
+            path=".spec.erasureCoded.codingChunks",
+            wide=True,
+        ),
+        Column(
+            name="EC-DataChunks", type="integer", path=".spec.erasureCoded.dataChunks", wide=True
+        ),
+        Column(name="Age", type="date", path=".metadata.creationTimestamp"),
+    ),
+    opened=frozenset({"parameters", "statusCheck"}),
+    refusals=rules.REFUSALS,
+    warnings=rules.WARNINGS,
+    fits=rules.fits,
+    plan=planning.plan,
+    access=access.of_pool,
+    remove=removal.plan,
+    made=removal.made,
+    called=planning.name_of,
+    needed_by={
+        "CephBlockPoolRadosNamespace": "blockPoolName",
+        "CephObjectStore": "sharedPools",
+        "CephObjectZone": "sharedPools",
+    },
+    contents="Pool",
+    reported=removal.reported,
+)
+
+RADOS_NAMESPACE = Kind(
+    name="CephBlockPoolRadosNamespace",
+    short_names=("cephbprns", "cephrns"),
+    about="A part of a pool that separates the images of one tenant from those of others.",
+    spec=namespace_spec.NamespaceSpec,
+    status=namespace_spec.NamespaceStatus,
+    columns=(
+        Column(name="Phase", type="string", path=".status.phase"),
+        Column(
+            name="BlockPool",
+            type="string",
+            path=".spec.blockPoolName",
+            description="The name of the CephBlockPool",
+        ),
+        Column(name="Age", type="date", path=".metadata.creationTimestamp"),
+    ),
+    refusals=namespace_spec.REFUSALS,
+    plan=namespaces.plan,
+    remove=namespaces.removal,
+    made=namespaces.made,
+    called=namespaces.called,
+    contents="RadosNamespace",
+    profile=namespaces.profile,
+)

@@ -1,0 +1,187 @@
+"""Lists the differences between a pool and its manifest.
+
+For each change, the plan says why it is needed and how much data moves.
+"""
+
+from collections.abc import Iterator, Mapping
+
+from orchestrator.kinds.pools import crush_steps, owners
+from orchestrator.kinds.pools.spec import PoolSpec
+from orchestrator.model import quantities, wording
+from orchestrator.model.facts import Cluster, CrushRule, Pool
+from orchestrator.model.plan import Action, Change, Reason
+from orchestrator.planning.options import option_values
+
+MOVES_DATA = ("pg_num", "pgp_num", "crush_rule")
+
+
+def of(
+    name: str, application: str, spec: PoolSpec, found: Pool | None, cluster: Cluster | None
+) -> Iterator[Change]:
+    subject = f"pool {name}"
+    if found is None:
+        yield Change(action=Action.CREATE, subject=subject, reason=_described(spec))
+        return
+    for what, reason in (
+        *_size(spec, found),
+        *_rule(name, spec, found, cluster),
+        *_parameters(spec, found),
+        *_application(application, found),
+        *_limits(spec, found),
+    ):
+        yield Change(action=Action.SET, subject=f"{what} of {subject}", reason=reason)
+
+
+def noted(name: str, owner: str, found: Pool) -> Iterator[Change]:
+    """The change of our note about a pool, which says whether the pool outlives its object."""
+    if owners.differs(owner, found):
+        reason = "the manifest says something else about what stays after a deletion"
+        yield Change(action=Action.SET, subject=f"our note about pool {name}", reason=reason)
+
+
+def _described(spec: PoolSpec) -> str:
+    disks = f" on disks of the class {spec.device_class}" if spec.device_class else ""
+    if spec.is_erasure_coded:
+        coded = spec.erasure_coded
+        return (
+            f"{coded.data_chunks} data and {coded.coding_chunks} coding chunks, "
+            f"each {spec.failure_domain} with one of them{disks}"
+        )
+    copies = wording.counted(spec.replicated.size, "copy", "copies")
+    spread = f", no two in the same {spec.failure_domain}" if spec.replicated.size > 1 else ""
+    each, hybrid = spec.replicated.replicas_per_failure_domain or 1, spec.replicated.hybrid_storage
+    if hybrid:
+        first, others = hybrid.primary_device_class, hybrid.secondary_device_class
+        disks = f", the first on disks of the class {first} and the others on {others}"
+        return f"{copies}{disks}"
+    if each > 1:
+        spread = f", {each} in each {spec.failure_domain}"
+    return f"{copies}{spread}{disks}"
+
+
+def _size(spec: PoolSpec, found: Pool) -> Iterator[tuple[str, str]]:
+    """The change to another number of copies, and how much data is copied or removed for it."""
+    wanted = spec.replicated.size
+    if spec.is_erasure_coded or found.erasure_coded or wanted == found.size:
+        return
+    data = wording.size(abs(wanted - found.size) * found.stored)
+    effect = f"{data} are copied" if wanted > found.size else f"{data} become free"
+    yield "size", f"{wanted} copies instead of {found.size}; about {effect}"
+
+
+def _rule(
+    name: str, spec: PoolSpec, found: Pool, cluster: Cluster | None
+) -> Iterator[tuple[str, str]]:
+    wanted = rule_name(name, spec)
+    if not spec.enable_crush_updates or found.erasure_coded or found.rule == wanted:
+        return
+    if _follows(spec, _rule_of(found, cluster)):
+        return
+    data = wording.size(found.size * found.stored)
+    yield "CRUSH rule", f"{wanted} instead of {found.rule}; up to {data} move"
+
+
+def rule_name(name: str, spec: PoolSpec) -> str:
+    """The name of the new CRUSH rule that an existing pool gets. Rook uses the same name."""
+    parts = (name, spec.failure_domain, spec.device_class, crush_steps.mark(spec))
+    return "_".join(part for part in parts if part)
+
+
+def _rule_of(pool: Pool, cluster: Cluster | None) -> CrushRule | None:
+    rules = cluster.crush_rules if cluster else ()
+    return next((rule for rule in rules if rule.name == pool.rule), None)
+
+
+def _follows(spec: PoolSpec, rule: CrushRule | None) -> bool:
+    """Whether a CRUSH rule does what the manifest asks for.
+
+    This is also true if the rule is unknown, so that the pool keeps its rule.
+    """
+    if rule is None:
+        return True
+    steps = () if spec.is_erasure_coded else crush_steps.of(spec)
+    if steps or (rule.steps and not spec.is_erasure_coded):
+        return steps == rule.steps
+    wanted = (spec.crush_root, spec.device_class, spec.failure_domain)
+    return wanted == (rule.root, rule.device_class, rule.failure_domain)
+
+
+def parameters(spec: PoolSpec) -> Mapping[str, str]:
+    """The parameters of the pool: those in the map `parameters`, and those in older fields.
+
+    If both have a value, the map wins.
+    """
+    ratio, mode = spec.replicated.target_size_ratio, spec.compression_mode
+    older = {"target_size_ratio": f"{ratio:g}" if ratio else "", "compression_mode": mode}
+    return {**{name: value for name, value in older.items() if value}, **spec.parameters}
+
+
+def _parameters(spec: PoolSpec, found: Pool) -> Iterator[tuple[str, str]]:
+    for name, value in sorted(parameters(spec).items()):
+        current = found.parameters.get(name, "0")
+        if not option_values.same(current, value):
+            moved = "; data moves" if name in MOVES_DATA else ""
+            yield name, f"{value} instead of {found.parameters.get(name) or 'nothing'}{moved}"
+
+
+def _application(application: str, found: Pool) -> Iterator[tuple[str, str]]:
+    if application not in found.applications:
+        others = f" beside {', '.join(found.applications)}" if found.applications else ""
+        yield "application", f"{application}{others}"
+
+
+def _limits(spec: PoolSpec, found: Pool) -> Iterator[tuple[str, str]]:
+    """The changes to the limits of the pool.
+
+    If the manifest has no limit, the pool keeps its present limit. The value 0 removes the limit.
+    """
+    most = most_bytes(spec)
+    if most is not None and most != found.max_bytes:
+        yield "quota", f"{_limit(most)} instead of {_limit(found.max_bytes)}"
+    objects = spec.quotas.max_objects
+    if objects is not None and objects != found.max_objects:
+        yield "quota", f"{_number(objects)} instead of {_number(found.max_objects)}"
+
+
+def most_bytes(spec: PoolSpec) -> int | None:
+    if spec.quotas.max_size is not None:
+        return quantities.whole(spec.quotas.max_size)
+    return spec.quotas.max_bytes
+
+
+def _limit(size: int) -> str:
+    return wording.size(size) if size else "no limit"
+
+
+def _number(objects: int) -> str:
+    return f"{objects} objects" if objects else "no limit of objects"
+
+
+def kept(name: str, spec: PoolSpec, found: Pool, cluster: Cluster) -> Iterator[Reason]:
+    """Tells what stays the same in an existing pool, although the manifest differs."""
+    if spec.is_erasure_coded != found.erasure_coded:
+        now = "chunks" if found.erasure_coded else "whole copies"
+        yield _differs(name, f"it has {now}, and that of an existing pool never changes")
+    chunks = spec.erasure_coded.data_chunks + spec.erasure_coded.coding_chunks
+    if spec.is_erasure_coded and found.erasure_coded and chunks != found.size:
+        yield _differs(name, f"it has {found.size} chunks, and their number never changes")
+    rule, can_move = _rule_of(found, cluster), not found.erasure_coded
+    if rule and not _follows(spec, rule) and not (can_move and spec.enable_crush_updates):
+        disks = f", class {rule.device_class}" if rule.device_class else ""
+        remedy = ". Set spec.enableCrushUpdates to true to move them" if can_move else ""
+        yield _differs(
+            name,
+            f"its {'copies' if can_move else 'chunks'} stay where they are (root {rule.root}, "
+            f"failure domain {rule.failure_domain}{disks}){remedy}",
+        )
+
+
+def _differs(name: str, why: str) -> Reason:
+    return Reason(code="PoolDiffers", message=f"pool {name} is not as the manifest says: {why}")
+
+
+def left_out(name: str, spec: PoolSpec) -> Iterator[Reason]:
+    """Tells that mirroring has no effect yet. The pool is made without it."""
+    if spec.mirroring.enabled:
+        text = f"pool {name} is made without spec.mirroring, which has no effect yet"
+        yield Reason(code="PoolIncomplete", message=text)

@@ -1,0 +1,47 @@
+"""The steps of CRUSH rules that Ceph cannot make from a few arguments.
+
+They are the same as Rook's, in the words of a CRUSH map as text. All other pools have a simple
+rule, which spreads copies over failure domains of one type.
+"""
+
+from orchestrator.kinds.pools.spec import PoolSpec
+
+EMIT = "emit"
+
+
+def of(spec: PoolSpec) -> tuple[str, ...]:
+    """The steps of the pool's rule. Empty if a simple rule is enough."""
+    copies, domain = spec.replicated, spec.failure_domain
+    if copies.hybrid_storage:
+        first, others = (
+            copies.hybrid_storage.primary_device_class,
+            copies.hybrid_storage.secondary_device_class,
+        )
+        return (
+            f"take {spec.crush_root} class {first}",
+            f"chooseleaf firstn 1 type {domain}",
+            EMIT,
+            f"take {spec.crush_root} class {others}",
+            f"chooseleaf firstn 0 type {domain}",
+            EMIT,
+        )
+    each = copies.replicas_per_failure_domain or 1
+    if each > 1:
+        disks = f" class {spec.device_class}" if spec.device_class else ""
+        return (
+            f"take {spec.crush_root}{disks}",
+            f"choose firstn 0 type {domain}",
+            f"chooseleaf firstn {each} type {copies.sub_failure_domain}",
+            EMIT,
+        )
+    return ()
+
+
+def mark(spec: PoolSpec) -> str:
+    """A part of the name of such a rule. It is empty for a simple rule."""
+    copies = spec.replicated
+    if copies.hybrid_storage:
+        hybrid = copies.hybrid_storage
+        return f"{hybrid.primary_device_class}-{hybrid.secondary_device_class}"
+    each = copies.replicas_per_failure_domain or 1
+    return f"{each}-{copies.sub_failure_domain}" if each > 1 else ""

@@ -1,0 +1,56 @@
+"""The fields of a CephBlockPoolRadosNamespace, and its status."""
+
+from collections.abc import Iterator, Mapping
+from typing import Annotated, Any, Literal
+
+from pydantic import Field
+
+from orchestrator.kinds.pools.spec import SnapshotSchedule
+from orchestrator.kinds.pools.status import MirroringInfo, MirroringStatus, Schedules
+from orchestrator.model.client_profiles import IMPLICIT
+from orchestrator.model.crd.status import Condition
+from orchestrator.model.manifest.problems import Finding
+from orchestrator.model.manifest.rule import Rule
+from orchestrator.model.spec.base import Section, matching
+
+_CLUSTER_ID = matching(
+    "[a-zA-Z0-9_-]{1,36}",
+    "must have 1 to 36 letters, digits, underscores and hyphens",
+    "use a shorter name, or remove it",
+)
+
+
+class Mirroring(Section):
+    mode: Literal["", "pool", "image"] = ""
+    remote_namespace: str | None = None
+    snapshot_schedules: tuple[SnapshotSchedule, ...] = ()
+
+
+class NamespaceSpec(Section):
+    """A part of a pool. `block_pool_name` is the name of the pool's CephBlockPool.
+
+    `name` is its name in Ceph. If `name` is missing, the name of the object is used.
+    """
+
+    block_pool_name: Annotated[str, Field(min_length=1)]
+    cluster_id: Annotated[str, _CLUSTER_ID] | None = Field(default=None, alias="clusterID")
+    mirroring: Mirroring | None = None
+    name: str = ""
+
+
+class NamespaceStatus(Section):
+    conditions: tuple[Condition, ...] = ()
+    info: Mapping[str, str] = Field(default_factory=dict)
+    mirroring_info: MirroringInfo = MirroringInfo()
+    mirroring_status: MirroringStatus = MirroringStatus()
+    phase: str = ""
+    snapshot_schedule_status: Schedules = Schedules()
+
+
+def _name(spec: NamespaceSpec) -> Iterator[Finding]:
+    """Refuses a name with which `rbd` could not tell pool, namespace and image apart."""
+    if spec.name != IMPLICIT and set(spec.name) & set("/@"):
+        yield Finding(("name",), "must not have / or @", "use another name", spec.name)
+
+
+REFUSALS: tuple[Rule[Any], ...] = (Rule(_name, ("name",)),)

@@ -1,0 +1,81 @@
+"""Plans what must be removed from Ceph after a CephBlockPool was deleted.
+
+These are its pool, its CRUSH rule and its profile.
+"""
+
+from collections.abc import Collection, Iterator, Mapping
+from typing import Any
+
+from orchestrator.kinds.pools import owners, planning
+from orchestrator.kinds.pools.spec import BlockPoolSpec
+from orchestrator.model import wording
+from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change, ObjectPlan
+
+VARIABLE = "pools_removed"
+FORCED = "rook.io/force-deletion"
+"""With this annotation on a deleted object, its images are deleted too, as in Rook."""
+
+
+def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
+    """The plan that removes the pool of a deleted CephBlockPool.
+
+    The hosts refuse to remove a pool that still has images, snapshots or trash. Ceph's own pools,
+    such as `.mgr`, always stay. Ceph and its gateways store their state there, and several
+    CephBlockPools may name the same pool.
+    """
+    if child.spec.name:
+        return ObjectPlan()
+    name = planning.name_of(child)
+    if facts.cluster is None or facts.cluster.pools is None:
+        return ObjectPlan(blocked=(planning.UNKNOWN,))
+    if not _left(name, facts.cluster):
+        return ObjectPlan()
+    change = Change(
+        action=Action.REMOVE, subject=f"pool {name}", reason=lost([name], facts.cluster)
+    )
+    emptied = {"pools_emptied": [name]} if is_forced(child, facts) else {}
+    return ObjectPlan(changes=(change,), roles={planning.ROLE: {VARIABLE: [name], **emptied}})
+
+
+def is_forced(child: Child[Any], facts: Facts) -> bool:
+    """Whether the images are deleted too. On hosts, nothing that has images is ever deleted."""
+    return facts.in_kubernetes and child.annotations.get(FORCED) == "true"
+
+
+def lost(names: Collection[str], cluster: Cluster) -> str:
+    """Says how much data is lost with these pools."""
+    stored = sum(pool.stored for pool in cluster.pools or () if pool.name in names)
+    return f"{wording.size(stored)} of data are lost" if stored else "it has no data"
+
+
+def made(facts: Facts) -> Iterator[Child[BlockPoolSpec]]:
+    """The CephBlockPools whose pools we have made. Ceph's own pools are never deleted."""
+    for name in owners.names(planning.KIND, facts.cluster) if facts.cluster else ():
+        if not name.startswith("."):
+            key = ObjectKey(planning.KIND, facts.namespace, name)
+            yield Child(key=key, spec=BlockPoolSpec())
+
+
+def _left(name: str, cluster: Cluster) -> bool:
+    """Whether the pool or its CRUSH rule still exists. The rule is removed last.
+
+    If another pool uses the rule, the rule stays and does not count.
+    """
+    pools = cluster.pools or ()
+    if any(pool.name == name for pool in pools):
+        return True
+    used = {pool.rule for pool in pools}
+    return name not in used and any(rule.name == name for rule in cluster.crush_rules or ())
+
+
+def reported(child: Child[BlockPoolSpec], facts: Facts) -> Mapping[str, Any]:
+    """The fields of the status that only pools have."""
+    name, spec = planning.name_of(child), child.spec
+    pools = (facts.cluster.pools if facts.cluster else None) or ()
+    known = next((pool.id for pool in pools if pool.name == name), None)
+    kind = "Erasure Coded" if spec.is_erasure_coded else "Replicated"
+    info = {"type": kind, "failureDomain": spec.failure_domain}
+    return {"info": info} if known is None else {"info": info, "poolID": known}

@@ -1,0 +1,193 @@
+"""Finds fields of a pool that are valid alone, but not together.
+
+Rook refuses such manifests too. The failure domains and roots in a manifest are not compared with
+the CRUSH map here.
+"""
+
+from collections.abc import Iterator
+from typing import Any
+
+from orchestrator.kinds.pools.spec import COMPRESSION, BlockPoolSpec, PoolSpec, StatusCheck
+from orchestrator.model.manifest.problems import Finding
+from orchestrator.model.manifest.rule import Rule
+from orchestrator.model.spec import CephClusterSpec
+
+_LEAST_DATA, _LEAST_CODING = 2, 1
+_STRETCH_SIZE = 4
+
+
+def _one_way(spec: PoolSpec) -> Iterator[Finding]:
+    """Refuses a pool that has both copies and chunks, and a pool that has neither."""
+    chunks = spec.is_erasure_coded or spec.erasure_coded.algorithm
+    copies = spec.is_replicated or spec.replicated.target_size_ratio > 0
+    if chunks and copies:
+        remedy = "keep one of them"
+        yield Finding(("erasureCoded",), "cannot stand beside replicated", remedy)
+    elif not spec.is_replicated and not spec.is_erasure_coded:
+        remedy = "add replicated: {size: 3}, or erasureCoded"
+        yield Finding((), "says neither how many copies nor how many chunks there are", remedy)
+
+
+def _chunks(spec: PoolSpec) -> Iterator[Finding]:
+    if not spec.is_erasure_coded:
+        return
+    coded = spec.erasure_coded
+    for name, value, least in (
+        ("dataChunks", coded.data_chunks, _LEAST_DATA),
+        ("codingChunks", coded.coding_chunks, _LEAST_CODING),
+    ):
+        if value < least:
+            path = ("erasureCoded", name)
+            yield Finding(path, f"must be at least {least}", f"use {least} or more", value)
+
+
+def _spread(spec: PoolSpec) -> Iterator[Finding]:
+    coded = spec.erasure_coded
+    pair = {
+        "crushNumFailureDomains": coded.crush_num_failure_domains,
+        "crushOSDsPerFailureDomain": coded.crush_osds_per_failure_domain,
+    }
+    missing = [name for name, value in pair.items() if value is None]
+    if len(missing) == 1:
+        other = next(name for name in pair if name not in missing)
+        path = ("erasureCoded", missing[0])
+        yield Finding(path, f"is required beside {other}", f"add it, or remove {other}")
+
+
+def _safe_size(spec: PoolSpec) -> Iterator[Finding]:
+    if spec.replicated.size == 1 and spec.replicated.require_safe_replica_size:
+        yield Finding(
+            ("replicated", "size"),
+            "is not safe, and requireSafeReplicaSize is true",
+            "use 3, or set requireSafeReplicaSize to false to keep a single copy",
+            1,
+        )
+
+
+def _replicas(spec: PoolSpec) -> Iterator[Finding]:
+    size, each = spec.replicated.size, spec.replicated.replicas_per_failure_domain
+    if size and each and (size <= each or size % each):
+        yield Finding(
+            ("replicated", "replicasPerFailureDomain"),
+            f"must be smaller than replicated.size, which is {size}, and divide it",
+            "use 2 with a size of 4, or remove the field",
+            each,
+        )
+
+
+def _domains(spec: PoolSpec) -> Iterator[Finding]:
+    """Refuses a `subFailureDomain` that is the same as `failureDomain`.
+
+    If each failure domain gets several copies, the two must always differ. Otherwise they are only
+    compared if the manifest sets both, because their defaults are the same.
+    """
+    copies, below = spec.replicated, spec.replicated.sub_failure_domain
+    two_steps = (copies.replicas_per_failure_domain or 1) > 1
+    written = (
+        "sub_failure_domain" in copies.model_fields_set
+        and "failure_domain" in spec.model_fields_set
+    )
+    if below == spec.failure_domain and (two_steps or written):
+        yield Finding(
+            ("replicated", "subFailureDomain"),
+            "must differ from failureDomain",
+            "name a wider failureDomain, such as zone, or a narrower subFailureDomain",
+            below,
+        )
+
+
+def _compression(spec: PoolSpec) -> Iterator[Finding]:
+    mode = spec.parameters.get("compression_mode", "")
+    if mode and mode not in COMPRESSION:
+        path = ("parameters", "compression_mode")
+        yield Finding(path, f"must be one of {', '.join(COMPRESSION)}", "use one of them", mode)
+
+
+def _mirroring(spec: PoolSpec) -> Iterator[Finding]:
+    mirroring = spec.mirroring
+    if mirroring.enabled and mirroring.mode is None:
+        path = ("mirroring", "mode")
+        yield Finding(path, "is required when mirroring is enabled", "add mode: image")
+    for index, schedule in enumerate(mirroring.snapshot_schedules):
+        if schedule.start_time and not schedule.interval:
+            yield Finding(
+                ("mirroring", "snapshotSchedules", index, "interval"),
+                "is required beside startTime",
+                "add interval: 24h",
+            )
+
+
+def _own_pools(spec: BlockPoolSpec) -> Iterator[Finding]:
+    if spec.name and spec.is_erasure_coded:
+        message = "is a pool of Ceph's own, which cannot be erasure coded"
+        yield Finding(("name",), message, "use replicated instead of erasureCoded", spec.name)
+
+
+def fits(spec: PoolSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
+    """Finds pools that are not possible in a stretch cluster.
+
+    There, each of the two zones with data must have two copies.
+    """
+    if cluster.mon.stretch_cluster is None:
+        return
+    if spec.is_erasure_coded:
+        message = "is not possible in a stretch cluster"
+        yield Finding(("erasureCoded",), message, f"use replicated: {{size: {_STRETCH_SIZE}}}")
+    elif spec.replicated.size != _STRETCH_SIZE:
+        message = f"must be {_STRETCH_SIZE} in a stretch cluster"
+        size = spec.replicated.size
+        yield Finding(("replicated", "size"), message, f"use {_STRETCH_SIZE}", size)
+
+
+def _outranked(spec: PoolSpec) -> Iterator[Finding]:
+    """Finds older fields without effect, because a newer field with the same meaning is set."""
+    for path, parameter, value in (
+        (("compressionMode",), "compression_mode", spec.compression_mode),
+        (("replicated", "targetSizeRatio"), "target_size_ratio", spec.replicated.target_size_ratio),
+    ):
+        if value and parameter in spec.parameters:
+            message = f"has no effect beside parameters.{parameter}"
+            yield Finding(path, message, "remove it", value)
+    if spec.quotas.max_size is not None and spec.quotas.max_bytes is not None:
+        message = "has no effect beside quotas.maxSize"
+        yield Finding(("quotas", "maxBytes"), message, "remove it", spec.quotas.max_bytes)
+
+
+def _without_effect(spec: PoolSpec) -> Iterator[Finding]:
+    mirroring, copies = spec.mirroring, spec.replicated
+    if not mirroring.enabled and spec.status_check != StatusCheck():
+        message = "has no effect, as mirroring is not enabled"
+        yield Finding(("statusCheck",), message, "remove it")
+    if copies.hybrid_storage and (copies.replicas_per_failure_domain or 1) > 1:
+        several = ("replicated", "replicasPerFailureDomain")
+        yield Finding(several, "has no effect beside hybridStorage", "remove one of them")
+    if mirroring.enabled and spec.is_erasure_coded:
+        message = "has no effect on an erasure coded pool"
+        yield Finding(("mirroring",), message, "use replicated, or remove it")
+    if mirroring.snapshot_schedules and not mirroring.enabled:
+        message = "has no effect, as mirroring is not enabled"
+        yield Finding(("mirroring", "snapshotSchedules"), message, "add enabled: true")
+    if len(mirroring.peers.secret_names) > 1:
+        message = "names several peers, and a pool is mirrored to one"
+        yield Finding(("mirroring", "peers", "secretNames"), message, "keep one")
+    for index, schedule in enumerate(mirroring.snapshot_schedules):
+        if schedule.path:
+            path = ("mirroring", "snapshotSchedules", index, "path")
+            message = "has no effect: only a CephFilesystem has paths"
+            yield Finding(path, message, "remove it", schedule.path)
+
+
+POOL_REFUSALS: tuple[Rule[PoolSpec], ...] = (
+    Rule(_one_way, ("replicated.**", "erasureCoded.**")),
+    Rule(_chunks, ("erasureCoded.**",)),
+    Rule(_spread, ("erasureCoded.**",)),
+    Rule(_safe_size, ("replicated.**",)),
+    Rule(_replicas, ("replicated.**",)),
+    Rule(_domains, ("replicated.**", "failureDomain")),
+    Rule(_compression, ("parameters.**",)),
+    Rule(_mirroring, ("mirroring.**",)),
+)
+"""The rules for every pool. They also apply to the pools of filesystems and object stores."""
+
+REFUSALS: tuple[Rule[Any], ...] = (*POOL_REFUSALS, Rule(_own_pools, ("name", "erasureCoded.**")))
+WARNINGS: tuple[Rule[PoolSpec], ...] = (Rule(_outranked), Rule(_without_effect))

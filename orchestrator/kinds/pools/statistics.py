@@ -1,0 +1,32 @@
+"""Decides for which pools Prometheus gets statistics of single images, as Rook does."""
+
+from collections.abc import Iterator
+
+from orchestrator.kinds.pools.spec import PoolSpec
+from orchestrator.model.facts import Cluster
+from orchestrator.model.plan import Action, Change
+
+SECTION, OPTION = "mgr", "mgr/prometheus/rbd_stats_pools"
+
+
+def wanted(name: str, spec: PoolSpec, cluster: Cluster | None) -> bool | None:
+    """Whether the statistics of a pool must be turned on or off. None if they are right.
+
+    If `cephConfig` of the CephCluster sets the option, it decides alone.
+    """
+    if cluster and OPTION in cluster.owned.settings.get(SECTION, {}):
+        return None
+    found = (
+        one.value
+        for one in (cluster.config if cluster else ())
+        if (one.section, one.name) == (SECTION, OPTION)
+    )
+    on = name in next(found, "").replace(";", ",").replace(" ", ",").split(",")
+    return None if spec.enable_rbd_stats == on else spec.enable_rbd_stats
+
+
+def changes(name: str, turned: bool | None) -> Iterator[Change]:  # noqa: FBT001 - three values
+    """The line of the plan for an existing pool."""
+    if turned is not None:
+        reason = f"Prometheus gets {'those of each image' if turned else 'none'}; no data moves"
+        yield Change(action=Action.SET, subject=f"statistics of pool {name}", reason=reason)

@@ -1,0 +1,98 @@
+"""The fields of a CephBlockPool's status, as Rook defines them.
+
+The schema in the CRD is made from them.
+"""
+
+from collections.abc import Mapping
+
+from pydantic import ConfigDict, Field
+
+from orchestrator.model.crd.status import Condition, Key
+from orchestrator.model.spec.base import Int64, Section
+
+
+class _Cephs(Section):
+    """Values that Ceph's own commands print.
+
+    The names of the fields have underscores, as Ceph writes them.
+    """
+
+    model_config = ConfigDict(alias_generator=None)
+
+
+class _Checked(Section):
+    details: str = ""
+    last_changed: str = ""
+    last_checked: str = ""
+
+
+class Cephx(Section):
+    peer_token: Key = Key()
+
+
+class Peer(_Cephs):
+    client_name: str = ""
+    direction: str = ""
+    mirror_uuid: str = ""
+    site_name: str = ""
+    uuid: str = ""
+
+
+class MirroringInfo(_Checked):
+    mode: str = ""
+    peers: tuple[Peer, ...] = ()
+    site_name: str = Field(default="", alias="site_name")
+
+
+class States(_Cephs):
+    """The number of images, or of groups of images, in each state."""
+
+    error: int = 0
+    replaying: int = 0
+    starting_replay: int = 0
+    stopped: int = 0
+    stopping_replay: int = 0
+    syncing: int = 0
+    unknown: int = 0
+
+
+class Summary(_Cephs):
+    daemon_health: str = ""
+    group_health: str = ""
+    group_states: States = States()
+    health: str = ""
+    image_health: str = ""
+    image_states: States = States()
+    states: States = States()
+
+
+class MirroringStatus(_Checked):
+    summary: Summary = Summary()
+
+
+class Start(_Cephs):
+    interval: str = ""
+    start_time: str = ""
+
+
+class Scheduled(Section):
+    image: str = ""
+    items: tuple[Start, ...] = ()
+    namespace: str = ""
+    pool: str = ""
+
+
+class Schedules(_Checked):
+    snapshot_schedules: tuple[Scheduled, ...] = ()
+
+
+class BlockPoolStatus(Section):
+    cephx: Cephx = Cephx()
+    conditions: tuple[Condition, ...] = ()
+    info: Mapping[str, str] = Field(default_factory=dict)
+    mirroring_info: MirroringInfo = MirroringInfo()
+    mirroring_status: MirroringStatus = MirroringStatus()
+    observed_generation: Int64 = 0
+    phase: str = ""
+    pool_id: int = Field(default=0, alias="poolID")
+    snapshot_schedule_status: Schedules = Schedules()

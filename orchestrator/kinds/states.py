@@ -1,0 +1,212 @@
+"""What the status of an object beside the CephCluster says: its phase and its conditions.
+
+The words are Rook's, because other tools wait for them. If an object is in the same state as
+before, its status does not change, not even a time.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+from enum import StrEnum
+from typing import Any
+
+from orchestrator import condition_times
+from orchestrator.model.facts import Facts
+from orchestrator.model.manifest.kind import Kind
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.outcome import Failure
+from orchestrator.model.plan import Change, Reason
+
+NOT_EMPTY = "is not empty"
+"""With these words the hosts refuse to remove what still has data."""
+
+READY = "Ready"
+DEPENDENTS = "DeletionIsBlocked"
+LEAVING = "it is being removed from Ceph"
+
+
+class Phase(StrEnum):
+    """The phases of an object, with Rook's names."""
+
+    PROGRESSING = "Progressing"
+    READY = "Ready"
+    FAILURE = "Failure"
+    DELETING = "Deleting"
+
+
+REASONS = {
+    Phase.PROGRESSING: "ReconcileStarted",
+    Phase.READY: "ReconcileSucceeded",
+    Phase.FAILURE: "ReconcileFailed",
+    Phase.DELETING: "Deleting",
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class State:
+    """The state of one object.
+
+    `fields` has the fields of the status that only this kind has. `held` has conditions about the
+    deletion of the object. Each has a type, whether the deletion is blocked, a reason and a
+    message.
+    """
+
+    phase: Phase
+    message: str = ""
+    fields: Mapping[str, Any] = field(default_factory=dict)
+    held: tuple[tuple[str, bool, str, str], ...] = ()
+
+
+def judged(
+    kind: Kind, child: Child[Any], wanted: Objects, facts: Facts, failures: Sequence[Failure]
+) -> State:
+    """The state of an object after a run with these failures. `facts` were read after the run."""
+    if kind.plan is None:
+        raise AssertionError(f"{kind.name} is not made, so it has no state")
+    others = (one for one in wanted.children if one.key.kind != kind.name)
+    peers = tuple(one for one in wanted.of(kind.name) if one.key != child.key)
+    found = kind.plan(replace(wanted, children=(*others, child), peers=peers), facts)
+    own = reported(kind, child, facts)
+    if found.blocked:
+        waiting = all(reason.transient for reason in found.blocked)
+        phase = Phase.PROGRESSING if waiting else Phase.FAILURE
+        return State(phase=phase, message=_text(found.blocked), fields=own)
+    if found.changes:
+        return State(phase=Phase.FAILURE, message=_why(found.changes, failures), fields=own)
+    return State(phase=Phase.READY, message=_text(found.notices), fields=own)
+
+
+def settled(
+    kind: Kind, children: Sequence[Child[Any]], wanted: Objects, facts: Facts
+) -> Iterator[ObjectKey]:
+    """The keys of those `children` that are as their manifests say, with nothing to tell.
+
+    One plan shows it for all of them. If something is wrong, each half is planned again. So only
+    the few objects that need it are planned alone, even among thousands.
+    """
+    if kind.plan is None or not children:
+        return
+    others = (one for one in wanted.children if one.key.kind != kind.name)
+    keys = {one.key for one in children}
+    peers = tuple(one for one in wanted.of(kind.name) if one.key not in keys)
+    found = kind.plan(replace(wanted, children=(*others, *children), peers=peers), facts)
+    if not (found.blocked or found.changes or found.notices):
+        yield from (one.key for one in children)
+    elif len(children) > 1:
+        middle = len(children) // 2
+        yield from settled(kind, children[:middle], wanted, facts)
+        yield from settled(kind, children[middle:], wanted, facts)
+
+
+def ready(kind: Kind, child: Child[Any], facts: Facts) -> State:
+    """The state of an object that is settled."""
+    return State(phase=Phase.READY, fields=reported(kind, child, facts))
+
+
+def reported(kind: Kind, child: Child[Any], facts: Facts) -> Mapping[str, Any]:
+    """The fields that only this kind has, and the clusterID that StorageClasses need."""
+    own = kind.reported(child, facts)
+    if kind.profile is None:
+        return own
+    known = {"clusterID": kind.profile(child).cluster_id}
+    return {**own, "info": {**(own.get("info") or {}), **known}}
+
+
+def removed(
+    kind: Kind, child: Child[Any], facts: Facts, failures: Sequence[Failure]
+) -> State | None:
+    """The state of a deleted object after a run. None if nothing of it is left in Ceph."""
+    if kind.remove is None:
+        raise AssertionError(f"{kind.name} is never removed from Ceph")
+    found = kind.remove(child, facts)
+    if not found.changes and not found.blocked:
+        return None
+    text = _why(found.changes, failures) if found.changes else _text(found.blocked)
+    reason = f"{kind.contents}NotEmpty" if kind.contents else "ObjectHasDependents"
+    held = (f"{kind.contents}{DEPENDENTS}", True, reason, text)
+    return State(phase=Phase.DELETING, message=text, held=(held,) if NOT_EMPTY in text else ())
+
+
+def leaving(kind: Kind, child: Child[Any]) -> State:
+    """The state of a deleted object that nothing else needs."""
+    text = f"{_called(kind, child)} can be deleted safely"
+    held = (DEPENDENTS, False, "ObjectHasNoDependents", text)
+    return State(phase=Phase.DELETING, message=LEAVING, held=(held,))
+
+
+def _called(kind: Kind, child: Child[Any]) -> str:
+    return f'{kind.name} "{child.key.namespace}/{child.key.name}"'
+
+
+def needed(kind: Kind, child: Child[Any], dependents: Mapping[str, Sequence[str]]) -> State:
+    """The state of a deleted object that must stay, because other objects still need it.
+
+    `dependents` has the names of these other objects, by the plural of their kind.
+    """
+    listed = ", ".join(f"{plural}: [{' '.join(names)}]" for plural, names in dependents.items())
+    text = f"{_called(kind, child)} will not be deleted until all dependents are removed: {listed}"
+    held = (DEPENDENTS, True, "ObjectHasDependents", text)
+    return State(phase=Phase.DELETING, message=text, held=(held,))
+
+
+def _text(reasons: Iterable[Reason]) -> str:
+    return "; ".join(reason.message for reason in reasons)
+
+
+def _why(changes: Sequence[Change], failures: Sequence[Failure]) -> str:
+    """The messages of all failures that are about this object.
+
+    If no failure is about the object, all messages are given. If nothing has failed, the text says
+    which changes are still needed.
+    """
+    told = [part for failure in failures for part in failure.message.split("; ")]
+    own = [part for part in told if _is_about(part, changes)]
+    needs = (f"{one.action} {one.subject} is still needed: {one.reason}" for one in changes)
+    return "; ".join(dict.fromkeys(own or told or needs))
+
+
+def _is_about(text: str, changes: Sequence[Change]) -> bool:
+    subject, colon, _ = text.partition(": ")
+    return bool(colon) and any(f" {one.subject}".endswith(f" {subject}") for one in changes)
+
+
+def status(
+    state: State, previous: Mapping[str, Any], generation: int, now: datetime
+) -> dict[str, Any]:
+    """The whole new status. Fields that others wrote stay."""
+    before = [dict(one) for one in previous.get("conditions") or ()]
+    entries = [condition_times.entry(*one) for one in _conditions(state, before)]
+    types = {one["type"] for one in entries}
+    found = {
+        **previous,
+        **state.fields,
+        "phase": str(state.phase),
+        "conditions": [
+            *(one for one in before if one.get("type") not in types),
+            *(condition_times.kept_or_stamped(one, before, now) for one in entries),
+        ],
+    }
+    return {**found, "observedGeneration": generation} if state.phase is Phase.READY else found
+
+
+def _conditions(
+    state: State, before: Sequence[Mapping[str, Any]]
+) -> Iterator[tuple[str, str, str, str]]:
+    """The type, status, reason and message of each condition.
+
+    If something blocked the deletion before, but not any more, a condition says so.
+    """
+    yield READY, str(state.phase is Phase.READY), REASONS[state.phase], state.message
+    held = {one[0] for one in state.held}
+    for kind, blocked, reason, text in state.held:
+        yield kind, str(blocked), reason, text
+    for one in before:
+        kind = str(one.get("type"))
+        if kind.endswith(DEPENDENTS) and kind not in held and one.get("status") == "True":
+            yield kind, "False", _over(kind), "nothing blocks the deletion any more"
+
+
+def _over(kind: str) -> str:
+    contents = kind.removesuffix(DEPENDENTS)
+    return f"{contents}Empty" if contents else "ObjectHasNoDependents"

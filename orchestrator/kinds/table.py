@@ -1,0 +1,39 @@
+"""The table of all kinds of manifests.
+
+Everything that needs a list of the kinds uses this table: the CustomResourceDefinitions, the chart,
+the operator's rights and watches, the pages of the manual, the command line, and the check for
+objects that block the deletion of a cluster.
+"""
+
+from orchestrator.kinds import clients, filesystems, object_stores, pools
+from orchestrator.model.crd.cluster import CEPH_CLUSTER
+from orchestrator.model.manifest.kind import Kind
+
+KINDS = (
+    CEPH_CLUSTER,
+    pools.BLOCK_POOL,
+    pools.RADOS_NAMESPACE,
+    clients.CLIENT,
+    filesystems.FILESYSTEM,
+    filesystems.SUB_VOLUME_GROUP,
+    # A kind that is only a name here is not read yet. CONTRIBUTING.md says how to add one.
+    Kind(name="CephBucketNotification"),
+    Kind(name="CephBucketTopic"),
+    Kind(name="CephCOSIDriver", blocks_deletion=False),
+    Kind(name="CephFilesystemMirror"),
+    Kind(name="CephNFS", plural_ending="es"),
+    Kind(name="CephNVMeOFGateway", blocks_deletion=False),
+    Kind(name="CephObjectRealm"),
+    object_stores.OBJECT_STORE,
+    Kind(name="CephObjectStoreAccount", blocks_deletion=False),
+    object_stores.OBJECT_STORE_USER,
+    Kind(name="CephObjectZone"),
+    Kind(name="CephObjectZoneGroup"),
+    Kind(name="CephRBDMirror"),
+)
+
+READ = tuple(kind for kind in KINDS if kind.spec)
+"""The kinds whose objects are read and checked."""
+
+CHILDREN = tuple(kind for kind in READ if kind is not CEPH_CLUSTER)
+"""The same without CephCluster: objects of these kinds belong to a CephCluster."""

@@ -1,0 +1,101 @@
+"""Plans the Secrets in Kubernetes from which applications read the keys of their users.
+
+Facts have only digests of the keys, so a plan never contains a key. The role puts the keys in.
+"""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from orchestrator.model.facts import Facts, UserSecret
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change
+from orchestrator.planning.options import option_values
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Wanted:
+    """The Secret that one user should have. It has public values and keys.
+
+    - `texts`: the public values, by their names in the Secret
+    - `keys`: for the name of each key in the Secret, the name by which the role finds this key
+    - `digests`: a digest of each key, by the same name; it is missing if Ceph has not told the key
+    """
+
+    name: str
+    texts: Mapping[str, str]
+    keys: Mapping[str, str]
+    digests: Mapping[str, str] = field(default_factory=dict)
+    labels: Mapping[str, str] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Work:
+    """What must be done about Secrets.
+
+    `changes` are the lines of the plan. `entries` say the same to the role `daemon`.
+    """
+
+    changes: tuple[Change, ...] = ()
+    entries: tuple[dict[str, Any], ...] = ()
+
+
+def held(child: Child[Any], facts: Facts) -> tuple[UserSecret, ...]:
+    """The Secrets that belong to the object `child`."""
+    every = (one for host in facts.hosts.values() for one in host.user_secrets)
+    return tuple(one for one in every if child.uid and one.owner == child.uid)
+
+
+def kept(child: Child[Any], wanted: Wanted, facts: Facts, *, renewed: bool = False) -> Work:
+    """The work that gives the object `child` its wanted Secret, and removes its other Secrets."""
+    there = {one.name: one for one in held(child, facts)}
+    found = there.pop(wanted.name, None)
+    more = _without(child, there)
+    right = found is not None and _is_right(found, wanted)
+    if right and not renewed:
+        return more
+    action, reason = Action.CREATE, "applications read their key there"
+    if found:
+        action, reason = Action.UPDATE, "it has other values than its user"
+    entry = {
+        "name": wanted.name,
+        "owner": _owner(child),
+        "texts": dict(wanted.texts),
+        "keys": dict(wanted.keys),
+        "labels": dict(wanted.labels),
+    }
+    changes = () if right else (_change(action, wanted.name, reason),)
+    return Work(changes=(*changes, *more.changes), entries=(entry, *more.entries))
+
+
+def removed(child: Child[Any], facts: Facts) -> Work:
+    """The work that removes all Secrets of the object `child`."""
+    return _without(child, [one.name for one in held(child, facts)])
+
+
+def _without(child: Child[Any], names: Iterable[str]) -> Work:
+    entries = [{"name": name, "owner": _owner(child), "state": "absent"} for name in names]
+    reason = f"{child.key.kind} {child.key.name} does not ask for it"
+    changes = (_change(Action.REMOVE, str(one["name"]), reason) for one in entries)
+    return Work(changes=tuple(changes), entries=tuple(entries))
+
+
+def _change(action: Action, name: str, reason: str) -> Change:
+    return Change(action=action, subject=f"Secret {name}", reason=reason)
+
+
+def _owner(child: Child[Any]) -> dict[str, str]:
+    return {"kind": child.key.kind, "name": child.key.name, "uid": child.uid}
+
+
+def _is_right(found: UserSecret, wanted: Wanted) -> bool:
+    """Whether the Secret has the wanted values.
+
+    If the digest of a key is not known, the Secret must be as we wrote it.
+    """
+    digests = {name: wanted.digests.get(key, "") for name, key in wanted.keys.items()}
+    values = {**wanted.texts, **digests}
+    if set(found.values) != set(values) or not (found.intact or all(digests.values())):
+        return False
+    known = {name: value for name, value in values.items() if value}
+    return all(option_values.same(found.values[name], value) for name, value in known.items())

@@ -1,0 +1,34 @@
+"""The annotation that allows a new cluster although parts of another cluster are on the hosts."""
+
+import re
+import uuid
+from collections.abc import Iterator, Mapping
+
+from orchestrator.model.names import Fsid
+
+DESPITE = "ceph-orchestrator/new-cluster-despite"
+"""The annotation of a CephCluster. Its value names the other clusters by their fsids."""
+
+
+def despite(annotations: Mapping[str, str]) -> frozenset[Fsid]:
+    """The fsids of other clusters whose parts on the hosts must not prevent a new cluster.
+
+    Users name these clusters in the annotation `DESPITE`.
+    """
+    return frozenset(Fsid(str(uuid.UUID(word))) for word in _words(annotations) if _is_fsid(word))
+
+
+def misspelt(annotations: Mapping[str, str]) -> Iterator[str]:
+    """The words in the annotation `DESPITE` that are not the fsid of a cluster."""
+    return (word for word in _words(annotations) if not _is_fsid(word))
+
+
+def _words(annotations: Mapping[str, str]) -> list[str]:
+    return [word for word in re.split(r"[,\s]+", annotations.get(DESPITE, "")) if word]
+
+
+def _is_fsid(word: str) -> bool:
+    try:
+        return str(uuid.UUID(word)) == word.lower()
+    except ValueError:
+        return False

@@ -1,0 +1,146 @@
+"""The types of Ceph daemons. All plans and messages read their descriptions here.
+
+The code on the hosts has its own table: `plugins/module_utils/common/daemon_types.py`.
+"""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from enum import StrEnum
+
+ANY = "*"
+"""Stands for a daemon's id in the names below."""
+
+OTHER_PORTS = ("6800-7568/tcp",)
+"""All daemons except mons choose their ports from this range."""
+
+_SIDECAR = "mgr-sidecar"
+"""This key in the manifest's `resources` is for another container in the pod of a mgr."""
+
+
+class DaemonType(StrEnum):
+    """The types of daemons that we look for on hosts. The values are Ceph's names."""
+
+    MON = "mon"
+    MGR = "mgr"
+    OSD = "osd"
+    MDS = "mds"
+    RGW = "rgw"
+
+    @property
+    def about(self) -> "Description":
+        return DESCRIPTIONS[self]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Description:
+    """What the workstation knows about a type of daemon. In names, `*` stands for the daemon's id.
+
+    - `singular` is what messages call one daemon.
+    - `units` are the systemd units, `folders` the folders of the data, `entities` the Ceph users.
+    - `group` is the inventory group whose hosts may have such daemons.
+    - `ports` must be open in a firewall.
+    - `caps` are the rights of the users. Users with other rights get these rights again.
+    - `placement` and `resources` are the keys in these sections of the manifest.
+    - A manifest that allows less MiB than `least_memory` is refused, and `enough_memory` is
+      proposed. Less than `usual_memory` gives a warning.
+    - `kept` means that this release sets such daemons up and upgrades them. Other daemons are only
+      found, named, and removed together with their cluster.
+    """
+
+    singular: str
+    program: str
+    units: str
+    folders: str
+    entities: str
+    group: str
+    ports: tuple[str, ...] = OTHER_PORTS
+    caps: Mapping[str, str] = field(default_factory=dict)
+    placement: tuple[str, ...] = ()
+    resources: tuple[str, ...] = ()
+    least_memory: int = 0
+    enough_memory: int = 0
+    usual_memory: int = 0
+    kept: bool = False
+
+    def unit(self, daemon_id: str) -> str:
+        return self.units.replace(ANY, daemon_id)
+
+    def folder(self, daemon_id: str) -> str:
+        return self.folders.replace(ANY, daemon_id)
+
+    def entity(self, daemon_id: str) -> str:
+        return self.entities.replace(ANY, daemon_id)
+
+
+def usual(name: str) -> Description:
+    """Describe a type with the usual names, such as `ceph-mds@ID`."""
+    return Description(
+        singular=f"a {name}",
+        program=f"ceph-{name}",
+        units=f"ceph-{name}@{ANY}",
+        folders=f"/var/lib/ceph/{name}/ceph-{ANY}",
+        entities=f"{name}.{ANY}",
+        group=f"{name}s",
+        placement=(name,),
+        resources=(name,),
+    )
+
+
+DESCRIPTIONS: Mapping[DaemonType, Description] = {
+    DaemonType.MON: replace(
+        usual("mon"),
+        ports=("3300/tcp", "6789/tcp"),
+        least_memory=64,
+        enough_memory=1024,
+        usual_memory=1024,
+        kept=True,
+    ),
+    DaemonType.MGR: replace(
+        usual("mgr"),
+        caps={"mds": "allow *", "mon": "allow profile mgr", "osd": "allow *"},
+        least_memory=128,
+        enough_memory=512,
+        usual_memory=512,
+        kept=True,
+    ),
+    DaemonType.OSD: replace(
+        usual("osd"),
+        singular="an OSD",
+        caps={"mgr": "allow profile osd", "mon": "allow profile osd", "osd": "allow *"},
+        placement=("osd", "prepareosd"),
+        resources=("osd", "osd-hdd", "osd-ssd", "osd-nvme"),
+        least_memory=1120,
+        enough_memory=1120,
+        usual_memory=2048,
+        kept=True,
+    ),
+    # A CephFilesystem says where its MDS run and with which resources, not the CephCluster.
+    DaemonType.MDS: replace(
+        usual("mds"),
+        singular="an MDS",
+        caps={"mds": "allow", "mon": "allow profile mds", "osd": "allow *"},
+        placement=(),
+        resources=(),
+    ),
+    # A CephObjectStore says where its gateways run and with which resources, not the CephCluster.
+    DaemonType.RGW: replace(
+        usual("rgw"),
+        singular="a gateway",
+        program="radosgw",
+        units=f"ceph-radosgw@rgw.{ANY}",
+        folders=f"/var/lib/ceph/radosgw/ceph-rgw.{ANY}",
+        entities=f"client.rgw.{ANY}",
+        caps={"mon": "allow rw", "osd": "allow rwx"},
+        placement=(),
+        resources=(),
+    ),
+}
+
+
+def with_resources(key: str) -> Description | None:
+    """The description of the daemons that a key in the manifest's `resources` is about.
+
+    OSDs also have a key for each device class, such as `osd-ssd`.
+    """
+    name = "" if key == _SIDECAR else key.partition("-")[0]
+    return next((one.about for one in DaemonType if name in one.about.resources), None)

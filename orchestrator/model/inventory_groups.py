@@ -1,0 +1,69 @@
+"""Inventory groups that decide on which hosts new daemons run, even if their names are unusual.
+
+Inventories that also list other machines may use names such as ceph_osd, ceph-mons or cephOSDs,
+because `osds` alone would be unclear. Such a group must not be ignored.
+"""
+
+import re
+from collections.abc import Collection, Iterable
+
+from orchestrator.model.facts import DaemonType, Host
+
+GROUPS = {kind: kind.about.group for kind in DaemonType}
+
+*_FIRST, _LAST = GROUPS.values()
+LISTED = f"{', '.join(_FIRST)} or {_LAST}"
+"""The names of all groups as a part of a sentence, such as `mons, mgrs or osds`."""
+
+_WORDS = re.compile(r"[a-z]+")
+_OTHERS = frozenset({"no", "non", "not", "without", "client", "clients"})
+
+
+def existing(hosts: Iterable[Host]) -> frozenset[str]:
+    """The inventory groups to which at least one of the hosts belongs."""
+    return frozenset(group for host in hosts for group in host.groups)
+
+
+def alike(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]:
+    """Groups that are probably meant for this kind of daemon, such as `ceph-osd` for OSDs.
+
+    Empty if there is a group with the usual name, such as `osds`.
+    """
+    if GROUPS[kind] in groups:
+        return ()
+    return tuple(sorted(group for group in groups if _means(kind, group, groups)))
+
+
+def restricting(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]:
+    """The groups whose hosts may get new daemons of this kind. Empty if every host may get them."""
+    return (GROUPS[kind],) if GROUPS[kind] in groups else alike(kind, groups)
+
+
+def _means(kind: DaemonType, group: str, groups: Collection[str]) -> bool:
+    words = frozenset(_WORDS.findall(group.lower()))
+    if words & _OTHERS:
+        return False
+    if words & {f"{kind}s", f"ceph{kind}", f"ceph{kind}s"}:
+        return True
+    return kind in words and (
+        kind is DaemonType.OSD or "ceph" in words or _are_cephs(words, groups)
+    )
+
+
+def _are_cephs(words: Collection[str], groups: Collection[str]) -> bool:
+    """Whether a group that is just called `mon` or `mgr` is for Ceph, and not for monitoring.
+
+    It is for Ceph if the inventory also has a group for OSDs.
+    """
+    osds = GROUPS[DaemonType.OSD]
+    return len(words) == 1 and (osds in groups or bool(alike(DaemonType.OSD, groups)))
+
+
+def outside(host: Host, groups: Collection[str]) -> str:
+    """Why a host gets no daemons: it is in none of `groups`.
+
+    Empty if it is in one of these groups.
+    """
+    if not groups or set(groups) & set(host.groups):
+        return ""
+    return f"it is not in the inventory's group {' or '.join(groups)}"

@@ -1,0 +1,184 @@
+"""Reads the objects beside the CephCluster, by the rules of their kinds.
+
+If a kind has an effect, a manifest with a mistake in its objects is refused. If the kind has no
+effect yet, the mistake does no harm and only causes a warning. So files that were written for Rook
+can be used as they are.
+"""
+
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass, replace
+from typing import Any
+
+from orchestrator.model import names
+from orchestrator.model.manifest import frame, metadata, nodes, place, rule, texts, validation
+from orchestrator.model.manifest.documents import Document
+from orchestrator.model.manifest.kind import Kind
+from orchestrator.model.manifest.place import Place
+from orchestrator.model.manifest.problems import Finding, Problem
+from orchestrator.model.objects import Child, Children
+from orchestrator.model.spec import CephCluster
+from orchestrator.model.spec.base import Section
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Object:
+    """One object that must be read. Messages about its mistakes name its `place`."""
+
+    kind: Kind
+    raw: Mapping[str, object]
+    place: Place
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Reading:
+    """The valid objects, the mistakes for which the manifest is refused, and the warnings."""
+
+    children: Children = ()
+    refused: tuple[Problem, ...] = ()
+    told: tuple[Problem, ...] = ()
+
+
+def kind_of(document: Document, kinds: Iterable[Kind]) -> Kind | None:
+    """The entry in `kinds` that belongs to an object of the text.
+
+    None if objects of this kind are not read, or if the kind belongs to another API group.
+    """
+    group = document.api_version.partition("/")[0]
+    for kind in kinds:
+        if kind.spec and document.kind == kind.name and group in {"", kind.group}:
+            return kind
+    return None
+
+
+def in_text(document: Document, kind: Kind, source: str) -> Object:
+    """Prepare an object of a YAML text for reading."""
+    return Object(kind=kind, raw=document.raw, place=place.of_text(document.node, source))
+
+
+def in_kubernetes(raw: Mapping[str, object], kind: Kind) -> Object:
+    """Prepare an object of the API server for reading.
+
+    Such an object has no line numbers, so messages contain its name instead.
+    """
+    cleaned = nodes.without_nulls(raw)
+    meta = cleaned.get("metadata")
+    named = meta if isinstance(meta, Mapping) else {}
+    source = f"{kind.name} {named.get('namespace')}/{named.get('name')}"
+    return Object(kind=kind, raw=cleaned, place=Place(source=source))
+
+
+def read(objects: Iterable[Object], cluster: CephCluster) -> Reading:
+    """Read and check the objects that belong to the cluster."""
+    children: dict[names.ObjectKey, Child[Section]] = {}
+    refused: list[Problem] = []
+    told: list[Problem] = []
+    for one in objects:
+        child, errors, warnings = _read(one, cluster)
+        if child.key in children:
+            errors = (*errors, _again(child.key))
+        if not errors:
+            children[child.key] = child
+        (refused if one.kind.plan else told).extend(one.place.problems(_weighed(errors, one.kind)))
+        told.extend(one.place.problems(warnings))
+    return Reading(children=tuple(children.values()), refused=tuple(refused), told=tuple(told))
+
+
+def single(one: Object, cluster: CephCluster) -> tuple[Child[Any], tuple[Problem, ...]]:
+    """Read one object.
+
+    Returns it without its invalid values, and the mistakes for which it is refused.
+    """
+    child, errors, _ = _read(one, cluster)
+    return child, tuple(one.place.problems(_weighed(errors, one.kind)))
+
+
+def astray(
+    documents: Iterable[Document], clusters: Collection[Document], chosen: Document, source: str
+) -> Iterator[Problem]:
+    """Warnings about objects in a namespace without a CephCluster."""
+    namespaces = {one.key.namespace for one in clusters}
+    for one in documents:
+        if one.key.namespace not in namespaces:
+            found = Finding(
+                ("metadata", "namespace"),
+                f"is not the namespace of a CephCluster: this {one.kind} is ignored",
+                f"write namespace: {chosen.key.namespace}",
+                one.key.namespace,
+            )
+            yield from place.of_text(one.node, source).problems([found])
+
+
+def _read(
+    one: Object, cluster: CephCluster
+) -> tuple[Child[Section], tuple[Finding, ...], tuple[Finding, ...]]:
+    """Read one object.
+
+    Returns the object without its invalid values, then the mistakes and the warnings.
+    """
+    kind, raw = one.kind, one.raw
+    if kind.spec is None:
+        raise AssertionError(f"{kind.name} has no model to read it with")
+    meta = validation.check(metadata.Metadata, raw.get("metadata", {}), ("metadata",))
+    spec = validation.check(kind.spec, raw.get("spec", {}), ("spec",), kind.name)
+    errors = texts.besides(
+        (
+            *frame.header(raw, kind.api_version, kind.name),
+            *frame.names(meta),
+            *spec.refused,
+            *_judged(kind, spec, cluster),
+        ),
+        texts.findings(raw),
+    )
+    strange = (*frame.strange(raw, kind.name, kind.spec), *spec.unknown)
+    warnings = (
+        *(replace(one, message=f"{one.message}: ignored") for one in strange),
+        *_below(rule.apply(kind.warnings, spec.model, _broken(spec))),
+    )
+    return _child(kind, meta.model, spec.model, one.place.source), tuple(errors), warnings
+
+
+def _judged(
+    kind: Kind, spec: validation.Checked[Section], cluster: CephCluster
+) -> Iterator[Finding]:
+    """Mistakes that concern several fields.
+
+    The spec is compared with that of the cluster only if it has no other mistakes.
+    """
+    found = rule.apply(kind.refusals, spec.model, _broken(spec))
+    yield from _below(found)
+    if not found and not spec.refused:
+        yield from _below(kind.fits(spec.model, cluster.spec))
+
+
+def _broken(spec: validation.Checked[Section]) -> tuple[tuple[str | int, ...], ...]:
+    return tuple(finding.path[1:] for finding in spec.refused)
+
+
+def _below(findings: Iterable[Finding]) -> Iterator[Finding]:
+    for finding in findings:
+        yield replace(finding, path=("spec", *finding.path))
+
+
+def _again(key: names.ObjectKey) -> Finding:
+    return Finding(("metadata", "name"), f"names a second {key.kind}", "keep one", key.name)
+
+
+def _weighed(errors: Iterable[Finding], kind: Kind) -> Iterator[Finding]:
+    """The mistakes, with a note in each message if the kind has no effect yet."""
+    for error in errors:
+        note = "" if kind.plan else f": only a warning, because {kind.plural} are not made yet"
+        yield replace(error, message=f"{error.message}{note}")
+
+
+def _child(kind: Kind, meta: metadata.Metadata, spec: Section, source: str) -> Child[Section]:
+    namespace = meta.namespace or metadata.DEFAULT_NAMESPACE
+    return Child(
+        key=names.ObjectKey(kind.name, namespace, meta.name),
+        spec=spec,
+        source=source,
+        generation=meta.generation,
+        deleting=bool(meta.deletion_timestamp),
+        annotations=meta.annotations,
+        labels=meta.labels,
+        uid=meta.uid,
+    )

@@ -1,0 +1,39 @@
+"""The fields of every object besides its spec: apiVersion, kind and metadata."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+
+from pydantic import BaseModel
+
+from orchestrator.model.manifest import fields, metadata, misplaced, validation
+from orchestrator.model.manifest.problems import ABSENT, Finding
+
+_TOP = ("apiVersion", "kind", "metadata", "spec", "status")
+
+
+def header(raw: Mapping[str, object], api_version: str, kind: str) -> Iterable[Finding]:
+    for key, expected in (("apiVersion", api_version), ("kind", kind)):
+        value = raw.get(key, ABSENT)
+        if value != expected:
+            message = "is required" if value is ABSENT else f"must be {expected}"
+            yield Finding((key,), message, f"write {key}: {expected}", value)
+    if "spec" not in raw:
+        yield Finding(("spec",), "is required", "add spec")
+
+
+def strange(raw: Mapping[str, object], kind: str, spec: type[BaseModel]) -> Iterable[Finding]:
+    """Fields beside `spec` that no Kubernetes object has."""
+    for key, value in raw.items():
+        if key not in _TOP:
+            near = fields.closest(key, _TOP)
+            found = misplaced.of_the_top(key, value, kind, spec)
+            yield replace(found, remedy=f"did you mean {near}?") if near else found
+
+
+def names(meta: validation.Checked[metadata.Metadata]) -> Iterable[Finding]:
+    """Mistakes in the metadata. There is at most one for each field."""
+    yield from meta.refused
+    broken = {finding.path for finding in meta.refused}
+    for finding in (*metadata.names(meta.model), *metadata.words(meta.model)):
+        if finding.path not in broken and ("metadata",) not in broken:
+            yield finding

@@ -1,0 +1,129 @@
+"""One entry in the table of kinds. Everything else that concerns a kind is made from its entry."""
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from orchestrator.model.access import Granting
+from orchestrator.model.client_profiles import ClientProfile
+from orchestrator.model.facts import Facts
+from orchestrator.model.manifest.problems import Finding
+from orchestrator.model.manifest.rule import Rule
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import ObjectPlan
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.spec.base import Section
+
+Planning = Callable[[Objects, Facts], ObjectPlan]
+"""Plans the work for all objects of a kind."""
+
+Removing = Callable[[Child[Any], Facts], ObjectPlan]
+"""Plans what must be removed from Ceph after an object was deleted.
+
+If the plan has no changes, nothing of the object is left in Ceph.
+"""
+
+Made = Callable[[Facts], Iterator[Child[Any]]]
+"""The objects that we have made and that are still in Ceph, with what Ceph tells of them."""
+
+Reported = Callable[[Child[Any], Facts], Mapping[str, Any]]
+"""Gives the fields of an object's status that only this kind has."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Column:
+    """A column of `kubectl get`. With `wide`, it is only shown with `-o wide`."""
+
+    name: str
+    type: str
+    path: str
+    description: str = ""
+    wide: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Kind:
+    """A kind of manifest.
+
+    - `spec`: the model that reads its objects; without it, they are not read
+    - `opened`, `opened_status`: paths below spec and status where the API server keeps unknown
+      fields
+    - `fits`: compares the spec of an object with the spec of its CephCluster
+    - `plan`: plans what the objects need; without it, they are read and checked, but have no effect
+    - `on_hosts_alone`: objects have an effect on hosts, but not yet in Kubernetes
+    - `access`: how an application reaches an object, for `orchestrator credentials`
+    - `remove`: plans what must be removed from Ceph when an object is deleted; without it, nothing
+      is removed, and objects get no finalizer
+    - `made`: lists objects that we have made; on hosts, only these can be deleted
+    - `called`: the name of an object in Ceph; what several objects describe is removed with the
+      last of them
+    - `needed_by`: other kinds whose objects need an object of this kind, and the field that names
+      it, or the section that names pools
+    - `contents`: the start of a condition's name; `Pool` gives `PoolDeletionIsBlocked`, which says
+      that data prevents the deletion
+    - `replicas`: the field that `kubectl scale` changes, such as `.spec.gateway.instances`
+    - `reported`: gives the fields of the status that only this kind has
+    - `is_external`: whether an object of an external cluster only tells where something is
+    - `profile`: how CSI drivers reach an object; its clusterID is written into `status.info`
+    """
+
+    name: str
+    plural_ending: str = "s"
+    group: str = "ceph.rook.io"
+    version: str = "v1"
+    blocks_deletion: bool = True
+    short_names: tuple[str, ...] = ()
+    about: str = ""
+    spec: type[Section] | None = None
+    status: type[Section] | None = None
+    columns: tuple[Column, ...] = ()
+    opened: frozenset[str] = frozenset()
+    opened_status: frozenset[str] = frozenset({""})
+    refusals: tuple[Rule[Any], ...] = ()
+    warnings: tuple[Rule[Any], ...] = ()
+    fits: Callable[[Any, CephClusterSpec], Iterator[Finding]] = lambda _spec, _cluster: iter(())
+    plan: Planning | None = None
+    on_hosts_alone: bool = False
+    access: Granting | None = None
+    remove: Removing | None = None
+    made: Made | None = None
+    called: Callable[[Child[Any]], str] = lambda child: child.key.name
+    needed_by: Mapping[str, str] = field(default_factory=dict)
+    contents: str = ""
+    replicas: str = ""
+    is_external: Callable[[Any], bool] = lambda _spec: False
+    reported: Reported = lambda _child, _facts: {}
+    profile: Callable[[Child[Any]], ClientProfile] | None = None
+
+    @property
+    def is_kept_in_kubernetes(self) -> bool:
+        """Whether the operator acts on objects of this kind and writes their status."""
+        return self.plan is not None and not self.on_hosts_alone
+
+    @property
+    def api_version(self) -> str:
+        return f"{self.group}/{self.version}"
+
+    @property
+    def plural(self) -> str:
+        """The plural that messages use, such as CephBlockPools."""
+        return f"{self.name}{self.plural_ending}"
+
+    @property
+    def resource(self) -> str:
+        """The plural that the API server uses, such as cephblockpools."""
+        return self.plural.lower()
+
+    def answers_to(self, word: str) -> bool:
+        """Whether `word` means this kind. It may be any name that kubectl accepts."""
+        return word.lower() in {self.name.lower(), self.resource, *self.short_names}
+
+    @property
+    def finalizer(self) -> str:
+        """Rook's finalizer for objects of this kind, such as cephblockpool.ceph.rook.io."""
+        return f"{self.name.lower()}.{self.group}"
+
+    @property
+    def crd(self) -> str:
+        """The name of this kind's CustomResourceDefinition."""
+        return f"{self.resource}.{self.group}"

@@ -1,0 +1,97 @@
+"""Unknown fields: which field was probably meant, and whether the mistake endangers disks.
+
+Usually such a mistake only means that a default applies, so there is a warning. But a field that
+should limit the choice of disks or hosts is refused: without it, too many disks would be used.
+"""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+
+from pydantic import BaseModel
+
+from orchestrator.model.manifest import fields, wording
+from orchestrator.model.manifest.problems import Finding, Path
+from orchestrator.model.spec import CephClusterSpec
+
+_STORAGE = "storage"
+_CHOOSING = (
+    "config",
+    "deviceFilter",
+    "devicePathFilter",
+    "devices",
+    "nodes",
+    "useAllDevices",
+    "useAllNodes",
+)
+"""Fields of storage that select nodes and disks."""
+_PLACED = ("all", "osd", "prepareosd")
+"""Kinds of daemons whose placement decides on which hosts disks are used."""
+_HOSTS = "nodeAffinity"
+_PLACEMENT = "placement"
+
+
+def remedy(model: type[BaseModel], loc: Path, value: object) -> str:
+    """Suggests a field: one with this name at another place, or one with a similar name."""
+    name, above = str(loc[-1]), loc[:-1]
+    if found := _further_up(model, loc) or _below(model, above, name, value):
+        return found
+    near = fields.closest(name, fields.names_at(model, above))
+    return f"did you mean {near}?" if near else "remove it, or correct its name"
+
+
+def _further_up(model: type[BaseModel], loc: Path) -> str:
+    """The suggestion for a field that is indented too much: an object further up has the field."""
+    for depth in range(len(loc) - 2, -1, -1):
+        if loc[-1] in fields.names_at(model, loc[:depth]):
+            return wording.belongs_under(str(loc[-1]), loc[:depth])
+    return ""
+
+
+def _below(model: type[BaseModel], above: Path, name: str, value: object) -> str:
+    """The suggestion for a field that is indented too little: an object beside it has the field."""
+    found = tuple(_sections(model, above, name, value))
+    return wording.belongs_under(name, *found) if 0 < len(found) <= len(_PLACED) else ""
+
+
+def _sections(model: type[BaseModel], above: Path, name: str, value: object) -> Iterator[Path]:
+    for section in fields.names_at(model, above):
+        inside = fields.names_at(model, (*above, section))
+        keyed = fields.names_at(model, (*above, section, name)) if not inside else ()
+        if name in inside or (isinstance(value, Mapping) and set(value) & set(keyed)):
+            yield (*above, section)
+
+
+def of_the_top(key: str, value: object, kind: str, spec: type[BaseModel]) -> Finding:
+    """The mistake for an unknown field beside `spec`. It suggests what was probably meant."""
+    found = Finding((key,), f"is not a field of {kind}", "", value)
+    if key in fields.names_at(spec, ()):
+        return replace(found, remedy=wording.belongs_under(key, ()))
+    return replace(found, remedy=_below(spec, (), key, value) or "remove it")
+
+
+def narrows(finding: Finding) -> bool:
+    """Whether an unknown field was perhaps meant to limit the choice of disks or of their hosts."""
+    path = finding.path[1:] if finding.path[0] == "spec" else finding.path
+    if path[0] == _STORAGE:
+        return True
+    if path[0] == _PLACEMENT and len(path) > 1:
+        return path[1] in _PLACED and _affine(path[2:])
+    if len(path) > 1:
+        return False
+    name = str(path[0])
+    known = (*fields.names_at(CephClusterSpec, ()), *_CHOOSING)
+    return fields.closest(name, known) in _CHOOSING or _places(name, finding.value)
+
+
+def _affine(path: Path) -> bool:
+    """Whether a path below a daemon's placement was probably meant to choose nodes."""
+    return any(fields.closest(str(part), (_HOSTS, "podAffinity")) == _HOSTS for part in path)
+
+
+def _places(name: str, value: object) -> bool:
+    """Whether the value is a placement of OSDs, or the whole section `placement`."""
+    if not isinstance(value, Mapping):
+        return False
+    if fields.closest(name, (_PLACEMENT,)):
+        return any(_places(str(key), inner) for key, inner in value.items())
+    return name in _PLACED and _HOSTS in value

@@ -1,0 +1,108 @@
+"""The message for a text without a CephCluster. It is about the object that was probably meant."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from orchestrator.model.manifest import fields, nodes
+from orchestrator.model.manifest.problems import Path, Problem, value_text
+from orchestrator.model.spec import API_VERSION, KIND
+
+EXPECTED = f"apiVersion: {API_VERSION} and kind: {KIND}"
+
+_GROUP = "rook.io/"
+_OLD_KIND = "Cluster"
+_VALUES = "cephClusterSpec"
+_CHART = "rook-ceph-cluster"
+_RENDERED = f"give the output of `helm template`, or {_VALUES} as spec of a {KIND}"
+_TOOLS: Mapping[str, str] = {
+    "Application": "`argocd app manifests`",
+    "HelmChart": "`helm template`",
+    "HelmRelease": "`helm template`",
+    "Kustomization": "`kustomize build`",
+}
+"""Kinds of objects from which tools make a CephCluster, and the command that prints it."""
+
+Object = tuple[nodes.Node, Mapping[str, object]]
+
+
+def problem(objects: Sequence[Object], source: str) -> Problem:
+    """What is wrong with a text that has no CephCluster.
+
+    The message is about the object that was probably meant as the CephCluster.
+    """
+    for judge in (_old, _mistyped, _values, _made_of):
+        for node, raw in objects:
+            if found := judge(node, raw, source):
+                return found
+    return _other(*objects[0], source)
+
+
+def _old(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem | None:
+    if raw.get("kind") != _OLD_KIND or _GROUP not in str(raw.get("apiVersion")):
+        return None
+    message = f"is what {KIND} was called before Rook 0.9"
+    return _of_kind(node, raw, source, message, f"write {EXPECTED}")
+
+
+def _mistyped(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem | None:
+    near = fields.closest(str(raw.get("kind", "")), (KIND,))
+    if not near or _GROUP not in str(raw.get("apiVersion", _GROUP)):
+        return None
+    return _of_kind(node, raw, source, f"is not a {KIND}", f"did you mean {near}?")
+
+
+def _values(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem | None:
+    """The problem that the text has values of Rook's Helm chart, not a CephCluster.
+
+    The values may stand alone, or in an object that installs the chart.
+    """
+    path = next(_places(raw, ()), None)
+    if path is None:
+        return None
+    line, column = nodes.place(node, path)
+    message = f"these are values of the chart {_CHART}, not a {KIND}"
+    return Problem(source=source, line=line, column=column, message=message, remedy=_RENDERED)
+
+
+def _places(value: object, path: Path) -> Iterator[Path]:
+    """The paths of all values of Rook's chart, also if they are inside a longer text."""
+    match value:
+        case Mapping():
+            if _VALUES in value:
+                yield (*path, _VALUES)
+            for key, inner in value.items():
+                yield from _places(inner, (*path, str(key)))
+        case tuple():
+            for index, inner in enumerate(value):
+                yield from _places(inner, (*path, index))
+        case str() if f"{_VALUES}:" in value:
+            yield path
+
+
+def _made_of(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem | None:
+    tool = _TOOLS.get(str(raw.get("kind")))
+    if tool is None:
+        return None
+    message = f"is not a {KIND}, but a tool can make one of it"
+    return _of_kind(node, raw, source, message, f"give the output of {tool}")
+
+
+def _other(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem:
+    named = isinstance(raw.get("kind"), str)
+    message = f"is not a {KIND}" if named else "is required"
+    return _of_kind(node, raw, source, message, f"begin the manifest with {EXPECTED}")
+
+
+def _of_kind(
+    node: nodes.Node, raw: Mapping[str, object], source: str, message: str, remedy: str
+) -> Problem:
+    line, column = nodes.place(node, ("kind",))
+    kind = raw.get("kind")
+    return Problem(
+        source=source,
+        line=line,
+        column=column,
+        path="kind",
+        value=value_text(kind) if isinstance(kind, str) else "",
+        message=message,
+        remedy=remedy,
+    )

@@ -1,0 +1,82 @@
+"""Warns about options in Rook's ConfigMap `rook-config-override`, because hosts do not use it.
+
+In Kubernetes, the daemons read the ConfigMap as a part of ceph.conf. Hosts have their own
+ceph.conf. So the warning names each option without an effect, and the field where it would have an
+effect.
+"""
+
+import configparser
+from collections.abc import Iterator, Mapping
+
+from orchestrator.model.manifest import nodes
+from orchestrator.model.manifest.documents import Document
+from orchestrator.model.manifest.problems import Path, Problem, path_text
+from orchestrator.model.spec import CephClusterSpec
+
+_NAME = "rook-config-override"
+_TEXT: Path = ("data", "config")
+
+
+def is_one(document: Document, cluster: Document) -> bool:
+    """Whether the object is the ConfigMap `rook-config-override` of this cluster or of one node."""
+    name = document.key.name
+    named = name == _NAME or name.startswith(f"{_NAME}-")
+    return (
+        named and document.kind == "ConfigMap" and document.key.namespace == cluster.key.namespace
+    )
+
+
+def lost(document: Document, spec: CephClusterSpec, source: str) -> Iterator[Problem]:
+    """Warnings about options in the ConfigMap that `cephConfig` in the manifest lacks.
+
+    There is one warning for each section.
+    """
+    line, column = nodes.place(document.node, _TEXT)
+    name = document.key.name
+    for section, options in _sections(document).items():
+        target = _target(name, section)
+        held = {_plain(key): value for key, value in spec.ceph_config.get(target, {}).items()}
+        missing = [key for key, value in options.items() if held.get(key) != value]
+        if missing:
+            yield Problem(
+                source=source,
+                line=line,
+                column=column,
+                message=f"{name} has {', '.join(missing)}: not used on hosts",
+                remedy=f"write {'it' if len(missing) == 1 else 'them'} under "
+                f"{path_text(('spec', 'cephConfig', target))}",
+            )
+
+
+def _target(name: str, section: str) -> str:
+    """The section of `cephConfig` to which the options in a section of the ConfigMap belong.
+
+    If the ConfigMap is for a single node, this is the section for the OSDs on that node.
+    """
+    node = name.removeprefix(_NAME).removeprefix("-")
+    return f"osd/host:{node}" if node else section
+
+
+def _sections(document: Document) -> Mapping[str, Mapping[str, str]]:
+    """The options in the ConfigMap, by section. As in Rook, an invalid text has no effect."""
+    data = document.raw.get("data")
+    text = str(data.get("config", "")) if isinstance(data, Mapping) else ""
+    lines = (line.strip() for line in text.splitlines())
+    reader = configparser.RawConfigParser(
+        delimiters=("=",),
+        comment_prefixes=("#", ";"),
+        inline_comment_prefixes=("#", ";"),
+        strict=False,
+        default_section="",
+    )
+    reader.optionxform = _plain  # type: ignore[method-assign,assignment]
+    try:
+        reader.read_string("\n".join(("[global]", *lines)))
+    except configparser.Error:
+        return {}
+    return {section: dict(reader.items(section)) for section in reader.sections()}
+
+
+def _plain(name: str) -> str:
+    """The name in its usual form. Options may also be written with spaces or dashes."""
+    return name.strip().lower().replace(" ", "_").replace("-", "_")

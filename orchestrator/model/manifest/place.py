@@ -1,0 +1,35 @@
+"""Converts findings to problems: adds the file, and the line with the value."""
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+
+from orchestrator.model.manifest import nodes, problems
+from orchestrator.model.manifest.problems import Finding, Path, Problem
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Place:
+    """The place of an object. An object from the Kubernetes API has a source, but no lines."""
+
+    source: str
+    locate: Callable[[Path], tuple[int, int]] = lambda _: (0, 0)
+    spell: Callable[[Path], str] = lambda _: ""
+
+    def problems(self, findings: Iterable[Finding]) -> tuple[Problem, ...]:
+        return tuple(self._problem(finding) for finding in findings)
+
+    def _problem(self, finding: Finding) -> Problem:
+        line, column = self.locate(finding.path)
+        written = self.spell(finding.path)
+        return problems.problem(
+            finding, source=self.source, line=line, column=column, written=written
+        )
+
+
+def of_text(node: nodes.Node, source: str) -> Place:
+    """The place of an object in a YAML text."""
+    return Place(
+        source=source,
+        locate=lambda path: nodes.place(node, path),
+        spell=lambda path: nodes.written(node, path),
+    )

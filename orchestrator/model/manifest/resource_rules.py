@@ -1,0 +1,61 @@
+"""Refuses memory limits with which a daemon would fail at its next start.
+
+An OSD uses 0.8 of its limit as `osd_memory_target` (`osd_memory_target_cgroup_limit_ratio`). The
+OSD aborts if its target is less than 896 MiB, the minimum of the option. Mons and mgrs have no such
+target. For them, a limit is refused if even the smallest cluster needs more, and the message
+suggests Rook's minimum.
+"""
+
+from collections.abc import Iterator, Mapping
+
+from orchestrator.model import daemon_types, quantities
+from orchestrator.model.manifest.problems import Finding, Path
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.spec.kube import Resources
+
+Amounts = Mapping[str, int | str]
+
+MIB = 1024**2
+
+
+def refusals(spec: CephClusterSpec) -> Iterator[Finding]:
+    for kind, given in spec.resources.items():
+        path = ("resources", kind)
+        yield from _deadly(path, kind, given.limits)
+        yield from _below_requests(path, given, Resources())
+    common = spec.resources.get("osd", Resources())
+    for index, node in enumerate(spec.storage.nodes):
+        place: Path = ("storage", "nodes", index, "resources")
+        yield from _deadly(place, "osd", node.resources.limits)
+        yield from _below_requests(place, node.resources, common)
+
+
+def _deadly(path: Path, kind: str, limits: Amounts) -> Iterator[Finding]:
+    daemon, limit = daemon_types.with_resources(kind), limits.get("memory", 0)
+    if daemon and 0 < quantities.whole(limit) < daemon.least_memory * MIB:
+        yield Finding(
+            (*path, "limits", "memory"),
+            f"is less than {daemon.singular} needs",
+            f"use {daemon.enough_memory}Mi or more, or remove the limit",
+            limit,
+        )
+
+
+def _below_requests(path: Path, own: Resources, common: Resources) -> Iterator[Finding]:
+    """Finds limits that are lower than the request. Kubernetes refuses pods with such limits.
+
+    `common` has the resources that apply where `own` has none.
+    """
+    limits = {**common.limits, **own.limits}
+    requests = {**common.requests, **own.requests}
+    remedy = "raise the limit, or lower the request"
+    for name in {**own.limits, **own.requests}:
+        limit, request = limits.get(name, 0), requests.get(name, 0)
+        if not 0 < quantities.exact(limit) < quantities.exact(request):
+            continue
+        if name in own.limits:
+            message = f"is below the request, which is {request}"
+            yield Finding((*path, "limits", name), message, remedy, limit)
+        else:
+            message = f"is above the limit, which is {limit}"
+            yield Finding((*path, "requests", name), message, remedy, request)

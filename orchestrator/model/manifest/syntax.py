@@ -1,0 +1,75 @@
+"""Explains errors in YAML. If a common mistake is the cause, the message names it."""
+
+import re
+
+import yaml
+
+from orchestrator.model.manifest import traces, unfilled
+from orchestrator.model.manifest.problems import Problem
+
+_UNPRINTABLE = yaml.reader.Reader.NON_PRINTABLE
+_TAB_INDENT = re.compile(r"[ ]*\t")
+_TAB = ("is indented with a tab, which YAML does not allow", "indent with spaces")
+
+
+def unprintable(text: str, source: str) -> Problem | None:
+    """The problem with the first character that YAML does not allow. None if all are allowed."""
+    found = _UNPRINTABLE.search(text)
+    if found is None:
+        return None
+    before = text[: found.start()]
+    return Problem(
+        source=source,
+        line=before.count("\n") + 1,
+        column=found.start() - before.rfind("\n"),
+        message=f"holds a character that YAML does not allow: U+{ord(found.group()):04X}",
+        remedy="save the file as plain UTF-8 text",
+    )
+
+
+def unrendered(text: str, source: str) -> Problem | None:
+    """The problem that the whole text is a template, for example of Helm.
+
+    This is the only problem that is reported, because all other errors follow from it.
+    """
+    place = unfilled.template(text)
+    if place is None:
+        return None
+    line, column = place
+    message, remedy = unfilled.IS_TEMPLATE
+    return Problem(source=source, line=line, column=column, message=message, remedy=remedy)
+
+
+def problem(error: yaml.YAMLError, text: str, source: str) -> Problem:
+    mark = getattr(error, "problem_mark", None) or getattr(error, "context_mark", None)
+    line, column = (mark.line + 1, mark.column + 1) if mark else (0, 0)
+    cause = _cause(text.splitlines(), line)
+    if cause and cause[0] != line:
+        column = 0
+    line, message, remedy = cause or (line, *_in_yamls_words(error))
+    return Problem(source=source, line=line, column=column, message=message, remedy=remedy)
+
+
+def _cause(lines: list[str], line: int) -> tuple[int, str, str] | None:
+    """Line, message and remedy if a common mistake has caused an error on this line.
+
+    Otherwise None.
+    """
+    if not 0 < line <= len(lines):
+        return None
+    if _TAB_INDENT.match(lines[line - 1]):
+        return line, *_TAB
+    if found := unfilled.in_text(lines[line - 1]):
+        return line, *found
+    return traces.behind(lines, line)
+
+
+def _in_yamls_words(error: yaml.YAMLError) -> tuple[str, str]:
+    mark = getattr(error, "problem_mark", None) or getattr(error, "context_mark", None)
+    reason = getattr(error, "problem", None) or getattr(error, "reason", None) or str(error)
+    context = getattr(error, "context", None)
+    start = getattr(error, "context_mark", None)
+    if context:
+        since = f" that starts on line {start.line + 1}" if start and start is not mark else ""
+        reason = f"{reason} {context}{since}"
+    return f"is not valid YAML: {reason}", "correct the indentation or the quotes there"

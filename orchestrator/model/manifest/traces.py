@@ -1,0 +1,42 @@
+"""Characters that come from copying a text out of a web page or program. Most editors hide them.
+
+They cause misleading errors in YAML, or become part of a name that no disk has.
+"""
+
+import re
+
+_FENCE = re.compile(r"\s*(```|~~~)")
+_TRACES = (
+    (re.compile("[\u00a0\u2007\u202f]"), "holds a no-break space", "write a plain one"),
+    (
+        re.compile("[\u00ad\u200b-\u200f\u2028-\u202e\u2060\ufeff]"),
+        "holds an invisible character, U+{:04X}",
+        "remove it",
+    ),
+    (re.compile("[\u2018-\u201f]"), "holds the typographic quote {}", "write a plain one"),
+    (re.compile(r"(?<!\S)[\u2010-\u2015](?=\s)"), "holds the long dash {}", "write a plain one"),
+)
+_COMMENT = re.compile(r"(?:^|\s)#.*")
+_BEFORE = 2
+"""YAML may report an error up to this many lines after its cause."""
+
+
+def in_text(text: str) -> tuple[str, str] | None:
+    """Message and remedy for the first invisible or typographic character in a value or name."""
+    for pattern, message, remedy in _TRACES:
+        if found := pattern.search(text):
+            sign = found.group()
+            return message.format(ord(sign) if "U+" in message else sign), remedy
+    return None
+
+
+def behind(lines: list[str], line: int) -> tuple[int, str, str] | None:
+    """The line with the cause of a YAML error on `line`, and the message and remedy for it."""
+    for number in range(min(line, len(lines)), max(0, line - _BEFORE - 1), -1):
+        code = _COMMENT.sub("", lines[number - 1])
+        fence = _FENCE.match(code)
+        if fence:
+            return number, f"begins with {fence[1]}, the mark of a code block", "remove it"
+        if found := in_text(code):
+            return number, *found
+    return None

@@ -1,0 +1,1 @@
+"""Options of Ceph that the mons store for all daemons."""

@@ -1,0 +1,43 @@
+"""An option that protects new OSDs from a fault in Ceph 19.2.0 to 19.2.3.
+
+These releases create OSDs with a feature named elastic shared blobs. It destroys data about objects
+in erasure-coded pools. The OSD crashes when it reads such an object, and must be created anew. The
+feature must be off before an OSD is created; later the option has no effect.
+"""
+
+from collections.abc import Iterator
+
+from orchestrator.model.plan import ConfigSetting
+from orchestrator.planning.context import Context
+from orchestrator.planning.daemons import mon_release
+from orchestrator.planning.daemons.upgrades import version
+from orchestrator.planning.options.option_names import option_key
+
+OPTION = "bluestore_elastic_shared_blobs"
+REASON = "OSDs that Ceph 19.2.0 to 19.2.3 makes with it can lose data of erasure-coded pools"
+_FIRST, _MENDED = (19, 2, 0), (19, 2, 4)
+
+
+def settings(context: Context) -> Iterator[ConfigSetting]:
+    """Turns the faulty feature off before a release with the fault creates an OSD.
+
+    If somebody has set this option already, it keeps its value.
+    """
+    hosts = context.facts.hosts
+    makers = (
+        version(hosts[name].ceph_version)
+        for name, found in context.survey.decisions.items()
+        if any(one.wanted for one in found)
+    )
+    concerned = any(_FIRST <= one < _MENDED for one in makers if one)
+    mons = mon_release.oldest(context)
+    if concerned and mons and mons >= _FIRST and not _is_set_by_others(context):
+        yield ConfigSetting(section="osd", name=OPTION, value="false", owned=False)
+
+
+def _is_set_by_others(context: Context) -> bool:
+    cluster = context.facts.cluster
+    stored = {one.name for one in cluster.config} if cluster else set()
+    given = context.spec.ceph_config.items()
+    named = {option_key(section, name)[1] for section, options in given for name in options}
+    return OPTION in stored | named

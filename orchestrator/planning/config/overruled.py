@@ -1,0 +1,114 @@
+"""Options in a host's ceph.conf: on that host they win over the options of the mons.
+
+What the manifest asks for is set in the mons, where all daemons find it. A daemon whose host has
+another value in ceph.conf keeps using that value, so the user is told about it.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from orchestrator.model.facts import Host
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import ConfigSetting, Reason
+from orchestrator.planning.context import Context
+from orchestrator.planning.options import option_values
+
+SHOWN = 8
+"""How many hosts one message lists."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Line:
+    """An option in a ceph.conf, and the setting in the manifest for the same option.
+
+    `section` and `value` are from ceph.conf.
+    """
+
+    section: str
+    value: str
+    setting: ConfigSetting
+
+    @property
+    def agrees(self) -> bool:
+        return option_values.same(self.value, self.setting.value)
+
+
+Lines = Mapping[Line, Sequence[HostName]]
+
+
+def lines(context: Context, wanted: Sequence[ConfigSetting]) -> Lines:
+    """Options in ceph.conf that win over a setting in `wanted`, each with its hosts."""
+    found: dict[Line, list[HostName]] = {}
+    for host in context.facts.hosts.values():
+        for line in dict.fromkeys(_of_host(host, wanted)):
+            found.setdefault(line, []).append(host.name)
+    return found
+
+
+def _of_host(host: Host, wanted: Sequence[ConfigSetting]) -> Iterator[Line]:
+    sections = host.conf.sections
+    named = {name for options in sections.values() for name in options}
+    here = [one for one in wanted if one.name in named]
+    for places in _readers(host, here):
+        for name in {one.name for one in here}:
+            section = next((place for place in places if name in sections.get(place, {})), "")
+            meant = [one for one in here if one.name == name and _base(one) in places]
+            if section and meant:
+                yield _line(section, sections[section][name], meant, places)
+
+
+def _line(section: str, value: str, meant: Sequence[ConfigSetting], places: Sequence[str]) -> Line:
+    """Finds the setting in the manifest with which an option in ceph.conf must be compared.
+
+    Several settings in `meant` may be for the same option. One with the same value as ceph.conf is
+    taken first, so that no difference is reported. If there is none, it is the setting that the
+    daemon would use without ceph.conf.
+    """
+    found = sorted(meant, key=lambda one: (places.index(_base(one)), "/" not in one.section))
+    same = (one for one in found if option_values.same(value, one.value))
+    return Line(section=section, value=value, setting=next(same, found[0]))
+
+
+def _readers(host: Host, wanted: Iterable[ConfigSetting]) -> Iterator[tuple[str, ...]]:
+    """For each daemon or client, the sections of ceph.conf that it reads, the most important first.
+
+    Clients count only if a setting in `wanted` names them.
+    """
+    for daemon in host.daemons:
+        yield daemon.name, str(daemon.type), "global"
+    for base in {_base(one) for one in wanted if _base(one).startswith("client")}:
+        yield base, "client"
+
+
+def _base(setting: ConfigSetting) -> str:
+    return setting.section.partition("/")[0]
+
+
+def notices(found: Lines) -> Iterator[Reason]:
+    """Reports settings that have no effect, because ceph.conf on a host has another value."""
+    for line, hosts in found.items():
+        if not line.agrees:
+            name = line.setting.name
+            value = option_values.shown(name, line.value)
+            wanted = option_values.shown(name, line.setting.value)
+            text = (
+                f"ceph.conf on {_listed(hosts)} sets {name} = {value} in [{line.section}], which "
+                f"wins over the manifest's {wanted}; remove it there, and start the daemons again"
+            )
+            yield Reason(code="OverruledByFile", message=text)
+
+
+def beside(setting: ConfigSetting, found: Lines) -> str:
+    """Text for the plan: which hosts have the same option in their ceph.conf."""
+    parts = []
+    for line, hosts in found.items():
+        if line.setting == setting:
+            value = option_values.shown(setting.name, line.value)
+            fate = "already" if line.agrees else "which wins"
+            parts.append(f"; ceph.conf on {_listed(hosts)} has {value}, {fate}")
+    return "".join(parts)
+
+
+def _listed(hosts: Sequence[HostName]) -> str:
+    more = f" and {len(hosts) - SHOWN} more" if len(hosts) > SHOWN else ""
+    return ", ".join(map(str, hosts[:SHOWN])) + more

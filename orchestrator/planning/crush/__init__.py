@@ -1,0 +1,1 @@
+"""Where hosts and OSDs are in the CRUSH map."""

@@ -1,0 +1,131 @@
+"""The line `crush_location` in ceph.conf, which says where a host's OSDs are in the CRUSH map.
+
+When an OSD starts, it moves to the place that its `crush_location` names. The line in ceph.conf
+wins over the option in the mons and over every hook. So the line is not written if somebody has set
+the place in the mons or with a hook. If the OSDs are in the CRUSH map already, the line names their
+present place.
+"""
+
+from collections.abc import Iterator, Mapping
+
+from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.names import OsdId
+from orchestrator.model.plan import Reason
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.crush import topology
+from orchestrator.planning.crush.crush_names import DECIDING, LOCATION, UPDATE, Buckets
+from orchestrator.planning.options import option_values
+
+
+def wanted(spec: CephClusterSpec, buckets: Buckets, host: Host) -> str:
+    """The text that the line `crush_location` in the host's ceph.conf must have.
+
+    Empty if the line must stay as it is. In Kubernetes the text is never empty, because each pod
+    must be told its place.
+    """
+    if host.pods:
+        return topology.location(spec, buckets, host)
+    if _is_map_unknown(buckets.facts):
+        return ""
+    line, places = host.conf.crush_location or "", buckets.places(host)
+    if not places and line and not topology.labelled(host) and buckets.is_called(host, _host(line)):
+        return line
+    if len(places) > 1 or not all(places) or (_is_place_set(buckets, host) and not line):
+        return ""
+    bucket = next(iter(places), "")
+    if bucket and (bucket == (_host(line) or _by_default(host)) or _is_place_fixed(buckets, host)):
+        return line
+    return topology.location(spec, buckets, host, bucket)
+
+
+def _by_default(host: Host) -> str:
+    """The bucket that Ceph uses for a host's OSDs if nothing else names a bucket."""
+    return host.hostname.split(".")[0]
+
+
+def arrival(spec: CephClusterSpec, buckets: Buckets, host: Host, osd: OsdId) -> str:
+    """Text for the plan: where the OSD moves in the CRUSH map when it starts on its new host.
+
+    Empty if the OSD keeps its place.
+    """
+    before = buckets.osds(host).get(osd, "")
+    if not before or before in buckets.places(host) or _is_place_fixed(buckets, host):
+        return ""
+    line = wanted(spec, buckets, host) or host.conf.crush_location or ""
+    after = _host(line) or _by_default(host)
+    size = topology.amount(buckets.facts, [osd])
+    return f"; in the CRUSH map it goes from host {before} to {after}, with {size}"
+
+
+def _is_map_unknown(facts: Facts) -> bool:
+    return bool(facts.cluster and {"osds", "config"} & set(facts.cluster.unanswered))
+
+
+def _host(line: str) -> str:
+    """The host in a `crush_location` such as `root=default host=a`. Empty if there is none."""
+    words = (word.partition("=") for word in line.replace(",", " ").split())
+    return next((name.strip("\"'") for level, _, name in words if level == "host"), "")
+
+
+def _is_place_set(buckets: Buckets, host: Host) -> bool:
+    return any(
+        name != UPDATE or value in option_values.FALSE
+        for name, value in _options_of_others(buckets, host)
+    )
+
+
+def _is_place_fixed(buckets: Buckets, host: Host) -> bool:
+    """Whether an option makes the host's OSDs keep their place when they start."""
+    return any(
+        name == UPDATE and value in option_values.FALSE
+        for name, value in _options_of_others(buckets, host)
+    )
+
+
+def _options_of_others(buckets: Buckets, host: Host) -> Iterator[tuple[str, str]]:
+    """Options that somebody else has set, and that decide where this host's OSDs are placed."""
+    own = {f"osd.{daemon.id}" for daemon in host.daemons_of(DaemonType.OSD)}
+    for section, options in host.conf.sections.items():
+        if section in {"global", "osd", *own}:
+            yield from _deciding(options, but=LOCATION if section == "osd" else "")
+    for one in buckets.options:
+        if one.section in {"global", "osd", *own}:
+            yield from _deciding({one.name: one.value})
+
+
+def _deciding(options: Mapping[str, str], but: str = "") -> Iterator[tuple[str, str]]:
+    for name, value in options.items():
+        if name in DECIDING and name != but and value:
+            yield name, value.lower()
+
+
+def notices(buckets: Buckets) -> Iterator[Reason]:
+    """Reports OSDs that will move in the CRUSH map when they start again.
+
+    This happens if a host's OSDs are in several buckets, because the line in ceph.conf can name
+    only one.
+    """
+    for host in buckets.facts.hosts.values():
+        if host.pods or _is_map_unknown(buckets.facts) or _is_place_fixed(buckets, host):
+            continue
+        line = host.conf.crush_location or ""
+        places = buckets.places(host)
+        if (len(places) > 1 or not all(places)) and (line or not _is_place_set(buckets, host)):
+            yield from _leaving(buckets, host, _host(line) or _by_default(host))
+
+
+def _leaving(buckets: Buckets, host: Host, target: str) -> Iterator[Reason]:
+    leaving = dict[str, list[OsdId]]()
+    for osd, bucket in buckets.osds(host).items():
+        own = host.conf.sections.get(f"osd.{osd}", {})
+        if bucket != target and LOCATION not in own:
+            leaving.setdefault(bucket, []).append(osd)
+    for bucket, osds in leaving.items():
+        names = ", ".join(f"osd.{osd}" for osd in sorted(osds))
+        where = f"in host {bucket} of the CRUSH map" if bucket else "in no host of the CRUSH map"
+        text = (
+            f"{names}: now {where}, and in host {target} after the next start, with "
+            f"{topology.amount(buckets.facts, osds)}; `crush_location` in a section [osd.N] of "
+            "this host's ceph.conf keeps an OSD where it is"
+        )
+        yield Reason(code="OsdMovesAtStart", host=host.name, message=text)

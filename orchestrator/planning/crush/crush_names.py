@@ -1,0 +1,252 @@
+"""Which bucket of the CRUSH map belongs to which host.
+
+The bucket that contains a host's OSDs belongs to that host, even if the inventory uses another
+name. Ceph names a new bucket after the short name of the machine. This product usually takes the
+whole name in the inventory. Two hosts never share a bucket: otherwise several copies of the same
+data could be on one host.
+"""
+
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from functools import cached_property
+
+from orchestrator.model import endpoints
+from orchestrator.model.facts import DaemonType, Facts, Host, LvmOsd, OsdLabel, Setting
+from orchestrator.model.names import HostName, OsdId
+
+LOCATION, UPDATE = "crush_location", "osd_crush_update_on_start"
+DECIDING = (LOCATION, "crush_location_hook", UPDATE)
+"""The options that decide where an OSD is placed when it starts."""
+
+NO_HOST = ""
+"""The place of an OSD that is in the map, but in no host of it."""
+
+
+def crush_name(text: str) -> str:
+    """The name in a form that CRUSH allows. As in Rook, each dot becomes a dash."""
+    return text.replace(".", "-")
+
+
+@dataclass(frozen=True, kw_only=True)
+class Buckets:
+    """Finds the bucket in the CRUSH map for each host of the inventory."""
+
+    facts: Facts
+
+    def of(self, host: Host) -> str:
+        """The name of the host's bucket.
+
+        If the host has no bucket yet, this is the name of the bucket that its first OSD will
+        create.
+        """
+        return self.known.get(host.name) or self._new(host)
+
+    def _new(self, host: Host) -> str:
+        short = _short(host)
+        alone = short not in self._owners and self._shorts[short.lower()] == 1
+        fits = self._are_short and alone and not host.pods
+        return short if fits else crush_name(str(host.name))
+
+    @cached_property
+    def _shorts(self) -> Counter[str]:
+        return Counter(_short(host).lower() for host in self.facts.hosts.values())
+
+    @cached_property
+    def _are_short(self) -> bool:
+        """Whether buckets have short names where the inventory has long names of hosts."""
+        names = [
+            (bucket == _short(host), bucket == crush_name(str(host.name)))
+            for host in self.facts.hosts.values()
+            if (bucket := self.known.get(host.name))
+        ]
+        return (True, False) in names and (False, True) not in names
+
+    def above(self, host: Host) -> Mapping[str, str] | None:
+        """The buckets that contain the host's bucket, by their level, such as `rack`.
+
+        None if the host is not in the CRUSH map.
+        """
+        cluster, name = self.facts.cluster, self.known.get(host.name)
+        return cluster.crush_hosts.get(name) if cluster and name else None
+
+    def places(self, host: Host) -> frozenset[str]:
+        """The buckets that contain this host's OSDs.
+
+        If a disk came from another host and its OSD does not run yet, the bucket of that OSD is
+        left out.
+        """
+        own = {name.lower() for name in _names(host)}
+        idle = self._held[host.name] - self._running[host.name]
+        settled = {
+            name
+            for name in idle
+            if self._owners.get(name, host.name) == host.name or name.lower() in own
+        }
+        return frozenset(settled | self._running[host.name].keys())
+
+    def osds(self, host: Host) -> Mapping[OsdId, str]:
+        """The OSDs whose disks are in this host, each with its bucket."""
+        labels: list[OsdLabel | LvmOsd] = [disk.osd for disk in host.devices if disk.osd]
+        found = {one.id: one.uuid for one in (*labels, *host.osds_lvm)}
+        return {osd: self._placed[uuid] for osd, uuid in found.items() if uuid in self._placed}
+
+    def is_called(self, host: Host, bucket: str) -> bool:
+        """Whether the bucket is named after this host and does not belong to another host."""
+        names = {name.lower() for name in _names(host)}
+        return bucket.lower() in names and self._owners.get(bucket, host.name) == host.name
+
+    @cached_property
+    def options(self) -> tuple[Setting, ...]:
+        """The options in the mons that decide where OSDs are placed in the CRUSH map."""
+        config = self.facts.cluster.config if self.facts.cluster else ()
+        return tuple(one for one in config if one.name in DECIDING)
+
+    @cached_property
+    def _owners(self) -> Mapping[str, HostName]:
+        return {bucket: name for name, bucket in self.known.items()}
+
+    @cached_property
+    def known(self) -> Mapping[HostName, str]:
+        """The bucket of each host that is in the CRUSH map.
+
+        A bucket belongs to the host that has its running OSDs. If no OSD of a host runs, the OSDs
+        on its disks decide. If that does not help either, the name of the bucket decides.
+        """
+        owners: dict[str, HostName] = {}
+        free = {host.name: host for host in self.facts.hosts.values()}
+        for claims in (self._by_osds, self._by_disks, self._by_name):
+            for name, bucket in claims(free):
+                if name in free and bucket not in owners:
+                    owners[bucket] = name
+                    del free[name]
+        return {name: bucket for bucket, name in owners.items()}
+
+    def _by_osds(self, free: Mapping[HostName, Host]) -> list[tuple[HostName, str]]:
+        claims = [
+            (bucket not in _names(host), -count, name, bucket)
+            for name, host in free.items()
+            for bucket, count in self._running[name].items()
+            if bucket != NO_HOST and not host.pods
+        ]
+        return [(name, bucket) for *_, name, bucket in sorted(claims, key=lambda one: one[:2])]
+
+    def _by_disks(self, free: Mapping[HostName, Host]) -> list[tuple[HostName, str]]:
+        """Pairs of a host and a bucket that contains OSDs on the host's disks.
+
+        A disk may have come from another host. So a bucket that is named after another host is left
+        out.
+        """
+        return [
+            (name, bucket)
+            for name, host in free.items()
+            if not host.pods
+            for bucket, _ in sorted(
+                self._held[name].items(), key=lambda one: (one[0] not in self._called, -one[1])
+            )
+            if bucket != NO_HOST and self._called.get(bucket, name) == name
+        ]
+
+    def _by_name(self, free: Mapping[HostName, Host]) -> list[tuple[HostName, str]]:
+        return [(name, bucket) for bucket, name in self._called.items() if name in free]
+
+    @cached_property
+    def _called(self) -> Mapping[str, HostName]:
+        """Buckets whose name means exactly one host, each with that host.
+
+        If a bucket has the full name of one host, it means that host, even if other hosts have the
+        same short name.
+        """
+        cluster = self.facts.cluster
+        listed = (*cluster.crush_hosts, *self._placed.values()) if cluster else ()
+        present = {name.lower(): name for name in listed if name}
+        meant: dict[str, list[tuple[int, HostName]]] = {}
+        for host in self.facts.hosts.values():
+            for rank, name in enumerate(_names(host)):
+                if name.lower() in present:
+                    meant.setdefault(present[name.lower()], []).append((min(rank, 1), host.name))
+        found: dict[str, HostName] = {}
+        for bucket, claims in meant.items():
+            best = {name for rank, name in claims if rank == min(claims)[0]}
+            if len(best) == 1:
+                found[bucket] = best.pop()
+        return found
+
+    @cached_property
+    def _placed(self) -> Mapping[str, str]:
+        """The bucket of each OSD in the CRUSH map, by the OSD's uuid."""
+        cluster = self.facts.cluster
+        if cluster is None or "osds" in cluster.unanswered:
+            return {}
+        told = bool(cluster.crush_hosts)
+        return {osd.uuid: osd.host for osd in cluster.osds if osd.host or (told and osd.up)}
+
+    @cached_property
+    def _running(self) -> Mapping[HostName, Counter[str]]:
+        return {
+            host.name: Counter(self._buckets(set(_running(host))))
+            for host in self.facts.hosts.values()
+        }
+
+    @cached_property
+    def _held(self) -> Mapping[HostName, Counter[str]]:
+        return {
+            host.name: Counter(self._buckets(set(_disks(host))))
+            for host in self.facts.hosts.values()
+        }
+
+    def _buckets(self, uuids: set[str]) -> Iterator[str]:
+        return (self._placed[uuid] for uuid in uuids if uuid in self._placed)
+
+    @cached_property
+    def shared(self) -> Mapping[HostName, str]:
+        """Hosts whose next OSD would be put into another host's bucket.
+
+        Each has a text that explains this and says what helps.
+        """
+        owners = {bucket.lower(): name for bucket, name in self._owners.items()}
+        found: dict[HostName, str] = {}
+        for host in self.facts.hosts.values():
+            if host.name in self.known:
+                continue
+            places = frozenset[str]() if host.pods else self.places(host) - {NO_HOST}
+            place = next(iter(sorted(places)), "")
+            bucket = place or self.of(host)
+            owner = owners.setdefault(bucket.lower(), host.name)
+            if owner != host.name:
+                why = f"its OSDs {'are' if place else 'would be'} in {bucket} of the CRUSH map"
+                found[host.name] = f"{why}, and that is the host {owner}; {_remedy(host, place)}"
+        return found
+
+
+def _remedy(host: Host, place: str) -> str:
+    if not place:
+        return "give one of the two another name in the inventory"
+    name = crush_name(str(host.name))
+    return f"`ceph osd crush set osd.N WEIGHT root=default host={name}` gives each another place"
+
+
+def _names(host: Host) -> tuple[str, ...]:
+    """The names that a bucket of this host may have. The name that this product uses comes first.
+
+    The others are names that Ceph or a person may have given. In Kubernetes only the name of the
+    node counts, because every tool uses it.
+    """
+    if host.pods:
+        return (crush_name(str(host.name)),)
+    machine = (host.hostname.split(".")[0], crush_name(host.fqdn), crush_name(host.hostname))
+    return tuple(name for name in (crush_name(str(host.name)), _short(host), *machine) if name)
+
+
+def _short(host: Host) -> str:
+    name = str(host.name)
+    return crush_name(name) if endpoints.is_address(name) else name.split(".", maxsplit=1)[0]
+
+
+def _running(host: Host) -> Iterator[str]:
+    return (one.osd_uuid for one in host.daemons_of(DaemonType.OSD) if one.running and one.osd_uuid)
+
+
+def _disks(host: Host) -> Iterator[str]:
+    yield from (disk.osd.uuid for disk in host.devices if disk.osd)
+    yield from (osd.uuid for osd in host.osds_lvm)

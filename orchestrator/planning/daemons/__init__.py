@@ -1,0 +1,1 @@
+"""Rules for daemons of every type: when a daemon needs a repair, and how it is removed."""

@@ -1,0 +1,43 @@
+"""Chooses the host on which `ceph` commands run."""
+
+from collections.abc import Sequence
+
+from orchestrator.model.facts import Facts, Host
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import PlacedMon
+from orchestrator.planning.daemons.daemon_repair import listed_mons
+
+
+def admin_host(facts: Facts, mons: Sequence[PlacedMon]) -> HostName:
+    """The host on which `ceph` commands run: it has a mon that is in quorum.
+
+    If there is no such host, any host of a mon that answers is taken. Hosts whose ceph.conf and
+    admin key are intact are preferred, because `ceph` commands need both.
+    """
+    quorum = facts.cluster.quorum_names if facts.cluster else ()
+    best = reachable_hosts(facts, [mon for mon in mons if mon.name in quorum])
+    addresses = {mon.address for mon in mons}
+    return min(
+        best or reachable_hosts(facts, mons),
+        key=lambda name: _damage(facts.hosts[name], facts, addresses),
+    )
+
+
+def _damage(host: Host, facts: Facts, mons: set[str]) -> tuple[bool, bool]:
+    """Whether the host's ceph.conf is damaged, and whether the admin's key is missing.
+
+    An intact ceph.conf names this cluster and at least one of the addresses in `mons`.
+    """
+    ours = facts.cluster is None or host.conf.fsid == facts.cluster.fsid
+    listed = {address for _, address, _ in listed_mons(host.conf.mon_host)}
+    return not (ours and listed & mons), not host.admin_keyring
+
+
+def reachable_hosts(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[HostName, ...]:
+    """The hosts of `mons` that are known and answer."""
+    return tuple(mon.host for mon in mons if mon.host and _reachable(facts, mon.host))
+
+
+def _reachable(facts: Facts, name: HostName) -> bool:
+    host = facts.hosts.get(name)
+    return host is not None and host.reachable

@@ -1,0 +1,43 @@
+"""Options that are left out because the mons are too old to know them."""
+
+from collections.abc import Iterator, Mapping
+
+from orchestrator.model.plan import Reason
+from orchestrator.planning.context import Context
+from orchestrator.planning.daemons.upgrades import Version, version
+
+COMPRESSION = "ms_osd_compress_mode"
+_SINCE: Mapping[str, Version] = {COMPRESSION: (17, 2, 0)}
+"""For an option that follows from a field of the manifest, the first release that knows the option.
+"""
+
+
+def oldest(context: Context) -> Version | None:
+    """The oldest release that a mon runs or will run. None if the release of any mon is unknown."""
+    cluster, hosts = context.facts.cluster, context.facts.hosts
+    listed = cluster.versions.get("mon") if cluster else None
+    texts = (
+        [str(text) for text in listed]
+        if isinstance(listed, Mapping)
+        else [
+            hosts[mon.host].ceph_version for mon in context.mons if mon.host and mon.host in hosts
+        ]
+    )
+    found = [version(text) for text in texts]
+    known = [one for one in found if one]
+    return min(known) if known and len(known) == len(found) else None
+
+
+def unknown_options(context: Context) -> frozenset[str]:
+    found = oldest(context)
+    return frozenset(name for name, since in _SINCE.items() if found and found < since)
+
+
+def notices(context: Context) -> Iterator[Reason]:
+    asked = context.spec.network.connections.compression.enabled
+    if asked and COMPRESSION in unknown_options(context):
+        text = (
+            "spec.network.connections.compression.enabled: Ceph compresses what daemons send since "
+            "release 17, and the mons are older; nothing is compressed until they are upgraded"
+        )
+        yield Reason(code="CompressionNotKnown", message=text)

@@ -1,0 +1,1 @@
+"""Decides which disks become OSDs, and why the other disks do not."""

@@ -1,0 +1,178 @@
+"""Decides which hosts of the inventory belong to the cluster.
+
+An inventory often has other hosts too. `localhost` is often the workstation, whose disks must not
+be used. Other machines, such as a switch, need not answer if they are in no group of the cluster. A
+host that has daemons or disks of the cluster always belongs to it.
+"""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
+from functools import cached_property
+from types import MappingProxyType
+
+from orchestrator.model import inventory_groups
+from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.names import Fsid, HostName, is_localhost
+from orchestrator.model.plan import Reason
+from orchestrator.planning.hosts import same_machine
+
+WORKSTATION = (
+    "it is the machine on which the orchestrator runs; to make it a host of the cluster, put it "
+    f"into a group {inventory_groups.LISTED}"
+)
+OUTSIDER = "it does not answer, and no group of the cluster's daemons names it"
+
+
+def of(facts: Facts, *, deleting: bool = False) -> Facts:
+    """The facts about the cluster's hosts only.
+
+    A machine with two names in the inventory is kept once. If no host belongs to the cluster, all
+    hosts are kept.
+    """
+    own = _own(facts, deleting=deleting)
+    return same_machine.merged(own, same_machine.doubled(own))
+
+
+def doubled(facts: Facts) -> tuple[Reason, ...]:
+    """Reports machines of the cluster that have two names in the inventory."""
+    return tuple(same_machine.reasons(same_machine.doubled(_own(facts))))
+
+
+def _own(facts: Facts, *, deleting: bool = False) -> Facts:
+    inventory = _Inventory(facts=facts)
+    has = inventory.may_hold_remains if deleting else inventory.includes
+    kept = {name: inventory.identified(host) for name, host in facts.hosts.items() if has(host)}
+    if not kept or kept == facts.hosts:
+        return facts
+    return replace(facts, hosts=MappingProxyType(kept))
+
+
+@dataclass(frozen=True, kw_only=True)
+class _Inventory:
+    """Decides which hosts of the inventory belong to the cluster.
+
+    Each property is computed when it is first needed, and then kept.
+    """
+
+    facts: Facts
+
+    def includes(self, host: Host) -> bool:
+        """Whether a host belongs to the cluster."""
+        if host.pods or self._is_member(host):
+            return True
+        if host.reachable:
+            return not is_localhost(host.name) or self._has_cluster_data(host)
+        return self._has_unseen_daemons or not (is_localhost(host.name) or self._is_grouped)
+
+    def may_hold_remains(self, host: Host) -> bool:
+        """Whether a deletion must look for parts of the cluster on this host.
+
+        Only a workstation that never belonged to the cluster is left out.
+        """
+        return self.includes(host) or not is_localhost(host.name) or is_localhost(host.hostname)
+
+    def identified(self, host: Host) -> Host:
+        """The host. If it is called `localhost` and there are other hosts, it is marked as refused.
+
+        The reason is that `localhost` means another machine on each workstation.
+        """
+        named = is_localhost(host.hostname) or not host.hostname
+        if host.pods or not host.reachable or not is_localhost(host.name) or named or self._alone:
+            return host
+        text = (
+            f"localhost is another machine on every workstation, and this one calls itself "
+            f"{host.hostname}; write `{host.hostname} ansible_connection=local` in its place"
+        )
+        return Host(
+            name=host.name,
+            reachable=False,
+            error=text,
+            refusal="HostnameMismatch",
+            groups=host.groups,
+            labels=host.labels,
+            taints=host.taints,
+        )
+
+    @cached_property
+    def _groups(self) -> frozenset[str]:
+        return inventory_groups.existing(self.facts.hosts.values())
+
+    @cached_property
+    def _of_kinds(self) -> Mapping[DaemonType, frozenset[str]]:
+        """For each type of daemon, the groups whose hosts get new daemons of this type."""
+        return {
+            kind: frozenset(inventory_groups.restricting(kind, self._groups)) for kind in DaemonType
+        }
+
+    def _is_member(self, host: Host) -> bool:
+        return any(groups & set(host.groups) for groups in self._of_kinds.values())
+
+    @property
+    def _is_grouped(self) -> bool:
+        """Whether the inventory has groups for mons and for OSDs."""
+        return all(self._of_kinds[kind] for kind in (DaemonType.MON, DaemonType.OSD))
+
+    @property
+    def _alone(self) -> bool:
+        """Whether `localhost` is the only host that may have daemons."""
+        others = [host for host in self.facts.hosts.values() if not is_localhost(host.name)]
+        return not others or (self._is_grouped and not any(map(self._is_member, others)))
+
+    def _has_cluster_data(self, host: Host) -> bool:
+        """Whether the host has daemons or disks of this cluster.
+
+        While the cluster's fsid is unknown, only a mon counts, because a workstation may have disks
+        of other clusters.
+        """
+        if not self._fsid:
+            return any(mon.data for mon in host.daemons_of(DaemonType.MON))
+        found = {one.fsid for one in host.daemons if one.data or one.running}
+        found |= {disk.osd.fsid for disk in host.devices if disk.osd}
+        found |= {osd.fsid for osd in host.osds_lvm}
+        return self._fsid in found
+
+    @property
+    def _fsid(self) -> Fsid:
+        stored = self.facts.identity.fsid if self.facts.identity else Fsid("")
+        return self.facts.cluster.fsid if self.facts.cluster else stored
+
+    @cached_property
+    def _has_unseen_daemons(self) -> bool:
+        """Whether Ceph knows a daemon that was not found on any host.
+
+        Then a host that does not answer may have this daemon.
+        """
+        seen = {
+            daemon.name
+            for host in self.facts.hosts.values()
+            if host.reachable
+            for daemon in host.daemons
+        }
+        return not seen.issuperset(self._known())
+
+    def _known(self) -> Iterator[str]:
+        for _, mon in self.facts.daemons(DaemonType.MON):
+            yield from (f"mon.{member.name}" for member in mon.monmap)
+        cluster = self.facts.cluster
+        if cluster is None:
+            return
+        yield from (f"mon.{mon.name}" for mon in cluster.mons)
+        yield from (f"mgr.{name}" for name in (cluster.mgr.active, *cluster.mgr.standbys) if name)
+        yield from (one.entity for one in cluster.auth if one.entity.startswith("mgr."))
+        yield from (f"osd.{osd.id}" for osd in cluster.osds)
+
+
+def left_out(facts: Facts) -> Iterator[tuple[HostName, str]]:
+    """The hosts of the inventory that do not belong to the cluster, each with the reason."""
+    kept = _own(facts).hosts
+    for name in facts.hosts:
+        if name not in kept:
+            yield name, WORKSTATION if is_localhost(name) else OUTSIDER
+
+
+def notices(facts: Facts) -> Iterator[Reason]:
+    """Says that the workstation is not used for the cluster, although it has Ceph's programs."""
+    for name, why in left_out(facts):
+        host = facts.hosts[name]
+        if is_localhost(name) and {"ceph-mon", "ceph-osd"} & set(host.binaries):
+            yield Reason(code="HostExcluded", host=name, message=f"nothing is done here: {why}")

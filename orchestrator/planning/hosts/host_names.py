@@ -1,0 +1,95 @@
+"""Finds the hosts that `spec.placement` names.
+
+As in `storage.nodes`, a name may be short or full, in upper or lower case. If hosts have the label
+kubernetes.io/hostname, as in Kubernetes, the name must be exactly the value of this label.
+"""
+
+from collections.abc import Collection, Iterator, Sequence
+
+from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.names import HostName
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.spec.kube import (
+    NodeAffinity,
+    NodeSelector,
+    NodeSelectorTerm,
+    Placement,
+    Requirement,
+)
+from orchestrator.planning.disks import storage_nodes
+from orchestrator.planning.placement.label_selectors import NAME_FIELD
+from orchestrator.planning.placement.pods import HOSTNAME
+
+IN = "In"
+NOT_IN = "NotIn"
+
+
+def resolved(spec: CephClusterSpec, facts: Facts) -> CephClusterSpec:
+    """The manifest, in which all node affinities use the names of hosts in the inventory."""
+    hosts = tuple(facts.hosts.values())
+    if not spec.placement or any(host.pods or HOSTNAME in host.labels for host in hosts):
+        return spec
+    placement = {
+        kind: _placement(asked, hosts, frozenset(_holders(kind, hosts)))
+        for kind, asked in spec.placement.items()
+    }
+    return spec.model_copy(update={"placement": placement})
+
+
+def _holders(kind: str, hosts: Sequence[Host]) -> Iterator[HostName]:
+    """Hosts that already have a mon or a mgr, if the placement for `kind` applies to it.
+
+    If a short name in the manifest excluded these hosts, their daemons would have to leave.
+    """
+    for host in hosts:
+        for daemon in host.daemons:
+            if daemon.type is not DaemonType.OSD and kind in {"all", str(daemon.type)}:
+                yield host.name
+
+
+def _placement(asked: Placement, hosts: Sequence[Host], holders: Collection[HostName]) -> Placement:
+    affinity = asked.node_affinity
+    if affinity is None:
+        return asked
+
+    def term(one: NodeSelectorTerm) -> NodeSelectorTerm:
+        return NodeSelectorTerm(
+            match_expressions=tuple(
+                _requirement(each, HOSTNAME, hosts, holders) for each in one.match_expressions
+            ),
+            match_fields=tuple(
+                _requirement(each, NAME_FIELD, hosts, holders) for each in one.match_fields
+            ),
+        )
+
+    required = affinity.required_during_scheduling_ignored_during_execution
+    preferred = affinity.preferred_during_scheduling_ignored_during_execution
+    found = NodeAffinity(
+        required_during_scheduling_ignored_during_execution=required
+        and NodeSelector(node_selector_terms=tuple(map(term, required.node_selector_terms))),
+        preferred_during_scheduling_ignored_during_execution=tuple(
+            one.model_copy(update={"preference": term(one.preference)}) for one in preferred
+        ),
+    )
+    return asked.model_copy(update={"node_affinity": found})
+
+
+def _requirement(
+    asked: Requirement, key: str, hosts: Sequence[Host], holders: Collection[HostName]
+) -> Requirement:
+    """The requirement `asked`, with the names that its hosts have in the inventory.
+
+    A short name may fit several hosts. Then `In` selects none of them. `NotIn` excludes all of
+    them, except the hosts in `holders`.
+    """
+    if asked.key != key or asked.operator not in {IN, NOT_IN}:
+        return asked
+    values: list[str] = []
+    for name, meant in zip(
+        asked.values, storage_nodes.matching_hosts(asked.values, hosts), strict=True
+    ):
+        if asked.operator == IN:
+            values += meant if len(meant) == 1 else [name]
+        else:
+            values += [name, *(one for one in meant if one not in holders)]
+    return asked.model_copy(update={"values": tuple(dict.fromkeys(map(str, values)))})

@@ -1,0 +1,51 @@
+"""Finds machines that have two names in the inventory, for example one name for each network.
+
+The disks of such a machine would be used twice. No mon could get an address there, because two
+hosts seem to have the same address. So no new cluster is created on such hosts. In an existing
+cluster, only the first name is used.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from types import MappingProxyType
+
+from orchestrator.model.facts import Facts, Host
+from orchestrator.model.plan import Reason
+
+Doubled = Sequence[Sequence[Host]]
+
+
+def doubled(facts: Facts) -> Doubled:
+    """Groups of hosts that are one machine: they have the same host name, addresses and boot id."""
+    found: dict[object, list[Host]] = {}
+    for host in facts.hosts.values():
+        if host.reachable and host.hostname and host.addresses and not host.pods:
+            known = (host.hostname, host.fqdn, frozenset(host.addresses), host.boot_id)
+            found.setdefault(known, []).append(host)
+    return tuple(hosts for hosts in found.values() if len(hosts) > 1)
+
+
+def reasons(found: Doubled) -> Iterator[Reason]:
+    for hosts in found:
+        names = " and ".join(str(host.name) for host in hosts)
+        text = f"{names} are one machine; keep one of them in the inventory"
+        yield Reason(code="SameMachine", message=text)
+
+
+def merged(facts: Facts, found: Doubled) -> Facts:
+    """The facts with only one host for each machine in `found`.
+
+    The host has the first of the machine's names, with the groups and labels of all names.
+    """
+    if not found:
+        return facts
+    first = {hosts[0].name: _joined(hosts) for hosts in found}
+    others = {host.name for hosts in found for host in hosts[1:]}
+    kept = {name: first.get(name, one) for name, one in facts.hosts.items() if name not in others}
+    return replace(facts, hosts=MappingProxyType(kept))
+
+
+def _joined(hosts: Sequence[Host]) -> Host:
+    groups = dict.fromkeys(group for host in hosts for group in host.groups)
+    labels = {key: value for host in reversed(hosts) for key, value in host.labels.items()}
+    return replace(hosts[0], groups=tuple(groups), labels=labels)

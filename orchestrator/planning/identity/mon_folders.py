@@ -1,0 +1,58 @@
+"""Finds old mons of another cluster on nodes that would get the first mons of a new cluster.
+
+This only concerns Kubernetes. A new mon does not start if its folder has the data of another
+cluster's mon. So no cluster is created before somebody moves that folder away. If no new mon needs
+the folder, the folder can stay, but the manifest must name the other cluster.
+"""
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass
+
+from orchestrator.model.consent import DESPITE
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import Fsid
+from orchestrator.model.plan import PlacedMon, Reason
+from orchestrator.model.wording import some
+
+SHOWN = 5
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Folder:
+    """A folder with the data of another cluster's mon.
+
+    `needed` is true if a new mon would use the same folder.
+    """
+
+    where: str
+    needed: bool
+
+
+def taken(facts: Facts, mons: Sequence[PlacedMon], despite: Collection[Fsid]) -> Iterator[Reason]:
+    """One reason for each other cluster whose old mons prevent a new cluster with `mons`.
+
+    Old mons of a cluster in `despite` only matter if a new mon needs their folder.
+    """
+    places = {(mon.host, mon.name) for mon in mons}
+    found: dict[Fsid, list[Folder]] = {}
+    for name in dict.fromkeys(mon.host for mon in mons if mon.host):
+        for one in facts.hosts[name].other_mons:
+            needed = (name, one.id) in places
+            if needed or one.fsid not in despite:
+                folder = Folder(where=f"{name}:{one.path}", needed=needed)
+                found.setdefault(one.fsid, []).append(folder)
+    return (_reason(fsid, folders) for fsid, folders in found.items())
+
+
+def _reason(fsid: Fsid, folders: Sequence[Folder]) -> Reason:
+    places = some([one.where for one in folders], SHOWN)
+    text = (
+        f"nodes hold mons of another Ceph cluster: {fsid or 'its fsid cannot be read'} ({places}); "
+        "nothing of it is touched. To go on with that cluster, restore its Secret rook-ceph-mon "
+        "and its ConfigMap rook-ceph-mon-endpoints. If it is gone, move these folders away. If a "
+        "new cluster is meant beside it, make the CephCluster anew with another "
+        "spec.dataDirHostPath"
+    )
+    words = f", or say so in the manifest: metadata.annotations {DESPITE}: {fsid}"
+    has_room = fsid and not any(one.needed for one in folders)
+    return Reason(code="OtherCluster", message=f"{text}{words if has_room else ''}")

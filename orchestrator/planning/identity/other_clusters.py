@@ -1,0 +1,170 @@
+"""Finds signs of another Ceph cluster on the hosts where a new cluster would be created.
+
+New mons would take the ports of the other cluster's mons, which may be stopped only for a while. So
+nothing is created until a person names the other cluster in the manifest. The disks and folders of
+the other cluster are never touched.
+"""
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass
+
+from orchestrator.model import endpoints
+from orchestrator.model.consent import DESPITE
+from orchestrator.model.facts import DaemonType, Facts, Host, Listener, OtherCluster
+from orchestrator.model.names import Fsid, HostName
+from orchestrator.model.plan import PlacedMon, Reason
+from orchestrator.model.wording import some
+
+SHOWN = 3
+CONTAINERS, ANOTHER_NAME = "ceph-ansible", "another name"
+ANYWHERE = ("0.0.0.0", "::")  # noqa: S104 - compared with, never bound to
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Sign:
+    """Something that shows that a host has a Ceph cluster, such as the disk of an OSD.
+
+    `keeper` is the tool that runs the cluster's daemons, if it is known.
+    """
+
+    fsid: Fsid
+    host: HostName
+    what: str
+    keeper: str = ""
+    running: bool = False
+
+
+def refused(
+    facts: Facts, despite: Collection[Fsid], *, begun: bool, claimed: Collection[Fsid]
+) -> tuple[Reason, ...]:
+    """The reasons why no cluster is created here: one for each other cluster.
+
+    - `despite`: clusters that the user has named; they do not count
+    - `begun`: whether the creation of our cluster has begun; then only running daemons of other
+      clusters can stop it
+    - `claimed`: clusters that may be our own; only their daemons count, and only if another tool
+      runs them
+    """
+    found: dict[Fsid, list[Sign]] = {}
+    for host in facts.hosts.values():
+        for sign in _signs(host):
+            ours = sign.fsid in claimed
+            counts = bool(sign.keeper) if ours else sign.running or not begun
+            if counts and sign.fsid not in despite:
+                found.setdefault(sign.fsid, []).append(sign)
+    left = tuple(_left_enabled(facts)) if begun else ()
+    return tuple(_reason(fsid, signs, left) for fsid, signs in found.items())
+
+
+def contained(host: Host) -> OtherCluster | None:
+    """The cluster that ceph-ansible runs in containers on this host. None if there is none.
+
+    Its systemd units have the same names as the units of Ceph's packages. So without this check,
+    its daemons would be taken for ours.
+    """
+    return next((one for one in host.other_clusters if one.keeper == CONTAINERS), None)
+
+
+def taken_over(host: Host, fsid: Fsid) -> OtherCluster | None:
+    """The sign that another tool now runs daemons of our cluster. None if there is no sign."""
+    found = (one for one in host.other_clusters if one.running and one.fsid == fsid)
+    return contained(host) or next(found, None)
+
+
+def unmanaged(host: Host, other: OtherCluster) -> Reason:
+    text = (
+        f"{_kept(other.keeper)}: {other.fsid or 'its fsid is not known'} "
+        f"({host.name}:{other.path}); this tool does not manage it"
+    )
+    return Reason(code="OtherCluster", host=host.name, message=text)
+
+
+def busy_ports(facts: Facts, mons: Sequence[PlacedMon]) -> Iterator[Reason]:
+    """Reports ports that new mons need, but that another program uses."""
+    for mon in mons:
+        host = facts.hosts.get(mon.host) if mon.host else None
+        for one in host.mon_ports if host else ():
+            if _collides(mon, one):
+                text = (
+                    f"{one.program or 'another program'} listens on port {one.port}, which "
+                    f"mon.{mon.name} needs; stop it, or keep mons off this host with "
+                    "spec.placement or the group mons"
+                )
+                yield Reason(code="PortInUse", host=mon.host, message=text)
+
+
+def _collides(mon: PlacedMon, one: Listener) -> bool:
+    ports = {port for _, _, port in endpoints.parts(mon.addrs)}
+    return one.port in ports and one.address in (*ANYWHERE, mon.address)
+
+
+def _signs(host: Host) -> Iterator[Sign]:
+    for one in host.other_clusters:
+        yield Sign(
+            fsid=one.fsid, host=host.name, what=one.path, keeper=one.keeper, running=one.running
+        )
+    for port in host.mon_ports if not host.other_clusters else ():
+        if port.program == "ceph-mon":
+            what = f"ceph-mon on port {port.port}"
+            yield Sign(fsid=Fsid(""), host=host.name, what=what, running=True)
+    labels = [(disk.osd.id, disk.osd.fsid) for disk in host.devices if disk.osd]
+    for osd, fsid in (*labels, *((osd.id, osd.fsid) for osd in host.osds_lvm)):
+        if fsid:
+            name = f"osd.{osd}" if osd >= 0 else "a part of an OSD"
+            yield Sign(fsid=fsid, host=host.name, what=name)
+
+
+def _reason(fsid: Fsid, signs: Sequence[Sign], left: Sequence[str]) -> Reason:
+    keeper = next((sign.keeper for sign in signs if sign.keeper), "")
+    running = any(sign.running for sign in signs)
+    telling = [sign for sign in signs if sign.keeper == keeper]  # disks are not named
+    places = "; ".join(_places(telling))
+    what = _kept(keeper) if keeper or running else "disks hold OSDs of another cluster"
+    name = fsid or "its fsid is not known"
+    remains = f". {', '.join(left)} would take its ports after a reboot" if left else ""
+    return Reason(
+        code="OtherCluster",
+        message=f"{what}: {name} ({places}); {_remedy(fsid, keeper, running=running)}{remains}",
+    )
+
+
+def _places(signs: Sequence[Sign]) -> Iterator[str]:
+    """Texts that say which signs were found on which hosts.
+
+    Hosts with the same signs share one text.
+    """
+    held: dict[HostName, list[str]] = {}
+    for sign in signs:
+        held.setdefault(sign.host, []).append(sign.what)
+    alike: dict[str, list[HostName]] = {}
+    for host, what in held.items():
+        alike.setdefault(some(what, SHOWN), []).append(host)
+    return (f"{some(hosts, SHOWN)}: {what}" for what, hosts in alike.items())
+
+
+def _kept(keeper: str) -> str:
+    if keeper == CONTAINERS:
+        return "a cluster that ceph-ansible runs in containers"
+    if keeper == ANOTHER_NAME:
+        return "a cluster whose name is not ceph"
+    return f"a cluster that {keeper} runs" if keeper else "a mon runs outside Ceph's packaged units"
+
+
+def _remedy(fsid: Fsid, keeper: str, *, running: bool) -> str:
+    lives = keeper or running
+    first = (
+        "this tool does not manage it. Leave its hosts out of the inventory"
+        if lives
+        else "if it is still needed, add the hosts of its mons to the inventory"
+    )
+    if not fsid:
+        return f"{first}, or remove its remains if nobody needs them"
+    new = "a new cluster is meant beside it" if lives else "it is gone and a new cluster is meant"
+    return f"{first}. If {new}, say so in the manifest: metadata.annotations {DESPITE}: {fsid}"
+
+
+def _left_enabled(facts: Facts) -> Iterator[str]:
+    """Mons of a failed creation that start again when their host boots."""
+    for host, mon in facts.daemons(DaemonType.MON):
+        if mon.enabled and mon.monmap_epoch == 0:
+            yield f"{mon.name} on {host.name}"

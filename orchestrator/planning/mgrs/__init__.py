@@ -1,0 +1,1 @@
+"""Where the mgrs are, and which modules they run."""

@@ -1,0 +1,109 @@
+"""Finds all existing mons, the host of each, and whether its data is still there."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+
+from orchestrator.model import endpoints
+from orchestrator.model.facts import Daemon, DaemonType, Facts
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import PlacedMon
+from orchestrator.planning.network import addresses
+
+
+def members(facts: Facts) -> tuple[PlacedMon, ...]:
+    """The mons in the monmap, each with its host. The host is None if it is unknown."""
+    homes = _homes(facts)
+    found = _from_monmap(facts) if facts.cluster else _from_hosts(facts)
+    served = any(host.mon_services for host in facts.hosts.values())
+    return tuple(
+        replace(mon, host=_home(facts, homes, mon), served=served and mon.address not in homes)
+        for mon in found
+    )
+
+
+def _from_monmap(facts: Facts) -> Iterator[PlacedMon]:
+    """The mons in the monmap, as the mons in quorum report them."""
+    for member in facts.cluster.mons if facts.cluster else ():
+        address, ports = endpoints.read(member.addrs)
+        yield PlacedMon(name=member.name, host=None, address=address, ports=ports)
+
+
+def _from_hosts(facts: Facts) -> Iterator[PlacedMon]:
+    """The mons in the newest monmap that was found on a host's disk.
+
+    It is used if there is no quorum that could report the monmap.
+    """
+    held = [mon for _, mon in facts.daemons(DaemonType.MON) if mon.fsid]
+    newest = max(held, key=lambda mon: mon.monmap_epoch, default=None)
+    for member in newest.monmap if newest else ():
+        _, ports = endpoints.read(member.addrs)
+        known = ports if member.addrs else endpoints.BOTH
+        yield PlacedMon(name=member.name, host=None, address=member.addr, ports=known)
+
+
+def _homes(facts: Facts) -> Mapping[str, HostName]:
+    """For each address, the host that has it. Addresses that several hosts have are left out."""
+    ambiguous = addresses.shared(facts.hosts.values())
+    return {
+        text: host.name
+        for host in facts.hosts.values()
+        for text in addresses.of_host(host)
+        if text not in ambiguous
+    }
+
+
+def _home(facts: Facts, homes: Mapping[str, HostName], mon: PlacedMon) -> HostName | None:
+    """The host of the mon. None if the host is unknown or does not answer.
+
+    The host that has the mon's address is taken, even if another host has data of a mon with the
+    same name. If no host has the address, the host with the mon's data is taken, but only if there
+    is exactly one.
+    """
+    host = facts.hosts.get(homes[mon.address]) if mon.address in homes else None
+    if host is not None:
+        return host.name if host.reachable else None
+    holders = [at.name for at, daemon in facts.daemons(DaemonType.MON) if _knows(daemon, mon)]
+    return holders[0] if len(holders) == 1 else None
+
+
+def _knows(daemon: Daemon, mon: PlacedMon) -> bool:
+    """Whether the data of `daemon` belongs to `mon`.
+
+    An older mon may have had the same name. So the monmap in the data must have the mon's address
+    too.
+    """
+    known = any(one.name == mon.name and one.addr == mon.address for one in daemon.monmap)
+    return is_data_of(daemon, mon) and known
+
+
+def is_data_of(daemon: Daemon, mon: PlacedMon) -> bool:
+    """Whether the host has data of a mon with this name. It may be an older mon."""
+    return daemon.data and daemon.id == mon.name
+
+
+def holds(facts: Facts, mon: PlacedMon) -> bool:
+    """Whether the mon's data is on its host."""
+    host = facts.hosts.get(mon.host) if mon.host else None
+    return host is not None and any(is_data_of(one, mon) for one in host.daemons_of(DaemonType.MON))
+
+
+def lacks_data(facts: Facts, mon: PlacedMon) -> bool:
+    """Whether the mon's host answers, but does not have the mon's data.
+
+    Then the mon is created again on this host. The data is missing after an interrupted creation,
+    or if somebody has deleted its folder.
+    """
+    host = facts.hosts.get(mon.host) if mon.host else None
+    return host is not None and host.reachable and not holds(facts, mon)
+
+
+def can_be_mended(facts: Facts, mon: PlacedMon) -> bool:
+    """Whether a mon that does not run can be started or created again on its host.
+
+    The host must answer. If Ceph refuses to open the mon's data, the mon cannot start.
+    """
+    host = facts.hosts.get(mon.host) if mon.host else None
+    if host is None or not host.reachable:
+        return False
+    own = [one for one in host.daemons_of(DaemonType.MON) if is_data_of(one, mon)]
+    return not own or not (own[0].running or own[0].store)

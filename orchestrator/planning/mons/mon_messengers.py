@@ -1,0 +1,41 @@
+"""Mons that do not use the messenger v2 yet, as in clusters that began before Ceph 14.
+
+If ceph.conf has a v2 address, clients try it first. If the mon does not listen there, they wait
+without success. So ceph.conf gets the v2 addresses only after all mons use them.
+"""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from orchestrator.model import endpoints
+from orchestrator.model.facts import Facts
+from orchestrator.model.plan import Action, Change, PlacedMon
+from orchestrator.planning.daemons.daemon_repair import CONF
+
+
+def with_present_ports(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[PlacedMon, ...]:
+    """The mons, each with the ports that clients can use now.
+
+    If a mon does not use v2 yet, but will use it later, its present ports are in the field `heard`.
+    """
+    members = facts.cluster.mons if facts.cluster else ()
+    known = {member.name: endpoints.read(member.addrs)[1] for member in members if member.addrs}
+    old = {name: ports for name, ports in known.items() if not ports.v2}
+    return tuple(
+        replace(mon, heard=old[mon.name]) if mon.name in old and mon.ports.v2 else mon
+        for mon in mons
+    )
+
+
+def listed_later(heard: Sequence[PlacedMon]) -> list[tuple[Change, PlacedMon]]:
+    """The changes that will add v2 addresses to ceph.conf, once all mons use v2.
+
+    There is one change for each host of the mons in `heard`. The result is empty if all these mons
+    use v2 already.
+    """
+    names = ", ".join(f"mon.{mon.name}" for mon in heard if mon.heard)
+    first = {mon.host: mon for mon in reversed(heard) if names and mon.host}
+    return [
+        (Change(action=Action.REPAIR, subject=CONF, host=host, reason=f"v2 of {names}"), mon)
+        for host, mon in reversed(first.items())
+    ]

@@ -1,0 +1,201 @@
+"""Chooses the network of the mons, and the address that each host has in it.
+
+A mon keeps its address for its whole life. So the address must be permanent and belong to one host
+only, and all mons of a new cluster must be in one network. The networks of bridges and VPNs do not
+suit, because they may exist on one host only. If several networks are possible, the one through
+which Ansible reaches the hosts is used.
+"""
+
+import ipaddress
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+
+from orchestrator.model.facts import Host
+from orchestrator.model.names import HostName
+from orchestrator.planning.network import addresses
+from orchestrator.planning.network.addresses import Interface, Network
+
+IPV4 = 4
+
+REMEDY = "name the mons' network in spec.network.addressRanges.public"
+
+
+@dataclass(frozen=True, kw_only=True)
+class MonNetworks:
+    """Chooses the network that suits the mons.
+
+    - `hosts`: all hosts that may get a mon; `needed` is how many of them will get one
+    - `ranges`, `family`: what the manifest says about addresses
+    - `mons`: the addresses of existing mons
+    - `begun`: the addresses of mons that were created but never had a quorum
+    - `shared`: addresses that several hosts have
+    """
+
+    hosts: Sequence[Host]
+    needed: int
+    ranges: Sequence[str] = ()
+    family: str | None = None
+    mons: Collection[str] = ()
+    begun: Collection[str] = ()
+    shared: Collection[str] = ()
+
+    def address(self, host: Host) -> str | None:
+        """The IP for a mon on this host. None if the other mons could probably not reach it."""
+        if self.is_doubtful:
+            return None
+        own = self._own(host)
+        found = next(
+            (one for one in own if _is_on(one, self.common)), self._only_address(host, own)
+        )
+        return str(found.ip) if found else None
+
+    def is_on_other_network(self, host: Host) -> bool:
+        """Whether the host is outside the common network. Such hosts get a mon last."""
+        if not self.common or len(self.mons) != self._count(self.mons, self.common[0]):
+            return False
+        return not any(_is_on(one, self.common) for one in self._own(host))
+
+    def accepts(self, address: str) -> bool:
+        """Whether a mon with this address can find the other mons."""
+        where = [str(network) for network in self.common]
+        asked = addresses.fits(address, self.ranges, self.family)
+        return asked and addresses.fits(address, where, None)
+
+    @property
+    def is_doubtful(self) -> bool:
+        """Whether several networks are equally suitable."""
+        return len(self.common) > 1
+
+    @cached_property
+    def common(self) -> tuple[Network, ...]:
+        """The network of the mons.
+
+        The result is empty if the hosts have no common network. If the result has several networks,
+        the user must choose one of them.
+        """
+        every = tuple(sorted(self._networks, key=_order))
+        if found := _most(every, lambda one: self._count(self.mons, one)):
+            return found[:1]
+        fewest = max(self.needed, min(2, len(self.hosts)))
+        found = tuple(one for one in every if len(self._networks[one]) >= fewest)
+        if not self._is_ipv6_meant:
+            found = tuple(one for one in found if one.version == IPV4) or found
+        for count in (
+            lambda one: self._count(self.begun, one),
+            self._reached_on,
+            lambda one: len(self._networks[one]),
+        ):
+            found = _most(found, count) or found
+        return found if self._compete(found) else found[:1]
+
+    def _compete(self, networks: Sequence[Network]) -> bool:
+        """Whether the user must choose, because a host is in several of these networks.
+
+        There is nothing to choose if there is only one host, or if the manifest has ranges.
+        """
+        if self.ranges or len(self.hosts) == 1:
+            return False
+        hosts = [host for one in networks for host in self._networks[one]]
+        return len(hosts) != len(set(hosts))
+
+    def lacking(self, host: Host) -> str:
+        """The reason why the host has no address for a mon, and what helps."""
+        if own := self._own(host):
+            text = f"has several addresses ({_listed([one.ip for one in own])}) and no network in "
+            return f"{text}common with the other hosts; {REMEDY}, or set ansible_host to an IP"
+        kind = f"{self.family} address" if self.family else "address"
+        where = f" inside {', '.join(self.ranges)}" if self.ranges else ""
+        text = (
+            f"has no {kind}{where} for a mon: it must be permanent, and no other host may have it"
+        )
+        return f"{text}; give it one, or {REMEDY}"
+
+    @property
+    def doubt(self) -> str:
+        """Lists the possible networks, and says where to choose one."""
+        text = (
+            f"the hosts have several networks in common ({_listed(self.common)}), and a mon keeps "
+        )
+        return f"{text}its address for life; {REMEDY}"
+
+    @cached_property
+    def _networks(self) -> Mapping[Network, Mapping[HostName, Interface]]:
+        """Each network, with the hosts in it and their addresses there.
+
+        If two networks give every host the same address, only one is kept.
+        """
+        named = {one.network for own in self._owned.values() for one in own}
+        lengths = {(network.version, network.prefixlen) for network in named}
+        found: dict[Network, dict[HostName, Interface]] = {network: {} for network in named}
+        for host, own in self._owned.items():
+            for one in own:
+                for version, length in lengths:
+                    network = _widened(one, length) if version == one.version else None
+                    if network in found:
+                        found[network].setdefault(host, one)
+        distinct = {tuple(there.items()): network for network, there in found.items()}
+        return {network: found[network] for network in distinct.values()}
+
+    @cached_property
+    def _owned(self) -> Mapping[HostName, tuple[Interface, ...]]:
+        return {host.name: self._read(host) for host in self.hosts}
+
+    def _own(self, host: Host) -> tuple[Interface, ...]:
+        """The addresses that a mon on this host could use, best first."""
+        return self._owned[host.name] if host.name in self._owned else self._read(host)
+
+    def _read(self, host: Host) -> tuple[Interface, ...]:
+        return tuple(
+            one
+            for one in addresses.lasting(host)
+            if str(one.ip) not in self.shared
+            and addresses.fits(str(one.ip), self.ranges, self.family)
+        )
+
+    def _only_address(self, host: Host, own: tuple[Interface, ...]) -> Interface | None:
+        """The address for a mon on a host that is not in the common network.
+
+        None if the host has several addresses and it is unclear which one to use.
+        """
+        if not self._is_ipv6_meant:
+            own = tuple(one for one in own if one.version == IPV4) or own
+        reached = [one for one in own if str(one.ip) in {host.address, host.reached_at}]
+        return own[0] if reached or len(own) == 1 or (own and self.ranges) else None
+
+    @cached_property
+    def _is_ipv6_meant(self) -> bool:
+        """Whether IPv6 is asked for. If not, a host with both kinds uses its IPv4 address."""
+        named = (*self.begun, *(host.address for host in self.hosts))
+        return self.family is not None or "IPv6" in map(addresses.family_of, named)
+
+    def _reached_on(self, network: Network) -> int:
+        """The number of hosts that Ansible reaches through this network."""
+        return sum(1 for host in self.hosts if addresses.is_reached_on(host, network))
+
+    def _count(self, mons: Collection[str], network: Network) -> int:
+        return sum(1 for text in mons if addresses.fits(text, (str(network),), None))
+
+
+def _is_on(one: Interface, networks: Collection[Network]) -> bool:
+    return any(addresses.inside(one.ip, network) for network in networks)
+
+
+def _widened(one: Interface, length: int) -> Network:
+    """The network of this prefix length that contains the address."""
+    return ipaddress.ip_network(f"{one.ip}/{length}", strict=False)
+
+
+def _order(network: Network) -> tuple[int, int, int]:
+    return network.version, int(network.network_address), network.prefixlen
+
+
+def _most(networks: tuple[Network, ...], count: Callable[[Network], int]) -> tuple[Network, ...]:
+    """The networks for which `count` is highest. Empty if it is 0 for all of them."""
+    counts = [count(one) for one in networks]
+    best = max(counts, default=0)
+    return tuple(one for one, own in zip(networks, counts, strict=True) if own == best and best)
+
+
+def _listed(found: Sequence[object]) -> str:
+    return ", ".join(map(str, found))

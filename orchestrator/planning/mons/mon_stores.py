@@ -1,0 +1,94 @@
+"""Reports mons whose data cannot be read, and creates them again if that is safe.
+
+Ceph cannot open the data of a mon if the data is damaged or the disk is full. Only damaged data is
+replaced, and only while the other mons have a quorum. It is moved aside, never deleted, and a new
+mon copies everything from the other mons. All other work continues, because the other mons know the
+cluster.
+"""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from types import MappingProxyType
+
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Store
+from orchestrator.model.names import Fsid, HostName
+from orchestrator.model.plan import (
+    AbsentStep,
+    Action,
+    Change,
+    Reason,
+    Remains,
+    RemovedDaemon,
+)
+from orchestrator.planning.mons.mon_places import Mons
+
+
+def treated(facts: Facts) -> Facts:
+    """The facts as if the damaged data of mons were already moved aside.
+
+    So the other rules see that these mons have no data, and create them again.
+    """
+    if not any(_is_replaced(facts, mon) for _, mon in facts.daemons(DaemonType.MON)):
+        return facts
+    hosts = {
+        name: replace(
+            host, daemons=tuple(one for one in host.daemons if not _is_replaced(facts, one))
+        )
+        for name, host in facts.hosts.items()
+    }
+    return replace(facts, hosts=MappingProxyType(hosts))
+
+
+def _is_replaced(facts: Facts, mon: Daemon) -> bool:
+    """Whether the mon must be created again, because its data is damaged.
+
+    This is done only if the mon is in the monmap and the other mons have a quorum.
+    """
+    if facts.cluster is None or mon.store is not Store.BROKEN:
+        return False
+    members = {member.name for member in facts.cluster.mons}
+    return mon.id in members - set(facts.cluster.quorum_names)
+
+
+def steps(
+    facts: Facts, fsid: Fsid | None, mons: Mons, admin_host: HostName
+) -> Iterator[AbsentStep]:
+    """One step that moves damaged data of mons aside. Later steps create these mons again."""
+    found = [(host, mon) for host, mon in facts.daemons(DaemonType.MON) if _is_replaced(facts, mon)]
+    if found:
+        yield AbsentStep(
+            changes=tuple(
+                Change(
+                    action=Action.REMOVE,
+                    subject=mon.name,
+                    host=host.name,
+                    reason=f"its data is put aside: {_cause(mon)}",
+                )
+                for host, mon in found
+            ),
+            fsid=fsid,
+            mons=mons.wanted,
+            admin_host=admin_host,
+            daemons=tuple(
+                RemovedDaemon(type=mon.type, id=mon.id, host=host.name, data=Remains.ASIDE)
+                for host, mon in found
+            ),
+        )
+
+
+def troubled(facts: Facts) -> Iterator[Reason]:
+    """Reports mons that cannot start or do not answer, each with the cause."""
+    quorum = facts.cluster.quorum_names if facts.cluster else ()
+    for host, mon in facts.daemons(DaemonType.MON):
+        if not mon.problem or mon.id in quorum or _is_replaced(facts, mon):
+            continue
+        if mon.store:
+            text = f"{mon.name} cannot start: {_cause(mon)}. All other work continues"
+            yield Reason(code="MonStoreUnusable", host=host.name, message=text)
+        else:
+            text = f"{mon.name} does not answer yet: {_cause(mon)}"
+            yield Reason(code="MonSilent", host=host.name, message=text, transient=True)
+
+
+def _cause(mon: Daemon) -> str:
+    return mon.problem.removeprefix(f"{mon.name}: ")

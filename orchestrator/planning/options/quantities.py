@@ -1,0 +1,5 @@
+"""Functions with which planning reads quantities of Kubernetes, such as `4Gi`."""
+
+from orchestrator.model.quantities import exact, thousandths, whole
+
+__all__ = ["exact", "thousandths", "whole"]

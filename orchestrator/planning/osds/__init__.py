@@ -1,0 +1,1 @@
+"""When OSDs are created, restarted, changed and removed."""

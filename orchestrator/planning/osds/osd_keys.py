@@ -1,0 +1,49 @@
+"""Gives OSDs their new key, if the key was changed in Ceph. With the old key they cannot start.
+
+On bare hosts, the new key is written to the place where the OSD reads it. In Kubernetes, the pod
+must restart, because it asks Ceph for the key when it starts. If the OSD is up, Ceph must allow
+this restart.
+"""
+
+from collections.abc import Mapping
+
+from orchestrator.model.facts import Daemon, DaemonType, Host
+from orchestrator.model.names import OsdId
+from orchestrator.model.plan import Action, Change
+from orchestrator.planning.context import Context
+
+
+def changed(context: Context, host: Host) -> Mapping[OsdId, bool]:
+    """OSDs of the host that have an old key. The value says whether the OSD must restart now.
+
+    An OSD must restart if it runs, but Ceph says that it is down: then the old key no longer works.
+    An OSD that is up can work with the old key for some time, so it need not restart now.
+    """
+    cluster, known = context.facts.cluster, context.known_osds or {}
+    if cluster is None:
+        return {}
+    keys = {one.entity: one.key_digest for one in cluster.auth}
+    found = {
+        OsdId(int(one.id)): one
+        for one in host.daemons_of(DaemonType.OSD)
+        if one.id.isdecimal() and _differs(one, keys.get(one.name, ""))
+    }
+    return {osd: one.running and not known[osd].up for osd, one in found.items() if osd in known}
+
+
+def needs_consent(context: Context, host: Host, osd: OsdId) -> bool:
+    """Whether Ceph must allow a restart before the OSD can get its new key.
+
+    That is so in Kubernetes if the OSD is up, because its pod must restart.
+    """
+    return host.pods and (context.known_osds or {})[osd].up
+
+
+def _differs(daemon: Daemon, key: str) -> bool:
+    return bool(key and daemon.key_digest) and key != daemon.key_digest and not daemon.left_alone
+
+
+def change(host: Host, daemon: Daemon) -> Change:
+    holder = "its pod started with" if host.pods else "its disk remembers"
+    reason = f"its key was changed in Ceph, and {holder} the old one"
+    return Change(action=Action.REPAIR, subject=daemon.name, host=host.name, reason=reason)

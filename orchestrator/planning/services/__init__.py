@@ -1,0 +1,1 @@
+"""Services that hosts run beside their daemons, and the ports that must be open."""

@@ -1,0 +1,42 @@
+"""Leaves out `csi.readAffinity` with a release of Ceph that would lose data.
+
+With this setting, CSI drivers read from the nearest OSD. With Ceph 20.2.0, filesystems can lose
+data by that (https://tracker.ceph.com/issues/73997).
+"""
+
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any
+
+from orchestrator.model.facts import Cluster, Host
+from orchestrator.model.plan import Reason
+from orchestrator.model.spec import CephClusterSpec
+
+UNSAFE = "20.2.0"
+
+
+def applied(cluster: Mapping[str, Any], version: str) -> dict[str, Any]:
+    """The CephCluster, without this setting if `version` of Ceph is unsafe."""
+    spec = cluster.get("spec") or {}
+    csi = spec.get("csi") or {}
+    if version != UNSAFE or "readAffinity" not in csi:
+        return {**cluster}
+    others = {name: value for name, value in csi.items() if name != "readAffinity"}
+    return {**cluster, "spec": {**spec, "csi": others}}
+
+
+def is_unsafe(cluster: Cluster) -> bool:
+    """Whether a daemon of the cluster runs the unsafe release."""
+    running = (text for versions in cluster.versions.values() for text in versions)
+    return any(text.startswith(f"ceph version {UNSAFE} ") for text in running)
+
+
+def notices(spec: CephClusterSpec, hosts: Iterable[Host]) -> Iterator[Reason]:
+    """Says that the setting is left out."""
+    if spec.csi.read_affinity.enabled and any(
+        host.pods and host.ceph_version == UNSAFE for host in hosts
+    ):
+        text = (
+            f"spec.csi.readAffinity is left out, because filesystems can lose data with it in Ceph "
+            f"{UNSAFE}; use a newer image in spec.cephVersion"
+        )
+        yield Reason(code="ReadAffinityUnsafe", message=text)

@@ -1,0 +1,67 @@
+"""Says what the first run changes on hosts whose daemons somebody else has set up.
+
+The daemons keep running. It is unknown which changes would need a restart, so no restart is
+planned.
+"""
+
+from collections.abc import Iterator, Sequence
+
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.plan import Reason
+from orchestrator.planning.context import Context
+from orchestrator.planning.crush import crush_line
+
+KEYRINGS = "/etc/ceph/ceph.mon.keyring and /etc/ceph/ceph.client.admin.keyring"
+RECORDS = "notes in /var/lib/ceph-orchestrator"
+PROGRAM = "a program in /usr/local/libexec/ceph-orchestrator that finds the disks of OSDs"
+
+
+def notices(context: Context, facts: Facts) -> Iterator[Reason]:
+    """One message for each host with running daemons that this product has not set up.
+
+    `facts` describe the present state, not the state after earlier steps.
+    """
+    for host in facts.hosts.values() if facts.cluster else ():
+        found = [one for one in host.daemons if one.type.about.kept]
+        taken = [one for one in found if one.running and not one.record]
+        if taken and not host.pods and host.conf.ours != "all":
+            written = "; ".join((*_written(context, host, taken), RECORDS))
+            text = (
+                f"{_counted(taken)} of this host are taken over as they run, without a restart. "
+                f"What is written there: {written}. All else stays as it is"
+            )
+            yield Reason(code="TakenOver", host=host.name, message=text)
+
+
+def _counted(daemons: Sequence[Daemon]) -> str:
+    osds = [one.name for one in daemons if one.type is DaemonType.OSD]
+    others = [one.name for one in daemons if one.type is not DaemonType.OSD]
+    return ", ".join((*others, *(osds if len(osds) < 3 else [f"{len(osds)} OSDs"])))  # noqa: PLR2004
+
+
+def _written(context: Context, host: Host, taken: Sequence[Daemon]) -> Iterator[str]:
+    lines = list(_lines(context, host))
+    if lines:
+        yield f"{', '.join(lines)} in /etc/ceph/ceph.conf"
+    yield "a drop-in orchestrator.conf for the unit of each"
+    kinds = {one.type for one in taken}
+    if DaemonType.MON in kinds:
+        yield KEYRINGS
+    if DaemonType.OSD in kinds:
+        yield PROGRAM
+
+
+def _lines(context: Context, host: Host) -> Iterator[str]:
+    """The names of options in ceph.conf whose value changes."""
+    listed = ",".join(mon.addrs for mon in context.mons if mon.address)
+    place = crush_line.wanted(context.spec, context.survey.buckets, host)
+    if host.conf.fsid != context.fsid:
+        yield "fsid"
+    if host.conf.mon_host != listed:
+        yield "mon_host"
+    if place and host.conf.crush_location not in {None, place}:
+        yield "crush_location"
+    for mon in context.mons:
+        section = host.conf.sections.get(f"mon.{mon.name}", {})
+        if mon.host == host.name and section.get("public_addrv") != mon.addrs:
+            yield f"public_addrv of mon.{mon.name}"

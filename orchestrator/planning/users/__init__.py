@@ -1,0 +1,1 @@
+"""Users of Ceph: their keys and capabilities (caps)."""

@@ -1,0 +1,161 @@
+"""Users of Ceph's CSI drivers: the type of their keys, and which types the mons must accept.
+
+Since 19.2.6 and 20.2.4, Ceph creates keys of the type aes256k. Linux before 7.0 cannot use such
+keys, so it could not mount volumes. Therefore new users get keys of the type aes, unless the
+manifest says otherwise. An existing key is replaced only if the manifest asks for another type.
+Then a new user is created, which Rook calls the next generation. Mounted volumes keep using the old
+user.
+"""
+
+import re
+from collections.abc import Collection, Iterable, Iterator
+
+from orchestrator.model.facts import AuthEntity, Cluster, Facts, Host
+from orchestrator.model.plan import Reason
+from orchestrator.model.spec import CephClusterSpec
+
+NAME = "csi"
+AES, AES256K = "aes", "aes256k"
+TYPES = (AES, AES256K)
+FIELD = "spec.security.cephx.csi.keyType"
+ALLOWED = "spec.security.cephx.allowedCiphers"
+ENTITIES = tuple(
+    f"client.csi-{name}"
+    for name in ("rbd-provisioner", "rbd-node", "cephfs-provisioner", "cephfs-node")
+)
+WARNINGS = (
+    "AUTH_INSECURE_CLIENT_KEY_TYPE",
+    "AUTH_INSECURE_KEYS_ALLOWED",
+    "AUTH_INSECURE_KEYS_CREATABLE",
+)
+"""Ceph shows these warnings while it accepts keys of the type aes."""
+
+
+def newest(entities: Iterable[str], base: str) -> str:
+    """The latest generation of the user `base`.
+
+    For example, `client.x.2` comes after `client.x.1` and `client.x`.
+    """
+    pattern = re.compile(rf"{re.escape(base)}(?:\.([1-9]\d*))?")
+    found = {one: match for one in entities if (match := pattern.fullmatch(one))}
+    return max(found, key=lambda one: int(found[one][1] or 0), default=base)
+
+
+def key_type(spec: CephClusterSpec) -> str:
+    """The type of keys for new CSI users.
+
+    It is the type in the manifest. If there is none, it is aes, which every kernel can use. If the
+    manifest forbids aes, it is aes256k.
+    """
+    cephx = spec.security.cephx
+    allowed = cephx.allowed_ciphers or TYPES
+    return cephx.csi.key_type or (AES if AES in allowed else AES256K)
+
+
+def settings(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, object]:
+    """The settings that the Ansible role gets about the keys of CSI users."""
+    return {
+        "key_type": key_type(spec),
+        "keys_renewed": spec.security.cephx.csi.key_type is not None,
+        "ciphers": _ciphers(spec, cluster),
+    }
+
+
+def _ciphers(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
+    """Types of keys that the mons must accept. Empty if nothing must change.
+
+    Rook makes the mons accept all types, unless the manifest lists some. Ceph shows a warning about
+    that, so this product does it only when a key must be created. If the mons already accept a
+    type, they keep accepting it, because somebody may have such a key.
+    """
+    listed = spec.security.cephx.allowed_ciphers or ()
+    if not listed and not _makes_keys(spec, cluster):
+        return []
+    found = {*(listed or TYPES), key_type(spec), *(cluster.ciphers if cluster else ())}
+    return [one for one in TYPES if one in found]
+
+
+def _makes_keys(spec: CephClusterSpec, cluster: Cluster | None) -> bool:
+    """Whether a new key is needed: a CSI user is missing, or needs a key of another type."""
+    if cluster is None or not cluster.auth:
+        return cluster is None
+    return len(_users(cluster)) < len(ENTITIES) or bool(_wrong(spec, cluster))
+
+
+def reason(spec: CephClusterSpec, cluster: Cluster | None) -> str:
+    """Says how existing CSI users differ from the manifest. Empty if they do not differ."""
+    if cluster is None or not cluster.ciphers or spec.csi.skip_user_creation:
+        return ""
+    wrong = _wrong(spec, cluster)
+    if wrong:
+        return (
+            f"{FIELD} is {key_type(spec)}, and {_listed(wrong)} {wrong[0].key_type}: new users "
+            "with the wanted type are created, and the old ones stay for mounted volumes"
+        )
+    listed = spec.security.cephx.allowed_ciphers or ()
+    refused = [one for one in listed if one not in cluster.ciphers]
+    return f"{ALLOWED} has {refused[0]}, and the mons refuse such keys" if refused else ""
+
+
+def _users(cluster: Cluster) -> list[AuthEntity]:
+    known = {one.entity: one for one in cluster.auth}
+    names = (newest(known, base) for base in ENTITIES)
+    return [known[name] for name in names if name in known]
+
+
+def _wrong(spec: CephClusterSpec, cluster: Cluster) -> list[AuthEntity]:
+    asked = spec.security.cephx.csi.key_type
+    return [one for one in _users(cluster) if asked and one.key_type not in {"", asked}]
+
+
+def _listed(users: Collection[AuthEntity]) -> str:
+    first = next(iter(users)).entity
+    more = f" and {len(users) - 1} more have keys" if len(users) > 1 else " has a key"
+    return f"{first}{more} of the type"
+
+
+def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
+    """Says that the mons still accept a type of keys that the manifest does not allow.
+
+    The mons must accept it, because users with such keys would lose access otherwise.
+    """
+    listed = spec.security.cephx.allowed_ciphers
+    cluster = facts.cluster
+    if not listed or cluster is None or not any(map(_has_drivers, facts.hosts.values())):
+        return
+    surplus = [one for one in cluster.ciphers if one not in {*listed, key_type(spec)}]
+    if surplus:
+        kept = ",".join(one for one in TYPES if one in listed)
+        users = [one.entity for one in cluster.auth if one.key_type in surplus]
+        text = (
+            f"{ALLOWED} leaves out {surplus[0]}, but the mons still accept such keys, because "
+            f"{len(users)} users have one{': ' if users else ''}{', '.join(users[:3])}; give them "
+            f"other keys, then run: ceph mon set auth_allowed_ciphers {kept}"
+        )
+        yield Reason(code="CipherStillAccepted", message=text)
+
+
+def muted(spec: CephClusterSpec, facts: Facts) -> tuple[str, ...]:
+    """Warnings that are muted because CSI drivers need keys of the type aes.
+
+    They are muted only if this product made the mons accept such keys. If the mons accepted them
+    before, somebody else has made that choice, and the warnings are shown.
+    """
+    hosts, cluster = facts.hosts.values(), facts.cluster
+    if spec.csi.skip_user_creation or key_type(spec) != AES or not any(map(_has_drivers, hosts)):
+        return ()
+    if cluster is None:
+        return WARNINGS if any(_knows_types(host.ceph_version) for host in hosts) else ()
+    if cluster.ciphers and AES not in cluster.ciphers and AES in _ciphers(spec, cluster):
+        return WARNINGS
+    return tuple(code for code in WARNINGS if code in cluster.owned.mutes)
+
+
+def _has_drivers(host: Host) -> bool:
+    """Whether the host can have CSI drivers. Only nodes of Kubernetes have them."""
+    return host.pods
+
+
+def _knows_types(version: str) -> bool:
+    numbers = tuple(int(one) for one in re.findall(r"\d+", version)[:3])
+    return numbers >= (20, 2, 4) or (19, 2, 6) <= numbers < (20,)

@@ -1,0 +1,202 @@
+"""Keeps the ClientProfiles with which CSI drivers reach parts of pools and filesystems.
+
+As in Rook, they are in the operator's namespace. The roles make the ClientProfile of the whole
+cluster, which has the name of the cluster's namespace.
+"""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from functools import partial
+from typing import Any
+
+from orchestrator.model import kube_names
+from orchestrator.model.client_profiles import ClientProfile
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes.clusters import deleting, metadata, uid_of
+from orchestrator.stores.kubernetes.connection import Connection, Kind, Object, retried
+
+CLIENT_PROFILE = Kind("csi.ceph.io/v1", "ClientProfile")
+CEPH_CONNECTION = Kind("csi.ceph.io/v1", "CephConnection")
+
+SECRETS = {"rbd": "rook-csi-rbd-provisioner", "cephFs": "rook-csi-cephfs-provisioner"}
+PARTS = {"rbd": "radosNamespace", "cephFs": "subVolumeGroup"}
+"""For each section of a ClientProfile, the field that names the part of the pool or filesystem."""
+
+MOUNTING = ("kernelMountOptions", "fuseMountOptions")
+"""A new ClientProfile gets these fields from the ClientProfile of the whole cluster."""
+
+UNSERVED = (
+    "CSI drivers cannot use its clusterID yet: the server has no ClientProfiles (csi.ceph.io/v1); "
+    "install the operator of the CSI drivers"
+)
+LEAVING = "it waits until the operator of the CSI drivers has removed its old ClientProfile"
+
+PATIENCE = timedelta(minutes=1)
+"""The operator of the CSI drivers removes a deleted ClientProfile within this time, if it runs."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ClientProfiles:
+    """Writes and deletes ClientProfiles.
+
+    `home` is the operator's namespace. If it is empty, the cluster's namespace is used.
+    """
+
+    connection: Connection
+    home: str = ""
+
+    def keep(self, namespace: str, wanted: ClientProfile) -> str:
+        """Create or change the ClientProfile of one object in `namespace`.
+
+        Returns UNSERVED or LEAVING if drivers can't use it yet, and "" if they can. Raises
+        StoreError if its clusterID can't be used at all.
+        """
+        if not self._is_served:
+            return UNSERVED
+        if wanted.cluster_id == namespace:
+            raise _taken(wanted)
+        if not kube_names.VALID.fullmatch(wanted.cluster_id):
+            raise StoreError(
+                f'spec.clusterID: "{wanted.cluster_id}": cannot be the name of a ClientProfile; '
+                "make the object again with small letters, digits and hyphens"
+            )
+        found = retried(lambda: self._kept(namespace, wanted)) or {}
+        return LEAVING if deleting(found) else ""
+
+    def held(self, namespace: str) -> Mapping[str, Object] | None:
+        """Return all ClientProfiles by their names. None if the server doesn't have this kind."""
+        if not self._is_served:
+            return None
+        found = self.connection.list(CLIENT_PROFILE, self.home or namespace)
+        return {str(metadata(one).get("name")): one for one in found}
+
+    def connect(self, namespace: str, specs: Mapping[Kind, Mapping[str, Any]]) -> None:
+        """Create or change the objects that describe the whole cluster of `namespace`."""
+        for kind, spec in specs.items() if self._is_served else ():
+            retried(partial(self._put, kind, self.home or namespace, namespace, spec))
+
+    def _kept(self, namespace: str, wanted: ClientProfile) -> Object:
+        home = self.home or namespace
+        live = self.connection.get(CLIENT_PROFILE, home, wanted.cluster_id)
+        if live and not _is_of(live.get("spec") or {}, namespace, wanted):
+            raise _taken(wanted)
+        if live and deleting(live):
+            return live
+        whole = self.connection.get(CLIENT_PROFILE, home, namespace)
+        spec = built(namespace, wanted, (whole or {}).get("spec") or {})
+        return self._put(CLIENT_PROFILE, home, wanted.cluster_id, spec)
+
+    def _put(self, kind: Kind, home: str, name: str, spec: Mapping[str, Any]) -> Object:
+        """Create the object, or put our fields into it. A field with the value None is removed."""
+        live = self.connection.get(kind, home, name)
+        if live is None:
+            head = {"apiVersion": kind.api_version, "kind": kind.name}
+            meta = {"name": name, "namespace": home}
+            return self.connection.create(
+                kind, {**head, "metadata": meta, "spec": _joined({}, spec)}
+            )
+        whole = _joined(live.get("spec") or {}, spec)
+        if whole == live.get("spec"):
+            return live
+        return self.connection.replace(kind, {**live, "spec": whole})
+
+    def drop(self, namespace: str, cluster_id: str) -> None:
+        """Delete the ClientProfile of a deleted object.
+
+        The ClientProfile of the whole cluster and those of other clusters stay.
+        """
+        home = self.home or namespace
+        if not cluster_id or cluster_id == namespace or not self._is_served:
+            return
+        live = self.connection.get(CLIENT_PROFILE, home, cluster_id)
+        if live and _cluster_of(live) == namespace:
+            self.connection.delete(CLIENT_PROFILE, home, cluster_id, uid=uid_of(live))
+
+    def forgotten(self, namespace: str, now: datetime) -> bool:
+        """Delete what CSI drivers know about the deleted cluster of `namespace`.
+
+        Returns False if this must be called again. The CephConnection goes last, because the
+        operator of the CSI drivers needs it to clean up after a ClientProfile. The CephConnection
+        stays if somebody else's ClientProfile uses it.
+        """
+        home = self.home or namespace
+        if not self._is_served:
+            return True
+        self.connection.delete(CLIENT_PROFILE, home, namespace)
+        found = self.connection.list(CLIENT_PROFILE, home)
+        using = [one for one in found if _cluster_of(one) == namespace]
+        if not using:
+            self.connection.delete(CEPH_CONNECTION, home, namespace)
+        return not any(_is_leaving(one, now) for one in using)
+
+    @property
+    def _is_served(self) -> bool:
+        return CLIENT_PROFILE in self.connection.served(CLIENT_PROFILE.api_version)
+
+
+def is_kept(held: Mapping[str, Object], namespace: str, wanted: ClientProfile) -> bool:
+    """Whether an object's ClientProfile is there and says what it should.
+
+    `held` has all ClientProfiles. With thousands of objects, this saves a request for each.
+    """
+    live, whole = held.get(wanted.cluster_id), held.get(namespace) or {}
+    if live is None or live is whole or deleting(live):
+        return False
+    spec = live.get("spec") or {}
+    ours = built(namespace, wanted, whole.get("spec") or {})
+    return _is_of(spec, namespace, wanted) and _joined(spec, ours) == spec
+
+
+def built(namespace: str, wanted: ClientProfile, whole: Mapping[str, Any]) -> dict[str, Any]:
+    """Make the spec of a ClientProfile, as Rook does.
+
+    `whole` is the spec of the whole cluster's ClientProfile. It has the options for mounts.
+    """
+    name = wanted.section
+    given = whole.get(name) or {}
+    mounting = {option: given[option] for option in MOUNTING if given.get(option)}
+    section = {**wanted.fields, **mounting, **secrets(namespace, name)}
+    return {"cephConnectionRef": {"name": namespace}, name: section}
+
+
+def secrets(namespace: str, section: str) -> dict[str, Any]:
+    """Say which Secret drivers use, in the form of one section of a ClientProfile."""
+    secret = {"name": SECRETS[section], "namespace": namespace}
+    return {"cephCsiSecrets": {"controllerPublishSecret": secret}}
+
+
+def _taken(wanted: ClientProfile) -> StoreError:
+    return StoreError(
+        f'spec.clusterID: "{wanted.cluster_id}": is the clusterID of something else; make the '
+        "object again with another one, or without the field"
+    )
+
+
+def _is_of(held: Mapping[str, Any], namespace: str, wanted: ClientProfile) -> bool:
+    """Whether the existing ClientProfile with the spec `held` belongs to the same object.
+
+    One ClientProfile may have both sections: one for a pool, and one for a filesystem.
+    """
+    part, section = PARTS[wanted.section], held.get(wanted.section)
+    same = section is None or (section.get(part) or "") == wanted.fields[part]
+    return same and (held.get("cephConnectionRef") or {}).get("name") == namespace
+
+
+def _cluster_of(live: Mapping[str, Any]) -> str:
+    spec = live.get("spec") or {}
+    return str((spec.get("cephConnectionRef") or {}).get("name") or "")
+
+
+def _is_leaving(live: Mapping[str, Any], now: datetime) -> bool:
+    """Whether the ClientProfile was deleted so recently that it will soon be gone."""
+    since = metadata(live).get("deletionTimestamp")
+    return bool(since) and now - datetime.fromisoformat(str(since)) < PATIENCE
+
+
+def _joined(held: Any, ours: Any) -> Any:  # noqa: ANN401 - JSON
+    """Put our fields into those of the existing object. All other fields stay."""
+    if not isinstance(held, Mapping) or not isinstance(ours, Mapping):
+        return ours
+    joined = {**held, **{name: _joined(held.get(name), value) for name, value in ours.items()}}
+    return {name: value for name, value in joined.items() if value is not None}

@@ -1,0 +1,64 @@
+"""Describes an external cluster for CSI drivers (pure).
+
+The operator runs no roles for such a cluster. For all others, the role `csi` makes the same two
+objects.
+"""
+
+from collections.abc import Iterator
+from typing import Any
+
+from orchestrator.model import endpoints
+from orchestrator.model.facts import Cluster
+from orchestrator.model.operator_settings import HOSTNAME
+from orchestrator.model.spec import CephCluster, CephClusterSpec
+from orchestrator.planning.crush import topology
+from orchestrator.planning.services import read_affinity
+from orchestrator.stores.kubernetes.client_profiles import MOUNTING, SECRETS, secrets
+
+
+def connection(cluster: CephCluster, seen: Cluster) -> dict[str, Any]:
+    """The spec of the CephConnection. The mons are those that Ceph itself lists."""
+    asked = cluster.spec.csi.read_affinity
+    usual = (HOSTNAME, *topology.LEVELS.values())
+    labels = list(asked.crush_location_labels or usual)
+    wanted = asked.enabled and not read_affinity.is_unsafe(seen)
+    return {
+        "monitors": list(_mons(seen, new=_is_new_alone(cluster.spec, seen))),
+        "readAffinity": {"crushLocationLabels": labels} if wanted else None,
+    }
+
+
+def _mons(seen: Cluster, *, new: bool) -> Iterator[str]:
+    for mon in sorted(seen.mons, key=lambda one: one.name):
+        address, ports = endpoints.read(mon.addrs)
+        port = ports.v2 if new else ports.v1 or ports.v2
+        yield f"{endpoints.bracketed(address)}:{port}"
+
+
+def _is_new_alone(spec: CephClusterSpec, seen: Cluster) -> bool:
+    """Whether clients must use the newer protocol of Ceph."""
+    asked = spec.network.connections
+    wanted = asked.require_msgr2 or asked.encryption.enabled or asked.compression.enabled
+    return wanted or not any(endpoints.read(mon.addrs)[1].v1 for mon in seen.mons)
+
+
+def profile(cluster: CephCluster, seen: Cluster) -> dict[str, Any]:
+    """The spec of the ClientProfile for the whole cluster."""
+    spec, namespace = cluster.spec, cluster.key.namespace
+    kernel = spec.csi.cephfs.kernel_mount_options
+    if not kernel and _is_new_alone(spec, seen):
+        encrypted = spec.network.connections.encryption.enabled
+        kernel = f"ms_mode={'secure' if encrypted else 'prefer-crc'}"
+    given = zip(MOUNTING, (kernel, spec.csi.cephfs.fuse_mount_options), strict=True)
+    sections = {name: secrets(namespace, name) for name in SECRETS}
+    mounting = {name: _options(text) for name, text in given if text}
+    return {
+        "cephConnectionRef": {"name": namespace},
+        **sections,
+        "cephFs": {**sections["cephFs"], **mounting},
+    }
+
+
+def _options(text: str) -> dict[str, str]:
+    words = (word.partition("=") for word in text.split(","))
+    return {name.strip(): value.strip() for name, sign, value in words if sign}

@@ -1,0 +1,250 @@
+"""Reads the objects that belong to a CephCluster, and changes their finalizers and status."""
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from orchestrator import condition_times
+from orchestrator.kinds import states
+from orchestrator.kinds.states import State
+from orchestrator.kinds.table import CHILDREN, KINDS
+from orchestrator.model.manifest import children
+from orchestrator.model.manifest.kind import Kind as TableKind
+from orchestrator.model.objects import Child
+from orchestrator.model.spec import CephCluster
+from orchestrator.stores.kubernetes.client_profiles import ClientProfiles
+from orchestrator.stores.kubernetes.clusters import (
+    change_finalizers,
+    deleting,
+    key_of,
+    metadata,
+    uid_of,
+)
+from orchestrator.stores.kubernetes.connection import (
+    CEPH_CLUSTER,
+    Connection,
+    Kind,
+    Object,
+    retried,
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Found:
+    """An object that belongs to a CephCluster, such as a CephBlockPool.
+
+    `raw` is the object in the API server, and `child` is its parsed form. If the object is invalid,
+    `problems` says why, and `child` lacks the invalid values.
+    """
+
+    kind: TableKind
+    raw: Object
+    child: Child[Any]
+    problems: str = ""
+
+    @property
+    def deleting(self) -> bool:
+        return deleting(self.raw)
+
+    @property
+    def generation(self) -> int:
+        return int(metadata(self.raw).get("generation") or 0)
+
+    @property
+    def held(self) -> bool:
+        """Whether the object has our finalizer.
+
+        The finalizer keeps a deleted object until nothing of the object is left in Ceph.
+        """
+        return self.kind.finalizer in (metadata(self.raw).get("finalizers") or ())
+
+    @property
+    def phase(self) -> str:
+        """The phase in the object's status. Empty if the status has none yet."""
+        return str((self.raw.get("status") or {}).get("phase") or "")
+
+    @property
+    def message(self) -> str:
+        """The message in the object's status that says why the object is not ready."""
+        told = condition_times.found(self.raw.get("status") or {}, states.READY)
+        return str(told.get("message") or "no pass has looked at it yet")
+
+    @property
+    def asked(self) -> Kind:
+        return Kind(self.kind.api_version, self.kind.name)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Objects:
+    """Reads and changes the objects that belong to CephClusters, such as CephBlockPools.
+
+    Only kinds that this operator manages are included.
+    """
+
+    connection: Connection
+    now: Callable[[], datetime]
+    profiles: ClientProfiles
+
+    def found(self, cluster: CephCluster) -> tuple[Found, ...]:
+        """Return all objects that belong to `cluster`, also the invalid ones. Raises StoreError."""
+        made = [kind for kind in CHILDREN if kind.is_kept_in_kubernetes]
+        return tuple(
+            _read(kind, raw, cluster)
+            for kind in made
+            for raw in self._listed(kind, cluster.key.namespace)
+        )
+
+    def _listed(self, kind: TableKind, namespace: str) -> list[Object]:
+        asked = Kind(kind.api_version, kind.name)
+        served = asked in self.connection.served(kind.api_version)
+        return self.connection.list(asked, namespace) if served else []
+
+    def dependents(self, found: Found) -> Mapping[str, tuple[str, ...]]:
+        """Return the names of the objects that need the object `found`.
+
+        The keys are the plurals of their kinds, such as `CephFilesystems`.
+        """
+        key = key_of(found.raw)
+        return dict(self._dependents(found.kind, key.namespace, key.name))
+
+    def _dependents(
+        self, kind: TableKind, namespace: str, name: str
+    ) -> Iterator[tuple[str, tuple[str, ...]]]:
+        for other in KINDS:
+            field = kind.needed_by.get(other.name)
+            listed = self._listed(other, namespace) if field else []
+            names = [
+                str(metadata(one).get("name"))
+                for one in listed
+                if name in _named((one.get("spec") or {}).get(field))
+            ]
+            if names:
+                yield other.plural, tuple(sorted(names))
+
+    def hold(self, found: Found) -> bool:
+        """Set the finalizer. Returns False if the object was edited or deleted in the meantime.
+
+        Kubernetes refuses a new finalizer for an object that is being deleted.
+        """
+        if found.held:
+            return True
+        name = found.kind.finalizer
+        there = False
+
+        def read() -> Object | None:
+            nonlocal there
+            current = self._again(found)
+            there = current is not None and not deleting(current)
+            return current if there else None
+
+        change_finalizers(
+            self.connection, found.asked, read, lambda names: [*names, *({name} - set(names))]
+        )
+        return there
+
+    def release(self, found: Found) -> None:
+        """Delete the object's ClientProfile, then remove the finalizer.
+
+        Kubernetes can then delete the object.
+        """
+        self._released(found.kind, found.raw)
+
+    def release_orphans(self, namespace: str) -> None:
+        """Remove the finalizers of deleted objects if the namespace has no CephCluster.
+
+        There is then no Ceph cluster from which anything must be removed.
+        """
+        if self.connection.list(CEPH_CLUSTER, namespace):
+            return
+        for kind in CHILDREN:
+            if kind.is_kept_in_kubernetes and kind.remove:
+                for raw in filter(deleting, self._listed(kind, namespace)):
+                    self._released(kind, raw)
+
+    def _released(self, kind: TableKind, raw: Object) -> None:
+        if kind.profile and not self._is_shared(raw):
+            self.profiles.drop(key_of(raw).namespace, _cluster_id(raw))
+        asked = Kind(kind.api_version, kind.name)
+        change_finalizers(
+            self.connection,
+            asked,
+            lambda: self._same(asked, raw),
+            lambda names: [one for one in names if one != kind.finalizer],
+        )
+
+    def _is_shared(self, raw: Object) -> bool:
+        """Whether another object has the same clusterID, because it names the same part."""
+        kinds = (kind for kind in CHILDREN if kind.profile)
+        others = (one for kind in kinds for one in self._listed(kind, key_of(raw).namespace))
+        return any(
+            _cluster_id(one) == _cluster_id(raw) and uid_of(one) != uid_of(raw)
+            for one in others
+            if not deleting(one)
+        )
+
+    def put(self, found: Found, state: State) -> bool:
+        """Write the state into the object's status. Returns whether this changed the status.
+
+        Nothing is written if the object was edited since it was read, because the state belongs to
+        the old spec.
+        """
+        read = found.raw.get("status") or {}
+        if states.status(state, read, found.generation, self.now()) == read:
+            return False  # thousands of objects without news cost no request
+        written = False
+
+        def changed() -> Object | None:
+            nonlocal written
+            current = self._again(found)
+            if current is None:
+                return None
+            before = current.get("status") or {}
+            after = states.status(state, before, found.generation, self.now())
+            if after == before:
+                return current
+            written = True
+            whole = {**current, "status": after}
+            return self.connection.replace(found.asked, whole, subresource="status")
+
+        retried(changed)
+        return written
+
+    def _again(self, found: Found) -> Object | None:
+        """Read the object again. Returns None if it is gone or was edited."""
+        current = self._same(found.asked, found.raw)
+        same = current and metadata(current).get("generation") == found.generation
+        return current if same else None
+
+    def _same(self, asked: Kind, raw: Object) -> Object | None:
+        """Read the object again. Returns None if it is gone.
+
+        An object with the same name and another uid isn't the same object.
+        """
+        key = key_of(raw)
+        current = self.connection.get(asked, key.namespace, key.name)
+        return current if current and uid_of(current) == uid_of(raw) else None
+
+
+def _named(value: Any) -> Iterator[str]:  # noqa: ANN401 - JSON
+    """The names of other objects in a field.
+
+    The field may also be a section: then these are the names of all pools in it.
+    """
+    if isinstance(value, str):
+        yield value
+    elif isinstance(value, list):
+        yield from (name for one in value if isinstance(one, dict) for name in _named(one))
+    elif isinstance(value, dict):
+        for field, one in value.items():
+            yield from _named(one) if field.endswith("PoolName") or isinstance(one, list) else ()
+
+
+def _cluster_id(raw: Object) -> str:
+    """The clusterID for CSI drivers in the object's status. Empty if there is none."""
+    return str(((raw.get("status") or {}).get("info") or {}).get("clusterID") or "")
+
+
+def _read(kind: TableKind, raw: Object, cluster: CephCluster) -> Found:
+    child, problems = children.single(children.in_kubernetes(raw, kind), cluster)
+    return Found(kind=kind, raw=raw, child=child, problems="; ".join(map(str, problems)))

@@ -1,0 +1,72 @@
+"""Lets a run go on when the workstation can't store its status, for example on a full disk.
+
+Only the output of `status` and `report` is then outdated; the cluster itself is fine. If the run
+stopped instead, the hosts would stay half changed.
+"""
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from typing import Any
+
+from orchestrator.model.facts import StoredIdentity
+from orchestrator.model.names import ClusterKey, Fsid
+from orchestrator.stores import IdentityStore, StatusSink, StoreError
+
+Tell = Callable[[str], None]
+
+
+@dataclass(frozen=True, slots=True)
+class Statuses:
+    """A StatusSink that keeps the status in memory if it can't be written."""
+
+    inner: StatusSink
+    tell: Tell
+    _known: dict[ClusterKey, dict[str, Any]] = field(default_factory=dict)
+
+    def get(self, key: ClusterKey) -> dict[str, Any]:
+        return self._known[key] if key in self._known else self.inner.get(key)
+
+    def put(self, key: ClusterKey, status: dict[str, Any]) -> None:
+        try:
+            self.inner.put(key, status)
+        except StoreError as error:
+            self._known[key] = status
+            self.tell(str(error))
+        else:
+            self._known.pop(key, None)
+
+    def forget(self, key: ClusterKey) -> None:
+        self._known.pop(key, None)
+        self.inner.forget(key)
+
+
+@dataclass(frozen=True, slots=True)
+class Identities:
+    """An IdentityStore that keeps the identity in memory if `establish` can't write it.
+
+    Later runs can ask the mons themselves whether they were in quorum. But `begin` must write a new
+    fsid, and fails if it can't.
+    """
+
+    inner: IdentityStore
+    tell: Tell
+    _known: dict[ClusterKey, StoredIdentity] = field(default_factory=dict)
+
+    def remembered(self, key: ClusterKey) -> StoredIdentity | None:
+        return self._known[key] if key in self._known else self.inner.remembered(key)
+
+    def begin(self, key: ClusterKey, fsid: Fsid | None) -> Fsid:
+        return self.inner.begin(key, fsid)
+
+    def establish(self, key: ClusterKey, fsid: Fsid) -> None:
+        try:
+            self.inner.establish(key, fsid)
+        except StoreError as error:
+            self._known[key] = StoredIdentity(fsid=fsid, established=True)
+            self.tell(str(error))
+        else:
+            self._known.pop(key, None)
+
+    def forget(self, key: ClusterKey) -> None:
+        self._known.pop(key, None)
+        self.inner.forget(key)
