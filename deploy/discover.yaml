@@ -1,7 +1,7 @@
 ---
-# Tells the disks of each node in the ConfigMap local-device-<node>, by which a disk that is plugged in
-# wakes the operator. It opens no device and has no rights on the node: what the kernel and udev say of
-# disks is there to read for everybody. Without it such a disk is found at the next change of the manifest.
+# Writes the disks of each node into the ConfigMap local-device-<node>, so that the operator notices a new
+# disk at once. Without it, the operator finds the disk after the next change of the manifest.
+# It opens no device and needs no rights on the node: everybody may read what the kernel and udev say of disks.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
@@ -19,9 +19,9 @@ spec:
         app: rook-discover
     spec:
       serviceAccountName: rook-discover
-      # Nothing of it is lost.
+      # It has nothing to save.
       terminationGracePeriodSeconds: 5
-      # Disks of nodes that are kept for storage count above all.
+      # It must also run on nodes that are reserved for storage.
       tolerations:
         - operator: Exists
       securityContext:

@@ -5,6 +5,13 @@ kind: Kustomization
 resources:
   - namespace.yaml
   - crds/cephclusters.ceph.rook.io.yaml
+  - crds/cephblockpools.ceph.rook.io.yaml
+  - crds/cephblockpoolradosnamespaces.ceph.rook.io.yaml
+  - crds/cephclients.ceph.rook.io.yaml
+  - crds/cephfilesystems.ceph.rook.io.yaml
+  - crds/cephfilesystemsubvolumegroups.ceph.rook.io.yaml
+  - crds/cephobjectstores.ceph.rook.io.yaml
+  - crds/cephobjectstoreusers.ceph.rook.io.yaml
   - rbac/operator.yaml
   - rbac/daemons.yaml
   - operator.yaml

@@ -1,5 +1,5 @@
 ---
-# Settings, under the names that Rook's operator has. A change asks for a restart of the operator.
+# Settings, with the names of Rook's operator. If they change, the operator starts again by itself.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -8,13 +8,13 @@ metadata:
 data:
   # DEBUG, INFO, WARNING or ERROR.
   ROOK_LOG_LEVEL: INFO
-  # The rights in rbac/ are those of one namespace. For others, give the Role there as well.
+  # rbac/ gives rights in one namespace only. The operator needs the Role in each other one too.
   ROOK_CURRENT_NAMESPACE_ONLY: "true"
-  # Loop devices are for trials: they vanish when the node boots.
+  # Only for tests: loop devices are gone after a reboot of the node.
   ROOK_CEPH_ALLOW_LOOP_DEVICES: "false"
-  # Seconds that a command of Ceph may take.
+  # How many seconds a command of Ceph may take.
   ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS: "15"
-  # All pods on the nodes' own network, whatever manifests say.
+  # true: all pods use the network of their node, whatever the manifests say.
   ROOK_ENFORCE_HOST_NETWORK: "false"
 ---
 apiVersion: apps/v1
@@ -25,8 +25,11 @@ metadata:
   labels:
     app: rook-ceph-operator
 spec:
-  # A second one waits for the Lease and takes over within seconds.
+  # With a second replica one works, and the other one waits and takes over within seconds.
   replicas: 1
+  # Rook's operator does not know the Lease: it must have ended before this one starts.
+  strategy:
+    type: Recreate
   selector:
     matchLabels:
       app: rook-ceph-operator
@@ -39,15 +42,15 @@ spec:
         prometheus.io/port: "8080"
     spec:
       serviceAccountName: rook-ceph-system
-      # As Rook's: a node that is lost gives its operator away within seconds, not after five minutes.
+      # If the node is lost, the operator starts on another one after 5 seconds, not after 5 minutes.
       tolerations:
         - key: node.kubernetes.io/unreachable
           operator: Exists
           effect: NoExecute
           tolerationSeconds: 5
-      # On SIGTERM the running playbook is stopped between two tasks, and the Lease is handed over.
+      # SIGTERM stops the running playbook between two tasks and releases the Lease.
       terminationGracePeriodSeconds: 60
-      # Ansible leaves processes behind that nobody waits for: the pod's first process takes them away.
+      # Ansible leaves ended processes behind; the first process of the pod removes them.
       shareProcessNamespace: true
       securityContext:
         runAsNonRoot: true
@@ -73,6 +76,8 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
+            - name: CEPH_ORCHESTRATOR_TOOLS_DIR
+              value: /var/lib/rook
           ports:
             - name: metrics
               containerPort: 8080
@@ -99,14 +104,17 @@ spec:
             capabilities:
               drop: [ALL]
           volumeMounts:
-            # Runs and their artifacts; they go with the pod, all that matters is in the cluster.
+            # Ansible's output. It may be lost with the pod: the cluster itself holds the state.
             - name: state
               mountPath: /var/lib/ceph-orchestrator
             - name: scratch
               mountPath: /tmp
-            # Where Ceph's commands look for the cluster.
+            # Ceph's commands read the address of the cluster here.
             - name: ceph
               mountPath: /etc/ceph
+            # `kubectl rook-ceph ceph` reads the same here.
+            - name: tools
+              mountPath: /var/lib/rook
       volumes:
         - name: state
           emptyDir:
@@ -114,6 +122,10 @@ spec:
         - name: scratch
           emptyDir: {}
         - name: ceph
+          emptyDir:
+            medium: Memory
+            sizeLimit: 16Mi
+        - name: tools
           emptyDir:
             medium: Memory
             sizeLimit: 16Mi

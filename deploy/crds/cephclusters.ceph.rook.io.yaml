@@ -1,4 +1,4 @@
-# Made from the models in orchestrator/model by `make crds`; not edited by hand.
+# Made from the models in orchestrator by `make crds`; not edited by hand.
 # yamllint disable rule:line-length
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

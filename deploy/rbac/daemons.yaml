@@ -1,5 +1,5 @@
 ---
-# Mons and whatever asks for no rights of its own. No token is mounted: they never speak to the API.
+# For mons and all pods without rights of their own. They get no token, as they never use the API.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -7,7 +7,15 @@ metadata:
   namespace: rook-ceph
 automountServiceAccountToken: false
 ---
-# OSDs and the Jobs that prepare their disks. The operator acts in those; they need no rights.
+# For the gateways of object stores. They need no rights.
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: rook-ceph-rgw
+  namespace: rook-ceph
+automountServiceAccountToken: false
+---
+# For OSDs and the Jobs that prepare their disks. They need no rights: the operator works in them.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -15,7 +23,7 @@ metadata:
   namespace: rook-ceph
 automountServiceAccountToken: false
 ---
-# The Job that asks an image for its version. The operator reads what it prints.
+# For the Job that finds out which Ceph an image has. The operator reads its log.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -23,7 +31,7 @@ metadata:
   namespace: rook-ceph
 automountServiceAccountToken: false
 ---
-# Mgrs: the container that watches which of them is active says so in the label mgr_role.
+# For mgrs. A container in each pod sets the label mgr_role, which names the active one.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -36,7 +44,7 @@ metadata:
   name: rook-ceph-mgr
   namespace: rook-ceph
 rules:
-  # Label its own pod. A mgr that Rook made does so by list and update, until its pod is one of ours.
+  # A pod labels itself. The pods of mgrs that Rook made need list and update for it.
   - apiGroups: [""]
     resources: [pods]
     verbs: [list, update, patch]
@@ -55,7 +63,7 @@ subjects:
     name: rook-ceph-mgr
     namespace: rook-ceph
 ---
-# The discovery of disks: one pod on each node, which writes the ConfigMap of its node.
+# For the discovery of disks. One pod on each node writes the ConfigMap of this node.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -68,7 +76,7 @@ metadata:
   name: rook-discover
   namespace: rook-ceph
 rules:
-  # No rule can name ConfigMaps by the node that writes them.
+  # A rule cannot limit a pod to the ConfigMap of its own node.
   - apiGroups: [""]
     resources: [configmaps]
     verbs: [get, create, update]

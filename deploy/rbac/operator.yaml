@@ -1,19 +1,19 @@
 ---
-# The operator's account, under the name that Rook's has.
+# The operator's account. It has the name that Rook uses.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: rook-ceph-system
   namespace: rook-ceph
 ---
-# What the operator may do with the clusters of its own namespace. Nothing here reaches another one.
+# What the operator may do in its own namespace. Nothing here counts in another one.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: rook-ceph-system
   namespace: rook-ceph
 rules:
-  # The manifests: read and watched; updated for finalizers alone.
+  # It reads and watches the manifests. It updates only their finalizers.
   - apiGroups: [ceph.rook.io]
     resources: [cephclusters]
     verbs: [get, list, watch, update]
@@ -21,47 +21,75 @@ rules:
   - apiGroups: [ceph.rook.io]
     resources: [cephclusters/status]
     verbs: [update]
-  # Owner references that block the owner's deletion ask for this where an admission plugin checks it.
+  # Some API servers ask for this right before an object may block the deletion of its owner.
   - apiGroups: [ceph.rook.io]
     resources: [cephclusters/finalizers]
     verbs: [update]
-  # What depends on a cluster blocks its deletion: it is looked for, and never changed.
+  # Made by `make crds`: begin.
+  # The operator makes what such objects describe, and sets their finalizers.
   - apiGroups: [ceph.rook.io]
     resources:
       - cephblockpoolradosnamespaces
       - cephblockpools
-      - cephbucketnotifications
-      - cephbuckettopics
       - cephclients
-      - cephfilesystemmirrors
       - cephfilesystems
       - cephfilesystemsubvolumegroups
-      - cephnfses
-      - cephobjectrealms
       - cephobjectstores
       - cephobjectstoreusers
+    verbs: [get, list, update, watch]
+  # It writes their status.
+  - apiGroups: [ceph.rook.io]
+    resources:
+      - cephblockpoolradosnamespaces/status
+      - cephblockpools/status
+      - cephclients/status
+      - cephfilesystems/status
+      - cephfilesystemsubvolumegroups/status
+      - cephobjectstores/status
+      - cephobjectstoreusers/status
+    verbs: [update]
+  # Some API servers ask for this right before such an object may own others.
+  - apiGroups: [ceph.rook.io]
+    resources:
+      - cephblockpoolradosnamespaces/finalizers
+      - cephblockpools/finalizers
+      - cephclients/finalizers
+      - cephfilesystems/finalizers
+      - cephfilesystemsubvolumegroups/finalizers
+      - cephobjectstores/finalizers
+      - cephobjectstoreusers/finalizers
+    verbs: [update]
+  # Such objects block the deletion of their cluster. The operator only lists them.
+  - apiGroups: [ceph.rook.io]
+    resources:
+      - cephbucketnotifications
+      - cephbuckettopics
+      - cephfilesystemmirrors
+      - cephnfses
+      - cephobjectrealms
       - cephobjectzonegroups
       - cephobjectzones
       - cephrbdmirrors
     verbs: [list]
+  # Made by `make crds`: end.
   # Identity, keys and mon endpoints of the clusters.
   - apiGroups: [""]
     resources: [secrets, configmaps]
     verbs: [get, list, watch, create, update, delete]
-  # The Services of their mons and mgrs; that of a cluster made elsewhere is patched.
+  # The Services of mons and mgrs. Patch is for the Service of an external cluster.
   - apiGroups: [""]
     resources: [services]
     verbs: [get, list, watch, create, update, patch, delete]
-  # Pods tell whether daemons run and where. One is deleted to start its daemon again, or with its Job.
+  # Pods show which daemons run, and where. A pod is deleted to restart its daemon, or with its Job.
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, delete]
-  # The last words of a daemon that does not start, for the message that says so.
+  # Logs say why a daemon does not start.
   - apiGroups: [""]
     resources: [pods/log]
     verbs: [get]
-  # Ansible's tasks reach the disks of a node in the pod that prepares them, while it lives. Newer
-  # servers ask for get besides, because the stream is a web socket.
+  # Ansible's tasks work on the disks of a node in the pod of its Job. Newer API servers also ask for
+  # get, because the connection is a web socket.
   - apiGroups: [""]
     resources: [pods/exec]
     verbs: [get, create]
@@ -69,27 +97,31 @@ rules:
   - apiGroups: [apps]
     resources: [deployments]
     verbs: [get, list, watch, create, update, delete]
-  # Preparation of disks, detection of the version, clean-up.
+  # Jobs prepare disks, clear them, and find out which Ceph an image has.
   - apiGroups: [batch]
     resources: [jobs]
     verbs: [list, create, delete]
-  # It removes old reports of crashes.
+  # A CronJob removes old reports of crashes.
   - apiGroups: [batch]
     resources: [cronjobs]
     verbs: [get, list, watch, create, update, delete]
-  # Never more daemons drained than the cluster bears.
+  # Disruption budgets limit how many daemons a drain may stop.
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [get, list, watch, create, update, delete]
-  # The mons' addresses for clients that look them up by DNS.
+  # Clients can look up the addresses of the mons by DNS.
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
     verbs: [get, list, watch, create, update, delete]
-  # Where Prometheus finds the metrics, if its operator is there.
+  # Ceph's CSI drivers read the cluster here, if their operator is installed.
+  - apiGroups: [csi.ceph.io]
+    resources: [cephconnections, clientprofiles]
+    verbs: [get, list, create, update, delete]
+  # Prometheus finds the metrics here, if its operator is installed.
   - apiGroups: [monitoring.coreos.com]
     resources: [servicemonitors]
     verbs: [get, list, watch, create, update, patch, delete]
-  # Where the mgrs of a cluster made elsewhere are: a Service without pods behind it.
+  # The addresses of the mgrs of an external cluster, whose Service has no pods.
   - apiGroups: [""]
     resources: [endpoints]
     verbs: [get, create, patch, delete]
@@ -97,7 +129,7 @@ rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [get, create, update]
-  # What became of a cluster, for kubectl describe; the same again is counted.
+  # Events for `kubectl describe`. A repeated one is counted.
   - apiGroups: [""]
     resources: [events]
     verbs: [create, get, patch]
@@ -116,13 +148,13 @@ subjects:
     name: rook-ceph-system
     namespace: rook-ceph
 ---
-# What belongs to no namespace is read, and never changed.
+# What the operator reads outside of namespaces. It changes nothing there.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: rook-ceph-system
 rules:
-  # Where daemons may run: labels, taints, addresses, and whether a node is alive.
+  # Labels, taints, addresses and state of nodes say where daemons may run.
   - apiGroups: [""]
     resources: [nodes]
     verbs: [list, watch]

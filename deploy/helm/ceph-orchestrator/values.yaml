@@ -1,16 +1,16 @@
 ---
-# Install into the namespace of the cluster: helm install ceph-orchestrator … --namespace rook-ceph
+# Install it into the namespace of your CephCluster: helm install ceph-orchestrator … --namespace rook-ceph
 image:
   repository: localhost/ceph-orchestrator
-  # Empty: the chart's appVersion.
+  # Empty means the appVersion of the chart.
   tag: ""
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# A second one waits for the Lease and takes over within seconds.
+# With 2, one works, and the other one waits and takes over within seconds.
 replicas: 1
 
-# Settings, under the names that Rook's operator has.
+# Settings, with the names of Rook's operator. docs/operator.md explains them.
 config:
   ROOK_LOG_LEVEL: INFO
   ROOK_CURRENT_NAMESPACE_ONLY: "true"
@@ -18,7 +18,7 @@ config:
   ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS: "15"
   ROOK_ENFORCE_HOST_NETWORK: "false"
 
-# Tells each node's disks, by which one that is plugged in wakes the operator; as Rook's chart names it.
+# A pod on each node that tells the operator about new disks. The names are those of Rook's chart.
 enableDiscoveryDaemon: true
 discoveryDaemonInterval: 60m
 discover:
@@ -42,7 +42,7 @@ podAnnotations:
   prometheus.io/scrape: "true"
   prometheus.io/port: "8080"
 nodeSelector: {}
-# As Rook's: a node that is lost gives its operator away within seconds, not after five minutes.
+# If the node is lost, the operator starts on another one after 5 seconds, not after 5 minutes.
 tolerations:
   - key: node.kubernetes.io/unreachable
     operator: Exists

@@ -1,5 +1,5 @@
 ---
-# Settings, under the names that Rook's operator has. A change asks for a restart of the operator.
+# Settings, with the names of Rook's operator. If they change, the operator starts again by itself.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -16,8 +16,11 @@ metadata:
   labels:
     app: rook-ceph-operator
 spec:
-  # A second one waits for the Lease and takes over within seconds.
+  # With a second replica one works, and the other one waits and takes over within seconds.
   replicas: {{ .Values.replicas }}
+  # Rook's operator does not know the Lease: it must have ended before this one starts.
+  strategy:
+    type: Recreate
   selector:
     matchLabels:
       app: rook-ceph-operator
@@ -50,9 +53,9 @@ spec:
       affinity:
         {{- toYaml . | nindent 8 }}
       {{- end }}
-      # On SIGTERM the running playbook is stopped between two tasks, and the Lease is handed over.
+      # SIGTERM stops the running playbook between two tasks and releases the Lease.
       terminationGracePeriodSeconds: 60
-      # Ansible leaves processes behind that nobody waits for: the pod's first process takes them away.
+      # Ansible leaves ended processes behind; the first process of the pod removes them.
       shareProcessNamespace: true
       securityContext:
         runAsNonRoot: true
@@ -78,6 +81,8 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
+            - name: CEPH_ORCHESTRATOR_TOOLS_DIR
+              value: /var/lib/rook
           ports:
             - name: metrics
               containerPort: 8080
@@ -100,14 +105,17 @@ spec:
             capabilities:
               drop: [ALL]
           volumeMounts:
-            # Runs and their artifacts; they go with the pod, all that matters is in the cluster.
+            # Ansible's output. It may be lost with the pod: the cluster itself holds the state.
             - name: state
               mountPath: /var/lib/ceph-orchestrator
             - name: scratch
               mountPath: /tmp
-            # Where Ceph's commands look for the cluster.
+            # Ceph's commands read the address of the cluster here.
             - name: ceph
               mountPath: /etc/ceph
+            # `kubectl rook-ceph ceph` reads the same here.
+            - name: tools
+              mountPath: /var/lib/rook
       volumes:
         - name: state
           emptyDir:
@@ -115,6 +123,10 @@ spec:
         - name: scratch
           emptyDir: {}
         - name: ceph
+          emptyDir:
+            medium: Memory
+            sizeLimit: 16Mi
+        - name: tools
           emptyDir:
             medium: Memory
             sizeLimit: 16Mi
