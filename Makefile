@@ -1,33 +1,31 @@
-# Everything a person or a machine runs here. Each target does its own set-up: the first time it
-# installs what is missing, later it finds that nothing is.
+# All commands for developers and for CI. Each target first installs what it needs, if it is missing.
 
 CEPH ?= 20
 PYTHON ?= python3
-# How many labs the tests keep up side by side; a lab waits more than it works.
+# How many labs the tests use at the same time. A lab mostly waits, so it needs little processor time.
 LABS ?= 2
 
-# What the lab and the tools need from Debian; the one list of it.
+# Debian packages for the lab and the tools.
 PACKAGES := conmon iproute2 iptables mmdebstrap mount netavark nftables openssh-client podman \
   python3 python3-venv runc
-# What the tests need besides: a browser that looks at the page of the report, and filesystems.
+# More packages for the tests: a browser for the report's page, and tools for file systems.
 TEST_PACKAGES := chromium e2fsprogs
-# What builds Kubernetes from Debian's source, once, and what its control plane runs on.
-KUBERNETES_PACKAGES := dpkg-dev etcd-server gcc golang-1.19-go golang-github-modern-go-reflect2-dev \
-  libc6-dev make rsync
+# More packages for the lab's Kubernetes: its database, and a compiler for the first process of pods.
+KUBERNETES_PACKAGES := ca-certificates etcd-server gcc libc6-dev
 
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory
 export LC_ALL := C.UTF-8
-# The theme of the documentation would advertise another tool at each build.
+# Without this, the theme of the documentation prints an advertisement at each build.
 export NO_MKDOCS_2_WARNING := 1
 export PATH := $(CURDIR)/.venv/bin:$(PATH):/usr/sbin:/sbin
 TOGETHER := $(MAKE) --jobs=$(shell nproc) --output-sync=target
 COLLECTION := .venv/collections/ansible_collections/ceph_orchestrator/ceph
-# Names the content of pyproject.toml, so that a changed one is installed anew.
+# The name has a hash of pyproject.toml, so that a change installs the packages again.
 READY := .venv/ready-$(firstword $(shell sha256sum pyproject.toml))
-CLUSTER := -f examples/cluster.yaml -i .lab/inventory.yml
+CLUSTER := -f examples/demo.yaml -i .lab/inventory.yml
 SCENARIOS := default mon mgr osd kubernetes
 LINTERS := ruff format mypy mypy-plugins imports yaml ansible docs
 
@@ -37,7 +35,7 @@ LINTERS := ruff format mypy mypy-plugins imports yaml ansible docs
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
 
-demo: ## build a Ceph cluster on three throw-away hosts (CEPH=20, 18 or 16)
+demo: ## build a Ceph cluster with places for data, on three throw-away hosts (CEPH=20, 18 or 16)
 	@$(TOGETHER) venv image-$(CEPH)
 	@grep -qs '"ceph": $(CEPH),' .lab/lab.json || $(MAKE) demo-down
 	python -m lab up --ceph $(CEPH)
@@ -45,56 +43,61 @@ demo: ## build a Ceph cluster on three throw-away hosts (CEPH=20, 18 or 16)
 	orchestrator status $(CLUSTER) --wait 60
 	python -m lab ssh ceph-1 ceph -s
 
-demo-kubernetes: ## build a Ceph cluster inside Kubernetes: the lab's, or that of KUBECONFIG
+demo-kubernetes: ## build a Ceph cluster in the lab's Kubernetes, or in the one of KUBECONFIG
 	@$(TOGETHER) venv kubernetes
 	@[ -n "$${KUBECONFIG:-}" ] || $(TOGETHER) image-20 image-node
 	python -m lab kubernetes demo
 
-demo-down: venv ## remove the demo's hosts, disks and network, and what is remembered of them
+demo-down: venv ## remove the demo: its hosts, disks, network and state
 	@[ -z "$${KUBECONFIG:-}" ] || python -m lab kubernetes demo-down
 	python -m lab down
 	rm -rf "$${XDG_STATE_HOME:-$$HOME/.local/state}/orchestrator/rook-ceph/demo"
 
-test: ## run every check but test-long: linters, units and real clusters
+test: ## run all checks except test-long: linters, unit tests and real clusters
 	@$(MAKE) lint
 	@$(MAKE) packages PACKAGES='$(TEST_PACKAGES)'
 	@$(TOGETHER) image-20 image-16
-	@# Hosts and nodes wait more than they work, and building Kubernetes takes minutes: all at once.
+	@# Hosts and nodes mostly wait, so both can be tested at the same time.
 	@$(MAKE) --jobs=2 --output-sync=none test-hosts test-kubernetes
 
-test-fast: ## run the linters and the tests that need no hosts
+test-fast: ## run the linters and all tests that need no hosts
 	@$(MAKE) lint
 	@$(MAKE) packages PACKAGES='$(TEST_PACKAGES)'
 	pytest -m 'not e2e and not kubernetes and not packaging' --numprocesses auto
 
+# To read all tests takes a while, so each command names the folders that can have its tests.
 test-hosts:
-	pytest -m 'not e2e and not kubernetes and not long' --numprocesses auto
-	pytest -m 'e2e and not kubernetes and not long' --numprocesses $(LABS) --dist loadgroup
+	pytest -m 'not e2e and not kubernetes and not long' --numprocesses auto --ignore tests/e2e --ignore tests/kubernetes
+	pytest -m 'not long' --numprocesses $(LABS) --dist loadgroup tests/e2e
 
-test-long: venv ## run the tests that show the same on more cases, in more time
+test-long: venv ## run slow tests with more cases and old versions
 	@$(TOGETHER) image-20 image-16 image-node kubernetes
 	pytest -m 'long' --numprocesses $(LABS) --dist loadgroup
+	@# The operator with the oldest Kubernetes that we support.
+	export LAB_KUBERNETES=$$(python -c 'from lab.kubernetes import binaries; print(binaries.OLDEST)'); \
+	  $(MAKE) kubernetes; \
+	  pytest -m 'kubernetes and not long' tests/integration/apiserver tests/kubernetes/test_control_plane.py
 
 test-kubernetes: kubernetes
-	pytest -m 'kubernetes and not long'
+	pytest -m 'kubernetes and not long' tests/kubernetes tests/integration/apiserver
 
 lint: venv ## check style, types, imports, YAML and the collection
 	@$(TOGETHER) --keep-going $(LINTERS:%=lint-%)
 
-molecule: venv ## run every Molecule scenario, one after the other (SCENARIOS="osd mon" for some)
+molecule: venv ## run all Molecule scenarios, or some with SCENARIOS="osd mon"
 	@$(TOGETHER) image-20 $(if $(filter kubernetes,$(SCENARIOS)),image-node kubernetes)
 	for scenario in $(SCENARIOS); do molecule test --scenario-name $$scenario; done
 
-bench: ## measure against plain commands on the same hosts; writes .bench/latest.json
+bench: ## compare the speed with plain commands; writes .bench/latest.json
 	@$(TOGETHER) venv image-20 image-node kubernetes
 	python -m bench
 
-format: venv ## format and fix what can be fixed without a person
+format: venv ## format the code and fix simple mistakes
 	ruff check --fix .
 	ruff format .
 
-crds: venv ## write the CustomResourceDefinition from the models
-	python -m orchestrator.model.crd > deploy/crds/cephclusters.ceph.rook.io.yaml
+crds: venv ## write the CRDs in deploy/ from the table of kinds
+	python -m handbook.objects
 
 docs: venv ## build the documentation's site into site/
 	mkdocs build --strict --quiet
@@ -102,22 +105,22 @@ docs: venv ## build the documentation's site into site/
 reference: venv ## write the pages of docs/ that are made from the sources
 	python -m handbook
 
-picture: venv image-20 ## draw the README's terminal from a real run; removes the demo before and after
+picture: venv image-20 ## make the README's picture from a real run; removes the demo before and after
 	@$(MAKE) demo-down
 	python -m lab up
 	python -m handbook.picture
 	@$(MAKE) demo-down
 
-clean: ## remove labs, the virtual environment and all that was made here
+clean: ## remove all labs, the virtual environment and other generated files
 	for lab in .lab .lab-*; do [ ! -e $$lab ] || { $(MAKE) venv && python -m lab down --dir $$lab; }; done
 	rm -rf .venv .bench .cache .ansible .*_cache .hypothesis build dist site *.egg-info
 	find . -name __pycache__ -prune -exec rm -rf {} +
 
-clean-cache: venv ## remove the images of lab hosts too
+clean-cache: venv ## remove the cached images of lab hosts
 	python -m lab remove-images
 
 packages:
-	@# A source of packages that does not answer is no matter as long as another has them.
+	@# If one source of packages doesn't answer, another may have them.
 	@missing=(); for name in $(PACKAGES); do \
 	  dpkg-query --show --showformat '$${db:Status-Status}' $$name 2>/dev/null | grep -qx installed || missing+=($$name); \
 	done; \
@@ -140,7 +143,7 @@ $(READY): pyproject.toml | packages
 	rm -f .venv/ready-*
 	touch $@
 
-kubernetes: packages ## build Kubernetes' programs for the lab, unless the cache has them
+kubernetes: packages ## download Kubernetes for the lab, if it isn't in the cache
 	@$(MAKE) packages PACKAGES='$(KUBERNETES_PACKAGES)'
 	@$(PYTHON) -m lab.kubernetes.binaries
 
@@ -160,7 +163,7 @@ lint-mypy-plugins: venv
 	MYPYPATH=.venv/collections mypy --strict -p ansible_collections.ceph_orchestrator.ceph.plugins
 
 lint-imports: venv
-	lint-imports --no-logo
+	PYTHONPATH=.venv/collections lint-imports --no-logo
 
 lint-yaml: venv
 	yamllint --strict .

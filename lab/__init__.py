@@ -1,5 +1,5 @@
-"""Throw-away hosts with systemd, sshd, Ceph's packages and disks of their own.
+"""Throw-away hosts with systemd, sshd, Ceph's packages and their own disks.
 
-The demo, the end-to-end tests and the benchmark need machines that behave like real ones and that
-can be thrown away. Containers with a whole Debian inside do that without a virtual machine.
+The demo, the end-to-end tests and the benchmark need hosts that behave like real machines. These
+hosts are containers with a whole Debian inside, not virtual machines.
 """

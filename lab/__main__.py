@@ -8,7 +8,7 @@ from typing import Any
 
 import click
 
-from lab import disks, hosts, images, keys, labs, network
+from lab import disks, guests, hosts, images, keys, labs, network
 from lab.kubernetes import binaries, cluster
 from lab.kubernetes.cli import kubernetes
 from lab.proc import LabError
@@ -21,7 +21,7 @@ def _folder(context: click.Context, _parameter: click.Parameter, value: str | No
 
 
 def command(**settings: Any) -> Callable[[Callable[..., None]], click.Command]:  # noqa: ANN401
-    """Declare a command that works on one lab."""
+    """Make a function a command of this program. It gets the lab as its first argument."""
 
     def declare(function: Callable[..., None]) -> click.Command:
         where = click.option(
@@ -40,7 +40,7 @@ def command(**settings: Any) -> Callable[[Callable[..., None]], click.Command]: 
 @click.option("--dir", "folder", default=".lab", help="The lab's folder.  [default: .lab]")
 @click.pass_context
 def cli(context: click.Context, folder: str) -> None:
-    """Throw-away hosts with systemd, sshd, Ceph and disks of their own."""
+    """Throw-away hosts with systemd, sshd, Ceph and their own disks."""
     context.obj = Lab.at(folder)
 
 
@@ -49,10 +49,11 @@ def cli(context: click.Context, folder: str) -> None:
 @click.option("--ceph", type=click.Choice([str(major) for major in SUITES]), help="[default: 20]")
 @click.option("--disks", type=click.IntRange(0, 26), help="Disks of each host.  [default: 2]")
 @click.option("--disk-size", help="[default: 6G]")
-@click.option("--ipv6", is_flag=True, default=None, help="IPv6 addresses beside the others.")
-@click.option("--rebuild", is_flag=True, help="Make a lab of other options anew.")
+@click.option("--ipv6", is_flag=True, default=None, help="Add IPv6 addresses.")
+@click.option("--own-kernel", is_flag=True, default=None, help="Needed for LVM and encryption.")
+@click.option("--rebuild", is_flag=True, help="If the options have changed, rebuild the lab.")
 def up(lab: Lab, count: int | None, rebuild: bool, **asked: str | int | None) -> None:  # noqa: FBT001
-    """Bring the hosts up; those that run are left alone."""
+    """Start the hosts that don't run yet."""
     booted = labs.up(lab, count, _options(lab, asked), rebuild=rebuild)
     for host in booted:
         print(f"{host} is up")
@@ -61,7 +62,7 @@ def up(lab: Lab, count: int | None, rebuild: bool, **asked: str | int | None) ->
 
 @command()
 def down(lab: Lab) -> None:
-    """Remove the lab and everything it made, its Kubernetes too."""
+    """Remove the lab and everything it made, also its Kubernetes."""
     cluster.down(cluster.Cluster(lab.dir))
     labs.down(lab)
 
@@ -95,7 +96,7 @@ def ssh(lab: Lab, host: str, words: tuple[str, ...]) -> None:
 @command()
 @click.argument("host")
 def kill(lab: Lab, host: str) -> None:
-    """Take the power from a host; its disks and files stay."""
+    """Switch a host off as in a power cut. Its disks and files stay."""
     labs.known(lab, host)
     hosts.kill(lab, host)
 
@@ -111,7 +112,7 @@ def start(lab: Lab, host: str) -> None:
 @click.argument("host")
 @click.option("--size", help="[default: like the others]")
 def add_disk(lab: Lab, host: str, size: str | None) -> None:
-    """Give a host one more empty disk, running or not."""
+    """Add an empty disk to a host. The host may be running."""
     print(labs.add_disk(lab, host, size))
 
 
@@ -119,6 +120,7 @@ def add_disk(lab: Lab, host: str, size: str | None) -> None:
 def remove_images(_lab: Lab) -> None:
     """Remove the images of all labs, their cached tarballs and Kubernetes' programs."""
     images.remove_all()
+    guests.remove_all()
     binaries.remove_all()
 
 
@@ -126,7 +128,11 @@ cli.add_command(kubernetes)
 
 
 def _options(lab: Lab, asked: Mapping[str, Any]) -> Options:
-    """Return what was asked for; what was not, is as the lab was made, or else the default."""
+    """Return the options for the lab.
+
+    An option that the user gives now comes first. Otherwise the value from the lab's creation
+    stays. A new lab gets the defaults.
+    """
     made = lab.options() or Options()
     given = {name: value for name, value in asked.items() if value is not None}
     return dataclasses.replace(made, **{**given, "ceph": int(given.get("ceph", made.ceph))})

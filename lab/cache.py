@@ -1,4 +1,4 @@
-"""What the lab makes once and keeps under the user's caches."""
+"""The cache of the lab, in the user's cache folder."""
 
 import fcntl
 import os
@@ -14,7 +14,7 @@ def folder(name: str) -> Path:
 
 @contextmanager
 def one_at_a_time(path: Path) -> Iterator[None]:
-    """Let one process at a time make what belongs into the folder."""
+    """Let only one process at a time fill the folder."""
     path.mkdir(parents=True, exist_ok=True)
     with (path / ".lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)

@@ -1,4 +1,4 @@
-"""The control groups that hosts make for themselves: nobody else removes them."""
+"""Removes the control groups of hosts. Hosts create them, and podman doesn't remove them."""
 
 import time
 from pathlib import Path
@@ -19,7 +19,7 @@ def remove(lab_id: str, root: Path = ROOT) -> None:
 
 
 def _remove(folder: Path) -> None:
-    """Remove one group; it stays busy for a moment after its last process died."""
+    """Remove one group. It stays busy for a moment after its last process has ended."""
     for _ in range(50):
         try:
             folder.rmdir()

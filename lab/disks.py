@@ -1,4 +1,4 @@
-"""A host's disks: sparse files behind loop devices, and what shows them to that host alone."""
+"""The disks of a host: loop devices on sparse files. Each host sees only its own disks."""
 
 import dataclasses
 import json
@@ -12,7 +12,7 @@ DELETED = " (deleted)"
 
 @dataclasses.dataclass(frozen=True, slots=True, kw_only=True)
 class Loop:
-    """A loop device (`loop3`) and its file; `deleted` when the file is gone from its folder."""
+    """A loop device (such as `loop3`) and its file. `deleted` means that the file was deleted."""
 
     name: str
     file: str
@@ -24,13 +24,13 @@ def image(lab: Lab, host: str, letter: str) -> Path:
 
 
 def letters(lab: Lab, host: str) -> str:
-    """Return the letters of the disks the host has."""
+    """Return the letters of the host's disks."""
     found = (path.stem.rpartition("-")[2] for path in lab.disks.glob(f"{host}-?.img"))
     return "".join(sorted(found))
 
 
 def ensure(lab: Lab, host: str, count: int, size: str) -> None:
-    """Make the files that are missing; those that are there keep their content."""
+    """Make the missing files. Existing ones keep their content."""
     lab.disks.mkdir(parents=True, exist_ok=True)
     for letter in settings.disk_letters(count):
         if not image(lab, host, letter).exists():
@@ -47,7 +47,7 @@ def attach(lab: Lab, host: str) -> dict[str, str]:
 
 
 def add(lab: Lab, host: str, size: str) -> str:
-    """Make one disk more; return its letter."""
+    """Make one more disk, and return its letter."""
     taken = letters(lab, host)
     letter = next(letter for letter in settings.disk_letters(26) if letter not in taken)
     proc.run(["truncate", "--size", size, str(image(lab, host, letter))])
@@ -61,7 +61,7 @@ def attached(lab: Lab) -> list[Loop]:
 
 
 def parse(listed: str) -> list[Loop]:
-    """Read what `losetup --json` lists; it prints nothing at all where there is no loop device."""
+    """Read the output of `losetup --json`. It is empty if there is no loop device."""
     devices = json.loads(listed)["loopdevices"] if listed.strip() else []
     return [
         Loop(
@@ -74,20 +74,20 @@ def parse(listed: str) -> list[Loop]:
 
 
 def detach_all(lab: Lab) -> None:
-    """Let go of every loop device of the lab; their files stay."""
+    """Detach all loop devices of the lab. Their files stay."""
     for loop in attached(lab):
         proc.run(["losetup", "--detach", f"/dev/{loop.name}"])
 
 
 def show(folder: Path, disks: dict[str, str]) -> None:
-    """Write the folders that stand in for /sys/block and /sys/class/block, and the udev rules."""
+    """Write the folders that replace /sys/block and /sys/class/block, and the udev rules."""
     _links(folder / "block", disks, "../devices/virtual/block")
     _links(folder / "class-block", disks, "../../devices/virtual/block")
     (folder / "disks.rules").write_text(rules(disks))
 
 
 def rules(disks: dict[str, str]) -> str:
-    """Return udev rules that give each disk a name that lasts."""
+    """Return udev rules that give each disk a name that never changes."""
     return "".join(
         f'SUBSYSTEM=="block", KERNEL=="{name}", SYMLINK+="disk/by-id/lab-disk-{letter}"\n'
         for letter, name in disks.items()

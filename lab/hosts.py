@@ -1,53 +1,67 @@
-"""Hosts: containers that boot systemd, with their own disks, address and keys."""
+"""Starts and removes hosts. They are containers with systemd, their own disks, address and keys."""
 
+import subprocess
 import time
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from ipaddress import IPv4Network
 from pathlib import Path
 
-from lab import cgroups, disks, keys, machine, network, podman, settings
+from lab import cgroups, disks, guests, keys, machine, network, podman, settings
 from lab.proc import LabError
 from lab.settings import LABEL, Lab
 
 FILES = Path(__file__).parent / "files"
 INSIDE = "/usr/local/lib/lab"  # where a host finds them
 TRIGGER = "udevadm trigger --action=add --subsystem-match=block"
-BOOT_SECONDS = 60.0
+BOOT_SECONDS = 300.0  # a guest also has to open its encrypted disks
 READY, BROKEN = 0, 2  # exit codes of ready.sh
 ENDED = 255  # podman's exit code when the container does not run
+Ask = Callable[[str, str], subprocess.CompletedProcess[str]]
 
 
 def states(lab: Lab) -> dict[str, str]:
-    """Return podman's word for each host that has a container: running, exited, created."""
+    """Return the state of each host's container, in podman's words: running, exited, created."""
     found = podman.listed("ps", "--all", "--filter", f"label={LABEL}={lab.id}", "--format", "json")
     named = {entry["Names"][0].removeprefix(f"{lab.id}-"): entry["State"] for entry in found}
     return {host: named[host] for host in sorted(named, key=settings.number)}
 
 
 def boot(lab: Lab, wanted: Iterable[str], image: str, net: IPv4Network) -> list[str]:
-    """Bring up the hosts that do not run, all at once; return their names."""
+    """Start all hosts that don't run, at the same time. Return their names."""
     now = states(lab)
     down = [host for host in wanted if now.get(host) != "running"]
     if not down:
         return []
     keys.close_connections(lab)
     machine.allow_hosts()
+    machine.favour_containers()
     for host in down:
-        disks.show(lab.host_dir(host), disks.attach(lab, host))
+        disks.show(lab.host_dir(host), _disks(lab, host))
     with ThreadPoolExecutor(len(down)) as pool:
         list(pool.map(lambda host: _boot(lab, host, image, net, exists=host in now), down))
     return down
 
 
+def _disks(lab: Lab, host: str) -> dict[str, str]:
+    """Return the kernel's name of each of the host's disks, by letter."""
+    return guests.disk_names(lab, host) if _is_guest(lab) else disks.attach(lab, host)
+
+
+def _is_guest(lab: Lab) -> bool:
+    options = lab.options()
+    return options is not None and options.own_kernel
+
+
 def kill(lab: Lab, host: str) -> None:
-    """Take the power away: nothing is told, nothing is flushed."""
+    """Switch the host off as in a power cut: no process can save anything."""
     podman.run("kill", "--signal", "KILL", lab.container(host))
     podman.run("wait", lab.container(host))
 
 
 def rescan_disks(lab: Lab, host: str) -> None:
-    """Let a running host see a disk that it did not have at boot."""
+    """Show a running host the disks that were added after its start."""
     disks.show(lab.host_dir(host), disks.attach(lab, host))
     if states(lab).get(host) == "running":
         script = f"{INSIDE}/disks.sh && udevadm control --reload && {TRIGGER} && udevadm settle"
@@ -62,19 +76,20 @@ def remove_all(lab: Lab) -> None:
 
 
 def create_command(lab: Lab, host: str, image: str, address: str) -> list[str]:
-    """Return podman's words for a new host."""
+    """Return the podman command that creates a host."""
     name, folder = lab.container(host), lab.host_dir(host)
+    container = ("--tmpfs", "/run", "--pull", "never", image, f"{INSIDE}/entry.sh")
     return [
         *("run", "--detach", "--name", name, "--hostname", host),
         *("--label", f"{LABEL}={lab.id}", "--privileged", "--systemd=false"),
-        *("--tmpfs", "/run", "--tmpfs", "/run/lock", "--tmpfs", "/tmp"),  # noqa: S108
+        *("--tmpfs", "/run/lock", "--tmpfs", "/tmp"),  # noqa: S108
         *("--env", "container=podman", "--env", f"LAB_CGROUP={cgroups.name(lab.id, host)}"),
         *podman.limits(),
         *("--network", lab.id, "--ip", address, *_address6(lab, host)),
         *("--mac-address", settings.mac_address(lab.id, host)),
         *("--no-hosts", "--volume", f"{lab.dir}/hosts.txt:/etc/hosts:ro"),
         *("--volume", f"{folder}:/lab:ro", "--volume", f"{FILES}:{INSIDE}:ro"),
-        *("--pull", "never", image, f"{INSIDE}/entry.sh"),
+        *(guests.words(lab, host, image) if _is_guest(lab) else container),
     ]
 
 
@@ -85,15 +100,16 @@ def _address6(lab: Lab, host: str) -> tuple[str, ...]:
 
 
 def _boot(lab: Lab, host: str, image: str, net: IPv4Network, *, exists: bool) -> None:
-    """Start the host as it was; when that cannot be, make it anew around its disks."""
+    """Start the host's container. If that fails, make a new one with the same disks."""
     address, name = network.address(net, host), lab.container(host)
+    ask = partial(guests.ready, lab) if _is_guest(lab) else _ready
     if exists and podman.attempt("start", name).returncode == 0:
-        trouble = _trouble(name, address)
+        trouble = _trouble(name, address, ask)
         if not trouble or states(lab).get(host) == "running":
             return _complain(host, trouble)
     podman.run("rm", "--force", "--ignore", "--time", "0", name)
     podman.run(*create_command(lab, host, image, address))
-    return _complain(host, _trouble(name, address))
+    return _complain(host, _trouble(name, address, ask))
 
 
 def _complain(host: str, trouble: str) -> None:
@@ -101,11 +117,15 @@ def _complain(host: str, trouble: str) -> None:
         raise LabError(f"{host} does not boot: {trouble}")
 
 
-def _trouble(name: str, address: str) -> str:
-    """Wait until the host is up; return what kept it from it."""
+def _ready(name: str, _address: str) -> subprocess.CompletedProcess[str]:
+    return podman.attempt("exec", name, f"{INSIDE}/ready.sh")
+
+
+def _trouble(name: str, address: str, ask: Ask = _ready) -> str:
+    """Wait until the host is up. Return "" then, or else the reason why it isn't."""
     deadline = time.monotonic() + BOOT_SECONDS
     while time.monotonic() < deadline:
-        done = podman.attempt("exec", name, f"{INSIDE}/ready.sh")
+        done = ask(name, address)
         if done.returncode == READY and keys.answers(address):
             return ""
         if done.returncode == BROKEN:

@@ -1,8 +1,8 @@
-"""Root file systems with Debian, systemd, sshd and one release of Ceph.
+"""Builds images for hosts: Debian with systemd, sshd and one release of Ceph.
 
-Made by mmdebstrap, kept twice: as a podman image, ready to run, and as a tarball under the user's
-caches, so that a machine that lost its images need not download again. Both carry the hash of the
-recipe; a changed recipe is another image.
+mmdebstrap makes them. Each is kept as a podman image and as a tarball in the user's cache. If
+podman loses the image, it is restored from the tarball without a download. The names have a hash of
+the recipe, so a changed recipe gives a new image.
 """
 
 import dataclasses
@@ -17,8 +17,9 @@ from lab import cache, mirror, podman, proc, settings
 REPOSITORY = "localhost/ceph-orchestrator-lab"
 SETUP = Path(__file__).parent / "files" / "image-setup.sh"
 COMMON = (
-    "ceph-common ceph-mgr ceph-mon ceph-osd cryptsetup-bin curl dbus iproute2 iputils-ping kmod "
-    "logrotate lvm2 openssh-server procps python3 systemd systemd-sysv udev"
+    "ceph-common ceph-mds ceph-mgr ceph-mon ceph-osd cryptsetup-bin curl dbus iproute2 "
+    "iputils-ping kmod logrotate lvm2 openssh-server procps python3 radosgw systemd "
+    "systemd-sysv udev"
 )
 NODE_SUITE = "bookworm"
 NODE = (
@@ -29,15 +30,15 @@ EXTRA = {
     # Until Ceph 16 the package ceph-osd held ceph-volume.
     "bookworm": (),
     "trixie": ("ceph-volume",),
-    # Before Ceph 20 only one mgr module of a process can load Debian's python3-cryptography. Beside
-    # the dashboard others fail that are on by default, and the cluster warns for ever.
+    # Only Ceph 20 gets the dashboard. In older releases only one mgr module can load Debian's
+    # python3-cryptography. With the dashboard, other modules would fail and the cluster would warn.
     "forky": ("ceph-volume", "ceph-mgr-dashboard"),
 }
 
 
 @dataclasses.dataclass(frozen=True, slots=True, kw_only=True)
 class Recipe:
-    """All that an image is made from; two recipes with another `hash` are other images."""
+    """Everything that decides about an image. A different `hash` means a different image."""
 
     suite: str
     packages: tuple[str, ...]
@@ -66,9 +67,9 @@ class Recipe:
         return f"{self.suite}{self.kind}-{digest}.tar"
 
     def command(self, target: str) -> list[str]:
-        """Return mmdebstrap's words, which write the root filesystem as a tar to `target`."""
-        # The suite's key may be newer than the machine's keyring and its Release file may have
-        # expired between two snapshots: neither matters for a throw-away host.
+        """Return the mmdebstrap command that writes the root file system as a tar to `target`."""
+        # Signatures and dates aren't checked: this machine may not have the newest keys, and a
+        # mirror may have an expired Release file. That doesn't matter for a throw-away host.
         return [
             "mmdebstrap",
             "--variant=minbase",
@@ -80,7 +81,7 @@ class Recipe:
             "--dpkgopt=path-exclude=/usr/share/man/*",
             "--dpkgopt=path-exclude=/usr/share/locale/*",
             f"--include={','.join(self.packages)}",
-            f"--customize-hook={SETUP.name}",
+            *((f"--customize-hook={SETUP.name}",) if self.setup else ()),
             self.suite,
             target,
             f"deb [trusted=yes] {self.mirror} {self.suite} main",
@@ -97,10 +98,22 @@ def recipe(suite: str) -> Recipe:
 
 
 def node_recipe() -> Recipe:
-    """Return what a node of Kubernetes needs besides Kubernetes' own programs."""
+    """Return the recipe for a node of Kubernetes. Its image has no programs of Kubernetes."""
     return dataclasses.replace(
         recipe(NODE_SUITE), packages=tuple(sorted(NODE.split())), kind="-node"
     )
+
+
+def plain_recipe() -> Recipe:
+    """Return the recipe for a Debian with only Python. The operator's image is built on it."""
+    newest = recipe(settings.SUITES[max(settings.SUITES)])
+    return dataclasses.replace(newest, packages=("python3",), setup="", kind="-plain")
+
+
+def older_recipe() -> Recipe:
+    """Return the recipe for a Debian with Python 3.9, the oldest version for our modules."""
+    packages = ("python3", "python3-rados")
+    return dataclasses.replace(plain_recipe(), suite="bullseye", packages=packages)
 
 
 def cache_dir() -> Path:
@@ -108,12 +121,12 @@ def cache_dir() -> Path:
 
 
 def ensure(suite: str) -> str:
-    """Return the name of a podman image of the suite, made when it is not there."""
+    """Return the name of the podman image for a suite of Debian. Make it if it is missing."""
     return ensure_recipe(recipe(suite))
 
 
 def ensure_recipe(wanted: Recipe) -> str:
-    """Return the name of the recipe's podman image, made when it is not there."""
+    """Return the name of the recipe's podman image. Make it if it is missing."""
     if podman.attempt("image", "exists", wanted.image).returncode == 0:
         return wanted.image
     with cache.one_at_a_time(cache_dir()):
@@ -124,7 +137,7 @@ def ensure_recipe(wanted: Recipe) -> str:
 
 def remove_all() -> None:
     """Remove every image of every lab and the tarballs."""
-    for repository in (REPOSITORY, node_recipe().repository):
+    for repository in (REPOSITORY, node_recipe().repository, plain_recipe().repository):
         names = podman.run("images", "--quiet", "--no-trunc", repository).split()
         if names:
             podman.run("rmi", "--force", *dict.fromkeys(names))
@@ -134,11 +147,12 @@ def remove_all() -> None:
 
 def remove_outdated() -> None:
     """Remove images of recipes that have changed, unless a host still runs from one."""
-    recipes = [recipe(suite) for suite in settings.SUITES.values()] + [node_recipe()]
+    recipes = [recipe(suite) for suite in settings.SUITES.values()]
+    recipes += [node_recipe(), plain_recipe(), older_recipe()]
     current = {recipe.image for recipe in recipes}
     for repository in {recipe.repository for recipe in recipes}:
         names = podman.run("images", "--format", "{{.Repository}}:{{.Tag}}", repository).split()
-        # Podman lists an image under its other names too, which are not ours to take away.
+        # Podman also lists other names of an image. These aren't ours, so they stay.
         for name in {name for name in names if name.startswith(f"{repository}:")} - current:
             podman.attempt("rmi", name)
 
@@ -169,6 +183,6 @@ def _import(wanted: Recipe, tarball: Path) -> None:
     remove_outdated()
 
 
-if __name__ == "__main__":  # needs the standard library alone, so make can run it beside pip
+if __name__ == "__main__":  # needs only the standard library: make runs it while pip installs
     for release in sys.argv[1:]:
         ensure_recipe(node_recipe() if release == "node" else recipe(settings.SUITES[int(release)]))

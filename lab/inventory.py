@@ -1,4 +1,4 @@
-"""The Ansible inventory of a lab, the same for the orchestrator and for playbooks run by hand."""
+"""Writes the Ansible inventory of a lab. The orchestrator and single playbooks can use it."""
 
 from collections.abc import Mapping
 
@@ -12,7 +12,7 @@ all:
     ansible_ssh_common_args: >-
       -o UserKnownHostsFile={{ inventory_dir }}/ssh/known_hosts -o IdentitiesOnly=yes
     ansible_control_path_dir: "{{ inventory_dir }}/ssh/cp"
-    # Lab disks are loop devices, which ceph-volume takes only when told so.
+    # Lab disks are loop devices. ceph-volume needs this to accept them.
     ceph_allow_loop_devices: true
 """
 MGRS = 2

@@ -1,4 +1,4 @@
-"""SSH keys made by the lab: strict host key checking works from the first connection on."""
+"""Makes all SSH keys of the lab, also those of hosts. So ssh knows each host from the start."""
 
 import shutil
 import socket
@@ -17,14 +17,14 @@ def known_hosts(lab: Lab) -> Path:
 
 
 def ensure_user_key(lab: Lab) -> None:
-    """Have the key with which this machine enters the hosts, in a folder for root alone."""
+    """Make the key for logging in to the hosts, if it is missing. Only root can read its folder."""
     lab.control_sockets.mkdir(parents=True, exist_ok=True)
     lab.ssh.chmod(0o700)
     _ensure(private_key(lab), lab.id)
 
 
 def ensure_host_key(lab: Lab, host: str) -> None:
-    """Have a host's own key, and beside it the key that may enter."""
+    """Make a host's own key, if it is missing, and copy the key that may log in there."""
     folder = lab.host_dir(host)
     folder.mkdir(parents=True, exist_ok=True)
     _ensure(folder / "ssh_host_ed25519_key", host)
@@ -32,7 +32,7 @@ def ensure_host_key(lab: Lab, host: str) -> None:
 
 
 def write_known_hosts(lab: Lab, addresses: dict[str, str]) -> None:
-    """Write down whose key is whose, so that ssh never has to trust at first sight."""
+    """Write the known_hosts file, so that ssh never has to ask about an unknown host."""
     lines = []
     for host, address in addresses.items():
         public = (lab.host_dir(host) / "ssh_host_ed25519_key.pub").read_text()
@@ -41,7 +41,7 @@ def write_known_hosts(lab: Lab, addresses: dict[str, str]) -> None:
 
 
 def ssh_command(lab: Lab, address: str) -> list[str]:
-    """Return ssh and its options for root on a host; what follows is the command there."""
+    """Return the ssh command for root on a host. A command for the host can be appended."""
     return [
         "ssh",
         *("-i", str(private_key(lab)), "-o", "IdentitiesOnly=yes"),
@@ -51,14 +51,17 @@ def ssh_command(lab: Lab, address: str) -> list[str]:
 
 
 def close_connections(lab: Lab) -> None:
-    """End the ssh masters that Ansible left: one to a host that was re-made hangs for minutes."""
+    """Close the ssh connections that Ansible keeps open.
+
+    If a host is made again, an old connection to it would hang for minutes.
+    """
     for path in lab.control_sockets.glob("*"):
         proc.attempt(["ssh", "-o", f"ControlPath={path}", "-O", "exit", "lab"])
         path.unlink(missing_ok=True)
 
 
 def answers(address: str) -> bool:
-    """Whether an SSH server speaks at the address."""
+    """Whether an SSH server answers at the address."""
     try:
         with socket.create_connection((address, 22), timeout=2) as connection:
             return connection.recv(4) == b"SSH-"

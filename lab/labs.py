@@ -1,10 +1,10 @@
-"""A whole lab, brought up and removed. Each step finds out for itself what is left to do."""
+"""Starts and removes a whole lab. Each step can be repeated: it does only what is missing."""
 
 import dataclasses
 import os
 from ipaddress import IPv4Network
 
-from lab import disks, hosts, images, inventory, keys, memory, network, settings
+from lab import disks, guests, hosts, images, inventory, keys, memory, network, settings
 from lab.proc import LabError
 from lab.settings import Lab, Options
 
@@ -12,17 +12,21 @@ DEFAULT_HOSTS = 3
 
 
 def up(lab: Lab, count: int | None, options: Options, *, rebuild: bool = False) -> list[str]:
-    """Bring up what does not run; return the hosts that were booted."""
+    """Start the hosts that don't run, and return their names."""
     if os.geteuid() != 0:
-        raise LabError("hosts with disks and a network of their own need root")
+        raise LabError("run this as root: hosts need their own disks and network")
     made = lab.options()
     if made is None or (rebuild and made != options):
-        down(lab)  # without its folder, hosts of the lab can be neither reached nor trusted
+        down(lab)  # if the folder is gone, its keys are too, and old hosts are useless
     elif made != options:
         raise LabError(refusal(lab, made, options))
+    if options.own_kernel and options.suite != guests.SUITE:
+        raise LabError("--own-kernel works only with --ceph 20")
     _refuse_deep(lab)
     names = wanted_hosts(lab.hosts(), count)
     image = images.ensure(options.suite)
+    if options.own_kernel:
+        guests.ensure()
     lab.remember(options)
     net = network.ensure(lab, ipv6=options.ipv6)
     _prepare(lab, names, options, net)
@@ -30,8 +34,8 @@ def up(lab: Lab, count: int | None, options: Options, *, rebuild: bool = False) 
 
 
 def _refuse_deep(lab: Lab) -> None:
-    """Refuse a folder in which ssh could make no socket: a path of one has at most 107 bytes."""
-    longest = 107 - len("/0123456789.0123456789abcdef")  # what ssh adds to the folder at most
+    """Refuse a folder with a long path: ssh makes sockets there, whose paths have 107 bytes."""
+    longest = 107 - len("/0123456789.0123456789abcdef")  # the longest name that ssh gives a socket
     if len(os.fsencode(lab.control_sockets)) > longest:
         raise LabError(
             f"{lab.dir}: the path is too long for the sockets of ssh; give a shorter one by --dir"
@@ -39,7 +43,7 @@ def _refuse_deep(lab: Lab) -> None:
 
 
 def down(lab: Lab) -> None:
-    """Remove everything the lab made, whatever is left of it."""
+    """Remove everything that the lab has made. This also works if a part is already gone."""
     keys.close_connections(lab)
     memory.forget_clusters(lab.container(host) for host in hosts.states(lab))
     hosts.remove_all(lab)
@@ -50,29 +54,32 @@ def down(lab: Lab) -> None:
 
 
 def start(lab: Lab, host: str) -> None:
-    """Boot one host with the disks, and if it was only switched off the files, that it had."""
+    """Start one host with its old disks. It keeps its files too, if its container still exists."""
     known(lab, host)
     options = lab.options() or Options()
     hosts.boot(lab, [host], images.ensure(options.suite), subnet(lab))
 
 
 def add_disk(lab: Lab, host: str, size: str | None) -> str:
-    """Give a host one disk more; return the disk's link."""
+    """Add a disk to a host, and return its path there."""
+    options = lab.options() or Options()
     known(lab, host)
-    letter = disks.add(lab, host, size or (lab.options() or Options()).disk_size)
+    if options.own_kernel:
+        raise LabError("hosts with --own-kernel can get no more disks")
+    letter = disks.add(lab, host, size or options.disk_size)
     hosts.rescan_disks(lab, host)
     return f"/dev/disk/by-id/lab-disk-{letter}"
 
 
 def wanted_hosts(there: list[str], count: int | None) -> list[str]:
-    """Return the hosts to have; there is no way to have fewer than there are."""
+    """Return the names of all wanted hosts. Raise LabError if that is fewer than there are."""
     if count is not None and count < len(there):
         raise LabError(f"the lab has {len(there)} hosts, {count} asked for: `lab down` first")
     return [settings.host_name(index + 1) for index in range(count or len(there) or DEFAULT_HOSTS)]
 
 
 def refusal(lab: Lab, made: Options, asked: Options) -> str:
-    """Say which options differ from those the lab was made with, and what to do."""
+    """Say which options have changed since the lab was made, and what to do."""
     pairs = zip(dataclasses.asdict(made).items(), dataclasses.asdict(asked).values(), strict=True)
     changes = [
         f"--{name.replace('_', '-')} is {old}, {new} asked for"
@@ -84,13 +91,13 @@ def refusal(lab: Lab, made: Options, asked: Options) -> str:
 
 
 def known(lab: Lab, host: str) -> None:
-    """Raise LabError with the names that there are, if the lab has no such host."""
+    """Raise LabError if the lab has no such host. The message lists the hosts."""
     if host not in lab.hosts():
         raise LabError(f"no host {host} in {lab.dir}: there is {', '.join(lab.hosts()) or 'none'}")
 
 
 def subnet(lab: Lab) -> IPv4Network:
-    """Return the lab's network; LabError while the lab is not up."""
+    """Return the lab's network. Raise LabError if the lab isn't up."""
     net = network.subnet(lab)
     if net is None:
         raise LabError(f"the lab in {lab.dir} is not up")

@@ -1,7 +1,7 @@
-"""Forgets clusters that go away with their hosts.
+"""Removes the orchestrator's state of clusters whose hosts are removed.
 
-The orchestrator remembers the clusters it made and rightly refuses to begin anew where one of them
-is missing. Here it is missing because its hosts were thrown away.
+The orchestrator remembers the clusters that it made. If one is missing, it refuses to create a new
+one in its place. After `lab down`, the old cluster is gone on purpose.
 """
 
 import json
@@ -15,7 +15,7 @@ from lab import podman
 
 
 def forget_clusters(containers: Iterable[str], environment: Mapping[str, str] = os.environ) -> None:
-    """Remove what this machine remembers of the clusters that the containers belong to."""
+    """Remove the state of the clusters that run in these containers."""
     fsids = {fsid for name in containers if (fsid := _fsid(name))}
     for path in state_home(environment).glob("*/*/identity.json"):
         if remembered(path.read_text()) in fsids:
@@ -23,13 +23,13 @@ def forget_clusters(containers: Iterable[str], environment: Mapping[str, str] = 
 
 
 def state_home(environment: Mapping[str, str]) -> Path:
-    """Return where `orchestrator` keeps its clusters' state, as the XDG rules have it."""
+    """Return the folder with the orchestrator's state, by the XDG rules."""
     base = environment.get("XDG_STATE_HOME") or Path.home() / ".local" / "state"
     return Path(base) / "orchestrator"
 
 
 def remembered(identity: str) -> str | None:
-    """Return the fsid in the text of an identity.json; None when there is none to be read."""
+    """Return the fsid in the text of an identity.json, or None."""
     try:
         fsid = json.loads(identity)["fsid"]
     except (ValueError, TypeError, KeyError):
@@ -38,12 +38,12 @@ def remembered(identity: str) -> str | None:
 
 
 def fsid_of(conf: str) -> str | None:
-    """Return the fsid in the text of a ceph.conf; None when there is none."""
+    """Return the fsid in the text of a ceph.conf, or None."""
     found = re.search(r"^\s*fsid\s*=\s*([0-9a-f-]{36})\s*$", conf, re.MULTILINE)
     return found[1] if found else None
 
 
 def _fsid(container: str) -> str | None:
-    """Return the cluster of a host, running or not."""
+    """Return the fsid of the cluster on a host. The host needn't be running."""
     copied = podman.attempt("cp", f"{container}:/etc/ceph/ceph.conf", "-")
     return fsid_of(copied.stdout)  # a tar of one small text file

@@ -1,4 +1,4 @@
-"""The Debian mirror of this machine serves its lab as well."""
+"""Finds the Debian mirror for the lab."""
 
 import os
 from functools import cache
@@ -10,7 +10,7 @@ FORMAT = "$(ORIGIN)|$(LABEL)|$(REPO_URI)"
 
 
 def mirror() -> str:
-    """Return LAB_MIRROR, or else the mirror that apt uses here."""
+    """Return LAB_MIRROR, or else the mirror that apt uses on this machine."""
     return os.environ.get("LAB_MIRROR") or _of_apt()
 
 
@@ -20,7 +20,7 @@ def _of_apt() -> str:
 
 
 def parse(listed: str) -> str:
-    """Take the first archive of Debian itself: not its security updates, nor somebody else's."""
+    """Return the first archive of Debian itself, not one of security updates or other packages."""
     for line in listed.splitlines():
         origin, label, uri = line.split("|", 2)
         if origin == label == "Debian":

@@ -1,4 +1,4 @@
-"""A bridge of its own for each lab, with addresses that do not change."""
+"""Makes a network (a bridge) for each lab. The addresses of hosts never change."""
 
 import hashlib
 import ipaddress
@@ -16,14 +16,14 @@ INTERFACES = Path("/sys/class/net")
 
 
 def subnet(lab: Lab) -> IPv4Network | None:
-    """Return the lab's subnet when its network is there."""
+    """Return the lab's subnet, or None if it has no network."""
     found = _inspect(lab)
     subnets = [one["subnet"] for one in found["subnets"]] if found else []
     return next((IPv4Network(text) for text in subnets if ":" not in text), None)
 
 
 def ensure(lab: Lab, *, ipv6: bool = False) -> IPv4Network:
-    """Return the lab's IPv4 subnet, made when it is not there; with `ipv6` it has both families."""
+    """Return the lab's IPv4 subnet. Make the network if it is missing, with IPv6 if asked."""
     return subnet(lab) or _create(lab, ipv6=ipv6)
 
 
@@ -39,12 +39,12 @@ def remove(lab: Lab) -> None:
 
 
 def address6(lab: Lab, host: str) -> str:
-    """Return the host's IPv6 address, which ends like the other one."""
+    """Return the host's IPv6 address. It ends like the IPv4 address."""
     return f"{_prefix6(lab)}::{FIRST_HOST - 1 + number(host)}"
 
 
 def _prefix6(lab: Lab) -> str:
-    """Return the first 64 bits of a network of the lab's own (RFC 4193)."""
+    """Return the first 64 bits of the lab's private IPv6 network (RFC 4193)."""
     digits = f"fd{hashlib.sha256(lab.id.encode()).hexdigest()[:14]}"
     return ":".join(digits[at : at + 4] for at in range(0, 16, 4))
 
@@ -55,7 +55,7 @@ def address(network: IPv4Network, host: str) -> str:
 
 
 def candidates(lab_id: str) -> Iterator[IPv4Network]:
-    """Yield the subnets to try, in an order of the lab's own so that labs seldom compete."""
+    """Yield the subnets to try. Each lab has its own order, so that two seldom want the same."""
     first = int(lab_id.removeprefix("lab"), 16)
     for step in range(4096):
         second, third = divmod((first + step) % 4096, 256)
@@ -63,7 +63,7 @@ def candidates(lab_id: str) -> Iterator[IPv4Network]:
 
 
 def free(lab_id: str, taken: list[IPv4Network]) -> IPv4Network:
-    """Return the first candidate that overlaps with none of `taken`; LabError when all do."""
+    """Return the first subnet that isn't taken. Raise LabError if there is none."""
     for candidate in candidates(lab_id):
         if not any(candidate.overlaps(other) for other in taken):
             return candidate
@@ -89,7 +89,7 @@ def _create(lab: Lab, *, ipv6: bool) -> IPv4Network:
 
 
 def _taken() -> list[IPv4Network]:
-    """Return what the machine routes already and what podman has promised to other networks."""
+    """Return the subnets that this machine has routes to or that podman uses."""
     routes = json.loads(proc.run(["ip", "-json", "-4", "route", "show"]) or "[]")
     networks = podman.listed("network", "ls", "--format", "json")
     texts = [route["dst"] for route in routes if route["dst"] != "default"]

@@ -1,4 +1,4 @@
-"""Podman with the lab's settings, whatever the machine's own configuration says."""
+"""Runs podman with the lab's settings, not with those of the machine."""
 
 import json
 import os
@@ -10,30 +10,30 @@ from typing import Any
 from lab import proc
 
 CONF = Path(__file__).parent / "files" / "containers.conf"
-LIMIT = 16384  # plenty for a host of Ceph; 1024 processes of one user are not
+LIMIT = 16384  # enough for a host with Ceph; the usual 1024 is too low
 
 
 def run(*arguments: str, timeout: float = 600) -> str:
-    """Return what podman printed; LabError when it failed. `timeout` is in seconds."""
+    """Run podman and return its output. Raise LabError if it fails. `timeout` is in seconds."""
     return proc.run(["podman", *arguments], env=_environment(), timeout=timeout)
 
 
 def attempt(*arguments: str, timeout: float = 600) -> subprocess.CompletedProcess[str]:
-    """Run podman, which may fail. `timeout` is in seconds."""
+    """Run podman. If it fails, no error is raised, and the result has its exit code.
+
+    `timeout` is in seconds.
+    """
     return proc.attempt(["podman", *arguments], env=_environment(), timeout=timeout)
 
 
 def listed(*arguments: str) -> list[dict[str, Any]]:
-    """Return the answer of a podman command that prints a JSON list."""
+    """Run a podman command that prints a JSON list, and return the list."""
     answer: list[dict[str, Any]] = json.loads(run(*arguments) or "null") or []
     return answer
 
 
 def limits() -> list[str]:
-    """Return options with limits that this process may give.
-
-    It cannot raise its own, nor can podman's.
-    """
+    """Return podman's options for limits. A host can't have higher limits than this process has."""
     kinds = {"nofile": resource.RLIMIT_NOFILE, "nproc": resource.RLIMIT_NPROC}
     hard = {name: resource.getrlimit(kind)[1] for name, kind in kinds.items()}
     given = {
@@ -43,6 +43,6 @@ def limits() -> list[str]:
 
 
 def _environment() -> dict[str, str]:
-    # Podman 5 complains at each call where the machine still has cgroup v1; hosts do not use it.
+    # On a machine with cgroup v1, Podman 5 prints a warning at each call. Hosts don't use v1.
     quiet = {"PODMAN_IGNORE_CGROUPSV1_WARNING": "1"}
     return {**os.environ, **quiet, "CONTAINERS_CONF": str(CONF)}

@@ -1,4 +1,4 @@
-"""Runs other programs; the one place of the lab that does, so that every failure reads the same."""
+"""Runs other programs for the whole lab, so that all errors look the same."""
 
 import shlex
 import subprocess
@@ -7,7 +7,7 @@ from pathlib import Path
 
 
 class LabError(Exception):
-    """Something the person at the terminal has to know; its text is the whole message."""
+    """An error for the user. The text is the whole message."""
 
 
 def run(
@@ -18,7 +18,7 @@ def run(
     cwd: Path | None = None,
     timeout: float = 600,
 ) -> str:
-    """Return what the command printed; LabError with its own words when it failed."""
+    """Run a command and return its output. If it fails, raise LabError with its error output."""
     done = attempt(command, env=env, stdin=stdin, cwd=cwd, timeout=timeout)
     if done.returncode != 0:
         words = (done.stderr.strip() or done.stdout.strip())[-2000:]
@@ -34,7 +34,7 @@ def attempt(
     cwd: Path | None = None,
     timeout: float = 600,
 ) -> subprocess.CompletedProcess[str]:
-    """Run a command that may fail."""
+    """Run a command. If it fails, no error is raised, and the result has its exit code."""
     try:
         return subprocess.run(
             command,

@@ -1,4 +1,4 @@
-"""Which lab is meant: its names, its places and the options it was made with."""
+"""The folder of a lab, the names that follow from it, and the options that it was made with."""
 
 import contextlib
 import dataclasses
@@ -12,17 +12,18 @@ from lab.proc import LabError
 
 LABEL = "ceph-orchestrator.lab"
 SUITES = {20: "forky", 18: "trixie", 16: "bookworm"}
-FIRST_HOST = 11  # ceph-1 is .11, so that an address tells the host
+FIRST_HOST = 11  # the address of ceph-1 ends in .11
 
 
 @dataclasses.dataclass(frozen=True, slots=True, kw_only=True)
 class Options:
-    """What a lab's hosts have in common. The number of hosts is not part of it: it may change."""
+    """The options that all hosts of a lab share. The number of hosts may change later."""
 
     ceph: int = 20
     disks: int = 2
     disk_size: str = "6G"
     ipv6: bool = False
+    own_kernel: bool = False
 
     @property
     def suite(self) -> str:
@@ -31,7 +32,7 @@ class Options:
 
 @dataclasses.dataclass(frozen=True, slots=True)
 class Lab:
-    """A lab is its folder: every name derives from the folder's path, so labs never meet."""
+    """A lab. All its names are made from the path of its folder, so two labs never collide."""
 
     dir: Path
 
@@ -66,7 +67,7 @@ class Lab:
         return f"{self.id}-{host}"
 
     def options(self) -> Options | None:
-        """Return the options the lab was made with, None before its first `up`."""
+        """Return the options that the lab was made with. None before its first `up`."""
         try:
             return Options(**json.loads((self.dir / "lab.json").read_text()))
         except FileNotFoundError:
@@ -75,16 +76,16 @@ class Lab:
             raise LabError(f"{self.dir}/lab.json is damaged ({error}); `lab down` first") from None
 
     def remember(self, options: Options) -> None:
-        """Write down what the lab is made with, for later commands."""
+        """Store the options for later commands."""
         self.dir.mkdir(parents=True, exist_ok=True)
         (self.dir / "lab.json").write_text(json.dumps(dataclasses.asdict(options)) + "\n")
 
     def hosts(self) -> list[str]:
-        """Return the hosts that were ever made here, running or not."""
+        """Return all hosts of the lab, also those that don't run."""
         return sorted((path.name for path in (self.dir / "hosts").glob("ceph-*")), key=number)
 
     def forget(self) -> None:
-        """Remove the lab's files; whatever else somebody keeps in the folder is not the lab's."""
+        """Remove the lab's files. Other files in its folder stay."""
         for path in (self.disks, self.ssh, self.dir / "hosts"):
             shutil.rmtree(path, ignore_errors=True)
         for name in ("lab.json", "hosts.txt", self.inventory.name):
@@ -106,6 +107,6 @@ def disk_letters(count: int) -> str:
 
 
 def mac_address(lab_id: str, host: str) -> str:
-    """Return a fixed, locally administered address, unlike any other lab's."""
+    """Return the host's MAC address. It never changes, and no other lab uses it."""
     digest = hashlib.sha256(f"{lab_id}/{host}".encode()).hexdigest()
     return ":".join(["02", *(digest[at : at + 2] for at in range(0, 10, 2))])

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Makes /dev and udev's names of disks follow the list in /lab/block. Run at boot, and again when the
+# Updates the disks in /dev and the udev rules from the list in /lab/block. Runs at boot, and when the
 # lab has added a disk.
 set -eu
 find /dev -xdev -type b | while read -r node; do

@@ -1,26 +1,22 @@
 #!/bin/sh
-# First process of a lab host: makes the container look like a machine of its own, then boots it.
-# /lab is the host's folder of the lab on the outside, read only.
+# First process of a lab host: makes the container look like a separate machine, then starts systemd.
+# /lab is the host's folder in the lab, read only.
 set -eu
 
-# Only this host's disks: lsblk, udev and ceph-volume learn of block devices from these two folders
-# and from /dev, and a privileged container would see every disk of the machine in them.
+# Show only this host's disks. lsblk, udev and ceph-volume find disks in these two folders and in /dev.
+# Without this, a privileged container would see all disks of the machine there.
 mount --bind /lab/block /sys/block
 mount --bind /lab/class-block /sys/class/block
 "${0%/*}/disks.sh"
 
-# What the lab gives every host: who may log in and who the host is.
-install -d -m 0700 /root/.ssh
-install -m 0600 /lab/authorized_keys /root/.ssh/authorized_keys
-install -m 0600 /lab/ssh_host_ed25519_key /etc/ssh/ssh_host_ed25519_key
-install -m 0644 /lab/ssh_host_ed25519_key.pub /etc/ssh/ssh_host_ed25519_key.pub
+"${0%/*}/identity.sh"
 
-# systemd 258 and later boot under cgroup v2 alone, also where the machine still mixes v1 and v2: give
-# this host a group of its own and let it see that group as the root.
+# systemd 258 and later need cgroup v2 alone, but this machine may have both v1 and v2. So make a v2
+# group for this host, which the host sees as the root.
 mount -t cgroup2 cgroup2 /sys/fs/cgroup
 mkdir -p "/sys/fs/cgroup/$LAB_CGROUP"
 echo $$ > "/sys/fs/cgroup/$LAB_CGROUP/cgroup.procs"
-# Lazily, because the lab already asks the host whether it is up.
+# --lazy, because the lab may already be running its ready.sh here.
 exec unshare --cgroup /bin/sh -euc '
   umount --lazy /sys/fs/cgroup
   mount -t cgroup2 cgroup2 /sys/fs/cgroup

@@ -1,7 +1,7 @@
 #!/bin/sh
-# Waits inside a host until it is up: systemd has started everything and each disk has its link. A unit
-# that failed is no reason to say no; a daemon may well fail after a power cut.
-# Exit codes: 0 ready, 1 not yet, 2 it never will be (the reason is printed).
+# Waits inside a host until it is up: systemd has started everything, and each disk has its link.
+# Failed units don't matter: after a power cut a daemon may fail.
+# Exit codes: 0 ready, 1 not yet, 2 it will never be ready (the reason is printed).
 case $(systemctl is-system-running --wait 2> /dev/null) in
   running | degraded) ;;
   *) exit 1 ;;

@@ -1,1 +1,1 @@
-"""A throw-away Kubernetes: a real control plane, and if asked for real nodes with disks."""
+"""A throw-away Kubernetes: a real control plane, with or without real nodes with disks."""

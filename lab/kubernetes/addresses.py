@@ -1,4 +1,4 @@
-"""Addresses of pods and Services, of each cluster its own: the machine routes to all of them."""
+"""The addresses of pods and Services. No two clusters share any: this machine has routes to all."""
 
 from ipaddress import IPv4Network
 
@@ -8,21 +8,21 @@ MOST_NODES = 12
 
 
 def inner(net: IPv4Network) -> IPv4Network:
-    """Return the network of Services and pods that belongs to a network of nodes.
+    """Return the network for Services and pods of the cluster whose nodes are in `net`.
 
-    Labs have networks from 10.224.0.0/24 to 10.239.255.0/24 (`lab.network`): 4096 of them.
+    `net` is one of the 4096 networks from 10.224.0.0/24 to 10.239.255.0/24 (see `lab.network`).
     """
     index = int(net.network_address) >> 8 & 0xFFF
     return IPv4Network((int(SPACE.network_address) + index * SIZE, 22))
 
 
 def services(net: IPv4Network) -> IPv4Network:
-    """Return the first quarter."""
+    """Return the network for Services: the first quarter of the cluster's addresses."""
     return next(inner(net).subnets(new_prefix=24))
 
 
 def pods(net: IPv4Network, number: int) -> IPv4Network:
-    """Return the pods' network of a node, which is counted from 1."""
+    """Return the network for the pods of a node. The first node has the number 1."""
     quarter = SIZE // 4
     first = int(services(net).network_address) + quarter
     return IPv4Network((first + (number - 1) * 64, 26))

@@ -1,8 +1,7 @@
-"""Kubernetes' programs, built once from Debian's source package, kept under the user's caches.
+"""Downloads the programs of Kubernetes once and keeps them in the user's cache.
 
-No registry of images and no download of binaries is needed: Debian's source holds the whole
-vendored tree and Debian's Go compiles it without a network. It takes ten minutes of two processors
-and 3 GB, which are removed again; the folder that stays carries the hash of the recipe.
+If micromamba is installed, it gets them from conda-forge. Otherwise they come from the official
+release. The name of their folder has a hash of the recipe.
 """
 
 import hashlib
@@ -12,55 +11,59 @@ import sys
 import tempfile
 from pathlib import Path
 
-from lab import cache, mirror, proc
+from lab import cache, proc
+from lab.kubernetes import release
 from lab.proc import LabError
 
 FILES = Path(__file__).parent / "files"
-SUITE = "bookworm"
-VERSION = "1.20.5+really1.20.2"  # Debian's word for 1.20.2
-NAMES = (
+VERSION = "1.34.3"
+OLDEST = "1.20.3"
+"""The oldest release that we support. `make test-long` tests the operator with it."""
+FETCHED = (
     "kube-apiserver",
     "kube-controller-manager",
     "kube-proxy",
     "kube-scheduler",
     "kubectl",
     "kubelet",
-    "pause",
 )
-HOUR = 3600.0
-GENTLY = ("--adjustment", "3")
-"""How the compiler yields to clusters that run beside it: more would make those who wait for the
-programs wait for as long as anybody else works."""
+NAMES = (*FETCHED, "pause")
+PACKAGES = ("kubernetes-server", "kubernetes-node", "kubernetes-client")
+
+
+def version() -> str:
+    """Return the version in LAB_KUBERNETES, or else the default."""
+    return os.environ.get("LAB_KUBERNETES") or VERSION
 
 
 def folder() -> Path:
-    """Return where the programs of this recipe are, built or not."""
-    recipe = (VERSION, (FILES / "build.sh").read_text(), (FILES / "pause.go").read_text())
-    digest = hashlib.sha256("\n".join(recipe).encode()).hexdigest()[:12]
-    return cache.folder("kubernetes") / digest
+    """Return the folder for the programs. They may not be there yet."""
+    recipe = "\n".join((version(), (FILES / "pause.c").read_text()))
+    digest = hashlib.sha256(recipe.encode()).hexdigest()[:12]
+    return cache.folder("kubernetes") / f"{version()}-{digest}"
 
 
 def path(name: str) -> Path:
-    """Return one program's path; LabError with the remedy when it is not built yet."""
+    """Return the path of a program. If it is missing, raise LabError with the remedy."""
     found = folder() / name
     if not found.exists():
-        raise LabError(f"{name} is not built; `make kubernetes` builds it (ten minutes, once)")
+        raise LabError(f"{name} {version()} is not here; `make kubernetes` fetches it")
     return found
 
 
-def built() -> bool:
+def fetched() -> bool:
     return folder().is_dir()
 
 
 def ensure() -> Path:
-    """Return the folder of the programs, built when they are not there."""
+    """Return the folder with the programs. Download them if they are missing."""
     wanted = folder()
-    if built():
+    if fetched():
         return wanted
     with cache.one_at_a_time(wanted.parent):
-        if not built():
-            print("building Kubernetes from source (about ten minutes, once)", flush=True)
-            _build(wanted)
+        if not fetched():
+            print(f"fetching Kubernetes {version()} (half a minute, once)", flush=True)
+            _fetch(wanted)
     return wanted
 
 
@@ -68,59 +71,61 @@ def remove_all() -> None:
     shutil.rmtree(cache.folder("kubernetes"), ignore_errors=True)
 
 
-def sources_list(suite: str, archive: str) -> str:
-    return f"deb-src {archive} {suite} main\n"
+def install_command(micromamba: str, prefix: Path) -> list[str]:
+    """Return the micromamba command. It ignores the user's settings and channels."""
+    words = ("create", "--yes", "--quiet", "--no-rc", "--prefix", str(prefix))
+    channel = ("--channel", "conda-forge", "--override-channels")
+    return [micromamba, *words, *channel, *(f"{name}={version()}" for name in PACKAGES)]
 
 
-def apt_options(scratch: Path) -> list[str]:
-    """Return options with which apt knows one list of sources and leaves the machine's alone."""
-    places = {
-        "Dir::Etc::SourceList": scratch / "sources.list",
-        "Dir::Etc::SourceParts": "/dev/null",
-        "Dir::State::Lists": scratch / "lists",
-        "Dir::Cache": scratch / "apt",
-    }
-    return [word for name, place in places.items() for word in ("--option", f"{name}={place}")]
-
-
-def _build(wanted: Path) -> None:
-    """Build in a folder beside the cache, so that what appears in the cache is whole."""
-    with tempfile.TemporaryDirectory(prefix="build-", dir=wanted.parent) as name:
+def _fetch(wanted: Path) -> None:
+    """Download to a temporary folder, then move it. So the cache never has half a download."""
+    with tempfile.TemporaryDirectory(prefix="fetch-", dir=wanted.parent) as name:
         scratch, out = Path(name), Path(name) / "out"
         out.mkdir()
-        source = _download(scratch)
-        words = [str(FILES / "build.sh"), str(source), str(scratch / "go"), str(out)]
-        command = ["nice", *GENTLY, *words]
-        proc.run(command, env={**os.environ, "TMPDIR": name}, timeout=2 * HOUR)
+        micromamba = shutil.which("micromamba")
+        if micromamba:
+            _install(micromamba, scratch, out)
+        else:
+            release.unpack(version(), FETCHED, out)
+        _compile_pause(out)
         _checked(out)
-        for old in wanted.parent.iterdir():
-            if old.is_dir() and old != scratch:
-                shutil.rmtree(old)
+        _remove_others(wanted, scratch)
         out.rename(wanted)
 
 
-def _download(scratch: Path) -> Path:
-    """Return the archive of the sources; apt checks it against the suite's signature."""
-    for part in ("lists/partial", "apt/archives/partial"):
-        (scratch / part).mkdir(parents=True)
-    (scratch / "sources.list").write_text(sources_list(SUITE, mirror.mirror()))
-    options = apt_options(scratch)
-    proc.run(["apt-get", *options, "update"])
-    fetch = ("source", "--download-only", "--only-source", "kubernetes")
-    proc.run(["apt-get", *options, *fetch], cwd=scratch)
-    found = scratch / f"kubernetes_{VERSION}.orig.tar.gz"
-    if not found.exists():
-        raise LabError(
-            f"Debian {SUITE} has no Kubernetes {VERSION}: change lab/kubernetes/binaries"
-        )
-    return found
+def _install(micromamba: str, scratch: Path, out: Path) -> None:
+    """Install the packages into a temporary environment, and take only the programs out of it."""
+    prefix = scratch / "prefix"
+    root = {**os.environ, "MAMBA_ROOT_PREFIX": str(scratch / "root")}
+    proc.run(install_command(micromamba, prefix), env=root, timeout=1800)
+    for name in FETCHED:
+        if (prefix / "bin" / name).exists():
+            (prefix / "bin" / name).rename(out / name)
+
+
+def _compile_pause(out: Path) -> None:
+    """Compile `pause`, the first process of every pod. No package has it."""
+    proc.run(["gcc", "-Os", "-static", "-o", str(out / "pause"), str(FILES / "pause.c")])
+
+
+def _remove_others(wanted: Path, scratch: Path) -> None:
+    """Remove the folders of old recipes and of interrupted downloads."""
+    for old in wanted.parent.iterdir():
+        if old.is_dir() and old != scratch and not _is_of_another_release(old):
+            shutil.rmtree(old)
+
+
+def _is_of_another_release(old: Path) -> bool:
+    kept = {VERSION, OLDEST} - {version()}
+    return old.name.partition("-")[0] in kept
 
 
 def _checked(out: Path) -> None:
     missing = [name for name in NAMES if not os.access(out / name, os.X_OK)]
     if missing:
-        raise LabError(f"the build of Kubernetes made no {', '.join(missing)}")
+        raise LabError(f"Kubernetes {version()} came without {', '.join(missing)}")
 
 
-if __name__ == "__main__":  # needs the standard library alone, so make can run it beside pip
+if __name__ == "__main__":  # needs only the standard library: make runs it while pip installs
     print(ensure(), file=sys.stderr)

@@ -1,7 +1,7 @@
-"""A Kubernetes in which somebody runs the playbooks by hand, from outside.
+"""Prepares a Kubernetes in which you can run the playbooks by hand, without the operator.
 
-What the operator does around a step is done here once: its pod is there and does nothing itself,
-and on each node a pod reaches the disks, as those of the operator's Jobs do for a step's length.
+The operator's pod exists but does nothing. Each node has a pod that gives access to its disks. The
+operator would start such pods with Jobs, only while a step needs them.
 """
 
 import json
@@ -23,28 +23,28 @@ ROLLED_OUT = "--timeout=300s"
 
 @dataclass(frozen=True, slots=True)
 class Files:
-    """What a person's Ansible needs, in the folder of the lab's Kubernetes; it goes with that."""
+    """The files for running Ansible by hand. `lab down` removes them with the lab's Kubernetes."""
 
     folder: Path
 
     @property
     def programs(self) -> Path:
-        """Return where kubectl is, for the PATH."""
+        """Return the folder with kubectl, for PATH."""
         return self.folder / "bin"
 
     @property
     def collections(self) -> Path:
-        """Return where the collection `kubernetes.core` is, for Ansible's path of collections."""
+        """Return the folder with the collection `kubernetes.core`, for ANSIBLE_COLLECTIONS_PATH."""
         return self.folder / "collections"
 
     @property
     def cluster(self) -> Path:
-        """Return the CephCluster as the API server has it."""
+        """Return the file with the CephCluster as it is in the API server."""
         return self.folder / "cluster.json"
 
 
 def prepare(made: Cluster, manifest: Path) -> Files:
-    """Have the CephCluster of a manifest there, and pods in which its roles' tasks can run."""
+    """Apply the manifest, and start the pods in which the tasks of the roles can run."""
     files = Files(made.lab.dir / "by-hand")
     files.programs.mkdir(parents=True, exist_ok=True)
     pods.load(made.lab, made.nodes, *operator_image.ensure())
@@ -63,7 +63,7 @@ def _link_kubectl(files: Files) -> None:
 
 
 def unpack_collection(files: Files) -> None:
-    """Take the connection into pods from the package that the operator's image has it from."""
+    """Unpack `kubernetes.core`, which connects Ansible to pods, from the Ansible package."""
     target = files.collections / COLLECTION
     if target.is_dir():
         return
@@ -75,7 +75,7 @@ def unpack_collection(files: Files) -> None:
 
 
 def _apply(kubeconfig: Path, manifest: Path) -> dict[str, Any]:
-    """Have the CephCluster and an operator that leaves it alone; return the object."""
+    """Apply the CephCluster and an operator that does nothing. Return the CephCluster."""
     within = ("--namespace", demo.NAMESPACE)
     kubectl.run(kubeconfig, "apply", "--kustomize", str(OPERATOR))
     kubectl.wait_for(kubeconfig, "cephclusters", 60)
@@ -85,7 +85,7 @@ def _apply(kubeconfig: Path, manifest: Path) -> dict[str, Any]:
 
 
 def _reach_disks(made: Cluster, cluster: dict[str, Any]) -> None:
-    """Keep a pod on each node like that of the operator's Job, until somebody takes it away."""
+    """Start a pod on each node that gives access to its disks. It stays until it is deleted."""
     wanted = [pod(cluster, node) for node in made.nodes]
     text = json.dumps({"apiVersion": "v1", "kind": "List", "items": wanted})
     kubectl.run(made.kubeconfig, "apply", "--filename", "-", stdin=text)
@@ -97,7 +97,7 @@ def _reach_disks(made: Cluster, cluster: dict[str, Any]) -> None:
 
 
 def pod(cluster: dict[str, Any], node: str) -> dict[str, Any]:
-    """Return the pod of one node, which is started again where the operator's would end."""
+    """Return the pod for a node. It is like that of the operator's Job, but restarts if it ends."""
     job = jobs.job(cluster, node)
     metadata = {
         "name": kube_names.job_name(jobs.PREPARE.template, node),

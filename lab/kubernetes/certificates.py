@@ -1,4 +1,4 @@
-"""The control plane's own authority: who its servers are and who may speak to them."""
+"""Makes the certificates of the control plane, for its servers and for users."""
 
 import datetime as dt
 import ipaddress
@@ -35,7 +35,7 @@ class Pair:
 
 
 def ensure_authority(folder: Path) -> Pair:
-    """Return the authority that signs all others, made when it is not there."""
+    """Return the certificate that signs all others. Make it if it is missing."""
     pair = _pair(folder, "ca")
     if not pair.certificate.exists():
         key = _new_key(pair.key)
@@ -60,14 +60,14 @@ def ensure(
     groups: Iterable[str] = (),
     addresses: Iterable[str] = (),
 ) -> Pair:
-    """Return a certificate, issued when it is not there: Kubernetes reads user and groups from it.
+    """Return a certificate. Make it if it is missing.
 
     Args:
-        authority: who signs.
+        authority: the certificate that signs it.
         name: the name of its files.
-        user: the common name.
-        groups: the organisations.
-        addresses: IP addresses and DNS names that a server has.
+        user: the Kubernetes user; it becomes the common name.
+        groups: the Kubernetes groups of the user; they become the organisations.
+        addresses: IP addresses and DNS names, for a server.
 
     """
     pair = _pair(authority.key.parent, name)
@@ -107,7 +107,7 @@ def _builder(
     key: ec.EllipticCurvePrivateKey,
     signer: ec.EllipticCurvePublicKey,
 ) -> x509.CertificateBuilder:
-    """Return what all certificates have in common; Python 3.14 insists on both identifiers."""
+    """Return the common part of all certificates. Python 3.14 needs both key identifiers."""
     now = dt.datetime.now(dt.UTC)
     return (
         x509.CertificateBuilder()

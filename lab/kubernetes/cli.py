@@ -19,7 +19,7 @@ NODES = click.IntRange(1, MOST_NODES)
 @click.option("--dir", "folder", help="The lab's folder.  [default: .lab]")
 @click.pass_context
 def kubernetes(context: click.Context, folder: str | None) -> None:
-    """A throw-away Kubernetes whose nodes have disks of their own."""
+    """A throw-away Kubernetes whose nodes have their own disks."""
     lab: Lab = Lab.at(folder) if folder else context.obj
     context.obj = Cluster(lab.dir)
 
@@ -32,7 +32,7 @@ def kubernetes(context: click.Context, folder: str | None) -> None:
 @click.option("--disk-size", help="[default: 6G]")
 @click.pass_obj
 def up(made: Cluster, /, count: int | None, **asked: Any) -> None:  # noqa: ANN401
-    """Bring the control plane and the nodes up; what runs is left alone."""
+    """Start the control plane and the nodes, if they don't run yet."""
     given = {name: value for name, value in asked.items() if value is not None}
     options = made.lab.options() or Options(**given)
     for node in cluster.up(made, count, options):
@@ -50,7 +50,7 @@ def down(made: Cluster) -> None:
 @kubernetes.command()
 @click.pass_obj
 def status(made: Cluster) -> None:
-    """Show each node: its container's state, its address and its disks."""
+    """Show the state, the address and the disks of each node."""
     net, states = network.subnet(made.lab), hosts.states(made.lab)
     for node in made.nodes:
         address = network.address(net, node) if net else "-"
@@ -62,14 +62,14 @@ def status(made: Cluster) -> None:
 @click.argument("image")
 @click.pass_obj
 def load(made: Cluster, image: str) -> None:
-    """Give an image of podman to every node."""
+    """Copy an image from podman to every node."""
     pods.load(made.lab, made.nodes, image)
 
 
 @kubernetes.command(name="load-operator")
 @click.pass_obj
 def load_operator(made: Cluster) -> None:
-    """Build the operator's image from this clone; give it and Ceph's to every node."""
+    """Build the operator's image from this clone. Copy it and Ceph's image to every node."""
     names = operator_image.ensure()
     given = pods.load(made.lab, made.nodes, *names)
     print(f"{' and '.join(names)} are on every node; new on {', '.join(given) or 'none'}")
@@ -79,21 +79,21 @@ def load_operator(made: Cluster) -> None:
 @click.argument("manifest", type=click.Path(exists=True, dir_okay=False, path_type=Path))
 @click.pass_obj
 def prepare_by_hand(made: Cluster, manifest: Path) -> None:
-    """Have a CephCluster that no operator touches, and pods for the tasks of its roles."""
+    """Prepare a CephCluster without an operator, to run the playbooks by hand."""
     print(by_hand.prepare(made, manifest).folder)
 
 
 @kubernetes.command(name="demo")
 @click.pass_obj
 def build_demo(made: Cluster) -> None:
-    """Build the example's cluster; on the Kubernetes that KUBECONFIG names, if it names one."""
+    """Build the example cluster, in the lab's Kubernetes or in the one of KUBECONFIG."""
     print(demo.build(demo.prepare(made)), end="")
 
 
 @kubernetes.command(name="demo-down")
 @click.pass_obj
 def remove_demo(made: Cluster) -> None:
-    """Remove the lab's Kubernetes, or the demo from that of KUBECONFIG."""
+    """Remove the lab's Kubernetes. With KUBECONFIG, remove only the demo from that cluster."""
     path = demo.given()
     if path:
         demo.remove(path)
@@ -105,7 +105,7 @@ def remove_demo(made: Cluster) -> None:
 @click.argument("node")
 @click.pass_obj
 def kill(made: Cluster, node: str) -> None:
-    """Take the power from a node; its disks and files stay."""
+    """Switch a node off as in a power cut. Its disks and files stay."""
     cluster.known(made, node)
     hosts.kill(made.lab, node)
 
@@ -123,7 +123,7 @@ def start(made: Cluster, node: str) -> None:
 @click.option("--size", help="[default: like the others]")
 @click.pass_obj
 def add_disk(made: Cluster, node: str, size: str | None) -> None:
-    """Give a node one more empty disk, running or not."""
+    """Add an empty disk to a node. The node may be running."""
     print(cluster.add_disk(made, node, size))
 
 
@@ -133,7 +133,7 @@ def add_disk(made: Cluster, node: str, size: str | None) -> None:
 @click.argument("words", nargs=-1, type=click.UNPROCESSED)
 @click.pass_obj
 def kubectl(made: Cluster, words: tuple[str, ...]) -> None:
-    """Run kubectl against this cluster, or against the one that KUBECONFIG names."""
+    """Run kubectl for the lab's Kubernetes, or for the one of KUBECONFIG."""
     login = os.environ.get("KUBECONFIG") or str(made.kubeconfig)
     program = str(binaries.path("kubectl"))
     environment = {**os.environ, "KUBECONFIG": login}

@@ -1,4 +1,4 @@
-"""A whole Kubernetes, brought up and removed. Each step finds out for itself what is left to do."""
+"""Starts and removes a whole Kubernetes. Each step can be repeated: it does what is missing."""
 
 import os
 import shutil
@@ -19,13 +19,13 @@ READY_SECONDS = 120
 
 @dataclass(frozen=True, slots=True)
 class Cluster:
-    """A control plane and nodes, beside the hosts in a lab's folder."""
+    """A control plane and nodes. Their files are in the folder of a lab, beside its hosts."""
 
     folder: Path
 
     @property
     def lab(self) -> Lab:
-        """Return where the nodes, their disks and their network are."""
+        """Return the lab that has the nodes, their disks and their network."""
         return Lab(self.folder / "kubernetes")
 
     @property
@@ -37,14 +37,14 @@ class Cluster:
         return nodes.known(self.lab)
 
     def subnet(self) -> IPv4Network:
-        """Return the nodes' network; LabError when there is none."""
+        """Return the nodes' network. Raise LabError if there is none."""
         net = network.subnet(self.lab)
         if net is None:
             raise LabError(f"no Kubernetes is up in {self.folder}: `lab kubernetes up` first")
         return net
 
     def plane(self, net: IPv4Network | None = None) -> ControlPlane:
-        """Return the control plane, which nodes reach on the network's gateway."""
+        """Return the control plane. Nodes reach it at the gateway address of their network."""
         folder = self.lab.dir / "control-plane"
         where = (
             Where(folder=folder, reached_at=str(net[1]), services=addresses.services(net))
@@ -55,9 +55,9 @@ class Cluster:
 
 
 def up(cluster: Cluster, count: int | None, options: Options) -> list[str]:
-    """Bring up what does not run and wait until it is ready; return the nodes that were booted."""
+    """Start what doesn't run, and wait until all is ready. Return the nodes that were started."""
     if os.geteuid() != 0:
-        raise LabError("nodes with disks and a network of their own need root")
+        raise LabError("run this as root: nodes need their own disks and network")
     binaries.ensure()
     image = images.ensure_recipe(images.node_recipe())
     lab = cluster.lab
@@ -71,7 +71,7 @@ def up(cluster: Cluster, count: int | None, options: Options) -> list[str]:
     nodes.write(lab, names, net, plane)
     booted = nodes.boot(lab, names, image, net)
     nodes.route(names, net)
-    plane.up()  # after the nodes, whose containers bring the bridge that its address is on
+    plane.up()  # after the nodes: its address is on the bridge that their containers create
     shutil.copy(plane.kubeconfig, cluster.kubeconfig)
     pods.load(lab, names, pods.ensure_pause())
     _wait_ready(cluster, names)
@@ -79,7 +79,7 @@ def up(cluster: Cluster, count: int | None, options: Options) -> list[str]:
 
 
 def down(cluster: Cluster) -> None:
-    """Remove everything that was made, whatever is left of it."""
+    """Remove everything that was made. This also works if a part is already gone."""
     lab = cluster.lab
     if not lab.dir.exists():
         return
@@ -92,21 +92,21 @@ def down(cluster: Cluster) -> None:
 
 
 def start(cluster: Cluster, node: str) -> None:
-    """Boot a node that was killed, with the disks and files that it had."""
+    """Start a node that was killed. It has its old disks and files."""
     known(cluster, node)
     nodes.boot(cluster.lab, [node], images.ensure_recipe(images.node_recipe()), cluster.subnet())
     _wait_ready(cluster, [node])
 
 
 def known(cluster: Cluster, node: str) -> None:
-    """Raise LabError with the names that there are, if the cluster has no such node."""
+    """Raise LabError if the cluster has no such node. The message lists the nodes."""
     if node not in cluster.nodes:
         there = ", ".join(cluster.nodes) or "none"
         raise LabError(f"no node {node} in {cluster.folder}: there is {there}")
 
 
 def add_disk(cluster: Cluster, node: str, size: str | None) -> str:
-    """Give a node one disk more; return the disk's link."""
+    """Add a disk to a node, and return its path there."""
     known(cluster, node)
     options = cluster.lab.options() or Options()
     letter = disks.add(cluster.lab, node, size or options.disk_size)

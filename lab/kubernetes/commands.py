@@ -1,6 +1,9 @@
-"""The words with which each program of a control plane is started."""
+"""The command lines of the programs of a control plane."""
 
+from lab.kubernetes import binaries
 from lab.kubernetes.where import API_PORT, Where
+
+LAST_WITH_PLAIN_PORT = 23
 
 
 def of(where: Where, name: str) -> list[str]:
@@ -49,7 +52,7 @@ def _api_server(where: Where) -> list[str]:
         f"--tls-private-key-file={pki / 'server.key'}",
         f"--kubelet-client-certificate={pki / 'kubelet-client.crt'}",
         f"--kubelet-client-key={pki / 'kubelet-client.key'}",
-        # Nodes have names that only the lab knows.
+        # The API server can't resolve the names of nodes.
         "--kubelet-preferred-address-types=InternalIP",
         f"--service-account-key-file={pki / 'service-accounts.key'}",
         f"--service-account-signing-key-file={pki / 'service-accounts.key'}",
@@ -58,10 +61,11 @@ def _api_server(where: Where) -> list[str]:
 
 
 def _endpoint(where: Where) -> list[str]:
-    """Let the Service `kubernetes` lead to the API server, where there are pods to use it."""
+    """Return options for the address at which pods find the API server."""
     if where.reached_at:
         return [f"--advertise-address={where.reached_at}"]
-    # A loopback address is refused as an endpoint; this one (RFC 5737) is nobody's.
+    # Without nodes there are no pods. An address is needed all the same, and a loopback address is
+    # refused. This one is reserved for documentation (RFC 5737).
     return ["--advertise-address=192.0.2.1", "--endpoint-reconciler-type=none"]
 
 
@@ -71,8 +75,8 @@ def _controller_manager(where: Where) -> list[str]:
         "kube-controller-manager",
         f"--kubeconfig={where.kubeconfig('kube-controller-manager')}",
         f"--bind-address={where.loopback}",
-        "--port=0",
-        "--leader-elect=false",  # there is one of it, and it outlives the API server
+        *_no_plain_port(),
+        "--leader-elect=false",  # only one runs, and it must not end with the API server
         f"--root-ca-file={pki / 'ca.crt'}",
         f"--service-account-private-key-file={pki / 'service-accounts.key'}",
         "--use-service-account-credentials",
@@ -88,6 +92,15 @@ def _scheduler(where: Where) -> list[str]:
         "kube-scheduler",
         f"--kubeconfig={where.kubeconfig('kube-scheduler')}",
         f"--bind-address={where.loopback}",
-        "--port=0",
-        "--leader-elect=false",  # there is one of it, and it outlives the API server
+        *_no_plain_port(),
+        "--leader-elect=false",  # only one runs, and it must not end with the API server
     ]
+
+
+def _no_plain_port() -> list[str]:
+    """Close the port without encryption, which these two programs had until Kubernetes 1.23.
+
+    It has the same number in every control plane, so two of them would collide.
+    """
+    minor = int(binaries.version().split(".")[1])
+    return ["--port=0"] if minor <= LAST_WITH_PLAIN_PORT else []

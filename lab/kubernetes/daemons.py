@@ -1,4 +1,4 @@
-"""Programs that go on after the lab's command has ended, each known by its pid file."""
+"""Starts and stops programs in the background. Pid files show which ones run."""
 
 import contextlib
 import os
@@ -17,7 +17,7 @@ LAST_STANDARD = 2  # the number of standard error
 
 @dataclass(frozen=True, slots=True)
 class Daemon:
-    """One program of a folder: NAME.pid says which process it is, NAME.log what it printed."""
+    """A program in the background. Its folder has NAME.pid and NAME.log."""
 
     folder: Path
     name: str
@@ -34,20 +34,20 @@ class Daemon:
         """Start the program unless it runs.
 
         Args:
-            command: its words.
-            bound: whether it ends with the thread that starts it, however that one ends.
+            command: its command line.
+            bound: whether it must end when the thread ends that has started it.
 
         """
         if self.pid() is not None:
             return
         self.folder.mkdir(parents=True, exist_ok=True)
         words = [*(("setpriv", "--pdeathsig", "KILL") if bound else ()), *map(str, command)]
-        # Not subprocess: its objects complain when they are forgotten while the program goes on.
+        # Not subprocess: Popen warns if its object is deleted while the program is still running.
         pid = os.posix_spawnp(words[0], words, os.environ, file_actions=self._files(), setsid=True)
         self._file.write_text(f"{pid} {_started(pid)}\n")
 
     def pid(self) -> int | None:
-        """Return the running process; a pid that was given to another program since is not it."""
+        """Return the pid if the program runs. None if its pid now belongs to another program."""
         try:
             pid, started = self._file.read_text().split()
         except (FileNotFoundError, ValueError):
@@ -55,7 +55,7 @@ class Daemon:
         return int(pid) if started != GONE and _started(int(pid)) == started else None
 
     def stop(self, how: signal.Signals = signal.SIGTERM) -> None:
-        """End the program and wait until it has ended; one that does not listen is killed."""
+        """End the program and wait for that. If it ignores the signal, kill it."""
         pid = self.pid()
         if pid is not None:
             os.kill(pid, how)
@@ -65,11 +65,11 @@ class Daemon:
         self._file.unlink(missing_ok=True)
 
     def last_words(self) -> str:
-        """Return the end of its log, empty before it was started."""
+        """Return the end of its log. Empty if it was never started."""
         return self.log.read_text(errors="replace")[-2000:] if self.log.exists() else ""
 
     def complaint(self, what: str) -> LabError:
-        """Return the error that it `what`, with its last words."""
+        """Return an error with the end of the log. `what` says what went wrong, such as "ended"."""
         return LabError(f"{self.name} {what}; {self.log} ends with:\n{self.last_words()}")
 
     def _files(self) -> list[tuple[int, ...] | tuple[int, int, str, int, int]]:
@@ -96,11 +96,11 @@ GONE = "-"
 
 
 def _started(pid: int) -> str:
-    """Return when the process began, in clock ticks since boot; GONE for one that has ended."""
+    """Return the start time of a process, in clock ticks since boot. GONE if it has ended."""
     try:
         # The name in brackets may hold spaces; the state follows it, and the time is field 22.
         fields = (PROC / str(pid) / "stat").read_text().rpartition(")")[2].split()
-        # The first thread may be dead while others still hold what it had open, such as a port.
+        # The first thread may have ended while others still run and use a port, for example.
         alone = len(list((PROC / str(pid) / "task").iterdir())) == 1
     except (FileNotFoundError, ProcessLookupError):
         return GONE
@@ -108,7 +108,7 @@ def _started(pid: int) -> str:
 
 
 def _inherited() -> list[int]:
-    """What our caller left open for its programs, such as a lock: no matter of those that stay."""
+    """Return open files that we have inherited, such as a lock. The program must not keep them."""
     numbers = [int(path.name) for path in Path("/dev/fd").iterdir()]
     return [number for number in numbers if number > LAST_STANDARD and _is_inheritable(number)]
 
@@ -116,5 +116,5 @@ def _inherited() -> list[int]:
 def _is_inheritable(number: int) -> bool:
     try:
         return os.get_inheritable(number)
-    except OSError:  # the folder's own, which is closed again
+    except OSError:  # it was only open while we listed the folder
         return False

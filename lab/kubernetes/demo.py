@@ -1,4 +1,4 @@
-"""The operator and the example's cluster, on the lab's nodes or on the cluster of KUBECONFIG."""
+"""Builds the example cluster with the operator, in the lab's Kubernetes or that of KUBECONFIG."""
 
 import os
 import time
@@ -23,13 +23,13 @@ PAUSE = 2.0
 
 
 def given() -> Path | None:
-    """Return the kubeconfig that KUBECONFIG names: then that cluster is used and none is made."""
+    """Return the file in KUBECONFIG, or None. If it is set, that cluster is used, not the lab's."""
     path = os.environ.get("KUBECONFIG")
     return Path(path) if path else None
 
 
 def prepare(made: Cluster) -> Path:
-    """Have a Kubernetes where the operator runs as this clone has it; return its kubeconfig."""
+    """Start the operator of this clone in Kubernetes. Return the kubeconfig of that cluster."""
     path = given()
     if path:
         _apply_operator(path, DEPLOY)
@@ -37,7 +37,7 @@ def prepare(made: Cluster) -> Path:
     cluster.up(made, None, made.lab.options() or Options())
     new = pods.load(made.lab, made.nodes, *operator_image.ensure())
     _apply_operator(made.kubeconfig, ON_NODES)
-    if new:  # the same name means another image now
+    if new:  # the image has changed but not its name, so pods must be restarted
         again = ("rollout", "restart", OPERATOR, DISCOVERY)
         kubectl.run(made.kubeconfig, "--namespace", NAMESPACE, *again)
     wait = ("rollout", "status", OPERATOR, "--timeout=300s")
@@ -46,7 +46,7 @@ def prepare(made: Cluster) -> Path:
 
 
 def build(kubeconfig: Path, tell: Callable[[str], None] = print) -> str:
-    """Apply the example and wait until Ceph is healthy; return what kubectl shows of it."""
+    """Apply the example and wait until Ceph is healthy. Return kubectl's output about it."""
     kubectl.run(kubeconfig, "apply", "--filename", str(EXAMPLE))
     wait_healthy(kubeconfig, tell)
     return kubectl.run(kubeconfig, "--namespace", NAMESPACE, "get", "cephcluster")
@@ -55,7 +55,7 @@ def build(kubeconfig: Path, tell: Callable[[str], None] = print) -> str:
 def wait_healthy(
     kubeconfig: Path, tell: Callable[[str], None] = print, seconds: float = BUILT_SECONDS
 ) -> dict[str, Any]:
-    """Wait until the cluster is Ready at its newest generation and Ceph says HEALTH_OK."""
+    """Wait until the cluster's newest generation is Ready and Ceph reports HEALTH_OK."""
     said, deadline = "", time.monotonic() + seconds
     while time.monotonic() < deadline:
         found = kubectl.get(kubeconfig, "--namespace", NAMESPACE, NAME)
@@ -76,7 +76,7 @@ def healthy(found: dict[str, Any]) -> bool:
 
 
 def progress(found: dict[str, Any]) -> str:
-    """Return one line of what the status says."""
+    """Return the status as one line."""
     status = found.get("status") or {}
     ceph = status.get("ceph") or {}
     checks = ", ".join(sorted(ceph.get("details") or {}))
@@ -85,7 +85,7 @@ def progress(found: dict[str, Any]) -> str:
 
 
 def remove(kubeconfig: Path) -> None:
-    """Take the example's cluster and the operator away again; the disks keep what is on them."""
+    """Remove the example cluster and the operator. The data on the disks stays."""
     gone = ("delete", "--ignore-not-found", "--filename", str(EXAMPLE), "--timeout=300s")
     kubectl.run(kubeconfig, *gone, timeout=330)
     kubectl.run(kubeconfig, "delete", "--ignore-not-found", "--kustomize", str(DEPLOY))

@@ -1,4 +1,4 @@
-"""kubeconfig files, with everything that they need inside."""
+"""Writes kubeconfig files that contain their certificates."""
 
 import base64
 import json
@@ -10,7 +10,7 @@ NAME = "lab"
 
 
 def write(path: Path, server: str, authority: Pair, user: Pair) -> Path:
-    """Write a kubeconfig (JSON is YAML) that only its owner may read."""
+    """Write a kubeconfig that only its owner can read."""
     path.parent.mkdir(parents=True, exist_ok=True)
     path.touch(0o600)
     path.write_text(text(server, authority, user))
@@ -18,7 +18,7 @@ def write(path: Path, server: str, authority: Pair, user: Pair) -> Path:
 
 
 def text(server: str, authority: Pair, user: Pair) -> str:
-    """Return a kubeconfig, as JSON, with the certificates in it: it needs no other file."""
+    """Return a kubeconfig as JSON, which is valid YAML. It needs no other files."""
     cluster = {"server": server, "certificate-authority-data": _base64(authority.certificate)}
     login = {
         "client-certificate-data": _base64(user.certificate),

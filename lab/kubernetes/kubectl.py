@@ -1,4 +1,4 @@
-"""kubectl, from the same build as the servers."""
+"""Runs kubectl, in the same version as the servers."""
 
 import json
 import time
@@ -11,7 +11,7 @@ from lab.proc import LabError
 
 
 def run(kubeconfig: Path, *words: str, stdin: str | None = None, timeout: float = 120) -> str:
-    """Return what kubectl printed; LabError with its own words when it failed."""
+    """Run kubectl and return its output. If it fails, raise LabError with its error output."""
     command = [str(binaries.path("kubectl")), f"--kubeconfig={kubeconfig}", *words]
     return proc.run(command, stdin=stdin, timeout=timeout)
 
@@ -23,7 +23,7 @@ def get(kubeconfig: Path, *words: str) -> dict[str, Any]:
 
 
 def wait_for(kubeconfig: Path, name: str, seconds: float) -> None:
-    """Wait until there is such an object; `kubectl wait` waits for those alone that are there."""
+    """Wait until an object exists. `kubectl wait` fails if it doesn't exist yet."""
     deadline = time.monotonic() + seconds
     while True:
         try:

@@ -1,4 +1,4 @@
-"""Nodes: containers that boot systemd with containerd, kubelet and kube-proxy, and their disks."""
+"""Starts nodes. They are containers with systemd, containerd, kubelet, kube-proxy and disks."""
 
 import json
 import shutil
@@ -16,18 +16,18 @@ from lab.settings import LABEL, Lab
 
 FILES = Path(__file__).parent / "files"
 INSIDE = "/usr/local/lib/lab-kubernetes"  # where a node finds them
-BOOT_SECONDS = 180.0  # a machine may be busy with other labs
-# What has to lie on a real filesystem, because containers' root filesystems are mounted from it.
+BOOT_SECONDS = 180.0  # the machine may be busy with other labs
+# These folders must be on a real file system: containers' root file systems are mounted from them.
 STATE = ("containerd", "kubelet")
 
 
 def known(lab: Lab) -> list[str]:
-    """Return the nodes that were ever made here, running or not."""
+    """Return all nodes, also those that don't run."""
     return sorted((path.name for path in (lab.dir / "hosts").glob("node-*")), key=settings.number)
 
 
 def wanted(there: Sequence[str], count: int) -> list[str]:
-    """Return the nodes to have; those that are there stay."""
+    """Return the names of all nodes that the cluster should have. Existing nodes always stay."""
     return [f"node-{index + 1}" for index in range(max(count, len(there)))]
 
 
@@ -36,12 +36,12 @@ def pods(node: str, net: IPv4Network) -> IPv4Network:
 
 
 def images(lab: Lab) -> Path:
-    """Return the folder that every node sees as /images."""
+    """Return the folder for images. Every node has it as /images."""
     return lab.dir / "images"
 
 
 def write(lab: Lab, names: Sequence[str], net: IPv4Network, plane: ControlPlane) -> None:
-    """Write what each node reads at its boot."""
+    """Write the files that each node reads at its start."""
     images(lab).mkdir(parents=True, exist_ok=True)
     for node in names:
         folder = lab.host_dir(node)
@@ -55,12 +55,12 @@ def write(lab: Lab, names: Sequence[str], net: IPv4Network, plane: ControlPlane)
 
 
 def cni(subnet: IPv4Network) -> str:
-    """Return the configuration of a node's pod network, a bridge with a subnet of its own."""
+    """Return the configuration of a node's pod network. It is a bridge with its own subnet."""
     bridge = {
         "type": "bridge",
         "bridge": "pods",
         "isGateway": True,
-        "hairpinMode": True,  # a pod may reach itself by its Service
+        "hairpinMode": True,  # so that a pod can reach itself through its Service
         "ipam": {
             "type": "host-local",
             "ranges": [[{"subnet": str(subnet)}]],
@@ -72,17 +72,18 @@ def cni(subnet: IPv4Network) -> str:
 
 
 def routes(node: str, names: Sequence[str], net: IPv4Network) -> str:
-    """Return a line for each other node: the subnet of its pods, and its address."""
+    """Return a line for each other node, with the subnet of its pods and its address."""
     others = (name for name in names if name != node)
     return "".join(f"{pods(name, net)} {network.address(net, name)}\n" for name in others)
 
 
 def boot(lab: Lab, names: Sequence[str], image: str, net: IPv4Network) -> list[str]:
-    """Bring up the nodes that do not run, all at once; return their names."""
+    """Start all nodes that don't run, at the same time. Return their names."""
     now = hosts.states(lab)
     down = [node for node in names if now.get(node) != "running"]
     if down:
         machine.allow_hosts()
+        machine.favour_containers()
         for node in down:
             disks.show(lab.host_dir(node), disks.attach(lab, node))
         with ThreadPoolExecutor(len(down)) as pool:
@@ -91,12 +92,12 @@ def boot(lab: Lab, names: Sequence[str], image: str, net: IPv4Network) -> list[s
 
 
 def create_command(lab: Lab, node: str, image: str, net: IPv4Network) -> list[str]:
-    """Return podman's words for a new node."""
+    """Return the podman command that creates a node."""
     state = lab.dir / "state" / node
     return [
         *("run", "--detach", "--name", lab.container(node), "--hostname", node),
         *("--label", f"{LABEL}={lab.id}", "--privileged", "--systemd=always"),
-        # Else the kubelets remove each other's control groups.
+        # Without this, the kubelets would remove each other's control groups.
         *("--cgroupns", "private", *podman.limits()),
         *("--network", lab.id, "--ip", network.address(net, node)),
         *("--mac-address", settings.mac_address(lab.id, node)),
@@ -110,7 +111,7 @@ def create_command(lab: Lab, node: str, image: str, net: IPv4Network) -> list[st
 
 
 def route(names: Sequence[str], net: IPv4Network) -> None:
-    """Let this machine reach pods and Services; the routes go when the nodes' bridge goes."""
+    """Add routes from this machine to pods and Services. They vanish with the nodes' bridge."""
     ways = {pods(node, net): network.address(net, node) for node in names}
     ways[addresses.services(net)] = network.address(net, names[0])
     for subnet, node in ways.items():

@@ -1,6 +1,7 @@
-"""The operator's image, built from this clone and the lab's image of Ceph.
+"""Builds the operator's image from this clone, on a plain Debian.
 
-A container reaches no package index, so the wheels are downloaded outside, for the Python inside.
+The build has no access to PyPI. So the Python packages are downloaded first, for the Python version
+in the image.
 """
 
 import hashlib
@@ -17,37 +18,42 @@ from lab.proc import LabError
 
 ROOT = Path(__file__).resolve().parents[2]
 CONTAINERFILE = ROOT / "deploy" / "Containerfile"
-# The name that examples/cluster-kubernetes.yaml has. There is no registry, so the lab's image of
-# the same release stands in its place on the nodes.
+STAND_IN = images.SETUP.with_name("ceph-image.containerfile")
+# The image in examples/cluster-kubernetes.yaml. Nodes have no registry, so they get the lab's image
+# of the same release under this name.
 CEPH = "quay.io/ceph/ceph:v20.2.4"
 RELEASE = 20
-KUBECTL = "localhost/ceph-orchestrator-lab-kubectl:1.20.2"
+KUBECTL = "localhost/ceph-orchestrator-lab-kubectl"
 REPOSITORY = "localhost/ceph-orchestrator"
 BESIDE = ("ansible", "pip")  # see the Containerfile
 PLATFORMS = ("manylinux_2_28_x86_64", "manylinux_2_17_x86_64", "manylinux2014_x86_64")
 
 
 def ensure() -> tuple[str, str]:
-    """Return the names of the operator's image and of Ceph's, both made as this clone is now."""
+    """Build the operator's image and Ceph's image from this clone, and return their names."""
     ceph = images.ensure(settings.SUITES[RELEASE])
     with tempfile.TemporaryDirectory() as name:
         context = Path(name)
         wheel = _build_wheel(context / "own")
-        wheels = _ensure_wheels(wheel, _python_of(ceph))
+        base = images.ensure_recipe(images.plain_recipe())
+        wheels = _ensure_wheels(wheel, _python_of(base))
         (context / "wheels").mkdir()
         for path in wheels.glob("*.whl"):
             shutil.copy(path, context / "wheels")
         image = f"{REPOSITORY}:{version(wheel.name)}"
         own = hashlib.sha256(wheel.read_bytes()).hexdigest()
         contents = {"KUBECTL_IMAGE": _kubectl(), "WHEELS": wheels.name, "OWN": own}
-        command = build_command(context, image, {"CEPH_IMAGE": ceph, **contents})
+        packages = {"BASE_IMAGE": base, "CEPH_REPOSITORY": ""}
+        command = build_command(context, image, {**packages, **contents})
         podman.run(*command, timeout=1200)
-        podman.run(*stand_in_command(context, ceph))
+        older = images.ensure_recipe(images.older_recipe())
+        parts = {"CEPH_IMAGE": ceph, "PYTHON_IMAGE": older}
+        podman.run(*build_command(context, CEPH, parts, STAND_IN), timeout=1200)
     return image, CEPH
 
 
 def collections_wheel() -> Path:
-    """Return the package with Ansible's collections that the last image was built with."""
+    """Return the wheel with Ansible's collections that is in the last image."""
     found = cache.folder("wheels").glob("*/ansible-*.whl")
     newest = max(found, key=lambda path: path.stat().st_mtime, default=None)
     if newest is None:
@@ -60,24 +66,20 @@ def version(wheel: str) -> str:
     return wheel.split("-")[1]
 
 
-def build_command(context: Path, image: str, arguments: Mapping[str, str]) -> list[str]:
-    """Return podman's words for the image."""
+def build_command(
+    context: Path, image: str, arguments: Mapping[str, str], recipe: Path = CONTAINERFILE
+) -> list[str]:
+    """Return the podman command that builds an image. It uses this machine's Debian mirror."""
     words = (f"--build-arg={name}={value}" for name, value in arguments.items())
     return [
-        *("build", "--quiet", "--layers", "--pull=never", "--network", "none"),
+        *("build", "--quiet", "--layers", "--pull=never", "--network", "host"),
         *(*podman.limits(), *words),
-        *("--file", str(CONTAINERFILE), "--tag", image, str(context)),
+        *("--file", str(recipe), "--tag", image, str(context)),
     ]
 
 
-def stand_in_command(context: Path, ceph: str) -> list[str]:
-    """Return podman's words for an image of Ceph's own name: another one, not a second name."""
-    (context / "Containerfile").write_text(f"FROM {ceph}\nLABEL {settings.LABEL}=stand-in\n")
-    return ["build", "--quiet", "--pull=never", *podman.limits(), "--tag", CEPH, str(context)]
-
-
 def download_command(wheel: Path, python: str, target: Path) -> list[str]:
-    """Return pip's words that fetch what the wheel needs for another Python than this one."""
+    """Return the pip command that downloads the wheel's dependencies for another Python."""
     platforms = [word for name in PLATFORMS for word in ("--platform", name)]
     return [
         *(sys.executable, "-m", "pip", "download", "--quiet", "--disable-pip-version-check"),
@@ -94,7 +96,7 @@ def _build_wheel(folder: Path) -> Path:
 
 
 def _ensure_wheels(wheel: Path, python: str) -> Path:
-    """Return a folder with what the wheel needs; pyproject.toml says what that is."""
+    """Return a folder with the wheel's dependencies. Download them if pyproject.toml is new."""
     recipe = (ROOT / "pyproject.toml").read_text() + python + " ".join((*BESIDE, *PLATFORMS))
     folder = cache.folder("wheels")
     wanted = folder / hashlib.sha256(recipe.encode()).hexdigest()[:12]
@@ -114,4 +116,5 @@ def _python_of(image: str) -> str:
 
 
 def _kubectl() -> str:
-    return scratch.ensure(KUBECTL, {"bin/kubectl": binaries.path("kubectl")})
+    image = f"{KUBECTL}:{binaries.version()}"
+    return scratch.ensure(image, {"bin/kubectl": binaries.path("kubectl")})

@@ -1,4 +1,4 @@
-"""A control plane: etcd, the API server, and if asked the controller manager and the scheduler."""
+"""Runs a control plane: etcd and the API server, or also controller manager and scheduler."""
 
 import shutil
 import signal
@@ -24,12 +24,12 @@ PAUSE = 0.1
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ControlPlane:
-    """A control plane is its folder, like a lab.
+    """A control plane. All its files are in one folder.
 
     Args:
-        where: its places.
-        programs: what runs, in the order of starting.
-        bound: whether the programs end with the thread that starts them.
+        where: its folder and addresses.
+        programs: its programs, in the order of their start.
+        bound: whether the programs must end when the thread ends that has started them.
 
     """
 
@@ -39,39 +39,39 @@ class ControlPlane:
 
     @property
     def kubeconfig(self) -> Path:
-        """Return the kubeconfig of an administrator."""
+        """Return the administrator's kubeconfig."""
         return self.where.kubeconfig("admin")
 
     def up(self) -> None:
-        """Start what does not run and wait until all of it is ready."""
+        """Start the programs that don't run, and wait for the API server."""
         self.write()
         for name in API:
             self.start(name)
         self.wait()
-        for name in self.programs:  # the others give up when they find no API server
+        for name in self.programs:  # only now: the others end if there is no API server
             self.start(name)
 
     def down(self) -> None:
         """End all programs and remove the folder."""
         for name in reversed(WHOLE):
-            self.stop(name, signal.SIGKILL)  # nothing of it is kept
+            self.stop(name, signal.SIGKILL)  # their data is deleted anyway
         shutil.rmtree(self.where.folder, ignore_errors=True)
 
     def start(self, name: str) -> None:
-        """Start one program; it need not be ready yet when this returns."""
+        """Start one program. This doesn't wait until it is ready."""
         program, *options = commands.of(self.where, name)
         path = binaries.path(name) if name in binaries.NAMES else Path(program)
         self.daemon(name).start([path, *options], bound=self.bound)
 
     def stop(self, name: str, how: signal.Signals = signal.SIGTERM) -> None:
-        """End one program; `start` brings it back at the same address with the same data."""
+        """End one program. `start` starts it again with the same address and data."""
         self.daemon(name).stop(how)
 
     def daemon(self, name: str) -> Daemon:
         return Daemon(self.where.folder / "daemons", name)
 
     def wait(self, seconds: float = READY_SECONDS) -> None:
-        """Wait until the API server serves; LabError with a program's last words when it cannot."""
+        """Wait until the API server answers. If it can't, raise LabError with the end of a log."""
         deadline = time.monotonic() + seconds
         while time.monotonic() < deadline:
             self._check_alive()
@@ -81,7 +81,7 @@ class ControlPlane:
         raise self.daemon("kube-apiserver").complaint(f"is not ready after {seconds:g} s")
 
     def user(self, name: str, groups: Iterable[str] = ()) -> Path:
-        """Return a kubeconfig for a user who has the rights of the name and the groups alone."""
+        """Return a kubeconfig for a user with this name and these groups."""
         path = self.where.kubeconfig(name.rpartition(":")[2])
         if not path.exists():
             pair = certificates.ensure(self._authority, path.stem, name, groups)

@@ -1,4 +1,4 @@
-"""Images for pods: taken from podman to every node, because there is no registry."""
+"""Copies images from podman to the nodes, because there is no registry."""
 
 import json
 import tempfile
@@ -10,11 +10,11 @@ from lab import podman
 from lab.kubernetes import binaries, nodes, scratch
 from lab.settings import Lab
 
-PAUSE = "localhost/ceph-orchestrator-lab-pause:2"  # containerd.toml names it too
+PAUSE = "localhost/ceph-orchestrator-lab-pause:3"  # containerd.toml names it too
 
 
 def load(lab: Lab, names: Sequence[str], *images: str) -> list[str]:
-    """Give images of podman to those nodes that lack one of them; return these nodes."""
+    """Copy images to the nodes that lack one of them, and return the names of these nodes."""
     wanted = {
         image: podman.run("image", "inspect", "--format", "{{.Id}}", image) for image in images
     }
@@ -31,12 +31,12 @@ def load(lab: Lab, names: Sequence[str], *images: str) -> list[str]:
 
 
 def ensure_pause() -> str:
-    """Return the image of the process that holds a pod's namespaces, made when it is not there."""
+    """Return the name of the `pause` image, which every pod needs. Make it if it is missing."""
     return scratch.ensure(PAUSE, {"pause": binaries.path("pause")}, 'ENTRYPOINT ["/pause"]')
 
 
 def loaded(lab: Lab, node: str) -> dict[str, str]:
-    """Return podman's id of each image that the node was given, by name."""
+    """Return the images that were copied to the node: their names, with podman's ids."""
     try:
         given: dict[str, str] = json.loads(_record(lab, node).read_text())
     except FileNotFoundError:

@@ -1,4 +1,4 @@
-"""Images that hold a few files and nothing else."""
+"""Makes images that contain only a few files."""
 
 import io
 import tarfile
@@ -10,12 +10,12 @@ from lab import podman
 
 
 def ensure(image: str, files: Mapping[str, Path], *changes: str) -> str:
-    """Return the image, made when it is not there.
+    """Return the image's name. Make the image if it is missing.
 
     Args:
-        image: its name; a new content needs a new one.
-        files: each file by its path in the image; all of them are programs.
-        changes: lines of a Containerfile.
+        image: its name. If its content changes, the name must change too.
+        files: the programs in it, by their path in the image.
+        changes: more lines of a Containerfile.
 
     """
     if podman.attempt("image", "exists", image).returncode != 0:

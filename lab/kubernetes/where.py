@@ -1,4 +1,4 @@
-"""Where a control plane is: its folder, and the addresses that follow from it."""
+"""The folder and the addresses of a control plane."""
 
 import hashlib
 from dataclasses import dataclass
@@ -11,12 +11,12 @@ SERVICES = IPv4Network("10.96.0.0/16")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Where:
-    """The places of one control plane.
+    """The folder and the addresses of one control plane.
 
     Args:
-        folder: where its files are; everything in it belongs to the control plane.
-        reached_at: an address of this machine that nodes reach, "" when there are no nodes.
-        services: the network of Services' addresses.
+        folder: the folder for its files. It has no other files.
+        reached_at: the address of this machine for the nodes. "" if there are no nodes.
+        services: the network for Services.
 
     """
 
@@ -30,7 +30,7 @@ class Where:
 
     @property
     def loopback(self) -> str:
-        """Return an address that only this control plane uses, so that any number can run."""
+        """Return a loopback address that no other control plane uses, so that many can run."""
         digest = hashlib.sha256(str(self.folder.absolute()).encode()).digest()
         return f"127.{1 + digest[0] % 254}.{digest[1]}.{1 + digest[2] % 254}"
 
@@ -41,7 +41,7 @@ class Where:
 
     @property
     def service(self) -> str:
-        """Return the address at which pods find the API server: it takes the first one."""
+        """Return the address of the API server's Service, which is always the first one."""
         return str(self.services[1])
 
     @property

@@ -1,8 +1,8 @@
 ---
-# deploy/ on the nodes of the lab with an operator that does nothing: Ansible's tasks run in its pod.
+# deploy/ for the lab, with an operator that does nothing. Ansible's tasks run in its pod.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-bases:
+resources:
   - ../deploy
-patchesStrategicMerge:
-  - operator.yaml
+patches:
+  - path: operator.yaml

@@ -12,7 +12,7 @@ spec:
           command: [sleep, infinity]
           args: []
           env:
-            # Where the roles write what leads Ceph's own commands to the cluster.
+            # The roles write this file, so that Ceph's commands find the cluster.
             - name: CEPH_CONF
               value: /etc/ceph/ceph.conf
           livenessProbe: null

@@ -1,8 +1,8 @@
 ---
-# deploy/ as the nodes of the lab need it, in the words that the kubectl of the lab knows.
+# deploy/ as the nodes of the lab need it.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-bases:
+resources:
   - ../../../deploy
-patchesStrategicMerge:
-  - operator-config.yaml
+patches:
+  - path: operator-config.yaml

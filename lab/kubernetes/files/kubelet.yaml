@@ -12,13 +12,16 @@ authentication:
 authorization:
   mode: Webhook
 cgroupDriver: cgroupfs
-# The node shares the machine's memory, swap and disk with everybody else on it.
+containerRuntimeEndpoint: unix:///run/containerd/containerd.sock
+# The machine may have cgroup v1 and v2. Pods then use v1.
+failCgroupV1: false
+# Others on this machine use the same memory, swap and disk, so the usual limits are off or low.
 enforceNodeAllocatable: []
 failSwapOn: false
 imageGCHighThresholdPercent: 100
 evictionHard:
   memory.available: 200Mi
 oomScoreAdj: 0
-# Short, so that changes are seen within a test's patience.
+# Short, so that tests see changes soon.
 syncFrequency: 10s
 nodeStatusUpdateFrequency: 4s

@@ -1,17 +1,17 @@
 #!/bin/sh
-# First process of a node: makes the container look like a machine of its own, then boots it. /lab is
-# the node's folder of the lab on the outside, read only.
+# First process of a node: makes the container look like a separate machine, then starts systemd. /lab
+# is the node's folder in the lab, read only.
 set -eu
 
-# What pods mount has to reach other pods of this node, and never the machine outside.
+# Mounts of a pod must be visible to other pods of this node, but not outside of the node.
 mount --make-rshared /
 
-# Only this node's disks. Its pods get a sysfs of their own, hence the same in base-spec.json below.
+# Show only this node's disks. Pods have their own sysfs, so base-spec.json below does the same.
 mount --bind /lab/block /sys/block
 mount --bind /lab/class-block /sys/class/block
 /usr/local/lib/lab/disks.sh
 
-# Pods of this node reach those of the others by the nodes' addresses, and the world as the node.
+# Route packets for pods on other nodes to these nodes. All others leave with this node's address.
 echo 1 > /proc/sys/net/ipv4/ip_forward
 while read -r subnet node; do
   ip route replace "$subnet" via "$node"

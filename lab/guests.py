@@ -1,0 +1,85 @@
+"""Hosts with their own kernel ("guests"), for tests with LVM, encryption and multipath.
+
+These need the device-mapper. This machine's kernel may lack it, and all hosts would share it. So a
+guest runs User-mode Linux, a kernel that is an ordinary process. It is the first process of the
+host's container and takes over its network address. So the lab can treat it like any other host.
+"""
+
+import hashlib
+import shutil
+import subprocess
+from collections.abc import Iterator
+from pathlib import Path
+
+from lab import cache, disks, images, keys, podman, proc
+from lab.settings import Lab
+
+SETUP = Path(__file__).parent / "files" / "guest-image.sh"
+SUITE = "forky"  # older kernels take much longer to boot
+SCRIPTS = "/usr/local/lib/lab"
+DISKS = "/disks"
+FIRST_DISK = "b"  # disk a has the guest's system
+NO_CONNECTION = 255
+CPU_SHARES = 4096  # otherwise a whole guest gets as little as one process
+
+
+def folder() -> Path:
+    """Return the folder with the kernel and the system disk for new guests."""
+    text = f"{images.recipe(SUITE).image}\n{SETUP.read_text()}"
+    return cache.folder("guests") / hashlib.sha256(text.encode()).hexdigest()[:12]
+
+
+def ensure() -> None:
+    """Make that folder from the image of ordinary hosts, if it is missing."""
+    wanted = folder()
+    with cache.one_at_a_time(wanted.parent):
+        if not wanted.exists():
+            _make(images.ensure(SUITE), wanted)
+
+
+def remove_all() -> None:
+    """Remove the kernel and the system disk for new guests."""
+    shutil.rmtree(folder().parent, ignore_errors=True)
+
+
+def disk_names(lab: Lab, host: str) -> dict[str, str]:
+    """Return the name that the guest's kernel gives each of the host's disks, by letter."""
+    return {
+        letter: f"ubd{chr(ord(FIRST_DISK) + index)}"
+        for index, letter in enumerate(disks.letters(lab, host))
+    }
+
+
+def words(lab: Lab, host: str, image: str) -> Iterator[str]:
+    """Yield the options of podman that only guests need."""
+    # In podman's own group, all containers together get as much processor time as one process.
+    yield from ("--cgroup-parent", "/", "--cpu-shares", str(CPU_SHARES))
+    yield from ("--tmpfs", "/run:exec", "--volume", f"{folder()}:/guest:ro")
+    yield from ("--volume", f"{lab.disks}:{DISKS}", "--pull", "never", image, f"{SCRIPTS}/guest.sh")
+    for letter, name in disk_names(lab, host).items():
+        yield f"{name}={DISKS}/{disks.image(lab, host, letter).name}"
+
+
+def ready(lab: Lab, name: str, address: str) -> subprocess.CompletedProcess[str]:
+    """Ask the guest over ssh whether it is up. Podman can't run commands in it."""
+    if keys.answers(address):
+        done = proc.attempt([*keys.ssh_command(lab, address), f"{SCRIPTS}/ready.sh"])
+        if done.returncode != NO_CONNECTION:
+            return done
+    return podman.attempt("exec", name, "false")
+
+
+def _make(image: str, wanted: Path) -> None:
+    print("making the kernel and the disk of guests (half a minute, once)", flush=True)
+    part = wanted.with_suffix(".part")
+    part.mkdir(exist_ok=True)
+    podman.run(
+        *("run", "--rm", "--network", "host", "--privileged", "--systemd=false", *podman.limits()),
+        *("--volume", f"{part}:/out", "--volume", f"{SETUP}:/setup.sh:ro", "--pull", "never"),
+        *(image, "/setup.sh"),
+        timeout=1800,
+    )
+    for old in wanted.parent.glob("[0-9a-f]*"):
+        if old != part:
+            shutil.rmtree(old)
+    part.rename(wanted)
