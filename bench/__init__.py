@@ -1,1 +1,1 @@
-"""Measures the orchestrator against the same work done by plain commands on the same hosts."""
+"""Measures how long the orchestrator takes, compared with plain commands on the same hosts."""

@@ -1,8 +1,7 @@
-"""`make bench`: the floor and the orchestrator, one after the other on the same hosts."""
+"""`make bench`: measures plain commands ("the floor") and then the orchestrator."""
 
 import dataclasses
 import json
-import sys
 import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -10,30 +9,30 @@ from pathlib import Path
 
 import click
 
-from bench import commands, discovery, floor, nodes, operators, planning, report
+from bench import discovery, floor, nodes, objects, operators, orchestrator, planning, report
 from bench.report import Round
-from lab import keys, labs
+from lab import labs
 from lab.proc import LabError
 from lab.settings import SUITES, Lab, Options
 
 OUTPUT = Path(".bench/latest.json")
 CLUSTER = Path(__file__).with_name("cluster.yaml")
-ORCHESTRATOR = Path(sys.executable).with_name("orchestrator")
 
 
-# The floor's mons elect once or three times, as luck will have it, which is ten seconds: of an odd
-# number of rounds the median is one that was measured.
+# With plain commands, mons need one election or three, by chance. That makes a difference of ten
+# seconds. With an odd number of rounds, the median is a measured value and no mean of both.
 @click.command()
 @click.option("--dir", "folder", default=".lab-bench", show_default=True, help="The lab to use.")
 @click.option("--ceph", default="20", type=click.Choice([str(major) for major in SUITES]))
 @click.option("--rounds", default=3, show_default=True, type=click.IntRange(1))
 @click.option("--keep", is_flag=True, help="Leave the hosts and the last cluster up.")
 def main(folder: str, ceph: str, rounds: int, keep: bool) -> None:  # noqa: FBT001
-    """Measure, print a table, write .bench/latest.json; fail when something is too slow."""
+    """Measure, print a table and write .bench/latest.json. Fail if something is too slow."""
     try:
         with _lab(folder, int(ceph), keep=keep) as hosts:
             turns = [_round(hosts, number) for number in range(1, rounds + 1)]
-        others = {**planning.measure(), **operators.measure(), **nodes.measure()}
+            beside = objects.measure(hosts)
+        others = {**beside, **planning.measure(), **operators.measure(), **nodes.measure()}
     except LabError as error:
         raise click.ClickException(str(error)) from None
     numbers = report.summary(turns, others)
@@ -64,22 +63,13 @@ def _round(hosts: floor.Hosts, number: int) -> Round:
     with tempfile.TemporaryDirectory(prefix="bench-state-") as state:
         for name, command in (("create", "run"), ("noop", "run"), ("plan", "plan")):
             print(f" {seconds[list(seconds)[-1]]:.1f} s, {name}", end="", flush=True)
-            seconds[name] = _orchestrator(command, hosts.lab, state)
+            seconds[name] = orchestrator.seconds(command, CLUSTER, hosts.lab, state)
     print(f" {seconds['plan']:.1f} s, discovery", end="", flush=True)
     seconds["discovery"] = discovery.seconds(hosts.lab)
     print(f" {seconds['discovery']:.1f} s", flush=True)
     hosts.check()
     hosts.wipe()
     return Round(**seconds)
-
-
-def _orchestrator(command: str, lab: Lab, state: str) -> float:
-    """Run the orchestrator as a person would, with a state of its own; return the seconds."""
-    words = [str(ORCHESTRATOR), command, "-f", str(CLUSTER), "-i", str(lab.inventory)]
-    seconds = commands.timed(words, environment={"XDG_STATE_HOME": state}, timeout=600)
-    if command == "run":
-        keys.close_connections(lab)  # what the last run left open must not help the next
-    return seconds
 
 
 def _write(numbers: dict[str, object]) -> None:

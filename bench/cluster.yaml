@@ -1,4 +1,4 @@
-# What bench/floor.sh builds, as a manifest: three mons, two mgrs, one OSD on each host.
+# The same cluster as bench/floor.sh builds: three mons, two mgrs, one OSD on each host.
 apiVersion: ceph.rook.io/v1
 kind: CephCluster
 metadata:

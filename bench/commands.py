@@ -1,4 +1,4 @@
-"""Runs the programs that are measured and that prepare a measure; what fails ends the bench."""
+"""Runs programs for the benchmark. If one fails, the benchmark ends."""
 
 import os
 import shlex
@@ -10,7 +10,8 @@ from pathlib import Path
 from lab.proc import LabError
 
 LONGEST_COMMAND, LONGEST_OUTPUT = 200, 4000
-"""Characters of a failed program's words, and of its output, whose end says why."""
+"""An error message shows at most this many characters of the command, and of the end of its output.
+"""
 
 
 def run(
@@ -20,9 +21,9 @@ def run(
     cwd: Path | None = None,
     timeout: float,
 ) -> str:
-    """Return both outputs in one text; LabError with its end when the program fails.
+    """Run a program. Return its output, with standard error. Raise LabError if it fails.
 
-    `environment` is added to that of this process; `timeout` is in seconds.
+    `environment` is added to that of this process. `timeout` is in seconds.
     """
     done = subprocess.run(
         words,
@@ -48,7 +49,7 @@ def timed(
     cwd: Path | None = None,
     timeout: float,
 ) -> float:
-    """Return how many seconds `run` takes for it."""
+    """Run a program and return how many seconds it took."""
     start = time.monotonic()
     run(words, environment=environment, cwd=cwd, timeout=timeout)
     return time.monotonic() - start

@@ -1,4 +1,4 @@
-"""How long looking at the hosts takes, beyond what Ansible takes for any task on them."""
+"""Measures how long a look at the hosts takes, without the time that Ansible needs anyway."""
 
 import os
 import sys
@@ -14,7 +14,7 @@ TURNS = 3
 
 
 def seconds(lab: Lab) -> float:
-    """The fastest look less the fastest run of a task that does nothing, in turns."""
+    """The time of the fastest look, minus the fastest run of a playbook that does nothing."""
     turns = [(_run(lab, LOOK), _run(lab, NOTHING)) for _ in range(TURNS)]
     return max(0.0, min(look for look, _ in turns) - min(nothing for _, nothing in turns))
 

@@ -1,6 +1,7 @@
-"""Builds by plain commands what the orchestrator builds, and empties hosts again."""
+"""Builds the cluster with plain commands, and removes it from the hosts again."""
 
 import json
+import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -16,7 +17,7 @@ STATUS = "ceph status --format json 2>/dev/null"
 
 
 class Hosts:
-    """The hosts of a lab as ssh knows them."""
+    """The hosts of a lab, with an ssh configuration for them."""
 
     def __init__(self, lab: Lab) -> None:
         net = network.subnet(lab)
@@ -28,7 +29,7 @@ class Hosts:
         self.config.write_text(ssh_config(lab, self.addresses))
 
     def build(self) -> float:
-        """Build the cluster; return the seconds until every OSD was up."""
+        """Build the cluster. Return the seconds until all OSDs are up."""
         arguments = [f"{host}={address}" for host, address in self.addresses.items()]
         words = [str(SCRIPT), *arguments]
         environment = {"SSH_CONFIG": str(self.config)}
@@ -36,8 +37,14 @@ class Hosts:
         keys.close_connections(self.lab)
         return seconds
 
+    def plain(self, script: str) -> float:
+        """Run a shell script on the first host. Return the seconds."""
+        start = time.monotonic()
+        self._on(next(iter(self.addresses)), f"set -e\n{script}")
+        return time.monotonic() - start
+
     def check(self) -> None:
-        """Refuse to compare unlike things: both ways must end with the same cluster."""
+        """Check the cluster. Plain commands and the orchestrator must build the same one."""
         answer = self._on(next(iter(self.addresses)), STATUS)
         status, found = json.loads(answer), len(self.addresses)
         modules = json.dumps(status["mgrmap"]["modules"])
@@ -47,17 +54,17 @@ class Hosts:
             raise LabError(f"not the cluster to measure: {answer}")
 
     def wipe(self) -> None:
-        """Take all that was built off every host, side by side."""
+        """Remove the cluster from all hosts at the same time."""
         with ThreadPoolExecutor(len(self.addresses)) as pool:
             list(pool.map(lambda host: self._on(host, WIPE.read_text()), self.addresses))
 
     def _on(self, host: str, script: str) -> str:
-        """Return what a shell script says on a host."""
+        """Run a shell script on a host and return its output."""
         return commands.run(["ssh", "-F", str(self.config), host, script], timeout=MOST_SECONDS)
 
 
 def ssh_config(lab: Lab, addresses: dict[str, str]) -> str:
-    """Return an ssh configuration that shares one connection for each host."""
+    """Return an ssh configuration that uses only one connection to each host."""
     hosts = [f"Host {host}\n  HostName {address}\n" for host, address in addresses.items()]
     return (
         "".join(hosts)

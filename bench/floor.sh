@@ -1,6 +1,6 @@
 #!/bin/bash
-# The floor: the cluster of bench/cluster.yaml made by plain commands, as fast as somebody who knows
-# Ceph well would script it for just this case. It looks at nothing first and repairs nothing.
+# The floor: builds the cluster of bench/cluster.yaml with plain commands, as fast as a Ceph expert could
+# script it for just this case. It checks nothing before and repairs nothing.
 #
 # Usage: SSH_CONFIG=file floor.sh HOST=ADDRESS…   (mons on all, mgrs on the first two, an OSD on each)
 set -euo pipefail
@@ -22,8 +22,8 @@ for index in "${!names[@]}"; do
   monmap+=" --addv ${letters[index]} $endpoints"
 done
 
-# Every key is made in one place and known to the mons from their birth, so that nobody has to wait for
-# a quorum to get one. The answer is a tar of all that a host needs.
+# Makes all keys on the first host. The mons know them from the start, so nobody has to wait for a quorum
+# to get a key. Prints a tar with everything that a host needs.
 make_seed() {
   on "${names[0]}" bash -euo pipefail -s <<END
 seed=\$(mktemp -d); cd \$seed
@@ -52,7 +52,7 @@ rm -r \$seed
 END
 }
 
-# One host from nothing to running daemons. The commands of ceph-volume wait for the quorum themselves.
+# Sets up all daemons of one host. The commands of ceph-volume wait for the quorum themselves.
 make_host() {
   local letter=$2
   on "$1" bash -euo pipefail -c "'
@@ -80,10 +80,10 @@ done
 '" >&2
 }
 
-# What the orchestrator waits for as well: all mons in quorum, an active and a standby mgr, all OSDs up.
+# Waits for the same as the orchestrator: all mons in quorum, an active and a standby mgr, all OSDs up.
 wait_until_up() {
   on "${names[0]}" bash -euo pipefail -s "${#names[@]}" <<'END'
-# A mgr tells of its modules a moment after it started.
+# A mgr knows its modules only a moment after its start.
 until ceph mgr module enable prometheus >&2; do sleep 0.2; done
 until ceph status --format json | python3 -c '
 import json, sys

@@ -1,8 +1,8 @@
-"""What a cluster costs inside a real Kubernetes: to be made on three nodes, and to be left alone.
+"""Measures a cluster in a real Kubernetes: its creation, and a pass without changes.
 
-The cluster is that of bench/cluster.yaml, so its making compares with the floor; what a container
-takes to start, which the floor has none of, is measured beside. A pass that changes nothing is
-timed by the operator itself.
+The cluster is the same as in bench/cluster.yaml, so its creation can be compared with the floor.
+The floor has no containers, so the start of a container is measured separately. The time of a pass
+comes from the operator's metrics.
 """
 
 import json
@@ -34,7 +34,7 @@ _BOOT = re.compile(r"(osd\.\d+) .* boot$")
 
 
 def measure() -> dict[str, float]:
-    """Return seconds; LabError when KUBECONFIG names a Kubernetes with disks of its own."""
+    """Return the measured seconds. Raise LabError if KUBECONFIG names another Kubernetes."""
     if demo.given():
         raise LabError("the bench needs the lab's own nodes: unset KUBECONFIG")
     made = Cluster(FOLDER.absolute())
@@ -50,7 +50,7 @@ def measure() -> dict[str, float]:
 
 
 def _image_start(kubeconfig: Path) -> float:
-    """How long a container of Ceph's image takes from its pod's making to its end."""
+    """The time from the creation of a pod with Ceph's image to its end."""
     words = ("run", PROBE, f"--image={operator_image.CEPH}", "--restart=Never")
     began = time.monotonic()
     kubectl.run(kubeconfig, *words, "--image-pull-policy=IfNotPresent", "--command", "--", "true")
@@ -65,9 +65,9 @@ def _phase(kubeconfig: Path) -> str:
 
 
 def _create(kubeconfig: Path) -> dict[str, float]:
-    """From the CephCluster that is applied to the last OSD's boot, and to a status of Ready.
+    """Apply the CephCluster, and measure the time until all OSDs are up and until it is Ready.
 
-    Ready is later: collectors of crashes and all that clients read are made after the OSDs.
+    It is Ready later, because crash collectors and objects for clients are made after the OSDs.
     """
     manifest = yaml.safe_load(demo.EXAMPLE.read_text())
     storage = manifest["spec"]["storage"]
@@ -88,7 +88,7 @@ def _create(kubeconfig: Path) -> dict[str, float]:
 
 
 def booted(log: list[dict[str, Any]]) -> dict[str, float]:
-    """Return when each OSD came up, in seconds of the epoch, from the cluster's own log."""
+    """Return when each OSD came up, in seconds since 1970, from Ceph's cluster log."""
     lines = ((entry["stamp"], _BOOT.match(entry["message"])) for entry in log)
     return {
         found[1]: datetime.strptime(stamp, "%Y-%m-%dT%H:%M:%S.%f%z").timestamp()
@@ -98,7 +98,7 @@ def booted(log: list[dict[str, Any]]) -> dict[str, float]:
 
 
 def _ceph(kubeconfig: Path, *words: str) -> str:
-    """Ask Ceph inside a mon's pod, by what the pod itself was given."""
+    """Run a command of Ceph in a mon's pod, with the address and the key that the pod has."""
     ask = 'exec ceph --name client.admin --keyring "$1" --mon-host "$ROOK_CEPH_MON_HOST" "${@:2}"'
     inside = ("exec", "deployment/rook-ceph-mon-a", "--container", "mon", "--", "bash", "-c", ask)
     asked = ("ceph", KEYRING, *words, "--format", "json")
@@ -112,7 +112,7 @@ def _status(kubeconfig: Path) -> dict[str, Any]:
 
 
 def _noop(kubeconfig: Path) -> float:
-    """The median of passes that are woken by an annotation, which asks for no change."""
+    """The median time of a pass without changes. An annotation starts each pass."""
     demo.wait_healthy(kubeconfig)
     return median(_pass(kubeconfig, number) for number in range(1 + ROUNDS))
 
@@ -127,7 +127,7 @@ def _pass(kubeconfig: Path, number: int) -> float:
 
 
 def _passes(kubeconfig: Path) -> tuple[float, float]:
-    """How many passes the operator has made, and their seconds."""
+    """How many passes the operator has made, and how many seconds they took."""
     within = ("--namespace", demo.NAMESPACE, "--selector", "app=rook-ceph-operator")
     (pod,) = kubectl.get(kubeconfig, "pods", *within)["items"]
     with urllib.request.urlopen(f"http://{pod['status']['podIP']}:8080/metrics") as page:
@@ -135,7 +135,7 @@ def _passes(kubeconfig: Path) -> tuple[float, float]:
 
 
 def parsed(page: str) -> tuple[float, float]:
-    """Return count and sum of the passes of all clusters, from Prometheus' text."""
+    """Return the number of passes of all clusters and their seconds, from Prometheus' text."""
     lines = [line.rpartition(" ") for line in page.splitlines()]
     count, total = (
         sum(float(value) for name, _, value in lines if name.startswith(f"{PASS}_{part}{{"))

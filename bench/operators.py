@@ -1,8 +1,8 @@
-"""What the operator costs, by a real one over a real API server without nodes.
+"""Measures a real operator with a real API server without nodes.
 
-How long it takes from a CephCluster that is applied to its first task, the Job that detects the
-version of its image (without nodes no Job ends, so no playbook follows), and what the process needs
-with ten CephClusters in charge while nothing is to be done for them.
+It measures the time from a new CephCluster to its first task, which is the Job that detects the
+version of Ceph. Without nodes this Job never ends, so no playbook follows. It also measures
+processor and memory while the operator has ten CephClusters and nothing to do.
 """
 
 import json
@@ -36,13 +36,13 @@ SPEC = {
     "mon": {"count": 3},
     "mgr": {"count": 2},
     "storage": {"useAllNodes": True, "useAllDevices": True},
-    # Nobody takes the taint off nodes that are there in name alone.
+    # These nodes exist only as objects, so Kubernetes never removes their taints.
     "placement": {"all": {"tolerations": [{"operator": "Exists"}]}},
 }
 
 
 def measure() -> dict[str, float]:
-    """Return seconds, percent of a core and megabytes."""
+    """Return the seconds to the first task, percent of a processor core, and megabytes."""
     with tempfile.TemporaryDirectory(prefix="bench-operator-") as name:
         plane = ControlPlane(where=Where(folder=Path(name) / "kubernetes"), bound=True)
         try:
@@ -98,7 +98,7 @@ def _apply(kubeconfig: Path, *objects: Mapping[str, Any]) -> bool:
     try:
         kubectl.run(kubeconfig, "apply", "--filename", "-", stdin=text)
     except LabError as error:
-        if "no matches for kind" in str(error):  # its definition is not served yet
+        if "no matches for kind" in str(error):  # the API server doesn't know the new kind yet
             return False
         raise
     return True
@@ -118,7 +118,7 @@ def _has_first_task(kubeconfig: Path) -> bool:
 
 
 def _cpu_seconds(pid: int) -> float:
-    """Of the process, and of its children that have ended."""
+    """The processor time of the process and of its children that have ended."""
     fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
     return sum(map(int, fields[11:15])) / os.sysconf("SC_CLK_TCK")
 

@@ -1,4 +1,4 @@
-"""How long one plan takes, and its memory, for 1,000 hosts with 10,000 OSDs (made-up facts)."""
+"""Measures the time and memory of one plan for 1,000 hosts with 10,000 OSDs (invented facts)."""
 
 import json
 import resource
@@ -35,7 +35,7 @@ DISK_BYTES = 4 * 10**12
 
 
 def facts() -> Facts:
-    """A large healthy cluster in which every host has one new blank disk."""
+    """A large healthy cluster. Each host has one new empty disk."""
     hosts = {host.name: host for host in map(_host, range(HOSTS))}
     return Facts(hosts=MappingProxyType(hosts), cluster=_cluster())
 
@@ -129,7 +129,7 @@ def _cluster() -> Cluster:
 
 
 def manifest() -> CephCluster:
-    """Five mons, and every disk of every host."""
+    """A manifest with five mons that uses every disk of every host."""
     return parse_object(
         {
             "apiVersion": "ceph.rook.io/v1",
@@ -146,7 +146,7 @@ def manifest() -> CephCluster:
 
 
 def measure() -> dict[str, float]:
-    """The numbers, from a process of their own so that its peak memory is the plan's."""
+    """Measure in a separate process, so that its peak memory is only that of the plan."""
     command = [sys.executable, "-m", "bench.planning"]
     done = subprocess.run(command, capture_output=True, text=True, check=True)
     numbers: dict[str, float] = json.loads(done.stdout)

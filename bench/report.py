@@ -1,4 +1,4 @@
-"""From seconds to the numbers that say whether the orchestrator is fast enough; pure."""
+"""Computes from the measured seconds whether the orchestrator is fast enough (pure)."""
 
 import dataclasses
 from collections.abc import Callable, Mapping, Sequence
@@ -8,6 +8,11 @@ LIMITS = {
     "create_ratio": 2.5,
     "noop_ratio": 0.3,
     "plan_ratio": 0.3,
+    "pool_ratio": 3.0,
+    "client_ratio": 3.0,
+    "object_user_ratio": 3.0,
+    "clients_50_ratio": 3.0,
+    "noop_many_ratio": 1.3,
     "discovery_seconds": 1.5,
     "plan_1000_hosts_seconds": 2.0,
     "plan_1000_hosts_mb": 500.0,
@@ -24,9 +29,10 @@ RATIOS = ("create", "noop", "plan")
 
 @dataclasses.dataclass(frozen=True, slots=True, kw_only=True)
 class Round:
-    """Seconds of one turn on one set of hosts: by plain commands, then by the orchestrator.
+    """The seconds of one round.
 
-    `discovery` is what looking at the hosts adds to a run.
+    `floor` is the time with plain commands. The other fields are times of the orchestrator.
+    `discovery` is the time that a look at the hosts adds to a run.
     """
 
     floor: float
@@ -37,7 +43,7 @@ class Round:
 
 
 def summary(rounds: Sequence[Round], others: Mapping[str, float]) -> dict[str, float]:
-    """Return the medians, the ratios to the floor's median, and what was measured elsewhere."""
+    """Return the medians, their ratios to the floor, and the other measured numbers."""
     parts: dict[str, Callable[[Round], float]] = {
         "floor": lambda one: one.floor,
         "create": lambda one: one.create,
@@ -54,7 +60,7 @@ def summary(rounds: Sequence[Round], others: Mapping[str, float]) -> dict[str, f
 
 
 def table(numbers: Mapping[str, float]) -> str:
-    """Return the numbers as lines, each beside its limit."""
+    """Return a line for each number, with its limit."""
     return "\n".join(
         f"{name:26}{value:9.3f}{_verdict(name, value)}" for name, value in numbers.items()
     )

@@ -1,4 +1,4 @@
-"""How long the verdicts on 60,000 devices of 1,000 hosts take, by the slowest kinds of rule."""
+"""Measures how long it takes to select from 60,000 devices on 1,000 hosts, with slow rules."""
 
 import time
 from types import MappingProxyType
@@ -8,7 +8,7 @@ from orchestrator.model.facts import Device, Facts, Host
 from orchestrator.model.manifest import parse_object
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning.survey import Survey
+from orchestrator.planning.disks.survey import Survey
 
 HOSTS = 1000
 DEVICES = 60
@@ -18,7 +18,7 @@ DISK_BYTES = 4 * 10**12
 
 
 def facts() -> Facts:
-    """Hosts with a system disk, OSDs, blank disks, and the loop devices of a desktop."""
+    """Hosts with 50 disks and 10 loop devices each."""
     hosts = (_host(number) for number in range(HOSTS))
     return Facts(hosts=MappingProxyType({host.name: host for host in hosts}))
 
@@ -47,7 +47,7 @@ def _device(host: int, index: int) -> Device:
 
 
 def spec() -> CephClusterSpec:
-    """Every host by its short name, a filter on all links, selectors, and a limit."""
+    """A spec with slow rules: short host names, a path filter, selectors and a limit."""
     storage = {
         "devicePathFilter": "^/dev/disk/by-id/wwn-.*[02468ace]$",
         "nodes": [{"name": f"store-{number:04}"} for number in range(HOSTS)],
@@ -65,7 +65,7 @@ def spec() -> CephClusterSpec:
 
 
 def seconds() -> float:
-    """The fastest of a few rounds: other work on the machine is not what is measured."""
+    """The time of the fastest round. The others may be slower because the machine is busy."""
     seen, wanted = facts(), spec()
     return min(_once(seen, wanted) for _ in range(ROUNDS))
 

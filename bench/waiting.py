@@ -1,4 +1,4 @@
-"""Waits for what is measured; a measure that is waited for in vain is void."""
+"""Waits for the end of what is measured."""
 
 import time
 from collections.abc import Callable
@@ -7,7 +7,7 @@ from lab.proc import LabError
 
 
 def until(done: Callable[[], bool], who: str, *, seconds: float, pause: float) -> None:
-    """Ask every `pause` seconds; LabError that names `who` when it has not come in `seconds`."""
+    """Call `done` every `pause` seconds until it is true. Raise LabError after `seconds`."""
     end = time.monotonic() + seconds
     while not done():
         if time.monotonic() > end:
