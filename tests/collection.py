@@ -1,4 +1,4 @@
-"""Makes the collection importable by its own name, wherever the repository lies."""
+"""Lets tests import the Ansible collection by its name, wherever the repository is."""
 
 import sys
 from pathlib import Path
@@ -8,7 +8,7 @@ ROOT = Path(__file__).resolve().parents[1]
 
 
 def register() -> None:
-    """Python finds the collection's parts from now on; Ansible does so by its own search."""
+    """Let Python find the collection. Ansible has its own search path."""
     _package("ansible_collections")
     _package("ansible_collections.ceph_orchestrator")
     _package("ansible_collections.ceph_orchestrator.ceph", str(ROOT))

@@ -1,4 +1,4 @@
-"""A real Kubernetes for the tests that ask for one, and lanes for those that share a lab."""
+"""Fixtures with a real Kubernetes, and lanes for tests that share a lab."""
 
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -34,7 +34,7 @@ def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> Lanes | None
 
 @pytest.fixture(scope="session")
 def control_plane(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ControlPlane]:
-    """etcd and an API server without nodes, shared: leave nothing behind that others may meet."""
+    """etcd and an API server without nodes. All tests share them, so clean up after yours."""
     where = Where(folder=tmp_path_factory.mktemp("kubernetes"))
     plane = ControlPlane(where=where, bound=True)
     try:
@@ -46,7 +46,7 @@ def control_plane(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ControlP
 
 @pytest.fixture
 def new_control_plane(tmp_path: Path) -> Iterator[NewControlPlane]:
-    """Return a function that makes a control plane of the test's own, to be stopped and started.
+    """Return a function that makes a control plane for one test, which may stop and start it.
 
     Its argument is the programs: `API` without controllers, or `WHOLE`.
     """

@@ -1,7 +1,7 @@
-"""Which tests may run side by side: those that share a lab run in one process, in their order.
+"""Lets all tests that share a lab run in one process, one after the other.
 
-xdist's own groups are no help: xdist 3.8 writes them into ids that pytest 9.2 no longer reads, and
-two processes then bring the same lab up.
+The groups of xdist don't work for this: pytest 9.2 can't read the ids that xdist 3.8 writes, and
+two processes would then start the same lab.
 """
 
 import re

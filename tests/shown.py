@@ -1,4 +1,4 @@
-"""Runs the commands of pages as a reader would: one shell, one command after the other."""
+"""Runs the commands of a page in one shell, as a reader would."""
 
 import os
 import subprocess

@@ -1,4 +1,4 @@
-"""Waits for what comes by itself: it is asked for until it is there, up to a deadline."""
+"""Lets a test wait until something is true, up to a deadline."""
 
 import time
 from collections.abc import Callable
@@ -17,7 +17,10 @@ def eventually(
     tell: Callable[[T], object] = repr,
     pause: float = 0.03,
 ) -> T:
-    """What `look` gives once that is `good`; AssertionError with what `tell` makes of the last."""
+    """Call `look` until its answer is `good`, and return it. After the deadline, fail.
+
+    `tell` turns the last answer into the text of the failure.
+    """
     end = time.monotonic() + seconds
     while not good(found := look()):
         assert time.monotonic() < end, f"not within {seconds:g} s: {tell(found)}"

@@ -1,4 +1,4 @@
-"""Where the sources are that a contract compares."""
+"""The paths of the sources that these tests compare."""
 
 import os
 from pathlib import Path
@@ -14,7 +14,7 @@ ROOKS_CRD = ROOKS / "cephclusters-crd.yaml"
 
 
 def rooks_files_are_here() -> bool:
-    """Say whether Rook's files are there; where they must be, their absence is a failure."""
+    """Whether Rook's files are there. In an environment that must have them, fail if not."""
     if ROOKS_CRD.is_file():
         return True
     if os.environ.get("CI"):

@@ -1,4 +1,4 @@
-"""An action of the collection stands for the module of its own name, and hides no other."""
+"""Each action plugin of the collection runs the module with the same name."""
 
 import importlib
 
@@ -15,7 +15,7 @@ def test_an_action_runs_the_module_that_it_is_named_after(
     name: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     in_process = importlib.import_module(f"{PLUGINS}.plugin_utils.in_process")
-    monkeypatch.setenv(in_process.ASKED, "1")
+    monkeypatch.setenv(in_process.VARIABLE, "1")
     found = importlib.import_module(f"{PLUGINS}.action.{name}")
     assert importlib.reload(found).ActionModule.code.__name__ == f"{PLUGINS}.modules.{name}"
 

@@ -1,4 +1,4 @@
-"""What roles and modules say of their options is what they do with them."""
+"""Roles document exactly the options that they use."""
 
 import re
 from collections.abc import Mapping
@@ -21,7 +21,7 @@ def read(path: Path) -> Any:
 
 
 def options(role: str) -> Mapping[str, Mapping[str, Any]]:
-    """Those of all entry points; one that several have is documented alike."""
+    """The options of all entry points. If several have the same option, its texts are equal."""
     specs = read(ROLES / role / "meta" / "argument_specs.yml")["argument_specs"]
     found: dict[str, Mapping[str, Any]] = {}
     for entry in specs.values():
@@ -49,7 +49,11 @@ def test_every_option_has_a_type_and_a_description(role: str) -> None:
 
 @pytest.mark.parametrize("role", NAMES)
 def test_every_variable_that_a_role_reads_is_an_option(role: str) -> None:
-    texts = [path.read_text() for path in (ROLES / role).rglob("*.yml") if "meta" not in path.parts]
+    texts = [
+        path.read_text()
+        for path in (ROLES / role).rglob("*.yml")
+        if "meta" not in path.relative_to(ROLES).parts
+    ]
     code = "\n".join(line.split("#")[0] for text in texts for line in text.splitlines())
     code = re.sub(r"ceph_orchestrator\.ceph\.\w+|--[a-z-]+|/[\w/.{}-]+", "", code)
     code = re.sub(r"^\s*- \{section.*$", "", code, flags=re.MULTILINE)

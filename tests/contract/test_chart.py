@@ -1,4 +1,4 @@
-"""The chart, rendered by Helm's own engine, is what `kubectl apply --kustomize deploy` applies."""
+"""The Helm chart gives the same objects as `kubectl apply --kustomize deploy`."""
 
 import copy
 from collections.abc import Iterable, Mapping
@@ -9,9 +9,11 @@ import pytest
 import yaml
 
 from orchestrator import __version__
+from orchestrator.kinds.table import READ
 from tests.contract.paths import ROOT
 
 CHART = ROOT / "deploy" / "helm" / "ceph-orchestrator"
+CRD = "CustomResourceDefinition"
 OPERATOR = ("Deployment", "rook-ceph-operator")
 Objects = dict[tuple[str, str], dict[str, Any]]
 
@@ -22,7 +24,7 @@ def objects(texts: Iterable[str]) -> Objects:
 
 
 def plain() -> Objects:
-    """The objects of deploy/, without the namespace, which Helm makes by an option."""
+    """The objects of deploy/ without the namespace: Helm creates that with an option."""
     listed = yaml.safe_load((ROOT / "deploy" / "kustomization.yaml").read_text())["resources"]
     found = objects((ROOT / "deploy" / name).read_text() for name in listed)
     del found["Namespace", "rook-ceph"]
@@ -40,10 +42,14 @@ def operator(values: Mapping[str, Any]) -> dict[str, Any]:
 
 def test_it_renders_the_same_objects():
     wanted = plain()
-    crd = wanted.pop(("CustomResourceDefinition", "cephclusters.ceph.rook.io"))
+    crds = {name: wanted.pop(name) for name in tuple(wanted) if name[0] == CRD}
     assert rendered() == wanted
-    (given,) = helm.Chart.load(str(CHART)).crds
-    assert yaml.load(given["data"], Loader=yaml.CSafeLoader) == crd
+    assert objects(given["data"] for given in helm.Chart.load(str(CHART)).crds) == crds
+    assert {name for _, name in crds} == {kind.crd for kind in READ}
+
+
+def test_another_operator_has_ended_before_this_one_begins():
+    assert plain()[OPERATOR]["spec"]["strategy"] == {"type": "Recreate"}
 
 
 def test_helm_finds_nothing_wrong_with_it():

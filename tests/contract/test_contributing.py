@@ -1,4 +1,4 @@
-"""What contributors are told is what the repository does."""
+"""The pages for contributors are correct."""
 
 import re
 from typing import Any
@@ -9,6 +9,7 @@ import yaml
 from tests.contract.paths import ROOT
 
 MAKEFILE = (ROOT / "Makefile").read_text()
+LISTED = ("orchestrator", "plugins/module_utils", "plugins/modules")
 FORMS = sorted((ROOT / ".github" / "ISSUE_TEMPLATE").glob("*.yml"))
 
 
@@ -30,7 +31,7 @@ def test_hooks_fetch_nothing() -> None:
     assert {hook["language"] for hook in hooks().values()} == {"system"}
 
 
-def test_every_target_that_a_contributor_is_told_of_exists() -> None:
+def test_make_targets_in_contributing_exist() -> None:
     targets = set(re.findall(r"^([a-z-]+):", MAKEFILE, re.MULTILINE))
     texts = [ROOT / "CONTRIBUTING.md", ROOT / ".github" / "pull_request_template.md"]
     told = {name for path in texts for name in re.findall(r"\bmake ([a-z-]+)", path.read_text())}
@@ -38,8 +39,40 @@ def test_every_target_that_a_contributor_is_told_of_exists() -> None:
     assert told <= targets
 
 
+def test_paths_in_contributing_exist() -> None:
+    text = (ROOT / "CONTRIBUTING.md").read_text()
+    table = [line for line in text.splitlines() if line.startswith("| ")]
+    told = {path for line in table for path in re.findall(r"`([a-z]+/[\w/.]+)`", line)}
+    assert len(told) > 20
+    assert not [path for path in sorted(told) if not (ROOT / path).exists()]
+
+
+def test_each_file_and_role_has_one_line_in_contributing() -> None:
+    files = [path for room in LISTED for path in (ROOT / room).rglob("*.py")]
+    there = [str(one.relative_to(ROOT)) for one in files if one.name != "__init__.py"]
+    there += [f"roles/{path.parent.name}" for path in (ROOT / "roles").glob("*/tasks")]
+    section = (ROOT / "CONTRIBUTING.md").read_text().partition("\n## What each file does\n")[2]
+    told: list[str] = []
+    folders = re.findall(
+        r"^\*\*`(.+)`\*\*\n\n(?:[A-Z].+\n)*\n?((?:- .+\n)+)", section, re.MULTILINE
+    )
+    for folder, lines in folders:
+        names = [line.partition(":")[0] for line in lines.splitlines()]
+        told += [f"{folder}/{name}" for one in names for name in re.findall(r"`([\w.]+)`", one)]
+    assert sorted(name for name in told if not name.endswith("/__init__.py")) == sorted(there)
+
+
+@pytest.mark.parametrize("rooms", ["orchestrator", "orchestrator/planning", "plugins/module_utils"])
+def test_how_it_works_names_every_room(rooms: str) -> None:
+    page = (ROOT / "docs" / "architecture.md").read_text()
+    folders = {path.parent.name for path in (ROOT / rooms).glob("*/*.py")}
+    section = page.partition(f"### `{rooms}`\n")[2].partition("\n#")[0]
+    cells = re.findall(r"^\| (`[^|]+) \|", section, re.MULTILINE)
+    assert {name for cell in cells for name in re.findall(r"`(\w+)`", cell)} == folders
+
+
 @pytest.mark.parametrize("path", FORMS, ids=lambda path: path.name)
-def test_an_issue_form_is_one(path: Any) -> None:
+def test_issue_forms_are_valid(path: Any) -> None:
     form = yaml.safe_load(path.read_text())
     if path.name == "config.yml":
         assert form == {"blank_issues_enabled": True}
@@ -52,7 +85,7 @@ def test_an_issue_form_is_one(path: Any) -> None:
 
 
 @pytest.mark.parametrize("name", ["SECURITY.md", "CONTRIBUTING.md", "README.md"])
-def test_links_of_the_first_pages_lead_somewhere(name: str) -> None:
+def test_links_of_the_first_pages_work(name: str) -> None:
     text = (ROOT / name).read_text()
     links = [link for link in re.findall(r"\]\(([^)#]+)[^)]*\)", text) if "://" not in link]
     assert not [link for link in links if not (ROOT / link).exists()]

@@ -1,4 +1,4 @@
-"""The CRD: current, no stricter than Rook's, and only what the oldest server of ours can read."""
+"""The CRDs are up to date, no stricter than Rook's, and work with the oldest Kubernetes."""
 
 from collections.abc import Iterator, Mapping
 from datetime import UTC, datetime
@@ -7,14 +7,17 @@ from typing import Any
 import pytest
 import yaml
 
-from orchestrator.model import outages
-from orchestrator.model.crd import __main__ as printing
+from handbook import objects
+from orchestrator.kinds.table import READ
+from orchestrator.model import mon_outages
 from orchestrator.model.crd import crd
+from orchestrator.model.crd.cluster import CEPH_CLUSTER
 from orchestrator.model.crd.status import Status
 from orchestrator.model.facts import Outage
-from tests.contract.paths import ROOKS_CRD, ROOT, beside_rooks
+from orchestrator.model.manifest.kind import Kind
+from tests.contract.paths import ROOKS, ROOT, beside_rooks
 
-FILE = ROOT / "deploy" / "crds" / "cephclusters.ceph.rook.io.yaml"
+each_kind = pytest.mark.parametrize("kind", READ, ids=lambda kind: kind.name)
 GOLDEN = sorted((ROOT / "tests" / "golden").glob("*/status.yaml"))
 
 
@@ -37,23 +40,36 @@ def part(raw: Mapping[str, Any], name: str) -> dict[str, Mapping[str, Any]]:
     return dict(schemas(whole(raw)["properties"][name]))
 
 
-@pytest.fixture(scope="module")
-def rooks() -> Mapping[str, Any]:
-    documents = yaml.load_all(ROOKS_CRD.read_text(), Loader=yaml.CSafeLoader)
+@pytest.fixture
+def rooks(kind: Kind) -> Mapping[str, Any]:
+    """Rook's definition of a kind; that of the CephCluster is always there with Rook's files."""
+    path = ROOKS / f"{kind.resource}-crd.yaml"
+    if kind is not CEPH_CLUSTER and not path.is_file():
+        pytest.skip(f"{path} is not here")
+    documents = yaml.load_all(path.read_text(), Loader=yaml.CSafeLoader)
     return next(one for one in documents if one)
 
 
-def test_the_committed_file_is_what_the_models_say():
-    assert FILE.read_text() == printing.text(), "run `make crds`"
+def test_the_committed_files_are_what_the_models_say():
+    for name, text in objects.made().items():
+        assert (objects.DEPLOY / name).read_text() == text, "run `make crds`"
+
+
+def test_no_definition_is_left_of_a_kind_that_is_not_read():
+    assert {path.stem for path in (objects.DEPLOY / "crds").iterdir()} == {
+        kind.crd for kind in READ
+    }
 
 
 @beside_rooks
-def test_names_columns_and_subresources_are_rooks(rooks):
-    ours, theirs = crd(), rooks
+@each_kind
+def test_names_columns_and_subresources_are_rooks(kind, rooks):
+    ours, theirs = crd(kind), rooks
 
     def columns(raw):
         found = raw["spec"]["versions"][0]["additionalPrinterColumns"]
-        return [(one["name"], one["type"], one["jsonPath"]) for one in found]
+        names = ("name", "type", "jsonPath", "priority")
+        return [[one.get(name, 0) for name in names] for one in found]
 
     assert ours["metadata"]["name"] == theirs["metadata"]["name"]
     assert ours["spec"]["names"] == theirs["spec"]["names"]
@@ -63,9 +79,10 @@ def test_names_columns_and_subresources_are_rooks(rooks):
 
 
 @beside_rooks
+@each_kind
 @pytest.mark.parametrize("section", ["spec", "status"])
-def test_every_field_of_rooks_crd_is_there_with_its_type(rooks, section):
-    ours, theirs = part(crd(), section), part(rooks, section)
+def test_every_field_of_rooks_crd_is_there_with_its_type(kind, rooks, section):
+    ours, theirs = part(crd(kind), section), part(rooks, section)
 
     assert theirs.keys() <= ours.keys()
     for path, schema in theirs.items():
@@ -74,17 +91,19 @@ def test_every_field_of_rooks_crd_is_there_with_its_type(rooks, section):
 
 
 @beside_rooks
-def test_unknown_fields_are_kept_where_rook_keeps_them(rooks):
+@each_kind
+def test_unknown_fields_are_kept_where_rook_keeps_them(kind, rooks):
     def opened(raw):
         found = part(raw, "spec").items()
         return {path for path, one in found if "x-kubernetes-preserve-unknown-fields" in one}
 
-    assert opened(crd()) == opened(rooks)
+    assert opened(crd(kind)) == opened(rooks)
 
 
 @beside_rooks
-def test_nothing_is_required_or_bounded_that_rook_leaves_open(rooks):
-    ours, theirs = part(crd(), "spec"), part(rooks, "spec")
+@each_kind
+def test_nothing_is_required_or_bounded_that_rook_leaves_open(kind, rooks):
+    ours, theirs = part(crd(kind), "spec"), part(rooks, "spec")
     for path, schema in ours.items():
         other = theirs[path]
         assert set(schema.get("required", ())) <= set(other.get("required", ())), path
@@ -96,8 +115,9 @@ def test_nothing_is_required_or_bounded_that_rook_leaves_open(rooks):
         assert "format" not in schema or schema["format"] == other.get("format", "int64"), path
 
 
-def test_servers_without_rules_in_cel_can_read_it():
-    for path, schema in (*part(crd(), "spec").items(), *part(crd(), "status").items()):
+@each_kind
+def test_servers_without_rules_in_cel_can_read_it(kind):
+    for path, schema in (*part(crd(kind), "spec").items(), *part(crd(kind), "status").items()):
         assert "x-kubernetes-validations" not in schema, path
         assert "default" not in schema, "a default would be a change of the spec by the server"
         assert "$ref" not in schema, path
@@ -113,6 +133,6 @@ def test_every_status_we_write_is_named_in_the_schema(path):
 
 def test_what_the_status_keeps_of_mons_is_named_in_the_schema():
     now = datetime(2030, 1, 1, tzinfo=UTC)
-    noted = outages.note({"c": Outage(since=now, seconds=0.0)}, now)
+    noted = mon_outages.note({"c": Outage(since=now, seconds=0.0)}, now)
 
     Status.model_validate({"mon": noted}, strict=False)

@@ -1,4 +1,4 @@
-"""What `ceph_host_info` says it returns is what the model reads: one sample holds both together."""
+"""The model can read the documented sample of what `ceph_host_info` returns."""
 
 import ast
 from typing import Any
@@ -14,7 +14,7 @@ MODULE = ROOT / "plugins" / "modules" / "ceph_host_info.py"
 
 
 def documented(result: str) -> dict[str, Any]:
-    """The samples of one documented result, put together."""
+    """One documented result, built from the samples of its fields."""
     for node in ast.parse(MODULE.read_text()).body:
         if isinstance(node, ast.Assign) and getattr(node.targets[0], "id", "") == "RETURN":
             entry = yaml.safe_load(ast.literal_eval(node.value))[result]

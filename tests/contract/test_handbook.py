@@ -1,4 +1,4 @@
-"""Pages that are made from the sources are current, and the site needs nothing from elsewhere."""
+"""Generated pages are up to date, and the site loads nothing from other sites."""
 
 import re
 import subprocess
@@ -10,7 +10,7 @@ import click
 import pytest
 import yaml
 
-from handbook import commands, decisions, diagram, fields, pages
+from handbook import commands, decisions, diagram, fields, kinds, pages
 from orchestrator.model.manifest.support import EFFECTS, GIVEN, Platform
 from orchestrator.model.spec import CephClusterSpec
 from tests.contract.paths import ROOT
@@ -21,7 +21,7 @@ FIELDS = {one.path: one for one in fields.fields(CephClusterSpec)}
 
 
 @pytest.mark.parametrize("name", sorted(MADE))
-def test_a_made_page_is_what_the_sources_say(name: str) -> None:
+def test_generated_pages_are_up_to_date(name: str) -> None:
     assert (DOCS / name).read_text() == MADE[name], "run `make reference`"
 
 
@@ -127,7 +127,7 @@ def test_words_of_the_diagram_fit_into_their_boxes() -> None:
 
 
 class Loads(HTMLParser):
-    """What a page makes a browser fetch."""
+    """Collects what a browser would download for a page."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -171,6 +171,13 @@ def test_the_site_has_the_anchors_that_commands_link_to(site: Path) -> None:
 def test_every_page_can_be_reached() -> None:
     config = yaml.load((ROOT / "mkdocs.yml").read_text(), Loader=yaml.CSafeLoader)
     named = set(re.findall(r"[\w/-]+\.md", str(config["nav"])))
-    assert named == {str(path.relative_to(DOCS)) for path in DOCS.rglob("*.md")} - {
-        str(path.relative_to(DOCS)) for path in (DOCS / "decisions").glob("0*.md")
-    }
+    there = {str(path.relative_to(DOCS)) for path in DOCS.rglob("*.md")}
+    assert named == {name for name in there if not name.startswith(("decisions/0", "kinds/"))}
+
+
+def test_every_kind_has_a_page_that_the_navigation_leads_to(site: Path) -> None:
+    there = {str(path.relative_to(DOCS)) for path in (DOCS / "kinds").iterdir()}
+    assert there == set(kinds.pages())
+    home = (site / "index.html").read_text()
+    for name in there:
+        assert f'href="{name.removesuffix(".md")}/"' in home

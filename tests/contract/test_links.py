@@ -1,4 +1,4 @@
-"""One text in two places is a symbolic link; a copy that lost its link holds a path as its text."""
+"""Symbolic links in the repository are real links. Some tools replace them by files with a path."""
 
 import pytest
 
@@ -7,6 +7,7 @@ from tests.contract.paths import ROOT
 LINKS = {
     ".config/molecule/config.yml": "molecule/shared/base.yml",
     "deploy/helm/ceph-orchestrator/crds": "deploy/crds",
+    "deploy/helm/ceph-orchestrator/rbac": "deploy/rbac",
     "tests/kubernetes/manifests/toolbox.yaml": "examples/toolbox.yaml",
 }
 

@@ -1,4 +1,4 @@
-"""What a module documents is what it takes, down to the defaults of its suboptions."""
+"""Modules document exactly the options that they take, with types and defaults."""
 
 import ast
 import importlib
@@ -16,7 +16,7 @@ COMPARED = ("type", "elements", "default", "required", "choices")
 
 
 class CapturedError(Exception):
-    """Carries what a module gave to AnsibleModule."""
+    """Carries the arguments that a module gave to AnsibleModule."""
 
     def __init__(self, **arguments: Any) -> None:
         super().__init__()
@@ -31,14 +31,20 @@ def constant(path: str, name: str) -> Any:
 
 
 def documented(name: str, part: str) -> dict[str, Any]:
-    """What a module and its fragments say, as Ansible merges them: the module's words win."""
+    """The documentation of a module, merged with its fragments as Ansible does it."""
     text = constant(f"modules/{name}.py", "DOCUMENTATION")
     entries = dict(text.get(part, {}))
     for fragment in text.get("extends_documentation_fragment", []):
-        path = f"doc_fragments/{fragment.rpartition('.')[2]}.py"
-        for key, entry in constant(path, "DOCUMENTATION").get(part, {}).items():
+        for key, entry in fragment_text(fragment).get(part, {}).items():
             entries[key] = {**entry, **entries.get(key, {})}
     return entries
+
+
+def fragment_text(name: str) -> Any:
+    """The fragment COLLECTION.FILE, or COLLECTION.FILE.PART."""
+    file, *parts = name.split(".")[2:]
+    fragment = importlib.import_module(f"{PLUGINS}.doc_fragments.{file}").ModuleDocFragment
+    return yaml.safe_load(getattr(fragment, "".join(parts).upper() or "DOCUMENTATION"))
 
 
 def taken(name: str, monkeypatch: pytest.MonkeyPatch) -> Mapping[str, Any]:

@@ -1,4 +1,4 @@
-"""What a plan can want of a device is what role and module take, name by name and type by type."""
+"""The plan, the role and the module have the same options for a device."""
 
 from dataclasses import MISSING, fields
 

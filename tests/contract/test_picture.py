@@ -1,4 +1,4 @@
-"""The README's terminal is as wide as the program says, and no line of it is broken."""
+"""The picture of a terminal in the README is wide enough, so that no line is broken."""
 
 import io
 import re
@@ -13,13 +13,13 @@ def width(svg):
     return re.search(r'viewBox="0 0 ([\d.]+) ', svg)[1]
 
 
-def test_the_picture_was_drawn_at_the_width_that_stands_in_the_program():
+def test_the_picture_has_the_width_that_the_program_sets():
     console = Console(record=True, width=picture.COLUMNS, file=io.StringIO())
     console.print("$ orchestrator plan")
     assert width(picture.FILE.read_text()) == width(picture.picture(console))
 
 
-def test_every_disk_stands_on_one_line_with_its_reason():
+def test_every_disk_is_on_one_line_with_its_reason():
     rows = [text for _, text in sorted(lines())]
     prepared = [row for row in rows if row.strip().startswith("prepare")]
     assert len(prepared) == 6
@@ -27,7 +27,7 @@ def test_every_disk_stands_on_one_line_with_its_reason():
 
 
 def lines():
-    """What stands at each height of the picture; rich writes spaces as they are not broken."""
+    """The text of each line of the picture. rich writes no-break spaces."""
     found = {}
     for one in ET.parse(picture.FILE).iter("{http://www.w3.org/2000/svg}text"):  # noqa: S314 - ours
         text = (one.text or "").replace("\xa0", " ")

@@ -1,4 +1,4 @@
-"""Every run of a step lets nobody else work meanwhile, and ends with a look."""
+"""Each playbook for a step holds the lock while it works, and ends with a look at the hosts."""
 
 from pathlib import Path
 from typing import Any
@@ -7,10 +7,10 @@ import pytest
 import yaml
 
 from orchestrator.ansible.variables import TARGETS_OF
-from orchestrator.planning.together import ORDER
+from orchestrator.planning.joined_steps import ORDER
 from tests.contract.paths import ROOT
 
-WITHOUT_A_STEP = {"facts", "lock", "services", "unlock", "version"}
+WITHOUT_A_STEP = {"credentials", "facts", "lock", "services", "unlock", "version"}
 STEPS = sorted({path.stem for path in (ROOT / "playbooks").glob("*.yml")} - WITHOUT_A_STEP)
 
 
@@ -31,12 +31,12 @@ def test_a_lock_that_is_held_elsewhere_stops_all_hosts() -> None:
 
 
 @pytest.mark.parametrize("name", ["facts", "lock"])
-def test_what_every_playbook_begins_with_refuses_an_old_ansible_first(name: str) -> None:
+def test_every_playbook_first_refuses_an_old_ansible(name: str) -> None:
     assert plays(name)[0]["ansible.builtin.import_playbook"] == "version.yml"
 
 
 @pytest.mark.parametrize("name", ["mon", "mgr", "osd"])
-def test_a_whole_cluster_is_made_by_the_plays_of_its_daemons(name: str) -> None:
+def test_site_yml_has_the_plays_of_all_daemons(name: str) -> None:
     (own,) = [play for play in plays(name) if "roles" in play]
     (shared,) = [play for play in plays("site") if play.get("roles") == own["roles"]]
     assert shared == {**own, "hosts": f"{{{{ {name}_targets | default('{name}s') }}}}"}

@@ -6,12 +6,13 @@ from collections.abc import Iterator
 import yaml
 
 from orchestrator.controller.manager import NOT_EVERYWHERE, OWNED
-from orchestrator.stores.kubernetes import dependents
+from orchestrator.kinds.table import CHILDREN, KINDS
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, NODE, Kind
 from tests.contract.paths import ROOT
 
 RBAC = ROOT / "deploy" / "rbac" / "operator.yaml"
-WATCHED = (CEPH_CLUSTER, NODE, *OWNED, *NOT_EVERYWHERE)
+CHILD_KINDS = tuple(Kind(kind.api_version, kind.name) for kind in CHILDREN)
+WATCHED = (CEPH_CLUSTER, NODE, *OWNED, *NOT_EVERYWHERE, *CHILD_KINDS)
 
 
 def rights() -> Iterator[tuple[str, str, frozenset[str]]]:
@@ -29,7 +30,7 @@ def resource_of(kind: Kind) -> tuple[str, str]:
     return group, f"{kind.name.lower()}s"
 
 
-def test_what_is_watched_may_be_watched_and_nothing_else() -> None:
+def test_the_operator_may_watch_only_what_it_needs() -> None:
     watched = {(group, name) for group, name, verbs in rights() if "watch" in verbs}
     assert watched == {resource_of(kind) for kind in WATCHED}
 
@@ -43,21 +44,29 @@ def test_the_page_has_the_rights_of_an_operator_of_all_namespaces() -> None:
         for resource in rule["resources"]
         if rule["verbs"] == ["list", "watch"]
     }
-    assert found == {resource_of(kind) for kind in WATCHED if kind != NODE}
+    others = {
+        resource_of(kind) for kind in WATCHED if kind not in {NODE, CEPH_CLUSTER, *CHILD_KINDS}
+    }
+    assert found == {("ceph.rook.io", "*"), *others}
 
 
-def test_whatever_may_be_watched_may_be_listed() -> None:
+def test_kinds_that_may_be_watched_may_be_listed() -> None:
     assert all("list" in verbs for _, _, verbs in rights() if "watch" in verbs)
 
 
-def test_what_blocks_a_deletion_may_be_listed_and_nothing_else_of_its_kind() -> None:
+def test_only_objects_that_have_an_effect_are_changed() -> None:
     others = {
         name: verbs
         for group, name, verbs in rights()
         if group == "ceph.rook.io" and not name.startswith("cephclusters")
     }
-    wanted = {plural.lower() for plural in dependents.PLURALS.values()}
-    assert others == dict.fromkeys(wanted, frozenset({"list"}))
+    listed = {kind.resource: frozenset({"list"}) for kind in KINDS if kind.blocks_deletion}
+    watched = {kind.resource: frozenset({"list", "watch"}) for kind in CHILDREN}
+    made = [kind for kind in CHILDREN if kind.is_kept_in_kubernetes]
+    kept = {kind.resource: frozenset({"get", "list", "update", "watch"}) for kind in made}
+    parts = (f"{kind.resource}/{part}" for kind in made for part in ("status", "finalizers"))
+    reported = dict.fromkeys(parts, frozenset({"update"}))
+    assert others == listed | watched | kept | reported
 
 
 def test_each_rule_has_its_reason() -> None:
@@ -67,7 +76,7 @@ def test_each_rule_has_its_reason() -> None:
     assert all(line.startswith("  #") for line in before)
 
 
-def test_a_mgr_may_label_its_pod_as_ours_and_as_rooks_do() -> None:
+def test_a_mgr_may_label_its_pod() -> None:
     listed = yaml.safe_load_all((RBAC.parent / "daemons.yaml").read_text())
     (role,) = [
         one for one in listed if (one["kind"], one["metadata"]["name"]) == ("Role", "rook-ceph-mgr")

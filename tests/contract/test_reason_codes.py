@@ -1,11 +1,11 @@
-"""docs/troubleshooting.md has a paragraph for every code of a reason or a device, and no other."""
+"""docs/troubleshooting.md explains exactly the codes that the program uses."""
 
 import ast
 import re
 from collections.abc import Iterator
 from pathlib import Path
 
-from orchestrator.conditions import Cause
+from orchestrator.condition_times import Cause
 from orchestrator.console import links
 from orchestrator.console.explanations import explanations
 from tests.contract.paths import ROOT
@@ -21,13 +21,15 @@ def of_source() -> set[str]:
 
 
 def of_file(path: Path) -> Iterator[str]:
-    """Codes given by keyword or as a default; in a plan also as the first of code and reason."""
+    """The codes in a source file: arguments, defaults, assigned values, first items of pairs."""
     planned = path.is_relative_to(SOURCES / "planning")
     for node in ast.walk(ast.parse(path.read_text())):
         match node:
             case ast.keyword(arg=name, value=value) if name in FIELDS:
                 yield from constants(value)
             case ast.AnnAssign(target=ast.Name(id=name), value=value) if name in FIELDS and value:
+                yield from constants(value)
+            case ast.Assign(targets=[ast.Name(id=name)], value=value) if name in FIELDS:
                 yield from constants(value)
             case ast.Tuple(elts=[first, _]) if planned:
                 yield from constants(first)
@@ -76,11 +78,12 @@ def test_operations_names_every_reason_of_the_condition_up_to_date() -> None:
 
 
 def told_in_conditions_and_events():
-    """Reasons as `reason=…` of a condition, of Ceph's health, of UpToDate, and those of Events."""
-    for name in ("status.py", "conditions.py", "controller/passes.py"):
+    """The reasons in conditions and events."""
+    for name in ("status.py", "condition_times.py", "controller/passes.py"):
         text = (SOURCES / name).read_text()
         yield from re.findall(r'reason="(\w+)"', text)
         yield from re.findall(r'"(Health[A-Z]\w+|NotAnswered|Reconcile[A-Z]\w+)"', text)
+        yield from re.findall(r'"(FieldWithoutEffect|NotLookedAfter)"', text)
     yield from Cause
 
 
@@ -90,7 +93,7 @@ def test_the_page_has_an_anchor_for_every_reason_of_conditions_and_events():
     assert set(anchors) == set(told_in_conditions_and_events())
 
 
-def test_a_link_is_the_file_that_is_there(monkeypatch, tmp_path):
+def test_a_link_leads_to_the_installed_file(monkeypatch, tmp_path):
     monkeypatch.delenv(links.SITE, raising=False)
     monkeypatch.chdir(ROOT)
     assert links.help_link("NoQuorum") == "docs/troubleshooting.md#noquorum"
@@ -98,7 +101,7 @@ def test_a_link_is_the_file_that_is_there(monkeypatch, tmp_path):
     assert links.help_link("NoQuorum") == f"{PAGE.as_uri()}#noquorum"
 
 
-def test_a_link_leads_to_the_site_that_somebody_serves(monkeypatch):
+def test_a_link_leads_to_the_site_if_one_is_served(monkeypatch):
     monkeypatch.setenv(links.SITE, "https://docs.example/ceph")
     assert links.help_link("NoQuorum") == "https://docs.example/ceph/troubleshooting/#noquorum"
 

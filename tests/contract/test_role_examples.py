@@ -1,4 +1,4 @@
-"""The example of each role's README is a play that Ansible reads, with the role's own options."""
+"""The example in each role's README is a valid play and uses only options of the role."""
 
 import re
 import subprocess
@@ -17,12 +17,14 @@ ROLES = ROOT / "roles"
 NAMES = sorted(role.name for role in ROLES.iterdir())
 FENCE = re.compile(r"```yaml\n(.*?)```", re.DOTALL)
 PREFIX = "ceph_orchestrator.ceph."
-# What any role may be given, as the inventory gives it.
+# Variables of the inventory that every role may get.
 CLUSTER = "ceph_"
+GROUPS = ("mons", "mgrs", "osds", "rgws")
+HOST = {"localhost": {"ansible_connection": "local"}}
 
 
 def example(role: str) -> list[dict[str, Any]]:
-    """The plays of the README; a task alone counts as one of a play for all hosts."""
+    """The plays in the README. A single task is put into a play for all hosts."""
     (text,) = FENCE.findall((ROLES / role / "README.md").read_text())
     found: list[dict[str, Any]] = yaml.safe_load(text)
     return [one if "hosts" in one else {"hosts": "all", "tasks": [one]} for one in found]
@@ -51,7 +53,8 @@ def test_it_uses_the_role_as_its_options_say(role: str) -> None:
     assert uses, "the example does not use the role"
     for variables in uses:
         unknown = set(variables) - set(options(role))
-        assert not {name for name in unknown if not name.startswith(CLUSTER)}
+        below = unknown - set(options("daemon"))
+        assert not {name for name in below if not name.startswith(CLUSTER)}
         known = {name: value for name, value in variables.items() if name not in unknown}
         found = ArgumentSpecValidator(options(role)).validate(known)
         assert not found.error_messages
@@ -62,15 +65,31 @@ def test_a_wrong_example_would_be_seen() -> None:
     assert ArgumentSpecValidator(options("osd")).validate(wrong).error_messages
 
 
-def test_ansible_reads_all_of_them(tmp_path: Path) -> None:
-    plays = [play for role in NAMES for play in example(role)]
-    (tmp_path / "examples.yml").write_text(yaml.safe_dump(plays))
-    words = ("--syntax-check", "-i", "store-1,", str(tmp_path / "examples.yml"))
-    done = subprocess.run(
-        [str(BIN / "ansible-playbook"), *words],
+def played(folder: Path, plays: list[dict[str, Any]]) -> subprocess.CompletedProcess[str]:
+    """Plays of which nothing is run but Ansible's own look at what each role is given."""
+    (folder / "examples.yml").write_text(yaml.safe_dump(plays))
+    (folder / "hosts.yml").write_text(yaml.safe_dump({name: {"hosts": HOST} for name in GROUPS}))
+    words = ("--tags", "none", "-i", str(folder / "hosts.yml"), str(folder / "examples.yml"))
+    return subprocess.run(
+        [str(BIN / "ansible-playbook"), *words, "--extra-vars", "my_ceph_cluster={}"],
         cwd=ROOT,
         capture_output=True,
         text=True,
         check=False,
     )
-    assert done.returncode == 0, done.stderr
+
+
+def test_ansible_takes_all_of_them(tmp_path: Path) -> None:
+    """Beside a role's name it refuses what `vars` may have: options of the roles below it."""
+    plays = [play for role in NAMES for play in example(role)]
+    done = played(tmp_path, plays)
+    assert done.returncode == 0, done.stdout + done.stderr
+    uses = sum(len(play.get("roles", ())) for play in plays)
+    assert done.stdout.count("Validating arguments") == uses
+
+
+def test_ansible_refuses_a_wrong_one(tmp_path: Path) -> None:
+    wrong = {"role": f"{PREFIX}csi", "daemon_supervisor": "kubernetes"}
+    done = played(tmp_path, [{"hosts": "all", "gather_facts": False, "roles": [wrong]}])
+    assert "daemon_supervisor" in done.stdout
+    assert done.returncode != 0

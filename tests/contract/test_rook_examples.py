@@ -1,6 +1,6 @@
-"""Rook's own manifests and CRD: whatever Rook's users have must be read here unchanged.
+"""Manifests of Rook's users must work here without a change. Tested with Rook's examples and CRD.
 
-Nothing of Rook is copied into the project; the files are read from beside it.
+Rook's files aren't part of this repository. They are read from a folder beside it.
 """
 
 import re
@@ -12,7 +12,7 @@ import pytest
 import yaml
 
 from orchestrator.model import manifest
-from orchestrator.model.manifest import fields, parsing, validation
+from orchestrator.model.manifest import fields, nodes, validation
 from orchestrator.model.spec import CephClusterSpec
 from tests.contract.paths import ROOKS, ROOKS_CRD, beside_rooks
 
@@ -96,7 +96,7 @@ def text_sample(schema: Mapping[str, Any], name: str) -> str:
 
 
 def around(path: tuple[str, ...], value: object) -> object:
-    """Put a value at a path, with what the objects on the way require."""
+    """Make an object with a value at this path, and with all required fields."""
     for depth in range(len(path) - 1, -1, -1):
         part, parent = path[depth], path[:depth]
         if part == "[]":
@@ -169,7 +169,7 @@ def test_every_field_refuses_another_type(leaf):
 
 @each_leaf
 def test_null_is_absent_everywhere(leaf):
-    raw = parsing._without_nulls(around(leaf.path, None))
+    raw = nodes.without_nulls(around(leaf.path, None))
     refused = validation.check(CephClusterSpec, raw, ("spec",)).refused
 
     if leaf.path[-1] == "[]":

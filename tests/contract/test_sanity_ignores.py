@@ -1,4 +1,4 @@
-"""What `ansible-test sanity` is told to overlook is one list, with a reason for each entry."""
+"""There is one list of exceptions for `ansible-test sanity`, with a reason for each."""
 
 import re
 

@@ -1,4 +1,4 @@
-"""Commands in pages: each says where it is run, names what exists, runs if it needs no hosts."""
+"""Commands in the documentation exist. Those that need no hosts are run here."""
 
 import re
 import shlex
@@ -31,8 +31,11 @@ def test_every_block_says_where_it_is_run() -> None:
     assert not [name(block) for block in BLOCKS if not block.run]
 
 
-def test_blocks_for_the_lab_stand_on_the_page_that_its_test_runs() -> None:
-    assert {block.page for block in BLOCKS if block.run == "lab"} == {"first-cluster.md"}
+def test_blocks_for_the_lab_are_on_the_page_that_the_lab_test_runs() -> None:
+    assert {block.page for block in BLOCKS if block.run == "lab"} == {
+        "first-cluster.md",
+        "first-object.md",
+    }
     nodes = {block.page for block in BLOCKS if block.run == "nodes"}
     assert nodes == {"first-cluster-kubernetes.md"}
 
@@ -41,7 +44,7 @@ HERE = [block for block in BLOCKS if block.run == "here"]
 
 
 @pytest.mark.parametrize("block", HERE, ids=name)
-def test_what_needs_no_hosts_runs(block: Block, tmp_path: Path) -> None:
+def test_commands_that_need_no_hosts_work(block: Block, tmp_path: Path) -> None:
     shown.run([block], ROOT, XDG_STATE_HOME=str(tmp_path))
 
 
@@ -50,7 +53,7 @@ def test_what_needs_no_hosts_runs(block: Block, tmp_path: Path) -> None:
 )
 def test_options_of_the_orchestrator_exist(command: Command) -> None:
     """Also of those commands that are shown for a reader's own hosts."""
-    words = shlex.split(command.text)[1:]
+    words = shlex.split(command.text.partition(" | ")[0])[1:]
     verb = next((word for word in words if not word.startswith("-")), "")
     parser: click.Command = cli.commands[verb] if verb else cli
     context = click.Context(parser, **cli.context_settings)
@@ -132,11 +135,11 @@ def test_blocks_are_found_with_their_commands(tmp_path: Path) -> None:
         (("x …",), "x …"),
     ],
 )
-def test_what_is_shown_must_be_printed_in_its_order(prints: tuple[str, ...], line: str) -> None:
+def test_documented_output_must_come_in_the_same_order(prints: tuple[str, ...], line: str) -> None:
     assert missing(Command(text="x", prints=prints), "a   b\nc d\ne\n") == line
 
 
-def test_a_command_that_fails_or_prints_something_else_is_told(tmp_path: Path) -> None:
+def test_a_failed_command_or_other_output_is_reported(tmp_path: Path) -> None:
     def block(*commands: Command) -> list[Block]:
         return [Block(page="p", line=1, run="here", commands=commands)]
 

@@ -1,9 +1,12 @@
-"""The version stands in `orchestrator/__init__.py`; what cannot read it from there repeats it."""
+"""All files have the same version as `orchestrator/__init__.py`."""
 
 import re
 import tomllib
 
 import yaml
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    versions as kubernetes_versions,
+)
 
 from orchestrator import __version__
 from tests.contract.paths import ROOT
@@ -20,7 +23,11 @@ def test_the_collection_repeats_it() -> None:
     assert yaml.safe_load((ROOT / "galaxy.yml").read_text())["version"] == __version__
 
 
-def test_it_is_a_version_that_both_registries_take() -> None:
+def test_deployments_have_it() -> None:
+    assert __version__ == kubernetes_versions.OPERATOR
+
+
+def test_pypi_and_galaxy_accept_the_version() -> None:
     assert re.fullmatch(r"\d+\.\d+\.\d+", __version__)
 
 

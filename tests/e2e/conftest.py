@@ -5,18 +5,46 @@ from pathlib import Path
 
 import pytest
 
-from tests.e2e.site import Done, Site, checked, thrown_away
+from tests.e2e.site import Done, Site, checked, lab_of, remove, thrown_away
 
 RELEASES = ("20", "16")
-LONG_ON_16 = ("test_config.py", "test_osd_updates.py", "test_services.py", "test_spare_osds.py")
+LONG_ON_16 = (
+    "test_clients.py",
+    "test_config.py",
+    "test_filesystems.py",
+    "test_object_stores.py",
+    "test_osd_updates.py",
+    "test_passwords.py",
+    "test_services.py",
+    "test_spare_osds.py",
+    "test_an_empty_workstation_picks_the_cluster_up",
+    "test_daemons_stopped_by_hand_are_started_again",
+    "test_the_collections_playbook_finds_nothing_to_do",
+    "test_what_is_removed_by_hand_comes_back",
+)
+"""Files, and tests, that show the same on both releases and take minutes."""
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     for item in items:
-        if "e2e" in Path(item.path).parts:
+        if Path(item.path).is_relative_to(Path(__file__).parent):
             item.add_marker("e2e")
-        if Path(item.path).name in LONG_ON_16 and "[ceph16" in item.name:
+        names = {Path(item.path).name, item.name.partition("[")[0]}
+        if names & set(LONG_ON_16) and "[ceph16" in item.name:
             item.add_marker("long")
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_runtest_teardown(item: pytest.Item, nextitem: pytest.Item | None) -> None:
+    """Remove the lab of a release after its last test. Idle clusters slow down all other tests.
+
+    The fixture itself ends only with the whole run.
+    """
+    callspec = getattr(item, "callspec", None)
+    major = callspec.params.get("site") if callspec else None
+    following = getattr(nextitem, "callspec", None)
+    if major and (following is None or following.params.get("site") != major):
+        remove(lab_of(str(major), ceph=str(major)))
 
 
 @pytest.fixture(scope="session", params=RELEASES, ids=lambda major: f"ceph{major}")

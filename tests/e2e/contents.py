@@ -1,4 +1,4 @@
-"""Disks that hold something, written as the tools that own them would write their first blocks."""
+"""Writes all kinds of content to disks, as the real tools would write it."""
 
 import errno
 import os
@@ -24,7 +24,7 @@ def at(path: Path, offset: int, data: bytes) -> None:
 
 
 def same(one: Path, other: Path) -> bool:
-    """Whether two files have the same bytes. What is a hole in both is zeros in both, unread."""
+    """Whether two files have the same bytes. Parts that are holes in both aren't read."""
     with one.open("rb") as first, other.open("rb") as second:
         size = os.fstat(first.fileno()).st_size
         if size != os.fstat(second.fileno()).st_size:
@@ -36,7 +36,7 @@ def same(one: Path, other: Path) -> bool:
 
 
 def written(descriptor: int, size: int) -> Iterator[int]:
-    """Where the chunks begin that are not all hole."""
+    """The positions of chunks that have data."""
     position = 0
     while position < size:
         try:
@@ -89,7 +89,7 @@ def raid(path: Path) -> None:
 
 
 def raid_at_its_end(path: Path) -> None:
-    """The superblock of version 1.0: the only mark, behind whatever the RAID holds."""
+    """A RAID superblock of version 1.0. It is at the end of the disk, the only sign of the RAID."""
     position = (path.stat().st_size - 8192) // 4096 * 4096
     raid(path)
     with path.open("r+b") as file:
@@ -109,12 +109,12 @@ def old_raid(path: Path) -> None:
 
 
 def firmware_raid(path: Path) -> None:
-    """What Intel's firmware writes into the last sector but one."""
+    """The metadata of Intel's firmware RAID, in the second-last sector."""
     at(path, path.stat().st_size - 2 * SECTOR, b"Intel Raid ISM Cfg Sig. 1.3.00\0\0")
 
 
 def table_at_its_end(path: Path) -> None:
-    """The copy of a GPT with one partition, after somebody overwrote the first one."""
+    """The backup GPT at the end of a disk. Its first GPT was overwritten."""
     last = path.stat().st_size // SECTOR - 1
     entries = bytearray(128 * 128)
     entries[0:16] = uuid.UUID("0fc63daf-8483-4772-8e79-3d69d8477de4").bytes_le
@@ -131,7 +131,7 @@ def table_at_its_end(path: Path) -> None:
 
 
 def zfs_at_its_end(path: Path) -> None:
-    """The uberblocks of a pool's last two labels, from which ZFS still imports it."""
+    """The last two labels of a ZFS pool. They are enough for ZFS to import it."""
     for label in (512, 256):
         start = path.stat().st_size - label * 1024 + 128 * 1024
         for index in range(128):
@@ -139,7 +139,7 @@ def zfs_at_its_end(path: Path) -> None:
 
 
 def zfs(path: Path) -> None:
-    """The uberblocks of a ZFS pool's first label, too few for blkid to be sure of them."""
+    """The first label of a ZFS pool. It isn't enough for blkid to recognise the pool."""
     for index in range(32):
         at(path, 128 * 1024 + index * 1024, struct.pack("<QQ", 0x00BAB10C, 5000))
 
@@ -176,23 +176,23 @@ def crc32c(data: bytes) -> int:
 
 
 def damaged_osd(path: Path) -> None:
-    """The same label with a checksum that does not fit: it holds an OSD all the same."""
+    """An OSD's label with a wrong checksum. The disk still holds an OSD."""
     foreign_osd(path)
     at(path, 80, b"\xff")
 
 
 def nameless(path: Path) -> None:
-    """What an application wrote to a raw disk, behind the place where signatures stand."""
+    """Data of an application on a raw disk. It has no signature that a tool could find."""
     at(path, 1 << 20, b"pages of a database")
 
 
 def mounted(path: Path) -> None:
-    """A whole filesystem, for one that is in use."""
+    """A complete file system that can be mounted."""
     subprocess.run(["mkfs.ext4", "-q", "-F", path], check=True)
 
 
 def unreadable(path: Path) -> None:
-    """Nothing where the device expects data: every read of it fails."""
+    """A disk without a file behind it, so that every read fails."""
     with path.open("r+b") as file:
         file.truncate(0)
 

@@ -1,6 +1,6 @@
-"""Runs that are cut off after a number of lines of their own report, and what they leave behind.
+"""Kills runs after a number of lines of their output, and checks what they leave behind.
 
-Lines and not seconds: the moments are the same ones on a slow machine.
+Lines are better than seconds: a slow machine is at the same point then.
 """
 
 import json
@@ -22,7 +22,7 @@ HUNG_SECONDS = 300
 
 @dataclass(frozen=True, slots=True)
 class Process:
-    """A pid and when it began, in ticks since boot: a pid alone may be another's by now."""
+    """A pid with its start time in ticks since boot. A pid alone may belong to another process."""
 
     pid: int
     started: int
@@ -46,7 +46,7 @@ def begin(site: Site, wanted: Path, *words: str, state: str = "state") -> subpro
 
 
 def processes(site: Site, state: str = "state") -> tuple[Process, ...]:
-    """What runs on this machine for the site's runs; connections may stay open for the next."""
+    """The processes of the site's runs on this machine, without open ssh connections."""
     home = f"XDG_STATE_HOME={site.folder / state}\0".encode()
     found = []
     for path in Path("/proc").glob("[0-9]*"):
@@ -70,7 +70,7 @@ def _started(pid: int) -> int:
 
 
 def end_all(found: Iterable[Process]) -> None:
-    """Kill what a killed run left, as when its workstation loses power."""
+    """Kill all processes of a killed run, as if its workstation had lost power."""
     for one in found:
         with suppress(ProcessLookupError):
             os.kill(one.pid, signal.SIGKILL)
@@ -78,7 +78,7 @@ def end_all(found: Iterable[Process]) -> None:
 
 @dataclass(slots=True)
 class Cutter:
-    """Cuts runs of one site, one after the other, and looks at what each cut leaves."""
+    """Kills runs one after the other, and checks what each leaves behind."""
 
     site: Site
     chance: Random
@@ -86,7 +86,7 @@ class Cutter:
     left: tuple[Process, ...] = ()
 
     def until_it_ends(self, wanted: Path, most: int) -> None:
-        """Cut runs of a manifest, later and later, until one was quick enough or `most` are cut."""
+        """Kill run after run, each one later, until one ends by itself or `most` were killed."""
         turn = 0
         while len(self.cuts) < most and self._cut(wanted, self.chance.randint(1, 8 + 6 * turn)):
             turn += 1

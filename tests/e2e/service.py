@@ -17,7 +17,7 @@ UNIT = "orchestrator@demo"
 
 
 def wheels(site: Site, host: str) -> Path:
-    """The package, what it needs on that host, and pip: a lab host reaches no index."""
+    """Wheels of the package, its dependencies and pip. A lab host can't download them."""
     folder = site.folder / "wheels"
     build = (sys.executable, "-m", "build", "--wheel", "--no-isolation", "--outdir")
     checked(call([*build, str(folder / "own"), str(ROOT)]))
@@ -32,7 +32,7 @@ def wheels(site: Site, host: str) -> Path:
 
 
 def install(site: Site, host: str) -> None:
-    """The commands of the page, with wheels that were brought along in place of an index."""
+    """Run the commands of the page, but install from the wheels instead of PyPI."""
     podman.run("cp", f"{wheels(site, host)}", f"{Lab.at(site.folder).container(host)}:/wheels")
     podman.run("cp", f"{ROOT / 'deploy'}", f"{Lab.at(site.folder).container(host)}:/deploy")
     pip = f"{PROGRAM}/bin/python $(echo /wheels/pip-*.whl)/pip install --quiet --no-index"
@@ -50,7 +50,7 @@ def install(site: Site, host: str) -> None:
 
 
 def configure(site: Site, host: str, manifest: Path) -> None:
-    """Manifest, inventory and an SSH key where the unit looks for them."""
+    """Write the manifest, the inventory and an SSH key to the places that the unit uses."""
     lab = yaml.safe_load(site.inventory.read_text())["all"]
     kept = {name: value for name, value in lab["vars"].items() if "ssh" not in name}
     kept = {name: value for name, value in kept.items() if "control" not in name}
@@ -63,7 +63,7 @@ def configure(site: Site, host: str, manifest: Path) -> None:
 
 
 def write(site: Site, host: str, path: str, text: str) -> None:
-    """Whole or not at all, as an editor does."""
+    """Replace a file in one step, as an editor does."""
     put = f"install -D -m 0644 /dev/stdin {path}.new && mv {path}.new {path}"
     site.ssh(host, f"printf %s {shlex.quote(text)} | {{ {put}; }}")
 

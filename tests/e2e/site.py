@@ -1,4 +1,4 @@
-"""A lab with real hosts and what an admin would do to it: the CLI, ssh, and Ceph's own commands."""
+"""A lab with real hosts, and functions for what an admin does: the CLI, ssh and Ceph's commands."""
 
 import json
 import os
@@ -59,7 +59,7 @@ class Site:
         return checked(call(command, cwd=ROOT))
 
     def ssh(self, host: str, *words: str) -> str:
-        """As `python -m lab ssh`, without the start of a Python and a look at podman's networks."""
+        """Like `python -m lab ssh`, but faster."""
         lab = Lab.at(self.folder)
         names = (line.split()[0].split(",") for line in known_hosts(lab).read_text().splitlines())
         return checked(call([*ssh_command(lab, dict(names)[host]), *words]))
@@ -81,7 +81,7 @@ class Site:
             seconds,
             good=lambda status: status["health"]["status"] == "HEALTH_OK",
             tell=lambda status: json.dumps(status["health"], indent=2),
-            pause=1,
+            pause=2,
         )
 
     def runs(self) -> list[str]:
@@ -107,11 +107,15 @@ class Site:
         return call([*command, f"playbooks/{name}"], env=environment, cwd=ROOT)
 
 
+def lab_of(name: str, *, ceph: str) -> Site:
+    folder = ROOT / f".lab-test-{name}"
+    return Site(folder=folder, ceph_major=ceph, manifest=ROOT / "examples" / "cluster.yaml")
+
+
 @contextmanager
 def thrown_away(name: str, *up: str, ceph: str = "20") -> Iterator[Site]:
-    """A lab of its own for some tests, removed after them; remains of a cut test run go first."""
-    folder = ROOT / f".lab-test-{name}"
-    site = Site(folder=folder, ceph_major=ceph, manifest=ROOT / "examples" / "cluster.yaml")
+    """A lab for some tests. It is removed after them, and before them if an old one is left."""
+    site = lab_of(name, ceph=ceph)
     remove(site)
     try:
         site.lab("up", "--ceph", ceph, *up)

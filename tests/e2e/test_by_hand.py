@@ -1,7 +1,7 @@
-"""The collection alone: `site.yml` makes a cluster, and the orchestrator takes it over later.
+"""`site.yml` makes a cluster without the Python package, and the orchestrator takes it over later.
 
-What makes it is the artifact with the oldest ansible-core that it works with; nothing of the Python
-package is there. What comes later has the versions of this clone.
+The playbook runs from the built collection, with the oldest supported ansible-core. The
+orchestrator runs from this clone.
 """
 
 import json
@@ -94,7 +94,7 @@ def test_the_orchestrator_takes_it_over_without_a_restart(lone: Site) -> None:
 
 
 def until_another(site: Site, failed: str) -> None:
-    """Wait until a mgr is active that is not the one that was told to fail."""
+    """Wait until another mgr than this one is active."""
     eventually(
         lambda: site.ceph("mgr", "dump")["active_name"],
         60,
@@ -103,6 +103,7 @@ def until_another(site: Site, failed: str) -> None:
     )
 
 
+@pytest.mark.long
 def test_two_mgrs_of_one_host_serve_at_ports_of_their_own(lone: Site) -> None:
     """And the dashboard without TLS, at a port of the manifest, with a password that is made up."""
     ports = {"a": ("9283", "8080"), "b": ("9284", "8081")}

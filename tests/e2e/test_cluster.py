@@ -1,6 +1,4 @@
-"""The main job: empty hosts become a healthy cluster, a second run changes nothing, and what is
-broken by hand comes back.
-"""
+"""Empty hosts become a healthy cluster, a second run changes nothing, and damage is repaired."""
 
 import json
 import re
@@ -12,6 +10,8 @@ import yaml
 from tests.e2e.site import BIN, Done, Site, call, checked
 
 pytestmark = pytest.mark.usefixtures("built")
+
+STORE = "/var/lib/ceph/mon/ceph-c/store.db"
 
 
 def test_the_first_run_ends_in_the_wanted_cluster(site: Site, built: Done) -> None:
@@ -128,42 +128,32 @@ def test_daemons_stopped_by_hand_are_started_again(site: Site) -> None:
     assert site.orchestrator("plan").code == 0
 
 
-@pytest.mark.parametrize(
-    ("host", "command", "subject"),
-    [
-        ("ceph-2", "rm -r /etc/systemd/system/ceph-mgr@b.service.d", "mgr.b"),
-        ("ceph-2", "rm /var/lib/ceph/mgr/ceph-b/keyring", "mgr.b"),
-        ("ceph-1", "systemctl disable ceph-mgr@a", "mgr.a"),
-        ("ceph-3", "rm /var/lib/ceph/mon/ceph-c/keyring", "mon.c"),
-        ("ceph-3", "rm /etc/ceph/ceph.conf", "/etc/ceph/ceph.conf"),
-        ("ceph-3", "rm -r /var/lib/ceph-orchestrator", "mon.c"),
-    ],
-    ids=["unit", "mgr-keyring", "disabled", "mon-keyring", "conf", "records"],
+# The mon fails some seconds after each start, and systemd starts it again and again.
+BROKEN_STORE = f"systemctl stop ceph-mon@c; rm {STORE}/CURRENT; systemctl start ceph-mon@c"
+
+DAMAGES = (
+    ("ceph-1", "systemctl disable ceph-mgr@a", "mgr.a"),
+    ("ceph-1", "ceph auth caps osd.0 mon 'allow profile osd' osd 'allow *'", "user osd.0"),
+    ("ceph-2", "rm -r /etc/systemd/system/ceph-mgr@b.service.d", "mgr.b"),
+    ("ceph-2", "rm /var/lib/ceph/mgr/ceph-b/keyring", "mgr.b"),
+    ("ceph-2", "rm /etc/ceph/ceph.conf", "/etc/ceph/ceph.conf"),
+    ("ceph-3", BROKEN_STORE, "mon.c"),
+    ("ceph-3", "rm -r /var/lib/ceph-orchestrator", "osd"),
 )
-def test_what_is_removed_by_hand_comes_back(
-    site: Site, host: str, command: str, subject: str
-) -> None:
-    site.ssh(host, command)
+
+
+def test_what_is_removed_by_hand_comes_back(site: Site) -> None:
+    (user,) = site.ceph("auth", "get", "osd.0")
+    for host, command, _ in DAMAGES:
+        site.ssh(host, command)
     planned = json.loads(site.orchestrator("plan", "-o", "json").out)
     subjects = {one["subject"] for step in planned["steps"] for one in step["changes"]}
-    assert subject in subjects
+    types = {subject.partition(".")[0] for subject in subjects}
+    assert {subject for *_, subject in DAMAGES} <= subjects | types
     checked(site.orchestrator("run"))
     site.healthy()
+    assert site.ceph("auth", "get", "osd.0") == [user]
     assert site.orchestrator("plan").code == 0
-
-
-def test_a_changed_option_is_planned_and_set_without_a_restart(site: Site) -> None:
-    started = start_times(site)
-    config = {"global": {"mon_data_avail_warn": "2"}, "osd": {"osd_memory_target": "896Mi"}}
-    manifest = site.changed_manifest("changed", cephConfig=config)
-    planned = site.orchestrator("plan", manifest=manifest)
-    assert planned.code == 10
-    assert "config global/mon_data_avail_warn" in planned.out
-    checked(site.orchestrator("run", manifest=manifest))
-    assert site.orchestrator("plan", manifest=manifest).code == 0
-    assert site.ssh("ceph-1", "ceph", "config", "get", "mon", "mon_data_avail_warn").strip() == "2"
-    assert start_times(site) == started
-    checked(site.orchestrator("run"))
 
 
 def test_the_collections_playbook_finds_nothing_to_do(site: Site) -> None:

@@ -1,4 +1,4 @@
-"""Mgr modules, options, secrets and mutes on a real cluster: set, served, and taken back."""
+"""Mgr modules, options, secrets and mutes are set on a real cluster, and removed again."""
 
 import json
 import re
@@ -78,7 +78,7 @@ def words(site: Site, vault: Path, monkeypatch: pytest.MonkeyPatch) -> tuple[str
 
 @contextmanager
 def watched(texts: tuple[str, ...]) -> Iterator[list[str]]:
-    """The command lines on this machine, lab hosts included, that hold one of `texts`."""
+    """Collects command lines on this machine and the lab hosts that contain one of `texts`."""
     seen: list[str] = []
     over = threading.Event()
 
@@ -114,7 +114,13 @@ def ratios(site: Site) -> tuple[float, ...]:
     return tuple(round(found[f"{kind}_ratio"], 6) for kind in kinds)
 
 
-def test_what_the_manifest_asks_for_is_planned_and_set(site: Site, words: tuple[str, ...]) -> None:
+def processes(site: Site) -> list[str]:
+    """The processes of all mons and OSDs. A changed option restarts none of them."""
+    query = "systemctl show 'ceph-mon@*' 'ceph-osd@*' --property=Id,MainPID"
+    return [site.ssh(host, query) for host in ("ceph-1", "ceph-2", "ceph-3")]
+
+
+def test_wishes_of_the_manifest_are_planned_and_set(site: Site, words: tuple[str, ...]) -> None:
     site.ssh("ceph-1", "ceph", "config", "set", "osd", "osd_scrub_sleep", "0.5")
     manifest = site.changed_manifest("config", **spec(site))
     planned = site.orchestrator("plan", *words, manifest=manifest)
@@ -123,10 +129,12 @@ def test_what_the_manifest_asks_for_is_planned_and_set(site: Site, words: tuple[
     assert "mgr module prometheus" in planned.out
     assert re.search(r"nearfull ratio of OSDs .*0\.7 instead of 0\.85", planned.out)
     assert re.search(r"config client/rgw_dns_name .*sha256:[0-9a-f]{12} instead", planned.out)
+    started = processes(site)
     with watched(HIDDEN) as lines:
         done = site.orchestrator("run", "--timeout", "300", *words, manifest=manifest)
     checked(done)
     assert lines == []
+    assert processes(site) == started
     again = site.orchestrator("plan", *words, manifest=manifest)
     assert (again.code, again.out.strip()) == (0, "rook-ceph/demo: nothing to do")
     assert option(site, "osd", "osd_max_scrubs") == "2"
@@ -171,7 +179,7 @@ def test_no_secret_is_left_in_state_or_logs(site: Site) -> None:
         assert not [secret for secret in HIDDEN if secret in logs]
 
 
-def test_an_empty_workstation_takes_back_what_was_ours_and_nothing_else(
+def test_an_empty_workstation_removes_only_our_own_settings(
     site: Site, tmp_path: Path, words: tuple[str, ...]
 ) -> None:
     empty = {**site.environment(), "XDG_STATE_HOME": str(tmp_path)}
@@ -194,16 +202,3 @@ def test_an_empty_workstation_takes_back_what_was_ours_and_nothing_else(
     served(site, "prometheus", r"http://.*:9283/")
     assert "dashboard" not in site.ceph("mgr", "services")
     site.ssh("ceph-1", "ceph", "config", "rm", "osd", "osd_scrub_sleep")
-
-
-def test_c31_caps_that_drifted_are_repaired_and_the_key_stays(site: Site) -> None:
-    def user() -> dict[str, Any]:
-        return dict(site.ceph("auth", "get", "osd.0")[0])
-
-    before, started = user(), site.ssh("ceph-1", "systemctl show 'ceph-*@*' -p MainPID")
-    site.ssh("ceph-1", "ceph auth caps osd.0 mon 'allow profile osd' osd 'allow *'")
-    planned = site.orchestrator("plan")
-    assert "user osd.0" in planned.out
-    checked(site.orchestrator("run"))
-    assert user() == before
-    assert site.ssh("ceph-1", "systemctl show 'ceph-*@*' -p MainPID") == started

@@ -1,5 +1,7 @@
-"""Disks that hold something are never written, whatever the manifest says of them, and growth makes
-only what is missing. At the end the cluster goes, and again nothing of anybody else's.
+"""Disks with content are never overwritten, even if the manifest names them.
+
+New disks become new OSDs, and nothing else changes. At the end the cluster is deleted, and disks of
+others still aren't touched.
 """
 
 import json
@@ -9,7 +11,9 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+import yaml
 
+from orchestrator.model.consent import DESPITE
 from tests.e2e.contents import HELD, OTHER_FSID, same
 from tests.e2e.site import Site, checked, thrown_away
 
@@ -20,12 +24,13 @@ IN_USE = FULL[list(HELD).index("mounted")]
 LABEL = 4096
 WORDS = {"confirmation": "yes-really-destroy-data"}
 THEIRS = "/var/lib/ceph/osd/ceph-77"
+CRASH = "/etc/ceph/ceph.client.crash.keyring"
 LEFT = "find /etc/ceph /var/lib/ceph -type f -not -path '*/crash/*' -not -name rbdmap"
 
 
 @pytest.fixture(scope="module")
 def store() -> Iterator[Site]:
-    """One host whose only blank disk is the last one."""
+    """One host. Only its last disk is empty."""
     disks = ("--disks", str(len(HELD) + 1), "--disk-size", SIZE)
     with thrown_away("disks", "--hosts", "1", *disks) as found:
         for letter, write in zip(FULL, HELD.values(), strict=True):
@@ -46,13 +51,13 @@ def copied(path: Path) -> None:
 
 
 def untouched(path: Path) -> bool:
-    """Whether the whole image is what it was, byte for byte."""
+    """Whether no byte of the disk has changed."""
     subprocess.run(["sync", path], check=True)
     return same(path, path.with_suffix(".before"))
 
 
 def touched(site: Site) -> list[str]:
-    """Kinds of content whose disk is no longer what it was."""
+    """The kinds of content whose disk has changed."""
     kinds = zip(FULL, HELD, strict=True)
     return [kind for letter, kind in kinds if not untouched(image(site, letter))]
 
@@ -60,7 +65,16 @@ def touched(site: Site) -> list[str]:
 def manifest(site: Site, name: str, letters: str) -> Path:
     devices = [{"name": f"/dev/disk/by-id/lab-disk-{letter}"} for letter in letters]
     storage = {"useAllNodes": True, "devices": devices}
-    return site.changed_manifest(name, mon={"count": 1}, mgr={"count": 1}, storage=storage)
+    path = site.changed_manifest(name, mon={"count": 1}, mgr={"count": 1}, storage=storage)
+    return beside_another(path)
+
+
+def beside_another(path: Path) -> Path:
+    """Allow in the manifest that a disk on the host holds an OSD of another cluster."""
+    document = yaml.safe_load(path.read_text())
+    document["metadata"]["annotations"] = {DESPITE: OTHER_FSID}
+    path.write_text(yaml.safe_dump(document))
+    return path
 
 
 def osds(site: Site) -> dict[int, str]:
@@ -110,7 +124,7 @@ def test_the_module_refuses_what_the_plan_would_never_send(store: Site) -> None:
     assert touched(store) == []
 
 
-def test_the_disk_of_a_running_osd_is_not_made_anew(store: Site) -> None:
+def test_the_disk_of_a_running_osd_is_not_prepared_again(store: Site) -> None:
     """Its OSD writes to it all the time, but not to its label, nor does it stop."""
     before, label = osds(store), head(store)
     named = [{"path": f"/dev/disk/by-id/lab-disk-{BLANK}"}]
@@ -160,7 +174,8 @@ def deleted(site: Site, **policy: object) -> Path:
     devices = [{"name": f"/dev/disk/by-id/lab-disk-{letter}"} for letter in f"{FULL}{BLANK}{GROWN}"]
     storage = {"useAllNodes": True, "devices": devices}
     one = {"count": 1}
-    return site.changed_manifest("last", mon=one, mgr=one, storage=storage, cleanupPolicy=policy)
+    path = site.changed_manifest("last", mon=one, mgr=one, storage=storage, cleanupPolicy=policy)
+    return beside_another(path)
 
 
 def fsid(site: Site) -> str:
@@ -182,13 +197,17 @@ def test_a_deleted_cluster_comes_back_with_its_data(store: Site) -> None:
     assert store.ssh("ceph-1", f"ls -d {gone} 2>/dev/null || true") == ""
     assert not (store.home / "identity.json").exists()
     assert not (store.home / "status.json").exists()
+    # The package had turned the collector on before, and its keyring was ours.
+    assert store.ssh("ceph-1", "systemctl is-active ceph-crash") == "active\n"
+    assert store.ssh("ceph-1", f"ls {CRASH} 2>/dev/null || true") == ""
+    store.ssh("ceph-1", f"echo '# theirs' > {CRASH}")
     checked(store.orchestrator("run", manifest=deleted(store)))
     assert (fsid(store), osds(store)) == before
     assert store.ssh("ceph-1", "rados -p kept get object -") == "precious\n"
     assert touched(store) == []
 
 
-def test_with_the_words_all_of_it_goes_and_nothing_else(store: Site) -> None:
+def test_a_confirmed_deletion_clears_only_the_clusters_own_disks(store: Site) -> None:
     before = fsid(store)
     store.ssh("ceph-1", f"mkdir {THEIRS}; echo {OTHER_FSID} | tee {THEIRS}/ceph_fsid {THEIRS}/fsid")
     asked = store.orchestrator("delete", manifest=deleted(store, allowUninstallWithVolumes=True))
@@ -197,10 +216,13 @@ def test_with_the_words_all_of_it_goes_and_nothing_else(store: Site) -> None:
     assert (held.code, "VolumesExist" in held.err) == (3, True)
     assert fsid(store) == before
     policy = {**WORDS, "allowUninstallWithVolumes": True}
-    done = store.orchestrator("delete", "--yes", manifest=deleted(store, **policy))
+    done = store.orchestrator("delete", "--yes", "-o", "plain", manifest=deleted(store, **policy))
     assert done.code == 0, done.text
     assert touched(store) == []
-    assert store.ssh("ceph-1", LEFT).split() == [f"{THEIRS}/ceph_fsid", f"{THEIRS}/fsid"]
+    left = [CRASH, f"{THEIRS}/ceph_fsid", f"{THEIRS}/fsid"]
+    assert sorted(store.ssh("ceph-1", LEFT).split()) == left
+    assert store.ssh("ceph-1", f"cat {CRASH}") == "# theirs\n"
+    assert f"{CRASH} were there before and stay" in done.text
     store.ssh("ceph-1", f"rm -r {THEIRS}")
     again = deleted(store)
     checked(store.orchestrator("run", manifest=again))

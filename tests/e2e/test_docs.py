@@ -1,4 +1,4 @@
-"""The page about a first cluster, word for word, in a checkout of its own."""
+"""Runs all commands of the pages about a first cluster and a first object, in a new checkout."""
 
 import tempfile
 from collections.abc import Iterator
@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from handbook.shown import blocks
+from handbook.shown import Block, blocks
 from tests import shown
 from tests.e2e.site import ROOT, call, checked
 
@@ -32,13 +32,19 @@ def environment(folder: Path) -> dict[str, str]:
     return {"PATH": shown.path(), "HOME": "/root", "XDG_STATE_HOME": str(folder / "state")}
 
 
+def commands(page: str) -> list[Block]:
+    return [block for block in blocks(ROOT / "docs" / page) if block.run == "lab"]
+
+
+@pytest.mark.long
 @pytest.mark.timeout(1200)
-def test_a_first_cluster_is_made_broken_changed_and_removed_as_the_page_says(
-    checkout: Path,
+@pytest.mark.parametrize("page", [None, "first-object.md"], ids=["made", "used"])
+def test_a_first_cluster_is_made_broken_changed_used_and_removed_as_the_pages_say(
+    checkout: Path, page: str | None
 ) -> None:
-    page = ROOT / "docs" / "first-cluster.md"
-    found = [block for block in blocks(page) if block.run == "lab"]
-    assert len(found) >= 5
-    shown.run(found, checkout, XDG_STATE_HOME=str(checkout / "state"))
+    *cluster, removal = commands("first-cluster.md")
+    stored = commands(page) if page else []
+    assert (len(cluster) >= 4, len(stored) >= 6) == (True, bool(page))
+    shown.run([*cluster, *stored, removal], checkout, XDG_STATE_HOME=str(checkout / "state"))
     assert (checkout / "report.html").read_text().startswith("<!DOCTYPE html>")
     assert not (checkout / ".lab").exists()

@@ -1,4 +1,4 @@
-"""OSDs whose making is cut at twenty points, two in a row: the next runs make what is wanted."""
+"""The creation of OSDs is interrupted at twenty points. The next runs complete it."""
 
 import json
 import os
@@ -81,8 +81,19 @@ def name_of(chain: tuple[tuple[Cut, float], ...]) -> str:
     return "-then-".join(f"{cut.__name__}-{moment}" for cut, moment in chain)
 
 
-@pytest.mark.parametrize("chain", CHAINS, ids=name_of)
-def test_what_is_cut_is_finished_by_the_next_runs(
+SHORT = (0, 5, 8)
+"""Chains that have each kind of cut, early and late; `make test-long` runs the others."""
+
+
+@pytest.mark.parametrize(
+    "chain",
+    [
+        pytest.param(chain, marks=() if number in SHORT else pytest.mark.long)
+        for number, chain in enumerate(CHAINS)
+    ],
+    ids=name_of,
+)
+def test_the_next_runs_complete_an_interrupted_one(
     small: Site, chain: tuple[tuple[Cut, float], ...]
 ) -> None:
     wanted = manifest(small, "with", DISKS)

@@ -20,7 +20,7 @@ pytestmark = pytest.mark.timeout(1500)
 
 
 def molecule(*words: str, cwd: Path = ROOT, fails: bool = False) -> str:
-    """What Molecule says."""
+    """Run Molecule and return its output."""
     done = subprocess.run(
         [str(BIN / "molecule"), *words],
         cwd=cwd,
@@ -45,7 +45,7 @@ def lab(folder: Path, *words: str) -> None:
 
 
 def seen_through(scenario: str, text: str) -> None:
-    """Every step was taken, and nothing is left of the hosts."""
+    """Check that Molecule took every step and left no hosts."""
     for step in STEPS:
         assert f"{scenario} ➜ {step}: Executed: Successful" in text, text
 
@@ -55,7 +55,8 @@ def test_the_whole_cluster() -> None:
     assert not (ROOT / ".lab-molecule-default").exists()
 
 
-def test_osds_on_a_host_that_an_aborted_run_has_left_in_another_shape() -> None:
+@pytest.mark.long
+def test_osds_are_made_on_a_host_after_an_aborted_run() -> None:
     folder = ROOT / ".lab-molecule-osd"
     lab(folder, "up", "--hosts", "2", "--disks", "1")
     lab(folder, "kill", "ceph-1")
@@ -76,7 +77,7 @@ BASE = ("--base-config", str(SHARED / "base.yml"))
 
 
 @pytest.mark.long
-def test_a_scenario_of_somebody_else_reuses_the_shared_parts(project: Path) -> None:
+def test_another_projects_scenario_can_use_the_shared_parts(project: Path) -> None:
     page = (ROOT / "docs" / "molecule.md").read_text()
     files = re.findall(r"`(molecule/mine/\w+\.yml)`:\n\n```yaml\n(.*?)```", page, re.DOTALL)
     assert [name for name, _ in files] == [

@@ -1,8 +1,10 @@
-"""An OSD is its uuid and fsid: whatever a disk is called and wherever it lies, it starts there; and
-one that runs is restarted only when Ceph allows it.
+"""An OSD starts wherever its disk is, and restarts only when Ceph allows it.
+
+It is recognised by its uuid and fsid, not by the name of the disk.
 """
 
 import json
+import re
 import time
 from collections.abc import Iterator
 from pathlib import Path
@@ -28,7 +30,7 @@ def manifest(site: Site, letters: str = "ab") -> Path:
 
 
 def hosts_of_osds(site: Site) -> dict[str, str]:
-    """OSD → the host on which it runs, as Ceph has it; only those that are up."""
+    """The host of each OSD that is up, from Ceph."""
     metadata = {one["id"]: one["hostname"] for one in site.ceph("osd", "metadata")}
     osds = site.ceph("osd", "dump")["osds"]
     return {one["uuid"]: metadata[one["osd"]] for one in osds if one["up"]}
@@ -37,7 +39,7 @@ def hosts_of_osds(site: Site) -> dict[str, str]:
 def until_up(site: Site, count: int, seconds: float = 300.0) -> dict[str, str]:
     deadline = time.monotonic() + seconds
     while len(found := hosts_of_osds(site)) < count and time.monotonic() < deadline:
-        time.sleep(1)
+        time.sleep(2)
     return found
 
 
@@ -78,7 +80,7 @@ def test_a_disk_that_moves_to_another_host_starts_there(pair: Site) -> None:
     assert pair.orchestrator("plan", manifest=manifest(pair)).code == 0
 
 
-def test_a_new_host_gets_what_is_missing_and_the_others_nothing(pair: Site) -> None:
+def test_only_a_new_host_gets_new_osds(pair: Site) -> None:
     before = until_up(pair, 4)
     pair.lab("up", "--hosts", "3")
     planned = pair.orchestrator("plan", "-o", "json", manifest=manifest(pair))
@@ -107,7 +109,7 @@ def number(unit: str) -> int:
 
 
 def starts(site: Site) -> dict[str, tuple[int, str]]:
-    """OSD that runs → when it started, in µs of the kernel's one clock, and on which host."""
+    """The start time (µs, kernel's clock) and the host of each running OSD."""
     found = {}
     query = "systemctl show 'ceph-osd@*' -p Id,ActiveState,ExecMainStartTimestampMonotonic"
     for host in HOSTS:
@@ -134,7 +136,8 @@ def outdated(pair: Site) -> Site:
     return pair
 
 
-def test_c37_no_osd_restarts_against_cephs_word_and_new_ones_are_made(outdated: Site) -> None:
+@pytest.mark.long
+def test_no_osd_restarts_without_cephs_consent_and_new_ones_are_made(outdated: Site) -> None:
     before = starts(outdated)
     letter = outdated.lab("add-disk", "ceph-1").strip().rpartition("-")[2]
     wanted = manifest(outdated, f"ab{letter}")
@@ -147,7 +150,8 @@ def test_c37_no_osd_restarts_against_cephs_word_and_new_ones_are_made(outdated: 
     assert before.items() <= after.items()
 
 
-def test_c37_the_role_asks_again_at_the_moment_of_use(outdated: Site) -> None:
+@pytest.mark.long
+def test_the_role_asks_again_at_the_moment_of_use(outdated: Site) -> None:
     before = starts(outdated)
     numbers = {"osd_restarts": [number(unit) for unit in before]}
     done = outdated.playbook("osd.yml", "-e", json.dumps(numbers))
@@ -163,7 +167,7 @@ def sharing(site: Site) -> list[set[int]]:
 
 
 def together(found: dict[int, int]) -> list[set[int]]:
-    """OSDs that started within a second of each other; what comes later is another batch."""
+    """Group OSDs that started within a second of each other into batches."""
     batches: list[set[int]] = []
     last = -BATCHES_APART
     for osd, moment in sorted(found.items(), key=lambda one: one[1]):
@@ -174,7 +178,8 @@ def together(found: dict[int, int]) -> list[set[int]]:
     return batches
 
 
-def test_c37_osds_restart_in_the_batches_that_ceph_allows(outdated: Site) -> None:
+@pytest.mark.long
+def test_osds_restart_in_the_batches_that_ceph_allows(outdated: Site) -> None:
     before, groups = starts(outdated), sharing(outdated)
     outdated.ssh("ceph-1", "ceph osd pool set strict min_size 1")
     checked(outdated.orchestrator("run", manifest=manifest(outdated, "abc")))
@@ -184,3 +189,42 @@ def test_c37_osds_restart_in_the_batches_that_ceph_allows(outdated: Site) -> Non
     assert groups
     for batch in together(again):
         assert not [group for group in groups if group <= batch], "one copy of each stays up"
+
+
+def buckets(site: Site) -> dict[str, list[int]]:
+    """What each bucket of the CRUSH map holds."""
+    nodes = site.ceph("osd", "tree")["nodes"]
+    return {one["name"]: sorted(one["children"]) for one in nodes if "children" in one}
+
+
+def since(site: Site) -> dict[int, int]:
+    """The epoch in which each OSD came up."""
+    osds = site.ceph("osd", "dump")["osds"]
+    return {one["osd"]: one["up_from"] for one in osds if one["up"]}
+
+
+def test_osds_keep_their_places_whatever_their_hosts_are_called(pair: Site) -> None:
+    """A cluster of others: no line of ours, a host of another name, an OSD with its own place."""
+    running = {one["id"]: one["hostname"] for one in pair.ceph("osd", "metadata")}
+    own = next(osd for osd, host in running.items() if host == "ceph-2")
+    place = "root=default host=elsewhere"
+    for host in set(running.values()):
+        pair.ssh(host, f"sed -i /^crush_location/d /etc/ceph/ceph.conf; rm -f {RECORDS}")
+        pair.ssh(host, "printf '[client]\\nrbd_cache = true\\n' >> /etc/ceph/ceph.conf")
+    pair.ssh("ceph-1", f"ceph config set osd.{own} crush_location '{place}'")
+    pair.ssh("ceph-1", f"ceph osd crush set osd.{own} 0.01 {place}")
+    pair.ssh("ceph-1", "ceph osd crush rename-bucket ceph-1 hall-7")
+    before, up = buckets(pair), since(pair)
+    short = pair.inventory.read_text()
+    pair.inventory.write_text(re.sub(r"(ceph-\d):", r"\1.example.test:", short))
+    assert "TakenOver" in pair.orchestrator("plan", manifest=manifest(pair)).text
+    checked(pair.orchestrator("run", manifest=manifest(pair)))
+    for host in set(running.values()):
+        pair.ssh(host, "systemctl restart ceph-osd.target")
+    eventually(
+        lambda: since(pair),
+        good=lambda now: all(now.get(osd, 0) > epoch for osd, epoch in up.items()),
+        pause=1,
+    )
+    assert buckets(pair) == before
+    assert "host=hall-7" in pair.ssh("ceph-1", "cat /etc/ceph/ceph.conf")

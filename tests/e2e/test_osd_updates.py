@@ -7,13 +7,14 @@ import pytest
 import yaml
 
 from tests.e2e.site import Done, Site, checked
+from tests.waiting import eventually
 
 SMALL = 0.001
 
 
 @pytest.fixture(autouse=True, scope="module")
 def settled(site: Site, built: Done) -> None:
-    """Whatever was asked for before is taken back."""
+    """The cluster without the changes of earlier tests."""
     checked(site.orchestrator("run"))
 
 
@@ -34,33 +35,48 @@ def weight(site: Site, osd: int) -> float:
     return float(next(one["crush_weight"] for one in osds(site) if one["id"] == osd))
 
 
-def test_another_device_class_is_given_only_where_the_manifest_allows_it(site: Site) -> None:
-    (before,) = classes(site)
-    other = {"config": {"deviceClass": "special"}}
-    told = site.orchestrator("plan", manifest=manifest(site, **other))
-    assert told.code == 0, told.text
-    assert "DeviceClassDiffers" in told.text
-    checked(site.orchestrator("run", manifest=manifest(site, **other)))
-    assert classes(site) == {before}
-
-    allowed = manifest(site, **other, allowDeviceClassUpdate=True)
-    checked(site.orchestrator("run", manifest=allowed))
-    assert classes(site) == {"special"}
-    assert site.orchestrator("plan", manifest=allowed).code == 0
-
-    back = {"config": {"deviceClass": before}, "allowDeviceClassUpdate": True}
-    checked(site.orchestrator("run", manifest=manifest(site, **back)))
-    assert classes(site) == {before}
-
-
-def test_a_weight_follows_the_size_only_where_the_manifest_allows_it(site: Site) -> None:
-    before = weight(site, 0)
-    assert before > SMALL
+def test_class_and_weight_change_only_where_the_manifest_allows_it(site: Site) -> None:
+    (class_before,), weight_before = classes(site), weight(site, 0)
+    assert weight_before > SMALL
     site.ssh("ceph-1", f"ceph osd crush reweight osd.0 {SMALL}")
-    checked(site.orchestrator("run", manifest=manifest(site)))
+    other = {"config": {"deviceClass": "special"}}
+    told = site.orchestrator("run", manifest=manifest(site, **other))
+    assert "DeviceClassDiffers" in checked(told) + told.err
+    assert classes(site) == {class_before}
     assert weight(site, 0) == pytest.approx(SMALL, rel=0.1)
 
-    allowed = manifest(site, allowOsdCrushWeightUpdate=True)
+    allow = {"allowDeviceClassUpdate": True, "allowOsdCrushWeightUpdate": True}
+    allowed = manifest(site, **other, **allow)
     checked(site.orchestrator("run", manifest=allowed))
-    assert weight(site, 0) == pytest.approx(before, rel=0.05)
+    assert classes(site) == {"special"}
+    assert weight(site, 0) == pytest.approx(weight_before, rel=0.05)
     assert site.orchestrator("plan", manifest=allowed).code == 0
+
+    back = {"config": {"deviceClass": class_before}, "allowDeviceClassUpdate": True}
+    checked(site.orchestrator("run", manifest=manifest(site, **back)))
+    assert classes(site) == {class_before}
+
+
+REKEY = """
+umask 077; file=$(mktemp); key=$(ceph-authtool --gen-print-key)
+ceph auth get osd.0 | sed "s|key = .*|key = $key|" > "$file"
+ceph auth import -i "$file"; rm "$file"
+"""
+
+
+def test_an_osd_whose_key_was_changed_in_ceph_comes_back_and_stays(site: Site) -> None:
+    host = site.ceph("osd", "find", "0")["crush_location"]["host"]
+
+    def is_up() -> bool:
+        return any(one["osd"] == 0 and one["up"] for one in site.ceph("osd", "dump")["osds"])
+
+    site.ssh("ceph-1", REKEY)
+    site.ssh(host, "systemctl restart --no-block ceph-osd@0")
+    eventually(lambda: not is_up(), pause=0.5)
+    told = site.orchestrator("plan")
+    assert "its key was changed in Ceph, and its disk remembers the old one" in told.text
+    checked(site.orchestrator("run"))
+    assert is_up()
+
+    site.ssh(host, "systemctl stop ceph-osd@0 && systemctl start ceph-osd@0")
+    eventually(is_up, pause=0.5)

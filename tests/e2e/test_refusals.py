@@ -1,4 +1,4 @@
-"""Bad input costs a message and an exit code, and no host is touched for it."""
+"""Bad input gives a message and an exit code, and no host is touched."""
 
 from pathlib import Path
 

@@ -1,8 +1,7 @@
-"""What hosts run beside their daemons, and what daemons may use: as the host itself says."""
+"""Services on hosts, such as crash collectors and log rotation, and limits of daemons."""
 
 import json
 import time
-from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 from shlex import quote
 from typing import Any
@@ -55,49 +54,17 @@ def test_a_crash_is_handed_in_by_its_host(site: Site) -> None:
     site.healthy()
 
 
-def test_crashes_are_kept_for_the_wanted_days(site: Site) -> None:
-    """The mgr's module prunes when it starts, and then now and then: it is made to start."""
-    now = datetime.now(UTC)
-    for days in (3, 1):
-        stamp = (now - timedelta(days=days, hours=-1)).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
-        crash = {"crash_id": f"{stamp}_{days}", "timestamp": stamp, "entity_name": "osd.0"}
-        site.ssh("ceph-1", f"echo {quote(json.dumps(crash))} > /root/crash")
-        site.ssh("ceph-1", "ceph", "crash", "post", "-i", "/root/crash")
-
-    def kept() -> set[str]:
-        return {one["crash_id"].rpartition("_")[2] for one in site.ceph("crash", "ls")} & {"3", "1"}
-
-    assert kept() == {"3", "1"}
-    manifest = site.changed_manifest("retain", crashCollector={"daysToRetain": 2})
-    planned = site.orchestrator("plan", manifest=manifest)
-    assert "config mgr/mgr/crash/retain_interval" in planned.out
-    checked(site.orchestrator("run", manifest=manifest))
-    site.ssh("ceph-1", "ceph", "mgr", "fail", site.ceph("mgr", "dump")["active_name"])
-    eventually(kept, PATIENCE_SECONDS, good=lambda found: found == {"1"}, pause=1)
-    checked(site.orchestrator("run", "--timeout", "120"))
-    site.ssh("ceph-1", "ceph", "crash", "archive-all")
-
-
 def started(site: Site) -> str:
     return site.ssh("ceph-1", "systemctl", "show", "-p", "MainPID", "ceph-mgr@a")
 
 
-@pytest.fixture
-def changed(site: Site) -> Iterator[None]:
-    """The demo with rotated logs and a limited mgr, and at the end without them again."""
+def test_logs_are_rotated_once_and_a_limit_holds_without_a_restart(site: Site) -> None:
     before = started(site)
-    manifest = site.changed_manifest("services", logCollector=LOGS, resources=LIMITS)
+    services = {"logCollector": LOGS, "resources": LIMITS, "crashCollector": {"daysToRetain": 2}}
+    manifest = site.changed_manifest("services", **services)
     checked(site.orchestrator("run", manifest=manifest))
     assert site.orchestrator("plan", manifest=manifest).code == 0
     assert started(site) == before
-    yield
-    checked(site.orchestrator("run"))
-    assert site.orchestrator("plan").code == 0
-    assert started(site) == before
-
-
-@pytest.mark.usefixtures("changed")
-def test_logs_are_rotated_once_and_a_limit_holds_without_a_restart(site: Site) -> None:
     assert site.ssh("ceph-3", "systemctl", "is-active", TIMER).strip() == "active"
     said = site.ssh("ceph-3", "sh", "-c", "'logrotate --debug /etc/logrotate.conf 2>&1'")
     assert "ignore duplicate log entry" in said
@@ -110,7 +77,29 @@ def test_logs_are_rotated_once_and_a_limit_holds_without_a_restart(site: Site) -
     assert "CPUQuotaPerSecUSec=1.500000s" in shown
 
 
-def test_what_is_not_asked_for_any_more_is_gone(site: Site) -> None:
+@pytest.mark.long
+def test_crashes_are_kept_for_the_wanted_days(site: Site) -> None:
+    """The mgr's module prunes when it starts, and then now and then: it is made to start."""
+    now = datetime.now(UTC)
+    for days in (3, 1):
+        stamp = (now - timedelta(days=days, hours=-1)).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
+        crash = {"crash_id": f"{stamp}_{days}", "timestamp": stamp, "entity_name": "osd.0"}
+        site.ssh("ceph-1", f"echo {quote(json.dumps(crash))} > /root/crash")
+        site.ssh("ceph-1", "ceph", "crash", "post", "-i", "/root/crash")
+
+    def kept() -> set[str]:
+        return {one["crash_id"].rpartition("_")[2] for one in site.ceph("crash", "ls")} & {"3", "1"}
+
+    site.ssh("ceph-1", "ceph", "mgr", "fail", site.ceph("mgr", "dump")["active_name"])
+    eventually(kept, PATIENCE_SECONDS, good=lambda found: found == {"1"}, pause=1)
+    site.ssh("ceph-1", "ceph", "crash", "archive-all")
+
+
+def test_services_that_are_not_wanted_any_more_are_removed(site: Site) -> None:
+    before = started(site)
+    checked(site.orchestrator("run", "--timeout", "120"))
+    assert site.orchestrator("plan").code == 0
+    assert started(site) == before
     there = site.ssh(
         "ceph-3", "sh", "-c", f"'ls {RULES} /etc/systemd/system/{TIMER} 2>/dev/null; true'"
     )

@@ -1,4 +1,4 @@
-"""What Ceph itself says of an OSD that is down, out, and needed or not."""
+"""Whether Ceph still needs an OSD that is down and out."""
 
 import json
 import os
@@ -13,7 +13,7 @@ pytestmark = pytest.mark.usefixtures("built")
 
 
 def spare(site: Site) -> list[int] | None:
-    """The OSDs that a look finds that Ceph can do without; None while Ceph cannot tell."""
+    """The OSDs that Ceph doesn't need any more. None if Ceph can't say yet."""
     module = ["-m", "ceph_orchestrator.ceph.ceph_host_info", "--become"]
     environment = {
         **os.environ,
@@ -35,11 +35,11 @@ def spare(site: Site) -> list[int] | None:
 
 
 def until(site: Site, expected: list[int], seconds: float = 240.0) -> None:
-    """Ceph notices by and by that the data is elsewhere."""
+    """Wait until Ceph has noticed that the data is on other OSDs."""
     eventually(lambda: spare(site), seconds, good=lambda found: found == expected, pause=2)
 
 
-def test_one_that_is_down_and_out_is_spare_once_its_data_is_elsewhere(site: Site) -> None:
+def test_an_osd_is_spare_once_its_data_is_on_others(site: Site) -> None:
     assert spare(site) == []
     site.ssh("ceph-1", "ceph osd pool create spare 8 8 && ceph osd pool set spare size 2")
     host = site.ceph("osd", "find", "0")["crush_location"]["host"]

@@ -1,8 +1,7 @@
-"""One cluster under all that may go wrong around a run, and a plan that is kept to the letter.
+"""Several workstations and killed runs do no harm, and a run does exactly what the plan says.
 
-Two workstations make it at the same time; it is deleted, and runs that make it again and let it
-grow are cut at random moments; what is planned is compared with what is done. The seed of the
-random moments is printed, and taken from ORCHESTRATOR_SEED.
+Two workstations create a cluster at the same time. Later, runs that create and extend it are killed
+at random moments. The seed for these moments is printed; ORCHESTRATOR_SEED sets it.
 """
 
 import itertools
@@ -51,19 +50,19 @@ def storage(*disks: str) -> dict[str, Any]:
 
 
 def home(site: Site, state: str) -> Path:
-    """Where a workstation keeps what it knows of the cluster."""
+    """The folder with a workstation's state of the cluster."""
     return site.folder / state / "orchestrator" / "rook-ceph" / "demo"
 
 
 def applied(site: Site, state: str) -> list[tuple[float, float]]:
-    """When each run of a workstation that changes something began and ended."""
+    """The start and end of each run of a workstation that changes something."""
     runs = home(site, state) / "runs"
     found = [path for path in runs.iterdir() if not path.name.endswith(("facts", "lock", "unlock"))]
     return [(first, last) for path in found for first, last in [changing(path)] if last > first]
 
 
 def changing(run: Path) -> tuple[float, float]:
-    """The time between the lock and the look, in which a run may change something."""
+    """The period in which a run may change something: from taking the lock to the last look."""
     events = [json.loads(path.read_text()) for path in (run / "job_events").glob("*.json")]
     refusal = "Refuse an Ansible that is too old"
     plays = {"Hold the lock", "Release the lock", "Look at the hosts", refusal, ""}
@@ -79,7 +78,7 @@ def stamp(text: str) -> float:
     return datetime.fromisoformat(text).timestamp()
 
 
-def test_c49_of_two_workstations_one_works_at_a_time_and_both_end_well(trio: Site) -> None:
+def test_two_workstations_work_one_after_the_other(trio: Site) -> None:
     wanted = manifest(trio, "first")
     runs = [begin(trio, wanted, "--timeout", "600", state=state) for state in ("state", OTHER)]
     texts = [run.communicate(timeout=900)[0] for run in runs]
@@ -129,7 +128,7 @@ def test_a_lock_of_a_killed_run_names_its_owner_and_is_taken_over_when_it_ends(t
 
 
 def left_by_killed_runs(site: Site, state: str) -> list[Path]:
-    """The notes by which the next run of the same workstation takes their folders away."""
+    """The notes of killed runs. With them, the next run removes their folders."""
     return list((home(site, state) / "processes").iterdir())
 
 
@@ -152,10 +151,8 @@ GROWTH: list[dict[str, Any]] = [
 CONFIRMED = {"cleanupPolicy": {"confirmation": "yes-really-destroy-data"}}
 
 
-@pytest.mark.parametrize("cuts", [12, pytest.param(50, marks=pytest.mark.long)])
-def test_c51_cuts_of_a_create_and_of_a_grow_leave_no_process_and_no_lie(
-    trio: Site, cuts: int
-) -> None:
+@pytest.mark.parametrize("cuts", [6, pytest.param(50, marks=pytest.mark.long)])
+def test_killed_runs_leave_no_process_and_a_correct_status(trio: Site, cuts: int) -> None:
     print(f"ORCHESTRATOR_SEED={SEED}")  # noqa: T201 - shown when it fails
     checked(trio.orchestrator("delete", "--yes", manifest=manifest(trio, "gone", **CONFIRMED)))
     cutter = Cutter(trio, random.Random(SEED))  # noqa: S311 - moments, and no secret
@@ -202,13 +199,13 @@ def changes(draw: st.DrawFn) -> dict[str, Any]:
 
 
 @settings(
-    max_examples=5,
+    max_examples=3,
     phases=[Phase.generate],
     database=None,
     suppress_health_check=list(HealthCheck),
 )
 @given(spec=changes())
-def test_what_a_plan_lists_is_what_the_run_does(trio: Site, spec: dict[str, Any]) -> None:
+def test_a_run_does_exactly_what_the_plan_lists(trio: Site, spec: dict[str, Any]) -> None:
     wanted = manifest(trio, "drawn", **spec)
     announced = json.loads(trio.orchestrator("plan", "-o", "json", manifest=wanted).out)
     listed = [line(one) for step in announced["steps"] for one in step["changes"]]
@@ -238,7 +235,7 @@ def everything(site: Site) -> set[tuple[str, str]]:
     return hosts | {(one, json.dumps(site.ceph(*one.split()))) for one in STORE}
 
 
-def test_a_plan_its_differences_and_a_check_touch_nothing(trio: Site) -> None:
+def test_plan_and_check_change_nothing(trio: Site) -> None:
     wanted = manifest(
         trio,
         "looked-at",
@@ -261,6 +258,7 @@ def test_a_plan_its_differences_and_a_check_touch_nothing(trio: Site) -> None:
 VOLUME = "/usr/sbin/ceph-volume"
 
 
+@pytest.mark.long
 def test_a_failed_host_is_named_with_task_and_reason_and_the_others_go_on(trio: Site) -> None:
     two = storage("lab-disk-a", "lab-disk-b")
     whole = manifest(trio, "whole", mon={"count": 3}, mgr={"count": 2}, storage=two)

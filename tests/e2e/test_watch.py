@@ -1,4 +1,4 @@
-"""`orchestrator run --watch` on a real host: it follows its manifest, and ends in order."""
+"""`orchestrator run --watch` on a real host: it follows its manifest and ends properly."""
 
 import json
 import re
@@ -29,7 +29,7 @@ def lone() -> Iterator[Site]:
 
 
 class Watched:
-    """A watch at work, and the manifest that a test edits under it."""
+    """A running `orchestrator run --watch`, and its manifest, which a test edits."""
 
     def __init__(self, site: Site) -> None:
         self.site = site
@@ -140,7 +140,7 @@ def test_systemd_understands_the_unit(lone: Site) -> None:
 
 @pytest.fixture(scope="module")
 def installed(lone: Site, watched: Watched) -> Site:
-    """The host that the tests before have made a cluster on, and the service beside it."""
+    """The host with the cluster of the tests before, and with the service."""
     watched.write(osd_max_scrubs="5")
     service.install(lone, "ceph-1")
     service.configure(lone, "ceph-1", watched.manifest)
@@ -148,7 +148,7 @@ def installed(lone: Site, watched: Watched) -> Site:
 
 
 def until_said(site: Site, count: int, seconds: float = 180) -> str:
-    """What the service said once it has converged that often."""
+    """Wait until the service has converged so many times, and return its log."""
     return eventually(
         lambda: service.said(site, "ceph-1"),
         seconds,
@@ -190,7 +190,7 @@ def test_the_service_ends_in_order_and_is_no_failure(installed: Site) -> None:
     assert "Traceback" not in service.said(installed, "ceph-1")
 
 
-def test_systemd_leaves_a_wrong_manifest_to_a_person(installed: Site) -> None:
+def test_systemd_does_not_restart_the_service_for_a_wrong_manifest(installed: Site) -> None:
     service.write(installed, "ceph-1", "/etc/orchestrator/demo/cluster.yaml", "spec: [")
     installed.ssh("ceph-1", f"systemctl start {service.UNIT} || true")
 

@@ -1,4 +1,4 @@
-"""What the modules of a mgr serve, asked from this machine as a browser would."""
+"""Asks the web services of mgr modules from this machine, as a browser would."""
 
 import json
 import re
@@ -14,7 +14,7 @@ PATIENCE_SECONDS = 180.0
 
 
 def answer(url: str, data: dict[str, str] | None = None) -> str:
-    """What a service answers to this machine, once it does."""
+    """Wait until a service answers, and return the answer."""
     context = ssl.create_default_context()
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE
@@ -34,7 +34,7 @@ def answer(url: str, data: dict[str, str] | None = None) -> str:
 
 
 def served(site: Site, name: str, pattern: str) -> str:
-    """The URL of a module, once `ceph mgr services` has it where it must be."""
+    """Wait until `ceph mgr services` has the right URL of a module, and return it."""
     return eventually(
         lambda: str(site.ceph("mgr", "services").get(name, "")),
         PATIENCE_SECONDS,

@@ -1,1 +1,1 @@
-"""Stand-ins for unit tests and properties alone."""
+"""Fakes for unit tests and property tests. Other tests use the real thing."""

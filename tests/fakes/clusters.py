@@ -1,4 +1,4 @@
-"""Manifests and machine rooms for tests, with only what a test cares about spelled out."""
+"""Makes manifests and simulated hosts for tests. A test gives only the fields that it needs."""
 
 from typing import Any
 

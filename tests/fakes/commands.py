@@ -1,4 +1,4 @@
-"""Behind the command line: simulated machines in the place of Ansible, a manifest, a home."""
+"""Runs the command line with simulated hosts instead of Ansible."""
 
 import os
 import signal
@@ -30,7 +30,7 @@ class Runner:
     interrupt = ""
     broken = ""
 
-    def __init__(self, *, inventories, artifacts, on_progress, canceled):
+    def __init__(self, *, on_progress, canceled, **_others):
         self._on_progress = on_progress
         self._canceled = canceled
 
@@ -50,6 +50,12 @@ class Runner:
 
     def release(self, variables):
         return self.machines.release(variables)
+
+    def credentials(self, _host, asked):
+        """A key for each user; its text says whose it is."""
+        users = asked["credentials_users"]
+        outcome = Outcome(ok=True, run="8", playbook="credentials.yml")
+        return outcome, {user: {"key": f"key-of-{user}"} for user in users}
 
     def _run(self, playbook, run):
         if self.interrupt == playbook:

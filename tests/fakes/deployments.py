@@ -1,10 +1,16 @@
 """A cluster in Kubernetes as the modules see it, and Deployments of its daemons."""
 
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_cluster,
-    kubernetes_desired,
-    kubernetes_mgr,
-    kubernetes_mon,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    desired as kubernetes_desired,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mgr as kubernetes_mgr,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    mon as kubernetes_mon,
 )
 
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"

@@ -1,4 +1,4 @@
-"""Facts for tests of the pure core: a healthy three-host cluster, and what a test changes of it."""
+"""Facts for tests: a healthy cluster on three hosts, and functions to change it."""
 
 from dataclasses import replace
 from types import MappingProxyType
@@ -23,8 +23,10 @@ from orchestrator.model.facts import (
 from orchestrator.model.names import Fsid, HostName, OsdId
 from orchestrator.model.plan import PlacedMon
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import mgrs, mons, osds
 from orchestrator.planning.context import Context
+from orchestrator.planning.mgrs import mgrs
+from orchestrator.planning.mons import mons
+from orchestrator.planning.osds import osds
 from tests.fakes.clusters import cluster
 
 OURS = Fsid("0a1b2c3d-1111-4222-8333-444455556666")
@@ -105,7 +107,7 @@ def hosts(*given: Host) -> dict[HostName, Host]:
 
 
 def empty(*names: str) -> Facts:
-    """Hosts on which no cluster ever was."""
+    """Hosts that never had a cluster."""
     return Facts(hosts=MappingProxyType(hosts(*(host(name) for name in names))))
 
 
@@ -143,12 +145,12 @@ def healthy() -> Facts:
 
 
 def changed(facts: Facts, *given: Host, **values: Any) -> Facts:
-    """Facts with these hosts in place of, or beside, those of the same name."""
+    """Facts with these hosts added. They replace hosts of the same name."""
     return replace(facts, hosts=MappingProxyType({**facts.hosts, **hosts(*given)}), **values)
 
 
 def with_daemon(facts: Facts, name: str, kind: DaemonType, **values: Any) -> Facts:
-    """Facts in which the daemons of one kind on one host are otherwise."""
+    """Facts in which the daemons of one kind on one host have other values."""
     found = facts.hosts[HostName(name)]
     daemons = (replace(one, **values) if one.type is kind else one for one in found.daemons)
     return changed(facts, replace(found, daemons=tuple(daemons)))

@@ -1,4 +1,4 @@
-"""The simulated mons' store: options, our record of them, mutes, and where modules serve."""
+"""The simulated store of the mons: options, mutes, and the addresses of mgr modules."""
 
 import hashlib
 from collections.abc import Collection, Mapping
@@ -28,6 +28,8 @@ class Store:
         self.config[key] = setting["value"]
         if setting.get("owned", True):
             self.owned[key] = setting["value"]
+        else:
+            self.release(setting)
 
     def set_secret(self, setting: Mapping[str, Any]) -> None:
         key = setting["section"], setting["name"]

@@ -1,19 +1,19 @@
-"""Ansible for the tests of the operator: simulated hosts, and a real API server beside them.
+"""Simulated hosts for tests of the operator with a real API server.
 
-It leaves the objects that the real roles leave (Rook's Secret and ConfigMap of the mons), can be
-held up in the middle of a playbook, and notices a cancel as the real runner does.
+Like the real roles, this creates Rook's Secret and ConfigMap of the mons. A test can stop it in the
+middle of a playbook. It can be cancelled like the real runner.
 """
 
 import base64
 import threading
 from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager, nullcontext, suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
 from orchestrator.ansible.facts import Member
-from orchestrator.ansible.run import Watch
+from orchestrator.ansible.run import Callbacks
 from orchestrator.ansible.variables import Variables
 from orchestrator.model.facts import NO_RESTARTS, Restarts
 from orchestrator.model.outcome import Outcome
@@ -38,7 +38,7 @@ class Scripted:
     """One cluster's hosts. While `held` is set, or `gate` exists, each playbook waits."""
 
     source: OneCluster
-    watch: Watch
+    callbacks: Callbacks
     machines: Machines = field(default_factory=lambda: room(3, 1))
     held: threading.Event = field(default_factory=threading.Event)
     busy: threading.Event = field(default_factory=threading.Event)
@@ -66,6 +66,16 @@ class Scripted:
             self._write(CONFIG_MAP, ENDPOINTS)
         return outcome
 
+    def glance(self, canceled: Callable[[], bool]) -> Outcome:
+        del canceled
+        return self.machines.observe()
+
+    def beside(self, variables: Variables, canceled: Callable[[], bool]) -> Outcome:
+        del canceled
+        lock = {"lock_hosts": [], "lock_owner": "", "lock_id": "", "lock_seconds": 0}
+        extra = {**variables.extra, **lock, "lock_release_hosts": ["all"]}
+        return self.machines.apply(replace(variables, extra=extra))
+
     def release(self, variables: Variables) -> Outcome:
         return self.machines.release(variables)
 
@@ -83,10 +93,10 @@ class Scripted:
         self.busy.set()
         if self.gate.exists():
             self.gate.with_name("busy").touch()
-        while (self.held.is_set() or self.gate.exists()) and not self.watch.canceled():
+        while (self.held.is_set() or self.gate.exists()) and not self.callbacks.canceled():
             threading.Event().wait(0.02)
         self.busy.clear()
-        return self.watch.canceled()
+        return self.callbacks.canceled()
 
     def _write(self, kind: Kind, body: Mapping[str, Any]) -> None:
         owner = {
@@ -111,14 +121,14 @@ class Scripted:
 
 @dataclass(slots=True)
 class Runners:
-    """Every runner that was made, by the uid of its CephCluster; hosts outlive their operator."""
+    """All runners by the uid of their CephCluster. They stay when the operator restarts."""
 
     made: dict[str, Scripted] = field(default_factory=dict)
     prepare: Callable[[Scripted], None] = lambda _runner: None
 
-    def __call__(self, source: OneCluster, watch: Watch) -> Scripted:
+    def __call__(self, source: OneCluster, callbacks: Callbacks) -> Scripted:
         before = self.made.get(source.uid)
-        runner = Scripted(source, watch)
+        runner = Scripted(source, callbacks)
         if before:
             runner.machines, runner.held, runner.gate = before.machines, before.held, before.gate
         else:

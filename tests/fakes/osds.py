@@ -1,9 +1,9 @@
-"""What a plan says of OSDs, in words that tests compare."""
+"""Turns the OSD changes of a plan into short texts that tests can compare."""
 
 from dataclasses import replace
 
 from orchestrator.model.facts import Facts, StopAnswer
-from orchestrator.planning import osds
+from orchestrator.planning.osds import osds
 from tests.fakes import facts
 
 SDC = "/dev/disk/by-id/wwn-sdc"

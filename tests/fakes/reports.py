@@ -103,7 +103,7 @@ def full(names: list[str], word: str = "plain") -> Record:
 
 
 def events(names: list[str], word: str = "plain", tasks: int = 8) -> list[dict[str, Any]]:
-    """Tasks one after the other on all hosts; the third changes, the last fails on the first."""
+    """Events of several tasks on all hosts. The third one changes something, the last one fails."""
     found = []
     for number in range(tasks):
         for place, name in enumerate(names):

@@ -1,4 +1,4 @@
-"""The real runner of playbooks in Kubernetes, with nothing behind it: a test gives it its parts."""
+"""Makes the real ClusterRunner without a cluster. A test replaces the parts that it needs."""
 
 from orchestrator.ansible.kubernetes.runner import ClusterRunner
 

@@ -1,18 +1,18 @@
-"""Verdicts on devices of one host, for tests that care about a manifest's storage section."""
+"""Selects devices of one host, for tests of the manifest's section `storage`."""
 
 from typing import Any
 
 from orchestrator.model.decisions import Decision, State
 from orchestrator.model.facts import Device, Host
-from orchestrator.planning import nodes, selection
-from orchestrator.planning.selectors import Selector
+from orchestrator.planning.disks import selection, storage_nodes
+from orchestrator.planning.disks.selectors import Selector
 from tests.fakes import facts
 
 ALL = {"useAllNodes": True, "useAllDevices": True}
 
 
 def selector_of(storage: dict[str, Any], host: Host) -> Selector | None:
-    return nodes.assign(facts.spec(storage=storage), [host]).selectors.get(host.name)
+    return storage_nodes.assign(facts.spec(storage=storage), [host]).selectors.get(host.name)
 
 
 def decisions(storage: dict[str, Any], *disks: Device, **host: Any) -> tuple[Decision, ...]:

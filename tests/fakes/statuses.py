@@ -1,4 +1,4 @@
-"""What tests of the status begin with: a cluster that answers, and what is made of it."""
+"""Common parts of tests of the status: a cluster that answers, and its status."""
 
 from dataclasses import replace
 from datetime import UTC, datetime

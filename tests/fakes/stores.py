@@ -48,7 +48,7 @@ class Identities:
         return self.stored
 
     def begin(self, key: ClusterKey, fsid: Fsid | None) -> Fsid:
-        if self.stored is None and fsid is None:
+        if fsid is None and (self.stored is None or self.stored.established):
             self.made += 1
             number = f"{self.made:08x}-1111-4222-8333-444455556666"
             self.stored = StoredIdentity(fsid=Fsid(number), established=False)

@@ -1,7 +1,8 @@
-"""Whole plans as text: from a manifest and what the hosts said to plan, variables and status.
+"""Whole plans as text: a manifest and the facts of its hosts, and the plan that follows.
 
-Each folder is a case. `UPDATE_GOLDEN=1 pytest tests/golden` writes what comes out; read the
-difference as an admin would before committing it.
+Each folder is a case with the plan, the variables for Ansible and the status. `UPDATE_GOLDEN=1
+pytest tests/golden` writes the new results. Read the difference as an admin would before you commit
+it.
 """
 
 import os
@@ -19,6 +20,7 @@ from orchestrator.ansible.host_labels import taints
 from orchestrator.console.documents import dumps
 from orchestrator.console.placements import placements_text
 from orchestrator.console.plans import plan_text
+from orchestrator.model import consent
 from orchestrator.model.facts import StoredIdentity
 from orchestrator.model.manifest import parse_manifest
 from orchestrator.model.names import Fsid
@@ -28,11 +30,11 @@ from tests.fakes.stores import NOW
 HERE = Path(__file__).parent
 CASES = sorted(path.parent.name for path in HERE.glob("*/cluster.yaml"))
 NEW_FSID = Fsid("77777777-0000-4000-8000-000000000000")
-"""What the store would choose for a new cluster."""
+"""The fsid that the store would choose for a new cluster."""
 
 
 def observed(raw):
-    """What a look at these hosts would have ended in."""
+    """The outcome of a run that only looked at these hosts."""
     failures = tuple(
         Failure(host=name, task="", message=text, unreachable=True)
         for name, text in raw.get("unreachable", {}).items()
@@ -57,7 +59,10 @@ def _member(raw):
 
 
 def runs(plan, facts):
-    """Every step as Ansible gets it; later ones as if nothing changed until then."""
+    """The variables of every step.
+
+    Later steps are written as if the first ones had changed nothing.
+    """
     found = [variables.for_step(step, facts, step.fsid or NEW_FSID) for step in plan.steps]
     return [
         {
@@ -70,7 +75,7 @@ def runs(plan, facts):
 
 
 def _plan_text(cluster, plan, facts):
-    """Where the manifest places daemons, the reason for each host belongs to the plan."""
+    """The plan as text. If the manifest has a placement, the reason for each host is included."""
     text = plan_text(cluster.key, plan)
     if not cluster.spec.placement:
         return text
@@ -81,7 +86,8 @@ def outputs(folder):
     cluster = parse_manifest((folder / "cluster.yaml").read_text(), source="cluster.yaml").cluster
     raw = yaml.safe_load((folder / "facts.yaml").read_text())
     facts = known(raw)
-    plan = planning.plan(cluster.spec, facts, deleting=cluster.deleting)
+    despite = consent.despite(cluster.annotations)
+    plan = planning.plan(cluster.spec, facts, deleting=cluster.deleting, despite=despite)
     condition = status.ended(plan, None, deleting=cluster.deleting)
     found = status.summarise(cluster, facts, condition, raw.get("previous") or {}, NOW)
     found = status.with_devices(found, plan.devices)

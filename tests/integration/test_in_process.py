@@ -1,4 +1,4 @@
-"""A module in Ansible's own process does and tells what it does in one of its own."""
+"""A module gives the same result in Ansible's own process as in a separate one."""
 
 import json
 import sys
@@ -30,7 +30,7 @@ TASKS = [
 def played(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, python: str, environment: dict[str, str]
 ) -> list:
-    """What Ansible says of each task on the machine itself, where there is no Ceph."""
+    """Run a playbook on this machine, which has no Ceph, and return the result of each task."""
     tasks = [{**task, "ignore_errors": True, "name": str(i)} for i, task in enumerate(TASKS)]
     play = {"hosts": "all", "gather_facts": False, "tasks": tasks}
     path = tmp_path / "play.yml"
@@ -71,6 +71,6 @@ def test_results_are_the_same_and_secrets_stay_hidden(
     assert not [text for text in said if KEYRING["key"] in text]
 
 
-def test_the_wish_has_one_name() -> None:
+def test_both_sides_use_the_same_variable() -> None:
     text = (ROOT / "plugins" / "plugin_utils" / "in_process.py").read_text()
-    assert f'ASKED = "{IN_PROCESS}"' in text
+    assert f'VARIABLE = "{IN_PROCESS}"' in text

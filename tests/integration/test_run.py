@@ -10,12 +10,11 @@ from pathlib import Path
 
 import pytest
 
-from orchestrator.ansible import content, private
-from orchestrator.ansible import run as running
+from orchestrator.ansible import artifacts, content, private
 from orchestrator.ansible.events import Progress
 from orchestrator.ansible.facts import gathered
 from orchestrator.ansible.inventory import InventoryError
-from orchestrator.ansible.run import Runner
+from orchestrator.ansible.run import Order, Runner
 from orchestrator.ansible.variables import Variables
 from orchestrator.model.names import HostName
 from orchestrator.report import tasks
@@ -83,6 +82,49 @@ def test_a_look_reports_every_host_and_leaves_only_artifacts(
     assert not [path for path in kept if "a-password-of" in path.read_text(errors="replace")]
 
 
+OF_ANOTHER_PROJECT = """\
+[defaults]
+any_errors_fatal = True
+no_log = True
+strategy = mitogen_linear
+verbosity = 3
+[inventory]
+enable_plugins = ini
+[tags]
+run = install
+"""
+
+
+def test_a_look_ignores_the_ansible_cfg_of_another_project(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "ansible.cfg").write_text(OF_ANOTHER_PROJECT)
+    inventory = tmp_path / "hosts.ini"
+    inventory.write_text("127.0.0.1 ansible_connection=local\n")
+    one = runner(inventory, tmp_path, [], threading.Event())
+    facts = gathered(one.members(), outcome := one.observe())
+    assert outcome.ok, outcome.failures
+    assert [host.reachable for host in facts.hosts.values()] == [True]
+
+
+def test_a_kind_of_object_that_fails_does_not_hold_up_the_next_one(
+    inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("CEPH_CONF", str(tmp_path / "ceph.conf"))  # there is no cluster
+    seen: list[Progress] = []
+    extra = {"object_roles": ["pools", "facts"], "pools_wanted": [{"name": "images"}]}
+    order = Order(playbook="objects.yml", extra={**extra, "facts_hosts": []}, forks=1)
+    outcome = runner(inventory, tmp_path, seen, threading.Event()).run(order)
+
+    ends = [(one.kind, one.task) for one in seen if one.kind in {"ok", "failed"}]
+    failed = next(index for index, one in enumerate(ends) if one[0] == "failed")
+    assert "Keep the pools" in ends[failed][1]
+    assert any(end == "ok" and "Gather facts" in task for end, task in ends[failed:])
+    assert not outcome.ok
+    assert [one.task for one in outcome.failures] == ["Report what could not be made"]
+
+
 def test_a_canceled_run_says_so_and_leaves_no_process(
     inventory: Path, tmp_path: Path, no_remains: Path
 ) -> None:
@@ -103,7 +145,7 @@ SLEEPING = """\
 """
 
 
-def test_c51_a_cancel_in_mid_task_leaves_no_process_within_ten_seconds(
+def test_a_cancel_in_mid_task_leaves_no_process_within_ten_seconds(
     inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     number = f"{os.getpid()}"
@@ -149,7 +191,7 @@ LOOPING = """\
 """
 
 
-def test_c55_a_key_is_nowhere_but_in_the_run_itself(
+def test_a_key_is_nowhere_but_in_the_run_itself(
     inventory: Path, tmp_path: Path, no_remains: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     playbook = tmp_path / "loop.yml"
@@ -186,6 +228,84 @@ def test_c55_a_key_is_nowhere_but_in_the_run_itself(
     assert list(no_remains.iterdir()) == []
 
 
+TOUCHING = """\
+- hosts: all
+  gather_facts: false
+  tasks:
+    - name: Show what a role would get
+      ansible.builtin.file:
+        path: "{{ place }}/{{ inventory_hostname }} {{ osd_crush_location }} {{ osd_restarts }}"
+        state: touch
+        mode: "0600"
+"""
+
+
+def test_variables_of_another_project_do_not_reach_our_roles(
+    inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    playbook = tmp_path / "plays" / "touch.yml"
+    playbook.parent.mkdir()
+    playbook.write_text(TOUCHING)
+    monkeypatch.setattr(content, "playbook", lambda _name: playbook)
+    theirs = "{osd_crush_location: {root: default, rack: r1}, osd_restarts: [7]}"
+    for place in ("host_vars/127.0.0.1.yml", "group_vars/mons.yml", "group_vars/all.yml"):
+        (tmp_path / place).parent.mkdir(exist_ok=True)
+        (tmp_path / place).write_text(theirs)
+    told = tmp_path / "told"
+    told.mkdir()
+    one = runner(inventory, tmp_path, [], threading.Event())
+    one.members()
+    outcome = one.apply(
+        Variables(
+            playbook="touch.yml",
+            targets=(),
+            hosts={HostName("127.0.0.1"): {"osd_crush_location": "host=a"}},
+            extra={"place": str(told)},
+        )
+    )
+    assert outcome.ok, outcome.failures
+    assert [path.name for path in told.iterdir()] == ["127.0.0.1 host=a []"]
+
+
+CHOOSING = """\
+- hosts: all
+  gather_facts: false
+  tasks:
+    - name: Have a module say which Python runs it
+      ansible.builtin.setup: {gather_subset: ["!all", "!min", python]}
+    - name: Show it
+      ansible.builtin.file:
+        path: "{{ place }}/{{ ansible_facts.python.executable | replace('/', ' ') }}"
+        state: touch
+        mode: "0600"
+"""
+
+
+@pytest.mark.parametrize(
+    ("said", "chosen"),
+    [
+        ("", " usr bin python3"),
+        ("ansible_interpreter_python_fallback: [/usr/bin/python3.11]", " usr bin python3.11"),
+    ],
+    ids=["usual", "of the inventory"],
+)
+def test_hosts_work_with_the_python_that_ceph_is_packaged_for(
+    said: str, chosen: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)  # away from an ansible.cfg that names one
+    playbook = tmp_path / "choose.yml"
+    playbook.write_text(CHOOSING)
+    monkeypatch.setattr(content, "playbook", lambda _name: playbook)
+    inventory = tmp_path / "hosts.yml"
+    inventory.write_text(f"all: {{hosts: {{a: {{ansible_connection: local, {said}}}}}}}")
+    told = tmp_path / "told"
+    told.mkdir()
+    one = runner(inventory, tmp_path, [], threading.Event())
+    outcome = one.run(Order(playbook="choose.yml", extra={"place": str(told)}, forks=1))
+    assert outcome.ok, outcome.failures
+    assert [path.name for path in told.iterdir()] == [chosen]
+
+
 def gone_within(seconds: float, word: str) -> bool:
     """Whether no process has `word` in its command line any more, after so many seconds at most."""
     deadline = time.monotonic() + seconds
@@ -206,12 +326,38 @@ def command_line(path: Path) -> str:
 def test_old_runs_are_rotated_away(
     inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(running, "KEPT_RUNS", 2)
+    monkeypatch.setattr(artifacts, "KEPT_RUNS", 2)
     one = runner(inventory, tmp_path, [], threading.Event())
     runs = [one.observe().run for _ in range(4)]
     left = sorted(path.name for path in (tmp_path / "runs").iterdir())
     assert runs[-1] in left
     assert len(left) <= 3
+
+
+def test_other_runs_do_not_remove_the_artifacts_of_a_long_one(
+    inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(artifacts, "KEPT_RUNS", 1)
+    beside: list[str] = []
+
+    def meanwhile() -> bool:
+        if not beside:
+            beside.append("")
+            for _ in range(2):
+                beside[0] = runner(inventory, tmp_path, [], threading.Event()).observe().run
+        return False
+
+    one = Runner(
+        inventories=(inventory,),
+        artifacts=tmp_path / "runs",
+        on_progress=lambda _: None,
+        canceled=meanwhile,
+    )
+    outcome = one.observe()
+    assert outcome.ok, outcome.failures
+    assert beside[0] > outcome.run
+    assert (tmp_path / "runs" / outcome.run / "rc").read_text() == "0"
+    assert tasks.read(tmp_path / "runs", outcome.run, "facts.yml")
 
 
 def test_an_inventory_that_ansible_refuses_is_named_with_its_reason(tmp_path: Path) -> None:
@@ -221,7 +367,7 @@ def test_an_inventory_that_ansible_refuses_is_named_with_its_reason(tmp_path: Pa
         runner(broken, tmp_path, [], threading.Event()).members()
 
 
-def test_no_file_of_several_is_left_out_in_silence(inventory: Path, tmp_path: Path) -> None:
+def test_a_broken_inventory_file_is_not_skipped(inventory: Path, tmp_path: Path) -> None:
     broken = tmp_path / "more.yml"
     broken.write_text("all: [")
     one = Runner(

@@ -1,7 +1,8 @@
 """Three nodes with the operator, or the Kubernetes that KUBECONFIG names; one for all tests.
 
 Each file leaves the example's cluster behind, healthy, as the next one expects it.
-LAB_KUBERNETES names the folder of a lab to use, and to leave up: `LAB_KUBERNETES=.lab pytest …`.
+LAB_KUBERNETES_FOLDER names the folder of a lab to use, and to leave up:
+`LAB_KUBERNETES_FOLDER=.lab pytest …`.
 """
 
 import os
@@ -24,8 +25,8 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 @pytest.fixture(scope="session")
 def site() -> Iterator[Site]:
-    """A Kubernetes on whose nodes the operator of this clone runs, and no cluster yet."""
-    kept = os.environ.get("LAB_KUBERNETES", "")
+    """A Kubernetes with the operator of this clone, but without a Ceph cluster."""
+    kept = os.environ.get("LAB_KUBERNETES_FOLDER", "")
     made = cluster.Cluster((ROOT / (kept or ".lab-kubernetes")).absolute())
     theirs = demo.given()
     try:
@@ -49,7 +50,7 @@ def built(site: Site) -> Site:
 
 @pytest.fixture(scope="session")
 def lab(built: Site) -> Cluster:
-    """The lab's own nodes; tests that need them are left out where KUBECONFIG names others."""
+    """The lab's nodes. Tests that need them are skipped if KUBECONFIG names another cluster."""
     if built.cluster is None:
         pytest.skip("the lab's nodes alone can be killed, added to and looked into")
     return built.cluster

@@ -1,4 +1,4 @@
-"""A cluster that is applied and deleted as a person would, and what of it is left."""
+"""Applies and deletes a cluster with kubectl, and checks what is left."""
 
 import json
 from typing import Any
@@ -41,7 +41,7 @@ def pods(site: Site, selector: str = DAEMONS) -> dict[str, str]:
 
 
 def owned(site: Site) -> list[str]:
-    """All objects that say that they are the cluster's."""
+    """All objects whose owner is the cluster."""
     return [
         f"{one['kind']} {one['metadata']['name']}"
         for kind in OWNED
@@ -51,6 +51,6 @@ def owned(site: Site) -> list[str]:
 
 
 def until_gone(site: Site) -> None:
-    """Wait until the CephCluster is gone, and all that is its own with it."""
+    """Wait until the CephCluster and all its objects are gone."""
     until(lambda: gone(site), 600, "the CephCluster is gone")
     until(lambda: owned(site) == [] and pods(site, ALL) == {}, 90, "all that it owned went with it")

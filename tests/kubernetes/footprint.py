@@ -1,4 +1,4 @@
-"""What a cluster leaves on nodes: their disks, byte for byte, and their folders."""
+"""Digests of the disks and folders of nodes, to see whether a test has changed them."""
 
 import hashlib
 import os
@@ -27,7 +27,7 @@ def all_disks(made: Cluster) -> dict[str, str]:
 
 
 def _digest(path: Path) -> str:
-    """Of what is not zero and where it is, so that a hole is what it reads as."""
+    """A digest of all bytes that aren't zero, with their positions. So holes count as zeros."""
     found = hashlib.sha256()
     with path.open("rb") as file:
         size = os.fstat(file.fileno()).st_size
@@ -51,5 +51,5 @@ def folders(made: Cluster, *under: str) -> dict[str, str]:
 
 
 def on(made: Cluster, node: str, script: str) -> str:
-    """What a script of the shell prints on a node."""
+    """Run a shell script on a node and return its output."""
     return podman.run("exec", made.lab.container(node), "sh", "-c", script)

@@ -1,4 +1,4 @@
-"""A node whose power is taken, and where the mons are meanwhile."""
+"""Switches off a node, and finds out where the mons are."""
 
 from lab import hosts
 from tests.kubernetes.site import OPERATORS, Site
@@ -8,7 +8,7 @@ CHECK_SECONDS = 60.0
 
 
 def lose_a_node(site: Site) -> str:
-    """Take the power of a node on which neither the operator nor the toolbox is."""
+    """Switch off a node that has neither the operator nor the toolbox."""
     assert site.cluster is not None
     used = {_node_of(site, selector) for selector in (OPERATORS, "app=rook-ceph-tools")}
     free = [node for node in site.cluster.nodes if node not in used]

@@ -1,4 +1,4 @@
-"""The play of what runs beside daemons, on nodes, as the operator has it played."""
+"""Runs the play for services on nodes, such as crash collectors, as the operator does."""
 
 import uuid
 from collections.abc import Mapping
@@ -19,7 +19,7 @@ def services(
     plane: ControlPlane,
     hosts: Mapping[HostName, Mapping[str, Any]],
 ) -> Outcome:
-    """Play it for the CephCluster `raw`; `hosts` has the variables of each node."""
+    """Run the play for the CephCluster `raw`. `hosts` has the variables of each node."""
     variables = Variables(
         playbook="services.yml",
         targets=(),

@@ -1,4 +1,4 @@
-"""A watch over the mons while the cluster changes: what a client saw, answer after answer."""
+"""Asks the mons all the time while the cluster changes, to see whether there is always a quorum."""
 
 import threading
 from collections.abc import Iterator
@@ -13,7 +13,7 @@ Seen = list[tuple[int, int]]
 
 @contextmanager
 def watched(site: Site) -> Iterator[Seen]:
-    """Ask all the time; who asks gets no answer while the mons have no quorum."""
+    """Ask the mons within a block. Without a quorum they don't answer."""
     seen: Seen = []
     ended = threading.Event()
     thread = threading.Thread(target=_ask, args=(site, seen, ended))

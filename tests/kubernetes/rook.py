@@ -1,6 +1,6 @@
-"""Turns the objects of a cluster into those that Rook makes, with what is only ours stripped off.
+"""Changes the objects of a cluster into those that Rook would make.
 
-Rook's own image is not there: the sidecar `watch-active`, which is a program of that image, stays.
+The sidecar `watch-active` stays ours: Rook's program for it is only in Rook's image.
 """
 
 import copy
@@ -44,7 +44,7 @@ def flags(fsid: str, daemon: str) -> list[str]:
 
 
 def stripped(live: Mapping[str, Any]) -> Object:
-    """An object without what the server and we noted on it."""
+    """An object without fields and annotations that only the server or we have set."""
     found = {key: copy.deepcopy(value) for key, value in live.items() if key != "status"}
     metadata = {k: v for k, v in found["metadata"].items() if k not in SERVER_SIDE}
     notes = metadata.get("annotations") or {}

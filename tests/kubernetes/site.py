@@ -1,4 +1,4 @@
-"""A cluster that the operator built on nodes, as a person at a terminal sees it."""
+"""A cluster in Kubernetes, and functions for what a person does with kubectl and ceph."""
 
 import json
 from collections.abc import Callable
@@ -16,7 +16,7 @@ TOOLBOX = "deployment/rook-ceph-tools"
 PASSES = "ceph_orchestrator_passes_total"
 OPERATORS = "app=rook-ceph-operator"
 PAUSE = 2.0
-# A busy machine takes a multiple of what a quiet one does; only what fails waits so long.
+# A busy machine is several times slower. Only a failing test waits for the whole time.
 BUSY, LONGEST = 3, 900
 
 
@@ -40,14 +40,14 @@ class Site:
         return sorted(one["metadata"]["name"] for one in self.get(kind, *words)["items"])
 
     def ceph(self, *words: str) -> Any:
-        """What a ceph command says in the toolbox, as JSON."""
+        """Run a ceph command in the toolbox and return its JSON."""
         return json.loads(self.toolbox("ceph", *words, "--format", "json"))
 
     def toolbox(self, *words: str, timeout: float = 120) -> str:
         return self.kubectl("exec", TOOLBOX, "--", *words, timeout=timeout)
 
     def renew_toolbox(self) -> None:
-        """Let it know the mons that there are now: it reads who they are when it begins."""
+        """Restart the toolbox, so that it knows the present mons."""
         self.kubectl("rollout", "restart", TOOLBOX)
         self.kubectl("rollout", "status", TOOLBOX, "--timeout=360s", timeout=400)
 
@@ -65,7 +65,7 @@ class Site:
         return found
 
     def metrics(self, pod: str = demo.OPERATOR) -> dict[str, float]:
-        """What an operator tells Prometheus: the value of each name with its labels."""
+        """The metrics of an operator. The keys are names with labels."""
         text = self.kubectl("exec", pod, "--", *SCRAPE)
         lines = (line.rpartition(" ") for line in text.splitlines() if not line.startswith("#"))
         return {name: float(value) for name, _space, value in lines if name}
@@ -80,7 +80,7 @@ class Site:
         )
 
     def log(self, pod: str = demo.OPERATOR) -> list[dict[str, Any]]:
-        """The lines that an operator has written since it began."""
+        """All lines of an operator's log."""
         lines = self.kubectl("logs", pod).splitlines()
         return [json.loads(line) for line in lines if line.startswith("{")]
 
@@ -93,20 +93,20 @@ class Site:
         return sorted(f"{one['kind']} {one['metadata']['name']}" for one in found)
 
     def operators(self) -> list[str]:
-        """The operator's pods but those on their way out."""
+        """The operator's pods, without those that are being deleted."""
         found = (one["metadata"] for one in self.get("pods", "--selector", OPERATORS)["items"])
         return sorted(one["name"] for one in found if "deletionTimestamp" not in one)
 
     def kill(self, pod: str) -> None:
-        """End a pod's container as a lost machine would, without a word, and then its object.
+        """Kill a pod's container at once, as if its machine were lost, and then delete the pod.
 
-        Outside of the lab the kubelet ends it in order, as soon as the object is gone.
+        Outside of the lab the pod is only deleted, so the kubelet ends the container normally.
         """
         self.kill_process(pod)
         self.kubectl("delete", "pod", pod, "--grace-period=0", "--force")
 
     def kill_process(self, pod: str) -> None:
-        """Let no handler of the container's process run; its pod stays and starts it anew."""
+        """Kill the process of a container with SIGKILL. Its pod stays and restarts it."""
         if self.cluster is None:
             return
         found = self.get(f"pod/{pod}")
@@ -124,5 +124,5 @@ SCRAPE = (
 
 
 def until(what: Callable[[], bool], seconds: float, meaning: str, pause: float = PAUSE) -> None:
-    """Wait until something holds, which takes at most so many seconds on a quiet machine."""
+    """Wait until something is true. `seconds` is the limit for a machine that isn't busy."""
     eventually(what, min(seconds * BUSY, LONGEST), tell=lambda _: meaning, pause=pause)

@@ -1,4 +1,4 @@
-"""What a cluster on nodes has beside its daemons: collectors, clients' Secrets, and drains."""
+"""Crash collectors, Secrets for clients, and the drain of a node."""
 
 import json
 from base64 import b64decode
@@ -6,7 +6,11 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import cephx_keys
 
+from lab.kubernetes import demo
+from tests.integration.apiserver import drivers
+from tests.kubernetes.deletion import apply
 from tests.kubernetes.site import Site, until
 
 pytestmark = pytest.mark.kubernetes
@@ -56,9 +60,29 @@ def crashed(site: Site) -> set[str]:
     return {str(one["entity_name"]) for one in site.ceph("crash", "ls-new")}
 
 
+def test_the_drivers_operator_gets_the_mons_and_the_secrets(built: Site):
+    apply(built, *(drivers.definition(kind, spec) for kind, spec in drivers.SPECS.items()))
+    crds = [f"crd/{kind.name.lower()}s.csi.ceph.io" for kind in drivers.SPECS]
+    built.kubectl("wait", "--for=condition=Established", *crds)
+    built.kubectl("label", "--overwrite", demo.NAME, "drivers=installed")  # it wakes the operator
+    until(lambda: held(built, "cephconnections") != {}, 120, "the drivers' operator knows the mons")
+    services = built.get("services", "--selector", "app=rook-ceph-mon")["items"]
+    mons = sorted(f"{one['spec']['clusterIP']}:6789" for one in services)
+    assert sorted(held(built, "cephconnections")["monitors"]) == mons
+    secrets = held(built, "clientprofiles")["rbd"]["cephCsiSecrets"]
+    assert secrets["controllerPublishSecret"]["name"] == "rook-csi-rbd-provisioner"
+
+
+def held(site: Site, kind: str) -> dict[str, Any]:
+    """The spec of the object that describes the whole cluster."""
+    found = {one["metadata"]["name"]: one["spec"] for one in site.get(kind)["items"]}
+    return found.get(demo.NAMESPACE, {})
+
+
 def test_a_driver_finds_its_user_and_the_mons(built: Site):
     data = built.get("secret/rook-csi-rbd-node")["data"]
     user, key = (b64decode(data[name]).decode() for name in ("userID", "userKey"))
+    assert cephx_keys.type_of(key) == "aes"  # Linux before 7.0 can use no other
     (entry,) = json.loads(
         built.get("configmap/rook-ceph-csi-config")["data"]["csi-cluster-config-json"]
     )
@@ -67,6 +91,13 @@ def test_a_driver_finds_its_user_and_the_mons(built: Site):
     keyring = f"[client.{user}]\nkey = {key}\n"
     words = ("exec", "--stdin", "deployment/rook-ceph-tools", "--", "sh", "-c", ask)
     assert ".mgr" in built.kubectl(*words, stdin=keyring)
+
+
+def test_rooks_tool_finds_the_cluster_in_the_operators_pod(built: Site):
+    """What `kubectl rook-ceph ceph fsid` runs there."""
+    conf = "--conf=/var/lib/rook/rook-ceph/rook-ceph.config"
+    said = built.kubectl("exec", demo.OPERATOR, "--", "ceph", "fsid", "--connect-timeout=10", conf)
+    assert said.strip() == built.status()["ceph"]["fsid"]
 
 
 def test_the_mons_are_behind_one_name(built: Site):

@@ -1,4 +1,4 @@
-"""A cluster comes to be while its operator is killed and its manifest is edited.
+"""A cluster is created while its operator is killed and its manifest is edited.
 
 The tests follow each other on one cluster, which is the example's in the end.
 """
@@ -30,7 +30,7 @@ HEAD = 4096  # bytes of BlueStore's label: a line that says what it is, then the
 
 @pytest.fixture(scope="module")
 def begun(site: Site) -> Iterator[Site]:
-    """The smallest cluster, its first mon just made, and a toolbox that waits for it."""
+    """A small cluster whose first mon was just created, and a toolbox."""
     vacate(site)
     spec = {
         **EXAMPLE["spec"],
@@ -45,7 +45,7 @@ def begun(site: Site) -> Iterator[Site]:
 
 
 def vacate(site: Site) -> None:
-    """Take away what an earlier run left in a lab that is kept."""
+    """Remove what an earlier test run has left in the lab."""
     if site.names("cephclusters"):
         site.patch({"cleanupPolicy": {"confirmation": "yes-really-destroy-data"}})
         site.kubectl("delete", demo.NAME, "--timeout=300s", timeout=330)
@@ -57,7 +57,7 @@ def exists(site: Site, name: str) -> bool:
 
 
 def osds(site: Site) -> int:
-    """How many numbers Ceph has given out; 0 while nobody answers."""
+    """How many OSD numbers Ceph has given out. 0 if it doesn't answer."""
     try:
         return int(site.ceph("osd", "stat")["num_osds"])
     except LabError:
@@ -141,7 +141,7 @@ def test_an_edit_cancels_the_run_at_once_and_the_next_one_goes_on_from_there(beg
     assert set(before) < set(uuids(begun))
 
 
-def test_what_was_interrupted_lacks_nothing_of_the_example(begun: Site):
+def test_an_interrupted_creation_ends_in_the_whole_example(begun: Site):
     before = made(begun)
     begun.kubectl("apply", "--filename", str(demo.EXAMPLE))
     begun.healthy()

@@ -76,7 +76,7 @@ def prepare_pods(site: Site) -> list[Any]:
     return pods
 
 
-def test_a_client_that_knows_rooks_secrets_alone_writes_and_reads(built: Site):
+def test_a_client_needs_only_rooks_secrets_to_write_and_read(built: Site):
     built.toolbox("ceph", "osd", "pool", "create", "bench", "8")
     built.toolbox("ceph", "osd", "pool", "application", "enable", "bench", "rados")
     said = built.toolbox("rados", "bench", "--pool", "bench", "5", "write", "--no-cleanup")
@@ -91,7 +91,7 @@ def figure(said: str, name: str) -> float:
     return float(line.rpartition(":")[2])
 
 
-def test_an_operator_that_starts_anew_finds_the_cluster_and_changes_nothing(built: Site):
+def test_a_restarted_operator_finds_the_cluster_and_changes_nothing(built: Site):
     before, daemons = running(built), pods(built)
     secret = built.get("secret/rook-ceph-mon")["data"]
     (old,) = built.names("pods", "app=rook-ceph-operator")

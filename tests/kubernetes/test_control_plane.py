@@ -7,6 +7,7 @@ from collections.abc import Callable
 from lab import proc
 from lab.kubernetes import binaries
 from lab.kubernetes.plane import WHOLE, ControlPlane
+from tests.waiting import eventually
 
 
 def kubectl(plane: ControlPlane, *words: str) -> str:
@@ -14,9 +15,9 @@ def kubectl(plane: ControlPlane, *words: str) -> str:
     return proc.run([str(binaries.path("kubectl")), login, *words])
 
 
-def test_it_serves_the_version_that_was_built(control_plane: ControlPlane):
+def test_it_serves_the_version_that_is_asked_for(control_plane: ControlPlane):
     version = json.loads(kubectl(control_plane, "version", "--output", "json"))
-    assert version["serverVersion"]["gitVersion"] == "v1.20.2"
+    assert version["serverVersion"]["gitVersion"] == f"v{binaries.version()}"
 
 
 def test_two_run_side_by_side_and_know_nothing_of_each_other(
@@ -33,6 +34,9 @@ def test_an_api_server_that_was_killed_comes_back_with_its_objects(
 ):
     plane = new_control_plane(WHOLE)
     kubectl(plane, "create", "namespace", "kept")
+    # The controllers end if they miss the API server in their own start. This is their work.
+    accounts = ("get", "serviceaccounts", "--namespace", "kept", "--output", "name")
+    eventually(lambda: "default" in kubectl(plane, *accounts), pause=1)
     plane.stop("kube-apiserver", signal.SIGKILL)
     plane.start("kube-apiserver")
     plane.wait()
@@ -40,7 +44,7 @@ def test_an_api_server_that_was_killed_comes_back_with_its_objects(
     assert plane.daemon("kube-controller-manager").pid() is not None
 
 
-def test_what_is_taken_down_leaves_no_process(new_control_plane: Callable[..., ControlPlane]):
+def test_down_leaves_no_process(new_control_plane: Callable[..., ControlPlane]):
     plane = new_control_plane()
     running = [plane.daemon(name).pid() for name in plane.programs]
     plane.down()

@@ -1,4 +1,4 @@
-"""The page about a first cluster on Kubernetes, word for word, in the cluster of these tests."""
+"""Runs all commands of the page about a first cluster on Kubernetes."""
 
 import pytest
 

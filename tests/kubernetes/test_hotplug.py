@@ -44,7 +44,7 @@ def up(site: Site) -> int:
     return int(site.ceph("osd", "stat")["num_up_osds"])
 
 
-def test_every_nodes_disks_are_told_by_a_pod_without_privileges(built: Site, lab: Cluster):
+def test_a_pod_without_privileges_reports_the_disks_of_each_node(built: Site, lab: Cluster):
     for node in lab.nodes:
         listed = told(built, node)
         links = {link for one in listed for link in one["devLinks"].split()}
@@ -74,7 +74,7 @@ def test_a_disk_that_is_plugged_in_becomes_an_osd(built: Site, lab: Cluster, awa
 
 
 def noted(site: Site, made: Cluster) -> dict[str, str]:
-    """The versions of what was seen of each node's disks: another one is another look."""
+    """The version of each node's disk notes. It changes with each look."""
     return {
         node: site.get(NOTED.format(node))["metadata"]["resourceVersion"] for node in made.nodes
     }
@@ -85,7 +85,7 @@ def daemons(site: Site) -> dict[str, str]:
     return {one["metadata"]["name"]: one["metadata"]["uid"] for one in found}
 
 
-def test_that_it_is_in_use_now_makes_no_other_look(built: Site, lab: Cluster, awaited: int):
+def test_a_disk_that_is_now_in_use_causes_no_new_look(built: Site, lab: Cluster, awaited: int):
     del awaited
     letter = disks.letters(lab.lab, NODE)[-1]
     until(lambda: not empty(built, letter), 60, "the discovery tells that the disk is in use")
@@ -101,6 +101,7 @@ def empty(site: Site, letter: str) -> bool:
     return bool(one["empty"])
 
 
+@pytest.mark.long
 def test_a_disk_that_holds_something_is_looked_at_and_left_as_it_is(
     built: Site, lab: Cluster, awaited: int
 ):

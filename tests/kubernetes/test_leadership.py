@@ -1,4 +1,4 @@
-"""A cluster that is as described: it is left alone, by one operator and by the one after it."""
+"""If nothing has to be done, the operator changes nothing. The same holds for its successor."""
 
 import time
 from datetime import UTC, datetime
@@ -20,7 +20,7 @@ PODS = "rook_cluster=rook-ceph"
 
 
 def written(site: Site) -> dict[str, str]:
-    """The version of each object of the cluster: who writes to one makes it another."""
+    """The version of each object of the cluster. Each write changes it."""
     found = [
         *site.get(OBJECTS)["items"],
         *site.get("pods", "--selector", PODS)["items"],
@@ -65,7 +65,7 @@ def test_a_pass_that_finds_nothing_to_do_starts_and_writes_nothing(built: Site):
 
 
 def is_still(site: Site) -> bool:
-    """Whether nothing is at work; a pod that ends is written to first when it is gone."""
+    """Whether no Job is at work, and no object changes for a while."""
     before = written(site)
     time.sleep(STILL_SECONDS)
     return site.works() == [] and changed(before, written(site)) == []

@@ -1,4 +1,4 @@
-"""Objects that were deleted or edited by hand come back as they were; two clusters; hands off."""
+"""Objects that were deleted or edited by hand are restored, unless they have a certain label."""
 
 import json
 from collections.abc import Iterator
@@ -37,7 +37,7 @@ def there(site: Site, name: str) -> bool:
 
 
 def quiet(site: Site) -> None:
-    """No pass is at work or due: what comes next is an answer to what is done next."""
+    """Wait until no pass is at work or due. So the next pass is caused by the test."""
     seen = [-1.0, 0.0]
 
     def still() -> bool:
@@ -59,7 +59,7 @@ def budgeted(built: Site) -> Iterator[None]:
     built.healthy()
 
 
-def test_what_was_deleted_comes_back_and_no_daemon_starts_again(built: Site) -> None:
+def test_deleted_objects_come_back_and_no_daemon_restarts(built: Site) -> None:
     before = pods(built)
     mon = built.names("services", "app=rook-ceph-mon")[-1]
     names = [
@@ -84,7 +84,7 @@ def test_what_was_deleted_comes_back_and_no_daemon_starts_again(built: Site) -> 
     built.healthy()
 
 
-def test_what_was_edited_is_as_it_was(built: Site) -> None:
+def test_edited_objects_are_restored(built: Site) -> None:
     before = pods(built)
     mon = built.names("services", "app=rook-ceph-mon")[0]
     was = {
@@ -104,7 +104,7 @@ def test_what_was_edited_is_as_it_was(built: Site) -> None:
     built.healthy()
 
 
-def test_the_map_of_mons_is_made_again_from_what_is_there(built: Site) -> None:
+def test_a_lost_map_of_mons_is_made_again(built: Site) -> None:
     before, data = pods(built), built.get(ENDPOINTS)["data"]
     patch(built, ENDPOINTS, metadata={"finalizers": None})
     built.kubectl("delete", *ENDPOINTS.split("/"))
@@ -129,7 +129,6 @@ def test_a_deployment_that_was_deleted_or_edited_runs_again(built: Site, kind: s
     until(lambda: there(built, f"deployments/{name}"), SECONDS, f"{name} is back")
     built.kubectl("rollout", "status", f"deployment/{name}", "--timeout=360s", timeout=400)
     assert built.get(f"deployment/{name}")["spec"] == was["spec"]
-    built.healthy()
     patch(built, f"deployment/{name}", spec={"replicas": 0})
     until(lambda: built.get(f"deployment/{name}")["spec"]["replicas"] == 1, SECONDS, name)
     built.kubectl("rollout", "status", f"deployment/{name}", "--timeout=360s", timeout=400)
@@ -137,6 +136,34 @@ def test_a_deployment_that_was_deleted_or_edited_runs_again(built: Site, kind: s
     assert {pod: uid for pod, uid in pods(built).items() if not pod.startswith(name)} == others
 
 
+NEW_KEY = """
+umask 077; file=$(mktemp); key=$(ceph-authtool --gen-print-key)
+ceph auth get osd.0 | sed "s|key = .*|key = $key|" > "$file"
+ceph auth import -i "$file"; rm "$file"
+"""
+
+
+@pytest.mark.long  # tests/e2e/test_osd_updates.py shows it on hosts
+def test_an_osd_whose_key_was_changed_in_ceph_starts_anew_with_it(built: Site) -> None:
+    before = pods(built)
+    booted = up_from(built)
+    built.toolbox("sh", "-c", NEW_KEY)
+    patch(built, CLUSTER, metadata={"annotations": {"a-look": "please"}})
+    until(lambda: up_from(built) > booted, SECONDS, "osd.0 has started again and is up")
+    built.healthy()
+    quiet(built)
+    after = pods(built)
+    assert {one for one in before if after.get(one) != before[one]} == {
+        one for one in before if one.startswith("rook-ceph-osd-0-")
+    }
+
+
+def up_from(site: Site) -> int:
+    (found,) = (one["up_from"] for one in site.ceph("osd", "dump")["osds"] if one["osd"] == 0)
+    return int(found)
+
+
+@pytest.mark.long  # the cluster with the label is tested below
 def test_a_deployment_with_the_label_is_left_as_it_is(built: Site) -> None:
     name = built.names("deployments", "app=rook-ceph-mgr")[-1]
     patch(built, f"deployment/{name}", metadata={"labels": {SKIP: ""}})

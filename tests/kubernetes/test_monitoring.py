@@ -1,4 +1,4 @@
-"""A running cluster whose manifest asks for metrics' ways and for earlier warnings."""
+"""A running cluster gets ServiceMonitors and other limits for warnings about full OSDs."""
 
 import json
 from collections.abc import Iterator
@@ -45,7 +45,7 @@ def daemons(site: Site) -> list[str]:
 
 
 def again(site: Site, value: str) -> None:
-    """Let a pass be made: whether a kind is served wakes none."""
+    """Start a pass. A new kind in the API server doesn't start one."""
     site.kubectl("label", "cephcluster", "rook-ceph", f"again={value}", "--overwrite")
 
 

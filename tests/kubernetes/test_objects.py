@@ -7,14 +7,26 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_absence,
-    kubernetes_api,
-    kubernetes_cluster,
-    kubernetes_daemons,
-    kubernetes_desired,
-    kubernetes_drift,
-    kubernetes_identity,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    absence as kubernetes_absence,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    daemons as kubernetes_daemons,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    desired as kubernetes_desired,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import (
     ceph_kubernetes_daemon,
@@ -35,7 +47,7 @@ KEYS = {"mon_key": "TU9O", "admin_key": "QURNSU4="}
 
 @pytest.fixture
 def raw(control_plane: ControlPlane, monkeypatch: pytest.MonkeyPatch) -> Iterator[dict[str, Any]]:
-    """A CephCluster in a namespace of its own; it is no object, so it owns nothing."""
+    """A CephCluster for a new namespace. It isn't in the API server, so it can't own objects."""
     monkeypatch.setenv("K8S_AUTH_KUBECONFIG", str(control_plane.kubeconfig))
     monkeypatch.delenv("CEPH_CONF", raising=False)
     namespace = f"objects-{uuid.uuid4().hex[:8]}"
@@ -89,6 +101,13 @@ OSD = {
     "about": {"uuid": "u-3", "path": "/dev/sdb", "device_class": "hdd"},
 }
 
+MDS = {
+    "type": "mds",
+    "id": "files-a",
+    "record": "r4",
+    "object": {"kind": "CephFilesystem", "name": "files", "uid": "u-4", "staying": 1},
+}
+
 
 def test_an_identity_is_made_once_and_never_replaced(
     raw: dict[str, Any], api: kubernetes_api.Api
@@ -135,14 +154,17 @@ def test_a_quorum_is_noted_and_stays_so(raw: dict[str, Any], api: kubernetes_api
 def test_daemons_that_are_as_described_are_not_written(
     raw: dict[str, Any], api: kubernetes_api.Api
 ) -> None:
-    made = daemons(raw, MON, MGR, OSD)
+    wanted = (MON, MGR, OSD, MDS)
+    made = daemons(raw, *wanted)
     assert made["changed"]
     before = versions(api)
-    assert {"rook-ceph-mon-a", "rook-ceph-mgr-a", "rook-ceph-osd-3"} <= set(before)
-    assert daemons(raw, MON, MGR, OSD)["actions"] == []
+    names = {f"rook-ceph-{one['type']}-{one['id']}" for one in wanted}
+    assert names <= set(before)
+    assert daemons(raw, *wanted)["actions"] == []
     assert versions(api) == before
-    assert [kubernetes_drift.edited(one) for one in api.list("Deployment")] == [[], [], []]
+    assert [kubernetes_drift.edited(one) for one in api.list("Deployment")] == [[], [], [], []]
     assert {one["metadata"]["name"] for one in api.list("PodDisruptionBudget")} == {
+        "rook-ceph-mds-files",
         "rook-ceph-mgr-pdb",
         "rook-ceph-mon-pdb",
     }
@@ -179,7 +201,7 @@ def test_an_edit_by_hand_is_seen_and_undone(raw: dict[str, Any], api: kubernetes
     assert repaired["spec"]["replicas"] == 1
 
 
-def test_what_a_preparation_told_is_consumed(
+def test_the_result_of_a_preparation_is_read_and_deleted(
     raw: dict[str, Any], api: kubernetes_api.Api, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     seen = []
@@ -214,7 +236,7 @@ def test_an_osd_that_may_not_be_stopped_keeps_its_pods(
     assert allowed["daemons"][0]["restarted"]
 
 
-def test_a_deployment_that_is_to_be_left_alone_is(
+def test_a_deployment_with_the_label_is_left_alone(
     raw: dict[str, Any], api: kubernetes_api.Api
 ) -> None:
     daemons(raw, MON)
@@ -263,7 +285,7 @@ def services(raw: dict[str, Any], node: str, state: str = "present") -> list[str
     return found
 
 
-def test_what_nodes_run_beside_daemons_is_made_repaired_and_taken_away(
+def test_services_of_nodes_are_made_repaired_and_removed(
     raw: dict[str, Any], api: kubernetes_api.Api
 ) -> None:
     assert services(raw, "node-a") == [

@@ -36,7 +36,7 @@ def message(site: Site) -> str:
     return str(site.status().get("message", ""))
 
 
-def test_the_status_tells_within_its_intervals(built: Site, lost: str, placed: dict[str, str]):
+def test_the_status_reports_the_outage_in_time(built: Site, lost: str, placed: dict[str, str]):
     until(
         lambda: {"MON_DOWN", "OSD_DOWN"} <= details(built),
         MISSED_SECONDS,

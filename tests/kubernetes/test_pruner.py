@@ -4,10 +4,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_api,
-    kubernetes_cluster,
-    kubernetes_pruner,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pruner as kubernetes_pruner,
 )
 
 from lab.kubernetes.plane import ControlPlane
@@ -16,7 +20,7 @@ from orchestrator.model.outcome import Outcome
 from tests.conftest import NewControlPlane
 from tests.kubernetes import plays
 
-pytestmark = pytest.mark.kubernetes
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 NODE = HostName("node-a")
 
@@ -53,11 +57,11 @@ def test_it_follows_the_manifest_and_goes_with_it(
     assert played(30, tmp_path, plane, pruner_record="r1").failures == ()
     found = looked(30)
     assert (found["record"], found["drifted"]) == ("r1", [])
-    again = played(30, tmp_path, plane, pruner_record="r1")
-    assert (again.failures, again.changed) == ((), 0)
 
     assert looked(7)["drifted"] != []
     assert played(7, tmp_path, plane, pruner_record="r1").failures == ()
+    again = played(7, tmp_path, plane, pruner_record="r1")
+    assert (again.failures, again.changed) == ((), 0)
     assert looked(7)["drifted"] == []
     live = kubernetes_api.Api("default").get("CronJob", kubernetes_pruner.OBJECT) or {}
     pod = live["spec"]["jobTemplate"]["spec"]["template"]["spec"]

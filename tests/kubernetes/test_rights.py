@@ -58,7 +58,7 @@ def may(server: Path, account: str, verb: str, what: str, namespace: str = HERE)
 
 
 @pytest.mark.parametrize("what", MANAGED)
-def test_the_operator_manages_the_objects_of_its_own_namespace_alone(server: Path, what: str):
+def test_the_operator_manages_only_objects_of_its_own_namespace(server: Path, what: str):
     assert {verb: may(server, "rook-ceph-system", verb, what) for verb in WORK} == dict.fromkeys(
         WORK, True
     )
@@ -77,12 +77,18 @@ def test_the_operator_manages_the_objects_of_its_own_namespace_alone(server: Pat
         ("get", "pods"),
         ("delete", "pods"),
         ("get", "pods/log"),
-        ("list", "cephblockpools.ceph.rook.io"),
+        ("watch", "cephblockpools.ceph.rook.io"),
+        ("update", "cephblockpools.ceph.rook.io"),
+        ("update", "cephblockpools/status.ceph.rook.io"),
+        ("list", "cephobjectstores.ceph.rook.io"),
         ("create", "pods/exec"),
         ("create", "leases.coordination.k8s.io"),
         ("watch", "servicemonitors.monitoring.coreos.com"),
         ("patch", "servicemonitors.monitoring.coreos.com"),
         ("patch", "endpoints"),
+        ("update", "cephconnections.csi.ceph.io"),
+        ("create", "clientprofiles.csi.ceph.io"),
+        ("delete", "clientprofiles.csi.ceph.io"),
         ("patch", "services"),
         ("get", "events"),
         ("patch", "events"),
@@ -107,11 +113,12 @@ def test_the_operator_may(server: Path, verb: str, what: str):
         ("list", "cephnvmeofgateways.ceph.rook.io"),
         ("patch", "cephclusters.ceph.rook.io"),
         ("delete", "cephclusters.ceph.rook.io"),
-        ("update", "cephblockpools.ceph.rook.io"),
+        ("delete", "cephblockpools.ceph.rook.io"),
         ("create", "roles.rbac.authorization.k8s.io"),
         ("create", "serviceaccounts"),
         ("delete", "persistentvolumeclaims"),
         ("list", "endpoints"),
+        ("watch", "clientprofiles.csi.ceph.io"),
         ("create", "prometheusrules.monitoring.coreos.com"),
         ("create", "daemonsets.apps"),
     ],
@@ -120,7 +127,7 @@ def test_the_operator_may_not(server: Path, verb: str, what: str):
     assert not may(server, "rook-ceph-system", verb, what)
 
 
-def test_what_belongs_to_no_namespace_is_only_read(server: Path):
+def test_objects_without_a_namespace_are_only_read(server: Path):
     assert may(server, "rook-ceph-system", "watch", "nodes", "")
     assert may(server, "rook-ceph-system", "list", "persistentvolumes", "")
     assert not may(server, "rook-ceph-system", "get", "nodes", "")
@@ -145,7 +152,8 @@ def test_the_discovery_writes_configmaps_and_nothing_else(server: Path):
 
 
 @pytest.mark.parametrize(
-    "account", ["rook-ceph-default", "rook-ceph-osd", "rook-ceph-cmd-reporter"]
+    "account",
+    ["rook-ceph-default", "rook-ceph-osd", "rook-ceph-rgw", "rook-ceph-cmd-reporter"],
 )
 def test_daemons_that_need_no_rights_have_none(server: Path, account: str):
     assert not any(may(server, account, "get", what) for what in (*MANAGED, "pods"))

@@ -1,4 +1,4 @@
-"""A cluster that Rook made: recognised, noted as kept, and nothing of it is built or started again.
+"""A cluster made by Rook is taken over: nothing is created again, and no daemon restarts.
 
 The session's cluster becomes one that Rook made: every object is written as Rook writes it, and
 what only this operator has is taken away. Then the operator starts, as after Rook's was removed.
@@ -86,7 +86,7 @@ def healthy(site: Site) -> bool:
 
 
 def look(site: Site) -> dict[str, Any]:
-    """What must not change: pods with their restarts, specs, and what Ceph says of its daemons."""
+    """Everything that must not change: pods and their restarts, specs, and daemons in Ceph."""
     osds = site.ceph("osd", "dump")["osds"]
     return {
         "pods": {

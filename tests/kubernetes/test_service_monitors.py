@@ -1,17 +1,21 @@
-"""What tells the Prometheus operator of a cluster, by real Ansible against a real API server.
+"""ServiceMonitors for the Prometheus operator, with real Ansible and a real API server.
 
-The kind is served by a definition with the fields that the Prometheus operator documents, as far as
-they are used here: a server drops what a definition does not have.
+The definition of the kind has only the documented fields that we use. The server drops all others,
+so a test notices a wrong name.
 """
 
 from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_api,
-    kubernetes_cluster,
-    kubernetes_monitors,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    monitors as kubernetes_monitors,
 )
 
 from lab.kubernetes.plane import ControlPlane
@@ -21,7 +25,7 @@ from tests.conftest import NewControlPlane
 from tests.integration.apiserver.monitoring import serve
 from tests.kubernetes import plays
 
-pytestmark = pytest.mark.kubernetes
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long]  # test_monitoring.py is the short one
 
 NODE = HostName("node-a")
 
@@ -67,7 +71,11 @@ def test_they_are_made_repaired_and_taken_away_where_the_kind_is_served(
             "port": "http-metrics",
             "path": "/metrics",
             "interval": "25s",
-            "relabelings": [{"targetLabel": "managedBy", "replacement": "ours"}],
+            "honorLabels": True,
+            "relabelings": [
+                {"targetLabel": "cluster", "replacement": "default"},
+                {"targetLabel": "managedBy", "replacement": "ours"},
+            ],
         }
     ]
 

@@ -1,6 +1,6 @@
-"""The play of what runs beside daemons, by real Ansible against a real API server.
+"""The play for services on nodes, with real Ansible and a real API server.
 
-Nothing here asks Ceph: what needs a user of it is only taken away.
+There is no Ceph here. So services that need a Ceph user are only removed.
 """
 
 import json
@@ -10,7 +10,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import kubernetes_api
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
 
 from lab.kubernetes.plane import ControlPlane
 from orchestrator.model.names import HostName

@@ -1,4 +1,4 @@
-"""An OSD that Ceph does without, on a real API server: what is told of it, and what goes."""
+"""An OSD that Ceph doesn't need any more: what is reported about it, and what is removed."""
 
 import time
 import uuid
@@ -6,12 +6,20 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_api,
-    kubernetes_cluster,
-    kubernetes_daemons,
-    kubernetes_identity,
-    kubernetes_view,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    daemons as kubernetes_daemons,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    identity as kubernetes_identity,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    view as kubernetes_view,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_kubernetes_daemon
 
@@ -20,7 +28,7 @@ from orchestrator.ansible.facts import Member, gathered
 from orchestrator.model.facts import Facts, Osd
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.outcome import Outcome
-from orchestrator.planning import osd_removal
+from orchestrator.planning.osds import osd_removal
 from tests.fakes import facts
 
 pytestmark = pytest.mark.kubernetes
@@ -54,7 +62,7 @@ def daemon(raw: dict[str, Any], node: str, **more: Any) -> dict[str, Any]:
 
 
 def reports(raw: dict[str, Any], *nodes: str, later: float = 0.0) -> dict[str, Any]:
-    """What a look tells of the nodes that are ready, so many seconds from now."""
+    """The reports of a look at all ready nodes, made so many seconds later."""
     cluster = kubernetes_cluster.parse(raw)
     objects = kubernetes_view.Objects(cluster, kubernetes_api.Api(cluster.namespace))
     known = kubernetes_daemons.Known(
@@ -88,7 +96,9 @@ def removed(raw: dict[str, Any], *nodes: str, later: float = 0.0) -> list[tuple[
 
 
 @pytest.mark.parametrize("node", ["node-a", "node-gone"])
-def test_its_deployment_alone_goes_and_only_after_an_hour(raw: dict[str, Any], node: str) -> None:
+def test_only_its_deployment_is_removed_and_only_after_an_hour(
+    raw: dict[str, Any], node: str
+) -> None:
     api = kubernetes_api.Api(raw["metadata"]["namespace"])
     daemon(raw, node)
     assert [one["metadata"]["name"] for one in api.list("Deployment")] == ["rook-ceph-osd-0"]

@@ -1,9 +1,8 @@
-"""A cluster goes: held up by what stands on it, without its data, and with it; and it comes back.
+"""The deletion of a cluster: blocked by other objects, with its data kept, and with it destroyed.
 
 The tests follow each other on one cluster, and the last one leaves none behind.
 """
 
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -25,11 +24,10 @@ from tests.kubernetes.deletion import (
     pods,
     until_gone,
 )
-from tests.kubernetes.site import MANIFESTS, Site, until
+from tests.kubernetes.site import Site, until
 
 pytestmark = pytest.mark.kubernetes
 
-POOLS = str(MANIFESTS / "blockpools.yaml")
 POOL = {
     "apiVersion": "ceph.rook.io/v1",
     "kind": "CephBlockPool",
@@ -37,7 +35,7 @@ POOL = {
     "spec": {"replicated": {"size": 3}},
 }
 IDENTITY = ("secret/rook-ceph-mon", "configmap/rook-ceph-mon-endpoints")
-STALE = "holds the store of a mon of another Ceph cluster"
+STALE = "nodes hold mons of another Ceph cluster"
 LABEL = b"bluestore block device"
 LETTER = "a note that has to outlive the cluster"
 
@@ -46,16 +44,6 @@ LETTER = "a note that has to outlive the cluster"
 def kept() -> dict[str, Any]:
     """What the tests hand on to each other."""
     return {}
-
-
-@pytest.fixture(scope="module", autouse=True)
-def pools(built: Site) -> Iterator[None]:
-    """Rook's kind of a pool is served; the operator, which runs already, has to notice."""
-    built.kubectl("apply", "--filename", POOLS)
-    name = "crd/cephblockpools.ceph.rook.io"
-    built.kubectl("wait", "--for=condition=Established", name, "--timeout=90s", timeout=120)
-    yield
-    built.kubectl("delete", "--filename", POOLS, "--ignore-not-found")
 
 
 def condition(site: Site, kind: str) -> dict[str, Any]:
@@ -100,6 +88,8 @@ def test_without_confirmation_objects_go_and_no_byte_of_the_nodes_changes(
     scale(built, 0, "--selector", ALL)
     until(lambda: pods(built, ALL) == {}, 180, "no daemon runs: nobody writes to the disks")
     kept["disks"], kept["folders"] = footprint.all_disks(lab), footprint.folders(lab)
+    let_go = ("--type", "merge", "--patch", '{"metadata": {"finalizers": null}}')
+    built.kubectl("patch", "cephblockpool", "replicapool", *let_go)  # nobody else could do it now
     built.kubectl("delete", "cephblockpool", "replicapool")
     scale(built, 1, "rook-ceph-operator")
     until(lambda: gone(built), 600, "the CephCluster is gone")
@@ -109,14 +99,21 @@ def test_without_confirmation_objects_go_and_no_byte_of_the_nodes_changes(
     assert footprint.folders(lab) == kept["folders"]
 
 
-def test_a_new_cluster_on_old_data_is_refused_in_words(
+def test_a_new_cluster_on_old_data_is_refused_with_a_reason(
     built: Site, lab: Cluster, kept: dict[str, Any]
 ) -> None:
     apply(built, manifest(kept["spec"]))
     until(lambda: STALE in built.status().get("message", ""), 180, "the refusal is in the status")
     message = built.status()["message"]
-    assert kept["fsid"] in message
+    assert f"{kept['fsid']} (" in message
+    stores = footprint.folders(lab, "mon-*")
+    for place in {name.partition("/")[0] for name in stores}:
+        node, _, folder = place.partition(":")
+        assert f"{node}:{footprint.DATA}/{folder}" in message
     assert "rook-ceph-mon-endpoints" in message
+    assert built.names("deployments", ALL) == []
+    assert "rook-ceph-mon" not in built.names("secrets")
+    until(lambda: built.works() == [], 60, "no pod of the look is left")
     assert built.status()["state"] == "Error"
     held = footprint.folders(lab, "mon-*", f"rook-ceph/{kept['fsid']}_*")
     assert held == {name: text for name, text in kept["folders"].items() if name in held}
@@ -124,7 +121,7 @@ def test_a_new_cluster_on_old_data_is_refused_in_words(
     assert footprint.all_disks(lab) == kept["disks"]
 
 
-def test_the_refused_one_goes_with_confirmation_and_the_old_data_stays(
+def test_a_confirmed_deletion_of_the_refused_one_keeps_the_old_data(
     built: Site, lab: Cluster, kept: dict[str, Any]
 ) -> None:
     built.patch(CONFIRMED)

@@ -1,4 +1,4 @@
-"""The package and the collection as a user gets them: built, and installed where nothing is."""
+"""Builds the package and the collection, and installs them into empty environments."""
 
 import os
 import subprocess
@@ -44,7 +44,7 @@ def call(
 
 @dataclass(frozen=True)
 class Environment:
-    """A virtual environment of its own; `home` is an empty directory to work in."""
+    """A virtual environment. `home` is an empty directory to work in."""
 
     directory: Path
     home: Path

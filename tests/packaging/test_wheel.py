@@ -64,12 +64,12 @@ def test_it_knows_its_version(installed: Environment) -> None:
 
 
 def test_it_looks_at_hosts_with_its_own_playbooks(installed: Environment, here: Path) -> None:
-    """This machine is no Ceph host, which only a look at it can tell."""
+    """This machine is no Ceph host, or shows the disks of a lab: only a look at it can tell."""
     words = ("-f", "cluster.yaml", "-i", here, "-o", "json")
     done = installed.run("orchestrator", "plan", *words, code=None)
     assert done.returncode in {3, 10}, done.stderr
     told = json.loads(done.stdout)
-    assert told["steps"] or "127.0.0.1" in {one["host"] for one in told["blocked"]}
+    assert told["steps"] or "127.0.0.1" in json.dumps(told["blocked"])
 
 
 def test_its_playbooks_roles_and_argument_specs_load(installed: Environment, here: Path) -> None:

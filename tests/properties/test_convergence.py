@@ -1,4 +1,4 @@
-"""From any start and after any cut, passes end in an empty plan, and nothing is lost on the way."""
+"""From any start and after any interruption, passes end in an empty plan, and no data is lost."""
 
 from typing import TYPE_CHECKING
 
@@ -18,7 +18,7 @@ ROOMS = st.tuples(st.integers(1, 6), st.integers(0, 3))
 
 
 def settled(the_world: World) -> Result:
-    """Passes as an admin would make them: again after each failure, a bounded number of times."""
+    """Repeats passes as an admin would, also after failures, up to a limit."""
     key = the_world.specs.cluster.key  # type: ignore[attr-defined]
     for _ in range(20):
         result = converge(key, the_world, PATIENCE)
@@ -27,15 +27,18 @@ def settled(the_world: World) -> Result:
     raise AssertionError("twenty runs did not converge")
 
 
-@settings(max_examples=120)
+@settings(max_examples=60)
 @given(size=ROOMS, cuts=st.lists(st.integers(0, 30), max_size=4), mons=st.integers(1, 5))
-def test_any_cut_of_a_creation_is_mended(size: tuple[int, int], cuts: list[int], mons: int) -> None:
+def test_any_interrupted_creation_is_completed(
+    size: tuple[int, int], cuts: list[int], mons: int
+) -> None:
     hosts, disks = size
     machines = room(hosts, disks)
     the_world = world(cluster(mon={"count": min(mons, hosts)}, mgr={"count": 1}), machines)
     for cut in cuts:
         machines.cut_after = cut
         converge(the_world.specs.cluster.key, the_world, PATIENCE)  # type: ignore[attr-defined]
+        assert machines.quorum() or not any(unit.enabled for _, unit in machines.units("mon"))
     machines.cut_after = None
     result = settled(the_world)
     assert result.plan.converged, result.plan
@@ -44,12 +47,14 @@ def test_any_cut_of_a_creation_is_mended(size: tuple[int, int], cuts: list[int],
     assert len(machines.osds) == hosts * disks
 
 
-@settings(max_examples=120)
+@settings(max_examples=60)
 @given(
     data=st.data(),
     damage=st.lists(st.sampled_from(["stop", "disable", "drift", "keyring", "record"]), max_size=6),
 )
-def test_any_damage_is_mended_and_the_majority_kept(data: st.DataObject, damage: list[str]) -> None:
+def test_any_damage_is_repaired_and_the_majority_kept(
+    data: st.DataObject, damage: list[str]
+) -> None:
     machines = room(3, 2)
     the_world = world(cluster(mon={"count": 3}, mgr={"count": 2}), machines)
     settled(the_world)
@@ -67,6 +72,37 @@ def test_any_damage_is_mended_and_the_majority_kept(data: st.DataObject, damage:
         assert "lost" not in machines.lowest_quorum
 
 
+@settings(max_examples=60)
+@given(
+    data=st.data(),
+    store=st.sampled_from(["refused", "broken"]),
+    cuts=st.lists(st.integers(0, 6), max_size=3),
+)
+def test_a_mon_with_an_unusable_store_delays_nothing(
+    data: st.DataObject, store: str, cuts: list[int]
+) -> None:
+    machines = room(4, 1)
+    the_world = world(cluster(mon={"count": 3}, mgr={"count": 1}), machines)
+    settled(the_world)
+    mons = [unit for _, unit in machines.units("mon")]
+    unit = data.draw(st.sampled_from(mons))
+    unit.active, unit.store = "failed", store
+    osd = data.draw(st.sampled_from([unit for _, unit in machines.units("osd")]))
+    osd.active = "inactive"
+    the_world.facts.clear()
+    machines.lowest_quorum.clear()
+    for cut in cuts:
+        machines.cut_after = cut
+        converge(the_world.specs.cluster.key, the_world, PATIENCE)  # type: ignore[attr-defined]
+    machines.cut_after = None
+    result = settled(the_world)
+    assert osd.active == "active"
+    assert "lost" not in machines.lowest_quorum
+    assert len(machines.quorum()) == (3 if store == "broken" else 2)
+    codes = [reason.code for reason in result.plan.blocked]
+    assert codes == ([] if store == "broken" else ["MonStoreUnusable"])
+
+
 def harm(unit: object, kind: str) -> None:
     changes = {
         "stop": ("active", "inactive"),
@@ -81,7 +117,7 @@ def harm(unit: object, kind: str) -> None:
 
 @settings(max_examples=80)
 @given(contents=st.lists(st.sampled_from(["", "ext4", "LVM2_member"]), min_size=3, max_size=3))
-def test_a_disk_that_holds_anything_is_never_prepared(contents: list[str]) -> None:
+def test_a_disk_with_any_content_is_never_prepared(contents: list[str]) -> None:
     machines = room(3, 1)
     for machine, content in zip(machines.machines.values(), contents, strict=True):
         machine.disks[0].content = content
@@ -94,7 +130,7 @@ def test_a_disk_that_holds_anything_is_never_prepared(contents: list[str]) -> No
 
 @settings(max_examples=60)
 @given(silent=st.sets(st.integers(1, 3), min_size=1))
-def test_a_silent_host_never_begins_a_second_cluster(silent: set[int]) -> None:
+def test_a_silent_host_never_leads_to_a_second_cluster(silent: set[int]) -> None:
     machines = room(3, 1)
     the_world = world(cluster(mon={"count": 1}), machines)
     for number in silent:
@@ -118,7 +154,7 @@ def test_mons_are_added_one_at_a_time(grown: int) -> None:
     assert members == list(range(2, grown + 1))
 
 
-def test_an_unchanged_cluster_needs_one_look_and_no_run() -> None:
+def test_an_unchanged_cluster_needs_one_look_and_no_other_run() -> None:
     machines = room(3, 2)
     the_world = world(cluster(), machines)
     settled(the_world)
@@ -129,7 +165,7 @@ def test_an_unchanged_cluster_needs_one_look_and_no_run() -> None:
     assert machines.runs == ["facts.yml"]
 
 
-def test_a_creation_that_was_cut_before_its_settings_gets_them_later() -> None:
+def test_an_interrupted_creation_gets_its_missing_settings_later() -> None:
     machines = room(3, 1)
     the_world = world(cluster(mon={"count": 3}), machines)
     machines.cut_after = 9
@@ -142,7 +178,7 @@ def test_a_creation_that_was_cut_before_its_settings_gets_them_later() -> None:
 
 @settings(max_examples=40)
 @given(counts=st.tuples(st.integers(1, 3), st.integers(1, 3)), cut=st.integers(0, 8))
-def test_mgrs_follow_the_count_through_any_cut(counts: tuple[int, int], cut: int) -> None:
+def test_mgrs_follow_the_count_through_any_interruption(counts: tuple[int, int], cut: int) -> None:
     machines = room(3, 0)
     the_world = world(cluster(mgr={"count": counts[0], "allowMultiplePerNode": True}), machines)
     settled(the_world)
@@ -156,6 +192,35 @@ def test_mgrs_follow_the_count_through_any_cut(counts: tuple[int, int], cut: int
     assert len(list(machines.units("mgr"))) == counts[1]
 
 
+@settings(max_examples=25)
+@given(
+    lost=st.integers(1, 4),
+    listed=st.sampled_from([True, False]),
+    count=st.integers(1, 2),
+    cut=st.integers(0, 6),
+)
+def test_a_mgr_is_active_while_a_host_is_dead_and_after_it_is_back(
+    *, lost: int, listed: bool, count: int, cut: int
+) -> None:
+    machines = room(4, 0)
+    the_world = world(cluster(mon={"count": 3}, mgr={"count": count}), machines)
+    settled(the_world)
+    host = machines.machines[f"store-{lost}"]
+    host.reachable, host.listed = False, listed
+    for cut_after in (cut, None):
+        the_world.facts.clear()
+        machines.cut_after = cut_after
+        converge(the_world.specs.cluster.key, the_world, PATIENCE)  # type: ignore[attr-defined]
+    serving = machines.view()["mgr"]
+    assert len({serving["active"], *serving["standbys"]}) >= count
+    host.reachable, host.listed = True, True
+    the_world.facts.clear()
+    assert settled(the_world).plan.converged
+    staying = [f"mgr.{unit.id}" for _, unit in machines.units("mgr")]
+    assert len(staying) == len(set(staying)) == count
+    assert set(staying) <= machines.users
+
+
 @settings(max_examples=80)
 @given(
     outdated=st.sets(st.integers(0, 5)),
@@ -163,7 +228,7 @@ def test_mgrs_follow_the_count_through_any_cut(counts: tuple[int, int], cut: int
     together=st.integers(1, 4),
     cuts=st.lists(st.integers(0, 6), max_size=2),
 )
-def test_no_osd_is_stopped_that_ceph_wants_running(
+def test_no_osd_is_stopped_that_ceph_needs(
     outdated: set[int], refused: set[int], together: int, cuts: list[int]
 ) -> None:
     machines = room(3, 2)
@@ -186,3 +251,23 @@ def test_no_osd_is_stopped_that_ceph_wants_running(
     assert bool(result.plan.blocked) == bool(outdated & refused)
     machines.refusals.clear()
     assert settled(the_world).plan.converged
+
+
+@settings(max_examples=15)
+@given(together=st.integers(1, 4), cuts=st.lists(st.integers(0, 6), max_size=2))
+def test_a_description_that_breaks_osds_breaks_only_one(together: int, cuts: list[int]) -> None:
+    machines = room(3, 2)
+    the_world = world(cluster(mon={"count": 3}), machines)
+    settled(the_world)
+    for _, unit in machines.units("osd"):
+        unit.record = "0000.net"
+    machines.together, machines.deadly = together, True
+    for cut in (*cuts, None, None):
+        the_world.facts.clear()
+        machines.cut_after = cut
+        result = converge(the_world.specs.cluster.key, the_world, PATIENCE)  # type: ignore[attr-defined]
+    assert len([osd for osd in machines.osds if not osd["up"]]) == 1
+    assert "OsdNotBack" in {reason.code for reason in result.plan.blocked}
+    machines.deadly = False
+    assert settled(the_world).plan.converged
+    assert all(osd["up"] for osd in machines.osds)

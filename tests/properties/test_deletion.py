@@ -1,4 +1,4 @@
-"""A deletion that is cut anywhere goes on to its end, and takes nothing that is not its own."""
+"""A deletion that is interrupted anywhere continues to its end, and removes nothing of others."""
 
 import copy
 from dataclasses import replace
@@ -19,19 +19,19 @@ SPEC = {"mon": {"count": 3}, "mgr": {"count": 2}}
 
 
 def made() -> tuple[Machines, World]:
-    """A cluster, with another one's disk and stopped OSD on one of its hosts.
+    """A cluster. One of its hosts also has a disk and a stopped OSD of another cluster.
 
-    A mon was taken off another host before, and a daemon crashed.
+    A mon was removed from another host before, and a daemon has crashed.
     """
     machines = room(4, 2)
+    the_world = world(cluster(**SPEC), machines)
+    settled(the_world)
+    (fsid,) = machines.fsids
     machines.machines["store-2"].disks.append(
         Disk("sdx", "ceph_bluestore", {"id": 7, "uuid": "u7", "fsid": OTHER})
     )
     machines.machines["store-2"].units["osd.7"] = Unit("osd", "7", OTHER, enabled=False)
     machines.machines["store-4"].put_aside.append({"type": "mon", "id": "x", "fsid": OTHER})
-    the_world = world(cluster(**SPEC), machines)
-    settled(the_world)
-    (fsid,) = machines.fsids
     machines.machines["store-4"].put_aside.append({"type": "mon", "id": "d", "fsid": fsid})
     machines.machines["store-1"].crash_dumps = 3
     return machines, the_world
@@ -61,7 +61,7 @@ def theirs(machines: Machines) -> tuple[Disk, Unit]:
 
 @settings(max_examples=40)
 @given(cuts=st.lists(st.integers(0, 25), max_size=3))
-def test_what_was_deleted_without_the_words_comes_back_as_it_was(cuts: list[int]) -> None:
+def test_a_cluster_deleted_without_confirmation_comes_back_unchanged(cuts: list[int]) -> None:
     machines, the_world = made()
     before, other = copy.deepcopy(machines.osds), theirs(machines)
     turned(the_world, deleting=True)
@@ -77,7 +77,7 @@ def test_what_was_deleted_without_the_words_comes_back_as_it_was(cuts: list[int]
 
 @settings(max_examples=40)
 @given(cuts=st.lists(st.integers(0, 25), max_size=3))
-def test_with_the_words_nothing_is_left_and_the_next_cluster_is_another(cuts: list[int]) -> None:
+def test_a_confirmed_deletion_leaves_nothing_and_the_next_cluster_is_new(cuts: list[int]) -> None:
     machines, the_world = made()
     other = theirs(machines)
     turned(the_world, deleting=True, cleanupPolicy=WORDS)
@@ -92,7 +92,7 @@ def test_with_the_words_nothing_is_left_and_the_next_cluster_is_another(cuts: li
 
 @settings(max_examples=20)
 @given(silent=st.integers(1, 3))
-def test_a_silent_host_keeps_the_identity(silent: int) -> None:
+def test_the_identity_is_kept_while_a_host_is_silent(silent: int) -> None:
     machines, the_world = made()
     machines.machines[f"store-{silent}"].reachable = False
     turned(the_world, deleting=True, cleanupPolicy=WORDS)

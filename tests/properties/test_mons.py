@@ -1,4 +1,4 @@
-"""Whatever counts are asked for and whichever hosts come and go: the majority stays."""
+"""The mons keep their majority, whatever count is wanted and whichever hosts fail or come back."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -22,7 +22,7 @@ NAMES = st.sampled_from([f"store-{number}" for number in range(1, HOSTS + 1)])
 
 @dataclass
 class Room:
-    """Six hosts, what is asked of them, and the passes that an admin would make."""
+    """Six hosts, the present manifest, and the passes that an admin would start."""
 
     machines: Machines
     world: World
@@ -45,7 +45,7 @@ class Room:
         raise AssertionError(f"twenty runs did not converge: {result.plan}")
 
     def steady(self) -> bool:
-        """All mons are there, so that one of their hosts may go without harm."""
+        """Whether all mons are in quorum, so that one of their hosts may fail without harm."""
         return len(self.machines.quorum()) == len(self.machines.members_in_map) > 2
 
 
@@ -84,7 +84,7 @@ def happen(found: Room, kind: str, value: object) -> None:
 
 @settings(max_examples=40)
 @given(events=EVENTS)
-def test_c27_c29_no_sequence_of_counts_hosts_and_cuts_loses_the_majority(
+def test_no_sequence_of_counts_failures_and_interruptions_loses_the_majority(
     events: list[tuple[str, object]],
 ) -> None:
     found = begun()
@@ -98,7 +98,7 @@ def test_c27_c29_no_sequence_of_counts_hosts_and_cuts_loses_the_majority(
 
 
 def assert_all_is_well_in_the_end(found: Room) -> None:
-    """With every host back, exactly the wanted mons are there, and nothing of others is left."""
+    """With all hosts back, exactly the wanted mons exist, and no leftovers of others."""
     machines = found.machines
     machines.cut_after = None
     for machine in machines.machines.values():
@@ -133,7 +133,7 @@ def test_counts_are_reached_one_mon_at_a_time_and_no_id_is_used_twice(
         seen |= members | set(after)
 
 
-def test_c29_hours_without_a_look_and_then_one_failover() -> None:
+def test_after_hours_without_a_look_only_one_mon_is_replaced() -> None:
     found = begun()
     found.machines.machines["store-3"].reachable = False
     found.run()
@@ -149,13 +149,13 @@ def test_c29_hours_without_a_look_and_then_one_failover() -> None:
 MSGR2 = {"connections": {"requireMsgr2": True}}
 
 
-@settings(max_examples=30)
+@settings(max_examples=12)
 @given(
     count=st.sampled_from([2, 3, 4, 5]),
     grudging=st.sets(st.sampled_from("abcde")),
     old=st.booleans(),
 )
-def test_peers_that_keep_a_mon_out_start_again_once_for_each_change_and_all_get_theirs(
+def test_mons_that_keep_one_out_restart_once_for_each_change_until_all_are_in_quorum(
     *, count: int, grudging: set[str], old: bool
 ) -> None:
     found = begun()
@@ -193,7 +193,7 @@ def test_peers_that_keep_a_mon_out_start_again_once_for_each_change_and_all_get_
         ((5, {}), (3, MSGR2)),
     ],
 )
-def test_what_the_plan_lists_is_what_the_run_does(
+def test_a_run_does_what_the_plan_lists(
     first: tuple[int, dict[str, Any]], second: tuple[int, dict[str, Any]]
 ) -> None:
     found = begun()

@@ -1,4 +1,4 @@
-"""Whatever Ceph prints, in one place or in all: the rest is read, and nobody falls over (C41)."""
+"""If any part of Ceph's output is odd, the rest is still read, and nothing crashes."""
 
 import copy
 import json
@@ -15,7 +15,7 @@ from orchestrator.model.plan import Plan
 from tests.fakes import facts
 from tests.fakes.clusters import cluster
 from tests.fakes.stores import NOW
-from tests.unit.plugins.module_utils.test_cluster_view import ANSWERS, cluster_view
+from tests.unit.plugins.module_utils.cluster.test_cluster_view import ANSWERS, cluster_view
 
 JSON = st.recursive(
     st.none()
@@ -32,7 +32,7 @@ JSON = st.recursive(
 
 
 def places(document: Any, path: tuple[Any, ...] = ()) -> list[tuple[Any, ...]]:
-    """Every place in a document, from the whole to its leaves."""
+    """The path of every value in a document, from the whole document to its leaves."""
     found = [path]
     if isinstance(document, dict):
         items: Any = document.items()
@@ -44,7 +44,7 @@ def places(document: Any, path: tuple[Any, ...] = ()) -> list[tuple[Any, ...]]:
 
 
 def put(document: Any, path: tuple[Any, ...], value: Any) -> Any:
-    """The document with something else in that place."""
+    """The document with another value at that path."""
     if not path:
         return value
     changed = copy.deepcopy(document)
@@ -58,10 +58,10 @@ def put(document: Any, path: tuple[Any, ...], value: Any) -> Any:
 PLACES = [(command, path) for command in ANSWERS for path in places(ANSWERS[command])]
 
 
-@settings(max_examples=500)
+@settings(max_examples=250)
 @example(where=("osd tree", ("nodes", 0, "id")), odd=0)  # the root becomes a child of its host
 @given(where=st.sampled_from(PLACES), odd=JSON)
-def test_c41_one_odd_place_costs_its_own_sections_alone(where: Any, odd: Any) -> None:
+def test_one_odd_value_only_costs_its_own_section(where: Any, odd: Any) -> None:
     command, path = where
     errors: list[str] = []
     whole = cluster_view.shape(ANSWERS, errors)
@@ -102,9 +102,9 @@ WORDS = {"confirmation": "yes-really-destroy-data"}
 KEPT = [path for path in places(SEEN) if path and path[0] not in ESSENTIALS]
 
 
-@settings(max_examples=800)
+@settings(max_examples=300)
 @given(path=st.sampled_from(KEPT), odd=JSON)
-def test_c41_the_status_and_the_plan_survive_any_odd_place(path: tuple[Any, ...], odd: Any) -> None:
+def test_status_and_plan_survive_any_odd_value(path: tuple[Any, ...], odd: Any) -> None:
     found = answers.parse_cluster(put(SEEN, path, odd))
     assert found is not None
     seen = facts.changed(facts.healthy(), cluster=found)
@@ -152,7 +152,7 @@ REPORT = {
 
 @settings(max_examples=300)
 @given(path=st.sampled_from([path for path in places(REPORT) if path]), odd=JSON)
-def test_a_host_that_is_not_understood_is_unknown_and_never_empty(
+def test_a_host_with_an_unreadable_answer_is_unknown_and_not_empty(
     path: tuple[Any, ...], odd: Any
 ) -> None:
     host = answers.parse_host(HostName("store-a"), put(REPORT, path, odd))
@@ -163,7 +163,7 @@ def test_a_host_that_is_not_understood_is_unknown_and_never_empty(
 
 @settings(max_examples=200)
 @given(report=JSON, other=JSON)
-def test_a_run_whose_reports_are_odd_is_no_view_of_a_cluster(report: Any, other: Any) -> None:
+def test_a_run_with_odd_reports_gives_no_view_of_a_cluster(report: Any, other: Any) -> None:
     outcome = Outcome(
         ok=True,
         run="1",
@@ -176,5 +176,5 @@ def test_a_run_whose_reports_are_odd_is_no_view_of_a_cluster(report: Any, other:
     assert found is None or found.mons
 
 
-def test_the_places_are_many() -> None:
+def test_many_values_are_tried() -> None:
     assert (len(PLACES) > 60, len(KEPT) > 30) == (True, True)

@@ -1,15 +1,19 @@
-"""Selectors, taints and choices against simple oracles: whatever the manifest and the hosts are.
+"""Selectors, taints and choices, compared with simple models of the documented rules.
 
-The oracles say the documented meaning in other words and know nothing of the code under test.
+The models state the documentation in other words and do not use the tested code.
 """
+
+import ipaddress
+from dataclasses import replace
 
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from orchestrator import planning
 from orchestrator.model.facts import DaemonType, Facts, Taint
 from orchestrator.model.spec.kube import NodeSelectorTerm, Requirement, Toleration
-from orchestrator.planning import label_selectors, placement, tolerations
-from orchestrator.planning.host_rules import Rules
+from orchestrator.planning.placement import host_choice, label_selectors, tolerations
+from orchestrator.planning.placement.host_rules import Rules
 from tests.fakes import facts
 
 KEYS, VALUES = ("a", "b"), ("x", "y", "3", "-7", "012", "")
@@ -32,7 +36,7 @@ def number(text):
 
 
 def met(one, found):
-    """The words of Kubernetes' API reference, as a table of operators."""
+    """The operators in the words of Kubernetes' API reference."""
     value = found.get(one.key)
     limit = number(one.values[0]) if len(one.values) == 1 else None
     ours = number(value) if value is not None else None
@@ -53,11 +57,11 @@ def test_a_requirement_means_what_the_reference_says(one, found):
 
 
 @given(st.lists(requirements, max_size=3), labels)
-def test_a_term_is_met_when_all_its_requirements_are_and_an_empty_one_never(asked, found):
+def test_a_term_is_met_if_all_requirements_are_and_an_empty_term_never_is(asked, found):
     term = NodeSelectorTerm(match_expressions=tuple(asked))
 
     expected = bool(asked) and all(met(one, found) for one in asked)
-    assert label_selectors.takes(term, found, "store-a") == expected
+    assert label_selectors.matches_term(term, found, "store-a") == expected
 
 
 effects = st.sampled_from(("NoSchedule", "PreferNoSchedule", "NoExecute"))
@@ -74,7 +78,7 @@ tolerated = st.builds(
 
 
 @given(st.lists(taints, max_size=3), st.lists(tolerated, max_size=3))
-def test_a_host_is_refused_when_one_hard_taint_is_tolerated_by_none(given_taints, asked):
+def test_a_host_is_refused_if_it_has_a_hard_taint_that_nothing_tolerates(given_taints, asked):
     def covers(one, taint):
         same_value = one.operator == "Exists" or one.value == taint.value
         return one.effect in ("", taint.effect) and one.key in ("", taint.key) and same_value
@@ -101,7 +105,7 @@ def room(zones):
 def chosen(asked, hosts, count):
     spec = facts.spec(placement={"mon": asked})
     rules = Rules(spec=spec, facts=Facts(hosts=facts.hosts(*hosts)), kind=DaemonType.MON)
-    places = placement.choose(count, hosts, load=lambda _: 0, per_host=1, rules=rules)
+    places = host_choice.choose(count, hosts, load=lambda _: 0, per_host=1, rules=rules)
     return [hosts.index(host) for host in places]
 
 
@@ -115,7 +119,9 @@ APART = {
 
 
 @given(zones, st.integers(min_value=0, max_value=7))
-def test_apart_by_zone_takes_one_host_of_each_and_all_without_a_zone(given_zones, count):
+def test_anti_affinity_by_zone_allows_one_daemon_in_each_zone_and_any_outside_zones(
+    given_zones, count
+):
     expected = [
         at for at, zone in enumerate(given_zones) if zone is None or zone not in given_zones[:at]
     ]
@@ -129,7 +135,7 @@ def test_apart_by_zone_takes_one_host_of_each_and_all_without_a_zone(given_zones
     st.integers(min_value=0, max_value=7),
     st.integers(min_value=1, max_value=2),
 )
-def test_a_spread_is_never_more_uneven_than_allowed_and_as_large_as_it_can_be(
+def test_a_spread_is_as_even_as_required_and_as_many_as_possible_are_placed(
     given_zones, count, skew
 ):
     constraint = {
@@ -149,3 +155,83 @@ def test_a_spread_is_never_more_uneven_than_allowed_and_as_large_as_it_can_be(
         final = counts(found)
         left = [zone for at, zone in enumerate(given_zones) if at not in found]
         assert all(final[zone] + 1 - min(final.values()) > skew for zone in left)
+
+
+NETWORKS = ("10.8.0.{}/24", "192.168.1.{}/24", "2001:db8::{}/64")
+own = st.fixed_dictionaries(
+    {
+        "networks": st.sets(st.sampled_from(NETWORKS), min_size=1),
+        "bridge": st.booleans(),
+        "service": st.booleans(),
+        "added": st.booleans(),
+        "reached": st.sampled_from(("", *NETWORKS)),
+    }
+)
+
+
+def on_networks(given_hosts):
+    """Hosts that may have a bridge of containers, a service address and an extra address."""
+    for at, one in enumerate(given_hosts, start=1):
+        lasting = [network.format(at) for network in sorted(one["networks"])]
+        added = [network.format(100 + at) for network in one["networks"] if one["added"]]
+        bridge = ["172.17.0.1/16"] if one["bridge"] else []
+        service = ["192.168.1.200/32"] if one["service"] and NETWORKS[1] in one["networks"] else []
+        yield facts.host(
+            f"store-{chr(96 + at)}",
+            addresses=tuple(sorted((*lasting, *added, *bridge, *service))),
+            moving_addresses=tuple(added),
+            reached_at=one["reached"].format(at).partition("/")[0],
+        )
+
+
+@settings(max_examples=60)
+@given(st.lists(own, min_size=3, max_size=3))
+def test_new_mons_get_permanent_addresses_of_their_hosts_in_a_common_network(given_hosts):
+    hosts = list(on_networks(given_hosts))
+    plan = planning.plan(facts.spec(), Facts(hosts=facts.hosts(*hosts)))
+    mons = [mon for step in plan.steps[:1] for mon in step.mons]
+    common = set.intersection(*(one["networks"] for one in given_hosts))
+
+    assert len(mons) in {0, 3}
+    for mon in mons:
+        host = next(host for host in hosts if host.name == mon.host)
+        (text,) = (one for one in host.addresses if one.partition("/")[0] == mon.address)
+        assert text not in host.moving_addresses
+        assert not text.endswith("/32")
+    if mons and common:
+        networks = [ipaddress.ip_network(one.format(0)) for one in NETWORKS]
+        found = [ipaddress.ip_address(mon.address) for mon in mons]
+        assert any(all(one in network for one in found) for network in networks)
+    if len(common) == 1:
+        assert len(mons) == 3
+
+
+GROUPS = ("mons", "mgrs", "osds", "ceph_mon", "ceph_mgr", "ceph-osds", "mdss", "web")
+RIGHT = frozenset({"mons", "mgrs", "osds"})
+
+
+@settings(max_examples=60)
+@given(
+    st.lists(st.sets(st.sampled_from(GROUPS[3:])), min_size=3, max_size=3),
+    st.lists(st.sampled_from(NETWORKS[:2]), min_size=3, max_size=3),
+    st.booleans(),
+)
+def test_running_daemons_stay_wherever_new_ones_would_go(groups, reached, grouped):
+    """Only a group of our own name, the required affinity and NoExecute move a daemon."""
+    seen = facts.healthy()
+    hosts = [
+        replace(
+            host,
+            groups=tuple(own | (RIGHT if grouped else frozenset())),
+            addresses=(*host.addresses, network.format(at)),
+            moving_addresses=host.addresses,
+            reached_at=network.format(at).partition("/")[0],
+        )
+        for at, (host, own, network) in enumerate(
+            zip(seen.hosts.values(), groups, reached, strict=True), start=1
+        )
+    ]
+
+    plan = planning.plan(facts.spec(mgr={"count": 2}), facts.changed(seen, *hosts))
+
+    assert plan.steps == ()

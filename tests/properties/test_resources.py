@@ -1,4 +1,4 @@
-"""Limits that come, change and go: the cluster ends as the manifest says, whatever the order."""
+"""Resource limits that are added, changed and removed: in the end the last manifest counts."""
 
 from hypothesis import given, settings
 from hypothesis import strategies as st

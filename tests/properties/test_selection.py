@@ -1,4 +1,4 @@
-"""Whatever the manifest says: nothing that holds anything is taken, and nothing is taken twice."""
+"""Whatever the manifest says, no device with content is selected, and no device is used twice."""
 
 from dataclasses import replace
 
@@ -60,7 +60,7 @@ STORAGES = st.one_of(
     disks=st.lists(DEVICES, max_size=5, unique_by=lambda one: one.name),
     loops=st.booleans(),
 )
-def test_nothing_that_holds_anything_is_ever_selected(
+def test_a_device_with_any_content_is_never_selected(
     *, storage: dict[str, object], disks: list[Device], loops: bool
 ) -> None:
     by_name = {one.name: one for one in disks}
@@ -116,7 +116,7 @@ def test_after_preparing_the_same_manifest_selects_nothing_more(
 
 
 def prepared(found: tuple[Decision, ...]) -> list[Device]:
-    """The devices as ceph-volume leaves them."""
+    """The devices as ceph-volume leaves them after the preparation."""
     after: list[Device] = []
     number = 0
     for one in found:

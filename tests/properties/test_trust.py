@@ -1,4 +1,4 @@
-"""What the plan lists is what the run does: the same changes, hosts and order."""
+"""A run makes exactly the changes that the plan lists, on the same hosts and in the same order."""
 
 from typing import Any
 
@@ -38,7 +38,7 @@ DEVICES = st.one_of(
 
 @st.composite
 def manifests(draw: st.DrawFn) -> dict[str, Any]:
-    """A whole spec; from one to the next any number of its parts changes."""
+    """Two whole specs. Any number of parts differ between them."""
     modules = draw(MODULES)
     return {
         "mon": {"count": draw(st.sampled_from([1, 3]))},

@@ -1,4 +1,4 @@
-"""Passes until nothing is left to do, with an end for everything that has none."""
+"""Passes are repeated until nothing is left to do, and always end."""
 
 from dataclasses import replace
 from types import SimpleNamespace
@@ -11,7 +11,7 @@ from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.plan import CreationStep
 from tests.fakes.clusters import cluster, room
-from tests.fakes.machines import daemons
+from tests.fakes.machines import Disk, daemons
 from tests.fakes.stores import world
 
 KEY = ClusterKey("rook-ceph", "test")
@@ -81,7 +81,7 @@ def test_a_failed_host_does_not_stop_the_work_on_the_others(the_world, machines)
     assert [(one.code, one.host) for one in result.plan.blocked] == [("HostFailed", "store-3")]
 
 
-def test_what_comes_after_a_failed_host_is_done_without_it(the_world, machines):
+def test_later_steps_go_on_without_a_failed_host(the_world, machines):
     the_world.specs.cluster = cluster(mon={"count": 1}, mgr={"count": 2})
     machines.broken = {"store-2"}
 
@@ -103,7 +103,7 @@ def test_a_mon_host_that_fails_first_begins_no_second_cluster(the_world, machine
     assert len(machines.fsids) == 1
 
 
-def test_what_stands_in_the_way_for_good_is_not_waited_for(the_world, machines):
+def test_a_lasting_block_ends_the_run(the_world, machines):
     machines.machines["store-1"].reachable = False
     naps = Naps()
 
@@ -142,11 +142,11 @@ def test_patience_ends(the_world, machines, monkeypatch):
 
 
 def crashing(monkeypatch, states):
-    """A mgr that a run starts and that is down again at once."""
+    """A mgr that is down again right after each start."""
     real = daemons.start
 
-    def start(ceph, machine, kind, name, record):
-        real(ceph, machine, kind, name, record)
+    def start(ceph, machine, kind, name, record, **more):
+        real(ceph, machine, kind, name, record, **more)
         if (kind, name) == ("mgr", "b"):
             machine.units["mgr.b"].active = next(states)
 
@@ -163,6 +163,86 @@ def test_work_without_effect_ends_after_a_second_try(the_world, machines, monkey
     assert [str(failure) for failure in result.outcome.failures] == [
         "store-2: the run succeeded, yet start mgr.b is still needed: ceph-mgr@b is failed"
     ]
+
+
+def with_a_new_disk(the_world, machines, **config):
+    """A cluster that gets a new option and a new disk. The plan sets the option first."""
+    assert converge(KEY, the_world, Naps().patience).plan.converged
+    machines.machines["store-1"].disks.append(Disk("sdz"))
+    changed = {"mon": {"count": 3}, "mgr": {"count": 2}, "cephConfig": {"osd": config}}
+    the_world.specs.cluster = cluster(**changed)
+    the_world.facts.clear()
+    machines.runs.clear()
+
+
+def test_an_option_that_osds_take_back_keeps_no_disk_unused(the_world, machines, monkeypatch):
+    with_a_new_disk(the_world, machines, osd_max_scrubs="2", debug_osd="5")
+    real = type(machines.store).set
+
+    def take_back(store, setting):
+        if setting["name"] != "osd_max_scrubs":
+            real(store, setting)
+
+    monkeypatch.setattr(type(machines.store), "set", take_back)
+    result = converge(KEY, the_world, Naps().patience)
+
+    assert len(machines.osds) == 4
+    assert machines.config["osd", "debug_osd"] == "5"
+    assert machines.runs == [
+        *("facts.yml", "config.yml", "config.yml", "facts.yml", "config.yml", "osd.yml")
+    ]
+    again = "its run succeeded, and it is needed again"
+    text = "the run succeeded, yet set config osd/osd_max_scrubs is still needed: 2 instead of"
+    assert result.failed
+    assert [str(one) for one in result.outcome.failures] == [f"cluster: {text} nothing"]
+    assert [(one.code, one.message) for one in result.plan.blocked] == [
+        (
+            "StepFailed",
+            f"set config osd/osd_max_scrubs was tried in this run: {again}",
+        )
+    ]
+
+
+def failing(monkeypatch, machines, *playbooks, message="EINVAL: unrecognized option"):
+    real = type(machines).apply
+
+    def apply(self, found, *, check=False):
+        if found.playbook not in playbooks:
+            return real(self, found, check=check)
+        self.runs.append(found.playbook)
+        failure = Failure(host="store-2", task="Keep the cluster's settings", message=message)
+        return Outcome(ok=False, run="9", playbook=found.playbook, failures=(failure,))
+
+    monkeypatch.setattr(type(machines), "apply", apply)
+
+
+def test_a_refusal_of_ceph_is_named_at_the_end_and_the_rest_is_done(
+    the_world, machines, monkeypatch
+):
+    with_a_new_disk(the_world, machines, osd_max_scrubs="2")
+    failing(monkeypatch, machines, "config.yml")
+
+    result = converge(KEY, the_world, Naps().patience)
+
+    assert len(machines.osds) == 4
+    assert machines.runs == ["facts.yml", "config.yml", "facts.yml", "osd.yml"]
+    assert result.failed
+    assert [str(one) for one in result.outcome.failures] == [
+        'store-2: task "Keep the cluster\'s settings": EINVAL: unrecognized option'
+    ]
+
+
+def test_a_failure_that_comes_again_with_the_next_step_ends_the_run(
+    the_world, machines, monkeypatch
+):
+    with_a_new_disk(the_world, machines, osd_max_scrubs="2")
+    machines.modules.clear()
+    failing(monkeypatch, machines, "config.yml", "osd.yml", "mgr.yml", message="no answer")
+
+    result = converge(KEY, the_world, Naps().patience)
+
+    assert machines.runs == ["facts.yml", "config.yml", "facts.yml", "osd.yml", "unlock.yml"]
+    assert [one.message for one in result.outcome.failures] == ["no answer", "no answer"]
 
 
 THEIRS = {"owner": "root@there", "id": "theirs", "seconds_left": 250.0}
@@ -205,7 +285,7 @@ def test_slow_looks_count_as_waiting(the_world, machines):
     assert len(naps.taken) == 4
 
 
-def test_who_is_quicker_between_look_and_run_is_waited_for_too(the_world, machines):
+def test_a_lock_taken_between_look_and_run_is_waited_for(the_world, machines):
     the_world.on_step = lambda _plan, _step: setattr(machines, "lock", dict(THEIRS))
     naps = Naps(seconds=2.0)
 
@@ -256,7 +336,7 @@ def test_a_cut_run_keeps_its_lock_and_goes_on_with_it_at_once(the_world, machine
     assert machines.lock is None
 
 
-def test_a_failed_run_lets_others_work(the_world, machines):
+def test_a_failed_run_releases_the_lock(the_world, machines):
     machines.cut_after = 2
 
     assert converge(KEY, the_world, Naps().patience).failed
@@ -264,7 +344,7 @@ def test_a_failed_run_lets_others_work(the_world, machines):
     assert machines.lock is None
 
 
-def test_a_run_that_ends_blocked_lets_others_work(the_world, machines, monkeypatch):
+def test_a_blocked_run_releases_the_lock(the_world, machines, monkeypatch):
     the_world.specs.cluster = cluster(mon={"count": 3}, dashboard={"enabled": True})
     silent = lambda _plan, step: isinstance(step, CreationStep) and silence(machines, monkeypatch)  # noqa: E731
     the_world.on_step = silent
@@ -276,7 +356,7 @@ def test_a_run_that_ends_blocked_lets_others_work(the_world, machines, monkeypat
     assert machines.lock is None
 
 
-def test_a_run_that_was_cut_between_its_steps_lets_others_work(the_world, machines, monkeypatch):
+def test_a_run_interrupted_between_steps_releases_the_lock(the_world, machines, monkeypatch):
     the_world.specs.cluster = cluster(mon={"count": 3}, dashboard={"enabled": True})
     silence(machines, monkeypatch)
     cut = Outcome(ok=False, run="3", playbook="facts.yml", canceled=True)

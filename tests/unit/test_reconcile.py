@@ -118,7 +118,7 @@ def test_another_clusters_stored_identity_is_not_written_over(the_world, machine
     assert again.identities.stored == StoredIdentity(fsid="ffffffff", established=False)
 
 
-def test_a_failed_run_is_told_and_looked_at_again(the_world, machines):
+def test_after_a_failed_run_the_status_says_so_and_hosts_are_looked_at_again(the_world, machines):
     machines.cut_after = 2
 
     (result,) = passes(the_world, 1)
@@ -163,7 +163,7 @@ def test_a_blocked_pass_runs_nothing(the_world, machines):
 
 
 @pytest.mark.parametrize("canceled", [True, False])
-def test_a_look_that_asked_nobody_plans_nothing(the_world, machines, monkeypatch, canceled):
+def test_a_look_without_any_answer_plans_nothing(the_world, machines, monkeypatch, canceled):
     broken = Outcome(
         ok=False,
         run="1",
@@ -221,11 +221,11 @@ def test_a_look_that_was_cut_short_says_nothing_new(the_world, machines, monkeyp
         ),
     ],
 )
-def test_nobody_was_asked_when_nobody_answered_or_refused(values, expected):
+def test_asked_nobody_is_true_if_no_host_answered_or_refused(values, expected):
     assert asked_nobody(Outcome(run="1", playbook="facts.yml", **values)) is expected
 
 
-def test_c29_how_long_a_mon_is_out_is_kept_in_the_status_and_dropped_when_it_is_back(
+def test_how_long_a_mon_is_out_is_kept_in_the_status_and_dropped_when_it_is_back(
     the_world, machines
 ):
     passes(the_world, 4)

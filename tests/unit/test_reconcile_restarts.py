@@ -1,4 +1,4 @@
-"""OSDs that have to restart, over several passes: who is asked, and how long a no is heard."""
+"""Restarts of OSDs over several passes: Ceph must allow each, and may refuse for 10 minutes."""
 
 from datetime import timedelta
 
@@ -45,27 +45,27 @@ def built(machines):
 WHY = "pg 11.3 would become inactive"
 
 
-def test_c37_ceph_is_asked_once_and_then_with_each_run(built, machines):
+def test_ceph_is_asked_once_and_then_with_each_run(built, machines):
     machines.together = 2
 
     passes(built, 3)
 
-    assert machines.restarted == [(0, 1), (2,)]
+    assert machines.restarted == [(0,), (1, 2)]  # one tries the new description first
     assert machines.runs == ["facts.yml", "facts.yml", "osd.yml", "osd.yml"]
 
 
-def test_c37_one_that_may_never_stop_is_told_of_with_how_far_it_is(built, machines):
+def test_an_osd_that_may_never_stop_is_named_with_the_progress(built, machines):
     machines.refusals[1] = WHY
 
     *_, last = passes(built, 4)
 
     assert machines.restarted == [(0,), (2,)]
     (reason,) = last.plan.blocked
-    assert reason.message.startswith(f"OSDs restarted so far: 2 of 3; osd.1: {WHY}; wait, or let ")
+    assert reason.message.startswith(f"OSDs restarted so far: 2 of 3; osd.1: {WHY}; wait, or set ")
     assert f"2 of 3; osd.1: {WHY}" in built.statuses.status["message"]
 
 
-def test_c37_it_is_tried_again_later_and_asked_with_the_look(built, machines):
+def test_it_is_tried_again_later_and_asked_with_the_look(built, machines):
     machines.refusals[1] = WHY
     passes(built, 4)
     machines.refusals.clear()
@@ -84,26 +84,26 @@ def going_on(built):
 
 
 def after(built, minutes):
-    """A pass so many minutes later, by whoever finds nothing but the status."""
+    """Make a pass so many minutes later, by another orchestrator that knows only the status."""
     built.now = lambda: NOW + timedelta(minutes=minutes)
     for known in (built.facts, built.restarts, built.refused):
         known.clear()
     return reconcile(KEY, built)
 
 
-def test_a_no_to_all_is_heard_for_ten_minutes_whoever_asks_and_then_one_restarts(built, machines):
+def test_after_ten_minutes_of_refusals_one_osd_restarts(built, machines):
     going_on(built)
     machines.refusals = dict.fromkeys(range(3), WHY)
 
     assert after(built, 0).step is None
     assert built.statuses.status["storage"]["restartsRefusedSince"] == "2030-01-02T03:04:05Z"
-    assert "restarts all the same in 1 min" in after(built, 9).plan.blocked[0].message
+    assert "restarts anyway in 1 min" in after(built, 9).plan.blocked[0].message
     assert machines.restarted == []
     after(built, 10)
     assert machines.restarted == [(0,)]
 
 
-def test_the_next_one_is_heard_for_as_long(built, machines):
+def test_the_next_refusal_counts_for_ten_minutes_too(built, machines):
     going_on(built)
     machines.refusals = dict.fromkeys(range(3), WHY)
     for minutes in (0, 10, 11, 19):
@@ -126,7 +126,7 @@ def test_a_yes_in_between_ends_the_count(built, machines):
     assert machines.restarted == [(0,)]
 
 
-def test_c37_new_osds_come_before_the_question(built, machines):
+def test_new_osds_come_before_the_question(built, machines):
     machines.refusals = dict.fromkeys(range(3), WHY)
     machines.machines["store-2"].disks.append(Disk("sdz"))
 
@@ -148,7 +148,7 @@ def test_a_plan_shows_restarts_behind_other_steps_too(built, machines):
     assert machines.runs == ["facts.yml", "facts.yml"]
 
 
-def test_c37_a_question_that_found_nobody_restarts_nothing(built, machines, monkeypatch):
+def test_without_an_answer_of_ceph_nothing_restarts(built, machines, monkeypatch):
     facts, _ = observed(KEY, built, None)
     broken = Outcome(ok=False, run="1", playbook="facts.yml", canceled=True)
     monkeypatch.setattr(type(machines), "observe", lambda *_: broken)

@@ -1,4 +1,4 @@
-"""Rook's status: conditions, phases and messages (ROOK-COMPAT section 5, CASES C43)."""
+"""Rook's status: conditions, phases and messages."""
 
 import json
 from dataclasses import replace
@@ -84,7 +84,7 @@ def restarting(host, *osds):
     return OsdHost(host=host, crush_location="", record="", restarts=osds)
 
 
-def test_an_image_that_is_asked_is_told_in_rooks_words():
+def test_asking_an_image_has_rooks_message():
     found = summary(None, status.detecting())
     assert (found["phase"], found["state"]) == ("Progressing", "Creating")
     one = condition(found, "Progressing")
@@ -97,9 +97,9 @@ def test_a_thousand_osds_make_no_long_message():
     assert len(summary(None, status.working(step))["message"]) <= 2000
 
 
-def test_restarts_that_nobody_goes_on_with_are_told_as_such():
+def test_interrupted_restarts_are_not_called_progress():
     left = summary(None, status.working(OsdStep(hosts=(restarting("node-1", 0),), **BASE)))
-    assert status.unattended(left, NOW)["message"].startswith("no run is at work; ")
+    assert status.unattended(left, NOW)["message"].startswith("no run is active; ")
 
 
 @pytest.mark.parametrize(
@@ -119,7 +119,7 @@ def test_restarts_that_nobody_goes_on_with_are_told_as_such():
         ),
     ],
 )
-def test_a_step_is_told_in_rooks_words(step, message):
+def test_each_step_has_rooks_message(step, message):
     found = summary(None, status.working(step))
 
     assert (found["phase"], found["state"], found["message"]) == (
@@ -166,7 +166,7 @@ def test_an_error_is_progressing_false_with_the_text(plan, outcome, message):
     assert condition(found, "Progressing")["status"] == "False"
 
 
-def test_what_passes_by_itself_is_progress_and_no_error():
+def test_a_transient_block_is_progress_and_no_error():
     electing = Reason(code="NoQuorum", message="the mons elect a leader", transient=True)
 
     passing = summary(None, status.ended(Plan(blocked=(electing,)), None))
@@ -241,7 +241,7 @@ def test_the_verdicts_on_devices_are_in_the_status_and_stay_while_there_are_no_n
     assert later["storage"] == first["storage"]
 
 
-def test_what_a_run_that_died_was_doing_is_not_called_progress():
+def test_a_killed_run_is_not_called_progress():
     dead = status.summarise(cluster(), None, status.working(MON), {}, NOW)
 
     told = status.unattended(dead, NOW)
@@ -249,7 +249,7 @@ def test_what_a_run_that_died_was_doing_is_not_called_progress():
     one = condition(told, "Progressing")
     assert one["status"] == "False"
     assert told["message"] == (
-        "no run is at work; `orchestrator run` goes on with this: Configuring Ceph Mons"
+        "no run is active; `orchestrator run` continues with this: Configuring Ceph Mons"
     )
 
 
@@ -257,7 +257,7 @@ def test_what_a_run_that_died_was_doing_is_not_called_progress():
     "found",
     [{}, {"phase": "Ready", "message": "x"}, {"phase": "Progressing", "message": "no quorum"}],
 )
-def test_what_is_no_claim_of_work_stays(found):
+def test_other_statuses_of_a_killed_run_stay(found):
     assert status.unattended(found, NOW) == found
 
 
@@ -265,7 +265,7 @@ DELETING = replace(cluster(), deleting=True)
 GONE = status.ended(Plan(), None, deleting=True)
 
 
-def test_c43_deleting_is_final():
+def test_deleting_is_final():
     begun = status.summarise(DELETING, healthy(), status.working(MON, deleting=True), {}, NOW)
     ready = status.summarise(DELETING, healthy(), READY, begun, NOW)
     stale = status.summarise(cluster(), healthy("HEALTH_WARN"), READY, ready, NOW)
@@ -283,7 +283,7 @@ def test_c43_deleting_is_final():
     assert stale["ceph"]["health"] == "HEALTH_WARN"
 
 
-def test_a_deletion_says_what_holds_it_up():
+def test_a_blocked_deletion_says_why():
     failure = Failure(host="store-a", task="Clear", message="EIO")
     outcome = Outcome(ok=False, run="1", playbook="cleanup.yml", failures=(failure,))
     held = status.ended(Plan(blocked=(SILENT,)), None, deleting=True)
@@ -314,6 +314,31 @@ def test_up_to_date_says_whether_the_hosts_are_as_the_manifest_says(plan, outcom
 
     one = condition(found, "UpToDate")
     assert (one["status"], one["reason"]) == expected
+
+
+def test_a_host_with_only_refused_disks_is_not_up_to_date():
+    disks = [facts.disk(name, filesystem="xfs") for name in ("sdb", "sdc")]
+    refused = decisions(
+        {"useAllNodes": True, "devices": [{"name": "sdb"}, {"name": "sdc"}]}, *disks
+    )
+    found = summary(healthy(), status.ended(Plan(devices=refused), None), summary(healthy()))
+
+    one = condition(found, "UpToDate")
+    assert (one["status"], one["reason"]) == ("False", "DisksRefused")
+    assert one["message"].startswith(
+        "store-a: no disk that the manifest asks for is used: /dev/disk/by-id/wwn-sdb: "
+    )
+    assert one["message"].endswith(", and 1 more")
+    assert condition(found, "Ready")["message"] == "Cluster created successfully"
+
+
+@pytest.mark.parametrize(
+    "storage", [ALL, {"useAllNodes": True, "deviceFilter": "^sd"}], ids=["all", "filter"]
+)
+def test_a_refused_disk_does_not_matter_if_others_are_used(storage):
+    found = decisions(storage, facts.disk("sda", filesystem="xfs"), facts.disk("sdb"))
+    ended = status.ended(Plan(devices=found), None)
+    assert ended.cause == "AsDescribed"
 
 
 def test_a_manifest_that_is_not_understood_is_not_up_to_date():

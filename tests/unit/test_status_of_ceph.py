@@ -1,4 +1,4 @@
-"""What the status tells of Ceph: health, versions, capacity (ROOK-COMPAT section 5, C41, C43)."""
+"""Ceph's part of the status: health, versions and capacity."""
 
 import json
 from dataclasses import replace
@@ -23,7 +23,7 @@ from tests.fakes.statuses import (
     summary,
 )
 
-C41 = {
+BROKEN_STANDBYS = {
     "fsid": facts.OURS,
     "health": {
         "status": "HEALTH_WARN",
@@ -49,8 +49,8 @@ C41 = {
 
 
 @pytest.mark.parametrize("standbys", [["a"], [{"name": "a"}], None])
-def test_c41_an_odd_section_does_not_hide_health_and_capacity(standbys):
-    raw = {**C41, "mgrmap": {"available": True, "standbys": standbys}}
+def test_an_odd_section_does_not_hide_health_and_capacity(standbys):
+    raw = {**BROKEN_STANDBYS, "mgrmap": {"available": True, "standbys": standbys}}
 
     ceph = summary(healthy(status=raw, df={}))["ceph"]
 
@@ -69,14 +69,14 @@ def test_c41_an_odd_section_does_not_hide_health_and_capacity(standbys):
 @pytest.mark.parametrize(
     "checks", [None, {}, [], "odd", {"X": "odd"}], ids=["null", "none", "list", "text", "item"]
 )
-def test_c41_checks_that_cannot_be_read_are_no_details(checks):
+def test_checks_that_cannot_be_read_are_no_details(checks):
     raw = {"health": {"status": "HEALTH_OK", "checks": checks}}
 
     assert summary(healthy(status=raw))["ceph"]["details"] == {}
 
 
 @pytest.mark.parametrize("raw", [{}, {"health": {}}, {"health": "HEALTH_OK"}, {"health": None}])
-def test_c41_without_health_status_the_error_names_the_field(raw):
+def test_without_health_status_the_error_names_the_field(raw):
     ceph = summary(healthy(status=raw))["ceph"]
 
     assert ceph["health"] == "HEALTH_ERR"
@@ -90,7 +90,7 @@ def test_c41_without_health_status_the_error_names_the_field(raw):
 
 
 @pytest.mark.parametrize("versions", [{}, {"mon": {}}, {"mon": "odd"}, {"mon": {"odd": 1}}])
-def test_c41_versions_that_cannot_be_read_keep_the_last_ones(versions):
+def test_versions_that_cannot_be_read_keep_the_last_ones(versions):
     before = summary(healthy())
 
     found = summary(healthy(versions=versions), previous=before)
@@ -114,7 +114,7 @@ def test_muted_checks_are_not_shown():
     assert found["ceph"]["details"] == {}
 
 
-def test_c43_health_that_did_not_change_moves_only_the_time_of_the_look():
+def test_health_that_did_not_change_moves_only_the_time_of_the_look():
     first = summary(healthy())
     second = summary(healthy(), previous=first, now=NOW + timedelta(minutes=1))
 
@@ -125,7 +125,7 @@ def test_c43_health_that_did_not_change_moves_only_the_time_of_the_look():
     }
 
 
-def test_c43_a_thousand_looks_do_not_grow_the_status():
+def test_a_thousand_looks_do_not_grow_the_status():
     wanted, found = cluster(), {}
     looks = [healthy(health) for health in ("HEALTH_OK", "HEALTH_WARN")]
     sizes = []
@@ -144,7 +144,7 @@ def test_c43_a_thousand_looks_do_not_grow_the_status():
     )
 
 
-def test_c43_a_look_that_failed_is_urgent_and_the_next_one_clears_it():
+def test_a_look_that_failed_is_urgent_and_the_next_one_clears_it():
     before = summary(healthy())
     lost = summary(replace(healthy(), cluster=None), previous=before)
     after = summary(healthy(), previous=lost, now=NOW + timedelta(minutes=1))
@@ -163,7 +163,7 @@ def test_c43_a_look_that_failed_is_urgent_and_the_next_one_clears_it():
     assert after["ceph"]["details"] == {}
 
 
-def test_c43_health_checks_move_neither_phase_nor_message():
+def test_health_checks_move_neither_phase_nor_message():
     working = summary(healthy(), status.working(MON))
     seen = summary(healthy("HEALTH_WARN"), status.working(MON), working)
 
@@ -172,7 +172,7 @@ def test_c43_health_checks_move_neither_phase_nor_message():
     assert condition(seen, "Healthy")["status"] == "False"
 
 
-def test_c43_an_endless_health_detail_is_cut():
+def test_an_endless_health_detail_is_cut():
     checks = {
         f"CHECK_{number}": {"severity": "HEALTH_WARN", "summary": {"message": "x" * 40_000}}
         for number in range(500)
@@ -244,7 +244,7 @@ def test_healthy_names_the_checks_and_moves_only_with_them():
     assert condition(other, "Healthy")["lastTransitionTime"] == "2030-01-02T03:05:05Z"
 
 
-def test_health_that_nobody_told_is_unknown():
+def test_missing_health_is_unknown():
     found = summary(replace(healthy(), cluster=None), previous=summary(healthy()))
 
     one = condition(found, "Healthy")
@@ -252,7 +252,7 @@ def test_health_that_nobody_told_is_unknown():
     assert one["message"] == "no mon in quorum answered"
 
 
-def test_c43_a_timeout_is_told_in_its_own_words_and_keeps_what_was_known():
+def test_a_timeout_has_its_own_message_and_keeps_the_last_values():
     before = summary(healthy())
     late = healthy(status={}, versions={}, df={}, errors=("status: timed out after 10 s",))
 
@@ -270,7 +270,7 @@ def test_c43_a_timeout_is_told_in_its_own_words_and_keeps_what_was_known():
         assert found[kept] == before["ceph"][kept]
 
 
-def test_c43_the_largest_status_is_far_below_what_etcd_takes():
+def test_the_largest_status_is_far_below_what_etcd_takes():
     long = "x" * 200_000
     some = {
         f"{number}{long}": {"severity": long, "summary": {"message": long}} for number in range(90)

@@ -1,4 +1,4 @@
-"""The helper that most waiting tests stand on: it ends, and says what it last saw."""
+"""The helper with which tests wait. It ends after a timeout and shows the last answer."""
 
 import pytest
 
@@ -11,12 +11,12 @@ def test_the_first_good_answer_is_given():
     assert eventually(lambda: next(answers), pause=0) == 7
 
 
-def test_what_is_good_is_the_tests_own():
+def test_the_test_decides_which_answer_is_good():
     answers = iter([7, 8, 9])
 
     assert eventually(lambda: next(answers), good=lambda found: found == 8, pause=0) == 8
 
 
-def test_what_never_comes_is_a_failure_with_the_last_answer():
+def test_a_timeout_fails_with_the_last_answer():
     with pytest.raises(AssertionError, match=r"not within 0\.01 s: still no OSD"):
         eventually(lambda: "no OSD", 0.01, good=lambda _: False, tell="still {}".format, pause=0)

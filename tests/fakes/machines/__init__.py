@@ -1,7 +1,7 @@
-"""Simulated hosts and a simulated Ceph behind the `Ansible` protocol of the reconcile pass.
+"""Simulated hosts with a simulated Ceph, in place of Ansible.
 
-Each playbook is a list of small operations; a cut after any of them leaves what an interrupted run
-would leave. Reports have the shape of `ceph_host_info`, so parsing and variables are exercised too.
+Each playbook is a list of small operations. A test can interrupt it after any of them. Reports have
+the same form as those of `ceph_host_info`, so their parsing is tested too.
 """
 
 from tests.fakes.machines.hosts import Disk, Machine, Unit

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from orchestrator.model import endpoints
-from orchestrator.planning import caps
+from orchestrator.planning.users import caps
 from tests.fakes.machines.hosts import Machine, Unit
 from tests.fakes.mon_store import Store
 
@@ -14,7 +14,7 @@ NO_DASHBOARD = {"certificate": False, "users": [], "password": ""}
 
 @dataclass(slots=True)
 class Ceph:
-    """The cluster that the daemons of these machines form, as far as playbooks can tell."""
+    """The cluster of the simulated daemons, as playbooks see it."""
 
     machines: dict[str, Machine]
     members_in_map: dict[str, str] = field(default_factory=dict)
@@ -31,9 +31,19 @@ class Ceph:
     broken: set[str] = field(default_factory=set)
     """Hosts whose tasks fail."""
 
+    deadly: bool = False
+    """No OSD that starts now stays up, as with a limit of memory that is too small."""
+
     caps: dict[str, dict[str, str]] = field(default_factory=dict)
+    clients: set[str] = field(default_factory=set)
+    inside: dict[str, str] = field(default_factory=dict)
+    """Why pools can't be removed, by name."""
+
     dashboard: dict[str, Any] = field(default_factory=lambda: dict(NO_DASHBOARD))
 
+    pools: dict[str, dict[str, Any]] = field(default_factory=dict)
+    filesystems: dict[str, dict[str, Any]] = field(default_factory=dict)
+    made: dict[str, str] = field(default_factory=dict)
     refusals: dict[int, str] = field(default_factory=dict)
     together: int = 1
     asked: Mapping[str, Any] = field(default_factory=dict)
@@ -74,12 +84,12 @@ class Ceph:
         return present if members and 2 * len(present) > len(members) else []
 
     def _is_member(self, machine: Machine, unit: Unit) -> bool:
-        """Its address is in the map: a store that was left behind is not the member of its name."""
+        """Whether the mon's address is in the map. An old store may have the same name only."""
         addrs = self.members_in_map.get(unit.id)
         return addrs is None or endpoints.read([addrs])[0] == machine.address
 
     def settle(self) -> None:
-        """Mons that reach a majority form quorum; from then on their map has an epoch."""
+        """Form a quorum if a majority of mons can reach each other. Their map then has an epoch."""
         names = self.quorum()
         if names != self.quorum_seen:
             self.quorum_seen, self.quorum_at = names, self.clock
@@ -99,7 +109,7 @@ class Ceph:
         ]
 
     def speaker(self, names: Collection[str]) -> str:
-        """The leader's host, or where that is not looked at another one with a mon in quorum."""
+        """The host that reports Ceph's view: the leader's, or else that of another mon."""
         quorum = self.quorum()
         seen = {
             unit.id: machine.name
@@ -116,7 +126,7 @@ class Ceph:
         return ""
 
     def _probing(self) -> set[str]:
-        """Who finds no quorum because of peers; without one that is everybody."""
+        """The mons that their peers keep out. If they prevent a quorum, these are all mons."""
         out = {name for name, peers in self.kept_out_by.items() if peers}
         return out if self.quorum() or not out else set(self.members_in_map)
 
@@ -130,7 +140,11 @@ class Ceph:
         return found
 
     def view(self) -> dict[str, Any]:
-        running = [unit.id for _, unit in self.units("mgr") if unit.active == "active"]
+        running = [
+            unit.id
+            for machine, unit in self.units("mgr")
+            if unit.active == "active" and machine.reachable
+        ]
         mgrs = [name for name in running if name not in self.unlisted_mgrs]
         return {
             "fsid": next(iter(self.fsids)),
@@ -147,13 +161,16 @@ class Ceph:
                 "services": self.store.services(self.modules) if mgrs else {},
             },
             "mgr_modules": {"enabled": sorted(self.modules), "always_on": [], "available": []},
-            **self.store.view(),
+            **self._stored(),
             "dashboard": dict(self.dashboard) if "dashboard" in self.modules else None,
             "auth": [
-                {"entity": user, "caps": dict(self.caps.get(user) or caps.CAPS.get(user, {}))}
+                {"entity": user, "caps": dict(self.caps.get(user) or _first_caps(user))}
                 for user in sorted(self.users | set(self.caps))
             ],
             "df": {"pools": {}},
+            "pools": [dict(pool) for pool in self.pools.values()],
+            "filesystems": [dict(one) for one in self.filesystems.values()],
+            "made": dict(self.made),
             "status": {
                 "health": {"status": "HEALTH_OK", "checks": {}},
                 "quorum_age": self.clock - self.quorum_at,
@@ -163,8 +180,12 @@ class Ceph:
             **self._ok_to_stop(),
         }
 
+    def _stored(self) -> dict[str, Any]:
+        found = self.store.view()
+        return {**found, "owned": {**found["owned"], "clients": sorted(self.clients)}}
+
     def _ok_to_stop(self) -> dict[str, Any]:
-        """As `ceph_host_info` does: one after the other until the first yes."""
+        """Ask for one OSD after the other until the first may stop, as `ceph_host_info` does."""
         waiting = self.asked.get("facts_restarting_osds", ())
         answers: list[dict[str, Any]] = []
         for osd in waiting:
@@ -177,6 +198,25 @@ class Ceph:
                 break
         return {"ok_to_stop": answers} if waiting else {}
 
+    def keep_pool(self, wanted: dict[str, Any]) -> None:
+        """What the module `ceph_pool` leaves behind."""
+        name = wanted["name"]
+        new = {"id": len(self.pools) + 1, "name": name, "rule": name, "owner": wanted["owner"]}
+        found = self.pools.setdefault(name, new)
+        found["erasure_coded"] = bool(wanted.get("data_chunks"))
+        found["size"] = wanted.get("size") or wanted["data_chunks"] + wanted["coding_chunks"]
+        found["applications"] = sorted({*found.get("applications", ()), wanted["application"]})
+        found["parameters"] = {**found.get("parameters", {}), **wanted.get("parameters", {})}
+        found |= {key: wanted[key] for key in ("max_bytes", "max_objects") if key in wanted}
+
+    def keep_filesystem(self, wanted: dict[str, Any]) -> None:
+        """What the module `ceph_filesystem` leaves behind."""
+        assert {wanted["metadata_pool"], *wanted["data_pools"]} <= set(self.pools)
+        running = [unit.id for _, unit in self.units("mds") if unit.active == "active"]
+        active = running[: wanted["max_mds"]]
+        assert len(active) == wanted["max_mds"], "nobody serves it"
+        self.filesystems[wanted["name"]] = {**wanted, "ranks": len(active), "active": active}
+
     def toggle(self, module: dict[str, Any]) -> None:
         (self.modules.add if module["enabled"] else self.modules.discard)(module["name"])
         self.store.restart(module["name"])
@@ -188,3 +228,7 @@ class Ceph:
             "users": ["admin"],
             "password": self.store.digest(password) if password else self.dashboard["password"],
         }
+
+
+def _first_caps(user: str) -> Mapping[str, str]:
+    return caps.CAPS.get(user) or caps.CAPS.get(user.partition(".")[0], {})

@@ -1,4 +1,4 @@
-"""What the playbooks' tasks do to daemons and disks of simulated hosts."""
+"""The effects of playbook tasks on daemons and disks of simulated hosts."""
 
 from typing import Any
 
@@ -7,8 +7,11 @@ from tests.fakes.machines.ceph import Ceph
 from tests.fakes.machines.hosts import Disk, Machine
 
 
-def start(ceph: Ceph, machine: Machine, kind: str, name: str, record: str) -> None:
+def start(
+    ceph: Ceph, machine: Machine, kind: str, name: str, record: str, *, enabled: bool = True
+) -> None:
     unit = machine.units[f"{kind}.{name}"]
+    assert not unit.store, f"{kind}.{name} cannot start"
     changed = unit.record != record or bool(unit.drifted)
     if changed and unit.active == "active" and kind == "mon":
         unit.active = "inactive"
@@ -18,7 +21,7 @@ def start(ceph: Ceph, machine: Machine, kind: str, name: str, record: str) -> No
     unit.record = record
     unit.drifted = []
     unit.keyring = True
-    unit.enabled = True
+    unit.enabled = enabled
     unit.active = "active"
 
 
@@ -40,8 +43,15 @@ def mkfs(
     unit.monmap = ceph.monmap()
 
 
+def enable(ceph: Ceph) -> None:
+    """Enable the mons of a new cluster at boot. The roles do so after the first quorum."""
+    assert ceph.quorum(), "mons of a creation that failed would come up again"
+    for _, unit in ceph.units("mon"):
+        unit.enabled = True
+
+
 def join(ceph: Ceph, mon: dict[str, Any]) -> None:
-    """A mon that starts adds itself to the map of a cluster that lives."""
+    """Add a mon to the map of a running cluster. A real mon does so when it starts."""
     if ceph.members_in_map and mon["id"] not in ceph.members_in_map:
         assert ceph.quorum(), "a mon can join only a quorum"
         addrs = mon["addrs"]
@@ -86,5 +96,11 @@ def prepare(ceph: Ceph, machine: Machine, device: dict[str, Any], fsid: str) -> 
 def activate(ceph: Ceph, machine: Machine, disk: Disk, record: str, fsid: str) -> None:
     if disk.osd and disk.osd["fsid"] == fsid:
         name = str(disk.osd["id"])
-        machine.daemon("osd", name, fsid).osd_uuid = disk.osd["uuid"]
+        unit = machine.daemon("osd", name, fsid)
+        unit.osd_uuid = disk.osd["uuid"]
+        runs_on = unit.active == "active" and unit.record in ("", record)
         start(ceph, machine, "osd", name, record)
+        if not runs_on:
+            unit.active = "failed" if ceph.deadly else "active"
+            known = next(one for one in ceph.osds if one["uuid"] == unit.osd_uuid)
+            known["up"] = not ceph.deadly

@@ -40,14 +40,21 @@ class Unit:
     data: bool = True
     keyring: bool = True
     active: str = "inactive"
-    enabled: bool = True
+    enabled: bool = False
     drifted: list[str] = field(default_factory=list)
     osd_uuid: str = ""
     epoch: int = -1
     monmap: list[dict[str, Any]] = field(default_factory=list)
     started: float = 0.0
+    store: str = ""
+    """How a mon's store is that Ceph does not open: refused or broken."""
 
     def report(self) -> dict[str, Any]:
+        if self.store:
+            return {**self._told(), "fsid": "", "monmap_epoch": -1, "monmap": [], "problem": "why"}
+        return self._told()
+
+    def _told(self) -> dict[str, Any]:
         values = {name: getattr(self, name) for name in ("type", "id", "fsid", "record", "data")}
         more = {name: getattr(self, name) for name in ("keyring", "active", "enabled", "osd_uuid")}
         return {
@@ -56,6 +63,7 @@ class Unit:
             "drifted": list(self.drifted),
             "monmap_epoch": self.epoch,
             "monmap": list(self.monmap),
+            "store": self.store,
         }
 
 
@@ -70,6 +78,7 @@ class Machine:
     groups: tuple[str, ...] = ()
     secrets: dict[str, dict[str, str]] = field(default_factory=dict)
     listed: bool = True
+    keyrings: dict[str, dict[str, str]] = field(default_factory=dict)
     put_aside: list[dict[str, str]] = field(default_factory=list)
     crash_dumps: int = 0
     services: list[dict[str, Any]] = field(default_factory=list)
@@ -79,7 +88,7 @@ class Machine:
             "hostname": self.name,
             "addresses": [f"{self.address}/24"],
             "ceph_version": "20.2.4",
-            "binaries": ["ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume"],
+            "binaries": ["ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume", "ceph-mds"],
             "conf": {"present": bool(self.conf), "crush_location": "", **self.conf},
             "secrets": dict(self.secrets),
             "put_aside": [dict(one) for one in self.put_aside],
@@ -87,10 +96,11 @@ class Machine:
             "daemons": [unit.report() for unit in self.units.values()],
             "devices": [disk.report() for disk in self.disks],
             "services": [dict(one) for one in self.services],
+            "keyrings": [{"path": path, "keys": keys} for path, keys in self.keyrings.items()],
         }
 
     def daemon(self, kind: str, name: str, fsid: str) -> Unit:
-        """The one of that name, which there is from now on."""
+        """The daemon with this name. It is created if it is missing."""
         return self.units.setdefault(f"{kind}.{name}", Unit(kind, name, fsid))
 
     def stop(self, key: str) -> None:
@@ -99,7 +109,7 @@ class Machine:
             unit.active, unit.enabled = "inactive", False
 
     def forget(self, key: str, data: str) -> None:
-        """A stopped daemon's record goes; its `data` stay, are put aside, or go along."""
+        """Remove a stopped daemon. `data` says whether its data is kept, moved away or deleted."""
         unit = self.units.get(key)
         if unit:
             unit.record, unit.drifted = "", []

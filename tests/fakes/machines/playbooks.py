@@ -1,4 +1,4 @@
-"""The playbooks, one small operation after the other."""
+"""The simulated playbooks. Each is a list of small operations."""
 
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
@@ -20,6 +20,7 @@ def operations(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
         "site.yml": _creation,
         "absent.yml": _removals,
         "cleanup.yml": _cleanup,
+        "objects.yml": _objects,
     }
     if variables.playbook in others:
         yield from others[variables.playbook](ceph, variables)
@@ -29,6 +30,8 @@ def operations(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
         if name in ceph.broken:
             continue
         yield from _host(ceph, ceph.machines[str(name)], variables, fsid)
+    if variables.extra.get("mon_new_cluster"):
+        yield lambda: daemons.enable(ceph)
     for name in variables.extra.get("mon_readdressed", ()):
         yield lambda name=name: daemons.readdress(ceph, name, variables.extra["ceph_mons"])
     for name in variables.extra.get("mon_restarts", ()):
@@ -43,7 +46,7 @@ def operations(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
 
 
 def _creation(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
-    """The plays of `site.yml`, each with what its own role reads."""
+    """The plays of `site.yml`. Each gets the variables of its own role."""
     for kind, more in (("mon", ("config_",)), ("mgr", ()), ("osd", ())):
         assert kind == "mon" or ceph.quorum(), f"{kind}s are made without a quorum"
         hosts = {
@@ -72,6 +75,11 @@ def _removals(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
                 key = f"{kind}.{one['id']}"
                 yield lambda machine=machine, key=key: machine.stop(key)
                 yield lambda machine=machine, key=key, one=one: machine.forget(key, one["data"])
+    for name in variables.targets:
+        for one in variables.hosts[name].get("daemon_removed", ()):
+            machine, key = ceph.machines[str(name)], f"{one['type']}.{one['id']}"
+            yield lambda machine=machine, key=key: machine.stop(key)
+            yield lambda machine=machine, key=key, one=one: machine.forget(key, one["data"])
 
 
 def _cleanup(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
@@ -88,6 +96,61 @@ def _cleanup(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
         if destroy:
             yield lambda machine=machine: machine.empty(fsid)
         yield lambda machine=machine: machine.bare(fsid)
+
+
+def _objects(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
+    extra, fsid = variables.extra, variables.extra["ceph_fsid"]
+    for pool in extra.get("pools_wanted", ()):
+        yield lambda pool=pool: ceph.keep_pool(pool)
+    yield from _namespaces(ceph, extra)
+    for name in extra.get("pools_removed", ()):
+        yield lambda name=name: ceph.pools.pop(name, None)
+    for setting in extra.get("mds_settings", ()):
+        yield lambda setting=setting: ceph.store.set({**setting, "owned": False})
+    for name in variables.targets:
+        machine = ceph.machines[str(name)]
+        for mds in variables.hosts[name].get("mds_daemons", ()):
+            yield lambda machine=machine, mds=mds: machine.daemon("mds", mds["id"], fsid)
+            yield lambda machine=machine, mds=mds: daemons.start(
+                ceph, machine, "mds", mds["id"], mds["record"]
+            )
+    for filesystem in extra.get("filesystems_wanted", ()):
+        yield lambda filesystem=filesystem: ceph.keep_filesystem(filesystem)
+    for name in variables.targets:
+        machine = ceph.machines[str(name)]
+        for mds in variables.hosts[name].get("mds_removed", ()):
+            yield lambda machine=machine, mds=mds: machine.stop(f"mds.{mds['id']}")
+            yield lambda machine=machine, mds=mds: machine.forget(f"mds.{mds['id']}", "delete")
+    for option in extra.get("mds_removed_settings", ()):
+        yield lambda option=option: ceph.store.remove(option)
+    yield from _clients(ceph, variables)
+
+
+def _namespaces(ceph: Ceph, extra: Mapping[str, Any]) -> Iterator[Operation]:
+    kind = "CephBlockPoolRadosNamespace"
+    for one in extra.get("rados_namespaces_wanted", ()):
+        pool, key = one["pool"], f"{kind}/{one['pool']}/{one['name']}"
+        yield lambda pool=pool, key=key: ceph.made.update({key: str(ceph.pools[pool]["id"])})
+    for one in extra.get("rados_namespaces_removed", ()):
+        yield lambda one=one: ceph.made.pop(f"{kind}/{one['pool']}/{one['name']}")
+
+
+def _clients(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
+    for user in variables.extra.get("clients_wanted", ()):
+        yield lambda user=user: ceph.caps.update({user["entity"]: dict(user["caps"])})
+        yield lambda user=user: ceph.clients.add(user["entity"])
+    for entity in variables.extra.get("clients_removed", ()):
+        yield lambda entity=entity: ceph.caps.pop(entity, None)
+        yield lambda entity=entity: ceph.clients.discard(entity)
+    for name in variables.targets:
+        for one in variables.hosts[name].get("clients_keyrings", ()):
+            machine, keys = ceph.machines[str(name)], {one["entity"]: "sha256:key"}
+            yield lambda machine=machine, one=one, keys=keys: machine.keyrings.update(
+                {one["path"]: keys}
+            )
+        for one in variables.hosts[name].get("clients_keyrings_removed", ()):
+            machine = ceph.machines[str(name)]
+            yield lambda machine=machine, one=one: machine.keyrings.pop(one["path"])
 
 
 def _settings(ceph: Ceph, extra: Mapping[str, Any]) -> Iterator[Operation]:
@@ -112,7 +175,7 @@ def _settings(ceph: Ceph, extra: Mapping[str, Any]) -> Iterator[Operation]:
 
 
 def _consent(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
-    """As the role `osd`: Ceph is asked once more, about all of the play together."""
+    """Ask Ceph again whether all OSDs of the play may stop together, as the role `osd` does."""
     batch = [osd for own in variables.hosts.values() for osd in own.get("osd_restarts", ())]
     if not batch:
         return
@@ -126,11 +189,15 @@ def _host(ceph: Ceph, machine: Machine, variables: Variables, fsid: str) -> Iter
     own = variables.hosts[HostName(machine.name)]
     listed = ",".join(mon["addrs"] for mon in variables.extra["ceph_mons"])
     yield lambda: machine.conf.update({"fsid": fsid, "mon_host": listed})
+    enabled = not variables.extra.get("mon_new_cluster")
     for mon in own.get("mon_daemons", ()):
         yield lambda mon=mon: daemons.mkfs(ceph, machine, mon, variables, fsid)
-        yield lambda mon=mon: daemons.start(ceph, machine, "mon", mon["id"], mon["record"])
+        yield lambda mon=mon: daemons.start(
+            ceph, machine, "mon", mon["id"], mon["record"], enabled=enabled
+        )
         yield lambda mon=mon: daemons.join(ceph, mon)
     for mgr in own.get("mgr_daemons", ()):
+        yield lambda mgr=mgr: ceph.users.add(f"mgr.{mgr['id']}")
         yield lambda mgr=mgr: machine.daemon("mgr", mgr["id"], fsid)
         yield lambda mgr=mgr: daemons.start(ceph, machine, "mgr", mgr["id"], mgr["record"])
     for device in own.get("osd_devices", ()):
@@ -148,7 +215,7 @@ def _host(ceph: Ceph, machine: Machine, variables: Variables, fsid: str) -> Iter
 
 
 def _left(machine: Machine, disk: Disk, own: Mapping[str, Any]) -> bool:
-    """Whether an OSD runs by an older description and must not be started again now."""
+    """Whether an OSD has an outdated description but must not be restarted now."""
     unit = machine.units.get(f"osd.{disk.osd['id']}") if disk.osd else None
     if unit is None or unit.active != "active" or not unit.record:
         return False
@@ -158,6 +225,6 @@ def _left(machine: Machine, disk: Disk, own: Mapping[str, Any]) -> bool:
 
 
 def _osd_record(own: Mapping[str, Any]) -> str:
-    """Disks here are of no class that has amounts of its own."""
+    """The description of an OSD. Simulated disks have no device class with its own resources."""
     classes = own.get("osd_resources")
     return str(classes[""]["record"] if classes else own["osd_record"])

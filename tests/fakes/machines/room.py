@@ -1,4 +1,4 @@
-"""The machine room: hosts and a Ceph behind the `Ansible` protocol of the reconcile pass."""
+"""All simulated hosts with their Ceph. It takes the place of Ansible in a reconcile pass."""
 
 from dataclasses import dataclass, field
 from typing import Any
@@ -18,7 +18,7 @@ class CutError(Exception):
 
 @dataclass(slots=True)
 class Machines(Ceph):
-    """The machine room. `cut_after` operations the next run fails; None lets it finish."""
+    """All simulated hosts. The next run fails after `cut_after` operations, or never if None."""
 
     cut_after: int | None = None
     runs: list[str] = field(default_factory=list)
@@ -46,7 +46,13 @@ class Machines(Ceph):
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
         if check:
             self.runs.append(f"{variables.playbook} --check")
-            return self._outcome(variables.playbook, [str(name) for name in variables.hosts], ())
+            inside = tuple(
+                Failure(host=variables.targets[0], task="Keep the pools", message=text)
+                for name, text in self.inside.items()
+                if name in variables.extra.get("pools_removed", ())
+            )
+            names = [str(name) for name in variables.hosts]
+            return self._outcome(variables.playbook, names, inside)
         self.runs.append(variables.playbook)
         asked = variables.extra["lock_hosts"]
         if asked and self.lock and self.lock["id"] != variables.extra["lock_id"]:

@@ -1,6 +1,10 @@
 apiVersion: ceph.rook.io/v1
 kind: CephCluster
-metadata: {name: store, namespace: rook-ceph}
+metadata:
+  name: store
+  namespace: rook-ceph
+  annotations:
+    ceph-orchestrator/new-cluster-despite: 9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff
 spec:
   dataDirHostPath: /var/lib/rook
   mon: {count: 3}

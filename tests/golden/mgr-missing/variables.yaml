@@ -23,8 +23,8 @@
       hosts:
         ceph-2:
           mgr_daemons:
-          - id: b
-            record: 02c860a44317440e
+          - id: c
+            record: ead6874b75f3d8f3
         ceph-1: {}
         ceph-3: {}
       children:

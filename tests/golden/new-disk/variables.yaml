@@ -23,7 +23,7 @@
         ceph-2:
           osd_devices:
           - path: /dev/disk/by-id/wwn-0x5000c500a1b202d
-          osd_crush_location: root=default host=ceph-2
+          osd_crush_location: ''
           osd_record: 42efa7e300304919
         ceph-1: {}
         ceph-3: {}

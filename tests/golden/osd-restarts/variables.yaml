@@ -27,13 +27,13 @@
       hosts:
         ceph-1:
           osd_devices: []
-          osd_crush_location: root=default host=ceph-1
+          osd_crush_location: ''
           osd_record: a78a9bab466a9028
           osd_restarts:
           - 0
         ceph-3:
           osd_devices: []
-          osd_crush_location: root=default host=ceph-3
+          osd_crush_location: ''
           osd_record: 50fd4c53a017a56d
           osd_ignored_uuids:
           - 11111111-0000-4000-8000-000000000005

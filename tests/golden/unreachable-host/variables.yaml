@@ -22,7 +22,7 @@
       hosts:
         ceph-1:
           osd_devices: []
-          osd_crush_location: root=default host=ceph-1
+          osd_crush_location: ''
           osd_record: a78a9bab466a9028
         ceph-2: {}
       children:

@@ -1,7 +1,7 @@
-"""The kind ServiceMonitor on an API server, with what the Prometheus operator documents of it.
+"""Adds the kind ServiceMonitor to an API server, with the fields that we use.
 
-Only the fields that are used here: a server drops what a definition does not have, so a field of
-another name would be missed.
+The field names are from the documentation of the Prometheus operator. The server drops fields that
+aren't defined, so a test notices a wrong name.
 """
 
 from pathlib import Path
@@ -26,6 +26,7 @@ ENDPOINT = fields(
     port=STRING,
     path=STRING,
     interval={"type": "string", "pattern": "^([0-9]+(ms|s|m|h|d|w|y))+$"},
+    honorLabels={"type": "boolean"},
     relabelings={"type": "array", "items": RELABELING},
 )
 SPEC = fields(
@@ -65,7 +66,7 @@ DEFINITION = {
 
 
 def serve(kubeconfig: Path) -> None:
-    """Have the server know the kind, and wait until it serves it."""
+    """Add the kind, and wait until the server knows it."""
     connection = connect(kubeconfig)
     made(connection, CRD, DEFINITION)
     eventually(lambda: SERVICE_MONITOR in connection.served(SERVICE_MONITOR.api_version))

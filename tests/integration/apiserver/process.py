@@ -1,7 +1,8 @@
-"""An operator as a process of its own, with simulated hosts: what the tests of signals start.
+"""Runs an operator with simulated hosts in a separate process, for tests of signals.
 
-`python -m tests.integration.apiserver.process HOME KUBECONFIG NAMESPACE`; while the file
-HOME/hold exists, each playbook waits.
+`python -m tests.integration.apiserver.process HOME KUBECONFIG NAMESPACE`
+
+While the file HOME/hold exists, each playbook waits.
 """
 
 import os

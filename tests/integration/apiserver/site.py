@@ -1,4 +1,4 @@
-"""A namespace of a real API server with an operator in it, whose hosts alone are simulated."""
+"""A namespace of a real API server with an operator. Only its hosts are simulated."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -12,6 +12,7 @@ from orchestrator import operator
 from orchestrator.controller.lease import Lease, Times
 from orchestrator.controller.manager import Manager
 from orchestrator.controller.metrics import Metrics
+from orchestrator.kinds.table import READ
 from orchestrator.stores import files
 from orchestrator.stores.kubernetes.connection import (
     CEPH_CLUSTER,
@@ -37,10 +38,11 @@ SPEC = {
 
 
 def with_crd(connection: Connection) -> None:
-    """Install the CustomResourceDefinition and wait until it is served."""
-    path = ROOT / "deploy" / "crds" / "cephclusters.ceph.rook.io.yaml"
-    made(connection, CRD, yaml.safe_load(path.read_text()))
-    eventually(lambda: connection.served(CEPH_CLUSTER.api_version))
+    """Install the CustomResourceDefinitions and wait until all are served."""
+    for path in (ROOT / "deploy" / "crds").iterdir():
+        made(connection, CRD, yaml.safe_load(path.read_text()))
+    wanted = {Kind(kind.api_version, kind.name) for kind in READ}
+    eventually(lambda: wanted <= set(connection.served(CEPH_CLUSTER.api_version)))
 
 
 def made(connection: Connection, kind: Kind, body: dict[str, Any]) -> Object:
@@ -90,10 +92,10 @@ class Site:
         """A manager at work that holds the Lease, stopped at the end."""
         lease = self.lease("the test")
         eventually(lease.confirm)
-        around = operator.surroundings(
+        inputs = operator.manager_inputs(
             self.settings(**more), self.connection, lease, self.metrics, self.runners
         )
-        manager = Manager(around)
+        manager = Manager(inputs)
         manager.start()
         try:
             eventually(lambda: not manager.behind())

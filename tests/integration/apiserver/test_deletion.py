@@ -1,4 +1,4 @@
-"""Deletion: what blocks it, what it takes away, and that nothing holds the object up for ever."""
+"""The deletion of a CephCluster: what blocks it, what it removes, and that it always ends."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -19,6 +19,7 @@ from tests.waiting import eventually
 
 POOL = Kind("ceph.rook.io/v1", "CephBlockPool")
 STORE = Kind("ceph.rook.io/v1", "CephObjectStore")
+REALM = Kind("ceph.rook.io/v1", "CephObjectRealm")
 
 
 def a_crd(kind: str) -> dict[str, Any]:
@@ -41,9 +42,9 @@ def a_crd(kind: str) -> dict[str, Any]:
 
 @pytest.fixture(scope="session")
 def _children(connection: Connection) -> None:
-    for kind in (POOL, STORE):
+    for kind in (POOL, STORE, REALM):
         made(connection, CRD, a_crd(kind.name))
-    eventually(lambda: {POOL, STORE} <= set(connection.served(POOL.api_version)))
+    eventually(lambda: {POOL, STORE, REALM} <= set(connection.served(POOL.api_version)))
 
 
 @pytest.fixture
@@ -81,6 +82,16 @@ def test_a_deleted_clusters_daemons_go_and_then_the_object(built: Site) -> None:
 
 
 @pytest.mark.usefixtures("_children")
+def test_objects_that_we_do_not_manage_are_named(built: Site) -> None:
+    child(built, REALM, "one-realm")
+    built.apply(mgr={"count": 1})
+    told = eventually(lambda: [one for one in built.events() if one[1] == "NotLookedAfter"])
+    assert [text.partition(". ")[0] for _, _, text in told] == [
+        "this release does not look after CephObjectRealms: one-realm"
+    ]
+
+
+@pytest.mark.usefixtures("_children")
 def test_children_block_and_are_listed_and_nothing_is_touched(built: Site) -> None:
     child(built, POOL, "replicapool")
     child(built, POOL, "archive")
@@ -106,7 +117,7 @@ def test_children_block_and_are_listed_and_nothing_is_touched(built: Site) -> No
 
 
 @pytest.mark.usefixtures("_children")
-def test_a_block_that_ended_is_told(built: Site) -> None:
+def test_the_end_of_a_block_is_reported(built: Site) -> None:
     child(built, POOL, "replicapool")
     built.delete()
     eventually(lambda: built.condition("DeletionIsBlocked"))
@@ -191,7 +202,7 @@ def test_a_cluster_that_was_never_understood_can_be_deleted(site: Site) -> None:
         eventually(lambda: not site.get())
 
 
-def test_of_two_in_a_namespace_the_one_that_has_the_daemons_can_be_deleted(built: Site) -> None:
+def test_with_two_in_a_namespace_the_one_with_daemons_can_be_deleted(built: Site) -> None:
     built.apply("c2")
     eventually(lambda: built.passes("blocked", "c2"))
     first, second = built.runner("c1"), built.runner("c2")

@@ -1,4 +1,4 @@
-"""A cluster made elsewhere: connected with its health, nothing deployed, nothing of it deleted."""
+"""An external cluster: it is connected and its health is shown, but nothing is changed in it."""
 
 from typing import Any
 
@@ -59,7 +59,7 @@ MONITORED = {"enabled": True, "externalMgrEndpoints": [{"ip": "10.9.0.1"}], "int
 
 
 def metrics(site: Site) -> tuple[Any, Any]:
-    """The Service and the Endpoints, as far as they lead somewhere."""
+    """The ports of the Service and the addresses of the Endpoints."""
     service = site.connection.get(SERVICE, site.namespace, "rook-ceph-mgr-external")
     found = site.connection.get(ENDPOINTS, site.namespace, "rook-ceph-mgr-external")
     ports = [(one["name"], one["port"]) for one in service["spec"]["ports"]] if service else None
@@ -73,7 +73,7 @@ def passed(site: Site) -> None:
     eventually(lambda: site.passes("converged") > before)
 
 
-def test_prometheus_is_led_to_its_mgrs_and_follows_the_active_one(site: Site) -> None:
+def test_prometheus_finds_the_active_mgr(site: Site) -> None:
     site.runners.prepare = answering
     imported(site)
     with site.managed():
@@ -113,7 +113,7 @@ def test_the_service_of_somebody_else_is_not_taken_away(site: Site) -> None:
         assert metrics(site) == ([("x", 1)], [])
 
 
-def test_one_that_does_not_answer_is_told_and_tried_again(site: Site) -> None:
+def test_a_silent_cluster_is_reported_and_asked_again(site: Site) -> None:
     with site.managed():
         site.apply(external={"enable": True})
         eventually(lambda: site.passes("failed"))
@@ -124,7 +124,7 @@ def test_one_that_does_not_answer_is_told_and_tried_again(site: Site) -> None:
         eventually(lambda: site.status()["phase"] == "Connected")
 
 
-def test_its_deletion_removes_the_way_to_it_alone(site: Site) -> None:
+def test_its_deletion_removes_only_addresses_and_keys(site: Site) -> None:
     site.runners.prepare = answering
     imported(site)
     with site.managed():

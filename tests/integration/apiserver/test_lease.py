@@ -1,4 +1,4 @@
-"""One writer: who holds the Lease, how it is handed over, and what a sleeper may do (CASES C49)."""
+"""Only the holder of the Lease works, also after its machine has slept."""
 
 from dataclasses import dataclass
 
@@ -33,7 +33,7 @@ def test_the_first_takes_it_and_the_second_waits(site: Site) -> None:
     assert second.holder() == "a"
 
 
-def test_what_is_released_is_taken_at_once(site: Site) -> None:
+def test_a_released_lease_is_taken_at_once(site: Site) -> None:
     first, second = lease(site, "a"), lease(site, "b")
     first.confirm()
     second.confirm()
@@ -45,7 +45,7 @@ def test_what_is_released_is_taken_at_once(site: Site) -> None:
     assert second.holder() == "b"
 
 
-def test_nobody_releases_what_is_somebody_elses(site: Site) -> None:
+def test_only_the_holder_can_release_it(site: Site) -> None:
     first, second = lease(site, "a"), lease(site, "b")
     first.confirm()
     second.release()
@@ -53,7 +53,7 @@ def test_nobody_releases_what_is_somebody_elses(site: Site) -> None:
     assert first.holder() == "a"
 
 
-def test_who_slept_too_long_holds_it_no_more_and_does_not_take_it_back(site: Site) -> None:
+def test_a_holder_that_slept_too_long_has_lost_it(site: Site) -> None:
     clock = Clock()
     sleeper = lease(site, "a", clock, BRISK)
     assert sleeper.confirm()
@@ -68,7 +68,7 @@ def test_who_slept_too_long_holds_it_no_more_and_does_not_take_it_back(site: Sit
     assert other.confirm()
 
 
-def test_who_cannot_renew_it_holds_it_until_its_deadline(site: Site) -> None:
+def test_a_holder_that_cannot_renew_it_keeps_it_until_the_deadline(site: Site) -> None:
     clock = Clock()
     one = lease(site, "a", clock, Times(duration=30, deadline=20, retry=2))
     one.confirm()

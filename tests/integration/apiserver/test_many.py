@@ -1,5 +1,6 @@
-"""Many clusters, much noise, and an API server that goes away."""
+"""Many clusters, many objects of others, and an API server that restarts."""
 
+import gc
 import signal
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -70,6 +71,8 @@ def test_a_thousand_objects_of_others_make_no_pass(site: Site) -> None:
         assert site.passes() == before + 1
 
 
+# Python's own ssl forgets to close a socket whose server goes while the two begin to speak.
+@pytest.mark.filterwarnings("ignore:unclosed <ssl.SSLSocket:ResourceWarning")
 def test_an_api_server_that_was_killed_is_found_again(
     new_control_plane: NewControlPlane, tmp_path: Path
 ) -> None:
@@ -90,8 +93,9 @@ def test_an_api_server_that_was_killed_is_found_again(
         site.delete()
         eventually(lambda: not site.get())
         eventually(lambda: other.ready(generation=2))
-        eventually(lambda: len(manager.charges) == 1)
+        eventually(lambda: len(manager.managed_clusters) == 1)
 
         assert manager.trouble() == ""
         assert other.passes("failed") == 0
         assert other.runner().machines.fsids == {other.status()["ceph"]["fsid"]}
+    gc.collect()  # so that such a socket is found in this test and in no other

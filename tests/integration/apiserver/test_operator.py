@@ -9,6 +9,7 @@ import pytest
 from lab.kubernetes.plane import ControlPlane
 from orchestrator import operator
 from orchestrator.model import ownership
+from orchestrator.model.consent import DESPITE
 from orchestrator.model.names import ClusterKey
 from orchestrator.stores.kubernetes.connection import (
     CEPH_CLUSTER,
@@ -30,7 +31,7 @@ from tests.waiting import eventually
 CREATION = ["facts.yml", "site.yml"]
 
 
-def test_a_cluster_is_made_and_says_so(site: Site) -> None:
+def test_a_cluster_is_made_and_its_status_says_so(site: Site) -> None:
     with site.managed():
         site.apply()
         eventually(site.ready)
@@ -69,7 +70,7 @@ def test_the_operators_own_writes_start_no_pass(site: Site) -> None:
         assert site.passes() == before + 1
 
 
-def test_service_monitors_that_nobody_serves_are_told_of_and_fail_nothing(site: Site) -> None:
+def test_missing_service_monitors_give_an_event_and_no_failure(site: Site) -> None:
     def room(runner: Scripted) -> None:
         for machine in runner.machines.machines.values():
             machine.services.append({"name": "monitors", "installed": False})
@@ -86,7 +87,7 @@ def test_service_monitors_that_nobody_serves_are_told_of_and_fail_nothing(site: 
         ]
 
 
-def test_an_image_that_is_asked_is_told_in_the_status(site: Site) -> None:
+def test_the_status_says_when_an_image_is_asked(site: Site) -> None:
     site.apply()
     meta = site.get()["metadata"]
     key = ClusterKey(site.namespace, "c1")
@@ -97,7 +98,7 @@ def test_an_image_that_is_asked_is_told_in_the_status(site: Site) -> None:
     assert found["message"] == site.status()["message"] == "Detecting Ceph version"
 
 
-def test_a_no_of_ceph_to_all_restarts_is_counted_in_the_status(site: Site) -> None:
+def test_the_status_counts_refusals_of_all_restarts(site: Site) -> None:
     with site.managed():
         site.apply(continueUpgradeAfterChecksEvenIfNotHealthy=True)
         eventually(lambda: site.passes("converged"))
@@ -107,7 +108,7 @@ def test_a_no_of_ceph_to_all_restarts_is_counted_in_the_status(site: Site) -> No
             unit.record = "0000.net"
         site.label("c1", again="x")
         eventually(lambda: (site.status().get("storage") or {}).get("restartsRefusedSince"))
-        assert "restarts all the same in 10 min" in site.status()["message"]
+        assert "restarts anyway in 10 min" in site.status()["message"]
         assert machines.restarted == []
 
 
@@ -156,7 +157,7 @@ def test_a_cancelled_run_is_no_error_of_the_cluster(site: Site) -> None:
         eventually(lambda: site.ready(generation=2))
 
 
-def test_a_spec_that_is_not_understood_is_told_and_its_mended_one_is_worked_on(site: Site) -> None:
+def test_an_invalid_spec_is_reported_and_a_corrected_one_is_applied(site: Site) -> None:
     with site.managed():
         site.apply(mon={"count": 3}, network={"addressRanges": {"public": ["10.0.0.0/99"]}})
         eventually(lambda: site.passes("invalid"))
@@ -183,7 +184,16 @@ def test_a_failed_run_is_tried_again_without_any_edit(site: Site) -> None:
         assert len(site.runner().machines.fsids) == 1
 
 
-def test_hands_off_means_no_pass_until_the_label_is_gone(site: Site) -> None:
+def test_a_field_without_effect_gives_an_event(site: Site) -> None:
+    with site.managed():
+        site.apply(security={"keyRotation": {"enabled": True}})
+        eventually(site.ready)
+
+        (text,) = (text for _, reason, text in site.events() if reason == "FieldWithoutEffect")
+        assert "spec.security.keyRotation.enabled" in text
+
+
+def test_the_label_do_not_reconcile_stops_all_passes(site: Site) -> None:
     with site.managed():
         site.apply()
         eventually(site.ready)
@@ -257,9 +267,7 @@ def _served(control_plane: ControlPlane, connection: Connection) -> Iterator[Non
 
 @pytest.mark.usefixtures("_served")
 @pytest.mark.parametrize("kind", BESIDE, ids=lambda kind: kind.name)
-def test_what_stands_beside_the_daemons_wakes_a_pass_when_it_is_deleted(
-    site: Site, kind: Kind
-) -> None:
+def test_a_deleted_object_of_the_cluster_starts_a_pass(site: Site, kind: Kind) -> None:
     with site.managed():
         site.apply()
         eventually(lambda: site.passes("converged"))
@@ -321,7 +329,7 @@ def test_a_new_operator_changes_nothing_and_watches_health_at_once(site: Site) -
         assert len(again.machines.fsids) == 1
 
 
-def test_health_is_told_in_mid_run_and_moves_nothing_else(site: Site) -> None:
+def test_health_is_updated_during_a_run_and_nothing_else_is(site: Site) -> None:
     site.environment["ROOK_CEPH_STATUS_CHECK_INTERVAL"] = "1s"
     with site.managed():
         site.apply()
@@ -381,7 +389,41 @@ def test_another_object_of_the_same_name_is_another_cluster(site: Site) -> None:
         assert first.source.read() is None
 
 
-def test_a_bug_in_one_cluster_is_the_trouble_of_that_one_alone(site: Site) -> None:
+def lost(site: Site) -> None:
+    """Take away all objects of the cluster but the CephCluster itself."""
+    found = site.runner().machines
+    for machine in found.machines.values():
+        machine.units.clear()
+        machine.conf.clear()
+    for kept in (found.fsids, found.members_in_map, found.osds):
+        kept.clear()
+    for name, kind in (("rook-ceph-mon", SECRET), ("rook-ceph-mon-endpoints", CONFIG_MAP)):
+        nothing: dict[str, Any] = {"metadata": {"finalizers": None}}
+        site.connection.patch(kind, site.namespace, name, nothing)
+        site.connection.delete(kind, site.namespace, name)
+
+
+def test_with_all_objects_lost_a_second_cluster_needs_consent_in_the_manifest(site: Site) -> None:
+    with site.managed():
+        site.apply()
+        eventually(site.ready)
+        eventually(lambda: site.passes("converged"))
+        fsid = site.status()["ceph"]["fsid"]
+        lost(site)
+        site.label("c1", again="x")
+        eventually(lambda: fsid in site.status()["message"])
+
+        assert "say so in the manifest" in site.status()["message"]
+        assert site.connection.get(SECRET, site.namespace, "rook-ceph-mon") is None
+        assert site.runner().machines.runs == [*CREATION, "facts.yml"]
+
+        words = {"metadata": {"annotations": {DESPITE: fsid}}}
+        site.connection.patch(CEPH_CLUSTER, site.namespace, "c1", words)
+        eventually(lambda: site.status()["ceph"]["fsid"] != fsid)
+        eventually(site.ready)
+
+
+def test_a_bug_in_one_cluster_does_not_affect_others(site: Site) -> None:
     class BrokenError(Exception):
         pass
 

@@ -1,10 +1,14 @@
 """Which ConfigMaps of users are told as those of single nodes, by a real API server."""
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_api,
-    kubernetes_cluster,
-    kubernetes_view,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    view as kubernetes_view,
 )
 
 from lab.kubernetes.plane import ControlPlane

@@ -1,4 +1,4 @@
-"""The operator as a process: signals, probes, metrics, logs, and two replicas (CASES C47, C49)."""
+"""The operator as a process: signals, probes, metrics, logs, and two replicas."""
 
 import json
 import os
@@ -16,7 +16,7 @@ import pytest
 
 from lab.kubernetes.plane import ControlPlane
 from orchestrator.controller.lease import NAME
-from orchestrator.stores.kubernetes.connection import LEASE
+from orchestrator.stores.kubernetes.connection import CONFIG_MAP, LEASE
 from tests.contract.paths import ROOT
 from tests.integration.apiserver.site import Site
 from tests.waiting import eventually
@@ -161,6 +161,25 @@ def test_sighup_cancels_all_runs_and_rebuilds_the_manager(site: Site, start: Cal
     assert len(operator.logged("a CephCluster is in charge")) == 2
     assert operator.process.poll() is None
     assert holder(site) == "pod-a"
+
+
+def test_changed_settings_end_it_in_order_so_that_its_pod_starts_it_with_them(
+    site: Site, start: Callable
+) -> None:
+    meta = {"name": "rook-ceph-operator-config", "namespace": site.namespace}
+    other = {"metadata": {**meta, "name": "another"}, "data": {"a": "1"}}
+    site.connection.create(CONFIG_MAP, {"metadata": meta, "data": {"ROOK_LOG_LEVEL": "INFO"}})
+    operator = start("pod-a")
+    eventually(lambda: operator.page("/readyz") == (200, "ok\n"))
+    site.connection.create(CONFIG_MAP, other)
+    site.apply()
+    eventually(site.ready)
+    assert operator.process.poll() is None
+
+    changed = {"data": {"ROOK_LOG_LEVEL": "DEBUG"}}
+    site.connection.patch(CONFIG_MAP, site.namespace, meta["name"], changed)
+    assert operator.process.wait(SECONDS) == 0
+    assert holder(site) == ""
 
 
 def test_the_second_replica_waits_and_takes_over_at_once(site: Site, start: Callable) -> None:

@@ -1,9 +1,11 @@
 """What a module asks the API server beside what it wants to know: on a far server each counts."""
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import (
-    kubernetes_api,
-    kubernetes_cluster,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
 )
 
 from lab.kubernetes.plane import ControlPlane
@@ -20,7 +22,7 @@ from tests.integration.apiserver.site import Site
         ("EndpointSlice", {"/apis/discovery.k8s.io/v1", "/apis/discovery.k8s.io/v1beta1"}),
     ],
 )
-def test_a_kind_is_looked_for_in_its_own_group_alone(
+def test_a_kind_is_looked_for_only_in_its_own_group(
     site: Site,
     control_plane: ControlPlane,
     monkeypatch: pytest.MonkeyPatch,

@@ -2,6 +2,7 @@
 
 import json
 from pathlib import Path
+from typing import Any
 
 import pytest
 import yaml
@@ -11,10 +12,11 @@ from lab.kubernetes.plane import ControlPlane
 from orchestrator import cli
 from orchestrator import operator as composition
 from orchestrator.controller import lease
-from orchestrator.stores.kubernetes.connection import LEASE
+from orchestrator.stores.kubernetes.connection import LEASE, Kind
 from tests.integration.apiserver.site import SPEC, Site
 from tests.waiting import eventually
 
+POOL = Kind("ceph.rook.io/v1", "CephBlockPool")
 CREATION = ["facts.yml", "site.yml"]
 
 
@@ -89,7 +91,7 @@ def test_while_the_operator_works_a_run_is_refused_and_a_plan_is_not(
         assert holder(site) == "the test"
 
 
-def test_a_plan_of_an_edited_manifest_shows_what_would_be_and_changes_nothing(
+def test_a_plan_of_an_edited_manifest_shows_its_changes_and_makes_none(
     site: Site, orchestrator, tmp_path: Path
 ) -> None:
     site.apply()
@@ -104,6 +106,50 @@ def test_a_plan_of_an_edited_manifest_shows_what_would_be_and_changes_nothing(
     assert site.runner().machines.runs == [*runs, "facts.yml"]
     assert orchestrator("plan").exit_code == 0
     assert holder(site) == ""
+
+
+def test_a_run_makes_the_pools_of_kubernetes_and_names_one_that_is_not_ready(
+    site: Site, orchestrator
+) -> None:
+    site.apply()
+    chunks = {"erasureCoded": {"dataChunks": 2, "codingChunks": 1}}
+    for name, more in (("images", {}), ("mixed", chunks)):
+        meta = {"name": name, "namespace": site.namespace}
+        body = {"apiVersion": POOL.api_version, "kind": POOL.name, "metadata": meta}
+        site.connection.create(POOL, {**body, "spec": {"replicated": {"size": 3}, **more}})
+    done = orchestrator("run", "--output", "plain")
+
+    assert "CephBlockPool" in done.output
+    assert "cannot stand beside replicated" in done.output
+    assert list(site.runner().machines.pools) == ["images"]
+    assert site.ready()
+
+
+def test_a_plan_names_the_pools_of_kubernetes_and_of_the_manifest(
+    site: Site, orchestrator, tmp_path: Path
+) -> None:
+    def pool(name: str) -> dict[str, Any]:
+        return {
+            "apiVersion": POOL.api_version,
+            "kind": POOL.name,
+            "metadata": {"name": name, "namespace": site.namespace},
+            "spec": {"replicated": {"size": 3}},
+        }
+
+    site.apply()
+    assert orchestrator("run").exit_code == 0
+    site.connection.create(POOL, pool("stored"))
+    path = Path(written(tmp_path, site))
+    path.write_text(f"{path.read_text()}---\n{yaml.safe_dump(pool('new'))}")
+
+    stored, given = orchestrator("plan"), orchestrator("plan", "-f", str(path))
+    assert (stored.exit_code, given.exit_code) == (10, 10), given.output
+    assert "create   pool stored" in stored.output
+    assert "create   pool new" not in stored.output
+    assert "create   pool new" in given.output
+    assert "objects of other kinds are ignored: CephBlockPool" in (
+        orchestrator("run", "-f", str(path)).output
+    )
 
 
 def test_a_manifest_that_was_not_applied_is_not_run(
@@ -142,7 +188,7 @@ def test_the_rules_of_the_operator_hold_for_a_run_too(site: Site, orchestrator) 
     assert "do-not-reconcile" in skipped.output
 
 
-def test_a_run_of_a_deleted_cluster_takes_it_away(site: Site, orchestrator) -> None:
+def test_a_run_removes_a_deleted_cluster(site: Site, orchestrator) -> None:
     site.apply()
     assert orchestrator("run").exit_code == 0
     site.delete()
@@ -158,4 +204,4 @@ def test_hosts_and_kubernetes_are_not_mixed(orchestrator, tmp_path: Path) -> Non
     done = orchestrator("plan", "-i", str(tmp_path / "hosts.yml"))
 
     assert done.exit_code == 2
-    assert "give one of them" in done.output
+    assert "use only one" in done.output

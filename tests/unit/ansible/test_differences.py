@@ -1,4 +1,4 @@
-"""Ansible's forms of a diff become texts to compare, and secrets become none."""
+"""All forms of Ansible's diffs become texts, and secrets never do."""
 
 import pytest
 

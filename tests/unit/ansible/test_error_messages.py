@@ -1,8 +1,8 @@
-"""Of all that Ansible prints about an inventory, the sentence that helps."""
+"""From all that Ansible prints about an inventory, the useful error is chosen."""
 
 import pytest
 
-from orchestrator.ansible import complaints
+from orchestrator.ansible import error_messages
 
 YAML = """\
 [WARNING]: Failed to parse inventory with 'auto' plugin: no root 'plugin' key found
@@ -38,7 +38,12 @@ OLD = """\
 ERROR! Completely failed to parse inventory source /i/a.yml
 """
 REMEDY = "remedy: correct it, or leave it out"
-VAULT = "remedy: name the file with the right password in ANSIBLE_VAULT_PASSWORD_FILE"
+SECRETLESS = "Attempting to decrypt but no vault secrets found"
+SUDO = "remedy: give it with --ask-become-pass, or name a file with it: --become-password-file"
+VAULT = (
+    "remedy: give its password with --ask-vault-pass, or name a file with it: "
+    "--vault-password-file or ANSIBLE_VAULT_PASSWORD_FILE"
+)
 
 
 @pytest.mark.parametrize(
@@ -63,8 +68,8 @@ VAULT = "remedy: name the file with the right password in ANSIBLE_VAULT_PASSWORD
         ("", "ansible-inventory failed without a message"),
     ],
 )
-def test_the_reason_of_the_plugin_that_the_file_is_for_is_told(said: str, expected: str) -> None:
-    assert complaints.refusal(said) == expected
+def test_the_error_of_the_plugin_that_fits_the_file_is_shown(said: str, expected: str) -> None:
+    assert error_messages.refusal(said) == expected
 
 
 def test_keys_that_ansible_skips_are_named_with_their_group() -> None:
@@ -72,8 +77,34 @@ def test_keys_that_ansible_skips_are_named_with_their_group() -> None:
 [WARNING]: Skipping unexpected key (host) in group (mons), only "vars", "children" and
 "hosts" are valid
 """
-    assert complaints.skipped(said) == (
+    assert error_messages.skipped(said) == (
         "the inventory has keys that Ansible skips: host in group mons; "
         "remedy: a group has only vars, children and hosts: correct or remove the others"
     )
-    assert not complaints.skipped("[WARNING]: something else")
+    assert not error_messages.skipped("[WARNING]: something else")
+
+
+@pytest.mark.parametrize(
+    ("line", "expected"),
+    [
+        ("  hosts:\u00a0", "/i/a.yml:2: holds a no-break space; remedy: write a plain one"),
+        ("```", "/i/a.yml:2: begins with ```, the mark of a code block; remedy: remove it"),
+    ],
+)
+def test_text_copied_from_a_web_page_is_named_as_the_cause(line, expected):
+    assert error_messages.refusal(BROKEN, lambda _: ["all:", line]) == expected
+
+
+@pytest.mark.parametrize(
+    ("said", "told"),
+    [
+        (
+            "Missing sudo password",
+            f"Missing sudo password; {SUDO}",
+        ),
+        ("Attempting to decrypt but no vault secrets found.", f"{SECRETLESS}; {VAULT}"),
+        ("no space left.", "no space left."),
+    ],
+)
+def test_a_remedy_is_added_to_ansibles_errors(said, told):
+    assert error_messages.with_remedy(said) == told

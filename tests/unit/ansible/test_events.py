@@ -1,4 +1,4 @@
-"""ansible-runner's events folded into one outcome (CASES C53)."""
+"""The events of ansible-runner become one outcome."""
 
 import dataclasses
 import sys
@@ -54,7 +54,7 @@ def test_an_action_plugin_of_that_name_is_known_without_its_collection():
         (False, []),
     ],
 )
-def test_of_changes_with_keys_only_their_number_is_told(check, expected):
+def test_changes_of_keys_are_only_counted(check, expected):
     fold = Fold(run="1", playbook="mgr.yml", check=check)
     shown = event("runner_on_ok", "store-b", res={"changed": True})
     for one in (shown, event("runner_on_ok", "store-b", res=CENSORED), event("runner_on_ok")):
@@ -101,14 +101,14 @@ def test_a_later_censored_failure_does_not_hide_what_is_known():
     assert found.failures[0].message == "real"
 
 
-def test_a_failure_that_was_rescued_is_none():
+def test_a_rescued_failure_does_not_count():
     found = folded(event("runner_on_failed", res={"msg": "once"}), facts(), stats(failures={}))
 
     assert found.ok
     assert found.failures == ()
 
 
-def test_ignored_failures_are_none():
+def test_ignored_failures_do_not_count():
     found = folded(
         event("runner_on_failed", res={"msg": "never mind"}, ignore_errors=True), facts(), stats()
     )
@@ -116,7 +116,7 @@ def test_ignored_failures_are_none():
     assert found.ok
 
 
-def test_a_host_that_is_not_reached_is_told_apart():
+def test_an_unreachable_host_is_marked_as_such():
     found = folded(
         event("runner_on_unreachable", "store-b", "", {"msg": "ssh: timed out"}),
         facts(),
@@ -139,7 +139,7 @@ def test_a_host_that_is_not_reached_is_told_apart():
     ],
     ids=["lost", "cut stdout", "cut JSON", "null"],
 )
-def test_c53_a_lost_result_is_no_answer_and_no_empty_host(res):
+def test_a_lost_result_is_no_answer_and_no_empty_host(res):
     found = folded(facts(res), stats())
 
     assert not found.ok
@@ -149,18 +149,18 @@ def test_c53_a_lost_result_is_no_answer_and_no_empty_host(res):
     ]
 
 
-def test_c53_a_lost_result_takes_an_older_one_with_it():
+def test_a_lost_result_also_removes_the_older_one():
     found = folded(facts(), facts({}), stats())
 
     assert not found.ok
     assert found.reports == {}
 
 
-def test_c53_an_empty_list_of_devices_is_an_answer():
+def test_an_empty_list_of_devices_is_an_answer():
     assert folded(facts(), stats()).reports["store-a"]["host"]["devices"] == []
 
 
-def test_c53_ten_thousand_events_leave_nothing_behind():
+def test_ten_thousand_events_leave_nothing_behind():
     fold = Fold(run="1", playbook="osd.yml")
     big = {"changed": True, "stdout": "x" * 10_000}
 
@@ -174,7 +174,7 @@ def test_c53_ten_thousand_events_leave_nothing_behind():
     assert not [value for value in kept if isinstance(value, dict | list) and len(value) > 0]
 
 
-def test_a_playbook_that_never_began_says_why_in_ansibles_words():
+def test_a_playbook_that_did_not_start_gives_ansibles_error():
     output = "\n".join(["", *(f"line {number}" for number in range(20)), "ERROR! no such file"])
 
     found = folded(rc=4, output=output)
@@ -185,10 +185,10 @@ def test_a_playbook_that_never_began_says_why_in_ansibles_words():
     assert found.failures[0].message.endswith("ERROR! no such file")
 
 
-def test_an_end_without_a_word_is_a_failure_all_the_same():
+def test_an_end_without_output_is_a_failure():
     found = folded(rc=1)
 
-    assert found.failures[0].message == "ansible-playbook ended without a word"
+    assert found.failures[0].message == "ansible-playbook ended without a message"
 
 
 def test_a_failed_run_always_has_a_failure_to_show():
@@ -226,7 +226,7 @@ def test_a_canceled_run_is_no_success():
         ),
     ],
 )
-def test_progress_is_what_a_watcher_needs(one, expected):
+def test_progress_has_what_a_view_needs(one, expected):
     found = Fold(run="1", playbook="mon.yml").feed(one)
 
     assert (found.run, found.playbook) == ("1", "mon.yml")
@@ -288,11 +288,11 @@ def test_a_wrong_argument_is_shown():
         ({"msg": "whole", "results": ["odd", {"failed": False}]}, "whole"),
     ],
 )
-def test_the_most_telling_text_is_taken(result, expected):
+def test_the_most_useful_message_is_chosen(result, expected):
     assert message_of(result) == expected
 
 
-def test_a_lock_of_another_is_noted_and_is_no_failure_to_show():
+def test_somebody_elses_lock_is_noted_but_not_shown_as_a_failure():
     fold = Fold(run="7", playbook="mon.yml")
     holder = {"owner": "root@there", "id": "theirs", "seconds_left": 290.5}
     data = {"host": "store-a", "task_action": "ceph_orchestrator.ceph.ceph_lock"}

@@ -1,4 +1,4 @@
-"""Raw answers become facts; what is not understood is unknown and never empty."""
+"""Raw answers become facts. An invalid answer counts as unknown, never as empty."""
 
 import pytest
 
@@ -61,7 +61,7 @@ def test_a_host_without_an_answer_is_there_and_unknown():
     assert found.hosts["store-b"].error == "timed out"
 
 
-def test_c53_a_host_that_nobody_spoke_of_is_no_empty_host():
+def test_a_host_without_any_answer_is_not_empty():
     found = answers.gathered(MEMBERS, outcome())
 
     assert [(host.reachable, host.error) for host in found.hosts.values()] == [
@@ -70,7 +70,7 @@ def test_c53_a_host_that_nobody_spoke_of_is_no_empty_host():
     ]
 
 
-def test_an_odd_answer_is_not_understood_and_says_where():
+def test_an_invalid_answer_names_the_wrong_field():
     raw = {**RAW, "devices": [{"name": "sda", "path": "/dev/sda", "by_id": "", "type": "disk"}]}
 
     host = answers.parse_host("store-a", raw)
@@ -88,10 +88,11 @@ def test_an_odd_answer_is_not_understood_and_says_where():
         ("store-a.example.net", "store-a", True),
         ("store-a", "store-b", False),
         ("192.0.2.1", "store-b", True),
+        ("localhost", "laptop", True),
         ("store-a", "", True),
     ],
 )
-def test_c13_a_machine_with_another_name_is_not_touched(name, hostname, same):
+def test_a_machine_with_another_name_is_not_touched(name, hostname, same):
     found = answers.gathered(
         [Member(name=name)], outcome({name: report({**RAW, "hostname": hostname})})
     )
@@ -99,7 +100,7 @@ def test_c13_a_machine_with_another_name_is_not_touched(name, hostname, same):
     assert found.hosts[name].reachable is same
 
 
-def test_c13_the_refusal_names_both_names():
+def test_the_refusal_names_both_names():
     found = answers.gathered(MEMBERS, outcome({"store-a": report({**RAW, "hostname": "store-z"})}))
 
     assert found.hosts["store-a"].error == (
@@ -110,7 +111,7 @@ def test_c13_the_refusal_names_both_names():
     assert found.hosts["store-a"].refusal == "HostnameMismatch"
 
 
-def test_c13_the_full_name_proves_a_host_too():
+def test_the_full_name_proves_a_host_too():
     raw = {**RAW, "hostname": "ip-10-0-0-7", "fqdn": "store-a.example.net"}
 
     found = answers.gathered(MEMBERS, outcome({"store-a": report(raw)}))
@@ -141,7 +142,7 @@ def test_cephs_view_comes_from_the_host_that_has_it():
         ({"errors": ["osd dump: timed out"], "osds": None}, ("osds",), ("osd dump: timed out",)),
     ],
 )
-def test_c41_an_odd_section_costs_itself_alone(change, unanswered, errors):
+def test_an_invalid_section_does_not_hide_the_others(change, unanswered, errors):
     found = answers.parse_cluster({**VIEW, **change})
 
     assert found.fsid == facts.OURS
@@ -162,11 +163,11 @@ def test_c41_an_odd_section_costs_itself_alone(change, unanswered, errors):
         {"fsid": ""},
     ],
 )
-def test_a_view_without_mons_is_no_view(change):
+def test_a_view_without_mons_is_ignored(change):
     assert answers.parse_cluster({**VIEW, **change}) is None
 
 
-def test_a_run_brings_news_of_its_own_hosts_alone():
+def test_a_run_updates_only_its_own_hosts():
     before = answers.gathered(
         MEMBERS,
         outcome({"store-a": report(cluster=VIEW), "store-b": report({**RAW, "hostname": ""})}),
@@ -181,13 +182,13 @@ def test_a_run_brings_news_of_its_own_hosts_alone():
     assert after.cluster is not None
 
 
-def test_a_run_after_which_nobody_leads_leaves_no_view():
+def test_after_a_run_without_a_leader_there_is_no_view():
     before = answers.gathered(MEMBERS, outcome({"store-a": report(cluster=VIEW)}))
 
     assert answers.refreshed(before, outcome({"store-a": report()})).cluster is None
 
 
-def test_c53_a_run_without_any_report_keeps_the_last_good_facts():
+def test_a_run_without_any_report_keeps_the_last_good_facts():
     before = answers.gathered(MEMBERS, outcome({"store-a": report(cluster=VIEW)}))
 
     assert answers.refreshed(before, outcome()) is before
@@ -217,7 +218,7 @@ def mon_host(state, cluster=None):
         ({}, None),
     ],
 )
-def test_a_mon_that_follows_speaks_where_the_leaders_host_is_not_there(reports, expected):
+def test_another_mon_reports_if_the_leaders_host_is_missing(reports, expected):
     assert answers.speaker(outcome(reports)) == expected
     silent = Failure(host="store-c", task="", message="timed out", unreachable=True)
     assert answers.speaker(outcome(reports, silent)) == expected

@@ -1,4 +1,4 @@
-"""Labels and taints in the inventory, in Kubernetes' own forms, and slips in them."""
+"""Labels and taints in the inventory have Kubernetes' form, and mistakes are reported."""
 
 import pytest
 

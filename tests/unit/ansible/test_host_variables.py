@@ -1,4 +1,4 @@
-"""What one host of a step is told: its devices and daemons, in values that YAML can hold."""
+"""The variables of one host in a step: its devices and daemons."""
 
 import pytest
 import yaml
@@ -9,6 +9,7 @@ from orchestrator.model.facts import DaemonType
 from orchestrator.model.plan import (
     AbsentStep,
     MgrStep,
+    ObjectStep,
     OsdClass,
     OsdHost,
     OsdStep,
@@ -28,7 +29,7 @@ def osds(**values):
     return host_variables.of(OsdStep(hosts=(host,), **BASE), facts.healthy())["store-d"]
 
 
-def test_what_a_device_is_to_become_is_given_in_plain_values_that_yaml_can_hold():
+def test_device_options_are_plain_values_for_yaml():
     full = WantedDevice(
         path="/dev/sdb",
         mode=Mode.LVM,
@@ -72,7 +73,7 @@ def test_the_keys_leave_a_host_with_its_last_mon_and_its_data(name, data, expect
     assert found["store-c"].get("mon_keys_removed", False) is expected
 
 
-def test_a_daemon_is_limited_by_what_a_supervisor_knows():
+def test_only_limits_are_given_to_the_supervisor():
     target = PlacedDaemon(id="a", host="store-d", record="r", resources=AMOUNTS)
 
     found = host_variables.of(MgrStep(targets=(target,), modules=(), **BASE), facts.healthy())
@@ -94,3 +95,30 @@ def test_osds_are_limited_by_their_class():
         }
     }
     assert found["osd_known_classes"] == {"3": "ssd"}
+
+
+def test_a_type_whose_role_takes_nothing_away_goes_with_its_whole_description(monkeypatch):
+    monkeypatch.setattr(host_variables, "REMOVING", frozenset({DaemonType.MON}))
+    gone = RemovedDaemon(type=DaemonType.MGR, id="b", host="store-b", data=Remains.DELETE)
+
+    found = host_variables.of(AbsentStep(daemons=(gone,), **BASE), facts.healthy())
+
+    assert found == {
+        "store-b": {
+            "daemon_removed": [
+                {
+                    "type": "mgr",
+                    "id": "b",
+                    "data": "delete",
+                    "data_dir": "/var/lib/ceph/mgr/ceph-b",
+                    "state": "absent",
+                }
+            ]
+        }
+    }
+
+
+def test_users_texts_of_objects_are_no_templates():
+    hosts = {"store-a": {"mds_daemons": [{"object": {"labels": {"a": "{{ 1 }}"}}}]}}
+    found = host_variables.of(ObjectStep(hosts=hosts, roles={}, **BASE), facts.healthy())
+    assert 'a: !unsafe "{{ 1 }}"' in yaml.safe_dump(found["store-a"])

@@ -1,10 +1,12 @@
-"""The user's inventory as planning sees it, and the small one that is laid over it."""
+"""Reading the user's inventory, and the small inventory that a step adds."""
 
 import pytest
 
 from orchestrator.ansible import inventory
 from orchestrator.ansible.facts import Member
 from orchestrator.ansible.variables import Variables
+from orchestrator.model import inventory_groups
+from orchestrator.model.facts import DaemonType
 
 
 def listing(**groups):
@@ -30,7 +32,7 @@ def test_members_come_in_natural_order_with_their_groups():
     ]
 
 
-def test_groups_that_hold_each_other_end():
+def test_groups_that_contain_each_other_cause_no_endless_loop():
     found = inventory.members(
         listing(one={"children": ["two"], "hosts": ["ceph-1"]}, two={"children": ["one"]})
     )
@@ -46,6 +48,13 @@ def test_groups_that_hold_each_other_end():
         ("ceph-1", {"ansible_host": "ceph-1.example.net"}, ""),
         ("192.0.2.7", {}, "192.0.2.7"),
         ("192.0.2.7", {"ansible_host": "gate.example.net"}, "192.0.2.7"),
+        ("ceph-1", {"ansible_ssh_host": "192.0.2.7"}, "192.0.2.7"),
+        ("ceph-1", {"ansible_host": "192.0.2.7", "monitor_address": "10.1.1.7"}, "10.1.1.7"),
+        ("ceph-1", {"ansible_host": "192.0.2.7", "monitor_address": "x.x.x.x"}, "192.0.2.7"),
+        ("ceph-1", {"ansible_host": "192.0.2.7", "monitor_address": "::"}, "192.0.2.7"),
+        ("ceph-1", {"ansible_host": "{{ ip }}", "ip": "{{lan}}", "lan": "192.0.2.7"}, "192.0.2.7"),
+        ("ceph-1", {"ansible_host": "{{ ip }}", "ip": "{{ ip }}"}, ""),
+        ("ceph-1", {"ansible_host": "{{ ip | default('192.0.2.7') }}"}, ""),
         ("ceph-1", {}, ""),
     ],
 )
@@ -67,7 +76,7 @@ def test_the_address_is_an_ip_or_nothing(name, variables, expected):
         ({}, False),
     ],
 )
-def test_loop_devices_are_allowed_by_the_inventory_alone(value, expected):
+def test_only_the_inventory_allows_loop_devices(value, expected):
     hostvars = {"ceph-1": {"ceph_allow_loop_devices": value}}
 
     (found,) = inventory.members(listing(hostvars=hostvars))
@@ -75,7 +84,7 @@ def test_loop_devices_are_allowed_by_the_inventory_alone(value, expected):
     assert found.allow_loop_devices is expected
 
 
-def test_no_other_variable_goes_on_from_here():
+def test_no_other_variable_is_kept():
     hostvars = {"ceph-1": {"ansible_password": "hunter2", "ansible_host": "192.0.2.7"}}
 
     found = inventory.members(listing(hostvars=hostvars))
@@ -84,7 +93,7 @@ def test_no_other_variable_goes_on_from_here():
     assert "hunter2" not in repr(found)
 
 
-def test_c13_two_hosts_that_differ_only_in_case_are_refused():
+def test_two_hosts_that_differ_only_in_case_are_refused():
     with pytest.raises(inventory.InventoryError, match="names both Foo and foo") as caught:
         inventory.members(listing(hostvars={"foo": {}, "Foo": {}}))
 
@@ -125,6 +134,23 @@ def test_the_overlay_names_targets_and_the_variables_of_all_hosts():
     }
 
 
-def test_a_file_that_is_no_text_names_no_hosts():
+def test_a_binary_file_is_refused():
     with pytest.raises(inventory.InventoryError, match=r"a host '\\x00bad', which is no text"):
         inventory.members(listing(hostvars={"\x00bad": {}}))
+
+
+def test_renamed_groups_of_ceph_ansible_are_recognised():
+    renamed = {"osd_group_name": "storage", "mon_group_name": "mons"}
+    found = inventory.members(
+        listing(
+            storage={"hosts": ["ceph-1"]},
+            web={"hosts": ["proxy"]},
+            hostvars={"ceph-1": renamed, "proxy": renamed},
+        )
+    )
+
+    assert [one.groups for one in found] == [
+        ("storage", "storage (ceph-ansible's osd_group_name)"),
+        ("web",),
+    ]
+    assert inventory_groups.alike(DaemonType.OSD, found[0].groups) == found[0].groups[1:]

@@ -4,7 +4,7 @@ import threading
 
 import pytest
 
-from orchestrator.ansible import renewal
+from orchestrator.ansible import lock_renewal
 from orchestrator.ansible.variables import Variables
 
 
@@ -21,7 +21,7 @@ def test_a_long_step_renews_its_lock_again_and_again():
         seen.append((variables.playbook, ended()))
         renewed.release()
 
-    with renewal.while_running(renew, step(["a"], 0.03), check=False):
+    with lock_renewal.while_running(renew, step(["a"], 0.03), check=False):
         assert all(renewed.acquire(timeout=10) for _ in range(3))
     count = len(seen)
     assert not renewed.acquire(timeout=0.1) or len(seen) == count
@@ -34,14 +34,14 @@ def test_without_a_lock_nothing_is_renewed(hosts, check):
         raise AssertionError("renewed")
 
     before = threading.active_count()
-    with renewal.while_running(renew, step(hosts, 0.01), check=check):
+    with lock_renewal.while_running(renew, step(hosts, 0.01), check=check):
         assert threading.active_count() == before
 
 
 def test_an_error_of_the_step_comes_through():
     with (
         pytest.raises(ValueError, match="of the step"),
-        renewal.while_running(
+        lock_renewal.while_running(
             lambda _variables, _ended: None,
             step(["a"], 60),
             check=False,

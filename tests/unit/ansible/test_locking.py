@@ -1,4 +1,4 @@
-"""The lock around a step's run: where it lies, and when it is taken and let go."""
+"""The lock around a step: where it is stored, and when it is taken and released."""
 
 from orchestrator.ansible import locking
 from orchestrator.ansible.variables import Variables
@@ -40,14 +40,14 @@ def test_with_a_quorum_the_lock_is_the_clusters_and_one_host_asks_for_it():
     assert hosts == ["store-b", "store-c", "store-a"]
 
 
-def test_c49_before_there_is_a_quorum_the_lock_is_on_each_host_that_is_worked_on():
+def test_before_there_is_a_quorum_the_lock_is_on_each_host_that_is_worked_on():
     own, _ = lock_of("mon.yml", "store-a", "store-b", seen=facts.empty("store-a", "store-b"))
 
     assert own["lock_hosts"] == ["store-a", "store-b"]
     assert own["lock_in_cluster"] is False
 
 
-def test_c49_a_creation_is_locked_on_the_hosts_of_its_mons():
+def test_a_creation_is_locked_on_the_hosts_of_its_mons():
     names = ("store-a", "store-b", "store-c")
     found = run("site.yml", *names, mon_targets=["store-a", "store-b"])
 
@@ -78,7 +78,7 @@ def test_a_lock_that_is_kept_is_not_taken_again_and_yet_renewed_in_a_long_run():
     assert (extra["lock_hosts"], extra["lock_renewal_hosts"]) == ([], ["store-a"])
 
 
-def test_who_makes_way_lets_go_of_its_part():
+def test_a_run_can_release_the_lock_on_all_its_hosts():
     found = locking.locked(run("mon.yml", "store-b"), HOSTS, US, last=False)
 
     done = locking.unlocked(found)
@@ -88,7 +88,7 @@ def test_who_makes_way_lets_go_of_its_part():
     assert (done.extra["lock_hosts"], done.extra["lock_renewal_hosts"]) == ([], [])
 
 
-def test_what_is_let_go_at_the_end_is_all_that_was_taken_on_the_way():
+def test_the_end_releases_the_lock_wherever_it_was_taken():
     before = facts.empty("store-a", "store-b")
     first = locking.locked(run("mon.yml", "store-b"), before, US, last=False)
     then = locking.locked(run("osd.yml", "store-c"), HOSTS, US, last=False)

@@ -1,4 +1,4 @@
-"""Processes of a run whose orchestrator is gone, found by what was noted and never by a name."""
+"""Processes of a killed run are found by their notes and tokens, never by a name."""
 
 import json
 import os
@@ -49,7 +49,7 @@ def ended(child):
         child.stdout.close()
 
 
-def test_a_process_notes_itself_and_becomes_what_was_asked_for(notes):
+def test_a_process_writes_down_its_pid_and_becomes_the_command(notes):
     with notes.noted("one") as run:
         done = subprocess.run(run.command(["echo", "a b", "$c"]), capture_output=True, check=True)
 
@@ -58,7 +58,7 @@ def test_a_process_notes_itself_and_becomes_what_was_asked_for(notes):
     assert not run.folder.exists()
 
 
-def test_c51_all_that_a_killed_orchestrator_left_is_ended(notes):
+def test_all_that_a_killed_orchestrator_left_is_ended(notes):
     run = orphaned(notes)
     main, worker = begun(run), begun(run, session=True, note=False)
 
@@ -69,9 +69,7 @@ def test_c51_all_that_a_killed_orchestrator_left_is_ended(notes):
 
 
 @pytest.mark.parametrize(("name", "left"), [("ceph-orchestrator-x", False), ("home", True)])
-def test_c55_the_private_directory_of_a_killed_run_is_removed_and_no_other(
-    notes, tmp_path, name, left
-):
+def test_the_private_directory_of_a_killed_run_is_removed_and_no_other(notes, tmp_path, name, left):
     private = tmp_path / name
     private.mkdir()
     (private / "extravars").touch()
@@ -93,7 +91,7 @@ def test_the_main_process_is_found_without_its_environment(notes, monkeypatch):
     assert ended(main)
 
 
-def test_c51_a_pid_that_is_another_process_by_now_is_left_alone(notes):
+def test_a_pid_that_is_another_process_by_now_is_left_alone(notes):
     run = orphaned(notes)
     other = subprocess.Popen(SLEEP, stdout=subprocess.PIPE)
     assert other.stdout.readline() == b"up\n"
@@ -150,7 +148,7 @@ def test_a_process_that_ended_and_was_not_waited_for_is_gone():
 
 
 @pytest.mark.parametrize("text", ["", "12", "12 (a b) c) S 1 2", "x"])
-def test_half_a_note_is_no_process(text, notes):
+def test_half_a_note_names_no_process(text, notes):
     run = notes._begin("one")
     (run.folder / "main").write_text(text)
 

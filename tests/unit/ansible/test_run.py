@@ -1,71 +1,15 @@
-"""What of the runner needs no Ansible: arguments, the private directory, what artifacts keep."""
+"""Parts of the runner that need no Ansible: the lock around a step, and reading the inventory."""
 
 import json
-import stat
 import threading
 
 import pytest
-import yaml
 
-from orchestrator.ansible import private, run
+from orchestrator.ansible import run
 from orchestrator.ansible.inventory import InventoryError
 from orchestrator.ansible.variables import Variables
 from orchestrator.model.facts import Lock, Restarts
 from orchestrator.model.outcome import Outcome
-
-
-@pytest.mark.parametrize(
-    ("limit", "check", "expected"),
-    [
-        (None, False, ""),
-        (None, True, "--check --diff"),
-        (["a", "b"], False, "--limit @{path}"),
-        (["a", "b"], True, "--check --diff --limit @{path}"),
-    ],
-)
-def test_a_limit_of_any_length_goes_through_a_file(tmp_path, limit, check, expected):
-    path = tmp_path / "limit"
-
-    assert run._arguments(limit, path, check=check) == expected.format(path=path)
-    assert limit is None or path.read_text() == "a\nb\n"
-
-
-def test_variables_lie_in_a_private_directory_that_goes_away():
-    with private.directory() as folder:
-        sources = run._written(folder, {"all": {}}, {"ceph_fsid": "x"})
-
-        assert stat.S_IMODE(folder.stat().st_mode) == 0o700
-        assert stat.S_IMODE((folder / "env").stat().st_mode) == 0o700
-        assert yaml.safe_load((folder / "env" / "extravars").read_text()) == {"ceph_fsid": "x"}
-        assert sources == [str(folder / "overlay.yml")]
-    assert not folder.exists()
-
-
-def test_a_look_needs_no_inventory_of_its_own():
-    with private.directory() as folder:
-        assert run._written(folder, None, {}) == []
-
-
-def test_the_environment_is_not_kept_with_the_artifacts(tmp_path):
-    noted = {"command": ["ansible-playbook"], "cwd": "/", "env": {"TOKEN": "hunter2"}}
-    (tmp_path / "command").write_text(json.dumps(noted))
-
-    run._forget_environment(tmp_path)
-
-    assert json.loads((tmp_path / "command").read_text()) == {
-        "command": ["ansible-playbook"],
-        "cwd": "/",
-    }
-
-
-def test_a_run_without_artifacts_has_nothing_to_forget(tmp_path):
-    run._forget_environment(tmp_path)
-
-    assert run._output(tmp_path) == ""
-
-
-def test_large_results_are_not_cut():
-    assert run._environment(5)["MAX_EVENT_RES"] == "50000000"
 
 
 def runner(path):
@@ -84,12 +28,12 @@ THEIRS = Lock(owner="root@there", id="theirs", seconds_left=250.0)
 def test_a_step_whose_lock_was_taken_over_is_cut_off(tmp_path, monkeypatch, holder):
     renewals = threading.Semaphore(0)
 
-    def ran(_self, order, watch):
+    def ran(_self, order, callbacks):
         if order.playbook == "lock.yml":
             renewals.release()
             return Outcome(ok=holder is None, run="2", playbook="lock.yml", holder=holder)
         assert all(renewals.acquire(timeout=10) for _ in range(3))
-        cut = watch.canceled()
+        cut = callbacks.canceled()
         return Outcome(ok=not cut, run="1", playbook=order.playbook, canceled=cut)
 
     monkeypatch.setattr(run.Runner, "run", ran)
@@ -102,10 +46,10 @@ def test_a_step_whose_lock_was_taken_over_is_cut_off(tmp_path, monkeypatch, hold
     assert (outcome.run, outcome.ok) == ("1", holder is None)
 
 
-def test_a_step_that_is_done_is_no_failure_when_another_takes_its_lock(tmp_path, monkeypatch):
+def test_a_finished_step_does_not_fail_if_its_lock_is_taken_over(tmp_path, monkeypatch):
     met = threading.Event()
 
-    def ran(_self, order, _watch):
+    def ran(_self, order, _callbacks):
         if order.playbook == "lock.yml":
             met.set()
             return Outcome(ok=False, run="2", playbook="lock.yml", holder=THEIRS)
@@ -129,7 +73,7 @@ VIEW = {"fsid": "f"}
 def test_where_the_leaders_host_is_not_there_another_mon_is_asked(tmp_path, monkeypatch, step):
     orders = []
 
-    def ran(_self, order, _watch=None):
+    def ran(_self, order, _callbacks=None):
         orders.append((order.playbook, order.limit, dict(order.extra)))
         told = {**PEON, "cluster": VIEW} if order.extra.get("facts_speaks") else PEON
         return Outcome(ok=True, run="1", playbook=order.playbook, reports={"store-b": told})

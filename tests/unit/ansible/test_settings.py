@@ -1,4 +1,4 @@
-"""What a step says of settings, modules and the dashboard, as roles take it."""
+"""The roles' variables for settings, mgr modules and the dashboard."""
 
 from orchestrator.ansible import settings
 from orchestrator.model.names import OsdId
@@ -19,7 +19,7 @@ BASE = {"changes": (), "fsid": None, "mons": (), "admin_host": "store-a"}
 PLAIN = ConfigSetting(section="osd", name="x", value="1")
 
 
-def test_a_step_without_wishes_says_nothing_more():
+def test_a_step_without_settings_gives_no_more_variables():
     assert settings.of_config(ConfigStep(**BASE)) == {
         "config_settings": [],
         "config_removed_users": [],
@@ -77,7 +77,7 @@ def test_everything_else_of_a_config_step():
     }
 
 
-def test_what_nobody_keeps_comes_first_in_a_new_cluster():
+def test_settings_that_we_do_not_own_come_first_in_a_new_cluster():
     default = ConfigSetting(section="global", name="d", value="true", owned=False)
 
     step = MonStep(

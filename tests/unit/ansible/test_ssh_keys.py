@@ -1,4 +1,4 @@
-"""Keys that ssh would refuse are copied in order, and a passphrase is refused at once (C55)."""
+"""Keys that ssh would refuse are repaired in a copy. A key with a passphrase is refused."""
 
 import stat
 import subprocess
@@ -45,7 +45,7 @@ def test_a_good_key_is_used_where_it_lies(keys):
     ],
     ids=["A: no last newline", "B: line ends of Windows", "D: readable by a group"],
 )
-def test_c55_a_key_that_ssh_refuses_is_copied_in_order(keys, tmp_path, change, mode):
+def test_a_key_that_ssh_refuses_is_copied_in_order(keys, tmp_path, change, mode):
     good = (keys / "good").read_bytes()
     source = written(tmp_path / "key", change(good), mode)
 
@@ -59,18 +59,18 @@ def test_c55_a_key_that_ssh_refuses_is_copied_in_order(keys, tmp_path, change, m
     assert stat.S_IMODE(source.stat().st_mode) == mode
 
 
-def test_c55_a_passphrase_is_refused_at_once_unless_an_agent_may_know_it(keys):
+def test_a_passphrase_is_refused_at_once_unless_an_agent_may_know_it(keys):
     with pytest.raises(KeyRefusedError, match="protected by a passphrase; load it into ssh-agent"):
         taken(keys / "protected")
     assert taken(keys / "protected", AGENT) == {}
 
 
 @pytest.mark.parametrize("text", ["", "no key", "-----BEGIN X-----\n!\n-----END X-----\n"])
-def test_what_is_no_key_of_a_known_form_is_left_to_ssh(tmp_path, text):
+def test_unknown_forms_of_keys_are_left_to_ssh(tmp_path, text):
     assert taken(written(tmp_path / "key", text.encode())) == {}
 
 
-def test_a_step_gets_copies_for_its_own_hosts_alone(tmp_path):
+def test_a_step_gets_copies_only_for_its_own_hosts(tmp_path):
     overlay = {"all": {"hosts": {"a": {"x": 1}}, "children": {"ceph_targets": {"hosts": {}}}}}
 
     found = with_keys(tmp_path, overlay, {"a": "k", "b": "k"})

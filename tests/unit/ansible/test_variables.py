@@ -1,4 +1,4 @@
-"""A step as its playbook sees it: names and values that the roles know."""
+"""The variables of each kind of step."""
 
 import pytest
 
@@ -16,6 +16,7 @@ from orchestrator.model.plan import (
     MgrStep,
     ModuleSetting,
     MonStep,
+    ObjectStep,
     OsdHost,
     OsdStep,
     PlacedDaemon,
@@ -130,7 +131,7 @@ def test_a_mgr_step_groups_by_host():
     )
 
 
-def test_modules_alone_are_set_from_the_admin_host():
+def test_a_step_with_only_modules_runs_on_the_admin_host():
     step = MgrStep(targets=(), modules=(ModuleSetting(name="alerts", enabled=False),), **BASE)
 
     _, targets, hosts, extra = for_step(step)
@@ -200,6 +201,17 @@ def test_a_mon_without_a_known_host_keeps_its_address():
         "address": "192.0.2.3",
         "addrs": vector(3),
     }
+
+
+def test_after_a_step_for_objects_only_the_leading_mon_reports():
+    step = ObjectStep(roles={"pools": {"pools_wanted": []}}, hosts={}, **BASE)
+    assert set(for_step(step)[2]) == {"store-a", "store-b", "store-c"}  # nobody leads
+    led = facts.with_daemon(HOSTS, "store-b", DaemonType.MON, mon_state="leader")
+
+    _, targets, hosts, _ = for_step(step, led)
+
+    assert targets == ("store-a",)
+    assert hosts == {"store-a": {}, "store-b": {"facts_speaks": True}}
 
 
 def test_no_variable_is_a_key():
@@ -313,7 +325,7 @@ def test_services_are_for_their_hosts_and_come_with_any_step():
     wanted = WantedService(
         name="logrotate", present=True, record="r", settings={"periodicity": "hourly"}
     )
-    gone = WantedService(name="crash", present=False)
+    gone = WantedService(name="crash", present=False, settings={"as_found": True})
     services = (HostServices(host=HostName("store-d"), services=(wanted, gone)),)
 
     playbook, targets, hosts, extra = for_step(HostStep(services=services, **BASE))
@@ -325,6 +337,7 @@ def test_services_are_for_their_hosts_and_come_with_any_step():
         "logrotate_record": "r",
         "logrotate_periodicity": "hourly",
         "crash_state": "absent",
+        "crash_as_found": True,
     }
 
 

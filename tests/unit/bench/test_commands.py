@@ -12,7 +12,7 @@ def python(text):
     return [sys.executable, "-c", text]
 
 
-def test_both_outputs_and_what_is_added_to_the_environment():
+def test_both_outputs_are_returned_and_the_environment_is_extended():
     text = (
         "import os, sys; print(os.environ['WHO'], file=sys.stderr); print(bool(os.environ['PATH']))"
     )
@@ -22,7 +22,7 @@ def test_both_outputs_and_what_is_added_to_the_environment():
     assert sorted(said.splitlines()) == ["True", "bench"]
 
 
-def test_a_failure_is_told_with_its_command_and_the_end_of_its_words():
+def test_a_failure_shows_the_command_and_the_end_of_its_output():
     with pytest.raises(LabError, match=r"-c .*sys.exit.* failed \(3\):\nno such host\n$"):
         commands.timed(python("import sys; print('no such host'); sys.exit(3)"), timeout=60)
 

@@ -35,5 +35,5 @@ def test_passes_are_counted_in_the_log(tmp_path):
 
 
 @pytest.mark.parametrize(("labels", "expected"), [({}, {}), (operators.HANDS_OFF,) * 2])
-def test_a_cluster_is_left_alone_or_worked_on(labels, expected):
+def test_a_cluster_may_have_the_label_do_not_reconcile(labels, expected):
     assert operators._cluster(3, labels)["metadata"]["labels"] == expected

@@ -13,6 +13,11 @@ OTHERS = {
     "k8s_image_start_seconds": 3.0,
     "k8s_create_seconds": 25.0,
     "k8s_noop_seconds": 1.2,
+    "pool_ratio": 1.5,
+    "client_ratio": 2.5,
+    "object_user_ratio": 2.0,
+    "clients_50_ratio": 1.4,
+    "noop_many_ratio": 1.1,
 }
 ROUNDS = [
     Round(floor=10, create=20, noop=2, plan=1, discovery=0.4),
@@ -41,7 +46,7 @@ def test_every_limit_is_of_a_number_that_is_measured():
     assert set(report.LIMITS) <= set(report.summary(ROUNDS, OTHERS))
 
 
-def test_what_is_too_slow_is_named():
+def test_numbers_above_their_limit_are_named():
     numbers = report.summary([Round(floor=10, create=26, noop=1, plan=4, discovery=1.6)], OTHERS)
 
     assert report.too_slow(numbers) == ["create_ratio", "plan_ratio", "discovery_seconds"]

@@ -32,7 +32,7 @@ def test_without_a_terminal_and_without_yes_the_plan_is_shown_and_nothing_done(b
     assert result.exit_code == 2
     assert "run 3: cleanup" in result.stdout
     assert "stay; `orchestrator run` brings it back." in result.stdout
-    assert "--yes goes on without asking" in result.stderr
+    assert "use --yes to delete without asking" in result.stderr
     assert fake.machines.runs[before:] == ["facts.yml"]
 
 
@@ -66,7 +66,7 @@ def test_a_deleted_cluster_comes_back_as_it_was(built, fake):
     assert all(unit.active == "active" for unit in daemons(fake))
 
 
-def test_with_the_words_it_says_that_there_is_no_way_back(built, fake, tmp_path):
+def test_a_deletion_with_data_says_that_it_is_final(built, fake, tmp_path):
     (tmp_path / "cluster.yaml").write_text(MANIFEST + WORDS)
 
     result = built("delete", "-f", "F", "-i", "I", "-y")
@@ -95,7 +95,7 @@ def test_a_silent_host_is_named_and_the_identity_stays(built, fake, tmp_path):
     assert not (home(tmp_path).of(KEY) / "identity.json").exists()
 
 
-def test_what_stands_in_the_way_of_all_is_told_once(orchestrator, fake):
+def test_a_reason_that_blocks_everything_is_shown_once(orchestrator, fake):
     for one in fake.machines.machines.values():
         one.reachable = False
 
@@ -105,7 +105,7 @@ def test_what_stands_in_the_way_of_all_is_told_once(orchestrator, fake):
     assert result.output.count("blocked: HostUnreachable: store-3: ") == 1
 
 
-def test_a_deletion_that_was_cut_off_is_taken_back_by_a_run(built, fake, tmp_path):
+def test_a_run_takes_back_an_interrupted_deletion(built, fake, tmp_path):
     fake.machines.cut_after = 3
     assert built("delete", "-f", "F", "-i", "I", "--yes").exit_code == 1
     shown = built("status", "-f", "F", "-o", "yaml").stdout
@@ -115,7 +115,7 @@ def test_a_deletion_that_was_cut_off_is_taken_back_by_a_run(built, fake, tmp_pat
     assert "phase: Ready" in built("status", "-f", "F", "-o", "yaml").stdout
 
 
-def test_who_takes_a_deletion_back_goes_on_with_its_generation(built, fake, tmp_path):
+def test_after_an_interrupted_deletion_the_generation_goes_on(built, fake, tmp_path):
     path = home(tmp_path).of(KEY) / "generation.json"
     known = {**json.loads(path.read_text()), "generation": 4}
     path.write_text(json.dumps(known))
@@ -147,7 +147,7 @@ def test_a_manifest_that_is_being_deleted_is_planned_as_such_and_not_run(built, 
 
     assert (planned.exit_code, "run 3: cleanup" in planned.stdout) == (10, True)
     assert ran.exit_code == 2
-    assert "`orchestrator delete` takes the cluster away" in ran.stderr
+    assert "`orchestrator delete` removes the cluster" in ran.stderr
     assert all(unit.active == "active" for unit in daemons(fake))
 
 

@@ -40,7 +40,7 @@ def test_devices_as_a_document_with_the_hosts_that_did_not_answer(built, fake, f
 NODES = "{nodes: [{name: store-x}, {name: store-1, devices: [{name: sdz}]}]}"
 
 
-def test_nodes_and_devices_that_the_manifest_names_and_no_host_has_are_told(orchestrator, tmp_path):
+def test_missing_nodes_and_devices_of_the_manifest_are_listed(orchestrator, tmp_path):
     path = tmp_path / "cluster.yaml"
     path.write_text(path.read_text().replace("{useAllNodes: true, useAllDevices: true}", NODES))
 
@@ -61,7 +61,7 @@ def test_nodes_and_devices_that_the_manifest_names_and_no_host_has_are_told(orch
     ]
 
 
-def test_devices_that_could_not_be_looked_at_are_1(orchestrator, fake):
+def test_devices_without_any_answer_exits_with_1(orchestrator, fake):
     fake.broken = "ansible"
 
     result = orchestrator("devices", "-f", "F", "-i", "I")

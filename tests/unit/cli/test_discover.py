@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from orchestrator.ansible.kubernetes import discovering
+from orchestrator.ansible.kubernetes import discovery_program
 from orchestrator.cli import cli
 
 SURROUNDINGS = {"NODE_NAME": "node-1", "POD_NAMESPACE": "rook-ceph"}
@@ -23,12 +23,12 @@ def run(*words: str, **environment: str):
     return CliRunner().invoke(cli, ["discover", *words], env={**SURROUNDINGS, **environment})
 
 
-def test_it_is_told_its_node_and_finds_the_collection(begun: list) -> None:
+def test_it_gets_its_node_and_finds_the_collection(begun: list) -> None:
     assert run(ROOK_DISCOVER_DEVICES_INTERVAL="90s").exit_code == 0
     ((program, words, environment),) = begun
-    assert words == [program, "-m", discovering.MODULE, "90.0"]
+    assert words == [program, "-m", discovery_program.MODULE, "90.0"]
     assert (environment["NODE_NAME"], environment["POD_NAMESPACE"]) == ("node-1", "rook-ceph")
-    path = Path(environment["PYTHONPATH"], *discovering.MODULE.split("."))
+    path = Path(environment["PYTHONPATH"], *discovery_program.MODULE.split("."))
     assert path.with_suffix(".py").is_file()
 
 

@@ -12,7 +12,7 @@ from tests.fakes.commands import KEY, MANIFEST, home
 
 
 @pytest.mark.parametrize("command", ["run", "plan", "status"])
-def test_an_ansible_that_does_not_work_is_1_in_its_own_words(orchestrator, fake, command):
+def test_a_broken_ansible_exits_with_1_and_shows_its_error(orchestrator, fake, command):
     fake.broken = "ansible"
 
     result = orchestrator(command, "-f", "F", "-i", "I")
@@ -25,7 +25,7 @@ def test_an_ansible_that_does_not_work_is_1_in_its_own_words(orchestrator, fake,
     "words", [("run",), ("plan",), ("devices",), ("status",), ("run", "--check")]
 )
 @pytest.mark.parametrize("manifest", [("-f", "F"), ()])
-def test_a_kubernetes_that_does_not_answer_is_1(orchestrator, tmp_path, words, manifest):
+def test_a_kubernetes_that_does_not_answer_exits_with_1(orchestrator, tmp_path, words, manifest):
     path = tmp_path / "kubeconfig"
     path.write_text(kubeconfigs.CONFIG)
 
@@ -36,7 +36,7 @@ def test_a_kubernetes_that_does_not_answer_is_1(orchestrator, tmp_path, words, m
 
 
 @pytest.mark.parametrize("command", ["run", "plan", "status"])
-def test_an_inventory_that_ansible_refuses_is_2(orchestrator, fake, command):
+def test_an_inventory_that_ansible_refuses_exits_with_2(orchestrator, fake, command):
     fake.broken = "inventory"
 
     result = orchestrator(command, "-f", "F", "-i", "I")
@@ -45,7 +45,7 @@ def test_an_inventory_that_ansible_refuses_is_2(orchestrator, fake, command):
 
 
 @pytest.mark.parametrize("command", ["run", "plan", "status"])
-def test_a_manifest_that_is_not_understood_is_2_and_touches_nobody(
+def test_a_manifest_that_is_not_understood_exits_with_2_and_touches_nobody(
     orchestrator, fake, tmp_path, command
 ):
     path = tmp_path / "cluster.yaml"
@@ -89,7 +89,7 @@ def test_warnings_go_to_stderr_and_do_not_spoil_the_output(orchestrator, tmp_pat
         ("run", "-f", "F", "-i", "I", "--name", "other"),
     ],
 )
-def test_wrong_usage_is_2_without_a_traceback(orchestrator, fake, words):
+def test_wrong_usage_exits_with_2_without_a_traceback(orchestrator, fake, words):
     result = orchestrator(*words)
 
     assert result.exit_code == 2
@@ -98,7 +98,7 @@ def test_wrong_usage_is_2_without_a_traceback(orchestrator, fake, words):
     assert fake.machines.runs == []
 
 
-def test_a_manifest_that_is_no_text_is_2(orchestrator, tmp_path):
+def test_a_manifest_that_is_no_text_exits_with_2(orchestrator, tmp_path):
     (tmp_path / "cluster.yaml").write_bytes(b"\xff\xfe\x00")
 
     result = orchestrator("plan", "-f", "F", "-i", "I")
@@ -107,7 +107,7 @@ def test_a_manifest_that_is_no_text_is_2(orchestrator, tmp_path):
     assert "cluster.yaml: is no text in UTF-8; remedy: name a YAML file" in result.stderr
 
 
-def test_a_damaged_state_is_3_and_named(built, tmp_path):
+def test_a_damaged_state_exits_with_3_and_is_named(built, tmp_path):
     path = home(tmp_path).of(KEY) / "status.json"
     path.write_text("{")
 
@@ -118,7 +118,7 @@ def test_a_damaged_state_is_3_and_named(built, tmp_path):
 
 
 @pytest.mark.parametrize("command", ["run", "plan", "status"])
-def test_ctrl_c_is_130_and_says_that_nothing_is_lost(built, fake, command):
+def test_ctrl_c_exits_with_130_and_says_that_nothing_is_lost(built, fake, command):
     fake.interrupt = "facts.yml"
 
     result = built(command, "-f", "F", "-i", "I")
@@ -127,11 +127,11 @@ def test_ctrl_c_is_130_and_says_that_nothing_is_lost(built, fake, command):
     assert isinstance(result.exception, SystemExit)
     if command == "run":
         assert result.stderr == (
-            "rook-ceph/test: interrupted; what is there stays, and the next run goes on from it\n"
+            "rook-ceph/test: interrupted; nothing is undone, and the next run continues from here\n"
         )
 
 
-def test_ctrl_c_before_anything_is_watched_is_130_too(orchestrator, monkeypatch):
+def test_an_early_ctrl_c_exits_with_130_too(orchestrator, monkeypatch):
     def interrupted(*_, **__):
         raise KeyboardInterrupt
 
@@ -148,7 +148,7 @@ def test_handlers_of_signals_are_put_back(built):
     assert signal.getsignal(signal.SIGINT) is before
 
 
-def test_the_version_and_the_exit_codes_are_told(orchestrator):
+def test_help_has_the_version_and_the_exit_codes(orchestrator):
     assert orchestrator("--version").stdout.startswith("orchestrator, version ")
     assert "10 changes pending" in orchestrator("plan", "-h").stdout
 

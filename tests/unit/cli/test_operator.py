@@ -1,4 +1,4 @@
-"""`orchestrator operator`: its options, the environment, and what is said where packages lack."""
+"""`orchestrator operator`: its options, its environment, and the message for missing packages."""
 
 import builtins
 
@@ -22,7 +22,7 @@ def invoke(*words, **environment):
     return CliRunner().invoke(cli.cli, ["operator", *words], env=environment)
 
 
-def test_without_a_word_all_namespaces_are_managed(served):
+def test_by_default_all_namespaces_are_managed(served):
     assert invoke().exit_code == 0
 
     (settings,) = served
@@ -31,7 +31,7 @@ def test_without_a_word_all_namespaces_are_managed(served):
     assert (settings.level, settings.resync_seconds) == ("INFO", 600)
 
 
-def test_rooks_environment_is_heard(served):
+def test_rooks_environment_variables_are_used(served):
     environment = {
         "POD_NAMESPACE": "storage",
         "ROOK_CURRENT_NAMESPACE_ONLY": "true",
@@ -54,7 +54,7 @@ def test_options_win_over_the_environment(served):
 
 
 @pytest.mark.parametrize("text", ["8080x", "", ":", "localhost", ":70000"])
-def test_an_address_that_is_none_is_refused(served, text):
+def test_an_invalid_address_is_refused(served, text):
     done = invoke("--listen", text)
 
     assert done.exit_code == 2
@@ -62,7 +62,7 @@ def test_an_address_that_is_none_is_refused(served, text):
     assert served == []
 
 
-def test_where_the_packages_lack_it_is_said_what_to_install(monkeypatch):
+def test_missing_packages_are_named(monkeypatch):
     real = builtins.__import__
 
     def lacking(name, *rest):

@@ -8,7 +8,7 @@ import yaml
 from tests.fakes.commands import home
 
 
-def test_a_plan_with_changes_is_10_and_changes_nothing(orchestrator, fake, tmp_path):
+def test_a_plan_with_changes_exits_with_10_and_changes_nothing(orchestrator, fake, tmp_path):
     result = orchestrator("plan", "-f", "F", "-i", "I")
 
     assert result.exit_code == 10
@@ -30,13 +30,13 @@ def test_a_plan_with_changes_is_10_and_changes_nothing(orchestrator, fake, tmp_p
     ]
 
 
-def test_a_plan_of_a_converged_cluster_is_0(built):
+def test_a_plan_of_a_converged_cluster_exits_with_0(built):
     result = built("plan", "-f", "F", "-i", "I")
 
     assert (result.exit_code, result.stdout) == (0, "rook-ceph/test: nothing to do\n")
 
 
-def test_a_plan_that_is_blocked_is_3(orchestrator, fake):
+def test_a_plan_that_is_blocked_exits_with_3(orchestrator, fake):
     fake.machines.machines["store-2"].reachable = False
 
     result = orchestrator("plan", "-f", "F", "-i", "I")

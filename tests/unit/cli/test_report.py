@@ -34,7 +34,7 @@ def test_a_failed_run_is_reported_with_its_words(orchestrator, fake):
     assert '<span class="word bad">failed</span>' in page
 
 
-def test_looks_leave_the_report_of_the_last_run_alone(built):
+def test_plan_and_status_do_not_change_the_report_of_the_last_run(built):
     before = built("report", "-o", "-").stdout
     assert built("plan", "-f", "F", "-i", "I").exit_code == 0
     assert built("status", "-f", "F", "-i", "I").exit_code == 0
@@ -52,7 +52,7 @@ def test_without_a_run_there_is_nothing_to_report_and_no_file_is_made(orchestrat
     assert not page.exists()
 
 
-def test_a_record_that_is_not_understood_is_no_traceback(built, tmp_path):
+def test_an_invalid_record_gives_no_traceback(built, tmp_path):
     files.LastRunFile(home(tmp_path)).put(KEY, {"from": "the future"})
     result = built("report", "-o", "-")
 

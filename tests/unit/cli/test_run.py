@@ -16,7 +16,7 @@ def two_runs(orchestrator, tmp_path):
     return orchestrator
 
 
-def test_a_run_that_converges_is_0_and_told_in_plain_lines(two_runs, fake):
+def test_a_run_that_converges_exits_with_0_and_prints_plain_lines(two_runs, fake):
     result = two_runs("run", "-f", "F", "-i", "I")
 
     assert result.exit_code == 0
@@ -52,7 +52,7 @@ def test_a_run_as_json_is_one_object_a_line(orchestrator):
     assert (events[-1]["ok"], events[-1]["steps"], events[-1]["failures"]) == (True, [], [])
 
 
-def test_a_run_that_fails_is_1_and_says_where_to_read_on(orchestrator, fake, tmp_path):
+def test_a_run_that_fails_exits_with_1_and_says_where_to_read_on(orchestrator, fake, tmp_path):
     fake.machines.cut_after = 1
 
     result = orchestrator("run", "-f", "F", "-i", "I")
@@ -62,6 +62,24 @@ def test_a_run_that_fails_is_1_and_says_where_to_read_on(orchestrator, fake, tmp
         'failed: store-1: task "cut": interrupted',
         (f"Ansible's own output: {tmp_path}/state/orchestrator/rook-ceph/test/runs/2/stdout"),
     ]
+
+
+def test_a_failed_run_says_what_it_blocks(built, fake, tmp_path):
+    (tmp_path / "cluster.yaml").write_text(f"{MANIFEST}  skipUpgradeChecks: true\n")
+    for _, unit in fake.machines.units("osd"):
+        unit.record = "0000.net"
+    fake.machines.deadly = True
+
+    result = built("run", "-f", "F", "-i", "I", "--timeout", "0")
+
+    assert result.exit_code == 1
+    failed, blocked = result.stderr.splitlines()[:2]
+    assert failed == (
+        "failed: store-1: the run succeeded, yet start osd.0 is still needed: ceph-osd@0 is failed"
+    )
+    assert blocked.startswith(
+        "blocked: OsdNotBack: store-1: osd.0 was started with its new description and is not up"
+    )
 
 
 def test_a_failure_is_in_the_json_as_well(orchestrator, fake):
@@ -76,7 +94,7 @@ def test_a_failure_is_in_the_json_as_well(orchestrator, fake):
     ]
 
 
-def test_a_blocked_run_is_3_with_its_reasons(orchestrator, fake):
+def test_a_blocked_run_exits_with_3_and_shows_its_reasons(orchestrator, fake):
     fake.machines.machines["store-2"].reachable = False
 
     result = orchestrator("run", "-f", "F", "-i", "I")
@@ -87,7 +105,7 @@ def test_a_blocked_run_is_3_with_its_reasons(orchestrator, fake):
     )
 
 
-def test_a_run_that_meets_another_is_3(built, tmp_path):
+def test_a_run_that_meets_another_exits_with_3(built, tmp_path):
     with files.FileLock(home(tmp_path)).hold(KEY):
         result = built("run", "-f", "F", "-i", "I")
 
@@ -99,7 +117,7 @@ def test_a_run_that_meets_another_is_3(built, tmp_path):
 
 
 @pytest.mark.parametrize("words", [("plan", "--diff"), ("run", "--check")])
-def test_a_rehearsal_is_10_and_changes_nothing(two_runs, fake, tmp_path, words):
+def test_a_rehearsal_exits_with_10_and_changes_nothing(two_runs, fake, tmp_path, words):
     result = two_runs(*words, "-f", "F", "-i", "I")
 
     assert result.exit_code == 10
@@ -109,7 +127,7 @@ def test_a_rehearsal_is_10_and_changes_nothing(two_runs, fake, tmp_path, words):
     assert not home(tmp_path).root.exists()
 
 
-def test_a_rehearsal_of_a_converged_cluster_is_0(built, fake):
+def test_a_rehearsal_of_a_converged_cluster_exits_with_0(built, fake):
     fake.machines.runs.clear()
 
     assert built("run", "--check", "-f", "F", "-i", "I", "-o", "json").exit_code == 0
@@ -132,11 +150,11 @@ def test_a_watch_runs_until_it_is_ended(two_runs, fake):
 
     assert result.exit_code == 130
     assert fake.machines.runs == ["facts.yml", "site.yml"]
-    assert "rook-ceph/test: interrupted; what is there stays" in result.stderr
+    assert "rook-ceph/test: interrupted; nothing is undone" in result.stderr
 
 
 @pytest.mark.parametrize("more", [("--check",), ("--interval", "0")])
-def test_a_watch_refuses_what_makes_no_sense_with_it(orchestrator, fake, more):
+def test_watch_refuses_options_that_do_not_fit(orchestrator, fake, more):
     result = orchestrator("run", "--watch", "-f", "F", "-i", "I", *more)
 
     assert (result.exit_code, fake.machines.runs) == (2, [])

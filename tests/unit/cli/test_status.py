@@ -9,7 +9,7 @@ from orchestrator.stores import files
 from tests.fakes.commands import KEY, home
 
 
-def test_the_status_of_a_run_that_was_killed_says_that_nobody_works(orchestrator, tmp_path):
+def test_the_status_of_a_killed_run_says_that_no_run_is_at_work(orchestrator, tmp_path):
     message = "Configuring Ceph OSDs"
     dead = {"phase": "Progressing", "state": "Creating", "message": message}
     files.StatusFile(home(tmp_path)).put(KEY, dead)
@@ -55,11 +55,11 @@ def test_a_status_with_an_inventory_looks_first(built, fake):
     assert fake.machines.runs == ["facts.yml"]
     assert result.exit_code == 0
     assert json.loads(result.stdout)["status"]["message"] == (
-        "no run is at work; `orchestrator run` goes on with this: Configuring Ceph Mons"
+        "no run is active; `orchestrator run` continues with this: Configuring Ceph Mons"
     )
 
 
-def test_health_is_waited_for_and_1_if_it_does_not_come(built, fake, monkeypatch):
+def test_status_waits_for_health_and_exits_with_1_after_the_timeout(built, fake, monkeypatch):
     assert built("status", "-f", "F", "-i", "I", "--wait", "5").exit_code == 0
 
     for machine in fake.machines.machines.values():
@@ -68,12 +68,12 @@ def test_health_is_waited_for_and_1_if_it_does_not_come(built, fake, monkeypatch
     assert built("status", "-f", "F", "-i", "I", "--wait", "0.01").exit_code == 1
 
 
-def test_a_cluster_of_which_nothing_is_known_is_1(orchestrator):
+def test_a_cluster_of_which_nothing_is_known_exits_with_1(orchestrator):
     result = orchestrator("status", "-f", "F")
 
     assert result.exit_code == 1
     assert result.stderr == (
-        "Error: nothing is known of rook-ceph/test here; run `orchestrator run`, or give -i\n"
+        "Error: nothing is known about rook-ceph/test here; run `orchestrator run`, or give -i\n"
     )
 
 

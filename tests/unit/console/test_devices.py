@@ -2,10 +2,9 @@
 
 import io
 
-import pytest
 from rich.console import Console
 
-from orchestrator.console.devices import devices_document, devices_table, size
+from orchestrator.console.devices import devices_document, devices_table
 from orchestrator.model.device_report import Listing
 from orchestrator.model.plan import Reason
 from tests.fakes import facts
@@ -33,7 +32,7 @@ def shown():
     return [" ".join(line.split()) for line in out.getvalue().splitlines() if line.strip()]
 
 
-def test_every_device_is_a_row_with_its_reason_and_all_that_has_none_a_line():
+def test_devices_are_rows_and_other_reasons_are_lines():
     head, _, *rows = shown()
 
     assert head == "HOST DEVICE SIZE MODEL STATE CODE REASON"
@@ -76,17 +75,3 @@ def test_the_document_has_plain_values():
         {"host": None, "code": "NodeNotFound", "message": "storage.nodes names store-x"},
         {"host": "store-a", "code": "DeviceNotFound", "message": "no device is named [bold]sdx"},
     ]
-
-
-@pytest.mark.parametrize(
-    ("number", "text"),
-    [
-        (0, "0 B"),
-        (512, "512 B"),
-        (1024, "1.0 KiB"),
-        (4 * 10**12, "3.6 TiB"),
-        (10**19, "8881.8 PiB"),
-    ],
-)
-def test_sizes_are_short(number, text):
-    assert size(number) == text

@@ -25,7 +25,7 @@ HELP = "docs/troubleshooting.md"
 NOTE = Reason(code="MonSurplus", message="3 mons exist")
 
 
-def test_changes_stand_in_columns_under_their_runs():
+def test_changes_are_in_columns_below_their_run():
     assert plan_text(KEY, Plan(steps=(MON, MGR), blocked=(SILENT,), notices=(NOTE,))) == (
         "rook-ceph/test: 3 changes in 2 runs\n"
         "\n"
@@ -45,7 +45,7 @@ def test_changes_stand_in_columns_under_their_runs():
     )
 
 
-def test_one_is_one():
+def test_a_single_change_is_singular():
     assert plan_text(KEY, Plan(steps=(MGR,))).startswith("rook-ceph/test: 1 change in 1 run\n")
 
 

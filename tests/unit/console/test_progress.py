@@ -62,21 +62,21 @@ def test_a_step_is_one_line(changes, steps, expected):
 )
 def test_a_log_gets_plain_lines(one, lines):
     said = []
-    watcher = progress.Plain(said.append)
+    view = progress.Plain(said.append)
 
-    with watcher.watching():
-        watcher.on_progress(one)
+    with view.showing():
+        view.on_progress(one)
 
     assert said == lines
 
 
 def test_programs_get_one_json_object_a_line():
     said = []
-    watcher = progress.Json(said.append)
+    view = progress.Json(said.append)
 
-    with watcher.watching():
-        watcher.on_step(Plan(), step(1))
-        watcher.on_progress(event("ok", host="store-1"))
+    with view.showing():
+        view.on_step(Plan(), step(1))
+        view.on_progress(event("ok", host="store-1"))
 
     assert [json.loads(line)["event"] for line in said] == ["change", "progress"]
     assert json.loads(said[0])["subject"] == "osd 0"
@@ -89,13 +89,13 @@ def terminal():
 
 
 def test_a_terminal_shows_the_step_and_what_changed_or_failed():
-    watcher, out = terminal()
+    view, out = terminal()
 
-    with watcher.watching():
-        watcher.on_step(Plan(), step(1))
-        watcher.on_progress(event("task"))
-        watcher.on_progress(event("ok", host="store-1", changed=True, seconds=2.0))
-        watcher.on_progress(event("failed", host="store-2", message="[red]busy[/red]"))
+    with view.showing():
+        view.on_step(Plan(), step(1))
+        view.on_progress(event("task"))
+        view.on_progress(event("ok", host="store-1", changed=True, seconds=2.0))
+        view.on_progress(event("failed", host="store-2", message="[red]busy[/red]"))
 
     text = out.getvalue()
     assert "run osd: prepare osd 0 on store-0" in text
@@ -104,14 +104,14 @@ def test_a_terminal_shows_the_step_and_what_changed_or_failed():
 
 
 def test_a_terminal_says_what_is_waited_for():
-    watcher, _ = terminal()
+    view, _ = terminal()
 
-    assert "starting Ansible" in str(watcher._line().text)
-    watcher.on_progress(event("task"))
+    assert "starting Ansible" in str(view._line().text)
+    view.on_progress(event("task"))
     for number in (1, 2):
-        watcher.on_progress(event("start", host=f"store-{number}"))
-    watcher.on_progress(event("ok", host="store-1"))
+        view.on_progress(event("start", host=f"store-{number}"))
+    view.on_progress(event("ok", host="store-1"))
 
-    line = str(watcher._line().text)
+    line = str(view._line().text)
     assert line.startswith("osd: Make OSDs  0 s")
     assert line.endswith("waiting for store-2")

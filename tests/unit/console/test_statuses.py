@@ -40,7 +40,7 @@ def shown(status):
     return [line.split() for line in out.getvalue().splitlines() if line.strip()]
 
 
-def test_c35_the_table_tells_where_the_active_mgr_serves():
+def test_the_table_tells_where_the_active_mgr_serves():
     mgr = {
         "active": "b",
         "available": True,

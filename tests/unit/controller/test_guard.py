@@ -1,4 +1,4 @@
-"""Before each phase is asked whether the pass may go on."""
+"""Before each playbook there is a check whether the pass may go on."""
 
 from dataclasses import dataclass, field
 
@@ -56,7 +56,7 @@ def guarded(inner, rights, *, sure=lambda: None, told=lambda _outcome: None):
     return Guarded(inner=inner, may=rights.check, sure=sure, told=told)
 
 
-def test_runs_pass_through_and_are_told(inner, rights):
+def test_runs_are_passed_on_and_reported(inner, rights):
     seen = []
     ansible = guarded(inner, rights, told=seen.append)
 
@@ -76,7 +76,7 @@ def test_a_cancelled_pass_starts_no_playbook(inner, rights):
     assert inner.asked == []
 
 
-def test_without_the_lease_nothing_is_changed_but_looking_is_free(inner, rights):
+def test_without_the_lease_only_looks_are_allowed(inner, rights):
     ansible = guarded(inner, rights, sure=no_lease)
 
     ansible.observe()
@@ -85,7 +85,7 @@ def test_without_the_lease_nothing_is_changed_but_looking_is_free(inner, rights)
     assert inner.asked == ["observe"]
 
 
-def test_a_lock_can_always_be_let_go(inner, rights):
+def test_a_lock_can_always_be_released(inner, rights):
     rights.token.cancel("edited")
 
     guarded(inner, rights, sure=no_lease).release(VARIABLES)

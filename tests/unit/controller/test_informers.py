@@ -1,4 +1,4 @@
-"""The watch over a scripted API server: gaps, 410 Gone, null lists, failing lists (CASES C45)."""
+"""The informer with a scripted API server: gaps, 410 Gone, null lists and failed lists."""
 
 import json
 import queue
@@ -11,9 +11,9 @@ import pytest
 from kubernetes.client.exceptions import ApiException
 from urllib3.exceptions import MaxRetryError
 
-from orchestrator.controller import watch as watching
-from orchestrator.controller.sightings import cluster_view, owned_view
-from orchestrator.controller.watch import Subject, Watch
+from orchestrator.controller import informers
+from orchestrator.controller.informers import Informer, Subject
+from orchestrator.controller.object_changes import cluster_view, owned_view
 from orchestrator.stores.kubernetes.connection import (
     CEPH_CLUSTER,
     SERVICE_MONITOR,
@@ -97,16 +97,16 @@ class Server:
 
 @pytest.fixture(autouse=True)
 def _no_pauses(monkeypatch):
-    monkeypatch.setattr(watching, "FIRST_PAUSE", 0.0)
-    monkeypatch.setattr(watching, "LONGEST_PAUSE", 0.0)
+    monkeypatch.setattr(informers, "FIRST_PAUSE", 0.0)
+    monkeypatch.setattr(informers, "LONGEST_PAUSE", 0.0)
 
 
 def told_by(script):
-    """What a watch tells of a scripted server until the script is over, and what it asked."""
+    """Run an informer until the server's script ends. Returns the changes and the requests."""
     server = Server(script)
     news: queue.SimpleQueue[tuple[str, str, str]] = queue.SimpleQueue()
     failures: list[Exception] = []
-    one = Watch(
+    one = Informer(
         server,
         Subject(kind=CEPH_CLUSTER, view=cluster_view, announced=True),
         lambda what, raw: news.put((str(what), raw["metadata"]["name"], raw["metadata"]["uid"])),
@@ -121,7 +121,7 @@ def told_by(script):
     return seen, server.asked, failures
 
 
-def test_deletes_that_were_missed_are_told_and_a_new_uid_is_a_new_cluster():
+def test_missed_deletions_are_reported_and_a_new_uid_is_a_new_cluster():
     seen, asked, _ = told_by(
         [
             a_list("95", item("c1", "u1", "90"), item("c2", "u2", "50")),
@@ -136,6 +136,22 @@ def test_deletes_that_were_missed_are_told_and_a_new_uid_is_a_new_cluster():
     assert asked == [("list", None), ("watch", "95"), ("list", None), ("watch", "300")]
 
 
+def test_a_server_that_refuses_each_version_is_asked_for_lists_ever_more_slowly(monkeypatch):
+    failures = []
+    monkeypatch.setattr(informers, "_grown", lambda count: failures.append(count) or 0.0)
+    refused = [a_list("95"), Answer(events=(GONE,))] * 3
+    _, asked, _ = told_by([*refused, a_list("95")])
+
+    assert [kind for kind, _ in asked] == ["list", "watch"] * 4
+    assert failures == [0, 1, 2]
+
+
+def test_the_pause_grows_to_a_limit(monkeypatch):
+    monkeypatch.setattr(informers, "FIRST_PAUSE", 0.5)
+    monkeypatch.setattr(informers, "LONGEST_PAUSE", 10.0)
+    assert [informers._grown(count) for count in (0, 1, 2, 9)] == [0.0, 1.0, 2.0, 10.0]
+
+
 def test_a_watch_goes_on_from_the_last_event_and_not_from_the_last_object_listed():
     _, asked, _ = told_by(
         [
@@ -147,7 +163,7 @@ def test_a_watch_goes_on_from_the_last_event_and_not_from_the_last_object_listed
     assert asked == [("list", None), ("watch", "300"), ("watch", "310")]
 
 
-def test_when_a_list_fails_nothing_is_deemed_deleted(monkeypatch):
+def test_after_a_failed_list_no_object_counts_as_deleted(monkeypatch):
     monkeypatch.setattr(threading.Event, "wait", _impatient(threading.Event.wait))
     seen, asked, failures = told_by(
         [
@@ -184,7 +200,7 @@ def test_a_list_that_is_null_is_an_empty_one(null):
     assert failures == []
 
 
-def test_what_the_watch_tells_is_told_once():
+def test_each_change_is_reported_once():
     seen, _, _ = told_by(
         [
             a_list("95"),
@@ -224,7 +240,7 @@ def test_the_periodic_list_repairs_what_was_missed():
         ]
     )
     news = []
-    one = Watch(
+    one = Informer(
         server,
         Subject(kind=CEPH_CLUSTER, view=cluster_view, announced=True),
         lambda what, raw: news.append((str(what), raw["metadata"]["uid"])),
@@ -242,7 +258,7 @@ def test_the_periodic_list_repairs_what_was_missed():
 
 def test_a_stop_ends_a_watch_that_waits():
     server = Server([a_list("95")])
-    one = Watch(
+    one = Informer(
         server, Subject(kind=CEPH_CLUSTER, view=cluster_view, announced=True), lambda *_: None
     )
     one.start()
@@ -255,7 +271,7 @@ def test_a_stop_ends_a_watch_that_waits():
 
 def test_it_is_synced_after_the_first_list():
     server = Server([a_list("95")])
-    one = Watch(
+    one = Informer(
         server, Subject(kind=CEPH_CLUSTER, view=cluster_view, announced=True), lambda *_: None
     )
     assert not one.synced.is_set()
@@ -265,11 +281,11 @@ def test_it_is_synced_after_the_first_list():
     one.stop()
 
 
-def test_what_is_there_at_the_start_is_no_news_unless_asked_for():
+def test_objects_at_the_start_are_reported_only_if_announced():
     later = (event("ADDED", item("c2", "u2", "96")), event("DELETED", item("c1", "u1", "97")))
     server = Server([a_list("95", item("c1", "u1", "90")), Answer(events=later)])
     news = []
-    one = Watch(
+    one = Informer(
         server,
         Subject(kind=CEPH_CLUSTER, view=cluster_view),
         lambda what, raw: news.append((str(what), raw["metadata"]["uid"])),
@@ -292,7 +308,7 @@ def of_monitors(script, *, optional=True, resync_seconds=1):
     """A watch of ServiceMonitors over a scripted server, with what it tells and what failed."""
     server, news, failures = Server(script), [], []
     subject = Subject(kind=SERVICE_MONITOR, view=owned_view, optional=optional)
-    one = Watch(
+    one = Informer(
         server,
         subject,
         lambda what, raw: news.append((str(what), raw["metadata"]["name"])),
@@ -303,7 +319,7 @@ def of_monitors(script, *, optional=True, resync_seconds=1):
 
 
 @pytest.mark.parametrize("error", LACKING)
-def test_a_kind_that_only_some_servers_have_is_nothing_where_it_is_lacking_and_is_seen_later(error):
+def test_an_optional_kind_may_be_missing_and_appear_later(error):
     later = event("DELETED", item("m1", "u1", "97"))
     script = [error, error, a_list("95", item("m1", "u1", "90")), Answer(events=(later,))]
     one, server, news, failures = of_monitors(script)
@@ -317,7 +333,7 @@ def test_a_kind_that_only_some_servers_have_is_nothing_where_it_is_lacking_and_i
     assert [kind for kind, _ in server.asked] == ["list", "watch", "list", "watch", "watch"]
 
 
-def test_one_that_may_be_listed_and_not_watched_is_listed_again_and_again():
+def test_a_kind_that_may_not_be_watched_is_listed_again_and_again():
     refused = ApiException(status=403, reason="Forbidden")
     script = [a_list("95", item("m1", "u1", "90")), refused, a_list("99")]
     one, server, news, failures = of_monitors(script)
@@ -338,7 +354,7 @@ def test_a_stop_does_not_wait_until_a_kind_is_looked_for_again():
     assert time.monotonic() - began < SECONDS / 2
 
 
-def test_a_kind_that_every_server_has_is_never_taken_for_lacking(monkeypatch):
+def test_a_required_kind_never_counts_as_missing(monkeypatch):
     monkeypatch.setattr(threading.Event, "wait", _impatient(threading.Event.wait))
     script = [LACKING[2], a_list("95", item("m1", "u1", "90"))]
     one, server, _news, failures = of_monitors(script, optional=False)
@@ -349,7 +365,7 @@ def test_a_kind_that_every_server_has_is_never_taken_for_lacking(monkeypatch):
     assert failures == [LACKING[2]]
 
 
-def test_what_could_not_be_acted_on_is_told_anew_with_the_next_event():
+def test_a_change_whose_handling_failed_is_reported_again():
     again = event("MODIFIED", item("c1", "u1", "96"))
     server = Server([a_list("95", item("c1", "u1", "90")), Answer(events=(again, again))])
     told = []
@@ -359,7 +375,7 @@ def test_what_could_not_be_acted_on_is_told_anew_with_the_next_event():
         if len(told) == 1:
             raise OSError("no space left on device")
 
-    one = Watch(server, Subject(kind=CEPH_CLUSTER, view=cluster_view, announced=True), full)
+    one = Informer(server, Subject(kind=CEPH_CLUSTER, view=cluster_view, announced=True), full)
     one.start()
     assert server.done.wait(SECONDS)
     one.stop()

@@ -14,7 +14,7 @@ def test_rooks_defaults():
     assert intervals(checks(), {}) == Intervals(status=60.0, mon=45.0, osd=60.0)
 
 
-def test_the_spec_has_its_say():
+def test_the_spec_is_used():
     wanted = checks(status={"interval": "2m"}, mon={"interval": "30s"}, osd={"interval": "1h"})
 
     assert intervals(wanted, {}) == Intervals(status=120.0, mon=30.0, osd=3600.0)
@@ -31,7 +31,7 @@ def test_the_environment_wins():
 
 
 @pytest.mark.parametrize("text", ["", "soon", "0s", "-5s"])
-def test_what_is_no_interval_has_no_say(text):
+def test_invalid_intervals_are_ignored(text):
     environment = {"ROOK_CEPH_STATUS_CHECK_INTERVAL": text}
 
     assert intervals(checks(status={"interval": "90s"}), environment).status == 90.0

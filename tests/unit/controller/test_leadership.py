@@ -1,22 +1,22 @@
-"""Terms of leadership: what /healthz hears of them."""
+"""What /healthz answers while an operator waits for the Lease or has lost it."""
 
 import threading
 from types import SimpleNamespace
 
 import pytest
 
+from orchestrator.controller.leadership import Leadership
 from orchestrator.controller.lease import Times
 from orchestrator.controller.metrics import Metrics
 from orchestrator.controller.signals import Signals
-from orchestrator.controller.terms import Terms
 from tests.waiting import eventually
 
 
-def terms(confirm):
+def leadership(confirm):
     lease = SimpleNamespace(
         held=False, confirm=confirm, release=lambda: None, times=Times(retry=0), identity="me"
     )
-    return Terms(lease=lease, make=None, signals=Signals(), metrics=Metrics())
+    return Leadership(lease=lease, make=None, signals=Signals(), metrics=Metrics())
 
 
 def serving(one):
@@ -32,8 +32,8 @@ def ended(one, thread):
     return not thread.is_alive()
 
 
-def test_who_waits_for_the_lease_is_well_before_and_after():
-    one = terms(lambda: False)
+def test_an_operator_that_waits_for_the_lease_is_healthy():
+    one = leadership(lambda: False)
     assert one.trouble() == ""
     thread = serving(one)
     assert eventually(lambda: one._renewing)
@@ -44,11 +44,11 @@ def test_who_waits_for_the_lease_is_well_before_and_after():
 
 
 @pytest.mark.filterwarnings("ignore::pytest.PytestUnhandledThreadExceptionWarning")
-def test_when_nobody_asks_for_the_lease_any_more_the_probe_fails():
+def test_the_probe_fails_if_the_lease_is_not_renewed_any_more():
     def broken():
         raise RuntimeError
 
-    one = terms(broken)
+    one = leadership(broken)
     thread = serving(one)
 
     assert "neither asked for nor renewed" in eventually(one.trouble)

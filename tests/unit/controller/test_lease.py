@@ -1,4 +1,4 @@
-"""The Lease, where what answers is no API server, or nobody."""
+"""The Lease when the API server doesn't answer, or something else does."""
 
 from types import SimpleNamespace
 
@@ -30,7 +30,7 @@ ERRORS = [
 
 
 @pytest.mark.parametrize("error", ERRORS)
-def test_an_attempt_that_gave_no_lease_has_failed_and_the_next_one_is_made(lease, error):
+def test_an_answer_that_is_no_lease_is_a_failed_attempt(lease, error):
     lease._election.try_acquire_or_renew = raising(error)
     assert lease.confirm() is False
 
@@ -39,7 +39,7 @@ def test_an_attempt_that_gave_no_lease_has_failed_and_the_next_one_is_made(lease
 
 
 @pytest.mark.parametrize("error", ERRORS)
-def test_one_that_cannot_be_handed_over_is_held_no_more(lease, error):
+def test_after_a_failed_release_it_is_not_held_any_more(lease, error):
     lease._election.try_acquire_or_renew = lambda: True
     assert lease.confirm() is True
     lease._election.election_config.lock.get = raising(error)

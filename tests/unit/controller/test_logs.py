@@ -1,4 +1,4 @@
-"""Logs: one JSON object a line, with what was bound, and without anybody's variables."""
+"""Logs have one JSON object on each line, with bound values, and never show variables."""
 
 import json
 import logging
@@ -23,7 +23,7 @@ def lines(capsys):
     return [json.loads(line) for line in capsys.readouterr().err.splitlines()]
 
 
-def test_a_line_has_what_was_bound(capsys):
+def test_a_line_has_the_bound_values(capsys):
     logs.set_up("INFO")
     with structlog.contextvars.bound_contextvars(cluster="ns/c", generation=3):
         structlog.get_logger().info("step begins", step="osd")
@@ -39,7 +39,7 @@ def test_a_line_has_what_was_bound(capsys):
     }
 
 
-def test_what_libraries_log_is_json_too(capsys):
+def test_logs_of_libraries_are_json_too(capsys):
     logs.set_up("INFO")
     logging.getLogger("some.library").warning("careful: %s", "x")
 

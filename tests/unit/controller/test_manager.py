@@ -1,13 +1,16 @@
-"""What a manager watches, and what of it wakes a pass."""
+"""Which objects a manager watches, and which changes start a pass."""
 
+from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
 
-from orchestrator.controller.manager import NODE_SECONDS, Manager, Surroundings
+from orchestrator.controller.manager import NODE_SECONDS, Manager, ManagerInputs
 from orchestrator.controller.metrics import Metrics
+from orchestrator.controller.object_changes import News
 from orchestrator.controller.queue import NUDGE_SECONDS
-from orchestrator.controller.sightings import News
+from orchestrator.kinds.pools import BLOCK_POOL
+from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.names import ClusterKey
 
 KEY = ClusterKey("ns", "c1")
@@ -20,17 +23,26 @@ class Clock:
         return self.now
 
 
-def around(**more):
-    return Surroundings(
-        connection=None, metrics=Metrics(), charge=None, make_pass=None, environment={}, **more
+def inputs(**more):
+    return ManagerInputs(
+        connection=None,
+        metrics=Metrics(),
+        managed=None,
+        make_pass=None,
+        make_object_pass=None,
+        release_orphans=lambda _namespace: None,
+        environment={},
+        **more,
     )
 
 
 @pytest.fixture
 def manager():
-    made = Manager(around())
+    made = Manager(inputs())
     made.queue.clock = Clock()
-    made.charges[KEY] = SimpleNamespace(key=KEY)
+    made.managed_clusters[KEY] = SimpleNamespace(
+        key=KEY, uid="1", source=SimpleNamespace(latest={})
+    )
     return made
 
 
@@ -45,11 +57,13 @@ def due(manager, seconds):
 
 
 def test_all_that_a_cluster_is_made_of_is_watched():
-    manager = Manager(around())
-    watched = {one.subject.kind.name: one.subject for one in manager.watches}
+    manager = Manager(inputs())
+    watched = {one.subject.kind.name: one.subject for one in manager.informers}
+    children = [kind.name for kind in CHILDREN]
 
     assert set(watched) == {
         "CephCluster",
+        *children,
         "ConfigMap",
         "CronJob",
         "Deployment",
@@ -60,7 +74,7 @@ def test_all_that_a_cluster_is_made_of_is_watched():
         "Service",
         "ServiceMonitor",
     }
-    assert [name for name, one in watched.items() if one.optional] == ["ServiceMonitor"]
+    assert [name for name, one in watched.items() if one.optional] == ["ServiceMonitor", *children]
     whole = {name for name, one in watched.items() if not one.metadata_only}
     assert whole == {"CephCluster", "Node"}
 
@@ -73,17 +87,40 @@ def test_all_that_a_cluster_is_made_of_is_watched():
         ({"operator_namespace": "rook-ceph", "namespace": "storage"}, "storage", "rook-ceph"),
     ],
 )
-def test_disks_are_told_of_in_the_operators_namespace(given, clusters, disks):
-    watches = Manager(around(**given)).watches
-    of_disks = [one.subject for one in watches if one.subject.labels == "app=rook-discover"]
-    others = {one.subject.namespace for one in watches} - {"", disks}
+def test_disks_are_reported_in_the_operators_namespace(given, clusters, disks):
+    informers = Manager(inputs(**given)).informers
+    of_disks = [one.subject for one in informers if one.subject.labels == "app=rook-discover"]
+    others = {one.subject.namespace for one in informers} - {"", disks}
 
     assert [one.namespace for one in of_disks] == [disks]
     assert others == {clusters} - {""}
 
 
+@pytest.mark.parametrize("news", [News.ADDED, News.CHANGED, News.DELETED])
+def test_a_pool_wakes_the_lane_of_its_namespace_and_a_cluster_that_is_being_deleted(manager, news):
+    managed, woken = manager.managed_clusters[KEY], []
+    manager.lanes["1"] = SimpleNamespace(wake=lambda: woken.append(1))
+    manager._on_child(BLOCK_POOL, news, {"metadata": {"namespace": "other", "name": "images"}})
+    assert woken == []
+
+    images = {"metadata": {"namespace": "ns", "name": "images"}}
+    manager._on_child(BLOCK_POOL, news, images)
+    assert (woken, due(manager, NUDGE_SECONDS)) == ([1], None)
+
+    managed.source.latest = {"metadata": {"deletionTimestamp": "2026-01-01T00:00:00Z"}}
+    manager._on_child(BLOCK_POOL, news, images)
+    assert due(manager, NUDGE_SECONDS) == KEY
+
+
+def test_a_kind_without_effect_wakes_the_pass_that_tells_so(manager):
+    raw = {"metadata": {"namespace": "ns", "name": "images"}}
+    manager._on_child(replace(BLOCK_POOL, plan=None), News.ADDED, raw)
+    assert due(manager, NUDGE_SECONDS) == KEY
+    assert manager.managed_clusters[KEY].children_changed
+
+
 @pytest.mark.parametrize("news", [News.CHANGED, News.DELETED])
-def test_what_a_cluster_owns_wakes_its_pass(manager, news):
+def test_a_changed_object_starts_a_pass_of_its_cluster(manager, news):
     manager._on_owned(news, owned())
 
     assert due(manager, NUDGE_SECONDS) == KEY
@@ -97,7 +134,7 @@ def test_what_a_cluster_owns_wakes_its_pass(manager, news):
         (News.DELETED, {"metadata": {"namespace": "ns", "name": "x"}}),
     ],
 )
-def test_what_was_made_and_what_is_of_others_wakes_none(manager, news, raw):
+def test_new_objects_and_those_of_others_start_no_pass(manager, news, raw):
     manager._on_owned(news, raw)
 
     assert due(manager, 60) is None
@@ -110,14 +147,14 @@ def failed(manager):
     manager.queue.done(KEY, again=300, hold=True)
 
 
-def test_a_node_that_comes_ends_the_pause_after_a_failure(manager):
+def test_a_new_node_ends_the_pause_after_a_failure(manager):
     failed(manager)
     manager._on_node(News.ADDED, {"metadata": {"name": "n1"}})
 
     assert due(manager, NODE_SECONDS) == KEY
 
 
-def test_what_may_be_the_echo_of_a_failure_does_not(manager):
+def test_a_changed_object_does_not_end_the_pause_after_a_failure(manager):
     failed(manager)
     manager._on_discovery(News.CHANGED, {"metadata": {"name": "local-device-n1"}})
     manager._on_owned(News.CHANGED, owned())
@@ -126,7 +163,7 @@ def test_what_may_be_the_echo_of_a_failure_does_not(manager):
     assert due(manager, 1) == KEY
 
 
-def test_other_disks_wake_a_pass(manager):
+def test_changed_disks_start_a_pass(manager):
     manager._on_discovery(News.CHANGED, {"metadata": {"name": "local-device-n1"}})
 
     assert due(manager, NODE_SECONDS) == KEY

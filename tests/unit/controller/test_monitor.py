@@ -1,12 +1,13 @@
-"""Health checks beside the passes: what they ask, what they write, whom they wake (C43, C47)."""
+"""Health checks: what they ask, what they write, and when they start a pass."""
 
 from dataclasses import dataclass, field
 from types import SimpleNamespace
 
 import pytest
 
-from orchestrator.controller.charge import Charge
+from orchestrator.controller.guard import Beside
 from orchestrator.controller.intervals import Intervals
+from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.metrics import Metrics
 from orchestrator.controller.monitor import Monitor
 from orchestrator.controller.tokens import Rights
@@ -80,15 +81,16 @@ def clock():
 
 @pytest.fixture
 def monitor(ceph, statuses, woken, clock):
-    charge = Charge(
+    managed = ManagedCluster(
         source=SimpleNamespace(key=KEY, uid="u1", latest={}),
         statuses=statuses,
         world=world(cluster(), room()),
         rights=Rights(),
+        beside=Beside(inner=ceph, sure=lambda: None, told=lambda _outcome: None),
         health=ceph.health,
     )
     return Monitor(
-        charge=charge,
+        managed=managed,
         intervals=lambda: Intervals(status=60.0, mon=45.0, osd=60.0),
         wake=woken.append,
         unwatched=lambda: False,
@@ -121,7 +123,7 @@ def test_each_check_has_its_own_time(monitor, ceph, statuses, clock):
     assert (ceph.asked, statuses.written) == (4, 2)
 
 
-def test_what_is_due_soon_is_answered_by_a_question_that_is_due_now(monitor, ceph, statuses, clock):
+def test_a_check_that_is_due_soon_is_made_with_the_present_one(monitor, ceph, statuses, clock):
     monitor.check()
     clock.now += 45
 
@@ -129,7 +131,7 @@ def test_what_is_due_soon_is_answered_by_a_question_that_is_due_now(monitor, cep
     assert (ceph.asked, statuses.written) == (2, 2)
 
 
-def test_phase_and_message_are_none_of_its_business(monitor, statuses):
+def test_it_never_writes_phase_or_message(monitor, statuses):
     monitor.check()
 
     assert statuses.status["phase"] == "Progressing"
@@ -138,7 +140,7 @@ def test_phase_and_message_are_none_of_its_business(monitor, statuses):
 
 
 @pytest.mark.parametrize("error", [StoreError("no Secret"), OSError("timed out"), ValueError("x")])
-def test_no_answer_is_told_as_rook_tells_it_and_the_rest_is_kept(
+def test_a_missing_answer_is_reported_as_in_rook_and_the_rest_is_kept(
     monitor, ceph, statuses, error, clock
 ):
     monitor.check()
@@ -175,7 +177,7 @@ def test_a_mon_out_of_quorum_wakes_a_pass_with_each_check(monitor, ceph, woken, 
     assert woken == [KEY, KEY]
 
 
-def test_mons_that_are_to_be_left_alone_are(monitor, ceph, woken):
+def test_mons_with_the_label_are_not_checked(monitor, ceph, woken):
     ceph.view = a_view(quorum=("a", "c"))
     monitor.unwatched = lambda: True
     monitor.check()
@@ -219,7 +221,7 @@ def test_checks_that_are_off_are_not_made(monitor, ceph):
     assert ceph.asked == 0
 
 
-def test_an_answer_that_is_not_understood_is_no_answer(monitor, ceph, statuses):
+def test_an_invalid_answer_counts_as_none(monitor, ceph, statuses):
     ceph.view = {"fsid": 7}
     monitor.check()
 
@@ -229,7 +231,7 @@ def test_an_answer_that_is_not_understood_is_no_answer(monitor, ceph, statuses):
 
 
 def test_once_the_cluster_is_gone_nothing_is_written(monitor, statuses):
-    monitor.charge.stop("gone")
+    monitor.managed.stop("gone")
     monitor.check()
 
     assert statuses.written == 0
@@ -247,12 +249,14 @@ def test_a_thousand_checks_leave_a_status_of_the_same_size(monitor, ceph, status
     assert len(statuses.status["conditions"]) == 1
 
 
-def test_the_loop_outlives_an_odd_answer_and_ends_with_its_charge(monitor, ceph, statuses, clock):
+def test_the_loop_survives_an_invalid_answer_and_ends_with_its_cluster(
+    monitor, ceph, statuses, clock
+):
     ceph.error = RuntimeError("a bug")
     monitor.start()
     eventually(lambda: ceph.asked)
     assert monitor.alive
-    monitor.charge.stop("gone")
+    monitor.managed.stop("gone")
     monitor._thread.join(10)
 
     assert not monitor.alive

@@ -1,10 +1,10 @@
-"""What a watch shows, and what of it is news (CASES C45)."""
+"""Which changes of objects matter."""
 
 import pytest
 
-from orchestrator.controller.sightings import (
+from orchestrator.controller.object_changes import (
     News,
-    Sightings,
+    SeenObjects,
     cluster_view,
     identity_text,
     node_view,
@@ -26,15 +26,15 @@ def cluster(generation=1, **more):
 
 @pytest.fixture
 def seen():
-    return Sightings(cluster_view)
+    return SeenObjects(cluster_view)
 
 
-def test_an_object_is_news_once(seen):
+def test_an_object_is_added_once(seen):
     assert seen.seen(cluster()) is News.ADDED
     assert seen.seen(cluster()) is News.NONE
 
 
-def test_our_own_status_is_no_news(seen):
+def test_our_own_status_is_no_change(seen):
     seen.seen(cluster())
     written = cluster(resourceVersion="91", managedFields=[{"manager": "us"}])
     written["status"] = {"phase": "Progressing"}
@@ -42,7 +42,7 @@ def test_our_own_status_is_no_news(seen):
     assert seen.seen(written) is News.NONE
 
 
-def test_a_finalizer_is_no_news(seen):
+def test_a_finalizer_is_no_change(seen):
     seen.seen(cluster())
 
     assert seen.seen(cluster(finalizers=["cephcluster.ceph.rook.io"])) is News.NONE
@@ -57,13 +57,13 @@ def test_a_finalizer_is_no_news(seen):
         {"annotations": {"a": "b"}},
     ],
 )
-def test_what_people_change_is_news(seen, change):
+def test_edits_of_people_are_changes(seen, change):
     seen.seen(cluster())
 
     assert seen.seen(cluster(**change)) is News.CHANGED
 
 
-def test_one_made_anew_under_the_same_name_is_another_object(seen):
+def test_a_new_object_under_an_old_name_is_another_one(seen):
     seen.seen(cluster(uid="u1"))
 
     assert identity_text(cluster(uid="u1")) != identity_text(cluster(uid="u9"))
@@ -71,7 +71,7 @@ def test_one_made_anew_under_the_same_name_is_another_object(seen):
     assert seen.seen(cluster(uid="u9")) is News.ADDED
 
 
-def test_a_deletion_is_news_once_and_only_of_what_was_seen(seen):
+def test_a_deletion_is_reported_once(seen):
     assert seen.gone(cluster()) is News.NONE
     seen.seen(cluster())
 
@@ -97,10 +97,12 @@ def test_null_where_something_is_expected_breaks_nothing(metadata):
         ({"annotations": {"a": "b"}}, False),
         ({"labels": {"a": "b"}}, False),
         ({"labels": {"ceph.rook.io/do-not-reconcile": ""}}, True),
+        ({"labels": {"do_not_reconcile": "true"}}, True),
+        ({"labels": {"do_not_reconcile": "false"}}, False),
         ({"deletionTimestamp": "2030-01-01T00:00:00Z"}, True),
     ],
 )
-def test_a_run_is_stopped_by_what_asks_for_something_else(now, stops):
+def test_a_run_is_cancelled_if_something_else_is_wanted(now, stops):
     assert stops_run(cluster_view(cluster()), cluster_view(cluster(**now))) is stops
 
 
@@ -144,7 +146,7 @@ def a_node(**more):
         {"taints": []},
     ],
 )
-def test_a_nodes_heartbeat_is_no_news(change):
+def test_a_nodes_heartbeat_is_no_change(change):
     assert node_view(a_node(**change)) == node_view(a_node())
 
 
@@ -158,18 +160,18 @@ def test_a_nodes_heartbeat_is_no_news(change):
         {"annotations": {"network.rook.io/mon-ip": "10.0.0.9"}},
     ],
 )
-def test_what_placement_asks_of_a_node_is_news(change):
+def test_what_placement_needs_of_a_node_is_a_change(change):
     assert node_view(a_node(**change)) != node_view(a_node())
 
 
-def test_a_deployments_status_is_no_news_and_its_spec_is():
+def test_only_the_spec_of_a_deployment_counts():
     before = an_object(generation=3)
 
     assert owned_view(an_object(generation=3, resourceVersion="91")) == owned_view(before)
     assert owned_view(an_object(generation=4)) != owned_view(before)
 
 
-def test_of_what_has_no_generation_each_version_is_news():
+def test_without_a_generation_each_version_is_a_change():
     assert owned_view(an_object(resourceVersion="91")) != owned_view(an_object())
     assert owned_view(an_object()) == owned_view(an_object())
 

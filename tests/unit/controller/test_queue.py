@@ -1,4 +1,4 @@
-"""The queue: each key once, one at work, none forgotten, and no way round a pause."""
+"""The queue has each cluster once, forgets none, and keeps the pause after a failure."""
 
 import threading
 from collections import Counter
@@ -61,7 +61,7 @@ def test_a_key_at_work_does_not_come_again_before_it_is_done(queue):
     assert queue.get(0) == A
 
 
-def test_what_is_added_during_work_comes_before_the_pause_that_the_pass_asked_for(queue):
+def test_add_during_a_pass_skips_the_pause_after_it(queue):
     queue.add(A)
     queue.get(0)
     queue.add(A)
@@ -99,7 +99,7 @@ def test_a_nudge_during_work_makes_one_more_pass_when_none_was_asked_for(queue, 
     assert queue.get(0) is None
 
 
-def test_what_is_no_echo_comes_before_a_pause_after_a_failure_that_has_begun(queue, clock):
+def test_wake_ends_the_pause_after_a_failure(queue, clock):
     queue.add(A)
     queue.get(0)
     queue.done(A, again=300, hold=True)
@@ -110,7 +110,7 @@ def test_what_is_no_echo_comes_before_a_pause_after_a_failure_that_has_begun(que
     assert queue.get(0) == A
 
 
-def test_what_is_no_echo_and_comes_during_work_comes_before_the_pause_of_its_failure(queue):
+def test_wake_during_a_pass_skips_the_pause_after_its_failure(queue):
     queue.add(A)
     queue.get(0)
     queue.wake(A, 2)
@@ -120,7 +120,7 @@ def test_what_is_no_echo_and_comes_during_work_comes_before_the_pause_of_its_fai
     assert queue.get(0) == A
 
 
-def test_an_edit_comes_before_a_pause_that_has_begun(queue, clock):
+def test_add_ends_a_pause(queue, clock):
     queue.add(A)
     queue.get(0)
     queue.done(A, again=300)
@@ -132,7 +132,7 @@ def test_an_edit_comes_before_a_pause_that_has_begun(queue, clock):
     assert queue.get(0) is None
 
 
-def test_a_nudge_does_not_shorten_a_pause_after_a_failure_that_has_begun(queue, clock):
+def test_a_nudge_does_not_end_the_pause_after_a_failure(queue, clock):
     queue.add(A)
     queue.get(0)
     queue.done(A, again=300, hold=True)
@@ -149,7 +149,7 @@ def test_a_nudge_does_not_shorten_a_pause_after_a_failure_that_has_begun(queue, 
 
 
 @pytest.mark.parametrize("during", [True, False])
-def test_a_nudge_comes_before_the_next_look_that_was_due_anyway(queue, clock, during):
+def test_a_nudge_comes_before_the_next_regular_pass(queue, clock, during):
     queue.add(A)
     queue.get(0)
     if during:
@@ -174,7 +174,7 @@ def test_a_key_that_is_forgotten_does_not_come(queue):
     assert queue.get(0) is None
 
 
-def test_only_what_is_due_counts_as_depth(queue, clock):
+def test_only_due_clusters_count_for_the_depth(queue, clock):
     queue.add(A)
     queue.add(B)
     queue.nudge(C, 10)
@@ -186,7 +186,7 @@ def test_only_what_is_due_counts_as_depth(queue, clock):
     assert queue.depth() == 2
 
 
-def test_closing_lets_those_who_wait_go():
+def test_closing_ends_all_waits():
     queue = WorkQueue()
     found = []
     waiting = threading.Thread(target=lambda: found.append(queue.get()))
@@ -198,7 +198,7 @@ def test_closing_lets_those_who_wait_go():
     assert found == [None]
 
 
-def test_who_waits_gets_what_is_added_later():
+def test_get_waits_for_a_key_that_is_added_later():
     queue = WorkQueue()
     found = []
     waiting = threading.Thread(target=lambda: found.append(queue.get()))
@@ -238,7 +238,7 @@ def test_each_key_comes_to_one_of_many_takers():
 
 
 class Life(RuleBasedStateMachine):
-    """A model beside the queue: what must come, and what is at work."""
+    """A simple model of the queue, to compare with: what must come, and what is at work."""
 
     def __init__(self):
         super().__init__()
@@ -294,7 +294,7 @@ class Life(RuleBasedStateMachine):
 TestLife = Life.TestCase
 
 
-def test_pauses_double_up_to_a_ceiling_and_begin_anew_after_success():
+def test_pauses_double_up_to_a_ceiling_and_start_again_after_a_success():
     backoff = Backoff(first=2.0, ceiling=20.0)
 
     assert [backoff.failed(A) for _ in range(6)] == [2.0, 4.0, 8.0, 16.0, 20.0, 20.0]

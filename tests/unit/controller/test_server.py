@@ -26,7 +26,7 @@ def get(port, path, host="127.0.0.1"):
             return error.code, error.read().decode()
 
 
-def test_what_is_well_is_ok():
+def test_a_healthy_probe_answers_ok():
     with serving(("127.0.0.1", 0), pages()) as port:
         assert get(port, "/healthz") == (200, "ok\n")
         assert get(port, "/readyz?verbose=1") == (200, "ok\n")
@@ -34,7 +34,7 @@ def test_what_is_well_is_ok():
         assert get(port, "/")[0] == 404
 
 
-def test_what_is_wrong_is_told():
+def test_a_failed_probe_says_what_is_wrong():
     trouble = pages(alive=lambda: "the dispatcher has ended", ready=lambda: "not listed: Node")
     with serving(("127.0.0.1", 0), trouble) as port:
         assert get(port, "/healthz") == (503, "the dispatcher has ended\n")
@@ -42,7 +42,7 @@ def test_what_is_wrong_is_told():
 
 
 @pytest.mark.parametrize("host", ["127.0.0.1", "[::1]"])
-def test_without_an_address_every_one_is_served(host):
+def test_without_an_address_it_listens_on_all(host):
     with serving(("", 0), pages()) as port:
         assert get(port, "/healthz", host) == (200, "ok\n")
 

@@ -1,4 +1,4 @@
-"""The right of a pass to go on."""
+"""Cancelling a pass."""
 
 import pytest
 
@@ -15,7 +15,7 @@ def test_the_first_reason_counts():
         token.check()
 
 
-def test_a_sleep_ends_with_the_right():
+def test_a_cancel_ends_a_sleep():
     token = Token()
     token.cancel("edited")
 
@@ -24,7 +24,7 @@ def test_a_sleep_ends_with_the_right():
     assert token.canceled
 
 
-def test_a_new_pass_has_a_new_right():
+def test_a_new_pass_has_a_new_token():
     rights = Rights()
     first = rights.begin()
     first.cancel("edited")

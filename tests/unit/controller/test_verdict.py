@@ -1,4 +1,4 @@
-"""The one switch of requeueing."""
+"""When the next pass comes."""
 
 from dataclasses import replace
 
@@ -28,7 +28,7 @@ def test_a_converged_cluster_is_looked_at_again_at_the_resync():
 
 
 @pytest.mark.parametrize(("planned", "again"), [(0.1, 5.0), (60.0, 60.0), (3600.0, 600.0)])
-def test_one_that_may_be_another_soon_is_looked_at_then(planned, again):
+def test_the_plan_can_ask_for_an_earlier_pass(planned, again):
     found = judged(Result(plan=Plan(again=planned), outcome=outcome()))
 
     assert found == Verdict(ending=Ending.CONVERGED, again=again)
@@ -48,7 +48,7 @@ def test_a_cancelled_run_is_no_failure():
     assert found == Verdict(ending=Ending.CANCELED)
 
 
-def test_what_passes_by_itself_is_looked_at_soon_and_told_to_nobody():
+def test_a_transient_block_is_checked_soon_and_not_reported():
     reason = Reason(code="NoQuorum", message="electing", transient=True)
 
     found = judged(Result(plan=Plan(blocked=(reason,))))
@@ -56,7 +56,7 @@ def test_what_passes_by_itself_is_looked_at_soon_and_told_to_nobody():
     assert found == Verdict(ending=Ending.BLOCKED, again=5.0)
 
 
-def test_what_somebody_must_mend_is_told_and_looked_at_less_often():
+def test_a_lasting_block_is_reported_and_checked_less_often():
     passing = Reason(code="NoQuorum", message="electing", transient=True)
     lasting = Reason(code="NoDevices", message="no disk")
 

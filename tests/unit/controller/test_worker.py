@@ -1,4 +1,4 @@
-"""From keys to passes: side by side, once at a time for each cluster, and whatever they raise."""
+"""Passes run in parallel, one at a time for each cluster, and survive any exception."""
 
 import threading
 from types import SimpleNamespace
@@ -19,12 +19,16 @@ SECONDS = 20
 
 
 def a_worker(make_pass, **more):
-    charges = {key: SimpleNamespace(key=key, rights=Rights()) for key in (A, B)}
+    managed_clusters = {key: SimpleNamespace(key=key, rights=Rights()) for key in (A, B)}
     return Worker(
         queue=WorkQueue(),
         make_pass=make_pass,
         metrics=Metrics(),
-        **{"charge_of": charges.get, "backoff": Backoff(first=0.01, ceiling=0.02), **more},
+        **{
+            "managed_cluster_of": managed_clusters.get,
+            "backoff": Backoff(first=0.01, ceiling=0.02),
+            **more,
+        },
     )
 
 
@@ -49,8 +53,8 @@ def endings(worker, key):
 def test_a_pass_that_hangs_holds_up_no_other():
     go_on, other = threading.Event(), threading.Event()
 
-    def make(charge, token):
-        (other.set if charge.key == B else lambda: go_on.wait(SECONDS))()
+    def make(managed, token):
+        (other.set if managed.key == B else lambda: go_on.wait(SECONDS))()
         return Verdict(ending=Ending.CONVERGED)
 
     worker = at_work(make, A, B)
@@ -72,8 +76,8 @@ def test_a_pass_that_hangs_holds_up_no_other():
 def test_whatever_a_pass_raises_the_worker_goes_on(error, ending):
     second = threading.Event()
 
-    def make(charge, token):
-        if charge.key == A and not second.is_set():
+    def make(managed, token):
+        if managed.key == A and not second.is_set():
             raise error
         second.set()
         return Verdict(ending=Ending.CONVERGED)
@@ -86,13 +90,13 @@ def test_whatever_a_pass_raises_the_worker_goes_on(error, ending):
     assert endings(worker, A)[ending] >= 1.0
 
 
-def test_what_failed_is_tried_again_and_what_was_cancelled_is_not():
+def test_a_failed_pass_is_tried_again_and_a_cancelled_one_is_not():
     seen = []
     done = threading.Event()
 
-    def make(charge, token):
-        seen.append(charge.key)
-        if charge.key == B:
+    def make(managed, token):
+        seen.append(managed.key)
+        if managed.key == B:
             raise CanceledError("edited")
         if len([key for key in seen if key == A]) < 3:
             return Verdict(ending=Ending.FAILED, backoff=True)
@@ -110,13 +114,13 @@ def test_two_managers_of_one_process_never_work_on_one_cluster_at_once():
     turns = Turns()
     began, go_on, passes = threading.Event(), threading.Event(), []
 
-    def old(charge, token):
+    def old(managed, token):
         began.set()
         go_on.wait(SECONDS)
         passes.append("old")
         return Verdict(ending=Ending.CONVERGED)
 
-    def new(charge, token):
+    def new(managed, token):
         passes.append("new")
         return Verdict(ending=Ending.CONVERGED)
 
@@ -136,7 +140,7 @@ def test_two_managers_of_one_process_never_work_on_one_cluster_at_once():
     assert passes == ["old", "new"]
 
 
-def test_a_key_that_nobody_is_in_charge_of_is_gone():
+def test_a_key_without_a_cluster_is_gone():
     key = ClusterKey("ns", "gone")
     worker = at_work(None, key)
 
@@ -144,16 +148,16 @@ def test_a_key_that_nobody_is_in_charge_of_is_gone():
     assert worker.stop()
 
 
-def test_one_that_went_in_mid_pass_leaves_no_metric_behind():
+def test_a_cluster_deleted_during_a_pass_leaves_no_metric():
     """As when its finalizers were taken off by hand: `forget` comes before the pass has ended."""
-    charges = {A: SimpleNamespace(key=A, rights=Rights())}
+    managed_clusters = {A: SimpleNamespace(key=A, rights=Rights())}
 
-    def make(charge, token):
-        charges.clear()
+    def make(managed, token):
+        managed_clusters.clear()
         worker.metrics.forget(A)
         raise CanceledError("the CephCluster is gone")
 
-    worker = a_worker(make, charge_of=charges.get)
+    worker = a_worker(make, managed_cluster_of=managed_clusters.get)
     worker.start()
     worker.queue.add(A)
 
@@ -166,7 +170,7 @@ def test_a_stop_that_comes_too_early_for_a_pass_says_so():
     go_on = threading.Event()
     began = threading.Event()
 
-    def make(charge, token):
+    def make(managed, token):
         began.set()
         go_on.wait(SECONDS)
         return Verdict(ending=Ending.CONVERGED)

@@ -43,7 +43,7 @@ def test_other_options_are_refused_before_anything_is_touched(tmp_path, monkeypa
 def test_only_root_may(tmp_path, monkeypatch):
     monkeypatch.setattr(labs.os, "geteuid", lambda: 1000)
 
-    with pytest.raises(LabError, match="need root"):
+    with pytest.raises(LabError, match="run this as root"):
         labs.up(Lab.at(tmp_path), None, Options())
 
 

@@ -17,7 +17,7 @@ def test_a_limit_is_raised_and_never_lowered(tmp_path, before, after):
 
 
 def test_many_labs_may_have_osds_side_by_side():
-    """The kernel's own limit of 65,536 requests is for twenty at most."""
+    """The kernel's default limit of 65,536 requests is enough for at most twenty OSDs."""
     assert machine.ENOUGH[machine.AIO] == 1_048_576
 
 
@@ -32,3 +32,16 @@ def test_a_limit_that_stays_too_low_is_named(tmp_path, monkeypatch):
 
     with pytest.raises(LabError, match=r"max_user_instances is too low.*not permitted"):
         machine.allow_hosts({setting: 4096})
+
+
+def test_containers_get_more_than_the_part_of_one_process(tmp_path):
+    group = tmp_path / "cpu" / "libpod_parent"
+    group.mkdir(parents=True)
+    (group / "cpu.shares").write_text("1024\n")
+    machine.favour_containers(group)
+    assert (group / "cpu.shares").read_text() == "10240\n"
+
+
+def test_where_groups_are_of_the_second_version_nothing_is_done(tmp_path):
+    machine.favour_containers(tmp_path / "cpu" / "libpod_parent")
+    assert list(tmp_path.iterdir()) == []

@@ -27,7 +27,7 @@ def test_every_candidate_is_private_and_none_comes_twice():
     assert all(net.subnet_of(IPv4Network("10.224.0.0/12")) for net in candidates)
 
 
-def test_what_the_machine_uses_is_passed_over():
+def test_subnets_that_the_machine_uses_are_skipped():
     first, second = itertools.islice(network.candidates("lab00000000"), 2)
 
     assert network.free("lab00000000", [first]) == second

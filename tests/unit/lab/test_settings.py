@@ -15,7 +15,7 @@ def test_labs_of_two_folders_share_no_name(tmp_path):
     assert settings.mac_address(one.id, "ceph-1") != settings.mac_address(other.id, "ceph-1")
 
 
-def test_an_id_depends_on_the_absolute_path_alone(tmp_path, monkeypatch):
+def test_an_id_depends_only_on_the_absolute_path(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
 
     assert Lab.at(".lab").id == Lab.at(tmp_path / ".lab").id

@@ -1,4 +1,4 @@
-"""The list of devices in the status: bounded, what people act on first."""
+"""The list of devices in the status: it has a maximum length, and important devices come first."""
 
 from dataclasses import replace
 
@@ -9,7 +9,7 @@ from tests.fakes.selecting import ALL, decisions
 BY_FILTER = {"useAllNodes": True, "deviceFilter": "^sd"}
 
 
-def test_a_small_list_is_whole_and_in_order():
+def test_a_short_list_is_complete_and_in_order():
     found = decisions(
         ALL, facts.disk("sdb"), facts.osd_disk("sdc", 1), facts.disk("sr0", type="rom")
     )
@@ -21,7 +21,7 @@ def test_a_small_list_is_whole_and_in_order():
     assert "devicesOmitted" not in report
 
 
-def test_of_a_long_list_the_telling_ones_stay():
+def test_a_long_list_keeps_the_important_devices():
     loops = [facts.disk(f"loop{number}", type="loop") for number in range(40)]
     osds = [facts.osd_disk(f"sd{number}", number) for number in range(20)]
     used = [facts.disk(f"sdx{number}", filesystem="ext4") for number in range(8)]
@@ -37,7 +37,7 @@ def test_of_a_long_list_the_telling_ones_stay():
     assert report["deviceCounts"] == {"osd": 20, "selected": 8, "skipped": 48}
 
 
-def test_many_hosts_are_cut_too():
+def test_the_list_is_also_shortened_for_many_hosts():
     one_host = decisions(ALL, *(facts.disk(f"sd{number}") for number in range(10)))
     hosts = [f"store-{number}" for number in range(100)]
     found = [replace(one, host=host) for host in hosts for one in one_host]
@@ -46,3 +46,16 @@ def test_many_hosts_are_cut_too():
 
     assert len(report["devices"]) == device_report.MOST
     assert report["devicesOmitted"] == 1000 - device_report.MOST
+
+
+def test_an_osd_on_volumes_has_one_line_and_is_counted_once():
+    label = facts.osd_disk("x", 1).osd
+    whole = facts.disk("sdb", filesystem="LVM2_member", children=("dm-1",))
+    volume = facts.disk("dm-1", type="lvm", parent="sdb", children=("dm-2",))
+    opened = facts.disk("dm-2", type="crypt", parent="dm-1", osd=label)
+    other = facts.disk("dm-3", type="lvm", parent="sda", filesystem="ext4")
+    found = decisions(ALL, whole, volume, opened, other)
+
+    assert [one.standing for one in found] == ["osd.1", "osd.1", "osd.1", "skipped"]
+    assert [one.disk.name for one in device_report.told_once(found)] == ["sdb", "dm-3"]
+    assert device_report.bounded(found)["deviceCounts"] == {"osd": 1, "selected": 0, "skipped": 1}

@@ -19,5 +19,5 @@ from orchestrator.model import durations
         ("-10s", "-10"),
     ],
 )
-def test_go_s_durations(text, expected):
+def test_durations_in_the_format_of_go(text, expected):
     assert durations.seconds(text) == Decimal(expected)

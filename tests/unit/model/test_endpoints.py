@@ -1,4 +1,4 @@
-"""Addresses of mons in all their written forms."""
+"""Addresses of mons in all their forms."""
 
 import pytest
 
@@ -8,7 +8,7 @@ from orchestrator.model.endpoints import Ports
 STORED = "a=[2001:db8::10]:6789,b=[2001:db8::11]:3300,c=192.0.2.30:6790,d,e=,,f=192.0.2.31:6789"
 
 
-def test_c19_endpoints_are_read_and_junk_is_named():
+def test_endpoints_are_read_and_invalid_ones_are_named():
     mons, warnings = endpoints.parse(STORED)
 
     assert [(mon.name, mon.address, mon.port) for mon in mons] == [
@@ -20,7 +20,7 @@ def test_c19_endpoints_are_read_and_junk_is_named():
     assert [text.split(" is no")[0] for text in warnings] == ["'d'", "'e='", "''"]
 
 
-def test_c19_mon_host_leaves_out_who_is_out_of_quorum():
+def test_mon_host_leaves_out_mons_that_are_out_of_quorum():
     mons, _ = endpoints.parse(STORED)
 
     assert endpoints.mon_host(mons, out_of_quorum=("f",)) == (
@@ -39,7 +39,7 @@ def test_c19_mon_host_leaves_out_who_is_out_of_quorum():
         ("2001:db8::11", {"require_msgr2": False}, "2001:db8::11"),
     ],
 )
-def test_c19_the_address_to_bind_has_a_port_only_where_it_reads_as_one(address, choice, expected):
+def test_the_address_to_bind_has_a_port_only_if_it_can_be_read_as_one(address, choice, expected):
     assert endpoints.bind_address(address, **choice) == expected
 
 
@@ -52,7 +52,7 @@ def test_c19_the_address_to_bind_has_a_port_only_where_it_reads_as_one(address, 
         ("192.0.2.30:16789", "192.0.2.30:16789"),
     ],
 )
-def test_c19_a_rewrite_to_the_new_messenger_changes_the_trailing_port_alone(before, after):
+def test_the_change_to_the_new_messenger_only_replaces_the_port_at_the_end(before, after):
     assert endpoints.with_msgr2(before) == after
 
 
@@ -66,11 +66,11 @@ def test_c19_a_rewrite_to_the_new_messenger_changes_the_trailing_port_alone(befo
         ((), ("", Ports())),
     ],
 )
-def test_a_member_of_the_monmap_is_an_address_and_its_ports(addrs, expected):
+def test_a_member_of_the_monmap_has_an_address_and_ports(addrs, expected):
     assert endpoints.read(addrs) == expected
 
 
 @pytest.mark.parametrize("address", ["192.0.2.1", "fd00::1"])
 @pytest.mark.parametrize("ports", [Ports(), Ports(v1=0), Ports(v2=3301, v1=6790)])
-def test_a_vector_reads_back_as_it_was_written(address, ports):
+def test_a_vector_can_be_read_back(address, ports):
     assert endpoints.read([endpoints.vector(address, ports)]) == (address, ports)

@@ -1,4 +1,4 @@
-"""CASES C21: very long node names."""
+"""Names of Kubernetes objects for nodes with very long names."""
 
 import pytest
 
@@ -20,7 +20,7 @@ LONGER = "worker-07.storage-pool-b.cluster-eu-west-2.prod.infra.example.com"
         (LONG, "rook-ceph-osd-prepare-32001910e4b25bece464887a9f353b1d"),
     ],
 )
-def test_c21_jobs(node: str, expected: str) -> None:
+def test_names_of_jobs(node: str, expected: str) -> None:
     assert kube_names.job_name(PREPARE, node) == expected
 
 
@@ -41,10 +41,10 @@ def test_c21_jobs(node: str, expected: str) -> None:
         ),
     ],
 )
-def test_c21_objects(template: str, node: str, expected: str) -> None:
+def test_names_of_objects(template: str, node: str, expected: str) -> None:
     assert kube_names.object_name(template, node) == expected
 
 
-def test_c21_label_values_are_cut_and_end_in_an_alphanumeric() -> None:
+def test_values_of_labels_are_shortened_and_end_in_a_letter_or_digit() -> None:
     assert kube_names.label_value("a" * 62 + ".b") == "a" * 62
     assert kube_names.label_value("store-a") == "store-a"

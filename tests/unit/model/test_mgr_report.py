@@ -1,4 +1,4 @@
-"""CASES C35: what looks at the cluster follows the one active mgr."""
+"""The status has the URLs of the active mgr, so that other tools can find it."""
 
 import pytest
 
@@ -19,7 +19,7 @@ def reported(found, previous, **view):
     return mgr_report.report(seen, previous)
 
 
-def test_c35_the_target_moves_with_the_active_mgr_and_stays_while_there_is_none():
+def test_the_urls_follow_the_active_mgr_and_stay_while_there_is_none():
     first = reported(mgr("a", "b"), {})
     assert first == {
         "active": "a",
@@ -42,21 +42,21 @@ def test_c35_the_target_moves_with_the_active_mgr_and_stays_while_there_is_none(
     assert "standbys" not in fourth
 
 
-def test_c35_a_single_mgr_is_active_from_the_start():
+def test_a_single_mgr_is_active_from_the_start():
     assert reported(mgr("a"), {})["active"] == "a"
 
 
-def test_before_the_first_mgr_there_is_no_target():
+def test_before_the_first_mgr_there_are_no_urls():
     assert reported(mgr(""), {}) == {}
 
 
 @pytest.mark.parametrize("view", [{"unanswered": ("mgr",)}])
-def test_what_ceph_did_not_tell_changes_nothing(view):
+def test_a_missing_answer_of_ceph_changes_nothing(view):
     before = reported(mgr("a", "b"), {})
     assert reported(mgr(""), before, **view) == before
     assert mgr_report.report(facts.changed(facts.healthy(), cluster=None), before) == before
 
 
-def test_the_host_is_where_that_mgr_runs():
+def test_the_host_is_that_of_the_active_mgr():
     seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MGR, active="inactive")
     assert "host" not in mgr_report.report(seen, {})

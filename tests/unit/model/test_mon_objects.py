@@ -1,4 +1,4 @@
-"""Whether mons were once in quorum, as Rook notes it."""
+"""Whether the mons ever had a quorum, as Rook stores it."""
 
 import pytest
 
@@ -16,5 +16,5 @@ from orchestrator.model import mon_objects
         ({"data": {"maxMonId": "0"}}, True),
     ],
 )
-def test_a_quorum_was_there_once_its_highest_mon_id_is_noted(endpoints, expected):
+def test_a_quorum_existed_if_the_highest_mon_id_is_stored(endpoints, expected):
     assert mon_objects.had_quorum(endpoints) is expected

@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from orchestrator.model import outages
+from orchestrator.model import mon_outages
 from tests.fakes import facts
 
 NOW = datetime(2030, 1, 2, 12, 0, 0, tzinfo=UTC)
@@ -25,7 +25,7 @@ def noted(since, looked, name="c"):
 def seconds(age, notes=None, quorum=("a", "b")):
     status = {} if age is None else {"quorum_age": age}
     view = facts.view(quorum_names=quorum, status=status)
-    found = outages.measured(view, notes or {}, NOW)
+    found = mon_outages.measured(view, notes or {}, NOW)
     return {name: one.seconds for name, one in found.items()}
 
 
@@ -52,11 +52,11 @@ def seconds(age, notes=None, quorum=("a", "b")):
         (40, noted(20, 30), 40),
     ],
 )
-def test_the_longer_of_what_ceph_says_and_what_was_noted_counts(age, notes, expected):
+def test_the_longer_of_cephs_answer_and_the_note_counts(age, notes, expected):
     assert seconds(age, notes) == {"c": expected}
 
 
-def test_c29_a_mon_that_came_back_is_forgotten():
+def test_a_mon_that_came_back_is_removed_from_the_note():
     assert seconds(5, noted(9000, 30), quorum=("a", "b", "c")) == {}
 
 
@@ -69,21 +69,23 @@ def test_c29_a_mon_that_came_back_is_forgotten():
         {"outOfQuorum": [{"name": "c", "since": text(9000)}], "lastChecked": None},
     ],
 )
-def test_a_note_that_cannot_be_read_is_none(odd):
+def test_an_unreadable_note_is_ignored(odd):
     assert seconds(7, odd) == {"c": 7}
 
 
 def test_without_a_quorum_nothing_is_measured():
-    assert outages.measured(None, noted(9000, 5), NOW) == {}
+    assert mon_outages.measured(None, noted(9000, 5), NOW) == {}
 
 
-def test_a_note_reads_back():
-    found = outages.measured(facts.view(quorum_names=("a",), status={"quorum_age": 90}), {}, NOW)
+def test_a_note_can_be_read_back():
+    found = mon_outages.measured(
+        facts.view(quorum_names=("a",), status={"quorum_age": 90}), {}, NOW
+    )
 
-    note = outages.note(found, NOW)
+    note = mon_outages.note(found, NOW)
 
     assert [one["name"] for one in note["outOfQuorum"]] == ["b", "c"]
     later = facts.view(quorum_names=("a",), status={"quorum_age": 5})
-    again = outages.measured(later, note, NOW + timedelta(seconds=10))
+    again = mon_outages.measured(later, note, NOW + timedelta(seconds=10))
     assert {name: one.seconds for name, one in again.items()} == {"b": 100.0, "c": 100.0}
-    assert outages.note({}, NOW) == {}
+    assert mon_outages.note({}, NOW) == {}

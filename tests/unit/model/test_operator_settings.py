@@ -6,7 +6,7 @@ from orchestrator.model import operator_settings
 from orchestrator.model.operator_settings import OperatorSettings
 
 
-def test_without_any_all_is_as_usual():
+def test_without_settings_all_defaults_apply():
     found = operator_settings.read({})
     assert found == OperatorSettings()
     assert found.command_seconds == 15
@@ -14,7 +14,7 @@ def test_without_any_all_is_as_usual():
     assert list(operator_settings.doubts({})) == []
 
 
-def test_what_they_say_is_told_to_those_who_build_objects():
+def test_settings_reach_the_code_that_builds_objects():
     found = operator_settings.read(
         {
             "ROOK_CEPH_ALLOW_LOOP_DEVICES": "true",
@@ -32,7 +32,7 @@ def test_what_they_say_is_told_to_those_who_build_objects():
     }
 
 
-def test_no_revisions_at_all_is_a_wish_too():
+def test_zero_revisions_are_a_valid_setting():
     assert operator_settings.read({"ROOK_REVISION_HISTORY_LIMIT": "0"}).revisions == 0
 
 
@@ -46,14 +46,14 @@ def test_no_revisions_at_all_is_a_wish_too():
         ("ROOK_CEPH_ALLOW_LOOP_DEVICES", "1"),
     ],
 )
-def test_what_is_not_sensible_counts_as_the_default_and_is_named(name, text):
+def test_invalid_values_are_replaced_by_the_default_and_reported(name, text):
     assert operator_settings.read({name: text}) == OperatorSettings()
     (doubt,) = operator_settings.doubts({name: text})
     assert doubt.startswith(f"{name} is '{text}'")
 
 
 @pytest.mark.parametrize("network", [None, {}, {"hostNetwork": True}, {"provider": "multus"}])
-def test_the_hosts_network_is_enforced_whatever_the_manifest_says(network):
+def test_the_hosts_network_can_be_enforced_for_every_manifest(network):
     raw = {"metadata": {"name": "c"}, "spec": {"network": network, "mon": {"count": 3}}}
     found = OperatorSettings(on_host_network=True).applied(raw)
     assert found["spec"] == {"network": {"provider": "host"}, "mon": {"count": 3}}
@@ -62,7 +62,7 @@ def test_the_hosts_network_is_enforced_whatever_the_manifest_says(network):
 
 
 @pytest.mark.parametrize("own", [False, True])
-def test_the_hosts_network_is_enforced_for_kinds_that_have_a_word_of_their_own(own):
+def test_the_hosts_network_is_enforced_even_if_sections_have_their_own_setting(own):
     exporter = {"port": 9000, "hostNetwork": own}
     spec = {"mgr": {"count": 2, "hostNetwork": own}, "monitoring": {"exporter": exporter}}
     found = OperatorSettings(on_host_network=True).applied({"spec": spec})
@@ -74,7 +74,7 @@ def test_the_hosts_network_is_enforced_for_kinds_that_have_a_word_of_their_own(o
     assert exporter["hostNetwork"] is own
 
 
-def test_the_hosts_network_is_enforced_on_sections_that_are_null():
+def test_the_hosts_network_is_enforced_even_if_sections_are_null():
     spec = {"mgr": None, "monitoring": {"exporter": None}, "network": None}
     found = OperatorSettings(on_host_network=True).applied({"spec": spec})
     assert found["spec"] == {**spec, "network": {"provider": "host"}}

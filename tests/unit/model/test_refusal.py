@@ -1,4 +1,4 @@
-"""Since when no OSD may restart: noted in the status, and read from it by a later run."""
+"""The status notes since when no OSD may restart, and a later run reads that."""
 
 from datetime import UTC, datetime
 
@@ -10,19 +10,19 @@ SINCE = datetime(2030, 1, 2, 3, 4, 5, tzinfo=UTC)
 BEFORE = {"phase": "Progressing", "storage": {"deviceClasses": [{"name": "ssd"}]}}
 
 
-def test_what_is_noted_is_read_again():
+def test_the_note_can_be_read_back():
     status = refusal.with_note(BEFORE, SINCE)
     assert status["storage"]["restartsRefusedSince"] == "2030-01-02T03:04:05Z"
     assert refusal.noted(status) == SINCE
 
 
-def test_a_note_that_ends_leaves_all_else():
+def test_removing_the_note_changes_nothing_else():
     assert refusal.with_note(refusal.with_note(BEFORE, SINCE), None) == BEFORE
     assert refusal.with_note({"phase": "Ready"}, None) == {"phase": "Ready"}
 
 
 @pytest.mark.parametrize("text", [None, 7, "yesterday", "2030-01-02T03:04:05"])
-def test_what_cannot_be_read_was_not_noted(text):
+def test_an_unreadable_note_is_ignored(text):
     assert refusal.noted({"storage": {"restartsRefusedSince": text}}) is None
     assert refusal.noted({"storage": text}) is None
     assert refusal.noted({}) is None

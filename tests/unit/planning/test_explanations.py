@@ -1,4 +1,4 @@
-"""Why each host was chosen or not, for all three kinds of daemons."""
+"""Why each host was chosen or not, for mons, mgrs and OSDs."""
 
 from dataclasses import replace
 
@@ -17,7 +17,7 @@ def verdicts(found, **spec):
     return {(str(one.daemon), str(one.host)): one for one in explain(wanted, found, plan)}
 
 
-def test_every_host_has_its_standing_and_its_reason():
+def test_every_host_has_a_standing_and_a_reason():
     found = facts.healthy()
     away = replace(found.hosts["store-b"], taints=(Taint(key="db", effect="NoExecute"),))
     silent = facts.silent("store-d")
@@ -36,7 +36,7 @@ def test_every_host_has_its_standing_and_its_reason():
     assert said["osd", "store-e"] == ("fits", "no device is selected")
 
 
-def test_a_host_that_is_not_named_is_excluded_from_storage():
+def test_a_host_outside_storage_nodes_is_excluded_from_storage():
     named = {"nodes": ({"name": "store-a", "useAllDevices": True},)}
     found = facts.changed(facts.healthy(), facts.host("store-e"))
 
@@ -46,7 +46,7 @@ def test_a_host_that_is_not_named_is_excluded_from_storage():
     assert str(said["osd", "store-e"].standing) == "excluded"
 
 
-def test_it_is_shown_as_a_table_and_as_a_document():
+def test_the_explanation_can_be_shown_as_a_table_and_as_a_document():
     found = [one for key, one in verdicts(facts.healthy()).items() if key[1] == "store-a"]
 
     assert placements_text(found) == (

@@ -1,4 +1,4 @@
-"""What an earlier step writes, no later one lists."""
+"""A later step does not list what an earlier step has already written."""
 
 from dataclasses import replace
 
@@ -6,7 +6,8 @@ from orchestrator import planning
 from orchestrator.model.facts import Conf
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import MgrStep, PlacedDaemon
-from orchestrator.planning import foresight, upkeep
+from orchestrator.planning import facts_after_steps
+from orchestrator.planning.daemons import daemon_repair
 from tests.fakes import facts
 
 STALE = Conf(present=True, fsid=facts.OURS, mon_host="192.0.2.1")
@@ -24,22 +25,23 @@ def lacking(context):
     return [
         str(host.name)
         for host in context.facts.hosts.values()
-        if upkeep.listed_mons(host.conf.mon_host) != upkeep.listed_mons(facts.MON_HOST)
+        if daemon_repair.listed_mons(host.conf.mon_host)
+        != daemon_repair.listed_mons(facts.MON_HOST)
     ]
 
 
-def test_a_step_writes_the_conf_of_its_hosts_and_of_no_other():
+def test_a_step_only_writes_the_ceph_conf_of_its_own_hosts():
     seen = facts.healthy()
     stale = [replace(host, conf=STALE) for host in seen.hosts.values()]
     context = facts.context(facts.changed(seen, *stale))
 
     assert lacking(context) == ["store-a", "store-b", "store-c"]
-    assert lacking(foresight.after(context, [STEP])) == ["store-a", "store-c"]
-    assert foresight.after(context, []) is context
+    assert lacking(facts_after_steps.after(context, [STEP])) == ["store-a", "store-c"]
+    assert facts_after_steps.after(context, []) is context
 
 
-def test_a_host_whose_mon_goes_keeps_its_conf_by_the_next_kind_in_the_same_plan():
-    """What is listed after the removal is what the run then does."""
+def test_if_a_mon_is_removed_the_next_kind_of_daemon_maintains_ceph_conf():
+    """The run does what the same plan lists after the removal."""
     spec = facts.spec(mon={"count": 2}, mgr={"count": 2})
 
     plan = planning.plan(spec, facts.healthy())

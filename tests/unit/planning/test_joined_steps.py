@@ -1,4 +1,4 @@
-"""What makes a new cluster is one run on hosts, and nothing else is."""
+"""On hosts, all steps that create a new cluster share one run, and no others do."""
 
 from dataclasses import replace
 
@@ -16,7 +16,7 @@ from orchestrator.model.plan import (
     OsdHost,
     OsdStep,
 )
-from orchestrator.planning import together
+from orchestrator.planning import joined_steps
 from tests.fakes import facts
 
 BASE = {"fsid": None, "mons": (), "admin_host": "store-a"}
@@ -55,8 +55,8 @@ def kinds(steps):
         ([MGRS, OSDS], [MgrStep, OsdStep]),
     ],
 )
-def test_mons_mgrs_and_osds_that_follow_one_another_are_one_run(steps, expected):
-    assert kinds(together.joined(steps, HOSTS)) == expected
+def test_mons_mgrs_and_osds_that_follow_each_other_are_one_run(steps, expected):
+    assert kinds(joined_steps.joined(steps, HOSTS)) == expected
 
 
 @pytest.mark.parametrize(
@@ -70,18 +70,18 @@ def test_mons_mgrs_and_osds_that_follow_one_another_are_one_run(steps, expected)
         ),
     ],
 )
-def test_what_is_told_otherwise_or_needs_more_than_a_quorum_has_its_own_run(other):
-    assert kinds(together.joined([MONS, other], HOSTS)) == [MonStep, type(other)]
+def test_steps_with_other_variables_or_more_needs_have_their_own_run(other):
+    assert kinds(joined_steps.joined([MONS, other], HOSTS)) == [MonStep, type(other)]
 
 
-def test_a_mon_of_a_cluster_that_lives_shares_its_run_with_nobody():
+def test_a_new_mon_of_an_existing_cluster_has_its_own_run():
     later = replace(MONS, new_cluster=False)
 
-    assert kinds(together.joined([later, MGRS, OSDS], HOSTS)) == [MonStep, MgrStep, OsdStep]
+    assert kinds(joined_steps.joined([later, MGRS, OSDS], HOSTS)) == [MonStep, MgrStep, OsdStep]
 
 
 def test_the_changes_keep_their_order():
-    (step,) = together.joined([MONS, MGRS, OSDS], HOSTS)
+    (step,) = joined_steps.joined([MONS, MGRS, OSDS], HOSTS)
 
     assert [one.subject for one in step.changes] == ["mon.a", "mgr.a", "osd"]
 
@@ -89,10 +89,10 @@ def test_the_changes_keep_their_order():
 def test_in_kubernetes_each_kind_of_daemon_has_its_own_run():
     pods = facts.changed(HOSTS, *(replace(host, pods=True) for host in HOSTS.hosts.values()))
 
-    assert kinds(together.joined([MONS, MGRS, OSDS], pods)) == [MonStep, MgrStep, OsdStep]
+    assert kinds(joined_steps.joined([MONS, MGRS, OSDS], pods)) == [MonStep, MgrStep, OsdStep]
 
 
-def test_a_new_cluster_without_disks_makes_its_services_in_a_run_of_their_own():
+def test_a_new_cluster_without_disks_sets_up_its_services_in_their_own_run():
     plan = planning.plan(facts.spec(), facts.empty("store-a", "store-b", "store-c"))
 
     assert kinds(plan.steps)[0] == [MonStep, MgrStep]

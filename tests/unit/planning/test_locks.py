@@ -1,4 +1,4 @@
-"""Another's lock stops what there is to do, and nothing else."""
+"""A lock of somebody else stops all changes, and nothing else."""
 
 from dataclasses import replace
 
@@ -17,7 +17,7 @@ def seen(*held, owner="ours"):
     return replace(facts.changed(facts.empty(), *hosts), owner=owner)
 
 
-def test_c49_a_lock_of_another_holds_all_steps_back_and_names_its_owner():
+def test_a_lock_of_somebody_else_blocks_all_steps_and_names_its_owner():
     found = seen(THEIRS, None)
     wanted = planning.plan(facts.spec(mon={"count": 1}), found)
     assert wanted.steps
@@ -32,7 +32,7 @@ def test_c49_a_lock_of_another_holds_all_steps_back_and_names_its_owner():
     )
 
 
-def test_c49_what_another_has_half_made_is_not_judged():
+def test_unfinished_work_of_somebody_else_is_not_reported_as_faulty():
     begun = facts.host("store-a", lock=THEIRS, conf=facts.Conf(present=True, fsid=facts.OURS))
     found = replace(facts.changed(facts.empty(), begun), owner="ours")
     wanted = planning.plan(facts.spec(mon={"count": 1}), found)
@@ -43,13 +43,13 @@ def test_c49_what_another_has_half_made_is_not_judged():
     assert locks.respected(wanted, over) == wanted
 
 
-def test_our_own_lock_and_one_that_ended_hold_nothing_back():
+def test_our_own_lock_and_an_expired_one_block_nothing():
     found = seen(OURS, replace(THEIRS, seconds_left=0.0))
 
     assert locks.others(found) == ()
 
 
-def test_without_anything_to_do_there_is_nothing_to_wait_for():
+def test_if_there_is_nothing_to_do_there_is_nothing_to_wait_for():
     assert locks.respected(Plan(), seen(THEIRS)) == Plan()
 
 
@@ -57,20 +57,20 @@ def test_a_workstation_that_never_ran_owns_no_lock():
     assert len(locks.others(seen(OURS, owner=""))) == 1
 
 
-def test_an_owner_is_named_once_with_its_longest_lock():
+def test_an_owner_is_named_once_with_the_longest_lock():
     found = seen(replace(THEIRS, seconds_left=3.0), THEIRS)
 
     assert [reason.message for reason in locks.others(found)] == [locks.reason(THEIRS).message]
 
 
-def test_the_lock_in_the_cluster_counts_as_well():
+def test_the_lock_in_the_cluster_counts_too():
     found = seen(None)
     found = replace(found, cluster=facts.view(locks=(THEIRS,)))
 
     assert [reason.code for reason in locks.others(found)] == ["Locked"]
 
 
-def test_a_lock_counts_as_kept_where_it_is_ours_on_every_host_and_lasts():
+def test_our_lock_need_not_be_renewed_if_it_lasts_long_enough_on_every_host():
     long = replace(OURS, seconds_left=200.0)
     names = ["store-a", "store-b"]
 

@@ -1,4 +1,4 @@
-"""The whole plan: what comes after what, and what stops everything."""
+"""The whole plan: the order of its parts, and what prevents all of it."""
 
 from dataclasses import replace
 from types import MappingProxyType
@@ -6,9 +6,14 @@ from types import MappingProxyType
 import pytest
 
 from orchestrator import planning
+from orchestrator.kinds import planning as beside
+from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ConfigStep, CreationStep, MgrStep, MonStep, OsdStep
 from tests.fakes import facts
+from tests.fakes.clusters import cluster
 
 SPEC = facts.spec(mgr={"count": 2})
 
@@ -25,7 +30,7 @@ def test_a_healthy_cluster_is_converged():
     assert plan.fsid == facts.OURS
 
 
-def test_a_new_cluster_is_mons_then_mgrs_then_osds_in_one_run():
+def test_a_new_cluster_gets_mons_mgrs_and_osds_in_one_run():
     found = facts.empty("store-a", "store-b", "store-c")
     hosts = (replace(host, devices=(facts.disk("sdb"),)) for host in found.hosts.values())
 
@@ -57,14 +62,14 @@ def test_options_come_between_mons_and_mgrs():
         ({}, Facts(hosts=MappingProxyType({})), "NoHosts"),
     ],
 )
-def test_what_this_release_must_not_or_cannot_do_is_refused(spec, found, code):
+def test_fields_that_this_release_cannot_apply_are_refused(spec, found, code):
     plan = planning.plan(facts.spec(**spec), found or facts.healthy())
 
     assert codes(plan) == [(code, None)]
     assert plan.steps == ()
 
 
-def test_without_quorum_stopped_mons_are_started_and_nothing_else():
+def test_without_a_quorum_only_stopped_mons_are_started():
     seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, active="failed")
     seen = facts.with_daemon(seen, "store-b", DaemonType.OSD, active="failed")
 
@@ -75,7 +80,19 @@ def test_without_quorum_stopped_mons_are_started_and_nothing_else():
     assert [one.code for one in plan.notices] == ["NoQuorum"]
 
 
-def test_running_mons_without_quorum_are_waited_for():
+@pytest.mark.parametrize("active", ["active", "failed"])
+def test_without_a_quorum_no_object_is_taken_for_missing(active):
+    seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, active=active)
+    plan = planning.plan(SPEC, replace(seen, cluster=None))
+    pool = Child(
+        key=ObjectKey("CephBlockPool", "rook-ceph", "images"),
+        spec=BlockPoolSpec.model_validate({"replicated": {"size": 3}}),
+    )
+    objects = Objects(cluster=cluster(), children=(pool,))
+    assert beside.plan(objects, replace(seen, cluster=None), plan).steps == plan.steps
+
+
+def test_running_mons_without_a_quorum_are_awaited():
     seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, mon_state="electing")
 
     plan = planning.plan(SPEC, replace(seen, cluster=None))
@@ -84,11 +101,11 @@ def test_running_mons_without_quorum_are_waited_for():
     assert plan.blocked[0].transient
     assert plan.blocked[0].message == (
         "the mons have no quorum (mon.a on store-a is electing, mon.b on store-b is active, "
-        "mon.c on store-c is active); nothing else is done before they have"
+        "mon.c on store-c is active); nothing else is done until they have one"
     )
 
 
-def test_a_silent_host_is_a_reason_and_the_others_go_on():
+def test_a_silent_host_is_reported_and_the_others_continue():
     seen = facts.changed(facts.healthy(), facts.silent("store-c"))
     seen = facts.with_daemon(seen, "store-b", DaemonType.OSD, active="failed")
 
@@ -98,7 +115,7 @@ def test_a_silent_host_is_a_reason_and_the_others_go_on():
     assert [change.subject for change in plan.changes] == ["osd.1"]
 
 
-def test_c13_a_machine_with_another_name_is_blocked_under_its_own_code():
+def test_a_machine_with_another_name_is_refused_under_its_own_code():
     strange = replace(facts.silent("store-c"), refusal="HostnameMismatch", error="calls itself x")
 
     plan = planning.plan(SPEC, facts.changed(facts.healthy(), strange))
@@ -109,7 +126,7 @@ def test_c13_a_machine_with_another_name_is_blocked_under_its_own_code():
     assert {one.host for one in plan.devices} == {"store-a", "store-b"}
 
 
-def test_the_survey_judges_disks_even_where_no_plan_can_be_made():
+def test_disks_are_judged_even_if_no_plan_can_be_made():
     found = facts.empty("store-a", "store-b", "store-c")
     disks = facts.changed(
         found,
@@ -124,7 +141,7 @@ def test_the_survey_judges_disks_even_where_no_plan_can_be_made():
     assert [(one.host, one.code) for one in aside] == [("store-c", "HostUnreachable")]
 
 
-def test_the_survey_knows_our_osds_although_the_mons_do_not_answer():
+def test_our_osds_are_known_even_if_the_mons_do_not_answer():
     silent = facts.changed(facts.healthy(), *(facts.silent(f"store-{one}") for one in "bc"))
 
     survey, _ = planning.survey(SPEC, replace(silent, cluster=None))
@@ -132,7 +149,7 @@ def test_the_survey_knows_our_osds_although_the_mons_do_not_answer():
     assert [(one.host, one.standing) for one in survey.devices] == [("store-a", "osd.0")]
 
 
-def test_mons_on_hosts_that_nobody_knows_are_asked_for():
+def test_if_no_host_of_a_mon_is_known_the_message_asks_for_them():
     found = facts.changed(facts.empty("store-x", "store-y"), cluster=facts.view())
 
     plan = planning.plan(SPEC, found)
@@ -141,7 +158,7 @@ def test_mons_on_hosts_that_nobody_knows_are_asked_for():
     assert plan.steps == ()
 
 
-def test_what_ceph_did_not_tell_is_waited_for():
+def test_missing_answers_of_ceph_are_awaited():
     view = facts.view(unanswered=("osds", "config"), errors=("osd dump: timed out",))
 
     plan = planning.plan(SPEC, replace(facts.healthy(), cluster=view))
@@ -149,11 +166,11 @@ def test_what_ceph_did_not_tell_is_waited_for():
     assert codes(plan) == [("CephUnanswered", None)]
     assert plan.blocked[0].transient
     assert plan.blocked[0].message == (
-        "Ceph was asked and did not tell: osds, config (osd dump: timed out)"
+        "Ceph did not answer these questions: osds, config (osd dump: timed out)"
     )
 
 
-def test_too_few_hosts_for_a_new_cluster_stop_all_of_it():
+def test_too_few_hosts_for_a_new_cluster_prevent_all_of_it():
     plan = planning.plan(SPEC, facts.empty("store-a", "store-b"))
 
     assert codes(plan) == [("MonPlacement", None)]
@@ -164,3 +181,41 @@ def test_the_same_facts_give_the_same_plan():
     found = facts.empty("store-a", "store-b", "store-c")
 
     assert planning.plan(SPEC, found) == planning.plan(SPEC, found)
+
+
+def test_disks_outside_a_group_that_looks_like_osds_are_not_used():
+    stores = [
+        facts.host(name, groups=("ceph_mon", "ceph_osd"), devices=(facts.disk("sdb", wwn=name),))
+        for name in ("store-b", "store-c", "store-d")
+    ]
+    manager = facts.host("mgmt-a", groups=("manager",), devices=(facts.disk("sdb", wwn="other"),))
+    spec = facts.spec(storage={"useAllNodes": True, "useAllDevices": True})
+
+    plan = planning.plan(spec, Facts(hosts=facts.hosts(manager, *stores)))
+
+    made = {(one.subject.partition(" ")[0], one.host) for one in plan.changes if one.host}
+    assert [host for what, host in sorted(made) if what == "osd"] == [
+        "store-b",
+        "store-c",
+        "store-d",
+    ]
+    assert {host for what, host in made if what.startswith("mon.")} == {
+        "store-b",
+        "store-c",
+        "store-d",
+    }
+    (unused,) = (one for one in plan.devices if one.host == "mgmt-a")
+    assert unused.reason == "it is not in the inventory's group ceph_osd"
+
+
+def test_daemons_outside_a_group_with_another_name_stay():
+    seen = facts.healthy()
+    outsider = replace(seen.hosts["store-a"], groups=("manager",))
+    members = [
+        replace(seen.hosts[name], groups=("ceph_mon", "ceph_mgr", "ceph_osd"))
+        for name in ("store-b", "store-c")
+    ]
+
+    plan = planning.plan(SPEC, facts.changed(seen, outsider, *members))
+
+    assert plan.converged

@@ -1,4 +1,4 @@
-"""What is asked of pods and not built yet is refused, and never quietly built otherwise."""
+"""Fields for pods that are not built yet are refused, not replaced by something else."""
 
 from dataclasses import replace
 
@@ -36,25 +36,25 @@ ASKED = [
 
 
 @pytest.mark.parametrize(("asked", "field"), ASKED)
-def test_nothing_is_done_of_what_would_be_built_otherwise(asked, field):
+def test_nothing_is_done_if_a_field_would_be_replaced_by_something_else(asked, field):
     plan = planning.plan(facts.spec(**asked), in_pods())
 
     (reason,) = plan.blocked
     assert (plan.steps, reason.code) == ((), "NotBuiltYet")
-    assert reason.message.startswith(f"{field} is not acted on yet, so nothing is done: ")
+    assert reason.message.startswith(f"{field} has no effect yet, so nothing is done: ")
 
 
 @pytest.mark.parametrize(("asked", "_field"), ASKED)
-def test_on_bare_hosts_it_is_a_warning_like_any_other(asked, _field):
+def test_on_bare_hosts_such_a_field_only_causes_a_warning(asked, _field):
     assert list(unbuilt.refused(facts.spec(**asked), facts.healthy())) == []
 
 
-def test_what_is_built_is_not_refused():
+def test_supported_fields_are_not_refused():
     spec = facts.spec(mon={"count": 3}, network={"provider": "host"})
     assert list(unbuilt.refused(spec, in_pods())) == []
 
 
-def test_a_cluster_that_goes_is_not_held_by_it():
+def test_a_deletion_is_not_refused():
     spec = facts.spec(storage={"storageClassDeviceSets": [SET]})
     plan = planning.plan(spec, in_pods(), deleting=True)
     assert "NotBuiltYet" not in [one.code for one in plan.blocked]

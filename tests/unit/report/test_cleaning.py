@@ -26,7 +26,7 @@ def test_texts_are_cleaned(text, expected):
 
 
 @given(st.text(st.characters()))
-def test_whatever_comes_can_be_written(text):
+def test_any_cleaned_text_can_be_encoded(text):
     str(clean(text)).encode()
 
 

@@ -1,4 +1,4 @@
-"""The page as a parser reads it: whole, escaped, alone, and to be read by anybody."""
+"""The page is valid HTML, escaped, needs no other files, and is accessible."""
 
 import itertools
 import re
@@ -70,7 +70,7 @@ def luminance(colour):
     return sum(weight * part for weight, part in zip((0.2126, 0.7152, 0.0722), linear, strict=True))
 
 
-def test_every_section_tells_what_is_known(tmp_path):
+def test_every_section_shows_its_data(tmp_path):
     text = " ".join(Page(made(tmp_path)).texts)
 
     for words in (
@@ -141,7 +141,7 @@ def test_no_key_reaches_the_page(tmp_path):
     assert "********" in text
 
 
-def test_who_cannot_see_it_is_told_the_same(tmp_path):
+def test_screen_readers_get_the_same_content(tmp_path):
     found = Page(made(tmp_path))
 
     assert found.named("html") == [{"lang": "en"}]
@@ -157,7 +157,7 @@ def test_who_cannot_see_it_is_told_the_same(tmp_path):
     assert {one.removeprefix("#") for one in links if one.startswith("#")} == set(ids)
 
 
-def test_codes_lead_to_what_explains_them_on_the_page_itself(tmp_path):
+def test_codes_link_to_their_explanation_on_the_page(tmp_path):
     found = Page(made(tmp_path))
 
     assert {one["href"] for one in found.named("a") if one["href"].startswith("#code-")} == {
@@ -169,7 +169,7 @@ def test_codes_lead_to_what_explains_them_on_the_page_itself(tmp_path):
     assert not [text for text in found.texts if "**" in text or "`" in text]
 
 
-def test_a_code_that_nobody_explains_is_told_without_a_link(tmp_path):
+def test_a_code_without_an_explanation_has_no_link(tmp_path):
     record = reports.full(NAMES)
     other = replace(record.blocked[0], code="OfALaterRelease")
     found = Page(made(tmp_path, record=replace(record, blocked=(other,))))
@@ -186,7 +186,7 @@ def test_every_cell_names_its_column(tmp_path):
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark", "print"])
-def test_texts_and_bars_can_be_told_from_the_ground(scheme):
+def test_texts_and_bars_have_enough_contrast(scheme):
     sets = [
         dict(re.findall(r"--([\w-]+): (#\w+)", one)) for one in re.findall(r":root \{[^}]*", CSS)
     ]
@@ -219,7 +219,7 @@ def test_a_large_cluster_stays_a_page(tmp_path):
     assert "140 more hosts worked less long and are not drawn." in " ".join(found.texts)
 
 
-def test_a_run_that_goes_on_is_told_from_one_that_was_killed():
+def test_a_running_run_looks_different_from_a_killed_one():
     assert "still goes on" in pages.page(reports.record(), {}, {}, MADE, running=True)
     assert "still goes on" not in pages.page(reports.full(NAMES), {}, {}, MADE, running=True)
     assert "No playbook ran." in pages.page(reports.record(), {}, {}, MADE)

@@ -1,4 +1,4 @@
-"""What is noted of a run comes back as it was, and says what `run` has said."""
+"""The record of a run is read back unchanged, and agrees with what `run` has printed."""
 
 from dataclasses import replace
 from types import MappingProxyType
@@ -29,7 +29,7 @@ def test_a_record_survives_its_file() -> None:
 
 
 @pytest.mark.parametrize("broken", [{}, {"namespace": 1}, {"runs": "many"}])
-def test_a_record_of_another_form_is_none(broken: dict[str, object]) -> None:
+def test_a_record_of_another_form_is_ignored(broken: dict[str, object]) -> None:
     assert parse(broken) is None
 
 
@@ -55,7 +55,7 @@ def test_the_ending_is_the_one_of_the_exit_code(
     assert with_end(reports.record(), result, "now").ending is ending
 
 
-def test_the_end_notes_what_is_left_and_a_run_that_told_nothing() -> None:
+def test_the_end_adds_what_is_left_and_a_run_without_progress() -> None:
     failure = Failure(host="localhost", task="", message="ERROR! no module named x")
     outcome = Outcome(ok=False, run="9-osd", playbook="osd.yml", failures=(failure,))
     found = with_end(reports.record(), Result(plan=Plan(steps=(STEP,)), outcome=outcome), "now")

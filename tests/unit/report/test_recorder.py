@@ -1,4 +1,4 @@
-"""The recorder notes what passes by, and lets all of it pass."""
+"""The recorder writes the record of a run, and passes all progress on."""
 
 from datetime import UTC, datetime
 
@@ -23,7 +23,7 @@ STEP = MgrStep(
 )
 
 
-class Watcher:
+class ProgressView:
     def __init__(self) -> None:
         self.seen: list[object] = []
 
@@ -38,13 +38,13 @@ def progress(run: str, playbook: str = "facts.yml") -> Progress:
     return Progress(run=run, playbook=playbook, kind="task")
 
 
-def recorder() -> tuple[Recorder, Watcher, list[Record]]:
-    watcher, written = Watcher(), []
-    return Recorder(watcher, written.append, lambda: NOW, lambda: None), watcher, written
+def recorder() -> tuple[Recorder, ProgressView, list[Record]]:
+    view, written = ProgressView(), []
+    return Recorder(view, written.append, lambda: NOW, lambda: None), view, written
 
 
 def test_each_run_is_noted_once_with_the_changes_of_its_step():
-    one, watcher, written = recorder()
+    one, view, written = recorder()
     one.begin(cluster())
     one.on_progress(progress("1-facts"))
     one.on_progress(progress("1-facts"))
@@ -59,7 +59,7 @@ def test_each_run_is_noted_once_with_the_changes_of_its_step():
         ("3-facts", "facts.yml", ()),
     ]
     assert len(written) == 3
-    assert len(watcher.seen) == 5
+    assert len(view.seen) == 5
     assert written[-1].started == "2030-01-02T03:04:05.678+00:00"
 
 
@@ -81,7 +81,7 @@ def test_the_end_is_noted_and_the_result_given_on():
 
 
 def test_looks_that_are_no_runs_are_not_noted():
-    one, watcher, written = recorder()
+    one, view, written = recorder()
     one.on_progress(progress("1-facts"))
     one.begin(cluster())
     one.end(Result(plan=Plan()))
@@ -89,13 +89,13 @@ def test_looks_that_are_no_runs_are_not_noted():
 
     assert len(written) == 1
     assert written[0].runs == ()
-    assert len(watcher.seen) == 2
+    assert len(view.seen) == 2
 
 
 def test_a_killed_run_leaves_the_hosts_of_its_last_look():
     written = []
     facts = Facts(hosts={"store-a": fakes.host("store-a")})
-    one = Recorder(Watcher(), written.append, lambda: NOW, lambda: facts)
+    one = Recorder(ProgressView(), written.append, lambda: NOW, lambda: facts)
     one.begin(cluster())
     one.on_progress(progress("2-mon", "mon.yml"))
 

@@ -36,7 +36,7 @@ def test_a_run_of_another_name_goes_from_its_first_task():
     assert (span.start - BEGIN, span.end - BEGIN) == (5.0, 6.0)
 
 
-def test_a_run_without_artifacts_is_shown_as_such():
+def test_a_run_without_artifacts_is_marked():
     record = reports.record(runs=(RUN,))
     spans = sections.spans(record, {})
     (row,) = sections.run_rows(record, {}, spans)
@@ -76,7 +76,7 @@ def test_the_time_of_a_run_without_an_end_is_up_to_its_last_task():
     assert sections.took(reports.record(), []) == 0.0
 
 
-def test_disks_stand_with_their_host_also_where_the_run_saw_none():
+def test_disks_are_shown_with_their_host_even_if_the_run_did_not_see_it():
     record = reports.full(["store-1", "store-2"])
     cards = sections.host_cards(record, reports.status(["store-2", "store-9"]))
 
@@ -87,7 +87,7 @@ def test_disks_stand_with_their_host_also_where_the_run_saw_none():
     ]
 
 
-def test_results_stand_in_the_order_of_the_inventory():
+def test_results_are_in_the_order_of_the_inventory():
     record = reports.full(["store-2", "store-10"])
     tasks = {"1": [task("x", "store-10"), task("x", "other"), task("x", "store-2")]}
 
@@ -95,7 +95,7 @@ def test_results_stand_in_the_order_of_the_inventory():
     assert found == ["store-2", "store-10", "other"]
 
 
-def test_hosts_that_changed_stand_in_the_order_of_the_inventory():
+def test_changed_hosts_are_in_the_order_of_the_inventory():
     record = reports.full(["store-2", "store-10"])
     first = record.runs[0].run
     results = [task("x", name, state=TaskState.CHANGED) for name in ("store-10", "store-2")]

@@ -24,7 +24,7 @@ def test_results_are_read_in_their_order(tmp_path: Path) -> None:
     assert (found[0].start - BEGIN.timestamp(), found[0].seconds) == (1.0, 0.5)
 
 
-def test_states_are_those_that_a_watcher_of_the_run_saw(tmp_path: Path) -> None:
+def test_states_are_those_that_the_progress_view_has_shown(tmp_path: Path) -> None:
     events = [
         result("a", kind="runner_on_failed", changed=True),
         result("b", kind="runner_on_unreachable"),
@@ -40,7 +40,7 @@ def test_states_are_those_that_a_watcher_of_the_run_saw(tmp_path: Path) -> None:
     assert states(found) == [("a", "failed"), ("b", "unreachable")]
 
 
-def test_what_a_task_returned_is_not_even_read(tmp_path: Path) -> None:
+def test_results_of_tasks_are_never_read(tmp_path: Path) -> None:
     secret = f"key = {reports.KEY}"
     events = [
         result("a", stdout=secret, msg=secret),
@@ -66,7 +66,7 @@ def test_files_that_a_kill_cut_off_are_passed_over(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("start", [None, "", "soon"])
-def test_a_result_without_a_time_is_none(tmp_path: Path, start: str | None) -> None:
+def test_a_result_without_a_time_is_skipped(tmp_path: Path, start: str | None) -> None:
     event = result("a")
     event["event_data"]["start"] = start
     reports.write_events(tmp_path, "1-mon", [event])

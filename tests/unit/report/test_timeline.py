@@ -40,7 +40,7 @@ def test_bars_are_thousandths_of_the_whole_time():
     )
 
 
-def test_a_lane_says_in_words_what_it_shows():
+def test_a_lane_has_a_description_in_words():
     states = (TaskState.OK, TaskState.CHANGED, TaskState.FAILED, TaskState.UNREACHABLE)
     found = timeline([RUN], [task(state=state) for state in states])
 
@@ -59,7 +59,7 @@ def test_hosts_that_failed_and_the_busiest_are_drawn_and_the_rest_counted():
     assert names[1:] == [f"store-{n}" for n in range(41, MOST_LANES + 40)]
 
 
-def test_of_a_crowded_lane_what_tells_most_is_drawn():
+def test_a_crowded_lane_shows_the_most_important_tasks():
     short = [task(start=100 + n / 1000, seconds=0.001) for n in range(MOST_BARS + 50)]
     marked = [
         task(start=101, state=state, seconds=0.0) for state in (TaskState.FAILED, TaskState.CHANGED)
@@ -87,7 +87,7 @@ def test_no_bar_leaves_the_axis_or_is_too_thin_to_see(times):
         assert bar.x + bar.width <= AXIS + 0.11
 
 
-def test_nothing_at_all_is_a_timeline_too():
+def test_a_run_without_tasks_has_a_timeline():
     found = timeline([], [])
 
     assert (found.runs, found.lanes, found.omitted) == ((), (), 0)

@@ -1,5 +1,6 @@
-"""An OSD is found by its uuid, wherever the kernel put its device (CASES C07)."""
+"""An OSD is found by its uuid, even if the kernel has renamed its device."""
 
+import hashlib
 import importlib.util
 import json
 import subprocess
@@ -12,6 +13,8 @@ FSID = "0a1b2c3d-1111-4222-8333-444455556666"
 OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 FOUR = "44444444-0000-4000-8000-000000000004"
 FIVE = "55555555-0000-4000-8000-000000000005"
+KEY = "AQBvbmUAAAAAEAB0aGUga2V5IG9mIG9zZC40"
+DIGEST = "sha256:" + hashlib.sha256(KEY.encode()).hexdigest()
 SCRIPT = Path(__file__).parents[3] / "roles" / "osd" / "files" / "ceph_osd_activate.py"
 
 
@@ -40,20 +43,18 @@ def machine(script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch)
     return tmp_path
 
 
-def test_the_hint_is_taken_when_it_holds_the_osd(script: ModuleType, machine: Path) -> None:
+def test_the_last_device_is_used_if_it_has_the_osd(script: ModuleType, machine: Path) -> None:
     path = disk(machine, "sde", FOUR)
     assert script.find(FOUR, FSID, path) == path
 
 
-def test_after_the_letters_moved_it_is_found_by_its_label(
-    script: ModuleType, machine: Path
-) -> None:
+def test_after_a_renaming_the_osd_is_found_by_its_label(script: ModuleType, machine: Path) -> None:
     hint = disk(machine, "sde", FIVE)
     path = disk(machine, "sdd", FOUR)
     assert script.find(FOUR, FSID, hint) == path
 
 
-def test_the_same_number_of_another_cluster_is_not_it(script: ModuleType, machine: Path) -> None:
+def test_an_osd_of_another_cluster_is_not_used(script: ModuleType, machine: Path) -> None:
     hint = disk(machine, "sde", FOUR, OTHER)
     with pytest.raises(SystemExit, match=f"{hint} holds the OSD {FOUR} of the cluster {OTHER}"):
         script.find(FOUR, FSID, hint)
@@ -66,12 +67,12 @@ def test_two_devices_with_one_osd_are_refused(script: ModuleType, machine: Path)
         script.find(FOUR, FSID, "")
 
 
-def test_a_device_that_is_gone_is_said(script: ModuleType, machine: Path) -> None:
+def test_a_missing_device_is_reported(script: ModuleType, machine: Path) -> None:
     with pytest.raises(SystemExit, match=f"no device holds the OSD {FOUR}"):
         script.find(FOUR, FSID, str(machine / "gone"))
 
 
-def test_a_device_under_another_one_is_passed_over(
+def test_a_disk_below_another_device_is_skipped(
     script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for name, holders in (("sda", ["dm-0"]), ("dm-0", []), ("cciss!c0d0", [])):
@@ -84,13 +85,15 @@ def test_a_device_under_another_one_is_passed_over(
 
 @pytest.fixture
 def volumes(script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """A host with a logical volume, and an OSD's tags on it; gives what is run."""
+    """Make a host with a logical volume that has an OSD's tags, and give the commands that run."""
     mark = tmp_path / "sys" / "dm-0" / "dm" / "uuid"
     mark.parent.mkdir(parents=True)
     mark.write_text("LVM-abc\n")
     monkeypatch.setattr(script, "SYS", tmp_path / "sys")
+    monkeypatch.setattr(script, "OSDS", tmp_path / "osd")
     tags = {"ceph.osd_fsid": FOUR, "ceph.cluster_fsid": FSID}
-    listed = json.dumps({"4": [{"tags": tags}], "oops": []}).encode()
+    notes = "/usr/lib/x.py:3: DeprecationWarning: {pkg_resources}\n"
+    listed = (notes + json.dumps({"4": [{"tags": tags}], "oops": []}, indent=4)).encode()
     ran: list[str] = []
 
     def run(command: list[str], **_options: object) -> subprocess.CompletedProcess[bytes]:
@@ -101,10 +104,75 @@ def volumes(script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch)
     return ran
 
 
-def test_an_osd_on_volumes_is_known_by_its_tags(script: ModuleType, volumes: list[str]) -> None:
+def test_an_osd_on_volumes_is_found_by_its_tags(script: ModuleType, volumes: list[str]) -> None:
     assert script.on_volumes(FOUR, FSID)
     assert not script.on_volumes(FOUR, OTHER)
     assert not script.on_volumes(FIVE, FSID)
+
+
+def test_an_empty_answer_of_ceph_volume_is_an_error(
+    script: ModuleType, volumes: list[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    silent = subprocess.CompletedProcess([], 0, stdout=b"")
+    monkeypatch.setattr(subprocess, "run", lambda _command, **_options: silent)
+    with pytest.raises(SystemExit, match="ceph-volume lvm list gave no list: nothing"):
+        script.on_volumes(FOUR, FSID)
+    assert volumes == []
+
+
+def test_volumes_are_not_read_for_an_osd_on_a_disk(
+    script: ModuleType, volumes: list[str], machine: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    path, primed = disk(machine, "sde", FOUR), []
+    arguments = ["activate", "--id=4", f"--uuid={FOUR}", f"--fsid={FSID}", f"--hint={path}"]
+    monkeypatch.setattr(script.sys, "argv", arguments)
+    monkeypatch.setattr(script, "prime", lambda device, _folder: primed.append(device))
+    script.main()
+    assert (primed, volumes) == ([path], [])
+
+
+def test_a_key_that_was_changed_in_ceph_replaces_that_of_the_label(
+    script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(script, "ceph", lambda: (-1, -1))
+    (tmp_path / "keyring").write_text("of the label")
+    (tmp_path / f"keyring.{FIVE}").write_text("of another OSD")
+    script.rekey(tmp_path, "4", FOUR)
+    assert (tmp_path / "keyring").read_text() == "of the label"
+    script.rekey(tmp_path, "4", FIVE)
+    assert (tmp_path / "keyring").read_text() == "of another OSD"
+
+
+@pytest.mark.parametrize(("code", "key"), [(0, b"of Ceph"), (1, b"of the label")])
+def test_in_a_pod_ceph_is_asked_for_the_key_but_need_not_answer(
+    script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, code: int, key: bytes
+) -> None:
+    admin = tmp_path / "admin"
+    admin.touch()
+    monkeypatch.setattr(script, "ADMIN", admin)
+    monkeypatch.setattr(script, "ceph", lambda: (-1, -1))
+    done = subprocess.CompletedProcess([], code, stdout=b"of Ceph")
+    monkeypatch.setattr(subprocess, "run", lambda _command, **_options: done)
+    (tmp_path / "keyring").write_bytes(b"of the label")
+    script.rekey(tmp_path, "4", FOUR)
+    assert (tmp_path / "keyring").read_bytes() == key
+    assert all(path.stat().st_mode & 0o77 == 0 for path in tmp_path.glob(f"keyring.{FOUR}"))
+
+
+@pytest.mark.parametrize(("pod", "told"), [(True, DIGEST), (False, "")])
+def test_a_pod_alone_says_by_a_digest_which_key_it_has(
+    script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, *, pod: bool, told: str
+) -> None:
+    word = tmp_path / "termination-log"
+    word.touch()
+    monkeypatch.setattr(script, "LAST_WORD", word)
+    if pod:
+        monkeypatch.setenv("ROOK_CEPH_MON_HOST", "[v2:10.96.0.11:3300]")
+    script.tell(tmp_path)
+    assert word.read_text() == ""
+    (tmp_path / "keyring").write_text(f'[osd.4]\n\tkey = {KEY}\n\tcaps mon = "allow"\n')
+    script.tell(tmp_path)
+    assert word.read_text() == told
 
 
 def test_without_volumes_ceph_volume_is_not_asked(
@@ -115,7 +183,7 @@ def test_without_volumes_ceph_volume_is_not_asked(
     assert volumes == []
 
 
-def test_an_osd_on_volumes_is_opened_by_ceph_volume(
+def test_ceph_volume_activates_an_osd_on_volumes(
     script: ModuleType, volumes: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     arguments = ["activate", "--id=4", f"--uuid={FOUR}", f"--fsid={FSID}"]
@@ -123,3 +191,30 @@ def test_an_osd_on_volumes_is_opened_by_ceph_volume(
     script.main()
     activate = f"ceph-volume lvm activate --bluestore --no-systemd --no-tmpfs 4 {FOUR}"
     assert volumes[-1] == activate
+
+
+def test_files_that_ceph_volume_makes_in_memory_are_copied(
+    script: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Ceph 20 mounts a tmpfs for an encrypted OSD. Here another folder replaces it."""
+    folder, below, memory = (tmp_path / name for name in ("ceph-4", "below", "memory"))
+    for path in (folder, memory):
+        path.mkdir()
+    for name in ("keyring", "lockbox.keyring"):
+        (folder / name).write_text("of an older OSD")
+    (memory / "keyring").write_text("the key")
+    (memory / "block").symlink_to("/dev/mapper/abc")
+    ran = []
+
+    def run(command: list[str], **_options: object) -> None:
+        ran.append(command[0])
+        if command[0] == "ceph-volume":
+            folder.rename(below)
+            memory.rename(folder)
+
+    monkeypatch.setattr(subprocess, "run", run)
+    script.activate("4", FOUR, folder)
+    assert ran == ["ceph-volume", "umount"]
+    assert (below / "keyring").read_text() == "the key"
+    assert (below / "block").readlink() == Path("/dev/mapper/abc")
+    assert sorted(path.name for path in below.iterdir()) == ["block", "keyring"]

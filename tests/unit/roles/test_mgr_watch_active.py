@@ -1,4 +1,4 @@
-"""The container beside each mgr, started as its pod starts it, with no mon that answers."""
+"""The container beside each mgr, started as in its pod. No mon answers."""
 
 import os
 import signal
@@ -22,8 +22,8 @@ class Rados:
 """
 
 
-def test_it_ends_when_its_pod_is_ended(tmp_path: Path) -> None:
-    """By a handler of its own: the signal alone does not end the first process of a container."""
+def test_it_ends_with_its_pod(tmp_path: Path) -> None:
+    """It needs its own signal handler: SIGTERM alone does not end a container's first process."""
     (tmp_path / "rados.py").write_text(RADOS)
     words = ("--id", "a", "--fsid", "x", "--keyring", "k")
     environment = {**os.environ, "PYTHONPATH": str(tmp_path), "ROOK_CEPH_MON_HOST": "192.0.2.1"}

@@ -1,4 +1,4 @@
-"""What a server offers is asked by one thread at a time: the client is not made for more."""
+"""The connection to an API server: one thread at a time asks for kinds, and errors are clear."""
 
 import socket
 import threading
@@ -55,7 +55,7 @@ def test_threads_that_need_a_kind_wait_for_each_other():
         ("spec: {}", "Expected key current-context"),
     ],
 )
-def test_a_file_that_is_no_kubeconfig_is_named_with_a_remedy(tmp_path, text, reason):
+def test_an_invalid_kubeconfig_is_named_with_a_remedy(tmp_path, text, reason):
     path = tmp_path / "config"
     path.write_text(text)
 
@@ -93,7 +93,7 @@ def test_a_server_that_does_not_answer_is_named_in_one_short_sentence(tmp_path):
         (ValueError("no JSON"), StoreError),
     ],
 )
-def test_a_server_that_says_nothing_is_told_from_one_that_refuses(error, expected):
+def test_a_silent_server_gives_another_error_than_one_that_refuses(error, expected):
     with pytest.raises(StoreError) as caught, told("cannot look"):
         raise error
 

@@ -1,4 +1,4 @@
-"""The workstation's state: private, written whole, and honest about what it cannot read."""
+"""The state on the workstation: only the user can read it, and damaged files are reported."""
 
 import json
 import os
@@ -42,7 +42,7 @@ def test_the_home_is_where_xdg_says(environment, expected):
     assert files.state_home(environment) == expected
 
 
-def test_everything_is_for_its_owner_alone(home):
+def test_only_the_owner_can_read_the_files(home):
     before = os.umask(0o022)
     try:
         files.StatusFile(home).put(KEY, {"phase": "Ready"})
@@ -65,7 +65,7 @@ def test_everything_is_for_its_owner_alone(home):
     }
 
 
-def test_what_is_put_is_what_is_got(home):
+def test_get_returns_what_put_has_stored(home):
     statuses = files.StatusFile(home)
 
     assert statuses.get(KEY) == {}
@@ -168,6 +168,17 @@ def test_a_stored_identity_is_not_written_over(home):
     assert identities.remembered(KEY) == StoredIdentity(fsid=OURS, established=False)
 
 
+def test_an_established_identity_that_is_given_up_is_not_used_again(home):
+    identities = files.IdentityFile(home)
+    identities.establish(KEY, OURS)
+
+    fsid = identities.begin(KEY, None)
+
+    assert fsid != OURS
+    assert identities.remembered(KEY) == StoredIdentity(fsid=fsid, established=False)
+    assert identities.begin(KEY, None) == fsid
+
+
 def test_an_identity_is_established_once(home):
     identities = files.IdentityFile(home)
     fsid = identities.begin(KEY, None)
@@ -215,7 +226,7 @@ def test_the_generation_grows_with_the_spec_and_with_nothing_else(home):
     assert [accepted(home, each) for each in (three, three, one, one, three)] == [1, 1, 2, 2, 3]
 
 
-def test_a_generation_that_nobody_accepted_is_not_written(home):
+def test_a_generation_is_written_only_by_accept(home):
     accepted(home, cluster(mon={"count": 1}))
     before = (home.of(KEY) / "generation.json").read_text()
 
@@ -223,7 +234,7 @@ def test_a_generation_that_nobody_accepted_is_not_written(home):
     assert (home.of(KEY) / "generation.json").read_text() == before
 
 
-def test_a_spelled_out_default_is_no_new_generation(home):
+def test_writing_out_a_default_gives_no_new_generation(home):
     accepted(home, cluster())
 
     assert accepted(home, cluster(mon={"count": 3}, mgr={"count": 0})) == 1
@@ -271,7 +282,7 @@ def test_a_lock_that_cannot_be_opened_is_named(home):
         pass
 
 
-def test_the_manifest_is_found_under_its_own_key_alone():
+def test_the_manifest_is_found_only_under_its_own_key():
     source = files.OneSpec(cluster())
 
     assert source.get(KEY) is source.cluster

@@ -2,7 +2,7 @@
 
 import pytest
 
-from orchestrator.watching.sight import fingerprint
+from orchestrator.watching.fingerprints import fingerprint
 
 
 @pytest.fixture

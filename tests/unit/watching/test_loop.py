@@ -1,4 +1,4 @@
-"""The loop of a watch, with scripted runs: when it runs, what it cuts off, how it ends."""
+"""The loop of `run --watch` with scripted runs: when it runs, what it cancels, how it ends."""
 
 import signal
 from dataclasses import dataclass, field, replace
@@ -25,7 +25,7 @@ INTERVAL = 100.0
 
 @dataclass
 class Station:
-    """As much of a workstation as the loop looks at."""
+    """A workstation with only the attributes that the loop needs."""
 
     cluster: object
     interruption: Interruption = field(default_factory=Interruption)
@@ -33,7 +33,7 @@ class Station:
 
 @dataclass
 class Scene:
-    """Files, a clock, and a script: what happens during each run; the last one ends the watch."""
+    """Files, a clock, and a script of what happens during each run. The last run ends the loop."""
 
     manifest: object
     inventory: object
@@ -108,7 +108,7 @@ def until_cut_off(station):
 
 
 def writes(text, *, inventory=False):
-    """A run during which somebody writes a file, and which lasts until it is cut off."""
+    """A run that writes a file and then lasts until it is cancelled."""
 
     def run(scene, station):
         (scene.inventory if inventory else scene.manifest).write_text(text)
@@ -138,7 +138,7 @@ def test_it_runs_at_once_and_again_after_the_interval(scene):
     assert found.told == ["converged", "converged"]
 
 
-def test_what_did_not_converge_is_tried_sooner(scene):
+def test_a_run_that_did_not_converge_is_repeated_sooner(scene):
     found = scene(blocked, refused, done, done)
     found.until_ended()
 
@@ -150,7 +150,7 @@ def test_what_did_not_converge_is_tried_sooner(scene):
 UNUSABLE = "Error: hosts.yml: all.hosts: none"
 
 
-def test_why_there_is_no_run_is_said_once_and_again_when_it_is_something_else(scene):
+def test_the_same_reason_for_no_run_is_printed_once(scene):
     found = scene(unusable, unusable, unusable, refused, refused, unusable, done, unusable, done)
     found.until_ended()
 
@@ -164,7 +164,7 @@ def test_why_there_is_no_run_is_said_once_and_again_when_it_is_something_else(sc
     ]
 
 
-def test_whoever_writes_the_inventory_is_told_how_it_is_now_and_a_mended_one_is_run(scene):
+def test_a_changed_inventory_repeats_the_error_and_a_corrected_one_is_run(scene):
     def write(text):
         return lambda scene: scene.inventory.write_text(text)
 
@@ -176,7 +176,7 @@ def test_whoever_writes_the_inventory_is_told_how_it_is_now_and_a_mended_one_is_
     assert found.starts[-1] < 1
 
 
-def test_whoever_asks_for_a_run_is_told_why_there_is_none(scene):
+def test_sighup_repeats_the_reason_for_no_run(scene):
     def ask(scene):
         scene.watch.signals.again = True
 
@@ -198,7 +198,7 @@ def test_a_changed_manifest_cuts_the_run_off_and_is_run_at_once(scene):
     assert found.starts == [0.0, 0.0]
 
 
-def test_so_does_a_changed_inventory(scene):
+def test_a_changed_inventory_cuts_the_run_off_too(scene):
     found = scene(writes("all: {}", inventory=True), done)
     found.until_ended()
 

@@ -22,5 +22,5 @@ def test_systemd_hears_all_of_it(tmp_path, abstract):
 
 
 @pytest.mark.parametrize("environment", [{}, {"NOTIFY_SOCKET": "/nowhere/socket"}])
-def test_nobody_who_listens_is_no_error(environment):
+def test_without_a_listener_there_is_no_error(environment):
     Notifier.of(environment).ready()

@@ -36,7 +36,7 @@ def test_a_job_waits_for_one_of_its_name_to_go():
     assert server.asked == 3
 
 
-def test_a_job_that_is_not_wanted_any_more_waits_for_none():
+def test_a_cancel_ends_the_wait_for_an_old_job():
     server = Server(conflicts=9)
 
     with pytest.raises(api.ApiError, match="409 AlreadyExists"):
@@ -46,7 +46,7 @@ def test_a_job_that_is_not_wanted_any_more_waits_for_none():
 
 
 @pytest.mark.parametrize(("status", "seconds", "asked"), [(409, -1.0, 1), (403, 5.0, 1)])
-def test_one_that_stays_and_any_other_refusal_are_told(status, seconds, asked):
+def test_a_job_that_stays_and_other_errors_are_reported(status, seconds, asked):
     server = Server(conflicts=9, status=status)
 
     with pytest.raises(api.ApiError, match=f"{status} AlreadyExists"):

@@ -1,4 +1,4 @@
-"""Disks are looked into while mons are made: neither waits for the other, nor fails with it."""
+"""Disks are looked at while mons are made. Neither waits for the other or fails because of it."""
 
 import threading
 from contextlib import contextmanager
@@ -29,10 +29,10 @@ class Machine:
         self.runner._disks = SimpleNamespace(reached=self.reached, looked_into=self.looked_into)
         for name, value in {
             "_ran": self.ran,
-            "_grounds": lambda _found: {},
+            "_bases": lambda _found: {},
             "_nodes": tuple,
-            "_note": lambda outcome, _grounds: self.heard.append(outcome.playbook),
-            "_reported": lambda outcome, _variables, _grounds: outcome,
+            "_note": lambda outcome, _bases: self.heard.append(outcome.playbook),
+            "_reported": lambda outcome, _variables, _bases: outcome,
         }.items():
             monkeypatch.setattr(self.runner, name, value)
 
@@ -47,9 +47,9 @@ class Machine:
             raise OSError(self.refused)
         yield {name: f"pod-of-{name}" for name in names}
 
-    def ran(self, variables, _pods, watch=None, *, check=False):
+    def ran(self, variables, _pods, callbacks=None, *, check=False):
         self.began[variables.playbook].set()
-        assert (watch is None) is (variables.playbook != runner.LOOK)
+        assert (callbacks is None) is (variables.playbook != runner.LOOK)
         if not check:
             assert all(one.wait(PATIENCE_SECONDS) for one in self.began.values())
         return Outcome(ok=True, run="", playbook=variables.playbook)
@@ -60,19 +60,19 @@ def machine(tmp_path, monkeypatch):
     return Machine(tmp_path, monkeypatch)
 
 
-def test_the_look_is_noted_before_the_step_ends_and_the_step_alone_is_told(machine):
+def test_the_look_is_stored_and_only_the_step_reports_progress(machine):
     assert machine.runner.apply(MONS).ok
     assert machine.heard == [runner.LOOK]
 
 
-def test_a_look_that_fails_is_no_failure_of_the_mons(machine):
+def test_a_failed_look_does_not_fail_the_mons(machine):
     machine.refused = "no Job may be made"
     assert machine.runner.apply(MONS).ok
     assert machine.heard == []
 
 
 @pytest.mark.parametrize("playbook", ["mgr.yml", "config.yml"])
-def test_it_is_with_the_mons_alone(machine, playbook):
+def test_disks_are_looked_at_only_while_mons_are_made(machine, playbook):
     machine.began = {playbook: threading.Event()}
     other = Variables(playbook=playbook, targets=(), hosts={}, extra={})
     assert machine.runner.apply(other).ok

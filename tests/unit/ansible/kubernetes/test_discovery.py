@@ -1,4 +1,4 @@
-"""What a discovery daemon says of disks is a reason to look where there is one more to take."""
+"""The report of a discovery daemon causes a new look if there is a new or empty disk."""
 
 import json
 
@@ -6,8 +6,8 @@ import pytest
 
 from orchestrator.ansible.kubernetes import discovery
 from orchestrator.ansible.kubernetes import runner as runner_module
+from orchestrator.ansible.kubernetes.disk_notes import Basis
 from orchestrator.ansible.kubernetes.disks import Disks
-from orchestrator.ansible.kubernetes.grounds import Ground
 from orchestrator.model.names import HostName
 from tests.fakes.runners import cluster_runner
 
@@ -35,11 +35,11 @@ def rook(**devices):
         ({"sda": True}, {}, False),
     ],
 )
-def test_a_disk_that_came_or_was_emptied_is_news(before, now, news):
+def test_a_new_or_emptied_disk_needs_a_look(before, now, news):
     assert rook(**now).news(rook(**before)) is news
 
 
-def test_another_disk_of_the_same_name_is_news():
+def test_another_disk_of_the_same_name_needs_a_look():
     small, large = (
         discovery.of_rook(json.dumps([{"name": "sda", "size": size, "empty": False}]))
         for size in (4096, 8192)
@@ -48,12 +48,12 @@ def test_another_disk_of_the_same_name_is_news():
 
 
 @pytest.mark.parametrize("text", ["", "no JSON", "{}", "null", "7", '["sda"]'])
-def test_what_is_not_understood_is_nothing(text):
+def test_a_broken_text_gives_no_devices(text):
     assert discovery.of_rook(text) == discovery.Discovered()
     assert discovery.parse("[]") == discovery.Discovered()
 
 
-def test_what_was_noted_is_read_again():
+def test_a_stored_text_is_read_back():
     found = rook(sda=True, sdb=False)
     assert discovery.parse(found.text()) == found
 
@@ -61,14 +61,14 @@ def test_what_was_noted_is_read_again():
 @pytest.mark.parametrize(
     ("now", "stale"),
     [
-        (Ground(signature="s", discovered=rook(sda=True)), False),
-        (Ground(signature="s", discovered=rook(sda=False)), False),
-        (Ground(signature="s", discovered=rook(sda=True, sdb=True)), True),
-        (Ground(signature="t", discovered=rook(sda=True)), True),
+        (Basis(signature="s", discovered=rook(sda=True)), False),
+        (Basis(signature="s", discovered=rook(sda=False)), False),
+        (Basis(signature="s", discovered=rook(sda=True, sdb=True)), True),
+        (Basis(signature="t", discovered=rook(sda=True)), True),
     ],
 )
-def test_a_look_serves_until_what_it_was_made_on_changes(now, stale):
-    assert Ground(signature="s", discovered=rook(sda=True)).stale(now) is stale
+def test_a_look_is_valid_until_its_basis_changes(now, stale):
+    assert Basis(signature="s", discovered=rook(sda=True)).stale(now) is stale
 
 
 class Server:
@@ -85,19 +85,19 @@ class Server:
         return [one for one in self.maps if one["metadata"]["labels"]["app"] == app]
 
 
-def test_a_note_comes_back_with_what_it_was_made_on():
+def test_a_note_is_read_back_with_its_basis():
     server = Server()
     disks = Disks(lambda: server, lambda: CLUSTER, lambda: False)
-    ground = Ground(signature="s", discovered=rook(sda=True))
-    disks.note(HostName("node-1"), ground, {"devices": ["d"], "daemons": ["not of disks"]})
+    basis = Basis(signature="s", discovered=rook(sda=True))
+    disks.note(HostName("node-1"), basis, {"devices": ["d"], "daemons": ["not of disks"]})
     (found,) = disks.notes().values()
-    assert found.ground == ground
+    assert found.basis == basis
     assert found.report == {"devices": ["d"], "osds_lvm": [], "unfinished": []}
 
 
 @pytest.mark.parametrize(("operators", "asked"), [("rook-ceph", "rook-ceph"), ("", "storage")])
-def test_disks_are_told_of_in_the_operators_namespace(monkeypatch, tmp_path, operators, asked):
-    """There the daemon runs, wherever a cluster is; without an operator's own, in the cluster's."""
+def test_disks_are_reported_in_the_operators_namespace(monkeypatch, tmp_path, operators, asked):
+    """The daemon runs there. If the operator has no namespace, it is the cluster's."""
     seen = []
 
     class Api:

@@ -1,9 +1,9 @@
-"""Which nodes' disks are looked into, and when a look serves no more."""
+"""Which nodes' disks are looked at, and when a new look is needed."""
 
 import pytest
 
-from orchestrator.ansible.kubernetes import grounds, nodes
-from orchestrator.ansible.kubernetes.grounds import Ground, Note
+from orchestrator.ansible.kubernetes import disk_notes, nodes
+from orchestrator.ansible.kubernetes.disk_notes import Basis, Note
 from orchestrator.model.outcome import Outcome
 from tests.fakes import facts
 
@@ -25,7 +25,7 @@ def cluster(*, deleted=False, **spec):
 
 
 def searched(raw, *, asked):
-    return [host.name for host in grounds.searched(raw, NODES, NOTHING, asked=asked)]
+    return [host.name for host in disk_notes.possible_osd_nodes(raw, NODES, NOTHING, asked=asked)]
 
 
 DESTROY = {"cleanupPolicy": {"confirmation": "yes-really-destroy-data"}}
@@ -46,12 +46,43 @@ def test_disks_are_searched_once_ceph_can_be_asked_or_where_they_are_to_be_clear
     assert searched(raw, asked=asked) == names
 
 
-def test_only_what_no_longer_holds_is_looked_for_again():
+def test_only_outdated_nodes_are_looked_at_again():
     hosts = [facts.host("a"), facts.host("b"), facts.host("c"), facts.silent("d")]
-    now = {host.name: Ground(signature="now") for host in hosts}
+    now = {host.name: Basis(signature="now") for host in hosts}
     notes = {
-        hosts[0].name: Note(ground=Ground(signature="now"), report={}),
-        hosts[1].name: Note(ground=Ground(signature="before"), report={}),
+        hosts[0].name: Note(basis=Basis(signature="now"), report={}),
+        hosts[1].name: Note(basis=Basis(signature="before"), report={}),
     }
 
-    assert grounds.unlooked(hosts, now, notes) == ["b", "c"]
+    assert disk_notes.outdated(hosts, now, notes) == ["b", "c"]
+
+
+def reported(*daemons):
+    host = {"mon_services": True, "binaries": facts.PROGRAMS, "daemons": list(daemons)}
+    reports = {name: {"host": {**host, "hostname": name}, "cluster": None} for name in "ab"}
+    return Outcome(ok=True, run="", playbook="facts.yml", reports=reports)
+
+
+MON = {
+    "type": "mon",
+    "id": "a",
+    "fsid": facts.OURS,
+    "data": True,
+    "keyring": True,
+    "active": "active",
+    "enabled": True,
+}
+
+
+@pytest.mark.parametrize(
+    ("raw", "daemons", "names"),
+    [
+        (cluster(mon={"count": 1}), [], ("a",)),
+        (cluster(mon={"count": 1}), [MON], ()),
+        (cluster(mon={"count": 3}), [], ()),
+        (cluster(mon={"count": 1}, external={"enable": True}), [], ()),
+        (cluster(deleted=True, mon={"count": 1}), [], ()),
+    ],
+)
+def test_nodes_are_looked_at_only_before_the_first_mon(raw, daemons, names):
+    assert disk_notes.first_mons(raw, NODES, reported(*daemons)) == names

@@ -1,8 +1,8 @@
-"""What of the manifest starts a new look into a node's disks."""
+"""Which changes of the manifest cause a new look at a node's disks."""
 
 import pytest
 
-from orchestrator.ansible.kubernetes import meant
+from orchestrator.ansible.kubernetes import disk_selection
 
 STORAGE = {
     "useAllNodes": False,
@@ -38,8 +38,8 @@ def node(**fields):
         {"storage": STORAGE, "mon": {"count": 5}},
     ],
 )
-def test_what_says_nothing_of_disks_is_no_ground_to_look_again(spec):
-    assert meant.of_node(spec, "node-1") == meant.of_node(changed(), "node-1")
+def test_fields_that_select_no_disks_cause_no_new_look(spec):
+    assert disk_selection.of_node(spec, "node-1") == disk_selection.of_node(changed(), "node-1")
 
 
 @pytest.mark.parametrize(
@@ -60,22 +60,24 @@ def test_what_says_nothing_of_disks_is_no_ground_to_look_again(spec):
         {"storage": STORAGE, "cleanupPolicy": {"wipeDevicesFromOtherClusters": True}},
     ],
 )
-def test_what_says_something_of_disks_is(spec):
-    assert meant.of_node(spec, "node-1") != meant.of_node(changed(), "node-1")
+def test_fields_that_select_disks_cause_a_new_look(spec):
+    assert disk_selection.of_node(spec, "node-1") != disk_selection.of_node(changed(), "node-1")
 
 
-def test_what_is_said_of_another_nodes_disks_is_no_ground():
-    assert meant.of_node(node(useAllDevices=True), "node-2") == meant.of_node(changed(), "node-2")
+def test_fields_about_another_node_cause_no_new_look():
+    assert disk_selection.of_node(node(useAllDevices=True), "node-2") == disk_selection.of_node(
+        changed(), "node-2"
+    )
 
 
 def test_a_node_may_be_meant_by_its_short_name():
     spec = changed(nodes=[{"name": "Node-1", "useAllDevices": True}])
-    (own,) = meant.of_node(spec, "node-1.example.com")["own"]
+    (own,) = disk_selection.of_node(spec, "node-1.example.com")["own"]
     assert own["useAllDevices"] is True
 
 
 def test_an_empty_spec_says_nothing():
-    assert meant.of_node({}, "node-1") == {
+    assert disk_selection.of_node({}, "node-1") == {
         "wipe": False,
         "all": False,
         "cluster": {"config": {}, "devices": []},

@@ -1,4 +1,4 @@
-"""Nodes whose disks cannot be reached: they fail alone, and are never taken for empty ones."""
+"""If the disks of a node can't be reached, only this node fails. Its disks never count as empty."""
 
 from contextlib import contextmanager
 from dataclasses import dataclass, field
@@ -34,6 +34,8 @@ class Server:
     made: int = 0
     going: bool = False
     """Whether the pods so far were asked to end."""
+    state: dict = field(default_factory=lambda: {"running": {"startedAt": "x"}})
+    steps: list = field(default_factory=list)
 
     def nodes(self):
         return [node(name, ready=ready) for name, ready in self.ready.items()]
@@ -56,7 +58,10 @@ class Server:
                     "ownerReferences": [{"uid": f"u-{name}"}],
                     **({"deletionTimestamp": "x"} if self.going else {}),
                 },
-                "status": {"containerStatuses": [{"state": {"running": {"startedAt": "x"}}}]},
+                "status": {
+                    "initContainerStatuses": self.steps,
+                    "containerStatuses": [{"state": self.state}],
+                },
             }
             for name in self.with_pods
             if name in self.jobs_.values()
@@ -161,10 +166,68 @@ def test_no_pod_of_a_look_outlives_the_steps_whatever_ends_them(server, found):
 
 
 @pytest.mark.parametrize("purpose", [disks.jobs.PREPARE, disks.jobs.CLEANUP])
-def test_new_pods_come_where_those_of_the_look_do_not_serve(server, found, purpose):
+def test_new_pods_are_made_if_those_of_the_look_do_not_fit(server, found, purpose):
     with found.staying():
         looked_into(found, ONE)
         if purpose is disks.jobs.PREPARE:
             server.going = True
         with found.reached([ONE], purpose):
             assert server.made == 2
+
+
+def test_osds_that_could_not_be_listed_stay_unknown_in_the_note():
+    whole = {"devices": ["d"], "volumes_error": "it gave no answer", "lock": None}
+    assert disks.noted(whole) == {
+        "devices": ["d"],
+        "osds_lvm": [],
+        "unfinished": [],
+        "volumes_error": "it gave no answer",
+    }
+
+
+def test_a_look_for_mons_leaves_its_pods_to_the_look_into_disks(server, found):
+    with found.staying():
+        with found.looked_into([ONE], disks.jobs.BEGIN) as pods:
+            assert pods == {ONE: "pod-node-1"}
+        assert looked_into(found, ONE, TWO) == {ONE: "pod-node-1", TWO: "pod-node-2"}
+        assert server.made == 2
+        server.going = True
+        assert looked_into(found, ONE) == {ONE: "pod-node-1"}
+        assert server.made == 3
+    assert server.jobs_ == {}
+
+
+def test_every_look_for_mons_is_a_new_one(server, found):
+    with found.staying():
+        for made in (1, 2):
+            with found.looked_into([ONE], disks.jobs.BEGIN):
+                assert server.made == made
+
+
+@pytest.mark.parametrize(
+    ("purpose", "reason", "waited"),
+    [
+        (disks.jobs.BEGIN, "PodInitializing", 900),
+        (disks.jobs.BEGIN, "ErrImagePull", 180),
+        (disks.jobs.PREPARE, "PodInitializing", 180),
+    ],
+)
+def test_the_first_pod_on_a_node_is_waited_for_while_its_image_comes(
+    monkeypatch, purpose, reason, waited
+):
+    clock = [0.0]
+    monkeypatch.setattr(disks.time, "monotonic", lambda: clock[0])
+    monkeypatch.setattr(disks.time, "sleep", lambda _seconds: clock.__setitem__(0, clock[0] + 10))
+    server = Server({"node-1": "True"}, ("node-1",), state={"waiting": {"reason": reason}})
+    found = disks.Disks(lambda: server, lambda: CLUSTER, lambda: False)
+    with found.looked_into([ONE], purpose) as pods:
+        assert (pods, clock[0]) == ({}, waited)
+
+
+def test_what_the_first_step_told_is_read_for_all_nodes_at_once(server, found):
+    word = {"terminated": {"message": "done"}}
+    server.steps = [{"name": disks.mon_folders.STEP, "state": word}]
+    with found.looked_into([ONE, TWO], disks.jobs.BEGIN) as pods:
+        assert found.mons(pods) == {ONE: (), TWO: ()}
+        server.steps = []
+        assert found.mons(pods) == {}

@@ -1,4 +1,4 @@
-"""Ceph's view beside the passes: what it is asked with, and when silence is an error."""
+"""Health checks: what they need to ask Ceph, and when a missing answer is an error."""
 
 from dataclasses import dataclass, field
 
@@ -44,7 +44,7 @@ def runner(monkeypatch, tmp_path, secret, endpoints, cluster=None):
     return found
 
 
-def test_what_leads_to_ceph_is_handed_over_and_nothing_else(monkeypatch, tmp_path):
+def test_only_addresses_and_keys_are_handed_over(monkeypatch, tmp_path):
     one = runner(monkeypatch, tmp_path, SECRET, FORMED, {"fsid": "x"})
 
     assert one.health() == {"fsid": "x"}
@@ -82,5 +82,5 @@ def test_mons_that_once_had_a_quorum_and_are_silent_are_an_error(monkeypatch, tm
 
 
 @pytest.mark.parametrize("endpoints", [NOT_YET, FOREIGN])
-def test_before_the_first_quorum_silence_is_none(monkeypatch, tmp_path, endpoints):
+def test_before_the_first_quorum_silence_is_no_error(monkeypatch, tmp_path, endpoints):
     assert runner(monkeypatch, tmp_path, SECRET, endpoints).health() is None

@@ -1,4 +1,4 @@
-"""The folder of a cluster's keys, which a runner that was killed cannot remove itself."""
+"""The folder with a cluster's keys is removed, even if its runner was killed."""
 
 import gc
 import json
@@ -11,7 +11,7 @@ def notes(tmp_path):
     return sorted((tmp_path / "processes").glob("home-*/parent.json"))
 
 
-def test_it_goes_with_its_runner(tmp_path):
+def test_it_is_removed_with_its_runner(tmp_path):
     runner = cluster_runner(tmp_path)
     (note,) = notes(tmp_path)
     home = json.loads(note.read_text())["private"]
@@ -22,7 +22,7 @@ def test_it_goes_with_its_runner(tmp_path):
     assert notes(tmp_path) == []
 
 
-def test_that_of_a_killed_one_goes_when_the_next_begins(tmp_path):
+def test_the_next_runner_removes_that_of_a_killed_one(tmp_path):
     killed = cluster_runner(tmp_path)
     (note,) = notes(tmp_path)
     text = json.loads(note.read_text())

@@ -1,4 +1,4 @@
-"""A look in a process of its own: what it gives, and what ends it."""
+"""A look in a separate process: its result, and what ends it."""
 
 import time
 
@@ -40,11 +40,11 @@ def test_an_answer_of_any_size_is_taken(looker):
     ("text", "words"),
     [
         ("import sys; sys.exit('no keyring')", "no keyring"),
-        ("raise SystemExit(3)", "without a word"),
+        ("raise SystemExit(3)", "without a message"),
         ('print(\'{"error": "refused"}\')', "refused"),
     ],
 )
-def test_why_there_is_no_answer_is_told(looker, text, words):
+def test_the_reason_for_a_missing_answer_is_reported(looker, text, words):
     with pytest.raises(LookError, match=words):
         looker(text).look({})
 
@@ -60,7 +60,7 @@ def test_a_cancel_ends_it_at_once(looker):
 
 def test_it_is_waited_for_no_longer_than_its_limits_say(looker, monkeypatch):
     monkeypatch.setattr(looking, "GRACE_SECONDS", 0.1)
-    with pytest.raises(LookError, match="nothing came in"):
+    with pytest.raises(LookError, match="did not answer within"):
         looker(SILENT).look({"timeout": 0.01})
 
 

@@ -77,7 +77,7 @@ def test_a_job_is_named_as_rook_names_it_and_ends_by_itself():
     assert cleanup["metadata"]["labels"]["rook-ceph-cleanup"] == "true"
 
 
-def test_only_hosts_with_a_pod_are_reached_there():
+def test_only_hosts_with_a_pod_are_reached_through_it():
     name, other = HostName("node-1"), HostName("node-2")
     variables = Variables(
         playbook="osd.yml",
@@ -154,3 +154,18 @@ def test_the_pod_that_prepares_has_rooks_variables_for_osds():
     )
     assert prepare["envFrom"] == [wanted]
     assert "envFrom" not in cleanup
+
+
+def test_the_look_for_mons_goes_where_mons_may_and_can_change_nothing():
+    placement = {"mon": {"tolerations": [{"key": "mons"}]}}
+    cluster = {**CLUSTER, "spec": {**CLUSTER["spec"], "placement": placement}}
+    pod = jobs.job(cluster, "node-1", jobs.BEGIN)["spec"]["template"]["spec"]
+    (step,) = pod["initContainers"]
+    assert step["volumeMounts"] == [
+        {"name": "rook-data", "mountPath": "/rook-data", "readOnly": True}
+    ]
+    assert "privileged" not in step["securityContext"]
+    assert pod["tolerations"] == [{"key": "mons"}]
+    usual = jobs.job(cluster, "node-1")["spec"]["template"]["spec"]
+    assert "initContainers" not in usual
+    assert pod["containers"] == usual["containers"]

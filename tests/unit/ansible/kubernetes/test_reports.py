@@ -1,4 +1,4 @@
-"""Nodes of which a look told nothing: each says why, and its disks are not taken for blank."""
+"""If a look has no result for a node, there is a reason, and its disks don't count as empty."""
 
 import pytest
 
@@ -20,7 +20,7 @@ WHOLE = Failure(host=HostName("localhost"), task="", message="no such playbook")
         ((), {ONE: {}, TWO: {}}, {}),
     ],
 )
-def test_whoever_gave_no_report_was_not_seen(failures, seen, wanted):
+def test_a_node_without_a_report_has_a_failure(failures, seen, wanted):
     outcome = Outcome(ok=False, run="", playbook="facts.yml", failures=failures, reports=seen)
     found = reports.unseen([ONE, TWO], outcome)
     assert {failure.host: failure.message for failure in found} == wanted
@@ -47,7 +47,7 @@ def test_a_node_whose_disks_were_not_seen_is_left_alone_and_not_taken_for_empty(
     }
 
 
-def test_a_look_that_missed_nobody_is_as_it_was():
+def test_a_complete_look_is_not_changed():
     outcome = Outcome(ok=True, run="", playbook="facts.yml", reports={ONE: {"host": {}}})
 
     assert reports.with_doubts(outcome, ()) == outcome

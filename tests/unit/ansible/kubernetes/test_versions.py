@@ -25,7 +25,7 @@ def test_rooks_rules_say_which_image_may_be_used(told, allowed, words):
     assert words in found if words else found == ""
 
 
-def test_the_job_is_rooks_and_stands_where_a_mon_could():
+def test_the_job_is_rooks_and_runs_where_a_mon_could():
     cluster = {
         "metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u"},
         "spec": {
@@ -73,7 +73,7 @@ def test_an_image_tells_which_programs_it_has():
     assert versions.version_of(told) == "20.2.4"
 
 
-def test_the_note_has_cephs_own_line_alone():
+def test_only_cephs_own_line_is_stored():
     told = "a warning\nceph version 20.2.4 (0123) tentacle (stable)\nprogram ceph-crash\n"
     assert versions._line(told) == "ceph version 20.2.4 (0123) tentacle (stable)"
 
@@ -110,7 +110,7 @@ def asked(**data):
     return said
 
 
-def test_somebody_hears_of_it_before_an_image_is_asked_and_only_then():
+def test_begun_is_called_only_before_an_image_is_asked():
     assert asked()[0] == "told"
     assert "create rook-ceph-detect-version" in asked()
     told = "ceph version 20.2.4 (0123) tentacle (stable)"

@@ -1,4 +1,4 @@
-"""The build of Kubernetes: where it is kept, and that it leaves the machine's sources alone."""
+"""The cache of Kubernetes' programs, which never has half a download."""
 
 from pathlib import Path
 
@@ -11,53 +11,66 @@ from lab.proc import LabError
 @pytest.fixture(autouse=True)
 def cache(monkeypatch, tmp_path):
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
+    monkeypatch.delenv("LAB_KUBERNETES", raising=False)
 
 
-def test_apt_reads_no_list_of_the_machine(tmp_path):
-    options = binaries.apt_options(tmp_path)
-    assert "Dir::Etc::SourceParts=/dev/null" in options
-    assert f"Dir::Etc::SourceList={tmp_path}/sources.list" in options
-
-
-def test_a_changed_recipe_is_another_folder(monkeypatch):
+def test_another_release_is_another_folder(monkeypatch):
     before = binaries.folder()
-    monkeypatch.setattr(binaries, "VERSION", "1.20.3")
+    monkeypatch.setenv("LAB_KUBERNETES", binaries.OLDEST)
     assert binaries.folder() != before
+    assert binaries.folder().name.startswith("1.20.3-")
 
 
-def test_what_is_missing_is_named_with_its_remedy():
-    with pytest.raises(LabError, match="kubelet is not built; `make kubernetes`"):
+def test_a_missing_program_is_named_with_its_remedy():
+    with pytest.raises(LabError, match=r"kubelet 1\.34\.3 is not here; `make kubernetes`"):
         binaries.path("kubelet")
 
 
-def test_what_is_built_is_not_built_again(monkeypatch):
+def test_an_existing_folder_is_not_downloaded_again(monkeypatch):
     binaries.folder().mkdir(parents=True)
-    monkeypatch.setattr(binaries, "_build", lambda wanted: pytest.fail(f"built {wanted}"))
+    monkeypatch.setattr(binaries, "_fetch", lambda wanted: pytest.fail(f"fetched {wanted}"))
     assert binaries.ensure() == binaries.folder()
 
 
-def test_a_build_that_lacks_a_program_is_not_kept(monkeypatch, tmp_path):
-    def half(_command, *, env, timeout):
-        return ""
+def test_micromamba_reads_no_settings_of_the_user():
+    words = binaries.install_command("micromamba", Path("/prefix"))
+    assert words[1:6] == ["create", "--yes", "--quiet", "--no-rc", "--prefix"]
+    assert words[-6:-3] == ["--channel", "conda-forge", "--override-channels"]
+    assert words[-1] == "kubernetes-client=1.34.3"
 
-    monkeypatch.setattr(binaries, "_download", lambda scratch: scratch / "source")
-    monkeypatch.setattr(binaries.proc, "run", half)
-    with pytest.raises(LabError, match="made no kube-apiserver"):
+
+def programs(*names):
+    """A stand-in for what fetches them: it leaves these names in the folder."""
+
+    def unpack(_version, _wanted, out):
+        for name in names:
+            (out / name).touch(mode=0o755)
+
+    return unpack
+
+
+@pytest.fixture
+def without_micromamba(monkeypatch):
+    monkeypatch.setattr(binaries.shutil, "which", lambda _name: None)
+    monkeypatch.setattr(binaries, "_compile_pause", lambda out: (out / "pause").touch(mode=0o755))
+
+
+@pytest.mark.usefixtures("without_micromamba")
+def test_an_incomplete_download_is_not_kept(monkeypatch):
+    monkeypatch.setattr(binaries.release, "unpack", programs("kubectl", "kubelet", "kube-proxy"))
+    with pytest.raises(LabError, match="came without kube-apiserver, kube-controller-manager"):
         binaries.ensure()
-    assert not binaries.built()
+    assert not binaries.fetched()
     assert [path.name for path in binaries.folder().parent.iterdir()] == [".lock"]
 
 
-def test_a_build_takes_the_place_of_former_ones_and_of_what_killed_ones_left(monkeypatch):
-    def whole(command, *, env, timeout):
-        for name in binaries.NAMES:
-            (Path(command[-1]) / name).touch(mode=0o755)
-
+@pytest.mark.usefixtures("without_micromamba")
+def test_only_the_oldest_release_stays_beside_a_new_one(monkeypatch):
     parent = binaries.folder().parent
-    for left in ("0123456789ab", "build-killed"):
+    for left in ("0123456789ab", "1.34.3-0123456789ab", "1.20.3-0123456789ab", "fetch-killed"):
         (parent / left / "out").mkdir(parents=True)
-    monkeypatch.setattr(binaries, "_download", lambda scratch: scratch / "source")
-    monkeypatch.setattr(binaries.proc, "run", whole)
+    monkeypatch.setattr(binaries.release, "unpack", programs(*binaries.FETCHED))
     assert binaries.ensure() == binaries.folder()
     assert {path.name for path in binaries.folder().iterdir()} == set(binaries.NAMES)
-    assert {path.name for path in parent.iterdir()} == {".lock", binaries.folder().name}
+    kept = {".lock", "1.20.3-0123456789ab", binaries.folder().name}
+    assert {path.name for path in parent.iterdir()} == kept

@@ -38,7 +38,7 @@ def test_the_scenario_names_the_pods_that_are_made():
     assert VARIABLES["ansible_kubectl_container"] == CONTAINER
 
 
-def test_of_all_collections_only_the_connection_is_unpacked(tmp_path, monkeypatch):
+def test_only_the_collection_with_the_connection_is_unpacked(tmp_path, monkeypatch):
     wheel = tmp_path / "ansible-1-py3-none-any.whl"
     with zipfile.ZipFile(wheel, "w") as archive:
         archive.writestr("ansible_collections/kubernetes/core/MANIFEST.json", "{}")

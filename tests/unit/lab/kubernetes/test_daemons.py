@@ -1,4 +1,4 @@
-"""Programs that go on: found again, ended for good, and never taken for another's process."""
+"""Programs in the background: they are found again, ended, and never confused with others."""
 
 import os
 import sys
@@ -38,7 +38,7 @@ def test_one_that_runs_is_not_started_twice(daemon):
     assert daemon.pid() == first
 
 
-def test_it_does_not_hold_what_its_starter_was_given(daemon, tmp_path):
+def test_it_does_not_keep_inherited_files_open(daemon, tmp_path):
     lock = os.open(tmp_path / "lock", os.O_CREAT | os.O_RDWR)
     os.set_inheritable(lock, True)  # noqa: FBT003 - it takes no keyword
     daemon.start(SLEEP)
@@ -48,7 +48,7 @@ def test_it_does_not_hold_what_its_starter_was_given(daemon, tmp_path):
     os.close(lock)
 
 
-def test_what_is_stopped_is_gone(daemon):
+def test_a_stopped_program_is_gone(daemon):
     daemon.start(SLEEP)
     pid = daemon.pid()
     daemon.stop()
@@ -57,7 +57,7 @@ def test_what_is_stopped_is_gone(daemon):
         os.kill(pid, 0)
 
 
-def test_one_whose_first_thread_alone_is_dead_has_not_ended(daemon):
+def test_a_program_runs_while_one_of_its_threads_does(daemon):
     daemon.start((sys.executable, "-c", HALF_DEAD))
     pid = daemon.pid()
     stat = Path(f"/proc/{pid}/stat")

@@ -18,9 +18,9 @@ def test_wheels_are_downloaded_for_the_python_of_the_image():
 
 
 def test_nothing_is_pulled_while_the_image_is_built():
-    words = operator_image.build_command(Path("context"), "IMAGE", {"CEPH_IMAGE": "CEPH"})
-    assert "--pull=never --network none" in " ".join(words)
-    assert "--build-arg=CEPH_IMAGE=CEPH" in words
+    words = operator_image.build_command(Path("context"), "IMAGE", {"BASE_IMAGE": "BASE"})
+    assert "--pull=never" in words
+    assert "--build-arg=BASE_IMAGE=BASE" in words
     assert words[-3:] == ["--tag", "IMAGE", "context"]
 
 

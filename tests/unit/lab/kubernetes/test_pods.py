@@ -32,7 +32,7 @@ def test_the_pause_image_holds_one_program():
         assert (member.name, member.mode, member.size) == ("pause", 0o755, 3)
 
 
-def test_containerd_is_told_the_name_of_the_pause_image():
+def test_containerd_has_the_name_of_the_pause_image():
     settings = tomllib.loads((nodes.FILES / "containerd.toml").read_text())
     assert settings["plugins"]["io.containerd.grpc.v1.cri"]["sandbox_image"] == pods.PAUSE
 
@@ -47,7 +47,7 @@ def test_an_image_goes_to_the_nodes_that_lack_it(lab):
     ]
 
 
-def test_an_image_that_was_built_anew_goes_to_all_of_them(lab, monkeypatch):
+def test_a_rebuilt_image_goes_to_all_nodes(lab, monkeypatch):
     lab, _calls = lab
     pods.load(lab, ["node-1", "node-2"], "one")
     monkeypatch.setattr(pods.podman, "run", lambda *_words, **_settings: "another id")

@@ -1,4 +1,4 @@
-"""From models to a structural schema."""
+"""A pydantic model becomes a structural schema."""
 
 from collections.abc import Mapping
 from typing import Annotated, Literal
@@ -10,7 +10,7 @@ from orchestrator.model.spec.base import Int32, Int64, Quantity, Section, matchi
 
 
 class Inner(Section):
-    """Words for those who read the code."""
+    """Words for developers."""
 
     name: str
 
@@ -31,15 +31,15 @@ def field(name, opened=()):
     return structural.schema(Outer, opened)["properties"][name]
 
 
-def test_a_pattern_holds_for_the_whole_text():
+def test_a_pattern_must_match_the_whole_text():
     assert field("word") == {"type": "string", "pattern": "^(a|b)$", "nullable": True}
 
 
-def test_null_is_no_choice_as_kubectl_applies_no_crd_that_holds_one():
+def test_null_is_no_value_of_an_enum_because_kubectl_refuses_such_a_crd():
     assert field("choice") == {"type": "string", "enum": ["x", "y"], "nullable": True}
 
 
-def test_the_width_of_a_number_is_its_format():
+def test_the_size_of_a_number_is_written_as_its_format():
     assert field("narrow") == {"type": "integer", "format": "int32", "nullable": True}
     assert field("wide") == {"type": "integer", "format": "int64", "nullable": True}
     assert field("large") == {
@@ -52,14 +52,14 @@ def test_the_width_of_a_number_is_its_format():
     assert field("few") == {"type": "integer", "minimum": 1, "maximum": 9, "nullable": True}
 
 
-def test_objects_are_written_out_and_what_is_required_is_not_null():
+def test_objects_are_written_in_full_and_required_fields_are_not_nullable():
     inner = {"type": "object", "required": ["name"], "properties": {"name": {"type": "string"}}}
 
     assert field("inner") == {**inner, "nullable": True}
     assert field("inners") == {"type": "array", "items": inner, "nullable": True}
 
 
-def test_an_amount_is_a_number_or_a_text():
+def test_a_quantity_is_a_number_or_a_text():
     value = field("amounts")["additionalProperties"]
 
     assert value["x-kubernetes-int-or-string"] is True
@@ -67,7 +67,7 @@ def test_an_amount_is_a_number_or_a_text():
     assert "type" not in value
 
 
-def test_objects_are_open_where_they_are_said_to_be():
+def test_only_listed_objects_keep_unknown_fields():
     opened = field("inner", {"inner"})
 
     assert opened["x-kubernetes-preserve-unknown-fields"] is True

@@ -1,4 +1,4 @@
-"""Whatever is given, it is read or refused with reasons; nothing else ever happens."""
+"""Any input is either read or refused with reasons. There is never another error."""
 
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -40,7 +40,7 @@ VALUES = st.recursive(
 
 
 def problems(read, value):
-    """Give what was refused; any other exception than SpecError fails the test."""
+    """The problems if the input was refused. Any exception other than SpecError fails the test."""
     try:
         read(value, source="f")
     except manifest.SpecError as error:

@@ -1,4 +1,4 @@
-"""What Ceph would refuse of its options is refused with the manifest, and not later by a run."""
+"""Options that Ceph would refuse are refused with the manifest, not later in a run."""
 
 import pytest
 
@@ -17,9 +17,10 @@ USED = "  storage: {useAllNodes: true}\n"
         "osd/class:ssd",
         "osd/rack:r1/class:ssd",
         "global/host:x",
+        "osd/shelf:x",
     ],
 )
-def test_sections_that_ceph_has_are_taken(section: str) -> None:
+def test_sections_that_ceph_has_are_accepted(section: str) -> None:
     parse(f'{SPEC}  cephConfig: {{"{section}": {{debug_ms: "1"}}}}\n{USED}')
 
 
@@ -28,6 +29,10 @@ def test_sections_that_ceph_has_are_taken(section: str) -> None:
     [
         ("osdd", "did you mean osd?"),
         ("Global", "did you mean global?"),
+        ("osd.*/store-1:host", "did you mean osd/host:store-1?"),
+        ("osd/ssd:class", "did you mean osd/class:ssd?"),
+        ("osd/hots:store-1", "did you mean osd/host:store-1?"),
+        ("client.rgw.*", "did you mean client.rgw?"),
         (
             "osd.3/ssd",
             (
@@ -37,10 +42,8 @@ def test_sections_that_ceph_has_are_taken(section: str) -> None:
         ),
     ],
 )
-def test_a_strange_section_is_refused_with_the_one_that_was_meant(
-    section: str, remedy: str
-) -> None:
-    path = f'["{section}"]' if "." in section else f".{section}"
+def test_an_unknown_section_is_refused_with_a_suggestion(section: str, remedy: str) -> None:
+    path = f'["{section}"]' if {".", "/"} & set(section) else f".{section}"
     (found,) = refusals(f'{SPEC}  cephConfig: {{"{section}": {{debug_ms: "1"}}}}\n{USED}')
     assert found == (
         f"f.yaml:5: spec.cephConfig{path}: is no section of Ceph's options; remedy: {remedy}"

@@ -1,4 +1,4 @@
-"""Texts and the objects in them: which one is the cluster, and what is wrong around it."""
+"""The text and its objects: which one is the cluster, and which mistakes surround it."""
 
 import textwrap
 
@@ -13,6 +13,10 @@ METADATA = [
     ("{name: " + "a" * 254 + "}", "metadata.name: "),
     ("{name: a, namespace: a.b}", 'metadata.namespace: "a.b": must be at most 63'),
     ("{name: a, annotations: {x: 1}}", "metadata.annotations.x: 1: must be a string"),
+    (
+        "{name: a, annotations: {ceph-orchestrator/new-cluster-despite: all}}",
+        'metadata.annotations["ceph-orchestrator/new-cluster-despite"]: "all": must be the fsid',
+    ),
     ("{name: a, generation: x}", 'metadata.generation: "x": must be an integer'),
     ("text", 'metadata: "text": must be a mapping of fields'),
 ]
@@ -68,7 +72,7 @@ DOCUMENTS = [
 
 
 @pytest.mark.parametrize(("text", "problem"), DOCUMENTS)
-def test_a_text_without_its_one_cluster_is_refused(text, problem):
+def test_a_text_without_exactly_one_cluster_is_refused(text, problem):
     (found,) = refusals(text)
 
     assert found.startswith(problem)
@@ -79,11 +83,11 @@ TWO = f"{HEAD}spec: {{mon: {{count: 5}}}}\n---\n{HEAD.replace('my-', 'your-')}sp
 
 
 @pytest.mark.parametrize("name", ["my-cluster", "default/my-cluster"])
-def test_one_of_several_is_chosen_by_name_and_the_others_errors_are_theirs(name):
+def test_one_of_several_clusters_is_selected_by_name_and_mistakes_in_others_do_not_matter(name):
     assert parse(TWO, name=name).cluster.spec.mon.count == 5
 
 
-def test_a_name_that_is_not_there_is_refused():
+def test_a_name_that_no_cluster_has_is_refused():
     (found,) = refusals(TWO, name="their-cluster")
 
     assert found.startswith(

@@ -14,14 +14,14 @@ from orchestrator.model.spec import CephClusterSpec
         (("mon", "stretchCluster", "zones", 0, "volumeClaimTemplate", "spec"), "volumeMode"),
     ],
 )
-def test_fields_are_known_by_their_names_in_the_manifest(path, name):
+def test_the_fields_at_a_path_have_their_names_in_the_manifest(path, name):
     assert name in fields.names_at(CephClusterSpec, path)
 
 
 @pytest.mark.parametrize(
     "path", [("cephConfig",), ("mon", "count"), ("nothing", "here"), ("mon", 0)]
 )
-def test_elsewhere_there_are_none(path):
+def test_other_paths_have_no_fields(path):
     assert fields.names_at(CephClusterSpec, path) == ()
 
 
@@ -34,5 +34,5 @@ def test_elsewhere_there_are_none(path):
         ("zzz", ""),
     ],
 )
-def test_the_field_that_was_meant_is_proposed(name, near):
+def test_a_similar_field_is_suggested(name, near):
     assert fields.closest(name, ("deviceFilter", "devices", "config")) == near

@@ -1,4 +1,4 @@
-"""A manifest that cannot be understood stops its own cluster and no other (C15)."""
+"""An invalid manifest stops its own cluster and no other."""
 
 import pytest
 
@@ -27,7 +27,7 @@ spec:
 """
 
 
-def test_c15_nodes_below_config_are_refused_with_the_path_and_nothing_is_put_in_their_place():
+def test_nodes_below_config_are_refused_with_their_path_and_not_replaced():
     with pytest.raises(SpecError) as caught:
         parse_manifest(BAD, source="f.yaml")
 
@@ -38,7 +38,7 @@ def test_c15_nodes_below_config_are_refused_with_the_path_and_nothing_is_put_in_
 @pytest.mark.parametrize(
     "text", [f"{BAD}---\n{GOOD}", f"{GOOD}---\n{BAD}"], ids=["after", "before"]
 )
-def test_c15_a_good_cluster_is_read_beside_a_bad_one(text):
+def test_a_valid_cluster_is_read_beside_an_invalid_one(text):
     found = parse_manifest(text, source="f.yaml", name="good")
 
     assert found.cluster.key.name == "good"

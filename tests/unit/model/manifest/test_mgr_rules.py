@@ -4,7 +4,7 @@ from orchestrator.model.manifest import mgr_rules
 from tests.fakes import facts
 
 
-def test_modules_with_fields_of_their_own_are_not_asked_for_in_the_list():
+def test_modules_with_their_own_field_are_not_needed_in_the_list():
     names = ["dashboard", "alerts", "prometheus"]
     spec = facts.spec(mgr={"modules": [{"name": name, "enabled": True} for name in names]})
 
@@ -23,7 +23,7 @@ def test_modules_with_fields_of_their_own_are_not_asked_for_in_the_list():
         ({"port": 443}, False),
     ],
 )
-def test_a_port_that_a_mgr_cannot_have_is_named(dashboard, warned):
+def test_a_port_that_a_mgr_cannot_use_is_named(dashboard, warned):
     found = list(mgr_rules.low_port(facts.spec(dashboard=dashboard)))
 
     assert bool(found) is warned

@@ -1,4 +1,4 @@
-"""Counts of mons as Rook takes them, times that are none, and ranges that fit no daemon."""
+"""Rules for mons: their number, timeouts, and address ranges."""
 
 import pytest
 
@@ -20,7 +20,7 @@ REST = "  storage: {useAllNodes: true}\n"
         ("  mon: {count: 9}\n", 9),
     ],
 )
-def test_no_count_is_three_and_odd_ones_are_taken_as_they_are(text, count):
+def test_without_a_count_there_are_three_mons_and_odd_counts_are_accepted(text, count):
     found = parse(SPEC + text + REST)
 
     assert found.cluster.spec.mon.count == count
@@ -28,7 +28,7 @@ def test_no_count_is_three_and_odd_ones_are_taken_as_they_are(text, count):
 
 
 @pytest.mark.parametrize("count", [2, 4, 8])
-def test_an_even_count_is_taken_with_a_warning(count):
+def test_an_even_count_is_accepted_with_a_warning(count):
     text = f"{SPEC}  mon: {{count: {count}}}\n{REST}"
 
     assert parse(text).cluster.spec.mon.count == count
@@ -37,7 +37,7 @@ def test_an_even_count_is_taken_with_a_warning(count):
 
 @pytest.mark.parametrize("value", ["abc", "10", "-5m"])
 @pytest.mark.parametrize("name", ["mon", "osd", "status"])
-def test_c29_a_timeout_that_is_no_time_is_warned_of_and_has_the_default(name, value):
+def test_an_invalid_timeout_is_replaced_by_the_default_with_a_warning(name, value):
     text = f'{SPEC}  healthCheck: {{daemonHealth: {{{name}: {{timeout: "{value}"}}}}}}\n{REST}'
 
     found = [one for one in warnings(text) if "is no duration" in one]
@@ -47,7 +47,7 @@ def test_c29_a_timeout_that_is_no_time_is_warned_of_and_has_the_default(name, va
 
 
 @pytest.mark.parametrize("value", ["0", "0s", "10m", "1h30m", ""])
-def test_c29_a_timeout_is_taken_without_a_word(value):
+def test_a_valid_timeout_is_accepted_without_a_warning(value):
     text = f'{SPEC}  healthCheck: {{daemonHealth: {{mon: {{timeout: "{value}"}}}}}}\n{REST}'
 
     assert warnings(text) == []
@@ -70,7 +70,7 @@ def test_c29_a_timeout_is_taken_without_a_word(value):
         ),
     ],
 )
-def test_ranges_without_the_family_that_is_asked_for_are_refused(network, problem):
+def test_ranges_without_the_wanted_family_are_refused(network, problem):
     (found,) = refusals(f"{SPEC}  network: {{{network}}}\n{REST}")
 
     assert problem in found
@@ -86,5 +86,5 @@ def test_ranges_without_the_family_that_is_asked_for_are_refused(network, proble
         "dualStack: true",
     ],
 )
-def test_ranges_that_fit_are_taken(network):
+def test_matching_ranges_are_accepted(network):
     assert parse(f"{SPEC}  network: {{{network}}}\n{REST}").warnings == ()

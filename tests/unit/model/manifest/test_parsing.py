@@ -1,4 +1,4 @@
-"""What a good manifest becomes."""
+"""The values that a valid manifest becomes."""
 
 import cProfile
 import textwrap
@@ -14,7 +14,7 @@ def spec_of(text):
     return parse(SPEC + textwrap.indent(textwrap.dedent(text), "  ")).cluster.spec
 
 
-def test_a_small_manifest_is_read_whole():
+def test_a_small_manifest_is_read_completely():
     spec = spec_of(
         """
         dataDirHostPath: /var/lib/rook
@@ -44,7 +44,7 @@ def test_a_small_manifest_is_read_whole():
     assert node.devices[0].config == {"deviceClass": "ssd"}
 
 
-def test_the_metadata_is_what_a_pass_needs():
+def test_the_metadata_has_what_a_pass_needs():
     cluster = parse(
         """
         {apiVersion: ceph.rook.io/v1, kind: CephCluster, status: {phase: Ready}, spec: {},
@@ -60,14 +60,14 @@ def test_the_metadata_is_what_a_pass_needs():
     assert (cluster.labels, cluster.annotations) == ({"a": "b"}, {"c": "d"})
 
 
-def test_without_a_namespace_it_is_kubectls():
+def test_the_default_namespace_is_that_of_kubectl():
     cluster = parse(SPEC + "  mon: {}\n").cluster
 
     assert str(cluster.key) == "default/my-cluster"
     assert (cluster.generation, cluster.deleting) == (1, False)
 
 
-def test_null_equals_absent():
+def test_null_means_the_same_as_a_missing_field():
     spec = spec_of(
         """
         mon: {count: null}
@@ -90,7 +90,7 @@ def test_null_equals_absent():
     assert spec.storage.config == {}
 
 
-def test_a_kubernetes_object_is_read_by_the_same_rules_without_lines():
+def test_an_object_from_kubernetes_follows_the_same_rules_without_lines():
     spec = {"mon": {"count": 5}, "mgr": None, "storage": {"nodes": [], "useAllNodes": True}}
     assert manifest.parse_object(whole(spec), source="ns/c").cluster.spec.mon.count == 5
 
@@ -99,7 +99,7 @@ def test_a_kubernetes_object_is_read_by_the_same_rules_without_lines():
     assert str(caught.value).startswith('ns/c: spec.mon.count: "x": must be an integer')
 
 
-def test_reading_costs_the_same_for_each_host():
+def test_reading_takes_the_same_work_for_each_host():
     few, many = (_calls_to_read(manifest_of(hosts)) for hosts in (20, 200))
 
     assert many < 11 * few
@@ -114,7 +114,7 @@ def manifest_of(hosts: int) -> str:
 
 
 def _calls_to_read(text: str) -> int:
-    """Function calls, which no busy machine makes more of."""
+    """The number of function calls. It does not depend on how busy the machine is."""
     profile = cProfile.Profile()
     with profile:
         parse(text)

@@ -1,4 +1,4 @@
-"""What Kubernetes would refuse of a placement is refused with the manifest, each with its path."""
+"""Mistakes in a placement that Kubernetes would refuse are refused with the manifest."""
 
 import pytest
 
@@ -63,14 +63,14 @@ TOLERATION = "{tolerations: [{%s}]}"
         ),
     ],
 )
-def test_what_kubernetes_would_refuse_is_refused(placement, expected):
+def test_placements_that_kubernetes_would_refuse_are_refused(placement, expected):
     (found,) = refusals(f"{SPEC}  placement:\n    mon: {placement}\n")
 
     assert found.startswith("f.yaml:6: spec.placement.mon.")
     assert expected in found
 
 
-def test_what_kubernetes_takes_is_taken():
+def test_placements_that_kubernetes_accepts_are_accepted():
     term = "matchExpressions: [{key: a, operator: Lt, values: ['-5']}]"
     tolerated = TOLERATION % "operator: Exists"
 

@@ -13,7 +13,7 @@ def test_a_problem_names_file_line_path_value_and_remedy():
     )
 
 
-def test_without_a_line_the_source_stands_alone():
+def test_without_a_line_only_the_source_is_named():
     assert str(Problem(source="ns/name", message="is wrong")) == "ns/name: is wrong"
 
 
@@ -46,13 +46,13 @@ def test_values_are_shown_on_one_line(value, text):
     assert problems.value_text(value) == text
 
 
-def test_what_may_be_a_secret_is_not_shown():
+def test_values_that_may_be_secrets_are_not_shown():
     finding = Finding(("spec", "security", "kms", "connectionDetails", "token"), "is wrong", "", 7)
 
     assert problems.problem(finding, source="f").value == ""
 
 
-def test_an_error_lists_its_problems_by_line():
+def test_an_error_lists_its_problems_in_the_order_of_the_lines():
     error = SpecError(
         [Problem(source="f", line=9, message="b"), Problem(source="f", line=2, message="a")]
     )

@@ -1,11 +1,12 @@
-"""Specs that are refused: on which line, with which value and which remedy."""
+"""Invalid specs: each problem has a line, a value and a remedy."""
 
 import pytest
 
-from tests.fakes.manifests import NODES, SPEC, STORAGE, parse, refusals
+from orchestrator.model.manifest import Platform
+from tests.fakes.manifests import NODES, SPEC, STORAGE, parse, refusals, warnings
 
 
-def test_all_problems_are_named_at_once_in_the_order_of_the_lines():
+def test_all_problems_are_reported_at_once_in_the_order_of_the_lines():
     text = SPEC + (
         "  mon:\n    count: -1\n"
         "  mgr: {count: '2'}\n"
@@ -18,7 +19,7 @@ def test_all_problems_are_named_at_once_in_the_order_of_the_lines():
         "    - {name: A}\n"
     )
 
-    assert refusals(text) == [
+    assert refusals(text, platform=Platform.KUBERNETES) == [
         "f.yaml:6: spec.mon.count: -1: must be at least 0; remedy: use 0 or more",
         (
             'f.yaml:7: spec.mgr.count: "2": must be an integer; '
@@ -78,26 +79,11 @@ REFUSED = [
         ),
     ),
     ("  cephConfig: {osd.3: x}\n", 'spec.cephConfig["osd.3"]: "x": must be a mapping'),
-    ("  dataDirHostPath: var/lib\n", 'spec.dataDirHostPath: "var/lib": must be an absolute path'),
     ("  storage: {fullRatio: 1.5}\n", "spec.storage.fullRatio: 1.5: must be at most 1"),
     ("  storage: {fullRatio: .nan}\n", "spec.storage.fullRatio: NaN: must be a finite number"),
     (
         "  network: {addressRanges: {public: [192.0.2.0/33]}}\n",
         'spec.network.addressRanges.public[0]: "192.0.2.0/33": must be an address range',
-    ),
-    (
-        "  healthCheck: {daemonHealth: {mon: {interval: 45}}}\n",
-        (
-            "spec.healthCheck.daemonHealth.mon.interval: 45: must be a duration; "
-            "remedy: write numbers with units, such as 45s"
-        ),
-    ),
-    (
-        "  healthCheck: {daemonHealth: {mon: {interval: 0}}}\n",
-        (
-            "spec.healthCheck.daemonHealth.mon.interval: 0: must be a string; "
-            'remedy: write it in quotes: "0"'
-        ),
     ),
     (
         "  logCollector: {periodicity: 1}\n",
@@ -109,10 +95,6 @@ REFUSED = [
     (
         "  network: {addressRanges: {public: [10]}}\n",
         "spec.network.addressRanges.public[0]: 10: must be an address range; remedy: write it as",
-    ),
-    (
-        "  healthCheck: {daemonHealth: {mon: {interval: '45'}}}\n",
-        'spec.healthCheck.daemonHealth.mon.interval: "45": must be a duration',
     ),
     (
         "  logCollector: {maxLogSize: 500MB}\n",
@@ -139,63 +121,12 @@ REFUSED = [
             "remedy: write yes-really-destroy-data to confirm, or remove the field"
         ),
     ),
-    (
-        "  storage: {store: {updateStore: on}}\n",
-        (
-            "spec.storage.store.updateStore: true: must be empty or yes-really-update-store; "
-            "remedy: write yes-really-update-store to confirm, or remove the field"
-        ),
-    ),
-    (
-        "  security: {cephx: {allowedCiphers: [aes, aes]}}\n",
-        'spec.security.cephx.allowedCiphers: ["aes", "aes"]: must name every cipher once',
-    ),
-    (
-        "  security: {cephx: {daemon: {keyType: aes256}}}\n",
-        (
-            "spec.security.cephx.daemon.keyType: \"aes256\": must be one of 'aes' or 'aes256k'; "
-            "remedy: did you mean aes256k?"
-        ),
-    ),
-    (
-        "  mon: {floatingMon: {name: a}}\n",
-        "spec.mon.floatingMon.configmapName: is required; remedy: add configmapName",
-    ),
     # Fields that must fit each other.
-    (
-        "  mon: {count: 1, zones: [{name: a}, {name: b}]}\n",
-        "spec.mon.zones: has 2 zones for 1 mons",
-    ),
-    (
-        "  mon: {stretchCluster: {zones: [{name: a}]}}\n",
-        "spec.mon.stretchCluster.zones: must have exactly 3 zones, not 1",
-    ),
-    (
-        "  mon: {stretchCluster: {zones: [{name: a}, {name: b}, {name: c}]}}\n",
-        "spec.mon.stretchCluster.zones: must have exactly one arbiter",
-    ),
-    (
-        "  mon: {count: 1, stretchCluster: {zones: [{name: a, arbiter: true}, {name: b}, {}]}}\n",
-        "spec.mon.count: 1: must be 3 or 5 in a stretch cluster",
-    ),
-    (
-        "  network: {provider: multus}\n",
-        "spec.network.selectors: must have at least one network selector",
-    ),
-    (
-        "  network: {provider: host, hostNetwork: true}\n",
-        "spec.network.hostNetwork: true: can only be set when network.provider is empty",
-    ),
     (
         "  mon: {allowMultiplePerNode: true}\n  network: {provider: host}\n",
         "spec.mon.allowMultiplePerNode: true: cannot be used with the host network and 3 mons",
     ),
-    ("  dataDirHostPath: /etc/ceph\n", 'spec.dataDirHostPath: "/etc/ceph": is a directory that'),
     ("  mgr: {modules: [{enabled: true}]}\n", "spec.mgr.modules[0].name: is required"),
-    (
-        "  storage: {nodes: [{name: a}]}\n",
-        "spec.dataDirHostPath: is required when storage.nodes is given",
-    ),
     (NODES + "  storage: {nodes: [{}]}\n", "spec.storage.nodes[0].name: is required"),
     (
         NODES + "  storage: {nodes: [{name: a b}]}\n",
@@ -298,23 +229,126 @@ REFUSED = [
     ),
 ]
 
+REFUSED_FOR_PODS = [
+    ("  dataDirHostPath: var/lib\n", 'spec.dataDirHostPath: "var/lib": must be an absolute path'),
+    (
+        "  healthCheck: {daemonHealth: {mon: {interval: 45}}}\n",
+        (
+            "spec.healthCheck.daemonHealth.mon.interval: 45: must be a duration; "
+            "remedy: write numbers with units, such as 45s"
+        ),
+    ),
+    (
+        "  healthCheck: {daemonHealth: {mon: {interval: 0}}}\n",
+        (
+            "spec.healthCheck.daemonHealth.mon.interval: 0: must be a string; "
+            'remedy: write it in quotes: "0"'
+        ),
+    ),
+    (
+        "  healthCheck: {daemonHealth: {mon: {interval: '45'}}}\n",
+        'spec.healthCheck.daemonHealth.mon.interval: "45": must be a duration',
+    ),
+    (
+        "  storage: {store: {updateStore: on}}\n",
+        (
+            "spec.storage.store.updateStore: true: must be empty or yes-really-update-store; "
+            "remedy: write yes-really-update-store to confirm, or remove the field"
+        ),
+    ),
+    (
+        "  security: {cephx: {allowedCiphers: [aes, aes]}}\n",
+        'spec.security.cephx.allowedCiphers: ["aes", "aes"]: must name every cipher once',
+    ),
+    (
+        "  security: {cephx: {daemon: {keyType: aes256}}}\n",
+        (
+            "spec.security.cephx.daemon.keyType: \"aes256\": must be one of 'aes' or 'aes256k'; "
+            "remedy: did you mean aes256k?"
+        ),
+    ),
+    (
+        "  mon: {floatingMon: {name: a}}\n",
+        "spec.mon.floatingMon.configmapName: is required; remedy: add configmapName",
+    ),
+    (
+        "  mon: {count: 1, zones: [{name: a}, {name: b}]}\n",
+        "spec.mon.zones: has 2 zones for 1 mons",
+    ),
+    (
+        "  mon: {stretchCluster: {zones: [{name: a}]}}\n",
+        "spec.mon.stretchCluster.zones: must have exactly 3 zones, not 1",
+    ),
+    (
+        "  mon: {stretchCluster: {zones: [{name: a}, {name: b}, {name: c}]}}\n",
+        "spec.mon.stretchCluster.zones: must have exactly one arbiter",
+    ),
+    (
+        "  mon: {count: 1, stretchCluster: {zones: [{name: a, arbiter: true}, {name: b}, {}]}}\n",
+        "spec.mon.count: 1: must be 3 or 5 in a stretch cluster",
+    ),
+    (
+        "  network: {provider: multus}\n",
+        "spec.network.selectors: must have at least one network selector",
+    ),
+    (
+        "  network: {provider: host, hostNetwork: true}\n",
+        "spec.network.hostNetwork: true: can only be set when network.provider is empty",
+    ),
+    ("  dataDirHostPath: /etc/ceph\n", 'spec.dataDirHostPath: "/etc/ceph": is a directory that'),
+    (
+        "  storage: {nodes: [{name: a}]}\n",
+        "spec.dataDirHostPath: is required when storage.nodes is given",
+    ),
+]
 
-def test_ratios_may_be_the_same_as_ceph_has_it():
+
+def test_ratios_may_be_equal():
     text = "  storage: {useAllNodes: true, nearFullRatio: 0.9, backfillFullRatio: 0.9}\n"
     assert parse(SPEC + text).cluster.spec.storage.near_full_ratio == 0.9
 
 
+@pytest.mark.parametrize(("spec", "problem"), REFUSED_FOR_PODS)
+def test_mistakes_in_fields_without_an_effect_on_hosts_are_only_refused_in_kubernetes(
+    spec, problem
+):
+    (found,) = refusals(SPEC + spec, platform=Platform.KUBERNETES)
+
+    assert problem in found
+    assert parse(SPEC + spec).cluster.key.name == "my-cluster"
+
+
+def test_on_hosts_such_a_mistake_causes_a_warning():
+    sets = "[{name: a, count: 1, tuneSlowDeviceClass: true, volumeClaimTemplates: []}]"
+    text = f"{SPEC}  storage: {{useAllNodes: true, storageClassDeviceSets: {sets}}}\n"
+
+    place = "spec.storage.storageClassDeviceSets"
+    assert warnings(text) == [
+        f"f.yaml:5: this release does not act on: {place}",
+        (
+            f"f.yaml:5: {place}[0].tuneSlowDeviceClass: true: is not a field of CephCluster: "
+            "it has no effect on hosts; remedy: did you mean tuneDeviceClass?"
+        ),
+    ]
+
+
+def test_a_connection_to_an_external_cluster_never_becomes_a_new_cluster():
+    (found,) = refusals(SPEC + "  external: {enable: 'yes'}\n")
+
+    assert found.startswith('f.yaml:5: spec.external.enable: "yes": must be true or false')
+
+
+@pytest.mark.parametrize("platform", Platform)
 @pytest.mark.parametrize(("spec", "problem"), REFUSED)
-def test_a_wrong_spec_is_refused(spec, problem):
-    (found,) = refusals(SPEC + spec)
-    line = 4 if problem.startswith("spec.dataDirHostPath: is required") else 5
-    line += (spec.count("\n") - 1) * (problem.startswith("spec.storage.nodes"))
+def test_a_wrong_spec_is_refused(spec, problem, platform):
+    (found,) = refusals(SPEC + spec, platform=platform)
+    line = 5 + (spec.count("\n") - 1) * (problem.startswith("spec.storage.nodes"))
 
     assert found.startswith(f"f.yaml:{line}: {problem}")
     assert "; remedy: " in found
 
 
-def test_nodes_one_level_too_deep_are_refused_and_nothing_is_taken_instead():
+def test_nodes_that_are_indented_too_much_are_refused_and_not_replaced():
     text = STORAGE + (
         "    useAllNodes: false\n"
         "    config:\n"
@@ -329,4 +363,24 @@ def test_nodes_one_level_too_deep_are_refused_and_nothing_is_taken_instead():
             '[{"name": "vdb"}]}]: '
             "must be a string; remedy: nodes belongs under spec.storage: correct the indentation"
         )
+    ]
+
+
+@pytest.mark.parametrize("written", ["0123", "1e3", "on", "0x1F", "1_000", "Yes"])
+def test_the_remedy_shows_the_value_as_it_is_written(written):
+    text = f"{STORAGE}    nodes:\n    - name: {written}\n"
+
+    assert refusals(text) == [
+        (
+            f"f.yaml:7: spec.storage.nodes[0].name: {written}: must be a string; "
+            f'remedy: write it in quotes: "{written}"'
+        )
+    ]
+
+
+def test_a_secret_is_not_shown_in_the_remedy():
+    text = f"{SPEC}  security: {{kms: {{tokenSecretName: 12345}}}}\n"
+
+    assert refusals(text, platform=Platform.KUBERNETES) == [
+        "f.yaml:5: spec.security.kms.tokenSecretName: must be a string; remedy: write it in quotes"
     ]

@@ -35,7 +35,7 @@ from orchestrator.model.manifest import scalars
         ("9" * 5000, "9" * 5000),
     ],
 )
-def test_plain_words_mean_what_kubectl_takes_them_for(text, value):
+def test_plain_words_have_the_same_meaning_as_in_kubectl(text, value):
     resolved = scalars.resolve(text)
 
     assert (resolved, type(resolved)) == (value, type(value))

@@ -10,7 +10,7 @@ def unsupported(raw):
     return [path_text(path) for path in support.unsupported(spec)]
 
 
-def test_rooks_defaults_are_not_named():
+def test_rooks_defaults_cause_no_warning():
     assert unsupported({}) == []
     assert (
         unsupported(
@@ -72,22 +72,22 @@ def test_rooks_defaults_are_not_named():
         ({"dataDirHostPath": "/data/rook"}, ["dataDirHostPath"]),
     ],
 )
-def test_what_is_set_without_effect_is_named(raw, paths):
+def test_a_field_without_an_effect_is_named(raw, paths):
     assert unsupported(raw) == paths
 
 
-def test_what_bare_hosts_give_anyway_is_not_named():
+def test_values_that_are_always_true_on_bare_hosts_cause_no_warning():
     assert unsupported({"network": {"provider": "host"}, "dataDirHostPath": "/var/lib/rook"}) == []
 
 
-def test_list_entries_are_named_once():
+def test_fields_in_list_entries_are_named_once():
     paths = (("storage", "nodes", 0, "resources"), ("storage", "nodes", 1, "resources"))
 
     assert support.sentence(paths) == "this release does not act on: spec.storage.nodes[].resources"
 
 
 @pytest.mark.parametrize("pattern", sorted(support.ACTED_ON | set(support.SATISFIED)))
-def test_the_table_names_fields_that_exist(pattern):
+def test_the_table_only_has_fields_that_exist(pattern):
     *parents, name = pattern.replace("[]", ".0").split(".")
     path = tuple(0 if part == "0" else part for part in parents)
 
@@ -126,7 +126,7 @@ def test_the_table_names_fields_that_exist(pattern):
         ),
     ],
 )
-def test_hosts_and_kubernetes_act_on_different_fields(raw, hosts, kubernetes):
+def test_other_fields_have_an_effect_on_hosts_than_in_kubernetes(raw, hosts, kubernetes):
     spec = CephClusterSpec.model_validate(raw)
     on_hosts = support.unsupported(spec)
     in_pods = support.unsupported(spec, support.Platform.KUBERNETES)

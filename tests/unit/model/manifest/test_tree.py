@@ -16,7 +16,7 @@ def problems(text):
     return [str(problem) for problem in tree.read(text, "f.yaml").problems]
 
 
-def test_nulls_are_absent_and_lists_are_tuples():
+def test_null_values_are_removed_and_lists_become_tuples():
     assert values("a: null\nb: [1, ~]\nc:\n  d:\n") == [{"b": (1, None), "c": {}}]
 
 
@@ -43,11 +43,11 @@ def test_aliases_and_merges_are_followed():
     ]
 
 
-def test_every_document_is_read_and_a_byte_order_mark_is_none_of_it():
+def test_every_document_is_read_and_a_byte_order_mark_is_ignored():
     assert values("\ufeffa: 1\n---\nb: 2\n---\n") == [{"a": 1}, {"b": 2}, None]
 
 
-def test_places_are_those_of_the_keys():
+def test_the_place_of_a_field_is_that_of_its_key():
     (document,) = tree.read("a:\n  b:\n    - c: 1\n    - d: 2\n", "f").documents
 
     assert nodes.place(document, ("a",)) == (1, 1)
@@ -88,7 +88,7 @@ LAUGHS = "a: &a [x,x,x,x,x,x,x,x,x,x]\n" + "".join(
         ("a: b: c\n", "f.yaml:1: is not valid YAML: mapping values are not allowed"),
     ],
 )
-def test_bad_yaml_is_named_with_its_line(text, problem):
+def test_invalid_yaml_is_reported_with_its_line(text, problem):
     (found,) = problems(text)
 
     assert found.startswith(problem)
@@ -100,7 +100,7 @@ def test_all_repeated_keys_are_named():
 
 
 class Writer(yaml.SafeDumper):
-    """PyYAML, but with quotes also around text that Kubernetes' tools take for something else."""
+    """PyYAML with quotes around texts that Kubernetes' tools would read as something else."""
 
 
 def quoted(writer: Writer, text: str) -> yaml.ScalarNode:
@@ -111,7 +111,7 @@ def quoted(writer: Writer, text: str) -> yaml.ScalarNode:
 Writer.add_representer(str, quoted)
 
 
-def test_text_that_looks_like_a_number_of_kubernetes_is_one() -> None:
+def test_text_that_kubernetes_reads_as_a_number_is_a_number() -> None:
     assert values("a: 0E0\nb: 1e3\nc: '0E0'\n") == [{"a": 0.0, "b": 1000.0, "c": "0E0"}]
 
 
@@ -122,7 +122,7 @@ def test_text_that_looks_like_a_number_of_kubernetes_is_one() -> None:
         max_leaves=20,
     )
 )
-def test_what_yaml_writes_comes_back(value):
+def test_values_written_as_yaml_are_read_back_unchanged(value):
     def tupled(item):
         if isinstance(item, dict):
             return {key: tupled(inner) for key, inner in item.items()}

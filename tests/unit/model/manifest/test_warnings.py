@@ -1,11 +1,11 @@
-"""What is accepted, but not in silence."""
+"""What is accepted with a warning."""
 
 import pytest
 
 from tests.fakes.manifests import SPEC, STORAGE, parse, warnings
 
 
-def test_nodes_beside_use_all_nodes_are_ignored_with_a_warning():
+def test_nodes_are_ignored_with_a_warning_if_use_all_nodes_is_set():
     text = STORAGE + "    useAllNodes: true\n    nodes:\n    - {name: a, config: null}\n"
 
     assert warnings(text) == [
@@ -16,7 +16,7 @@ def test_nodes_beside_use_all_nodes_are_ignored_with_a_warning():
     ]
 
 
-def test_unknown_fields_elsewhere_are_warned_about_and_ignored():
+def test_other_unknown_fields_are_ignored_with_a_warning():
     text = SPEC + (
         "  notAField: 1\n"
         "  mon: {cuont: 5}\n"
@@ -48,7 +48,7 @@ def test_unknown_fields_elsewhere_are_warned_about_and_ignored():
     assert parse(text).cluster.spec.mgr.modules[0].enabled is False
 
 
-def test_a_strange_key_of_settings_is_told_once():
+def test_an_unknown_key_of_osd_settings_is_reported_once():
     text = STORAGE + "    useAllNodes: true\n    config: {sizes: 1T, storeType: x}\n"
 
     assert warnings(text) == [
@@ -63,7 +63,7 @@ def test_a_strange_key_of_settings_is_told_once():
     ]
 
 
-def test_a_mistyped_kind_of_daemon_is_told_once():
+def test_a_misspelt_kind_of_daemon_is_reported_once():
     text = SPEC + (
         "  placement: {mons: {tolerations: [{operator: Exists}]}, zebra: {}}\n"
         "  resources: {osds: {limits: {cpu: 1}}}\n"
@@ -81,12 +81,31 @@ def test_a_mistyped_kind_of_daemon_is_told_once():
     ]
 
 
-def test_labels_that_placements_select_by_have_an_effect_on_hosts():
+def test_labels_that_placements_use_have_an_effect_on_hosts():
     text = SPEC + (
         "  labels: {all: {a: b}, mgr: {c: d}, exporter: {e: f}}\n  storage: {useAllNodes: true}\n"
     )
 
     assert warnings(text) == ["f.yaml:5: this release does not act on: spec.labels.exporter"]
+
+
+def test_a_selection_of_disks_that_another_one_overrides_is_named():
+    text = STORAGE + (
+        "    devices: [{name: sdb}]\n"
+        "    devicePathFilter: ^/dev/disk\n"
+        "    nodes:\n"
+        "    - {name: a, deviceFilter: ^sdc$}\n"
+        "    - {name: b, devices: [{name: sdd}], deviceFilter: ^sdc$}\n"
+        "    - {name: c}\n"
+    )
+
+    ignored = "is ignored: %s wins; remedy: keep one of them"
+    above = ignored % "spec.storage.devices"
+    assert warnings(text) == [
+        f'f.yaml:7: spec.storage.devicePathFilter: "^/dev/disk": {ignored % "devices"}',
+        f'f.yaml:9: spec.storage.nodes[0].deviceFilter: "^sdc$": {above}',
+        f'f.yaml:10: spec.storage.nodes[1].deviceFilter: "^sdc$": {ignored % "devices"}',
+    ]
 
 
 WARNED = [
@@ -112,7 +131,7 @@ WARNED = [
 
 
 @pytest.mark.parametrize(("spec", "warning"), WARNED)
-def test_what_works_but_perhaps_not_as_meant_is_warned_about(spec, warning):
+def test_settings_that_work_but_perhaps_not_as_intended_cause_warnings(spec, warning):
     assert any(found.startswith(f"f.yaml:5: {warning}") for found in warnings(SPEC + spec))
 
 
@@ -125,7 +144,7 @@ def test_names_and_links_do_not_look_like_patterns(name):
     assert warnings(text) == []
 
 
-def test_selectors_of_devices_are_settings_where_they_narrow_and_nowhere_else():
+def test_selectors_of_devices_are_only_allowed_where_many_devices_are_selected():
     config = "{size: '1T:', model: ST, vendor: SEAGATE, rotational: '1', limit: '3'}"
     text = STORAGE + (
         "    useAllNodes: true\n"
@@ -145,12 +164,12 @@ USED = "    useAllNodes: true\n"
 BACKFILLS = "  cephConfig: {osd: {osd_max_backfills: '3'%s}}\n"
 
 
-def test_a_limit_that_the_scheduler_of_osds_takes_back_is_warned_of():
+def test_a_limit_that_the_osds_scheduler_controls_causes_a_warning():
     assert warnings(STORAGE + USED + BACKFILLS % "") == [
         (
-            'f.yaml:7: spec.cephConfig.osd.osd_max_backfills: "3": is taken back by OSDs of Ceph '
-            "17 and later, whose scheduler sets it itself; remedy: set "
-            'osd_mclock_override_recovery_settings: "true" beside it, or leave it out'
+            'f.yaml:7: spec.cephConfig.osd.osd_max_backfills: "3": is removed again by OSDs '
+            "since Ceph 17, because their scheduler sets it; remedy: also set "
+            'osd_mclock_override_recovery_settings: "true", or remove the option'
         )
     ]
 
@@ -158,5 +177,5 @@ def test_a_limit_that_the_scheduler_of_osds_takes_back_is_warned_of():
 @pytest.mark.parametrize(
     "more", [", osd_mclock_override_recovery_settings: 'true'", ", osd_op_queue: wpq"]
 )
-def test_a_limit_that_osds_keep_is_taken_without_a_word(more):
+def test_a_limit_that_osds_keep_causes_no_warning(more):
     assert warnings(STORAGE + USED + BACKFILLS % more) == []

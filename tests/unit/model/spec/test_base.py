@@ -5,7 +5,7 @@ from orchestrator.model.spec import base
 
 
 @pytest.mark.parametrize("text", ["45s", "1h30m", "1.5h", "0", "100ms", "10us", "-1s", ""])
-def test_go_durations_are_taken(text):
+def test_go_durations_are_accepted(text):
     assert TypeAdapter(base.Duration).validate_python(text) == text
 
 
@@ -16,7 +16,7 @@ def test_other_durations_are_refused(text):
 
 
 @pytest.mark.parametrize("value", [500, "500M", "10Gi", "1.5", "1e3", "250m", "-1k", ".5"])
-def test_quantities_are_taken(value):
+def test_quantities_are_accepted(value):
     assert TypeAdapter(base.Quantity).validate_python(value) == value
 
 

@@ -25,5 +25,5 @@ from orchestrator.model.spec import durations
         ("10m0", None),
     ],
 )
-def test_c29_a_duration_is_read_or_known_not_to_be_one(text, expected):
+def test_a_duration_is_read_and_an_invalid_one_gives_none(text, expected):
     assert durations.seconds(text) == (pytest.approx(expected) if expected is not None else None)

@@ -16,7 +16,7 @@ DISKS = ("sda", "sdb", "sdh", "sdi", "sdaa", "nvme0n1", "nvme0n10", "nvme1n1p3")
         ("", set(DISKS)),
     ],
 )
-def test_a_filter_is_searched_for_anywhere_in_the_name(pattern, found):
+def test_a_filter_may_match_any_part_of_the_name(pattern, found):
     assert {disk for disk in DISKS if patterns.search(pattern, disk)} == found
 
 
@@ -36,16 +36,16 @@ def test_a_filter_is_searched_for_anywhere_in_the_name(pattern, found):
         "*",
     ],
 )
-def test_what_rooks_engine_refuses_is_refused(pattern):
+def test_patterns_that_rooks_engine_refuses_are_refused(pattern):
     with pytest.raises(patterns.PatternError):
         patterns.check(pattern)
 
 
 @pytest.mark.parametrize("pattern", ["(?P<disk>sd)", "(?i)SD", r"\pL+", "sd[[:alpha:]]", r"\Asd\z"])
-def test_what_rooks_engine_takes_is_taken(pattern):
+def test_patterns_that_rooks_engine_accepts_are_accepted(pattern):
     patterns.check(pattern)
 
 
-def test_the_reason_is_the_engines_own():
+def test_the_reason_is_that_of_the_engine():
     with pytest.raises(patterns.PatternError, match=r"invalid perl operator: \(\?!"):
         patterns.check("^sd(?!a)")

@@ -1,4 +1,4 @@
-"""Sizes as cephadm's drive groups write them."""
+"""Sizes in the format of cephadm's drive groups."""
 
 import pytest
 
@@ -20,7 +20,7 @@ GB = 10**9
         ("0G:1K", (0, 1000), (1001,)),
     ],
 )
-def test_a_size_or_range_holds_what_it_should(text, inside, outside):
+def test_a_size_or_range_matches_the_right_numbers_of_bytes(text, inside, outside):
     found = sizes.parse(text)
 
     assert all(found.holds(size) for size in inside)
@@ -41,6 +41,6 @@ def test_a_size_or_range_holds_what_it_should(text, inside, outside):
         ("40G:10G", "has a lowest size above the highest"),
     ],
 )
-def test_what_is_no_size_says_why(text, reason):
+def test_an_invalid_size_has_a_reason(text, reason):
     with pytest.raises(sizes.SizeError, match=reason):
         sizes.parse(text)

@@ -1,9 +1,9 @@
-"""Options of the mon store: what is wanted, what differs, and what is left alone."""
+"""Options in the store of the mons: which are wanted, which differ, and which are left alone."""
 
 import pytest
 
 from orchestrator.model.facts import Setting
-from orchestrator.planning import config
+from orchestrator.planning.config import config
 from tests.fakes import facts
 
 NETWORKS = {"addressRanges": {"public": ["192.0.2.0/24", "198.51.100.0/24"]}}
@@ -18,7 +18,7 @@ def planned(ceph_config, *present, **view):
     return list(config.steps(facts.context(seen, cephConfig=ceph_config)))
 
 
-def test_networks_and_ceph_config_are_wanted_and_ceph_config_wins():
+def test_the_manifest_sets_networks_and_ceph_config_and_ceph_config_wins():
     spec = facts.spec(
         network=NETWORKS,
         cephConfig={
@@ -33,7 +33,7 @@ def test_networks_and_ceph_config_are_wanted_and_ceph_config_wins():
     ]
 
 
-def test_a_new_cluster_begins_with_rooks_defaults_under_the_manifests_own():
+def test_a_new_cluster_gets_rooks_defaults_where_the_manifest_says_nothing():
     spec = facts.spec(network=NETWORKS, cephConfig={"global": {"mon_allow_pool_size_one": "false"}})
 
     assert settings(config.for_new_cluster(spec)) == [
@@ -44,11 +44,11 @@ def test_a_new_cluster_begins_with_rooks_defaults_under_the_manifests_own():
     ]
 
 
-def test_a_living_cluster_is_not_given_rooks_defaults():
+def test_an_existing_cluster_does_not_get_rooks_defaults():
     assert planned({}) == []
 
 
-def test_what_differs_is_set_in_one_step_with_both_values():
+def test_all_differences_are_set_in_one_step_that_shows_both_values():
     present = (
         Setting(section="mon", name="mon_data_avail_warn", value="30"),
         Setting(section="osd", name="osd_memory_target", value="4294967296"),
@@ -84,7 +84,7 @@ def test_a_secret_is_compared_by_its_digest_and_never_shown():
 
 
 @pytest.mark.parametrize("cluster", [None, facts.view(unanswered=("config",))])
-def test_settings_that_are_not_known_are_not_set(cluster):
+def test_options_are_not_set_while_ceph_does_not_tell_them(cluster):
     seen = facts.changed(facts.healthy(), cluster=cluster)
     context = facts.context(seen, cephConfig={"mon": {"mon_data_avail_warn": "5"}})
 

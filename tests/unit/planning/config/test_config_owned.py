@@ -1,11 +1,11 @@
-"""What is ours in the mon store and leaves the manifest goes; what is not stays (WISHES 18)."""
+"""An option that we have set is unset when it leaves the manifest. Options of others stay."""
 
 import pytest
 
 from orchestrator import planning
 from orchestrator.model.facts import Mgr, MgrModules, Owned, OwnedSecret, Setting
 from orchestrator.model.plan import SecretKey
-from orchestrator.planning import config
+from orchestrator.planning.config import config
 from tests.fakes import facts
 from tests.fakes.mon_store import digest
 
@@ -44,11 +44,24 @@ def test_an_option_of_ours_that_left_the_manifest_is_unset():
 
     assert [(one.section, one.name) for one in step.removed] == [("osd", "osd_max_backfills")]
     assert lines(found) == [
-        "unset config osd/osd_max_backfills: it is 3, and the manifest that set it no longer does"
+        "unset config osd/osd_max_backfills: it is 3, and the manifest no longer sets it"
     ]
 
 
-def test_it_is_known_for_ours_in_ceph_s_own_form():
+def test_an_option_that_had_another_value_before_gets_it_back():
+    owned = Owned(settings={"osd": {"x": "7000"}}, replaced={"osd": {"x": "8443"}})
+    found = seen(setting("osd", "x", "7000"), owned=owned)
+
+    (step,) = config.steps(facts.context(found))
+
+    assert step.removed == ()
+    assert [(one.name, one.value, one.owned) for one in step.settings] == [("x", "8443", False)]
+    assert lines(found) == [
+        "set config osd/x: 8443 again instead of 7000: the manifest no longer sets it"
+    ]
+
+
+def test_our_option_is_recognised_in_cephs_own_form():
     found = seen(
         setting("osd", "osd_memory_target", "4294967296"), owned=ours(osd_memory_target="4Gi")
     )
@@ -59,19 +72,19 @@ def test_it_is_known_for_ours_in_ceph_s_own_form():
 @pytest.mark.parametrize(
     ("present", "words"),
     [
-        ([setting("osd", "x", "9")], "it is now 9 by somebody else, and stays so"),
-        ([setting("osd", "x", "")], "it is now empty by somebody else, and stays so"),
+        ([setting("osd", "x", "9")], "somebody else has set it to 9, and it stays so"),
+        ([setting("osd", "x", "")], "somebody else has set it to empty, and it stays so"),
         ([], "it is not set"),
     ],
 )
-def test_what_somebody_changed_since_stays_and_is_no_longer_ours(present, words):
+def test_a_value_that_somebody_has_changed_stays_and_is_no_longer_ours(present, words):
     found = seen(*present, owned=ours(x="3"))
 
     (step,) = config.steps(facts.context(found))
 
     assert step.removed == ()
     assert [(one.section, one.name) for one in step.released] == [("osd", "x")]
-    assert lines(found) == [f"release config osd/x: {words}; it is no longer taken for ours"]
+    assert lines(found) == [f"release config osd/x: {words}; the orchestrator no longer manages it"]
 
 
 def test_options_of_others_stay():
@@ -88,12 +101,12 @@ def test_a_mask_and_another_order_of_its_parts_are_the_same_option():
     assert lines(found) == [
         (
             "unset config osd/rack:r1/class:ssd/osd_max_backfills: it is 2, "
-            "and the manifest that set it no longer does"
+            "and the manifest no longer sets it"
         )
     ]
 
 
-def test_a_secret_is_set_by_its_name_and_shown_by_its_hash():
+def test_the_plan_names_a_secret_option_and_shows_only_its_digest():
     found = seen(secrets=SECRETS)
 
     (step,) = config.steps(facts.context(found, cephConfigFromSecret=FROM_SECRET))
@@ -122,7 +135,7 @@ def test_secrets_are_compared_by_digests(value, given, stored, same):
     assert (lines(found, cephConfigFromSecret=FROM_SECRET) == []) is same
 
 
-def test_a_secret_that_is_not_there_is_named_and_what_was_set_stays():
+def test_a_missing_secret_is_named_and_the_old_value_stays():
     owned = Owned(secrets={"client": {"rgw_dns": OwnedSecret(given="sha256:1", stored="sha256:1")}})
     found = seen(setting("client", "rgw_dns", "sha256:1"), owned=owned)
 
@@ -133,7 +146,7 @@ def test_a_secret_that_is_not_there_is_named_and_what_was_set_stays():
     assert "rgw_dns from the key password of dns" in reason.message
 
 
-def test_an_optional_secret_that_is_not_there_is_not_asked_for():
+def test_a_missing_optional_secret_is_ignored():
     source = {"client": {"rgw_dns": {"name": "dns", "key": "password", "optional": True}}}
     owned = Owned(secrets={"client": {"rgw_dns": OwnedSecret(given="sha256:1", stored="sha256:1")}})
     found = seen(setting("client", "rgw_dns", "sha256:1"), owned=owned)
@@ -167,7 +180,7 @@ def test_a_new_cluster_gets_its_secrets_in_a_step_after_its_mons():
     assert first == ["rgw_cache_enabled"]
 
 
-def test_a_module_that_runs_is_restarted_for_its_options_and_no_other():
+def test_only_the_running_module_with_changed_options_is_restarted():
     modules = MgrModules(enabled=("prometheus", "dashboard"))
     spec = {"monitoring": {"port": 9999}}
 

@@ -1,4 +1,4 @@
-"""When an upgrade of OSDs is over."""
+"""When the upgrade of all OSDs is complete."""
 
 from dataclasses import replace
 
@@ -6,7 +6,7 @@ import pytest
 
 from orchestrator import planning
 from orchestrator.model.plan import ConfigStep
-from orchestrator.planning import osd_release
+from orchestrator.planning.config import osd_release
 from tests.fakes import facts
 
 SQUID = "ceph version 19.2.3 (c92aebb) squid (stable)"
@@ -37,7 +37,7 @@ def view(osds=(TENTACLE,), mons=(TENTACLE,), required="squid", **values):
         (None, ""),
     ],
 )
-def test_it_is_over_once_all_run_one_newer_release(cluster, expected):
+def test_the_new_release_is_required_once_all_daemons_run_it(cluster, expected):
     assert osd_release.due(cluster) == expected
 
 
@@ -45,13 +45,13 @@ def test_it_is_over_once_all_run_one_newer_release(cluster, expected):
     ("up", "in_", "expected"),
     [(False, True, ""), (False, False, "tentacle"), (True, True, "tentacle")],
 )
-def test_one_that_is_down_and_has_data_may_be_an_older_one(up, in_, expected):
+def test_nothing_is_required_while_an_osd_with_data_is_down(up, in_, expected):
     first, *others = facts.view().osds
     osds = (replace(first, up=up, in_=in_), *others)
     assert osd_release.due(replace(view(), osds=osds)) == expected
 
 
-def test_it_is_a_change_of_its_own_and_nothing_once_it_is_so():
+def test_the_change_is_listed_once_and_nothing_follows():
     spec = facts.spec(mgr={"count": 2})
     plan = planning.plan(spec, facts.changed(facts.healthy(), cluster=view()))
     (step,) = plan.steps
@@ -59,8 +59,8 @@ def test_it_is_a_change_of_its_own_and_nothing_once_it_is_so():
     assert step.osd_release == "tentacle"
     (change,) = step.changes
     assert f"{change.action} {change.subject}: {change.reason}" == (
-        "set oldest release of OSDs: tentacle instead of squid: all OSDs run it, and no older one "
-        "may come up from now on"
+        "set oldest release of OSDs: tentacle instead of squid: all OSDs run it, and OSDs of older "
+        "releases can no longer start"
     )
     so = facts.changed(facts.healthy(), cluster=view(required="tentacle"))
     assert planning.plan(spec, so).converged

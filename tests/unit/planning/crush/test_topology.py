@@ -1,8 +1,9 @@
-"""Labels of hosts as CRUSH locations: new hosts by their labels, known ones as they are."""
+"""Labels of hosts as places in the CRUSH map: they decide for new hosts and not for known ones."""
 
 from dataclasses import replace
 
-from orchestrator.planning import topology
+from orchestrator.planning.crush import topology
+from orchestrator.planning.crush.crush_names import Buckets
 from tests.fakes import facts
 
 ZONE, RACK = "topology.kubernetes.io/zone", "topology.rook.io/rack"
@@ -15,10 +16,11 @@ def host(name, **labels):
 
 def room(*given, **there):
     known = {f"store-{name}": {"root": "default", **place} for name, place in there.items()}
-    return facts.changed(facts.empty(), *given, cluster=facts.view(crush_hosts=known))
+    seen = facts.changed(facts.empty(), *given, cluster=facts.view(crush_hosts=known))
+    return Buckets(facts=seen)
 
 
-def test_a_new_host_goes_where_its_labels_say_in_rooks_order_and_names():
+def test_a_new_host_is_placed_by_its_labels_in_rooks_order_and_names():
     given = host("a", zone="eu.1", rack="r1")
 
     found = topology.location(facts.spec(), room(given), given)
@@ -26,7 +28,7 @@ def test_a_new_host_goes_where_its_labels_say_in_rooks_order_and_names():
     assert found == "root=default host=store-a rack=r1 zone=eu-1"
 
 
-def test_every_level_of_rook_is_known_the_widest_first():
+def test_every_level_of_rook_is_known_widest_first():
     assert list(topology.LEVELS.items())[:3] == [
         ("region", "topology.kubernetes.io/region"),
         ("zone", "topology.kubernetes.io/zone"),
@@ -35,7 +37,7 @@ def test_every_level_of_rook_is_known_the_widest_first():
     assert list(topology.LEVELS)[3:] == ["room", "pod", "pdu", "row", "rack", "chassis"]
 
 
-def test_a_known_host_stays_where_the_map_has_it_and_the_command_is_named():
+def test_a_known_host_keeps_its_place_and_the_command_to_move_it_is_named():
     given = host("a", zone="x", rack="r1")
     seen = room(given, a={"rack": "r9"})
 
@@ -43,12 +45,12 @@ def test_a_known_host_stays_where_the_map_has_it_and_the_command_is_named():
     (notice,) = topology.notices(facts.spec(), seen)
     assert (notice.code, notice.host) == ("TopologyDiffers", "store-a")
     assert notice.message == (
-        "its labels say zone=x rack=r1, and its OSDs are elsewhere in the CRUSH map; they stay. "
-        "`ceph osd crush move store-a root=default zone=x rack=r1` moves them, and data"
+        "its labels say zone=x rack=r1, but its OSDs are elsewhere in the CRUSH map; they stay "
+        "there. `ceph osd crush move store-a root=default zone=x rack=r1` moves them, and data"
     )
 
 
-def test_nothing_is_said_of_a_host_that_is_where_its_labels_say_or_has_none():
+def test_a_host_that_agrees_with_its_labels_or_has_none_needs_no_notice():
     given = (host("a", rack="r1"), host("b"))
     seen = room(*given, a={"rack": "r1"}, b={"rack": "r7"})
 
@@ -65,7 +67,7 @@ def test_racks_of_the_same_name_in_two_zones_are_refused_on_the_later_host():
     assert conflicts(*given) == {"store-b": "its labels put rack r1 into zone y, and others into x"}
 
 
-def test_a_name_is_of_one_level():
+def test_a_name_cannot_belong_to_two_levels():
     assert conflicts(host("a", zone="x"), host("b", rack="x")) == {
         "store-b": "its labels call a rack x, and that is the name of a zone already"
     }
@@ -78,7 +80,7 @@ def test_a_name_is_of_one_level():
     assert list(conflicts(host("a", zone="x", rack="x"))) == ["store-a"]
 
 
-def test_the_map_itself_counts_and_a_host_in_it_is_never_refused():
+def test_the_map_wins_over_labels_and_a_host_in_it_is_never_refused():
     given = (host("a", zone="x", rack="r1"), host("b", zone="x"))
 
     assert conflicts(*given, b={"rack": "r1", "zone": "y"}) == {

@@ -1,31 +1,39 @@
-"""Why an existing daemon needs work; the first thing wrong is named."""
+"""Why an existing daemon needs work. Only the first fault is named."""
 
 from dataclasses import replace
 
 import pytest
 
+from orchestrator import planning
 from orchestrator.model.endpoints import Ports
-from orchestrator.model.facts import Conf, DaemonType
-from orchestrator.planning.upkeep import listed_mons, upkeep
+from orchestrator.model.facts import Conf, DaemonType, Store
+from orchestrator.model.plan import Action, Change
+from orchestrator.planning.daemons.daemon_repair import listed_mons, needed_repair, shared_lines
 from tests.fakes import facts
 
+FILE = "/etc/ceph/ceph.conf"
 CONF = Conf(present=True, fsid=facts.OURS, mon_host=facts.MON_HOST)
 
 
 def need(daemon, conf=CONF, others=()):
     host = facts.host("store-a", conf=conf, daemons=(*others, daemon))
-    return upkeep(host, daemon, record="r", fsid=facts.OURS, mons=facts.MONS)
+    return needed_repair(host, daemon, record="r", fsid=facts.OURS, mons=facts.MONS)
 
 
-def test_a_daemon_as_it_was_set_up_needs_nothing():
+def test_an_unchanged_daemon_needs_nothing():
     assert need(facts.mon("a", record="r")) is None
 
 
-def test_a_daemon_that_is_to_be_left_alone_needs_nothing_of_its_own():
+def test_a_daemon_that_must_be_left_alone_needs_nothing_itself():
     daemon = facts.mon("a", record="old", drifted=("/x: missing",), active="", left_alone=True)
     assert need(daemon) is None
     found = need(replace(daemon, active="active"), conf=Conf())
     assert (found.conf_only, found.restarts) == (True, False)
+
+
+def test_a_mon_that_cannot_start_is_in_no_step_even_if_ceph_conf_is_outdated():
+    stuck = facts.mon("a", record="r", active="failed", store=Store.REFUSED)
+    assert need(stuck, conf=Conf()) is None
 
 
 @pytest.mark.parametrize(
@@ -47,7 +55,7 @@ def test_a_daemon_that_is_to_be_left_alone_needs_nothing_of_its_own():
         ({"record": "old", "active": "failed"}, "start", "ceph-mon@a is failed", False),
     ],
 )
-def test_what_is_wrong_is_named(values, action, reason, restarts):
+def test_the_fault_is_named(values, action, reason, restarts):
     found = need(facts.mon("a", **{"record": "r", **values}))
 
     assert (found.change.action, found.change.subject, found.change.reason) == (
@@ -82,7 +90,7 @@ def test_what_is_wrong_is_named(values, action, reason, restarts):
         ),
     ],
 )
-def test_a_ceph_conf_that_is_behind_is_named_as_a_file(conf, reason):
+def test_an_outdated_ceph_conf_is_named_by_its_path(conf, reason):
     found = need(facts.mon("a", record="r"), conf)
 
     assert (found.change.subject, found.change.reason) == ("/etc/ceph/ceph.conf", reason)
@@ -90,11 +98,56 @@ def test_a_ceph_conf_that_is_behind_is_named_as_a_file(conf, reason):
     assert not found.restarts
 
 
-def test_ceph_conf_is_planned_with_the_first_kind_of_daemon_alone():
+def test_only_the_first_kind_of_daemon_repairs_ceph_conf():
     old = replace(CONF, mon_host="192.0.2.1")
 
     assert need(facts.mgr("a", record="r"), old, others=(facts.mon("a", record="r"),)) is None
     assert need(facts.mgr("a", record="r"), old).conf_only
+
+
+def test_the_file_that_mons_of_a_host_share_has_one_line():
+    seen = facts.healthy()
+    here, left = seen.hosts["store-a"], seen.hosts["store-b"]
+    own = {"addresses": (*here.addresses, *left.addresses), "conf": Conf()}
+    both = replace(here, daemons=(*here.daemons, facts.mon("b")), **own)
+    others = tuple(one for one in left.daemons if one.type is not DaemonType.MON)
+    found = facts.changed(seen, both, replace(left, addresses=("192.0.2.9/24",), daemons=others))
+    wanted = facts.spec(mon={"count": 3, "allowMultiplePerNode": True}, mgr={"count": 2})
+
+    (step,) = planning.plan(wanted, found).steps
+
+    assert [(one.subject, one.host) for one in step.changes] == [(FILE, "store-a")]
+    assert [one.id for one in step.targets] == ["a", "b"]  # each has options of its own in it
+
+
+def test_the_file_that_mgrs_of_a_host_share_has_one_line():
+    host = facts.host("store-d", daemons=(facts.mgr("c"), facts.mgr("d")))
+    wanted = facts.spec(mgr={"count": 4, "allowMultiplePerNode": True})
+
+    plan = planning.plan(wanted, facts.changed(facts.healthy(), host))
+
+    assert [one.host for one in plan.changes if one.subject == FILE] == ["store-d"]
+
+
+def test_one_line_has_all_reasons_and_other_lines_stay_as_they_are():
+    def change(subject, reason, host="store-a"):
+        return Change(action=Action.REPAIR, subject=subject, host=host, reason=reason)
+
+    given = [
+        change(FILE, "no mons"),
+        change("mon.a", "x"),
+        change(FILE, "no mons"),
+        change(FILE, "no place"),
+        change("mon.a", "x"),
+        change(FILE, "no mons", "store-b"),
+    ]
+
+    assert list(shared_lines(given)) == [
+        change(FILE, "no mons; no place"),
+        change("mon.a", "x"),
+        change("mon.a", "x"),
+        change(FILE, "no mons", "store-b"),
+    ]
 
 
 def test_a_leftover_without_data_does_not_hide_an_old_ceph_conf():
@@ -103,7 +156,7 @@ def test_a_leftover_without_data_does_not_hide_an_old_ceph_conf():
     assert need(facts.mgr("a", record="r"), Conf(), others=(leftover,)).conf_only
 
 
-def test_an_osds_directory_is_in_memory_and_its_host_is_looked_after_all_the_same():
+def test_an_osds_folder_may_be_empty_and_its_host_still_gets_ceph_conf():
     daemon = facts.daemon(DaemonType.OSD, "0", data=False, record="r")
 
     assert need(daemon, Conf()).conf_only
@@ -125,12 +178,14 @@ LOCATION = "root=default host=store-a zone=z"
     ],
     ids=["missing", "other", "same", "not-told"],
 )
-def test_where_osds_are_is_looked_for_also_where_a_mon_has_repaired_the_conf(found, reason):
+def test_the_crush_location_is_checked_even_if_a_mon_has_repaired_ceph_conf(found, reason):
     daemon = facts.daemon(DaemonType.OSD, "0", record="r")
     conf = replace(CONF, crush_location=found)
     host = facts.host("store-a", conf=conf, daemons=(facts.mon("a", record="r"), daemon))
 
-    need = upkeep(host, daemon, record="r", fsid=facts.OURS, mons=facts.MONS, location=LOCATION)
+    need = needed_repair(
+        host, daemon, record="r", fsid=facts.OURS, mons=facts.MONS, location=LOCATION
+    )
 
     assert (need and need.change.reason) == reason
     assert need is None or (need.conf_only, need.restarts) == (True, False)
@@ -157,16 +212,16 @@ BOTH_6 = {("v2", "2001:db8::1", 3300), ("v1", "2001:db8::1", 6789)}
         ("", set()),
     ],
 )
-def test_c19_the_mons_of_a_ceph_conf_are_read_whatever_their_form(mon_host, expected):
+def test_the_mons_in_a_ceph_conf_are_read_in_every_form(mon_host, expected):
     assert listed_mons(mon_host) == expected
 
 
-def test_a_conf_with_the_old_messenger_is_behind_when_mons_speak_the_new_one_alone():
+def test_a_ceph_conf_with_the_old_messenger_is_outdated_if_mons_only_use_the_new_one():
     daemon = facts.mon("a", record="r")
     mons = tuple(replace(mon, ports=Ports(v1=0)) for mon in facts.MONS)
     host = facts.host("store-a", conf=CONF, daemons=(daemon,))
 
-    need = upkeep(host, daemon, record="r", fsid=facts.OURS, mons=mons)
+    need = needed_repair(host, daemon, record="r", fsid=facts.OURS, mons=mons)
 
     assert need is not None
     assert need.change.reason == ("it has other ports for the mons 192.0.2.1, 192.0.2.2, 192.0.2.3")

@@ -1,4 +1,4 @@
-"""A daemon that runs and has not reported yet is worth a wait, and holds nothing up."""
+"""Running daemons that have not reported to the mons yet: the run waits, but other work goes on."""
 
 from orchestrator import planning
 from orchestrator.converge import Patience, converge
@@ -9,7 +9,7 @@ from tests.fakes.machines import Machines
 from tests.fakes.stores import world
 
 
-def test_a_mgr_that_ceph_does_not_list_yet_is_waited_for() -> None:
+def test_a_mgr_that_ceph_does_not_list_yet_is_awaited() -> None:
     machines = room(3, 0)
     the_world = world(cluster(mgr={"count": 2}), machines)
     machines.unlisted_mgrs = {"b"}
@@ -26,7 +26,7 @@ def test_a_mgr_that_ceph_does_not_list_yet_is_waited_for() -> None:
 
 
 def with_an_osd_that_boots() -> tuple[Machines, World, ClusterKey]:
-    """A cluster that was converged, and whose osd.1 is not up any more."""
+    """A converged cluster whose osd.1 is starting again."""
     machines = room(2, 1)
     the_world = world(cluster(mon={"count": 1}), machines)
     key = the_world.specs.cluster.key  # type: ignore[attr-defined]
@@ -36,7 +36,7 @@ def with_an_osd_that_boots() -> tuple[Machines, World, ClusterKey]:
     return machines, the_world, key
 
 
-def test_an_osd_that_boots_is_waited_for() -> None:
+def test_an_osd_that_is_starting_is_awaited() -> None:
     _, the_world, key = with_an_osd_that_boots()
     result = reconcile(key, the_world)
     assert not result.plan.steps
@@ -44,7 +44,7 @@ def test_an_osd_that_boots_is_waited_for() -> None:
         ("OsdStarting", True)
     ]
     assert result.plan.blocked[0].message == (
-        "running, and not up in Ceph's view: osd.1 on store-2"
+        "running, but Ceph does not list them as up yet: osd.1 on store-2"
     )
 
 

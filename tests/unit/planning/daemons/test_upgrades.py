@@ -1,11 +1,11 @@
-"""Another release of Ceph in the image: when it is rolled out, and when it is not."""
+"""When the image with another release of Ceph is used, and when it is refused."""
 
 from dataclasses import replace
 
 import pytest
 
 from orchestrator import planning
-from orchestrator.planning import upgrades
+from orchestrator.planning.daemons import upgrades
 from tests.fakes import facts
 
 
@@ -40,7 +40,23 @@ def test_the_manifest_may_skip_the_checks():
     assert codes(running("19.2.3", health="HEALTH_ERR"), skipUpgradeChecks=True) == []
 
 
-def test_an_upgrade_that_was_begun_goes_on():
+@pytest.mark.parametrize(
+    ("image", "spec", "expected"),
+    [
+        ("20.2.4", {}, ["UpgradeRefused"]),
+        ("19.2.4", {}, []),
+        ("20.2.4", {"skipUpgradeChecks": True}, []),
+    ],
+)
+def test_an_upgrade_is_refused_if_some_daemons_would_keep_the_old_release(image, spec, expected):
+    found = running("19.2.3", image=image)
+    one = {"ceph version 19.2.3 (0123) squid (stable)": 1}
+    versions = {**found.cluster.versions, "rbd-mirror": one, "tcmu-runner": {}}
+    found = facts.changed(found, cluster=replace(found.cluster, versions=versions))
+    assert codes(found, **spec) == expected
+
+
+def test_an_upgrade_that_has_begun_continues():
     assert codes(running("19.2.3", "20.2.4", health="HEALTH_ERR")) == []
 
 
@@ -54,12 +70,12 @@ def test_an_upgrade_that_was_begun_goes_on():
         facts.changed(running("19.2.3"), cluster=None),
     ],
 )
-def test_what_is_no_upgrade_or_not_known_is_not_refused(found):
+def test_the_same_release_or_an_unknown_one_is_not_refused(found):
     assert codes(found) == []
 
 
 @pytest.mark.parametrize("skip", [True, False])
-def test_ceph_never_goes_back_to_an_older_release(skip):
+def test_a_downgrade_is_always_refused(skip):
     found = running("20.2.4", "19.2.3", image="19.2.3")
     assert codes(found, skipUpgradeChecks=skip) == ["DowngradeRefused"]
     assert codes(running("20.2.4", image="20.2.1")) == []
@@ -74,7 +90,22 @@ def test_a_refused_upgrade_changes_nothing():
     assert "HEALTH_ERR" in reason.message
 
 
-def test_a_deletion_is_no_upgrade():
+def test_a_deletion_is_not_refused_as_an_upgrade():
     plan = planning.plan(facts.spec(), running("19.2.3", health="HEALTH_ERR"), deleting=True)
 
     assert "UpgradeRefused" not in [one.code for one in plan.blocked]
+
+
+@pytest.mark.parametrize(
+    ("image", "osds", "expected"),
+    [("20.2.4", "20.2.4", False), ("20.2.4", "19.2.3", True), ("", "19.2.3", False)],
+)
+def test_an_upgrade_is_unfinished_until_the_last_osd_has_the_release(image, osds, expected):
+    found = running("20.2.4", image=image)
+    versions = {
+        "mon": {"ceph version 20.2.4 (0123) tentacle (stable)": 3},
+        "osd": {f"ceph version {osds} (0123) (stable)": 1},
+        "mds": {"ceph version 19.2.3 (0123) squid (stable)": 1},
+    }
+    found = facts.changed(found, cluster=replace(found.cluster, versions=versions))
+    assert upgrades.is_unfinished(found) is expected

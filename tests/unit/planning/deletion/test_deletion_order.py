@@ -1,4 +1,4 @@
-"""How a cluster goes: in a safe order, only what is its own, and data only when confirmed."""
+"""A cluster is deleted in a safe order, without things of others; its data only if confirmed."""
 
 from dataclasses import replace
 
@@ -23,7 +23,7 @@ WORDS = {"cleanupPolicy": CONFIRMED}
 
 
 def healthy():
-    """As hosts tell it: nothing that a mgr has names its cluster."""
+    """A healthy cluster as its hosts report it: a mgr does not name its cluster."""
     seen = facts.healthy()
     for name in seen.hosts:
         seen = facts.with_daemon(seen, name, DaemonType.MGR, fsid=NO_FSID)
@@ -42,7 +42,7 @@ def lines(found):
 
 
 def stopped(seen):
-    """The cluster after its daemons were taken away; ceph.conf is still there."""
+    """The cluster after its daemons were removed. ceph.conf still exists."""
     idle = {"active": "inactive", "enabled": False, "record": ""}
     for name in seen.hosts:
         for kind in DaemonType:
@@ -51,12 +51,12 @@ def stopped(seen):
 
 
 def bare(seen):
-    """And after its configuration was, too."""
+    """The same after its configuration was removed too."""
     hosts = (replace(host, conf=Conf()) for host in stopped(seen).hosts.values())
     return replace(facts.changed(stopped(seen), *hosts), identity=None)
 
 
-def test_mgrs_and_osds_go_before_the_mons_and_configuration_last():
+def test_mgrs_and_osds_stop_first_then_mons_and_configuration_goes_last():
     found = plan(healthy())
 
     assert [type(step) for step in found.steps] == [AbsentStep, AbsentStep, CleanupStep]
@@ -75,7 +75,57 @@ def test_mgrs_and_osds_go_before_the_mons_and_configuration_last():
     assert not found.blocked
 
 
-def test_without_the_words_no_data_goes_and_ceph_is_told_nothing():
+def test_a_ceph_conf_of_others_stays_and_the_plan_names_the_lines_that_go():
+    seen = stopped(facts.healthy())
+    hosts = [
+        replace(host, conf=replace(host.conf, ours=ours))
+        for host, ours in zip(seen.hosts.values(), ("all", "lines", "nothing"), strict=True)
+    ]
+
+    (step,) = plan(facts.changed(seen, *hosts)).steps
+
+    assert [(one.subject, one.reason) for one in step.changes] == [
+        ("/etc/ceph/ceph.conf", "the cluster is deleted"),
+        (
+            "lines of /etc/ceph/ceph.conf",
+            "the cluster is deleted; what others wrote into it stays",
+        ),
+    ]
+
+
+def test_the_plan_names_what_others_had_before_of_a_service():
+    seen = stopped(facts.healthy())
+    crash = Service(name="crash", record="r", stays=("ceph-crash.service",))
+    rotation = Service(name="logrotate", record="r")
+    host = replace(seen.hosts["store-a"], services=(crash, rotation))
+
+    (step,) = plan(facts.changed(seen, host)).steps
+
+    assert [(one.subject, one.reason) for one in step.changes[:2]] == [
+        (
+            "service crash",
+            "the cluster is deleted; ceph-crash.service was there before and stays",
+        ),
+        ("service logrotate", "the cluster is deleted"),
+    ]
+
+
+def test_daemons_of_others_that_lose_their_cluster_are_named():
+    told = {
+        "fsmap": {"by_rank": [{"name": "store-a", "status": "up:active"}]},
+        "servicemap": {"services": {"rgw": {"daemons": {}}, "mgr": {}}},
+    }
+    seen = facts.changed(facts.healthy(), cluster=facts.view(status=told))
+
+    assert [(one.code, one.message) for one in plan(seen).notices] == [
+        (
+            "OthersStay",
+            "mds.store-a, rgw: set up by others; they are not stopped, and lose their cluster",
+        )
+    ]
+
+
+def test_without_confirmation_no_data_is_deleted_and_ceph_is_told_nothing():
     found = plan(healthy())
 
     absent = [step for step in found.steps if isinstance(step, AbsentStep)]
@@ -86,7 +136,7 @@ def test_without_the_words_no_data_goes_and_ceph_is_told_nothing():
     assert {(one.daemons, one.devices, one.osds) for one in last.hosts} == {((), (), ())}
 
 
-def test_with_the_words_disks_data_and_keys_go_in_the_last_step():
+def test_with_confirmation_disks_data_and_keys_are_deleted_last():
     seen = healthy()
     host = replace(seen.hosts["store-a"], admin_keyring=True)
     disks = {"method": "complete", "dataSource": "random", "iteration": 3}
@@ -109,7 +159,7 @@ def test_with_the_words_disks_data_and_keys_go_in_the_last_step():
     )
 
 
-def test_what_is_half_done_goes_on_where_it_stopped():
+def test_an_interrupted_deletion_continues():
     half = facts.with_daemon(
         healthy(), "store-a", DaemonType.OSD, active="inactive", enabled=False, record=""
     )
@@ -123,17 +173,17 @@ def test_what_is_half_done_goes_on_where_it_stopped():
     [{"active": "failed"}, {"active": "unknown"}, {"enabled": True}, {"record": "r"}],
     ids=str,
 )
-def test_a_daemon_is_gone_only_when_nothing_of_it_is_set_up(left):
+def test_a_daemon_is_removed_only_when_all_its_parts_are(left):
     seen = facts.with_daemon(bare(healthy()), "store-a", DaemonType.MON, **left)
 
     assert lines(plan(seen)) == [["remove mon.a on store-a"]]
 
 
-def test_nothing_is_left_to_do_when_only_data_is_left():
+def test_nothing_is_left_to_do_if_only_data_is_left():
     assert plan(bare(healthy())).converged
 
 
-def test_the_words_can_be_said_later():
+def test_the_confirmation_may_come_later():
     found = plan(bare(healthy()), **WORDS)
 
     assert [type(step) for step in found.steps] == [CleanupStep]
@@ -145,8 +195,8 @@ def test_hosts_that_do_not_answer_are_named_and_the_others_are_cleared():
 
     assert [(one.code, one.host) for one in found.blocked] == [("HostUnreachable", "store-c")]
     assert found.blocked[0].message == (
-        "it cannot be told what it holds of the cluster: connection timed out; the deletion is not "
-        "finished before it answers, or leaves the inventory"
+        "it may still have parts of the cluster: connection timed out; the deletion ends only "
+        "when it answers, or leaves the inventory"
     )
     assert {one.host for one in found.changes} == {"store-a", "store-b"}
     assert not plan(facts.changed(bare(healthy()), facts.silent("store-c"))).converged
@@ -157,7 +207,7 @@ def lost(**more):
     return replace(facts.silent("store-c"), pods=True, **more)
 
 
-def test_a_lost_node_holds_up_only_a_deletion_that_clears_its_disks():
+def test_a_lost_node_only_delays_a_deletion_that_clears_its_disks():
     seen = facts.changed(bare(healthy()), lost())
     assert plan(seen).converged
     assert [one.host for one in plan(seen, **WORDS).blocked] == ["store-c"]
@@ -166,13 +216,13 @@ def test_a_lost_node_holds_up_only_a_deletion_that_clears_its_disks():
     assert {one.host for one in going.changes} == {"store-a", "store-b"}
 
 
-def test_a_node_on_which_a_step_failed_holds_up_every_deletion():
+def test_a_node_where_a_step_failed_delays_every_deletion():
     seen = facts.changed(bare(healthy()), lost(refusal="HostFailed"))
     assert [one.code for one in plan(seen).blocked] == ["HostFailed"]
 
 
 def other(seen, name="store-b"):
-    """A host that holds daemons and a disk of another cluster beside ours."""
+    """A host with daemons and a disk of another cluster, and with ours."""
     host = seen.hosts[name]
     theirs = (
         facts.daemon(DaemonType.OSD, "7", fsid=facts.OTHER),
@@ -194,7 +244,7 @@ def test_what_belongs_to_another_cluster_is_not_in_the_plan(spec):
     assert plan(other(healthy()), **spec).steps == plan(healthy(), **spec).steps
 
 
-def test_a_mgr_names_no_cluster_so_the_hosts_ceph_conf_speaks_for_it():
+def test_a_mgr_belongs_to_the_cluster_in_its_hosts_ceph_conf():
     seen = healthy()
     host = replace(seen.hosts["store-b"], conf=Conf(present=True, fsid=facts.OTHER))
 
@@ -216,7 +266,7 @@ def test_without_a_ceph_conf_a_mgr_beside_another_cluster_is_left_alone():
     assert "data of mon.b" in beside
 
 
-def test_what_runs_beside_the_daemons_goes_with_the_configuration():
+def test_services_are_removed_with_the_configuration():
     seen = healthy()
     service = Service(name="crash", record="r")
     host = replace(seen.hosts["store-c"], services=(service, Service(name="logrotate")))
@@ -232,7 +282,7 @@ def aside(kind, name, fsid=facts.OURS):
     return PutAside(type=kind, id=name, fsid=fsid)
 
 
-def test_a_host_that_holds_nothing_but_what_was_put_aside_is_cleared_as_well():
+def test_a_host_that_only_has_data_of_removed_daemons_is_cleared_too():
     stores = (aside(DaemonType.MON, "d"), aside(DaemonType.OSD, "7"))
     seen = facts.changed(bare(healthy()), facts.host("store-d", put_aside=stores))
 
@@ -244,7 +294,7 @@ def test_a_host_that_holds_nothing_but_what_was_put_aside_is_cleared_as_well():
 
 
 @pytest.mark.parametrize("fsid", [facts.OTHER, NO_FSID], ids=["another", "unknown"])
-def test_what_was_put_aside_of_no_cluster_or_another_one_stays(fsid):
+def test_data_of_removed_daemons_of_another_or_no_cluster_stays(fsid):
     host = facts.host("store-d", put_aside=(aside(DaemonType.MON, "d", fsid),))
 
     found = plan(facts.changed(healthy(), host), **WORDS)
@@ -252,7 +302,7 @@ def test_what_was_put_aside_of_no_cluster_or_another_one_stays(fsid):
     assert "store-d" not in {one.host for one in found.changes}
 
 
-def test_crash_dumps_go_with_the_data_of_the_host_alone():
+def test_crash_dumps_are_only_deleted_with_the_data_of_their_host():
     seen = healthy()
     crashed = replace(seen.hosts["store-b"], crash_dumps=2)
     client = facts.host("store-d", crash_dumps=5)
@@ -268,7 +318,7 @@ def test_crash_dumps_go_with_the_data_of_the_host_alone():
     assert "dump" not in str(plan(facts.changed(seen, foreign), **WORDS).changes)
 
 
-def test_osds_in_logical_volumes_go_by_their_uuid():
+def test_osds_in_logical_volumes_are_deleted_by_their_uuid():
     seen = healthy()
     host = seen.hosts["store-a"]
     label = facts.osd_disk("dm-0", 0, facts.OURS)
@@ -282,7 +332,16 @@ def test_osds_in_logical_volumes_go_by_their_uuid():
     assert found.changes[0].subject == "osd.0 on /dev/vg/lv"
 
 
-def test_two_clusters_and_no_sure_sign_are_refused_with_both():
+def test_unreadable_logical_volumes_only_delay_the_deletion_of_data():
+    seen = healthy()
+    seen = facts.changed(seen, replace(seen.hosts["store-a"], volumes_error="it gave no answer"))
+    (reason,) = plan(seen, **WORDS).blocked
+    assert (reason.code, reason.host) == ("VolumesNotListed", "store-a")
+    assert reason.message.endswith("on its logical volumes: it gave no answer")
+    assert plan(seen).blocked == ()
+
+
+def test_if_hosts_have_two_clusters_and_nothing_decides_both_are_named_and_refused():
     seen = replace(other(healthy()), cluster=None, identity=None)
 
     found = plan(seen, **WORDS)
@@ -293,7 +352,7 @@ def test_two_clusters_and_no_sure_sign_are_refused_with_both():
     assert facts.OTHER in found.blocked[0].message
 
 
-def test_a_stored_identity_says_which_of_two_is_meant():
+def test_a_stored_identity_decides_between_two_clusters():
     seen = replace(other(healthy()), cluster=None)
 
     assert {one.host for one in plan(seen).changes} == {"store-a", "store-b", "store-c"}
@@ -311,7 +370,7 @@ def test_a_stored_identity_that_the_mons_contradict_is_refused():
     assert found.steps == ()
 
 
-def test_hosts_that_hold_nothing_need_nothing():
+def test_hosts_without_anything_need_nothing():
     assert plan(facts.empty("store-a")).converged
     assert not plan(facts.changed(facts.empty("store-a"), facts.silent("store-b"))).converged
 
@@ -319,7 +378,7 @@ def test_hosts_that_hold_nothing_need_nothing():
 POOLS = {"df": {"pools": {"rbd": 7, "cephfs": 12}}}
 
 
-def test_a_confirmed_deletion_waits_for_pools_of_users():
+def test_a_confirmed_deletion_waits_while_pools_have_data():
     found = plan(facts.changed(healthy(), cluster=facts.view(**POOLS)), **WORDS)
 
     assert found.steps == ()
@@ -338,7 +397,7 @@ UNTOLD = {
 
 
 @pytest.mark.parametrize(("cluster", "why"), UNTOLD.values(), ids=UNTOLD)
-def test_c23_pools_that_nobody_tells_of_are_not_taken_for_none(cluster, why):
+def test_pools_are_not_taken_for_empty_if_ceph_does_not_answer(cluster, why):
     seen = replace(healthy(), cluster=cluster)
 
     found = plan(seen, **WORDS)
@@ -346,7 +405,7 @@ def test_c23_pools_that_nobody_tells_of_are_not_taken_for_none(cluster, why):
     assert found.steps == ()
     assert [(one.code, one.transient) for one in found.blocked] == [("VolumesUnknown", True)]
     assert found.blocked[0].message == (
-        f"it cannot be told whether pools of the cluster hold data ({why}), and it would be "
+        f"it is unknown whether pools of the cluster hold data ({why}), and it would be "
         "destroyed: bring the mons back, or set spec.cleanupPolicy.allowUninstallWithVolumes"
     )
     allowed = {"cleanupPolicy": {**CONFIRMED, "allowUninstallWithVolumes": True}}
@@ -354,7 +413,7 @@ def test_c23_pools_that_nobody_tells_of_are_not_taken_for_none(cluster, why):
     assert len(plan(seen).steps) == 3
 
 
-def test_pools_are_not_asked_for_again_once_the_osds_were_stopped():
+def test_pools_are_not_asked_about_again_once_the_osds_have_stopped():
     seen = stopped(healthy())
     mon = facts.with_daemon(seen, "store-a", DaemonType.MON, enabled=True)
 
@@ -363,7 +422,7 @@ def test_pools_are_not_asked_for_again_once_the_osds_were_stopped():
 
 
 def without_quorum(taken=(), *, silent=()):
-    """Mons of which some were taken away, and hosts that do not answer."""
+    """Mons of which some were removed, and hosts that do not answer."""
     idle = {"active": "inactive", "enabled": False, "record": ""}
     seen = replace(healthy(), cluster=None)
     for name in taken:
@@ -381,13 +440,13 @@ def without_quorum(taken=(), *, silent=()):
     ],
     ids=["taken", "may come back", "cannot come back", "nobody"],
 )
-def test_pools_are_waited_for_while_a_quorum_may_come_back_to_tell(seen, told):
+def test_the_deletion_waits_for_pools_while_a_quorum_may_come_back(seen, told):
     codes = [one.code for one in plan(seen, **WORDS).blocked]
 
     assert ("VolumesUnknown" in codes) is told
 
 
-def test_osds_whose_mons_are_out_of_reach_are_not_destroyed_unasked():
+def test_osds_are_not_destroyed_while_their_mons_are_on_silent_hosts():
     seen = without_quorum(silent=("store-b", "store-c"))
     host = seen.hosts["store-a"]
     osds = tuple(one for one in host.daemons if one.type is DaemonType.OSD)
@@ -401,13 +460,13 @@ def test_osds_whose_mons_are_out_of_reach_are_not_destroyed_unasked():
 @pytest.mark.parametrize(
     "policy", [{}, {**CONFIRMED, "allowUninstallWithVolumes": True}], ids=["kept", "allowed"]
 )
-def test_pools_hold_nothing_up_that_keeps_them_or_was_told_so(policy):
+def test_pools_delay_no_deletion_that_keeps_them_or_may_destroy_them(policy):
     seen = facts.changed(healthy(), cluster=facts.view(**POOLS))
 
     assert len(plan(seen, cleanupPolicy=policy).steps) == 3
 
 
-def test_the_words_alone_delete_nothing():
+def test_the_confirmation_alone_deletes_nothing():
     found = planning.plan(facts.spec(**WORDS), healthy())
 
     assert [one.code for one in found.blocked] == ["CleanupConfirmed"]

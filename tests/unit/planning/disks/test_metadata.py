@@ -1,4 +1,4 @@
-"""One metadata device under all of its names, and what a manifest cannot ask of it (CASES C11)."""
+"""The metadata device under all of its names, and what a manifest cannot ask of it."""
 
 from dataclasses import replace
 
@@ -25,7 +25,7 @@ def node(config, *devices):
     [{"useAllDevices": True}, {"deviceFilter": "^(sd|nvme)"}, {"devicePathFilter": "/dev/"}],
     ids=["all devices", "filter", "path filter"],
 )
-def test_c11_the_metadata_device_is_never_data(name, choice):
+def test_the_metadata_device_never_holds_data(name, choice):
     storage = {"useAllNodes": True, **choice, "config": {**TWO, "metadataDevice": name}}
 
     found = {one.disk.name: one for one in decisions(storage, *DISKS)}
@@ -36,7 +36,7 @@ def test_c11_the_metadata_device_is_never_data(name, choice):
         assert (wanted.mode, wanted.osds_per_device, wanted.metadata_device) == ("lvm", 2, LINK)
 
 
-def test_c11_not_even_when_an_entry_names_it_as_data():
+def test_the_metadata_device_never_holds_data_even_if_an_entry_names_it():
     storage = node({"metadataDevice": LINK}, {"name": "sdb"}, {"name": "nvme0n1"})
 
     found = {one.disk.name: one for one in decisions(storage, *DISKS)}
@@ -45,13 +45,13 @@ def test_c11_not_even_when_an_entry_names_it_as_data():
     assert (found["nvme0n1"].code, found["nvme0n1"].missed) == ("MetadataDevice", True)
 
 
-def test_c11_named_for_one_device_it_is_not_data_of_another():
+def test_the_metadata_device_of_one_disk_never_holds_data_of_another():
     own = {"name": "sdb", "config": {"metadataDevice": "nvme0n1"}}
 
     assert selected(node({}, own, {"name": LINK}, {"name": "sdc"}), *DISKS) == "sdb sdc"
 
 
-def test_c11b_two_divisions_of_one_device_are_a_contradiction():
+def test_two_ways_to_divide_one_metadata_device_are_refused():
     other = {"name": "sdc", "config": {"osdsPerDevice": "3", "metadataDevice": "nvme0n1"}}
     big = [replace(one, size=100 * GIB) for one in DISKS]
 
@@ -67,7 +67,7 @@ def test_c11b_two_divisions_of_one_device_are_a_contradiction():
     )
 
 
-def test_c11b_two_sizes_of_databases_are_one_too():
+def test_two_sizes_of_databases_on_one_metadata_device_are_refused():
     other = {"name": "sdc", "config": {"databaseSizeMB": "2048"}}
     config = {"metadataDevice": LINK, "databaseSizeMB": "1024"}
 
@@ -79,13 +79,13 @@ def test_c11b_two_sizes_of_databases_are_one_too():
 PART = disk("nvme0n1p2", type="part", parent="nvme0n1", partition_table="gpt")
 
 
-def test_c11c_a_partition_cannot_serve_all_devices():
+def test_a_partition_cannot_be_the_metadata_device_of_all_disks():
     found = decisions(node({"metadataDevice": "nvme0n1p2"}, {"name": "sdb"}), *DISKS, PART)
 
     assert (found[0].code, found[0].mistaken) == ("MetadataPartition", True)
 
 
-def test_c11c_a_partition_may_serve_one_device():
+def test_a_partition_can_be_the_metadata_device_of_one_disk():
     own = {"name": "sdb", "config": {"metadataDevice": "nvme0n1p2"}}
 
     found = decisions(node({}, own), *DISKS, PART)
@@ -93,7 +93,7 @@ def test_c11c_a_partition_may_serve_one_device():
     assert found[0].wanted.metadata_device == PART.by_id
 
 
-def test_c11d_without_the_device_nothing_is_prepared_on_the_host():
+def test_if_the_metadata_device_is_missing_nothing_is_prepared_on_the_host():
     entries = [{"name": "sdb"}, {"name": "sdc", "config": {"metadataDevice": "nvme9n9"}}]
 
     found = decisions(node({}, *entries), *DISKS)
@@ -104,7 +104,7 @@ def test_c11d_without_the_device_nothing_is_prepared_on_the_host():
     )
 
 
-def test_c11d_a_device_that_nothing_needs_any_more_is_not_asked_for():
+def test_a_missing_metadata_device_does_not_matter_if_no_disk_needs_it():
     storage = {**ALL, "config": {"metadataDevice": "/dev/disk/by-id/gone"}}
 
     assert codes(storage, osd_disk("sdb", 1)) == {"sdb": "ExistingOsd"}
@@ -124,7 +124,7 @@ def test_c11d_a_device_that_nothing_needs_any_more_is_not_asked_for():
     ],
 )
 @pytest.mark.parametrize("name", [LINK, "nvme0n1"])
-def test_a_metadata_device_that_holds_something_is_refused_by_the_manifests_name(
+def test_a_metadata_device_with_content_is_refused_by_its_name_in_the_manifest(
     values, reason, name
 ):
     storage = {**ALL, "config": {"metadataDevice": name}}
@@ -142,7 +142,7 @@ def test_a_metadata_device_that_holds_something_is_refused_by_the_manifests_name
         ("/dev/mapper/data-home", "MetadataDeviceUnusable"),
     ],
 )
-def test_one_that_holds_only_our_volumes_serves_further_devices(path, code):
+def test_a_metadata_device_with_only_our_volumes_can_be_used_for_more_disks(path, code):
     used = replace(NVME, filesystem="LVM2_member", children=("dm-5",), holders=("dm-5",))
     volume = disk("dm-5", type="lvm", parent="nvme0n1", path=path)
     storage = {**ALL, "config": {"metadataDevice": LINK}}
@@ -153,7 +153,7 @@ def test_one_that_holds_only_our_volumes_serves_further_devices(path, code):
 @pytest.mark.parametrize(
     ("fsid", "code"), [(facts.OURS, "Selected"), (facts.OTHER, "MetadataDeviceUnusable")]
 )
-def test_volumes_of_another_clusters_databases_are_not_ours(fsid, code):
+def test_volumes_with_databases_of_another_cluster_are_refused(fsid, code):
     used = replace(NVME, filesystem="LVM2_member", children=("dm-5",))
     volume = disk("dm-5", type="lvm", parent="nvme0n1", path="/dev/mapper/ceph--aa11-osd--db--1")
     osd = LvmOsd(id=1, uuid=facts.uuid(1), fsid=fsid, db_devices=("/dev/nvme0n1",))

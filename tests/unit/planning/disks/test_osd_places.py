@@ -1,10 +1,11 @@
-"""An OSD is its uuid and fsid: renamed, moved, cloned and shared disks (CASES C03, C07)."""
+"""An OSD is known by its uuid and fsid, even on renamed, moved, cloned and shared disks."""
 
 from dataclasses import replace
 
 from orchestrator import planning
 from orchestrator.model.facts import Osd
-from orchestrator.planning import labels, osds
+from orchestrator.planning.disks import osd_places
+from orchestrator.planning.osds import osds
 from tests.fakes import facts
 
 SPEC = facts.spec(mgr={"count": 2})
@@ -22,7 +23,7 @@ def lines(planned):
     ]
 
 
-def test_c07_after_the_kernel_renamed_disks_there_is_nothing_to_do():
+def test_after_the_kernel_has_renamed_disks_there_is_nothing_to_do():
     found = facts.healthy()
     host = found.hosts["store-a"]
     second = facts.osd_disk("sdc", 3)
@@ -47,7 +48,7 @@ def test_c07_after_the_kernel_renamed_disks_there_is_nothing_to_do():
 
 
 def moved_disk(*, running=False, up=False, reported="store-a"):
-    """The disk of osd.0 was carried from store-a to store-b; its unit stayed behind."""
+    """The disk of osd.0 was moved from store-a to store-b. Its unit is still on store-a."""
     found = facts.healthy()
     old, new = found.hosts["store-a"], found.hosts["store-b"]
     state = "active" if running else "failed"
@@ -63,7 +64,7 @@ def moved_disk(*, running=False, up=False, reported="store-a"):
     )
 
 
-def test_a_disk_that_moved_starts_on_its_new_host_and_the_old_unit_is_spoken_of():
+def test_an_osd_starts_on_the_new_host_of_its_disk_and_the_old_unit_is_mentioned():
     planned = part(moved_disk())
 
     assert lines(planned) == ["activate osd.0 on store-b"]
@@ -73,7 +74,7 @@ def test_a_disk_that_moved_starts_on_its_new_host_and_the_old_unit_is_spoken_of(
     ]
     assert planned.notices[0].message == (
         "the disk of osd.0 is now /dev/disk/by-id/wwn-sdb on store-b; when it runs there, "
-        "ceph-osd@0 is taken away from here"
+        "ceph-osd@0 is removed here"
     )
 
 
@@ -106,7 +107,7 @@ def cloned():
     return facts.changed(found, replace(host, devices=(*host.devices, clone)))
 
 
-def test_an_osd_that_two_hosts_show_is_started_on_neither():
+def test_an_osd_that_two_hosts_show_starts_on_neither():
     found = facts.with_daemon(cloned(), "store-a", "osd", active="failed")
 
     planned = part(found)
@@ -116,11 +117,11 @@ def test_an_osd_that_two_hosts_show_is_started_on_neither():
     assert planned.blocked[0].message == (
         f"osd.0, uuid {facts.uuid(0)}, is on /dev/disk/by-id/wwn-sdb on store-a and "
         "/dev/disk/by-id/wwn-sdx on store-b: a cloned disk, or one that both reach. "
-        "Neither is started; take one of them away"
+        "Neither is started; remove one of them"
     )
 
 
-def test_what_must_not_run_is_told_to_the_step_of_its_host():
+def test_the_step_of_a_host_is_told_which_osds_must_not_run():
     found = cloned()
     host = found.hosts["store-b"]
     orphan = facts.osd_disk("sdo", 9)
@@ -134,7 +135,7 @@ def test_what_must_not_run_is_told_to_the_step_of_its_host():
     ]
 
 
-def test_an_osd_that_is_held_back_is_not_run_by_a_step_for_other_work():
+def test_a_blocked_osd_is_not_started_by_a_step_for_other_work():
     found = moved_disk(running=True, up=True)
     host = found.hosts["store-b"]
     found = facts.changed(found, replace(host, devices=(*host.devices, facts.disk("sdn"))))
@@ -144,14 +145,14 @@ def test_an_osd_that_is_held_back_is_not_run_by_a_step_for_other_work():
     assert step.hosts[0].ignored == (facts.uuid(0),)
 
 
-def test_views_of_one_disk_are_one_place():
+def test_several_paths_to_one_disk_are_one_place():
     label = facts.osd_disk("sda", 1).osd
     paths = [facts.disk(name, osd=label, wwn="0x5") for name in ("sda", "sdb")]
     whole = facts.disk("dm-0", osd=label, parent="sda", type="mpath")
     host = facts.host("store-a", devices=(*paths, whole))
     found = facts.changed(facts.empty(), host)
 
-    assert len(labels.places(found, facts.OURS)[facts.uuid(1)]) == 1
+    assert len(osd_places.places(found, facts.OURS)[facts.uuid(1)]) == 1
 
 
 def test_two_disks_of_one_host_with_one_label_are_a_clone():
@@ -159,11 +160,11 @@ def test_two_disks_of_one_host_with_one_label_are_a_clone():
     disks = [facts.disk(name, osd=label) for name in ("sda", "sdb")]
     found = facts.changed(facts.empty(), facts.host("store-a", devices=tuple(disks)))
 
-    assert labels.duplicates(labels.places(found, facts.OURS)) == {facts.uuid(1)}
+    assert osd_places.duplicates(osd_places.places(found, facts.OURS)) == {facts.uuid(1)}
 
 
-def test_labels_of_another_cluster_are_not_ours_to_judge():
+def test_labels_of_another_cluster_are_ignored():
     disks = (facts.osd_disk("sda", 1, facts.OTHER), facts.osd_disk("sdb", 1, facts.OTHER))
     found = facts.changed(facts.empty(), facts.host("store-a", devices=disks))
 
-    assert labels.places(found, facts.OURS) == {}
+    assert osd_places.places(found, facts.OURS) == {}

@@ -1,9 +1,10 @@
-"""What a device holds or is rules it out, whoever asks for it."""
+"""Devices that cannot be used because of what they are or hold, even if the manifest names them."""
 
 from dataclasses import replace
 
 import pytest
 
+from orchestrator.model import device_report
 from orchestrator.model.facts import LvmOsd, OsdLabel
 from tests.fakes import facts
 from tests.fakes.facts import GIB, disk, osd_disk
@@ -65,7 +66,9 @@ FOREIGN = OsdLabel(id=4, uuid=facts.uuid(4), fsid=facts.OTHER)
         ),
     ],
 )
-def test_what_a_device_holds_or_is_rules_it_out_whoever_named_it(storage, values, code, reason):
+def test_a_device_with_content_or_of_a_wrong_kind_is_refused_even_if_it_is_named(
+    storage, values, code, reason
+):
     found = verdict(disk("sdb", **values), storage)
 
     assert (found.state, found.code, found.reason) == ("skipped", code, reason)
@@ -73,11 +76,11 @@ def test_what_a_device_holds_or_is_rules_it_out_whoever_named_it(storage, values
 
 
 @pytest.mark.parametrize("name", ["zram0", "ram1", "nbd3", "rbd0", "zd16"])
-def test_c09_devices_that_do_not_last_are_left_out(name):
+def test_devices_that_lose_their_content_are_left_out(name):
     assert verdict(disk(name)).code == "Volatile"
 
 
-C09 = (
+ODD_DEVICES = (
     disk("sr0", type="rom", size=1073741312, removable=True),
     disk("nbd0", size=0),
     disk("nbd1", type="", size=0),
@@ -88,8 +91,8 @@ C09 = (
 )
 
 
-def test_c09_only_the_real_disk_is_taken_and_every_other_has_its_reason():
-    assert codes(ALL, *C09) == {
+def test_only_the_real_disk_is_used_and_every_other_device_has_a_reason():
+    assert codes(ALL, *ODD_DEVICES) == {
         "sr0": "TypeNotSupported",
         "nbd0": "Volatile",
         "nbd1": "TypeNotSupported",
@@ -100,13 +103,13 @@ def test_c09_only_the_real_disk_is_taken_and_every_other_has_its_reason():
     }
 
 
-def test_c09_an_impossible_name_is_a_mistake_of_that_entry_only():
+def test_an_impossible_name_is_only_a_mistake_of_its_own_entry():
     storage = {"useAllNodes": True, "devices": [{"name": "sr0"}, {"name": "sdd"}]}
 
-    found = decisions(storage, *C09)
+    found = decisions(storage, *ODD_DEVICES)
 
     assert [one.disk.name for one in found if one.mistaken] == ["sr0"]
-    assert selected(storage, *C09) == "sdd"
+    assert selected(storage, *ODD_DEVICES) == "sdd"
 
 
 def c01(**sdg):
@@ -122,7 +125,7 @@ def c01(**sdg):
 
 
 @pytest.mark.parametrize("filesystem", ["ceph_bluestore", ""], ids=["a", "b"])
-def test_c01_partitions_imagined_on_an_osd_are_never_candidates(filesystem):
+def test_false_partitions_on_an_osd_are_never_candidates(filesystem):
     disks = [replace(one, udev_partition_scheme="") for one in c01(filesystem=filesystem)]
 
     for devices in (disks, c01(filesystem=filesystem)):
@@ -135,7 +138,7 @@ def test_c01_partitions_imagined_on_an_osd_are_never_candidates(filesystem):
         }
 
 
-def test_a_partition_of_an_osd_names_its_disk_by_the_path_that_outlives_a_reboot():
+def test_the_partition_of_an_osd_names_its_disk_by_a_permanent_path():
     parent, part, *_ = c01()
 
     (found,) = [one for one in decisions(ALL, parent, part) if one.code == "PartOfOsd"]
@@ -143,14 +146,14 @@ def test_a_partition_of_an_osd_names_its_disk_by_the_path_that_outlives_a_reboot
     assert found.reason == "/dev/disk/by-id/wwn-sdg is an OSD; its partitions are misread data"
 
 
-def test_c01_atari_partitions_are_phantoms_even_where_the_label_cannot_be_read():
+def test_atari_partitions_are_false_even_if_the_label_cannot_be_read():
     unread = disk("sdg", children=("sdg2",), partition_table="atari")
     phantom = disk("sdg2", type="part", parent="sdg", udev_partition_scheme="atari")
 
     assert set(codes(ALL, unread, phantom).values()) == {"PhantomPartition"}
 
 
-def test_a_partition_is_not_refused_for_the_table_that_it_stands_in():
+def test_a_partition_is_not_refused_because_of_the_table_that_lists_it():
     parent = disk("sdb", children=("sdb1", "sdb2"), partition_table="gpt")
     blank = disk("sdb1", type="part", parent="sdb", partition_table="gpt")
     used = disk("sdb2", type="part", parent="sdb", partition_table="gpt", filesystem="xfs")
@@ -178,8 +181,8 @@ def test_a_partition_is_not_refused_for_the_table_that_it_stands_in():
     ],
 )
 @pytest.mark.parametrize("storage", [ALL, {"useAllNodes": True, "devices": [{"name": "sdb2"}]}])
-def test_a_blank_partition_of_a_disk_that_is_something_as_a_whole(storage, values, code, reason):
-    """A RAID of version 1.0: the kernel sees on each of its disks the partitions that it holds."""
+def test_a_blank_partition_is_refused_if_its_whole_disk_is_in_use(storage, values, code, reason):
+    """In a RAID of version 1.0, each disk seems to have the partitions that are inside the RAID."""
     whole = disk("sdb", children=("sdb1", "sdb2"), partition_table="gpt", **values)
     used = disk("sdb1", type="part", parent="sdb", filesystem="xfs")
     blank = disk("sdb2", type="part", parent="sdb")
@@ -190,7 +193,7 @@ def test_a_blank_partition_of_a_disk_that_is_something_as_a_whole(storage, value
     assert found.reason == f"/dev/disk/by-id/wwn-sdb, the disk around it, {reason}"
 
 
-def test_paths_are_left_for_the_multipath_device_on_top_of_them():
+def test_the_paths_below_a_multipath_device_are_refused():
     members = [
         disk(name, filesystem="mpath_member", children=("dm-0",), holders=("dm-0",))
         for name in ("sda", "sdb")
@@ -216,7 +219,7 @@ def test_a_multipath_osd_is_listed_once():
 
 
 @pytest.mark.parametrize("kind", ["crypt", "linear", "ssd"])
-def test_other_types_that_rook_takes_are_taken(kind):
+def test_other_types_of_devices_that_rook_uses_are_used(kind):
     assert verdict(disk("dm-1", type=kind)).code == "Selected"
 
 
@@ -253,7 +256,7 @@ def test_logical_volumes_need_their_path(storage, expected):
         ("part", {"osdsPerDevice": "2"}, "SeveralNotPossible"),
     ],
 )
-def test_what_only_whole_disks_can_do_is_refused_on_others(kind, config, expected):
+def test_partitions_and_volumes_refuse_what_only_whole_disks_can_do(kind, config, expected):
     storage = {**BY_PATH, "config": config}
 
     found = verdict(disk("sdb", type=kind), storage)
@@ -266,20 +269,53 @@ def lvm_osd(number, fsid, path, device):
     return LvmOsd(id=number, uuid=facts.uuid(number), fsid=fsid, path=path, devices=(device,))
 
 
-C03 = (
+TWO_CLUSTERS = (
     lvm_osd(0, facts.OURS, "/dev/ceph-aa11/osd-block-1", "/dev/sdb"),
     lvm_osd(0, facts.OTHER, "/dev/ceph-zz99/osd-block-9", "/dev/sdc"),
 )
 
 
-@pytest.mark.parametrize("listed", [C03, C03[::-1]], ids=["in order", "reversed"])
-def test_c03_volumes_of_two_clusters_with_one_id_are_told_apart(listed):
+@pytest.mark.parametrize("listed", [TWO_CLUSTERS, TWO_CLUSTERS[::-1]], ids=["in order", "reversed"])
+def test_volumes_of_two_clusters_with_the_same_osd_id_are_distinguished(listed):
     disks = (disk("sdb", filesystem="LVM2_member"), disk("sdc", filesystem="LVM2_member"))
 
     assert codes(ALL, *disks, osds_lvm=listed) == {"sdb": "ExistingOsd", "sdc": "ForeignOsd"}
 
 
-def test_a_disk_of_volumes_shows_their_osds():
+@pytest.mark.parametrize(
+    ("fsid", "code", "reason"),
+    [
+        (facts.OURS, "OsdDatabase", "holds the database of osd.1"),
+        (facts.OTHER, "ForeignOsd", f"holds the database of osd.1 of cluster {facts.OTHER}"),
+    ],
+)
+@pytest.mark.parametrize("sealed", [False, True], ids=["plain", "encrypted"])
+def test_a_database_belongs_to_the_cluster_of_its_osd(fsid, code, reason, sealed):
+    """The label of a database names neither an OSD nor a cluster."""
+    label = OsdLabel(id=-1, uuid=facts.uuid(1), fsid="")
+    whole = disk("nvme0n1", filesystem="LVM2_member", children=("dm-1",))
+    volume = disk("dm-1", type="lvm", parent="nvme0n1", links=("/dev/ceph-aa11/osd-db-1",))
+    opened = disk("dm-2", type="crypt", parent="dm-1", osd=label)
+    osd = LvmOsd(
+        id=1,
+        uuid=facts.uuid(1),
+        fsid=fsid,
+        db="/dev/ceph-aa11/osd-db-1",
+        db_devices=("/dev/nvme0n1",),
+    )
+    below = (
+        (replace(volume, children=("dm-2",)), opened) if sealed else (replace(volume, osd=label),)
+    )
+
+    found = decisions(ALL, whole, *below, osds_lvm=(osd,))
+
+    assert {(one.code, one.reason, one.missed) for one in found} == {
+        (code, reason, code != "OsdDatabase")
+    }
+    assert device_report.told_once(found)[0].disk.name == "nvme0n1"
+
+
+def test_a_disk_shows_the_osds_on_its_volumes():
     whole = disk("sdb", filesystem="LVM2_member", children=("dm-0", "dm-1"))
     volumes = [
         replace(osd_disk(f"dm-{number}", number), type="lvm", parent="sdb") for number in (0, 1)
@@ -291,11 +327,11 @@ def test_a_disk_of_volumes_shows_their_osds():
     assert all(one.asked_by == "useAllDevices" for one in found)
 
 
-def test_what_was_cut_off_may_be_tried_again_but_nothing_else_on_the_disk():
+def test_an_interrupted_preparation_may_be_repeated_if_nothing_else_is_on_the_disk():
     half = disk("sdb", unfinished=True, filesystem="ceph_bluestore")
 
     assert verdict(half).code == "Unfinished"
-    assert verdict(half).reason == "cut off before; matched by useAllDevices"
+    assert verdict(half).reason == "its preparation was interrupted; matched by useAllDevices"
     for values, code in [
         ({"mountpoints": ("/x",)}, "Mounted"),
         ({"signatures": ("xfs",)}, "Filesystem"),

@@ -1,4 +1,4 @@
-"""Rules that look at several devices of a host, and what a selected device is to become."""
+"""Rules that compare several devices of a host, and the settings of selected devices."""
 
 from dataclasses import replace
 
@@ -31,7 +31,7 @@ SDB = "/dev/disk/by-id/wwn-sdb"
         ),
     ],
 )
-def test_the_settings_of_a_device_say_how_it_is_prepared(config, wanted):
+def test_the_settings_of_a_device_decide_how_it_is_prepared(config, wanted):
     assert verdict(disk("sdb"), {**ALL, "config": config}).wanted == wanted
 
 
@@ -46,7 +46,7 @@ def test_the_settings_of_a_device_say_how_it_is_prepared(config, wanted):
         (None, None, None, ""),
     ],
 )
-def test_the_nearest_setting_is_taken(cluster, node, device, expected):
+def test_the_most_specific_setting_wins(cluster, node, device, expected):
     def config(value):
         return {} if value is None else {"config": {"deviceClass": value}}
 
@@ -93,13 +93,13 @@ DRIVES = (
         ({"size": "", "model": "", "limit": ""}, "sda sdb sdc sdd"),
     ],
 )
-def test_selectors_as_in_cephadm_narrow_what_is_selected(config, expected):
+def test_cephadms_selectors_exclude_devices(config, expected):
     assert selected({**ALL, "config": config}, *DRIVES) == expected
     by_filter = {"useAllNodes": True, "deviceFilter": "^sd", "config": config}
     assert selected(by_filter, *DRIVES) == expected
 
 
-def test_a_device_that_is_narrowed_out_says_why():
+def test_a_device_that_the_selectors_exclude_has_a_reason():
     found = {
         one.disk.name: one.reason
         for one in decisions({**ALL, "config": {"size": "4T", "model": "ST"}}, *DRIVES)
@@ -109,14 +109,14 @@ def test_a_device_that_is_narrowed_out_says_why():
     assert found["sdc"] == "its model HUS726040AL does not contain ST"
 
 
-def test_a_nodes_selectors_go_before_those_of_the_cluster():
+def test_the_selectors_of_a_node_win_over_those_of_the_cluster():
     node = {"name": "store-a", "config": {"rotational": "0"}}
     storage = {"useAllDevices": True, "config": {"rotational": "1"}, "nodes": [node]}
 
     assert selected(storage, *DRIVES) == "sda"
 
 
-def test_the_limit_counts_what_is_there_and_keeps_to_the_order_of_stable_names():
+def test_the_limit_counts_existing_osds_and_uses_the_order_of_stable_names():
     links = {"sdb": "wwn-3", "sdc": "wwn-1", "sdd": "wwn-2"}
     blank = [disk(name, by_id=f"/dev/disk/by-id/{link}") for name, link in links.items()]
     storage = {**ALL, "config": {"limit": "2"}}
@@ -132,13 +132,13 @@ def test_the_limit_counts_what_is_there_and_keeps_to_the_order_of_stable_names()
     }
 
 
-def test_osds_that_the_selectors_do_not_mean_are_not_counted():
+def test_osds_that_do_not_fit_the_selectors_are_not_counted():
     storage = {**ALL, "config": {"limit": "1", "rotational": "1"}}
 
     assert selected(storage, osd_disk("sda", 1), disk("sdb", rotational=True)) == "sdb"
 
 
-def test_two_paths_to_one_disk_are_one_disk():
+def test_two_paths_to_one_disk_are_used_once():
     twice = [disk(name, wwn="0x5000c500a1b2c3d4") for name in ("sdb", "sdc")]
 
     found = decisions(ALL, *twice, disk("sdd", wwn="0x5000c500a1b2c3d5"))
@@ -147,7 +147,7 @@ def test_two_paths_to_one_disk_are_one_disk():
     assert found[1].reason == "leads to the same disk as sdb; set up multipath for it"
 
 
-def test_a_second_path_to_an_osd_is_not_taken():
+def test_a_second_path_to_an_osd_is_not_used():
     osd = facts.osd_disk("sdb", 1)
     blank = disk("sdc", wwn="0x5")
 

@@ -1,4 +1,4 @@
-"""What the manifest asks for on a host, and by which of its fields (ROOK-COMPAT section 7)."""
+"""Which devices of a host the manifest asks for, and in which field, as in Rook."""
 
 import pytest
 
@@ -30,7 +30,7 @@ C05_DISKS = (*map(disk, C05_NAMES), disk("nvme1n1p3", type="part", parent="nvme1
         ({"devices": [{"name": "nvme1n1p3"}]}, "nvme1n1p3"),
     ],
 )
-def test_c05_filters_search_kernel_names_and_names_are_literal(setting, expected):
+def test_filters_search_in_kernel_names_and_names_must_match_exactly(setting, expected):
     assert selected({"useAllNodes": True, **setting}, *C05_DISKS) == expected
 
 
@@ -60,7 +60,7 @@ def test_the_more_exact_setting_wins(setting, expected, asked_by):
     assert [one.reason for one in chosen] == ([f"matched by {asked_by}"] if asked_by else [])
 
 
-C17 = {
+NODES_AND_DEFAULTS = {
     "useAllDevices": None,
     "deviceFilter": "^sd[b-d]$",
     "config": None,
@@ -73,8 +73,8 @@ C17 = {
 
 
 @pytest.mark.parametrize("name", ["store-a", "store-b", "store-c"])
-def test_c17_all_nodes_means_all_and_their_own_settings_are_ignored(name):
-    found = selector_of({**C17, "useAllNodes": True}, facts.host(name))
+def test_with_all_nodes_the_settings_of_single_nodes_are_ignored(name):
+    found = selector_of({**NODES_AND_DEFAULTS, "useAllNodes": True}, facts.host(name))
 
     assert found.entries == {}
     assert found.device_filter == "^sd[b-d]$"
@@ -85,9 +85,17 @@ def test_c17_all_nodes_means_all_and_their_own_settings_are_ignored(name):
     ("name", "device_filter", "per_device"),
     [("store-a", "^nvme", 1), ("store-c", "^sd[b-d]$", 2)],
 )
-def test_c17_a_node_inherits_what_it_does_not_say(name, device_filter, per_device):
-    nodes = [{**C17["nodes"][0], "config": {"osdsPerDevice": "1"}}, C17["nodes"][1]]
-    storage = {**C17, "useAllNodes": False, "config": {"osdsPerDevice": "2"}, "nodes": nodes}
+def test_a_node_inherits_settings_that_it_does_not_have(name, device_filter, per_device):
+    nodes = [
+        {**NODES_AND_DEFAULTS["nodes"][0], "config": {"osdsPerDevice": "1"}},
+        NODES_AND_DEFAULTS["nodes"][1],
+    ]
+    storage = {
+        **NODES_AND_DEFAULTS,
+        "useAllNodes": False,
+        "config": {"osdsPerDevice": "2"},
+        "nodes": nodes,
+    }
 
     found = selector_of(storage, facts.host(name))
 
@@ -96,9 +104,10 @@ def test_c17_a_node_inherits_what_it_does_not_say(name, device_filter, per_devic
 
 
 @pytest.mark.parametrize(
-    "storage", [{**C17, "useAllNodes": False}, {"useAllNodes": False, "useAllDevices": True}]
+    "storage",
+    [{**NODES_AND_DEFAULTS, "useAllNodes": False}, {"useAllNodes": False, "useAllDevices": True}],
 )
-def test_c17_a_host_that_is_not_named_is_not_touched(storage):
+def test_a_host_that_is_not_named_is_not_touched(storage):
     assert selector_of(storage, facts.host("store-b")) is None
 
 
@@ -121,7 +130,7 @@ def test_a_nodes_devices_replace_those_of_the_cluster():
     assert selected(storage, disk("sda"), disk("sdb")) == "sdb"
 
 
-def test_the_devices_of_the_cluster_go_before_a_nodes_own_filter_as_in_rook():
+def test_the_devices_of_the_cluster_win_over_a_nodes_filter_as_in_rook():
     storage = {
         "devices": [{"name": "sda"}],
         "nodes": [{"name": "store-a", "deviceFilter": "sdb"}],
@@ -142,7 +151,7 @@ def test_the_first_of_two_entries_for_one_device_counts():
     assert found.asked_by == "devices entry /dev/disk/by-id/wwn-sdb"
 
 
-def test_c07_a_link_leads_to_the_disk_wherever_the_kernel_has_put_it():
+def test_a_link_finds_its_disk_after_the_kernel_has_renamed_it():
     entries = [{"name": "/dev/disk/by-id/scsi-edf0"}]
     link = {"by_id": "/dev/disk/by-id/scsi-edf0", "links": ("/dev/disk/by-id/scsi-edf0",)}
     storage = {"useAllNodes": True, "devices": entries}
@@ -152,7 +161,7 @@ def test_c07_a_link_leads_to_the_disk_wherever_the_kernel_has_put_it():
         assert [one.wanted.path for one in found if one.wanted] == ["/dev/disk/by-id/scsi-edf0"]
 
 
-def test_entries_that_no_device_has_are_known():
+def test_entries_that_fit_no_device_are_listed():
     storage = {"useAllNodes": True, "devices": [{"name": "sdb"}, {"name": "sdz"}]}
     host = facts.host("store-a", devices=(disk("sdb"),))
 

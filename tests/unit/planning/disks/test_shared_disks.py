@@ -1,4 +1,4 @@
-"""A disk that two hosts reach: both find it blank at the same time, so neither takes it unasked."""
+"""A disk that two hosts can reach. Both see it as empty, so neither uses it unless it is named."""
 
 from dataclasses import replace
 from types import MappingProxyType
@@ -6,7 +6,7 @@ from types import MappingProxyType
 import pytest
 
 from orchestrator.model.facts import Facts
-from orchestrator.planning.survey import Survey
+from orchestrator.planning.disks.survey import Survey
 from tests.fakes import facts
 from tests.fakes.facts import disk, osd_disk
 
@@ -25,7 +25,7 @@ def codes(storage, **devices):
     return [(one.host, one.disk.name, one.code) for one in survey(storage, **devices).devices]
 
 
-def test_a_disk_that_two_hosts_would_take_is_taken_by_neither():
+def test_a_disk_that_two_hosts_would_use_is_used_by_neither():
     own = disk("sdc", wwn="0x5001", serial="S1")
     found = survey(ALL, store_a=(LUN, own), store_b=(SAME,)).devices
 
@@ -36,12 +36,12 @@ def test_a_disk_that_two_hosts_would_take_is_taken_by_neither():
     ]
     assert found[0].missed
     assert found[0].reason == (
-        "store-b would take the same disk, which has the WWN of this one; name it on the one host "
-        "that is to have it"
+        "store-b would use the same disk, as its WWN shows; name it only for the host that should "
+        "use it"
     )
 
 
-def test_the_host_that_is_named_takes_it():
+def test_the_host_that_the_manifest_names_uses_the_disk():
     storage = {"useAllNodes": False, "nodes": [{"name": "store-a", "devices": [{"name": "sdb"}]}]}
 
     assert codes(storage, store_a=(LUN,), store_b=(SAME,)) == [
@@ -50,7 +50,7 @@ def test_the_host_that_is_named_takes_it():
     ]
 
 
-def test_a_partition_and_a_multipath_device_are_the_disk_below():
+def test_a_partition_or_multipath_device_counts_as_the_disk_below():
     whole = replace(LUN, partition_table="gpt", children=("sdb1",))
     part = disk("sdb1", type="part", parent="sdb", wwn=LUN.wwn)
     path = replace(SAME, multipath_member=True, children=("dm-0",), holders=("dm-0",))
@@ -72,7 +72,7 @@ def test_a_partition_and_a_multipath_device_are_the_disk_below():
         replace(SAME, size=2 * SAME.size),
     ],
 )
-def test_disks_that_differ_in_anything_are_two(other):
+def test_disks_with_any_difference_are_two_disks(other):
     assert {code for *_, code in codes(ALL, store_a=(LUN,), store_b=(other,))} == {"Selected"}
 
 
@@ -84,13 +84,13 @@ def test_disks_that_differ_in_anything_are_two(other):
         "t10.ATA     QEMU HARDDISK                           QM00001",
     ],
 )
-def test_what_is_no_name_of_one_disk_alone_says_nothing(wwn):
+def test_a_wwn_that_several_disks_may_share_proves_nothing(wwn):
     one, other = replace(LUN, wwn=wwn), replace(SAME, wwn=wwn)
 
     assert {code for *_, code in codes(ALL, store_a=(one,), store_b=(other,))} == {"Selected"}
 
 
-def test_an_osd_is_judged_by_its_label_alone():
+def test_an_existing_osd_is_only_judged_by_its_label():
     osd = replace(osd_disk("sdb", 1), wwn=LUN.wwn, serial=LUN.serial, model=LUN.model)
 
     assert codes(ALL, store_a=(osd,), store_b=(SAME,)) == [

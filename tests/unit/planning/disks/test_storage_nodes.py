@@ -1,14 +1,14 @@
-"""Which `storage.nodes` entry means which host (CASES C13)."""
+"""Which host an entry of `storage.nodes` means."""
 
 import pytest
 
-from orchestrator.planning import nodes
+from orchestrator.planning.disks import storage_nodes
 from tests.fakes import facts
 
 
 def assigned(names, *hosts):
     spec = facts.spec(storage={"nodes": [{"name": name} for name in names]})
-    return nodes.assign(spec, [facts.host(name, addresses=()) for name in hosts])
+    return storage_nodes.assign(spec, [facts.host(name, addresses=()) for name in hosts])
 
 
 @pytest.mark.parametrize(
@@ -26,14 +26,14 @@ def assigned(names, *hosts):
         ("192.0.2.1", "192.0.2.1", True),
     ],
 )
-def test_c13_a_nodes_name_is_the_hosts_short_or_full_in_any_case(node, name, same):
+def test_a_node_is_found_by_its_short_or_full_name_in_any_case(node, name, same):
     found = assigned([node], name)
 
     assert list(found.selectors) == ([name] if same else [])
     assert [one.code for one in found.unknown] == ([] if same else ["NodeNotFound"])
 
 
-def test_c13_a_short_name_of_two_hosts_is_refused():
+def test_a_short_name_that_fits_two_hosts_is_refused():
     found = assigned(["store-a", "store-b"], "store-a.x.net", "store-a.y.net", "store-b.x.net")
 
     assert list(found.selectors) == ["store-b.x.net"]
@@ -41,25 +41,25 @@ def test_c13_a_short_name_of_two_hosts_is_refused():
     assert reason.code == "AmbiguousNode"
     assert reason.message == (
         "storage.nodes names store-a, and the inventory has store-a.x.net, store-a.y.net; write "
-        "the full name of the one that is meant. No disk of such a host is taken until then"
+        "the full name of the one that is meant. No disk of such a host is used until then"
     )
 
 
-def test_c13_an_exact_name_is_not_ambiguous():
+def test_an_exact_name_is_not_ambiguous():
     found = assigned(["store-a"], "store-a", "store-a.example.net")
 
     assert list(found.selectors) == ["store-a"]
     assert found.refused == ()
 
 
-def test_c13_two_names_of_one_host_are_refused():
+def test_two_names_for_one_host_are_refused():
     found = assigned(["store-a", "store-a.example.net"], "store-a", "store-b")
 
     assert found.selectors == {}
     assert [one.code for one in found.refused] == ["AmbiguousNode"]
 
 
-def test_c13_an_unknown_name_tells_the_known_ones():
+def test_an_unknown_name_is_reported_with_the_known_ones():
     (reason,) = assigned(["ip-10-0-0-7"], *(f"store-{letter}" for letter in "abcdefghij")).unknown
 
     assert reason.message == (
@@ -71,7 +71,7 @@ def test_c13_an_unknown_name_tells_the_known_ones():
 def test_all_nodes_share_one_selector():
     hosts = [facts.host("store-a"), facts.host("store-b")]
 
-    found = nodes.assign(facts.spec(), hosts)
+    found = storage_nodes.assign(facts.spec(), hosts)
 
     assert list(found.selectors) == ["store-a", "store-b"]
     assert found.selectors["store-a"] is found.selectors["store-b"]

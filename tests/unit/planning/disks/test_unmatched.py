@@ -1,4 +1,4 @@
-"""What the storage section names and a list of devices has no row for."""
+"""Names in the storage section that the list of devices cannot show."""
 
 from dataclasses import replace
 
@@ -17,7 +17,7 @@ def found(seen, **storage):
     return [(one.code, one.host, one.message) for one in planning.unmatched(survey)]
 
 
-def test_a_node_that_is_no_host_is_told_with_the_known_ones():
+def test_a_node_name_that_fits_no_host_is_reported_with_the_known_ones():
     nodes = [{"name": "store-x"}, {"name": "store-a"}]
 
     assert found(facts.healthy(), nodes=nodes, useAllDevices=True) == [
@@ -32,14 +32,14 @@ def test_a_node_that_is_no_host_is_told_with_the_known_ones():
     ]
 
 
-def test_a_name_that_may_be_two_nodes_is_told():
+def test_a_node_name_that_fits_two_hosts_is_reported():
     twins = [facts.host(f"store-a.{zone}.net", devices=(facts.disk("sdb"),)) for zone in "xy"]
     seen = facts.changed(facts.empty(), *twins)
 
     assert [code for code, _, _ in found(seen, nodes=[{"name": "store-a"}])] == ["AmbiguousNode"]
 
 
-def test_a_device_that_a_host_lacks_is_told_for_the_hosts_that_answered():
+def test_a_missing_device_is_reported_for_hosts_that_answered():
     nodes = [{"name": f"store-{name}", "devices": [{"name": "sdz"}]} for name in "abc"]
 
     assert found(BARE, nodes=nodes) == [
@@ -49,5 +49,5 @@ def test_a_device_that_a_host_lacks_is_told_for_the_hosts_that_answered():
     ]
 
 
-def test_nothing_is_told_where_every_name_has_its_device():
+def test_nothing_is_reported_if_every_name_fits():
     assert found(facts.healthy(), useAllNodes=True, devices=[{"name": "sdb"}]) == []

@@ -1,10 +1,10 @@
-"""Every disk and host that the manifest asks for and that is not used has its reason."""
+"""Every disk and host that the manifest asks for but that is not used has a reason."""
 
 from dataclasses import replace
 
 import pytest
 
-from orchestrator.planning import osds
+from orchestrator.planning.osds import osds
 from tests.fakes import facts
 
 
@@ -22,7 +22,7 @@ def on(name, *disks, kept=True):
     return facts.changed(facts.healthy(), replace(host, devices=(*own, *disks)))
 
 
-def test_a_used_disk_beside_the_osds_is_named():
+def test_a_disk_with_content_beside_the_osds_is_named():
     found = on("store-a", facts.disk("sdc", filesystem="ext4"), facts.disk("sda", type="rom"))
 
     assert notices(found) == [
@@ -38,7 +38,7 @@ def test_a_used_disk_beside_the_osds_is_named():
         ({"mountpoints": ("/srv",)}, "is mounted on /srv"),
     ],
 )
-def test_a_filter_was_written_with_some_disks_in_mind(values, why):
+def test_a_filter_reports_more_unused_disks_than_use_all_devices(values, why):
     found = on("store-a", facts.disk("sdc", **values))
     by_filter = {"useAllNodes": True, "deviceFilter": "^sd"}
 
@@ -48,7 +48,7 @@ def test_a_filter_was_written_with_some_disks_in_mind(values, why):
     ]
 
 
-def test_a_host_of_which_nothing_is_used_tells_all_of_its_disks():
+def test_a_host_where_no_disk_is_used_reports_all_of_them():
     disks = (facts.disk("sda", mountpoints=("/",)), facts.disk("sdb", size=1))
     root = "/dev/disk/by-id/wwn-sda: is mounted on /"
     tiny = "/dev/disk/by-id/wwn-sdb: 1 bytes are less than the 5 GiB that an OSD needs"
@@ -77,7 +77,7 @@ def test_a_host_without_any_disk_is_named():
     ]
 
 
-def test_a_long_list_is_cut():
+def test_a_long_list_is_shortened():
     disks = tuple(facts.disk(f"sd{letter}", filesystem="ext4") for letter in "cdefghijkl")
 
     (found,) = notices(on("store-a", *disks))
@@ -85,7 +85,7 @@ def test_a_long_list_is_cut():
     assert found[2].endswith("/dev/disk/by-id/wwn-sdj: holds ext4; and 2 more")
 
 
-def test_c13_a_node_that_no_host_answers_to_is_named_with_the_known_ones():
+def test_a_node_name_that_fits_no_host_is_named_with_the_known_ones():
     nodes = [{"name": "ip-10-0-0-7.example"}, {"name": "STORE-A.example.net"}]
 
     found = notices(facts.healthy(), storage={"nodes": nodes, "useAllDevices": True})
@@ -97,7 +97,7 @@ def test_c13_a_node_that_no_host_answers_to_is_named_with_the_known_ones():
     ]
 
 
-def test_c13_an_ambiguous_name_is_refused_and_the_others_go_on():
+def test_an_ambiguous_node_name_is_refused_and_other_hosts_continue():
     twins = [
         facts.host(f"store-a.{zone}.net", addresses=(), devices=(facts.disk("sdb"),))
         for zone in "xy"
@@ -112,14 +112,14 @@ def test_c13_an_ambiguous_name_is_refused_and_the_others_go_on():
     assert [one.host for step in planned.steps for one in step.changes] == ["store-b"]
 
 
-def test_disks_of_hosts_that_the_manifest_does_not_name_are_not_spoken_of():
+def test_disks_of_hosts_that_are_not_in_the_manifest_are_not_mentioned():
     nodes = [{"name": name} for name in ("store-a", "store-c")]
     found = on("store-b", facts.disk("sdc", filesystem="ext4"), kept=False)
 
     assert notices(found, storage={"nodes": nodes, "useAllDevices": True}) == []
 
 
-def test_c05_a_name_that_is_on_no_device_is_a_note_that_speaks_of_patterns():
+def test_a_name_that_looks_like_a_pattern_is_explained():
     entries = [{"name": "^sd[b-h]"}, {"name": "sdb"}]
 
     assert notices(on("store-a"), storage={"useAllNodes": True, "devices": entries})[0] == (
@@ -132,7 +132,7 @@ def test_c05_a_name_that_is_on_no_device_is_a_note_that_speaks_of_patterns():
     )
 
 
-def test_a_name_that_is_no_pattern_is_only_not_found():
+def test_a_plain_name_that_fits_no_device_is_only_not_found():
     entries = [{"name": "sdb"}, {"name": "/dev/disk/by-id/gone"}]
 
     found = notices(on("store-a"), storage={"useAllNodes": True, "devices": entries})
@@ -144,7 +144,7 @@ def test_a_name_that_is_no_pattern_is_only_not_found():
     )
 
 
-def test_c09_an_impossible_entry_is_an_error_of_that_entry_and_the_others_are_prepared():
+def test_an_impossible_entry_is_an_error_and_the_other_entries_are_prepared():
     entries = [{"name": "sr0"}, {"name": "sdb"}, {"name": "sdc"}]
     found = on("store-a", facts.disk("sr0", type="rom"), facts.disk("sdc"))
 
@@ -158,7 +158,7 @@ def test_c09_an_impossible_entry_is_an_error_of_that_entry_and_the_others_are_pr
     ]
 
 
-def test_c11d_a_missing_metadata_device_is_said_once_and_stops_its_host_alone():
+def test_a_missing_metadata_device_is_reported_once_and_only_stops_its_host():
     disks = (facts.disk("sdc"), facts.disk("sdd"))
     found = facts.changed(on("store-a", *disks), on("store-b", facts.disk("sdc")).hosts["store-b"])
     node = {"name": "store-a", "config": {"metadataDevice": "nvme0n1"}}
@@ -172,7 +172,7 @@ def test_c11d_a_missing_metadata_device_is_said_once_and_stops_its_host_alone():
     assert [change.host for step in planned.steps for change in step.changes] == ["store-b"]
 
 
-def test_osds_that_the_manifest_no_longer_asks_for_stay_and_are_named():
+def test_osds_that_the_manifest_no_longer_names_stay_and_are_reported():
     found = on("store-a", facts.osd_disk("sdd", 3), facts.osd_disk("sde", 4))
     known = (
         *facts.view().osds,

@@ -1,11 +1,11 @@
-"""One verdict for each device: what it is comes before what the manifest asks."""
+"""One verdict for each device: what it is or holds comes before what the manifest asks for."""
 
 from dataclasses import replace
 
 import pytest
 
 from orchestrator.model.facts import OsdLabel
-from orchestrator.planning import selection
+from orchestrator.planning.disks import selection
 from tests.fakes import facts
 from tests.fakes.facts import GIB, disk, osd_disk
 from tests.fakes.selecting import ALL, decisions, selector_of, verdict
@@ -14,7 +14,7 @@ BY_NAME = {"useAllNodes": True, "devices": [{"name": "sdb"}]}
 FOREIGN = OsdLabel(id=4, uuid=facts.uuid(4), fsid=facts.OTHER)
 
 
-def test_an_osd_of_this_cluster_is_kept_whatever_the_manifest_says():
+def test_an_osd_of_this_cluster_stays_whatever_the_manifest_says():
     found = verdict(osd_disk("sdb", 3), {"useAllNodes": True, "useAllDevices": False})
 
     assert (found.state, found.code, found.standing) == ("osd", "ExistingOsd", "osd.3")
@@ -29,8 +29,34 @@ def test_an_osd_of_this_cluster_is_kept_whatever_the_manifest_says():
         ({"nodes": [{"name": "store-b"}]}, "HostNotSelected"),
     ],
 )
-def test_a_blank_device_that_nobody_asks_for_says_so(storage, code):
+def test_a_blank_device_that_the_manifest_does_not_ask_for_has_that_reason(storage, code):
     assert verdict(disk("sdb"), storage).code == code
+
+
+UNASKED = "the manifest's storage section does not ask for it"
+
+
+@pytest.mark.parametrize(
+    ("pattern", "others", "reason"),
+    [
+        (
+            "^rook",
+            (),
+            (
+                "deviceFilter ^rook matches no kernel name, but the link /dev/rook1: "
+                "use devicePathFilter"
+            ),
+        ),
+        ("^nvme", (), UNASKED),
+        ("^sdb$|^rook", (disk("sdb"),), UNASKED),
+    ],
+)
+def test_a_filter_that_only_fits_a_link_is_explained(pattern, others, reason):
+    linked = disk("sdh", links=("/dev/disk/by-path/x", "/dev/rook1"))
+
+    found = decisions({"useAllNodes": True, "deviceFilter": pattern}, linked, *others)
+
+    assert (found[0].code, found[0].reason) == ("NotSelected", reason)
 
 
 @pytest.mark.parametrize(
@@ -48,7 +74,7 @@ def test_a_blank_device_that_nobody_asks_for_says_so(storage, code):
         ({**BY_NAME, "config": {"rotational": "1"}}, disk("sdb"), True),
     ],
 )
-def test_a_device_is_missed_when_a_reader_of_the_manifest_would_expect_it(storage, device, missed):
+def test_a_device_is_reported_if_a_user_would_expect_it_to_be_used(storage, device, missed):
     other = disk("sdb1", type="part", parent="sdb", filesystem="xfs")
     found = decisions(storage, device, *([other] if device.children else []))
 
@@ -63,7 +89,7 @@ def half_prepared(volume=5 * GIB):
 TWO = {**ALL, "config": {"osdsPerDevice": "2"}}
 
 
-def test_a_device_with_one_of_two_osds_and_room_is_taken_for_the_missing_one():
+def test_a_device_with_one_of_two_osds_and_enough_space_gets_the_other():
     found, volume = decisions(TWO, *half_prepared())
 
     assert (found.state, found.code) == ("selected", "PartlyPrepared")
@@ -73,7 +99,7 @@ def test_a_device_with_one_of_two_osds_and_room_is_taken_for_the_missing_one():
 
 
 @pytest.mark.parametrize("storage", [ALL, {**ALL, "config": {"osdsPerDevice": "4"}}])
-def test_a_device_that_is_full_or_too_small_for_more_is_left_as_it_is(storage):
+def test_a_device_without_space_for_more_osds_is_left_as_it_is(storage):
     assert decisions(storage, *half_prepared())[0].code == "ExistingOsd"
     assert decisions(TWO, *half_prepared(volume=10 * GIB))[0].code == "ExistingOsd"
 
@@ -91,7 +117,7 @@ def test_a_device_with_another_volume_is_left_as_it_is():
     "state",
     [{"removable": True}, {"read_only": True}, {"error": "I/O error"}, {"mountpoints": ("/mnt",)}],
 )
-def test_a_device_that_could_not_be_taken_anew_gets_no_more_osds(state):
+def test_a_device_that_could_not_be_selected_now_gets_no_more_osds(state):
     whole, volume = half_prepared()
 
     found = decisions(TWO, replace(whole, **state), volume)
@@ -99,7 +125,7 @@ def test_a_device_that_could_not_be_taken_anew_gets_no_more_osds(state):
     assert (found[0].state, found[0].code) == ("osd", "ExistingOsd")
 
 
-def test_an_osd_that_is_seen_twice_is_named_so():
+def test_an_osd_on_two_devices_is_reported_as_a_duplicate():
     host = facts.host("store-a", devices=(osd_disk("sdb", 3),))
 
     (found,) = selection.decide(

@@ -1,4 +1,4 @@
-"""The folder of a cluster's data is said once."""
+"""The folder with the data of a cluster cannot change."""
 
 from dataclasses import replace
 
@@ -23,11 +23,11 @@ def codes(found, path, *, deleting=False):
     ("folders", "path"),
     [((), "/x"), (("/var/lib/rook",), "/var/lib/rook"), (("/var/lib/rook",), "/var/lib/rook/")],
 )
-def test_the_folder_that_mons_have_stays(folders, path):
+def test_the_present_folder_is_accepted(folders, path):
     assert codes(room(*folders), path) == []
 
 
-def test_another_one_is_refused_with_both_and_nothing_is_done():
+def test_another_folder_is_refused_and_nothing_is_done():
     spec = facts.spec(mgr={"count": 1}, dataDirHostPath="/other")
     plan = planning.plan(spec, room("/var/lib/rook"))
     (reason,) = plan.blocked
@@ -44,5 +44,5 @@ def test_leaving_it_out_means_rooks_folder():
     assert planning.plan(spec, room("/other")).blocked[0].code == "DataDirChanged"
 
 
-def test_a_cluster_that_goes_may_go():
+def test_the_folder_does_not_matter_for_a_deletion():
     assert "DataDirChanged" not in codes(room("/var/lib/rook"), "/other", deleting=True)

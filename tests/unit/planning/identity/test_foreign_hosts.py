@@ -1,4 +1,4 @@
-"""Hosts of another cluster: set aside where ours is beyond doubt, else all is refused (C25)."""
+"""Hosts of another cluster: left out if our own cluster is certain, otherwise all is refused."""
 
 from dataclasses import replace
 
@@ -6,7 +6,7 @@ import pytest
 
 from orchestrator import planning
 from orchestrator.model.facts import Conf, DaemonType, StoredIdentity
-from orchestrator.planning.strangers import set_aside
+from orchestrator.planning.identity.foreign_hosts import exclude
 from tests.fakes import facts
 
 BEGUN = StoredIdentity(fsid=facts.OURS, established=False)
@@ -23,14 +23,14 @@ def codes(plan):
     return [(reason.code, reason.host) for reason in plan.blocked]
 
 
-def test_facts_of_one_cluster_are_left_as_they_are():
+def test_facts_of_one_cluster_are_not_changed():
     seen = facts.healthy()
 
-    assert set_aside(seen) == (seen, ())
-    assert set_aside(seen)[0] is seen
+    assert exclude(seen) == (seen, ())
+    assert exclude(seen)[0] is seen
 
 
-def test_c25_a_living_cluster_goes_on_without_the_host_of_another_one():
+def test_an_existing_cluster_continues_without_the_host_of_another_one():
     seen = facts.changed(facts.healthy(), old_host("store-d"))
     seen = facts.with_daemon(seen, "store-b", DaemonType.OSD, active="failed")
 
@@ -46,7 +46,7 @@ def test_c25_a_living_cluster_goes_on_without_the_host_of_another_one():
     )
 
 
-def test_c25_good_hosts_begin_the_stored_cluster_while_their_number_suffices():
+def test_the_stored_cluster_is_created_on_the_good_hosts_if_they_are_enough():
     names = ("store-a", "store-b", "store-c", "store-d", "store-e")
     begun = replace(facts.empty(*names), identity=BEGUN)
     seen = facts.changed(begun, old_host("store-a"), facts.host("store-b", conf=CONF))
@@ -59,7 +59,7 @@ def test_c25_good_hosts_begin_the_stored_cluster_while_their_number_suffices():
     assert plan.first.fsid == facts.OURS
 
 
-def test_c25_too_few_good_hosts_begin_nothing():
+def test_nothing_is_created_on_too_few_good_hosts():
     begun = replace(facts.empty("store-a", "store-b", "store-c"), identity=BEGUN)
 
     plan = planning.plan(SPEC, facts.changed(begun, old_host("store-a")))
@@ -68,7 +68,7 @@ def test_c25_too_few_good_hosts_begin_nothing():
     assert plan.steps == ()
 
 
-def test_c23_a_silent_host_still_stops_a_beginning_beside_a_stranger():
+def test_a_silent_host_still_prevents_a_creation_beside_a_foreign_host():
     names = ("store-a", "store-b", "store-c", "store-d", "store-e")
     begun = replace(facts.empty(*names), identity=BEGUN)
     seen = facts.changed(begun, old_host("store-a"), facts.silent("store-b"))
@@ -88,11 +88,11 @@ def test_c23_a_silent_host_still_stops_a_beginning_beside_a_stranger():
     ],
     ids=["no identity", "the other cluster runs", "another identity is stored"],
 )
-def test_where_it_is_not_beyond_doubt_nothing_is_set_aside(seen):
-    assert set_aside(seen) == (seen, ())
+def test_no_host_is_left_out_while_our_cluster_is_uncertain(seen):
+    assert exclude(seen) == (seen, ())
 
 
-def test_c25_two_clusters_without_a_stored_identity_are_refused_as_a_whole():
+def test_two_clusters_without_a_stored_identity_are_both_refused():
     seen = facts.changed(
         facts.empty("store-a", "store-b", "store-c"),
         old_host("store-a"),
@@ -102,7 +102,7 @@ def test_c25_two_clusters_without_a_stored_identity_are_refused_as_a_whole():
     assert codes(planning.plan(SPEC, seen)) == [("FsidMismatch", None)]
 
 
-def test_a_mon_of_ours_beside_foreign_remains_is_not_forgotten():
+def test_our_mon_on_a_host_with_foreign_data_is_not_forgotten():
     host = replace(facts.healthy().hosts["store-c"], conf=CONF)
 
     plan = planning.plan(SPEC, facts.changed(facts.healthy(), host))

@@ -1,4 +1,4 @@
-"""Which cluster is this: adopted, begun, or not to be touched (CASES C23 and C25)."""
+"""Which cluster this is: an existing one, a new one, or an uncertain one that is not touched."""
 
 from dataclasses import replace
 
@@ -6,7 +6,7 @@ import pytest
 
 from orchestrator.model.facts import Conf, DaemonType, LvmOsd, OsdLabel, StoredIdentity
 from orchestrator.model.names import OsdId
-from orchestrator.planning.identity import Fresh, Known, Unknown, identify
+from orchestrator.planning.identity.identity import Fresh, Known, Unknown, identify
 from tests.fakes import facts
 
 EMPTY = facts.empty("store-a", "store-b", "store-c")
@@ -52,12 +52,12 @@ def message(found):
     ],
     ids=["nothing", "stored", "begun", "mon", "unread epoch", "healthy", "new desk", "no quorum"],
 )
-def test_what_hosts_hold_says_which_cluster_it_is(found, expected):
+def test_the_data_on_hosts_says_which_cluster_it_is(found, expected):
     assert asked(found) == expected
 
 
 @pytest.mark.parametrize("error", ["timed out", "error connecting", "no answer", "unreachable"])
-def test_c23_a_host_that_did_not_answer_never_begins_a_cluster(error):
+def test_no_cluster_is_created_while_a_host_does_not_answer(error):
     quiet = replace(facts.silent("store-a"), error=error)
     found = facts.changed(EMPTY, quiet)
 
@@ -66,17 +66,17 @@ def test_c23_a_host_that_did_not_answer_never_begins_a_cluster(error):
     assert f"({error})" in message(found)
 
 
-def test_c23_the_mon_data_of_a_host_is_adopted_from_a_fresh_workstation():
+def test_a_new_workstation_recognises_a_cluster_by_its_mon_data():
     found = facts.changed(EMPTY, holding("store-a", facts.mon("a", active="inactive")))
 
     assert asked(found) == Known(fsid=facts.OURS)
 
 
-def test_c23_an_existing_cluster_is_known_although_a_host_is_silent():
+def test_an_existing_cluster_is_recognised_although_a_host_is_silent():
     assert asked(facts.changed(facts.healthy(), facts.silent("store-c"))) == Known(fsid=facts.OURS)
 
 
-def test_c23_data_that_cannot_be_read_is_no_empty_host():
+def test_a_host_with_unreadable_data_is_not_taken_for_empty():
     found = facts.changed(EMPTY, holding("store-a", facts.mon("a", fsid="")))
 
     assert reasons(found) == [("ClusterStateUnknown", "store-a")]
@@ -91,7 +91,7 @@ def test_c23_data_that_cannot_be_read_is_no_empty_host():
     ],
     ids=["ceph.conf", "a running OSD"],
 )
-def test_c23_the_traces_of_a_cluster_whose_mons_are_elsewhere_stop_a_new_one(host):
+def test_traces_of_a_cluster_with_mons_elsewhere_prevent_a_new_one(host):
     found = facts.changed(EMPTY, host)
 
     assert reasons(found) == [("MonsLost", None)]
@@ -99,11 +99,33 @@ def test_c23_the_traces_of_a_cluster_whose_mons_are_elsewhere_stop_a_new_one(hos
     assert "store-b" in message(found)
 
 
-def test_c23_an_established_cluster_without_any_mon_is_a_loss_and_no_beginning():
+def test_an_established_cluster_without_any_mon_is_lost_and_not_new():
     found = replace(EMPTY, identity=replace(STORED, established=True))
 
     assert reasons(found) == [("MonsLost", None)]
-    assert "identity.json" in message(found)
+    assert message(found) == (
+        f"cluster {facts.OURS} had mons in quorum, yet no host holds any of its data now. Restore "
+        "a mon, or add its host to the inventory. If it is gone and a new cluster is meant, say "
+        "so in the manifest: metadata.annotations "
+        f"ceph-orchestrator/new-cluster-despite: {facts.OURS}"
+    )
+
+
+@pytest.mark.parametrize("host", [facts.host("store-b"), holding("store-b", facts.mon("b"))])
+def test_the_manifest_can_give_up_a_lost_cluster_but_not_a_running_one(host):
+    found = replace(facts.changed(EMPTY, host), identity=replace(STORED, established=True))
+    expected = Known(fsid=facts.OURS) if host.daemons else Fresh(fsid=None)
+
+    assert identify(found, tuple(found.hosts.values()), {facts.OURS}) == expected
+
+
+def test_a_lost_secret_does_not_lead_to_a_new_cluster_in_kubernetes():
+    nodes = [facts.host(f"store-{letter}", pods=True) for letter in "abc"]
+    found = replace(facts.changed(EMPTY, *nodes), identity=replace(STORED, established=True))
+
+    assert reasons(found) == [("MonsLost", None)]
+    assert "Restore the Secret rook-ceph-mon and the ConfigMap rook-ceph-mon" in message(found)
+    assert f"ceph-orchestrator/new-cluster-despite: {facts.OURS}" in message(found)
 
 
 OSD = facts.daemon(DaemonType.OSD, "3")
@@ -121,7 +143,7 @@ LVM = LvmOsd(id=OsdId(3), uuid="u3", fsid=facts.OURS, path="/dev/vg/lv")
     ids=["runs", "stopped", "disk", "volume"],
 )
 @pytest.mark.parametrize("begun", ["stored", "mon"])
-def test_c23_no_mons_are_made_anew_for_a_cluster_that_has_osds(host, begun):
+def test_a_cluster_with_osds_gets_no_new_mons(host, begun):
     store = facts.mon("d", **NEVER_IN_QUORUM)
     mon = holding("store-a", store) if begun == "mon" else facts.host("store-a")
     found = facts.changed(EMPTY, host, mon)
@@ -131,7 +153,7 @@ def test_c23_no_mons_are_made_anew_for_a_cluster_that_has_osds(host, begun):
     assert "it has OSDs (osd.3 on store-b), yet no host holds" in message(found)
 
 
-def test_osds_of_others_hold_no_beginning_up():
+def test_osds_of_others_do_not_prevent_a_creation():
     theirs = facts.host("store-b", devices=(facts.osd_disk("sdb", 3, facts.OTHER),))
     unfinished = facts.disk("sdc", osd=OsdLabel(id=OsdId(-1), uuid="u", fsid=facts.OURS))
     found = facts.changed(EMPTY, theirs, facts.host("store-c", devices=(unfinished,)))
@@ -153,7 +175,7 @@ def test_osds_of_others_hold_no_beginning_up():
         (holding("store-c", facts.daemon(DaemonType.OSD, "1", fsid=facts.OTHER)), "osd.1"),
     ],
 )
-def test_c25_old_data_of_another_cluster_is_refused_with_both_fsids_and_the_path(host, place):
+def test_old_data_of_another_cluster_is_refused_with_both_fsids_and_the_path(host, place):
     found = replace(facts.changed(EMPTY, host), identity=STORED)
 
     assert reasons(found) == [("FsidMismatch", None)]
@@ -161,13 +183,13 @@ def test_c25_old_data_of_another_cluster_is_refused_with_both_fsids_and_the_path
         assert part in message(found)
 
 
-def test_c25_data_of_our_own_beginning_is_used_again():
+def test_data_of_our_own_interrupted_creation_is_used_again():
     begun = facts.changed(EMPTY, holding("store-a", facts.mon("a", **NEVER_IN_QUORUM)))
 
     assert asked(replace(begun, identity=STORED)) == Fresh(fsid=facts.OURS)
 
 
-def test_c25_every_place_of_the_other_cluster_is_named_and_a_crowd_is_cut():
+def test_all_places_of_the_other_cluster_are_named_up_to_a_limit():
     others = [
         holding(f"store-{letter}", conf=Conf(present=True, fsid=facts.OTHER))
         for letter in "abcdefg"
@@ -177,13 +199,13 @@ def test_c25_every_place_of_the_other_cluster_is_named_and_a_crowd_is_cut():
     assert "store-c:/etc/ceph/ceph.conf and 4 more places" in message(found)
 
 
-def test_a_stopped_osd_of_another_cluster_is_its_disks_business():
+def test_a_stopped_osd_of_another_cluster_does_not_count():
     leftover = facts.daemon(DaemonType.OSD, "3", fsid=facts.OTHER, active="inactive")
 
     assert asked(facts.changed(EMPTY, holding("store-a", leftover))) == Fresh(fsid=None)
 
 
-def test_an_answer_of_the_mons_without_fsid_proves_nothing():
+def test_an_answer_of_the_mons_without_an_fsid_proves_nothing():
     found = replace(facts.healthy(), cluster=facts.view(fsid=""))
 
     assert asked(found) == Known(fsid=facts.OURS)

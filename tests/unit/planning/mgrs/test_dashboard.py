@@ -1,4 +1,4 @@
-"""CASES C33: the dashboard comes last, and nothing waits for it."""
+"""The dashboard is set up last, and nothing waits for it."""
 
 from dataclasses import replace
 
@@ -7,7 +7,7 @@ import pytest
 from orchestrator import planning
 from orchestrator.model.facts import Dashboard, Mgr, MgrModules, Setting
 from orchestrator.model.plan import CreationStep, MgrStep, OsdStep
-from orchestrator.planning import dashboard
+from orchestrator.planning.mgrs import dashboard
 from tests.fakes import facts
 from tests.fakes.mon_store import digest
 
@@ -35,7 +35,7 @@ def given(value):
     return {"rook-ceph-dashboard-password": {"password": digest(value)}}
 
 
-def test_a_new_one_gets_a_certificate_and_an_admin():
+def test_a_new_dashboard_gets_a_certificate_and_an_admin():
     assert lines(seen(Dashboard())) == [
         (
             "create dashboard certificate: spec.dashboard.ssl is on and there is none: "
@@ -43,22 +43,22 @@ def test_a_new_one_gets_a_certificate_and_an_admin():
         ),
         (
             "create dashboard user admin: there is none; it gets the password "
-            "that is made up on the host"
+            "that the host makes at random"
         ),
     ]
 
 
-def test_c33_an_existing_certificate_is_kept():
+def test_an_existing_certificate_is_kept():
     assert lines(seen(DONE)) == []
     files = (Setting(section="mgr", name="mgr/dashboard/crt_file", value="/etc/x.pem"),)
     assert lines(seen(replace(DONE, certificate=False), config=files)) == []
 
 
-def test_without_ssl_none_is_made():
+def test_without_ssl_no_certificate_is_created():
     assert lines(seen(replace(DONE, certificate=False)), ssl=False) == []
 
 
-def test_another_password_is_shown_by_its_hash():
+def test_another_password_is_shown_by_its_digest():
     assert lines(seen(DONE, secrets=given("x"))) == []
     assert lines(seen(DONE, secrets=given("y"))) == [
         f"update dashboard password: {digest('y')[:19]} instead of {digest('x')[:19]}"
@@ -68,13 +68,13 @@ def test_another_password_is_shown_by_its_hash():
     ]
 
 
-def test_what_ceph_did_not_tell_is_not_planned_from():
+def test_nothing_is_planned_while_ceph_does_not_answer():
     assert lines(seen(None)) == []
     unknown = {"mgr_modules": MgrModules(), "unanswered": ("mgr_modules",)}
     assert lines(seen(None, **unknown)) == []
 
 
-def test_c33_its_step_comes_after_the_osds():
+def test_the_dashboard_is_set_up_after_the_osds():
     found = facts.changed(
         facts.empty("store-a"), facts.host("store-a", devices=(facts.disk("sdb"),))
     )
@@ -108,7 +108,9 @@ def test_c33_its_step_comes_after_the_osds():
     ],
     ids=["serves", "starts", "is set up first", "cannot run"],
 )
-def test_c33_it_is_waited_for_only_while_it_may_come(state, services, checks, waits, fails):
+def test_the_dashboard_is_awaited_only_while_it_may_still_start(
+    state, services, checks, waits, fails
+):
     status = {"health": {"checks": checks}}
     context = facts.context(seen(state, services=services, status=status), dashboard=SSL)
 

@@ -1,4 +1,4 @@
-"""Which daemons go when the manifest wants fewer."""
+"""Which mgrs are removed when the manifest wants fewer."""
 
 from dataclasses import replace
 
@@ -6,24 +6,24 @@ import pytest
 
 from orchestrator.model.facts import AuthEntity, DaemonType, Mgr, Taint
 from orchestrator.model.plan import Remains
-from orchestrator.planning import surplus
+from orchestrator.planning.mgrs import mgr_removal
 from tests.fakes import facts
 
 
 def gone(found, **spec):
     return [
         (one.id, one.host, one.data)
-        for step in surplus.mgr_steps(facts.context(found, **spec))
+        for step in mgr_removal.mgr_steps(facts.context(found, **spec))
         for one in step.daemons
     ]
 
 
-def test_no_mgr_goes_while_all_are_wanted():
-    assert list(surplus.mgr_steps(facts.context(facts.healthy()))) == []
+def test_no_mgr_is_removed_while_all_are_wanted():
+    assert list(mgr_removal.mgr_steps(facts.context(facts.healthy()))) == []
 
 
-def test_a_standby_goes_with_its_key_and_its_user():
-    (step,) = surplus.mgr_steps(facts.context(facts.healthy(), mgr={"count": 1}))
+def test_a_standby_is_removed_with_its_key_and_its_user():
+    (step,) = mgr_removal.mgr_steps(facts.context(facts.healthy(), mgr={"count": 1}))
 
     assert [f"{one.action} {one.subject} on {one.host}: {one.reason}" for one in step.changes] == [
         "remove mgr.b on store-b: 2 exist, 1 wanted"
@@ -53,11 +53,11 @@ def test_a_standby_goes_with_its_key_and_its_user():
     ],
     ids=["the active one stays", "as Ceph says, not as the unit does", "one that runs stays"],
 )
-def test_the_one_of_least_use_goes(found, expected):
+def test_the_least_useful_mgr_is_removed(found, expected):
     assert [name for name, _, _ in gone(found, mgr={"count": 1})] == [expected]
 
 
-def test_a_mgr_on_a_host_that_may_hold_none_goes_first():
+def test_a_mgr_on_a_host_that_may_have_none_is_removed_first():
     hosts = (
         replace(host, groups=("mgrs",) if name == "store-b" else ())
         for name, host in facts.healthy().hosts.items()
@@ -78,18 +78,28 @@ def test_a_mgr_on_a_host_that_may_hold_none_goes_first():
     ],
     ids=["no answer", "no quorum", "a silent host"],
 )
-def test_no_mgr_goes_while_it_is_not_known_which_there_are(found):
+def test_no_mgr_is_removed_while_some_may_be_unknown(found):
     assert gone(found, mgr={"count": 1}) == []
 
 
-def test_the_one_that_has_to_leave_goes_first_even_when_it_is_active():
+def test_a_mgr_that_must_leave_its_host_is_removed_first_even_if_it_is_active():
     found = facts.healthy().hosts
     third = replace(found["store-c"], daemons=(*found["store-c"].daemons, facts.mgr("c")))
     away = replace(found["store-a"], taints=(Taint(key="db", effect="NoExecute"),))
 
     seen = facts.changed(facts.healthy(), third, away)
-    (step,) = surplus.mgr_steps(facts.context(seen))
+    (step,) = mgr_removal.mgr_steps(facts.context(seen))
 
     assert [f"{one.subject}: {one.reason}" for one in step.changes] == [
         "mgr.a: nothing tolerates its taint db:NoExecute"
     ]
+
+
+def test_the_key_stays_if_another_mgr_with_the_same_name_does():
+    found = facts.healthy().hosts
+    twin = replace(found["store-c"], daemons=(*found["store-c"].daemons, facts.mgr("b")))
+
+    (step,) = mgr_removal.mgr_steps(facts.context(facts.changed(facts.healthy(), twin)))
+
+    assert [(one.id, one.host) for one in step.daemons] == [("b", "store-c")]
+    assert step.users == ()

@@ -1,11 +1,11 @@
-"""How many mgrs, where, and with which modules."""
+"""How many mgrs there are, on which hosts, and with which modules."""
 
 from dataclasses import replace
 
 import pytest
 
-from orchestrator.model.facts import AuthEntity, DaemonType, Mgr, MgrModules, Taint
-from orchestrator.planning import mgrs
+from orchestrator.model.facts import AuthEntity, DaemonType, Facts, Mgr, MgrModules, Taint
+from orchestrator.planning.mgrs import mgrs
 from tests.fakes import facts
 
 MODULES = MgrModules(
@@ -22,6 +22,18 @@ def lines(found, **spec):
     ]
 
 
+def test_a_mgr_is_repaired_on_a_node_whose_disks_could_not_be_read():
+    host = facts.healthy().hosts["store-a"]
+    drifted = tuple(replace(one, active="failed") for one in host.daemons)
+    refused = {"reachable": False, "refusal": "HostFailed", "daemons": drifted}
+
+    on_hosts = lines(facts.changed(facts.healthy(), replace(host, **refused)))
+    in_pods = lines(facts.changed(facts.healthy(), replace(host, **refused, pods=True)))
+
+    assert on_hosts == []
+    assert in_pods == [["start mgr.a on store-a: ceph-mgr@a is failed"]]
+
+
 def notices(found, **spec):
     return [
         (reason.code, reason.host, reason.message)
@@ -31,11 +43,11 @@ def notices(found, **spec):
 
 def modules(known, **spec):
     seen = facts.changed(facts.healthy(), cluster=facts.view(mgr_modules=known))
-    steps = mgrs.finishing(facts.context(seen, **spec), ())
+    steps = mgrs.last_steps(facts.context(seen, **spec), ())
     return [(one.name, one.enabled) for step in steps for one in step.modules]
 
 
-def test_a_healthy_cluster_needs_nothing_and_nothing_is_said():
+def test_a_healthy_cluster_needs_nothing_and_has_no_notices():
     assert lines(facts.healthy()) == []
     assert notices(facts.healthy()) == []
 
@@ -56,13 +68,13 @@ def test_a_healthy_cluster_needs_nothing_and_nothing_is_said():
         ),
     ],
 )
-def test_missing_mgrs_go_to_the_emptiest_hosts(count, multiple, expected):
+def test_new_mgrs_go_to_the_hosts_with_the_fewest_daemons(count, multiple, expected):
     found = lines(facts.healthy(), mgr={"count": count, "allowMultiplePerNode": multiple})
 
     assert [line for step in found for line in step] == expected
 
 
-def test_a_shortfall_names_the_rule_and_the_hosts_without_the_package():
+def test_missing_mgrs_are_explained_by_the_rule_and_the_hosts_without_the_package():
     bare = replace(facts.healthy().hosts["store-c"], binaries=("ceph-mon",))
 
     found = notices(facts.changed(facts.healthy(), bare), mgr={"count": 3})
@@ -77,30 +89,71 @@ def test_a_shortfall_names_the_rule_and_the_hosts_without_the_package():
     )
 
 
-def test_hosts_without_the_package_are_nobodys_business_while_there_are_mgrs_enough():
+def test_hosts_without_the_package_are_not_mentioned_if_there_are_enough_mgrs():
     bare = replace(facts.healthy().hosts["store-c"], binaries=("ceph-osd", "ceph-volume"))
 
     assert notices(facts.changed(facts.healthy(), bare)) == []
 
 
+KEYS = (AuthEntity(entity="mgr.a", caps={}), AuthEntity(entity="mgr.b", caps={}))
+
+
 @pytest.mark.parametrize(
     "view",
-    [
-        facts.view(),
-        facts.view(
-            mgr=Mgr(available=True, active="a"), auth=(AuthEntity(entity="mgr.b", caps={}),)
-        ),
-        facts.view(mgr=Mgr(), unanswered=("mgr",)),
-    ],
-    ids=["in the mgr map", "stopped, with a key", "not known"],
+    [facts.view(auth=KEYS), facts.view(mgr=Mgr(), unanswered=("mgr",))],
+    ids=["Ceph hears it", "not known"],
 )
-def test_no_mgr_is_made_for_one_on_a_silent_host(view):
+def test_a_mgr_on_a_silent_host_is_not_replaced_while_it_may_work(view):
     seen = facts.changed(facts.healthy(), facts.silent("store-b"), cluster=view)
 
     assert lines(seen) == []
 
 
-def test_stopped_mgrs_are_started_together_with_the_modules():
+def test_a_mgr_that_ceph_lost_with_its_host_is_replaced_under_another_name():
+    view = facts.view(mgr=Mgr(available=True, active="a"), auth=KEYS)
+    seen = facts.changed(facts.healthy(), facts.silent("store-b"), cluster=view)
+
+    reason = "2 wanted, 1 exist, Ceph does not hear mgr.b any more"
+    assert lines(seen) == [[f"create mgr.c on store-c: {reason}"]]
+
+
+def test_kubernetes_itself_moves_the_mgr_of_a_lost_node():
+    view = facts.view(mgr=Mgr(available=True, active="a"), auth=KEYS)
+    nodes = (replace(host, pods=True) for host in facts.healthy().hosts.values())
+    lost = replace(facts.silent("store-b"), pods=True)
+    seen = facts.changed(facts.changed(facts.healthy(), *nodes), lost, cluster=view)
+
+    assert lines(seen) == []
+
+
+def test_the_only_mgr_is_replaced_when_its_host_is_dead():
+    view = facts.view(mgr=Mgr(), auth=KEYS[:1])
+    free = facts.host("store-b")
+    seen = facts.changed(facts.healthy(), free, facts.silent("store-a"), cluster=view)
+
+    created = next(line for step in lines(seen, mgr={"count": 1}) for line in step)
+    reason = "1 wanted, 0 exist, Ceph does not hear mgr.a any more"
+    assert created == f"create mgr.b on store-b: {reason}"
+
+
+def test_a_name_with_a_key_in_ceph_is_not_given_to_a_second_mgr():
+    """The host of that mgr left the inventory, and may come back."""
+    hosts = {name: one for name, one in facts.healthy().hosts.items() if name != "store-b"}
+    view = facts.view(mgr=Mgr(available=True, active="a"), auth=KEYS)
+    seen = replace(facts.healthy(), hosts=hosts, cluster=view)
+
+    assert lines(seen) == [["create mgr.c on store-c: 2 wanted, 1 exist"]]
+
+
+def test_the_name_of_a_mgr_that_was_just_removed_is_free_though_ceph_still_lists_it():
+    hosts = {name: one for name, one in facts.healthy().hosts.items() if name != "store-b"}
+    listed = Mgr(available=True, active="a", standbys=("b",))
+    seen = replace(facts.healthy(), hosts=hosts, cluster=facts.view(mgr=listed, auth=KEYS[:1]))
+
+    assert lines(seen) == [["create mgr.b on store-c: 2 wanted, 1 exist"]]
+
+
+def test_stopped_mgrs_are_started_in_one_step_with_the_modules():
     seen = facts.healthy()
     for name in ("store-a", "store-b"):
         seen = facts.with_daemon(seen, name, DaemonType.MGR, active="inactive")
@@ -126,14 +179,14 @@ def test_running_mgrs_are_restarted_one_after_the_other():
     ]
 
 
-def test_a_mgr_whose_keyring_was_removed_by_hand_is_mended_where_it_is():
+def test_a_mgr_whose_keyring_was_deleted_is_repaired_on_its_host():
     lost = {"data": False, "keyring": False}
     seen = facts.with_daemon(facts.healthy(), "store-b", DaemonType.MGR, **lost)
 
     assert lines(seen) == [["repair mgr.b on store-b: its keyring is missing"]]
 
 
-def test_the_remains_of_a_units_name_are_no_mgr():
+def test_a_leftover_unit_name_is_not_a_mgr():
     lost = {"data": False, "keyring": False, "record": "", "active": "inactive"}
     seen = facts.with_daemon(facts.healthy(), "store-b", DaemonType.MGR, **lost)
 
@@ -166,17 +219,17 @@ def test_modules_follow_the_manifest(known, spec, expected):
     assert modules(known, **spec) == expected
 
 
-def test_a_module_of_a_running_mgr_comes_after_all_else_and_with_no_mgr():
+def test_modules_of_a_running_mgr_come_last_and_in_a_step_without_mgrs():
     seen = replace(facts.healthy(), cluster=facts.view(mgr_modules=replace(MODULES, enabled=())))
     seen = facts.with_daemon(seen, "store-b", DaemonType.MGR, active="inactive")
 
     assert lines(seen) == [["start mgr.b on store-b: ceph-mgr@b is inactive"]]
-    (last,) = mgrs.finishing(facts.context(seen), ())
+    (last,) = mgrs.last_steps(facts.context(seen), ())
     assert [one.subject for one in last.changes] == ["mgr module prometheus"]
     assert last.targets == ()
 
 
-def test_modules_that_are_not_known_are_not_touched():
+def test_unknown_modules_are_not_touched():
     seen = replace(facts.healthy(), cluster=facts.view(unanswered=("mgr_modules",)))
 
     assert lines(seen) == []
@@ -194,7 +247,7 @@ def test_a_new_cluster_gets_its_modules_with_the_mgrs():
     ]
 
 
-def test_a_module_that_these_mgrs_do_not_have_is_named():
+def test_a_module_that_the_mgrs_do_not_have_is_named():
     spec = {"mgr": {"count": 2, "modules": [{"name": "nfs", "enabled": True}]}}
 
     assert notices(facts.healthy(), **spec) == [
@@ -212,7 +265,7 @@ def tainted(found, name, text="db:NoExecute"):
     return facts.changed(found, host)
 
 
-def test_a_mgr_that_has_to_leave_gets_a_successor_first():
+def test_a_mgr_that_must_leave_is_replaced_first():
     found = tainted(facts.healthy(), "store-b")
 
     expected = "create mgr.c on store-c: 2 wanted, 2 exist, mgr.b leaves store-b"
@@ -220,7 +273,7 @@ def test_a_mgr_that_has_to_leave_gets_a_successor_first():
     assert lines(tainted(facts.healthy(), "store-b", "db:NoSchedule")) == []
 
 
-def test_a_mgr_without_a_place_to_go_stays_and_each_host_is_named():
+def test_a_mgr_without_another_host_stays_and_each_host_is_explained():
     found = tainted(tainted(facts.healthy(), "store-b"), "store-c", "gpu:NoSchedule")
 
     assert lines(found) == []
@@ -234,7 +287,7 @@ def test_a_mgr_without_a_place_to_go_stays_and_each_host_is_named():
     ]
 
 
-def test_a_mgr_that_may_use_less_is_set_up_anew():
+def test_a_mgr_with_new_limits_is_set_up_again():
     limits = {"mgr": {"limits": {"memory": "1Gi", "cpu": "500m"}}}
 
     steps = list(mgrs.steps(facts.context(facts.healthy(), resources=limits)))
@@ -242,3 +295,53 @@ def test_a_mgr_that_may_use_less_is_set_up_anew():
     assert [one.changes[0].reason for one in steps] == ["its description changed"] * 2
     allowed = steps[0].targets[0].resources
     assert (allowed.memory_limit, allowed.cpu_limit) == (1024**3, 500)
+
+
+def grouped(**groups):
+    names = ("fs-a", "mon-b", "mon-c", "osd-d")
+    found = (facts.host(name, groups=groups.get(name[:3], ())) for name in names)
+    return Facts(hosts=facts.hosts(*found))
+
+
+@pytest.mark.parametrize(
+    ("groups", "count", "expected"),
+    [
+        ({"mon": ("mons",)}, 1, ["mon-b"]),
+        ({"mon": ("ceph_mon",)}, 2, ["mon-b", "mon-c"]),
+        ({"mon": ("mons",)}, 3, ["mon-b", "mon-c", "fs-a"]),
+        ({"mon": ("mons",), "osd": ("mgrs",)}, 1, ["osd-d"]),
+        ({"osd": ("osds",)}, 1, ["fs-a"]),
+    ],
+)
+def test_without_their_own_group_new_mgrs_go_to_the_hosts_of_mons(groups, count, expected):
+    found = facts.context(grouped(**groups), mgr={"count": count})
+
+    assert list(mgrs.places(found).values()) == expected
+
+
+def test_a_running_mgr_on_another_host_than_the_mons_stays():
+    seen = facts.healthy()
+    members = [replace(seen.hosts[name], groups=("mons",)) for name in ("store-b", "store-c")]
+
+    found = facts.changed(seen, *members)
+
+    assert mgrs.evicted(facts.context(found)) == {}
+    assert list(mgrs.steps(facts.context(found))) == []
+
+
+@pytest.mark.parametrize("left", [{}, {"record": "old", "drifted": ("x.conf: changed",)}])
+def test_no_mgr_is_restarted_while_another_did_not_come_back_from_it(left):
+    """Its host failed in this run, so it is not tried again now."""
+    seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MGR, active="failed", **left)
+    seen = facts.with_daemon(seen, "store-b", DaemonType.MGR, record="old")
+    failed = replace(seen.hosts["store-a"], reachable=False, refusal="HostFailed")
+    context = facts.context(facts.changed(seen, failed))
+
+    assert list(mgrs.steps(context)) == []
+    text = (
+        "mgr.a does not run since it was started with its new description; the same restart of "
+        "mgr.b waits until it does"
+    )
+    assert [(one.code, one.host, one.message) for one in mgrs.delayed_restarts(context)] == [
+        ("MgrNotBack", "store-a", text)
+    ]

@@ -1,4 +1,4 @@
-"""Mgr modules: which, where they serve, and their options."""
+"""Mgr modules: which are on, where they serve, and their options."""
 
 from dataclasses import replace
 
@@ -6,7 +6,8 @@ import pytest
 
 from orchestrator.model.facts import Mgr, MgrModules, Setting
 from orchestrator.model.plan import Service
-from orchestrator.planning import module_options, modules
+from orchestrator.planning.mgrs import modules
+from orchestrator.planning.options import module_options
 from tests.fakes import facts
 
 DASHBOARD = {"enabled": True, "ssl": True}
@@ -88,7 +89,7 @@ def planned(found, restarted=(), **spec):
         ({"mgr": {"modules": [{"name": "balancer"}]}}, {"balancer/active": "false"}),
     ],
 )
-def test_options_of_modules_come_from_their_fields(spec, options):
+def test_fields_of_the_manifest_set_options_of_modules(spec, options):
     found = module_options.wanted(facts.spec(**spec))
 
     assert found == {("mgr", f"mgr/{name}"): value for name, value in options.items()}
@@ -140,13 +141,13 @@ def test_options_of_modules_come_from_their_fields(spec, options):
         ),
     ],
 )
-def test_a_module_that_serves_elsewhere_is_restarted(spec, services, expected):
+def test_a_module_that_serves_at_another_place_is_restarted(spec, services, expected):
     on = {"dashboard": DASHBOARD, **spec}
 
     assert planned(seen(services), **on) == expected
 
 
-def test_one_that_an_earlier_step_restarts_is_not_restarted_twice():
+def test_a_module_that_an_earlier_step_restarts_is_not_restarted_twice():
     found = seen({"prometheus": "http://10.0.0.1:9283/"})
 
     assert planned(found, {"prometheus"}, dashboard=DASHBOARD, monitoring={"port": 9999}) == []
@@ -159,20 +160,33 @@ def test_one_that_an_earlier_step_restarts_is_not_restarted_twice():
         Setting(section="mgr", name="mgr/prometheus/a/server_port", value="9283"),
     ],
 )
-def test_a_mgr_with_a_place_of_its_own_is_not_restarted_for_ever(own):
+def test_a_mgr_with_its_own_port_is_not_restarted_again_and_again(own):
     found = seen({"prometheus": "http://10.0.0.1:9283/"}, own)
 
     assert planned(found, dashboard=DASHBOARD, monitoring={"port": 9999}) == []
 
 
-def test_the_dashboard_goes_off_with_its_field_and_not_with_the_list_of_modules():
+def test_the_field_of_the_dashboard_turns_it_off_and_the_list_of_modules_does_not():
     found = seen({})
     listed = {"mgr": {"count": 2, "modules": [{"name": "dashboard", "enabled": True}]}}
 
-    assert planned(found, **listed) == [("dashboard", "spec.dashboard has it off")]
+    assert planned(found, **listed) == [
+        ("dashboard", "spec.dashboard has it off; all mgrs restart")
+    ]
 
 
-def test_before_the_first_mgr_the_hosts_tell_which_modules_there_are():
+def test_a_module_that_is_turned_on_restarts_the_active_mgr_if_there_is_one():
+    none_on = MgrModules(available=("prometheus",))
+    for active, expected in (
+        (True, "spec.monitoring has it on; all mgrs restart"),
+        (False, "spec.monitoring has it on"),
+    ):
+        view = facts.view(mgr=Mgr(available=active), mgr_modules=none_on)
+        found = facts.changed(facts.healthy(), cluster=view)
+        assert planned(found) == [("prometheus", expected)]
+
+
+def test_before_the_first_mgr_runs_the_hosts_say_which_modules_exist():
     known = replace(facts.host("store-a"), mgr_modules=("prometheus",))
     context = facts.context(facts.changed(facts.empty("store-a"), known), dashboard=DASHBOARD)
 
@@ -193,8 +207,18 @@ def test_a_module_that_ceph_always_runs_cannot_be_turned_off():
     assert [one.code for one in modules.notices(context)] == ["MgrModuleAlwaysOn"]
 
 
-def test_where_a_module_must_serve_follows_ceph_config_too():
+def test_the_place_where_a_module_must_serve_follows_ceph_config_too():
     options = {"mgr": {"mgr/prometheus/server_port": "9000"}}
     context = facts.context(facts.healthy(), cephConfig=options)
 
     assert modules.expected(context, facts.view(), "prometheus") == Service(port=9000)
+
+
+def test_a_notice_says_that_rooks_module_finds_no_operator():
+    view = facts.view(mgr_modules=MgrModules(enabled=("rook",)))
+    found = facts.changed(facts.healthy(), cluster=view)
+    codes = [one.code for one in modules.notices(facts.context(found))]
+    assert codes[0] == "RookModuleOn"
+    assert "RookModuleOn" not in {
+        one.code for one in modules.notices(facts.context(facts.healthy()))
+    }

@@ -1,4 +1,4 @@
-"""A mon that its peers keep out after a change of its addresses: who starts again, and when."""
+"""Mons that keep another one out after its addresses changed: which of them restart, and when."""
 
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -18,7 +18,7 @@ def outage(seconds):
 
 
 def kept_out(*, age=60.0, out=50.0, state="probing", older="ac", **values):
-    """mon.b probes since the map changed; `older` mons have run since before that."""
+    """mon.b has probed since the monmap changed. `older` mons have run since before that."""
     seen = facts.changed(facts.healthy(), cluster=facts.view(quorum_names=("a", "c")))
     for letter in "abc":
         long = 90_000.0 if letter in older else 30.0
@@ -36,7 +36,7 @@ def restarts(seen):
     return [step for step in plan(seen).steps if isinstance(step, MonStep) and step.restarts]
 
 
-def test_the_peer_that_does_not_lead_starts_again_first_and_alone():
+def test_a_mon_that_does_not_lead_restarts_first_and_alone():
     (step,) = restarts(kept_out())
 
     assert step.restarts == ("c",)
@@ -51,7 +51,7 @@ def test_the_peer_that_does_not_lead_starts_again_first_and_alone():
     ]
 
 
-def test_the_leader_comes_when_the_others_did_not_help():
+def test_the_leader_restarts_if_the_others_did_not_help():
     assert [step.restarts for step in restarts(kept_out(older="a"))] == [("a",)]
 
 
@@ -67,15 +67,32 @@ def test_the_leader_comes_when_the_others_did_not_help():
     ],
     ids=["all-are-younger", "copies", "was-in", "is-down", "went-out-later", "age-unknown"],
 )
-def test_nobody_starts_again_for_a_mon_that_is_out_for_another_reason(values):
+def test_no_mon_restarts_if_the_other_is_out_for_another_reason(values):
     assert restarts(kept_out(**values)) == []
 
 
-def test_a_mon_that_some_peers_hear_calls_elections_that_come_to_nothing():
+def test_no_mon_restarts_if_the_network_of_the_other_is_cut():
+    found = plan(kept_out(unreached=("a", "c")))
+
+    assert found.steps == ()
+    text = (
+        "mon.b runs and its host cannot connect to mon.a, mon.c: look at the network between them, "
+        "and at firewalls (ports 3300 and 6789)"
+    )
+    assert [(one.code, one.host, one.message) for one in found.notices] == [
+        ("MonCutOff", "store-b", text)
+    ]
+
+
+def test_only_mons_that_the_other_one_reaches_restart():
+    assert [step.restarts for step in restarts(kept_out(unreached=("c",)))] == [("a",)]
+
+
+def test_a_mon_that_only_some_others_hear_calls_elections_in_vain():
     assert [step.restarts for step in restarts(kept_out(state="electing", out=1.0))] == [("c",)]
 
 
-def test_a_mon_that_merely_starts_is_waited_for():
+def test_a_mon_that_is_still_starting_is_awaited():
     found = plan(kept_out(age=10.0, out=8.0))
 
     assert found.steps == ()
@@ -86,7 +103,7 @@ def test_a_mon_that_merely_starts_is_waited_for():
 
 
 @pytest.mark.parametrize(("age", "restarted"), [(10.0, []), (60.0, [("c",)])], ids=["soon", "now"])
-def test_a_ceph_conf_that_is_behind_waits_until_the_mon_is_back(age, restarted):
+def test_an_outdated_ceph_conf_waits_until_the_mon_is_back(age, restarted):
     seen = kept_out(age=age)
     for host in tuple(seen.hosts.values()):
         behind = replace(host.conf, mon_host="[v2:192.0.2.1:3300]")
@@ -98,21 +115,21 @@ def test_a_ceph_conf_that_is_behind_waits_until_the_mon_is_back(age, restarted):
 
 
 @pytest.mark.parametrize("name", ["store-b", "store-c"], ids=["of-the-mon", "of-a-peer"])
-def test_after_a_start_the_mon_gets_time_to_come_back(name):
+def test_after_a_restart_the_mon_gets_time_to_join(name):
     seen = facts.with_daemon(kept_out(older="a"), name, DaemonType.MON, running_seconds=3.0)
 
     assert restarts(seen) == []
     assert [one.code for one in plan(seen).blocked] == ["MonOutOfQuorum"]
 
 
-def test_a_mon_that_is_to_be_replaced_needs_no_peer_to_start_again():
+def test_no_mon_restarts_for_one_that_will_be_replaced():
     seen = kept_out()
     found = plan(seen, healthCheck={"daemonHealth": {"mon": {"timeout": "40s"}}})
 
     assert not [step for step in found.steps if isinstance(step, MonStep) and step.restarts]
 
 
-def test_other_addresses_wait_for_a_mon_that_is_out_and_say_so():
+def test_other_changes_of_addresses_wait_for_a_mon_out_of_quorum():
     network = {"connections": {"requireMsgr2": True}}
 
     found = plan(kept_out(state="synchronizing"), network=network)
@@ -134,7 +151,7 @@ def without_quorum(**values):
     return seen
 
 
-def test_without_a_quorum_all_that_probe_start_again_together_once():
+def test_without_a_quorum_all_probing_mons_restart_together_once():
     (step,) = plan(without_quorum()).steps
 
     assert step.restarts == ("a", "b", "c")
@@ -151,14 +168,14 @@ def test_without_a_quorum_all_that_probe_start_again_together_once():
     [{"mon_state": "electing"}, {"monmap_age": 5.0}, {"monmap_age": -1.0}],
     ids=["elects", "just-changed", "age-unknown"],
 )
-def test_without_a_quorum_what_may_come_by_itself_is_waited_for(values):
+def test_without_a_quorum_mons_that_may_recover_by_themselves_are_awaited(values):
     found = plan(without_quorum(**values))
 
     assert found.steps == ()
     assert [one.code for one in found.blocked] == ["NoQuorum"]
 
 
-def test_without_a_quorum_a_mon_that_is_down_is_started_and_no_other_restarted():
+def test_without_a_quorum_a_stopped_mon_is_started_and_no_other_restarts():
     seen = facts.with_daemon(without_quorum(), "store-b", DaemonType.MON, active="failed")
 
     steps = [step for step in plan(seen).steps if isinstance(step, MonStep)]
@@ -168,7 +185,7 @@ def test_without_a_quorum_a_mon_that_is_down_is_started_and_no_other_restarted()
 
 
 @pytest.mark.parametrize(("out", "expected"), [(89.0, []), (91.0, [("c",)])])
-def test_a_mon_whose_node_may_just_have_died_makes_no_other_start_again(out, expected):
+def test_no_mon_restarts_for_one_whose_node_may_just_have_died(out, expected):
     seen = kept_out(age=100.0, out=out)
     hosts = (replace(host, pods=True) for host in seen.hosts.values())
 

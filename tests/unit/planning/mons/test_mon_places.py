@@ -1,4 +1,4 @@
-"""Where mons are and will be; a member of the monmap is never lost sight of."""
+"""Where mons are and will be. A member of the monmap is never forgotten."""
 
 from dataclasses import replace
 
@@ -6,8 +6,8 @@ import pytest
 
 from orchestrator import planning
 from orchestrator.model.facts import DaemonType, MonMember, PutAside
-from orchestrator.planning.identity import Fresh, Known
-from orchestrator.planning.mon_places import locate
+from orchestrator.planning.identity.identity import Fresh, Known
+from orchestrator.planning.mons.mon_places import locate
 from tests.fakes import facts
 
 KNOWN, FRESH = Known(fsid=facts.OURS), Fresh(fsid=None)
@@ -22,7 +22,7 @@ def located(found, identity=KNOWN, **mon):
     return locate(facts.spec(mon=mon), found, identity)
 
 
-def test_a_new_clusters_mons_are_placed_in_inventory_order():
+def test_the_mons_of_a_new_cluster_are_placed_in_the_order_of_the_inventory():
     found = located(EMPTY, FRESH, count=3)
 
     assert found.forming
@@ -33,7 +33,7 @@ def test_a_new_clusters_mons_are_placed_in_inventory_order():
     ]
 
 
-def test_mons_keep_to_the_public_network():
+def test_mons_are_only_placed_in_the_public_network():
     hosts = [
         replace(host, addresses=(*host.addresses, f"198.51.100.{number}/24"))
         for number, host in enumerate(EMPTY.hosts.values(), start=1)
@@ -63,10 +63,10 @@ def test_too_few_hosts_are_refused_in_rooks_words(count, multiple, message):
     ("values", "code", "text"),
     [
         ({"binaries": ("ceph-osd",)}, "MissingPackage", "install the package ceph-mon"),
-        ({"addresses": ("127.0.0.1/8",)}, "NoAddress", "set ansible_host to an IP"),
+        ({"addresses": ("127.0.0.1/8",)}, "NoAddress", "has no address for a mon"),
     ],
 )
-def test_a_host_that_cannot_hold_a_mon_is_named_with_the_cause(values, code, text):
+def test_a_host_that_cannot_have_a_mon_is_named_with_the_reason(values, code, text):
     unfit = replace(EMPTY.hosts["store-b"], **values)
 
     found = located(facts.changed(EMPTY, unfit), FRESH, count=3)
@@ -78,7 +78,7 @@ def test_a_host_that_cannot_hold_a_mon_is_named_with_the_cause(values, code, tex
     assert text in found.blocked[1].message
 
 
-def test_an_interrupted_beginning_keeps_its_places():
+def test_an_interrupted_creation_keeps_its_places():
     begun = replace(EMPTY.hosts["store-b"], daemons=(facts.mon("b", monmap_epoch=0),))
 
     found = located(facts.changed(EMPTY, begun), FRESH, count=3)
@@ -88,7 +88,7 @@ def test_an_interrupted_beginning_keeps_its_places():
     assert [mon.name for mon in found.missing] == ["a", "c"]
 
 
-def test_a_beginning_for_which_the_places_changed_is_refused_with_the_way_out():
+def test_a_creation_whose_places_changed_is_refused_with_a_remedy():
     begun = replace(EMPTY.hosts["store-b"], daemons=(facts.mon("a", monmap_epoch=0),))
 
     found = located(facts.changed(EMPTY, begun), FRESH, count=3)
@@ -98,7 +98,7 @@ def test_a_beginning_for_which_the_places_changed_is_refused_with_the_way_out():
     assert found.wanted == ()
 
 
-def test_members_of_the_monmap_stay_whatever_their_hosts_do():
+def test_members_of_the_monmap_stay_whatever_happens_to_their_hosts():
     found = located(facts.changed(facts.healthy(), facts.silent("store-c")), count=3)
 
     assert places(found.placed) == [
@@ -124,13 +124,13 @@ def aside(*names):
     return tuple(PutAside(type=DaemonType.MON, id=name, fsid=facts.OURS) for name in names)
 
 
-def test_the_id_of_a_mon_that_was_put_aside_is_not_used_again():
+def test_the_id_of_a_removed_mon_is_not_used_again():
     grown = facts.changed(facts.healthy(), facts.host("store-d", put_aside=aside("d", "g")))
 
     assert places(located(grown, count=4).missing) == [("h", "store-d", "192.0.2.4")]
 
 
-def test_several_mons_on_a_host_have_ports_of_their_own():
+def test_several_mons_on_a_host_have_different_ports():
     found = located(facts.empty("store-a", "store-b"), FRESH, count=5, allowMultiplePerNode=True)
 
     assert [(mon.name, mon.host, mon.addrs) for mon in found.missing] == [
@@ -142,7 +142,7 @@ def test_several_mons_on_a_host_have_ports_of_their_own():
     ]
 
 
-def test_mons_that_speak_the_new_messenger_alone_have_no_old_port():
+def test_mons_that_only_use_the_new_messenger_have_no_old_port():
     spec = facts.spec(network={"connections": {"requireMsgr2": True}})
 
     found = locate(spec, EMPTY, FRESH)
@@ -150,7 +150,7 @@ def test_mons_that_speak_the_new_messenger_alone_have_no_old_port():
     assert [mon.addrs for mon in found.missing][:1] == ["[v2:192.0.2.1:3300]"]
 
 
-def test_addresses_that_several_hosts_have_are_no_places_for_mons():
+def test_addresses_that_several_hosts_have_are_not_used_for_mons():
     bridge = "10.88.0.1/16"
     hosts = [replace(host, addresses=(bridge, *host.addresses)) for host in EMPTY.hosts.values()]
 
@@ -165,7 +165,7 @@ def test_addresses_that_several_hosts_have_are_no_places_for_mons():
     ]
 
 
-def test_mons_of_two_families_are_refused_unless_both_are_asked_for():
+def test_mons_of_both_families_are_refused_unless_both_are_wanted():
     six = replace(EMPTY.hosts["store-b"], addresses=("2001:db8::2/64",))
     seen = facts.changed(EMPTY, six)
 
@@ -176,22 +176,22 @@ def test_mons_of_two_families_are_refused_unless_both_are_asked_for():
     assert [mon.addrs for mon in one.missing] == ["[v2:[2001:db8::2]:3300,v1:[2001:db8::2]:6789]"]
 
 
-def test_growing_past_the_hosts_is_refused_and_what_is_there_goes_on():
+def test_more_mons_than_hosts_are_refused_and_existing_ones_stay():
     found = located(facts.healthy(), count=5)
 
     assert len(found.placed) == 3
     assert [one.code for one in found.blocked] == ["MonPlacement"]
 
 
-def test_c27_three_mons_become_two_and_two_stay():
+def test_three_mons_can_become_two_but_not_one():
     found = located(facts.healthy(), count=1)
 
     assert [mon.name for mon in found.placed] == ["a", "b"]
-    assert [mon.name for mon in found.going] == ["c"]
+    assert [mon.name for mon in found.removed] == ["c"]
     assert [one.code for one in found.notices] == ["MonSurplus"]
 
 
-def test_a_member_whose_host_holds_no_data_is_made_again_there():
+def test_a_member_whose_host_has_no_data_is_created_again_there():
     wiped = replace(facts.healthy().hosts["store-b"], daemons=())
 
     found = located(facts.changed(facts.healthy(), wiped), count=3)
@@ -200,7 +200,7 @@ def test_a_member_whose_host_holds_no_data_is_made_again_there():
     assert [mon.name for mon in found.placed] == ["a", "c"]
 
 
-def test_a_member_without_address_is_nowhere_and_certainly_not_on_a_host_without_one():
+def test_a_member_without_an_address_is_on_no_host():
     members = (*facts.view().mons, MonMember(name="x", rank=3))
     view = facts.view(mons=members)
 
@@ -211,7 +211,7 @@ def test_a_member_without_address_is_nowhere_and_certainly_not_on_a_host_without
 
 
 @pytest.mark.parametrize(("odd", "stops"), [("a", False), ("ab", True), ("abc", True)])
-def test_addresses_that_cannot_be_read_are_taken_out_of_no_ceph_conf(odd, stops):
+def test_mons_with_unreadable_addresses_are_not_removed_from_ceph_conf(odd, stops):
     members = tuple(
         replace(mon, addrs=("odd",)) if mon.name in odd else mon for mon in facts.view().mons
     )
@@ -229,7 +229,7 @@ def test_addresses_that_cannot_be_read_are_taken_out_of_no_ceph_conf(odd, stops)
         )
 
 
-def test_without_quorum_the_newest_monmap_tells_the_members():
+def test_without_a_quorum_the_newest_monmap_names_the_members():
     old = facts.MONMAP[:1]
     seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, monmap=old, monmap_epoch=1)
 
@@ -238,7 +238,7 @@ def test_without_quorum_the_newest_monmap_tells_the_members():
     assert [mon.name for mon in found.placed] == ["a", "b", "c"]
 
 
-def test_names_of_a_cluster_made_elsewhere_are_kept():
+def test_names_of_mons_that_others_have_created_are_kept():
     members = tuple(
         MonMember(name=f"store-{mon.name}", rank=rank, addrs=(f"v2:{mon.address}:3300/0",))
         for rank, mon in enumerate(facts.MONS)

@@ -1,9 +1,10 @@
-"""Mons that go leave the map first, and what they leave behind is put aside."""
+"""A mon is removed from the monmap first. Then it is stopped, and its data is moved aside."""
 
 from dataclasses import replace
 from datetime import UTC, datetime
 
 from orchestrator import planning
+from orchestrator.ansible.variables import _common
 from orchestrator.model.facts import DaemonType, MonmapEntry, Outage
 from orchestrator.model.plan import AbsentStep, MonStep, Remains
 from tests.fakes import facts
@@ -31,7 +32,7 @@ def gone():
     return facts.changed(replace(HEALTHY, hosts=hosts), SPARE)
 
 
-def test_c27_a_surplus_mon_leaves_the_map_and_is_then_stopped_and_put_aside():
+def test_a_surplus_mon_leaves_the_monmap_then_stops_and_its_data_is_moved_aside():
     found = plan(HEALTHY, count=2)
     first = found.steps[0]
 
@@ -45,7 +46,7 @@ def test_c27_a_surplus_mon_leaves_the_map_and_is_then_stopped_and_put_aside():
     assert first.admin_host == "store-a"
 
 
-def test_c27_two_mons_of_one_wanted_stay_with_a_note_and_nothing_waits_for_it():
+def test_two_mons_stay_with_a_notice_if_one_is_wanted_and_nothing_waits():
     two = facts.view(mons=facts.view().mons[:2], quorum_names=("a", "b"))
     bare = replace(HEALTHY.hosts["store-c"], daemons=())
     found = plan(facts.changed(HEALTHY, bare, cluster=two), count=1)
@@ -55,7 +56,7 @@ def test_c27_two_mons_of_one_wanted_stay_with_a_note_and_nothing_waits_for_it():
     assert not found.blocked
 
 
-def test_c27_without_quorum_nothing_is_done_and_it_is_said():
+def test_without_a_quorum_no_mon_is_removed_and_the_reason_is_given():
     seen = facts.with_daemon(HEALTHY, "store-a", DaemonType.MON, mon_state="probing")
     seen = facts.changed(seen, facts.silent("store-b"), facts.silent("store-c"), cluster=None)
 
@@ -65,7 +66,7 @@ def test_c27_without_quorum_nothing_is_done_and_it_is_said():
     assert "NoQuorum" in [one.code for one in found.blocked]
 
 
-def test_a_mon_whose_host_left_moves_the_new_one_first():
+def test_a_mon_whose_host_left_the_inventory_is_replaced_before_it_is_removed():
     found = plan(gone())
 
     assert shown(found) == ["create mon.d store-d", "remove mon.c None"]
@@ -74,7 +75,7 @@ def test_a_mon_whose_host_left_moves_the_new_one_first():
     assert [mon.name for mon in found.steps[0].mons] == ["a", "b", "d"]
 
 
-def test_a_mon_that_may_not_stay_and_has_nowhere_to_go_stays():
+def test_a_mon_that_should_move_but_has_no_other_host_stays():
     hosts = [replace(host, groups=("mons",)) for host in list(HEALTHY.hosts.values())[:2]]
     found = plan(facts.changed(HEALTHY, *hosts))
 
@@ -82,7 +83,7 @@ def test_a_mon_that_may_not_stay_and_has_nowhere_to_go_stays():
     assert "MonNotReplaced" in [one.code for one in found.blocked]
 
 
-def test_a_changed_address_moves_the_mon_on_its_own_host():
+def test_a_mon_with_a_changed_address_is_replaced_on_the_same_host():
     moved = replace(HEALTHY.hosts["store-c"], addresses=("192.0.2.33/24",))
     seen = facts.changed(HEALTHY, moved, cluster=facts.view(quorum_names=("a", "b")))
 
@@ -92,7 +93,7 @@ def test_a_changed_address_moves_the_mon_on_its_own_host():
     assert found.steps[0].mons[-1].address == "192.0.2.33"
 
 
-def test_c29_a_mon_that_was_out_for_too_long_is_replaced_once():
+def test_a_mon_that_was_out_of_quorum_for_too_long_is_replaced_once():
     outage = Outage(since=datetime(2030, 1, 2, tzinfo=UTC), seconds=601)
     silent = replace(facts.silent("store-c"), address="192.0.2.3")
     view = facts.view(quorum_names=("a", "b"))
@@ -103,7 +104,7 @@ def test_c29_a_mon_that_was_out_for_too_long_is_replaced_once():
     assert shown(plan(early)) == []
 
 
-def test_c29_a_single_mon_is_never_replaced():
+def test_a_single_mon_is_never_replaced():
     one = facts.view(mons=facts.view().mons[:1], quorum_names=())
     outage = Outage(since=datetime(2030, 1, 2, tzinfo=UTC), seconds=9000)
     bare = [replace(HEALTHY.hosts[f"store-{name}"], daemons=()) for name in "bc"]
@@ -115,7 +116,7 @@ def test_c29_a_single_mon_is_never_replaced():
     assert shown(plan(answering, count=1)) == []
 
 
-def test_a_store_that_the_map_does_not_have_is_put_aside_and_its_id_is_not_used_again():
+def test_the_data_of_a_mon_outside_the_monmap_is_moved_aside_and_its_id_not_used_again():
     left = facts.host("store-d", daemons=(facts.mon("d", active="inactive"),))
     found = plan(facts.changed(HEALTHY, left, facts.host("store-e")), count=5)
 
@@ -128,7 +129,7 @@ def test_a_store_that_the_map_does_not_have_is_put_aside_and_its_id_is_not_used_
     assert removal.unmapped == ("d",)
 
 
-def test_a_store_of_a_members_name_on_another_host_goes_and_the_member_stays():
+def test_data_with_a_members_name_on_another_host_is_removed_and_the_member_stays():
     left = facts.host("store-d", daemons=(facts.mon("b", active="inactive"),))
     found = plan(facts.changed(HEALTHY, left))
 
@@ -136,7 +137,7 @@ def test_a_store_of_a_members_name_on_another_host_goes_and_the_member_stays():
     assert found.steps[0].unmapped == ()
 
 
-def test_a_store_of_a_member_whose_home_is_not_known_is_left_alone():
+def test_data_of_a_member_whose_host_is_unknown_is_left_alone():
     silent = facts.silent("store-b")
     old = (*facts.MONMAP[:1], MonmapEntry(name="b", addr="192.0.2.4"))
     left = facts.host("store-d", daemons=(facts.mon("b", active="inactive", monmap=old),))
@@ -144,27 +145,27 @@ def test_a_store_of_a_member_whose_home_is_not_known_is_left_alone():
     assert shown(plan(facts.changed(HEALTHY, silent, left))) == []
 
 
-def test_c25_a_store_of_another_cluster_is_never_put_aside():
+def test_data_of_another_clusters_mon_is_never_moved():
     left = facts.host("store-d", daemons=(facts.mon("d", fsid=facts.OTHER, active="inactive"),))
 
     assert shown(plan(facts.changed(HEALTHY, left))) == []
 
 
-def test_a_mon_that_was_made_and_never_joined_is_used():
+def test_a_mon_that_was_created_but_never_joined_is_used():
     begun = facts.host("store-d", daemons=(facts.mon("d", active="inactive", monmap_epoch=0),))
     found = plan(facts.changed(HEALTHY, begun, facts.host("store-e")), count=5)
 
     assert shown(found) == ["create mon.d store-d", "create mon.e store-e"]
 
 
-def test_a_mon_that_never_joined_keeps_its_host_when_another_would_come_first():
+def test_a_mon_that_never_joined_keeps_its_host_even_if_another_would_be_first():
     begun = facts.host("store-e", daemons=(facts.mon("e", active="inactive", monmap_epoch=0),))
     found = plan(facts.changed(HEALTHY, facts.host("store-d"), begun), count=5)
 
     assert shown(found) == ["create mon.e store-e", "create mon.f store-d"]
 
 
-def test_a_mon_that_never_joined_on_a_host_that_may_hold_none_gives_way():
+def test_a_mon_that_never_joined_is_replaced_if_its_host_may_have_none():
     begun = (facts.mon("d", active="inactive", monmap_epoch=0),)
     unfit = facts.host("store-d", daemons=begun, binaries=("ceph-osd",))
     found = plan(facts.changed(HEALTHY, unfit, facts.host("store-e")), count=4)
@@ -172,7 +173,7 @@ def test_a_mon_that_never_joined_on_a_host_that_may_hold_none_gives_way():
     assert shown(found) == ["create mon.e store-e", "remove mon.d store-d"]
 
 
-def test_the_old_messenger_is_taken_from_one_mon_after_the_other_and_given_back():
+def test_the_old_messenger_is_turned_off_and_on_for_one_mon_at_a_time():
     network = {"connections": {"requireMsgr2": True}}
     found = plan(HEALTHY, network=network)
 
@@ -189,7 +190,28 @@ def test_the_old_messenger_is_taken_from_one_mon_after_the_other_and_given_back(
     )
 
 
-def test_messengers_change_only_while_all_mons_are_there():
+def test_ceph_conf_lists_the_new_messenger_once_all_mons_use_it():
+    """In a cluster from before Ceph 14, clients would try the new messenger first, in vain."""
+    old = tuple(replace(mon, addrs=mon.addrs[1:]) for mon in facts.view().mons)
+    seen = facts.with_daemon(HEALTHY, "store-b", DaemonType.MON, record="")
+    found = mon_steps(plan(replace(seen, cluster=facts.view(mons=old))))
+
+    def listed(step):
+        return {mon["addrs"]: mon.get("heard") for mon in _common(step, facts.OURS)["ceph_mons"]}
+
+    both = [f"[v2:192.0.2.{number}:3300,v1:192.0.2.{number}:6789]" for number in (1, 2, 3)]
+    now = [f"[v1:192.0.2.{number}:6789]" for number in (1, 2, 3)]
+    assert [step.readdressed for step in found] == [(), ("a",), ("b",), ("c",), ()]
+    assert [listed(step) for step in found] == [
+        *[dict(zip(both, now, strict=True))] * 4,
+        dict.fromkeys(both),
+    ]
+    assert [(one.subject, one.host, one.reason) for one in found[-1].changes] == [
+        ("/etc/ceph/ceph.conf", f"store-{name}", "v2 of mon.a, mon.b, mon.c") for name in "abc"
+    ]
+
+
+def test_messengers_change_only_while_all_mons_are_in_quorum():
     network = {"connections": {"requireMsgr2": True}}
     seen = replace(
         facts.changed(HEALTHY, facts.silent("store-c")),

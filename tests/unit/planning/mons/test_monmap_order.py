@@ -1,4 +1,4 @@
-"""In what order the monmap changes, whatever is asked for."""
+"""In which order the monmap changes, whatever the manifest asks for."""
 
 import pytest
 from hypothesis import given
@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import PlacedMon, Reason
-from orchestrator.planning.mon_quorum import Add, Remove, Seats, transitions
+from orchestrator.planning.mons.monmap_order import Add, Remove, Seats, transitions
 
 
 def mon(name, host=None):
@@ -70,8 +70,8 @@ def _word(one):
         (("ab", "ab", 2, "b", "xyz"), "+x -b"),
     ],
 )
-def test_members_come_and_go_one_at_a_time(case, expected):
-    """A case is names, those in quorum, the count, those to replace and the spare ones."""
+def test_members_join_and_leave_one_at_a_time(case, expected):
+    """A case has the members, those in quorum, the count, those to replace, and free names."""
     assert words(moves(*case)) == expected
 
 
@@ -79,21 +79,21 @@ def test_members_come_and_go_one_at_a_time(case, expected):
     ("names", "quorum", "expected"),
     [("abc", "abc", "-c MonSurplus"), ("ab", "ab", "MonSurplus"), ("ab", "a", "MonSurplus")],
 )
-def test_c27_two_mons_stay_two_when_one_is_asked_for(names, quorum, expected):
+def test_two_mons_are_never_reduced_to_one(names, quorum, expected):
     found = moves(names, quorum, 1)
 
     assert words(found) == expected
-    assert "two are never made one" in found[-1].message
+    assert "2 mons are never reduced to 1" in found[-1].message
 
 
-def test_c29_a_single_mon_is_never_replaced_and_the_way_out_is_named():
+def test_a_single_mon_is_never_replaced_and_the_remedy_is_named():
     (found,) = moves("a", "", 1, faults="a")
 
     assert found.code == "MonNotReplaced"
     assert "raise spec.mon.count to 3 first" in found.message
 
 
-def test_of_mons_that_share_a_host_one_goes_first():
+def test_mons_that_share_a_host_are_removed_first():
     members = (mon("a"), mon("b", "store-a"), mon("c"), mon("d"))
     seats = Seats(members=members, quorum=frozenset("abcd"), faults={})
 
@@ -107,7 +107,7 @@ def test_of_mons_that_share_a_host_one_goes_first():
     count=st.integers(1, 9),
     data=st.data(),
 )
-def test_c27_no_order_of_changes_loses_the_majority(size, count, data):
+def test_no_order_of_changes_loses_the_majority(size, count, data):
     names = "abcdefghi"[:size]
     out = data.draw(st.sets(st.sampled_from(names), max_size=(size - 1) // 2))
     faults = data.draw(st.sets(st.sampled_from(names)))

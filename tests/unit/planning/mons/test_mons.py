@@ -1,14 +1,15 @@
-"""The order in which mons are made, mended and added."""
+"""The order in which mons are created, repaired and added."""
 
 from dataclasses import replace
 
 import pytest
 
-from orchestrator.model.facts import Conf, DaemonType
+from orchestrator.model.facts import Conf, DaemonType, MonMember
 from orchestrator.model.plan import ConfigSetting
-from orchestrator.planning import mons, mutes
-from orchestrator.planning.identity import Fresh, Known
-from orchestrator.planning.mon_places import locate
+from orchestrator.planning.identity.identity import Fresh, Known
+from orchestrator.planning.mons import mons
+from orchestrator.planning.mons.mon_places import Mons, locate
+from orchestrator.planning.options import mutes
 from tests.fakes import facts
 
 EMPTY = facts.empty("store-a", "store-b", "store-c")
@@ -33,7 +34,7 @@ def targets(step):
     return [(target.id, target.host) for target in step.targets]
 
 
-def test_a_new_clusters_mons_are_one_step_with_its_first_options():
+def test_the_mons_of_a_new_cluster_are_one_step_with_its_first_options():
     (step,) = steps(EMPTY, Fresh(fsid=None))
 
     assert step.new_cluster
@@ -50,7 +51,7 @@ def test_a_new_clusters_mons_are_one_step_with_its_first_options():
     assert step.mutes == ("OSD_DOWN",)
 
 
-def test_an_interrupted_beginning_is_one_step_again_with_all_its_mons():
+def test_an_interrupted_creation_is_one_step_again_with_all_its_mons():
     begun = replace(EMPTY.hosts["store-b"], daemons=(facts.mon("b", monmap_epoch=0),))
 
     (step,) = steps(facts.changed(EMPTY, begun), Fresh(fsid=facts.OURS))
@@ -77,7 +78,7 @@ def test_stopped_mons_are_started_together():
     assert not step.new_cluster
 
 
-def test_running_mons_are_restarted_one_after_the_other():
+def test_running_mons_are_restarted_one_at_a_time():
     seen = facts.healthy()
     for name in ("store-a", "store-b", "store-c"):
         seen = facts.with_daemon(seen, name, DaemonType.MON, record="old")
@@ -102,7 +103,7 @@ def test_running_mons_are_restarted_one_after_the_other():
         ("a", "a", "a"),
     ],
 )
-def test_no_mon_restarts_that_the_quorum_cannot_spare(members, quorum, allowed):
+def test_a_mon_that_the_quorum_needs_is_not_restarted(members, quorum, allowed):
     seen = facts.healthy()
     found = tuple(replace(seen.cluster.mons[0], name=name) for name in members)
     seen = replace(seen, cluster=replace(seen.cluster, mons=found, quorum_names=tuple(quorum)))
@@ -110,7 +111,7 @@ def test_no_mon_restarts_that_the_quorum_cannot_spare(members, quorum, allowed):
     assert "".join(name for name in members if mons.may_restart(seen, name)) == allowed
 
 
-def test_restarts_wait_in_words_while_a_mon_is_lost():
+def test_the_plan_says_that_restarts_wait_while_a_mon_is_lost():
     seen = facts.healthy()
     for name in ("store-a", "store-b"):
         seen = facts.with_daemon(seen, name, DaemonType.MON, record="old")
@@ -126,7 +127,7 @@ def test_restarts_wait_in_words_while_a_mon_is_lost():
     )
 
 
-def test_new_mons_come_one_at_a_time_between_mending_and_ceph_conf():
+def test_new_mons_come_one_at_a_time_after_repairs_and_before_ceph_conf():
     seen = facts.with_daemon(facts.healthy(), "store-c", DaemonType.MON, active="failed")
     seen = facts.changed(seen, facts.host("store-d"), facts.host("store-e"))
 
@@ -151,7 +152,7 @@ def test_no_mon_is_added_without_quorum():
     )
 
 
-def test_a_silent_hosts_mon_is_left_alone():
+def test_the_mon_of_a_silent_host_is_left_alone():
     assert steps(facts.changed(facts.healthy(), facts.silent("store-b"))) == []
 
 
@@ -165,13 +166,50 @@ def test_commands_run_on_the_host_of_a_mon_in_quorum(quorum, expected):
     assert mons.admin_host(seen, facts.MONS) == expected
 
 
-def test_commands_run_where_somebody_answers():
+def test_commands_run_on_a_host_that_answers():
     seen = facts.changed(facts.healthy(), facts.silent("store-a"), cluster=None)
 
     assert mons.admin_host(seen, facts.MONS) == "store-b"
 
 
-def test_a_mon_is_its_name_and_its_address():
+def test_no_mon_is_restarted_while_another_did_not_come_back_from_it():
+    """With five mons, the majority alone would allow a second one to restart."""
+    seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, active="failed")
+    seen = facts.with_daemon(seen, "store-b", DaemonType.MON, record="old")
+    view = facts.view(quorum_names=("b", "c", "d", "e"))
+    more = tuple(MonMember(name=name, rank=rank) for rank, name in enumerate("de", start=3))
+    seen = replace(seen, cluster=replace(view, mons=(*view.mons, *more)))
+    places = Mons(placed=facts.MONS)
+
+    assert mons.may_restart(seen, "b")
+    found = [lines(one) for one in mons.steps(seen, facts.OURS, places, mons.Beginning())]
+    assert found == [["start mon.a on store-a: ceph-mon@a is failed"]]
+    assert [one.code for one in mons.postponed(seen, facts.OURS, places)] == ["MonOutOfQuorum"]
+
+
+@pytest.mark.parametrize(
+    "damage",
+    [
+        {"conf": Conf(present=True)},
+        {"conf": Conf()},
+        {"conf": Conf(present=True, fsid=facts.OURS, mon_host="192.0.2.99")},
+        {"conf": Conf(present=True, fsid=facts.OTHER, mon_host=facts.MON_HOST)},
+        {"admin_keyring": False},
+    ],
+    ids=["emptied", "gone", "other mons", "another cluster's", "no key"],
+)
+def test_commands_run_on_a_host_whose_files_lead_to_the_cluster(damage):
+    hosts = [replace(host, admin_keyring=True) for host in facts.healthy().hosts.values()]
+    seen = facts.changed(facts.healthy(), *hosts)
+    hurt = facts.changed(seen, replace(hosts[0], **damage))
+    all_hurt = facts.changed(hurt, *(replace(host, **damage) for host in hosts))
+
+    found = [mons.admin_host(one, facts.MONS) for one in (seen, hurt, all_hurt)]
+
+    assert found == ["store-a", "store-b", "store-a"]
+
+
+def test_the_record_of_a_mon_only_has_its_name_and_address():
     mon = facts.MONS[0]
 
     assert mons.mon_record(mon) == mons.mon_record(replace(mon, host="store-z"))
@@ -179,7 +217,7 @@ def test_a_mon_is_its_name_and_its_address():
     assert mons.mon_record(mon) != mons.mon_record(replace(mon, name="b"))
 
 
-def test_a_lost_ceph_conf_is_mended_for_its_own_sake():
+def test_a_missing_ceph_conf_is_repaired_even_if_nothing_else_is_wrong():
     bare = replace(facts.healthy().hosts["store-b"], conf=Conf())
 
     (step,) = steps(facts.changed(facts.healthy(), bare))

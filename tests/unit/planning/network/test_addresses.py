@@ -1,15 +1,17 @@
-"""Mon addresses: which one a host gets, and how Ceph's own writing is read."""
+"""Addresses of mons: which one a host gets, and how Ceph's own notation is read."""
 
 import pytest
 
-from orchestrator.planning import addresses
+from orchestrator.planning.network import addresses
 from tests.fakes import facts
 
 
 @pytest.mark.parametrize(
     ("address", "seen", "ranges", "expected"),
     [
-        ("192.0.2.7", ("198.51.100.7/24",), (), "192.0.2.7"),
+        ("192.0.2.7", ("198.51.100.7/24",), (), "198.51.100.7"),
+        ("192.0.2.7", ("198.51.100.7/24", "192.0.2.7/24"), (), "192.0.2.7"),
+        ("192.0.2.7", (), (), "192.0.2.7"),
         ("192.0.2.7", ("198.51.100.7/24",), ("198.51.100.0/24",), "198.51.100.7"),
         ("", ("127.0.0.1/8", "fe80::1/64", "198.51.100.7/24"), (), "198.51.100.7"),
         ("", ("198.51.100.7/24", "2001:db8::7/64"), ("2001:db8::/64",), "2001:db8::7"),
@@ -20,7 +22,9 @@ from tests.fakes import facts
         ("", (), (), None),
     ],
 )
-def test_the_address_is_the_inventorys_inside_the_public_ranges(address, seen, ranges, expected):
+def test_a_mon_gets_an_address_of_its_host_inside_the_public_ranges(
+    address, seen, ranges, expected
+):
     host = facts.host("store-a", address=address, addresses=seen)
 
     assert addresses.mon_address(host, ranges) == expected
@@ -37,7 +41,7 @@ def test_the_address_is_the_inventorys_inside_the_public_ranges(address, seen, r
         (("0.0.0.0/8", "224.0.0.1/4"), None, None),
     ],
 )
-def test_the_address_is_of_the_family_and_one_that_others_can_reach(seen, family, expected):
+def test_a_mon_gets_an_address_of_the_wanted_family_that_others_can_reach(seen, family, expected):
     host = facts.host("store-a", addresses=seen)
 
     assert addresses.mon_address(host, (), family) == expected
@@ -54,5 +58,28 @@ def test_the_address_is_of_the_family_and_one_that_others_can_reach(seen, family
         ("store-a", False, ""),
     ],
 )
-def test_an_address_tells_whether_others_can_know_a_mon_by_it(text, reachable, family):
+def test_addresses_that_others_cannot_reach_are_not_for_mons(text, reachable, family):
     assert (addresses.is_reachable(text), addresses.family_of(text)) == (reachable, family)
+
+
+@pytest.mark.parametrize(
+    ("seen", "moving", "expected"),
+    [
+        (("192.0.2.100/32", "192.0.2.7/24"), (), ["192.0.2.7"]),
+        (("192.0.2.5/24", "192.0.2.7/24"), ("192.0.2.5/24",), ["192.0.2.7"]),
+        (("10.128.0.2/32",), (), ["10.128.0.2"]),
+        (("10.255.0.1/32", "10.1.1.0/31"), (), ["10.255.0.1", "10.1.1.0"]),
+        (("2001:db8::7/64", "2001:db8::100/128"), (), ["2001:db8::7"]),
+    ],
+)
+def test_an_address_that_can_move_to_another_host_is_not_for_mons(seen, moving, expected):
+    host = facts.host("store-a", addresses=seen, moving_addresses=moving)
+
+    assert [str(one.ip) for one in addresses.lasting(host)] == expected
+
+
+def test_a_node_of_kubernetes_uses_the_address_that_it_names():
+    own = ("192.0.2.1/24", "198.51.100.7/24")
+    host = facts.host("store-a", address="192.0.2.7", addresses=own, pods=True)
+
+    assert addresses.mon_address(host, ()) == "192.0.2.7"

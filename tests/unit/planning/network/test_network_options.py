@@ -1,9 +1,9 @@
-"""`spec.network` as options of the mon store: those of Rook, and no others."""
+"""`spec.network` as options of Ceph: exactly those that Rook sets."""
 
 import pytest
 
 from orchestrator.model.plan import PlacedMon
-from orchestrator.planning import network
+from orchestrator.planning.network import network_options
 from tests.fakes import facts
 
 SECURE = {
@@ -20,7 +20,7 @@ SIX = (PlacedMon(name="a", host=None, address="fd00::1"),)
 
 
 def settings(mons=(), **values):
-    found = network.settings(facts.spec(network=values), mons)
+    found = network_options.settings(facts.spec(network=values), mons)
     assert {section for section, _ in found} <= {"global"}
     return {name: value for (_, name), value in found.items()}
 
@@ -45,7 +45,7 @@ def test_connections_set_what_rook_sets(connections, expected, msgr2):
     spec = facts.spec(network={"connections": connections})
 
     assert settings(connections=connections) == expected
-    assert network.requires_msgr2(spec) == msgr2
+    assert network_options.requires_msgr2(spec) == msgr2
 
 
 @pytest.mark.parametrize(

@@ -1,10 +1,11 @@
-"""When OSDs count as full: kept as the manifest says, and in Ceph's order."""
+"""The ratios of full OSDs follow the manifest, in the order that Ceph needs."""
 
 import pytest
 
 from orchestrator import planning
 from orchestrator.model.plan import ConfigStep, CreationStep, MonStep
-from orchestrator.planning import config, full_ratios
+from orchestrator.planning.config import config
+from orchestrator.planning.options import full_ratios
 from tests.fakes import facts
 
 NOW = {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
@@ -30,15 +31,15 @@ def differing(now=NOW, **ratios):
         ),
     ],
 )
-def test_what_differs_is_set(ratios, expected):
+def test_a_different_ratio_is_set(ratios, expected):
     assert differing(**ratios) == expected
 
 
-def test_nothing_is_set_while_ceph_does_not_tell_them():
+def test_nothing_is_set_while_ceph_does_not_tell_the_ratios():
     assert differing(now={}, nearFullRatio=0.7) == {}
 
 
-def test_it_is_one_step_with_its_reason_and_nothing_once_it_is_so():
+def test_all_ratios_are_set_in_one_step_and_nothing_follows():
     found = facts.changed(facts.healthy(), cluster=facts.view(full_ratios=NOW))
     plan = planning.plan(spec(nearFullRatio=0.7), found)
     (step,) = plan.steps
@@ -51,7 +52,7 @@ def test_it_is_one_step_with_its_reason_and_nothing_once_it_is_so():
     assert planning.plan(spec(nearFullRatio=0.7), so).converged
 
 
-def test_a_new_cluster_begins_with_them():
+def test_a_new_cluster_starts_with_the_ratios():
     step = planning.plan(spec(fullRatio=0.97), facts.empty("store-a", "store-b", "store-c")).first
     assert isinstance(step, CreationStep)
     mons = step.parts[0]
@@ -60,7 +61,7 @@ def test_a_new_cluster_begins_with_them():
     assert "0.97 (new cluster)" in [one.reason for one in step.changes]
 
 
-def test_one_that_would_be_above_another_that_stays_is_refused_and_nothing_is_set():
+def test_a_ratio_above_the_next_one_is_refused_and_nothing_is_set():
     view = facts.view(full_ratios=NOW)
     asked = {"fullRatio": 0.8, "nearFullRatio": 0.7}
     assert differing(**asked) == {}
@@ -74,7 +75,7 @@ def test_one_that_would_be_above_another_that_stays_is_refused_and_nothing_is_se
     assert [one.code for one in config.blocked(context)] == ["RatiosOutOfOrder"]
 
 
-def test_an_order_that_others_made_is_not_ours_to_mend():
+def test_a_wrong_order_that_others_have_set_is_not_repaired():
     odd = {"nearfull": 0.99, "backfillfull": 0.9, "full": 0.95}
     assert list(full_ratios.blocked(spec(), facts.view(full_ratios=odd))) == []
     assert list(full_ratios.blocked(spec(fullRatio=0.96), facts.view(full_ratios=odd))) == []

@@ -1,4 +1,4 @@
-"""Mgrs of one host have ports of their own for their web servers; a port is bound once."""
+"""Several mgrs on one host use different ports for their web servers."""
 
 from dataclasses import replace
 
@@ -7,7 +7,9 @@ import pytest
 from orchestrator import planning
 from orchestrator.model.facts import Setting
 from orchestrator.model.plan import Service
-from orchestrator.planning import config, mgr_ports, modules
+from orchestrator.planning.config import config
+from orchestrator.planning.mgrs import modules
+from orchestrator.planning.options import mgr_ports
 from tests.fakes import facts
 
 DASHBOARD = {"enabled": True, "ssl": True}
@@ -46,12 +48,12 @@ def wanted(places, **spec):
     ],
     ids=["apart", "both", "three", "plain", "the-last-port"],
 )
-def test_each_later_mgr_of_a_host_has_the_next_port(places, spec, expected):
+def test_each_further_mgr_of_a_host_gets_the_next_port(places, spec, expected):
     assert wanted(places, **spec) == expected
 
 
 def alone(**spec):
-    """The healthy cluster whose two mgrs are both on store-a."""
+    """The healthy cluster, but both of its mgrs are on store-a."""
     seen = facts.healthy()
     hosts = dict(seen.hosts)
     mgr_b = next(one for one in hosts["store-b"].daemons if one.name == "mgr.b")
@@ -64,7 +66,7 @@ def alone(**spec):
     )
 
 
-def test_the_plan_gives_the_second_mgr_its_port_and_starts_the_module_anew():
+def test_the_plan_sets_the_port_of_the_second_mgr_and_restarts_the_module():
     seen, spec = alone()
 
     (step,) = planning.plan(spec, seen).steps
@@ -83,7 +85,7 @@ def test_a_new_cluster_has_the_ports_before_its_mgrs_start():
     assert "config mgr/mgr/prometheus/b/server_port" in [one.subject for one in first.changes]
 
 
-def test_no_module_starts_anew_for_a_mgr_that_is_still_to_come():
+def test_no_module_restarts_for_a_mgr_that_does_not_exist_yet():
     seen = facts.healthy()
     hosts = {name: host for name, host in seen.hosts.items() if name != "store-c"}
     places = {"a": "store-a", "b": "store-b", "c": "store-a"}
@@ -105,7 +107,7 @@ def test_no_module_starts_anew_for_a_mgr_that_is_still_to_come():
         ({"hostNetwork": True}, None, True),
     ],
 )
-def test_pods_share_no_address_unless_they_have_that_of_their_host(network, own, shared):
+def test_pods_share_an_address_only_if_they_use_that_of_their_host(network, own, shared):
     seen, _ = alone()
     on_nodes = {name: replace(host, pods=True) for name, host in seen.hosts.items()}
     places = {"a": "store-a", "b": "store-a"}
@@ -116,7 +118,7 @@ def test_pods_share_no_address_unless_they_have_that_of_their_host(network, own,
     assert bool(found) is shared
 
 
-def test_an_active_mgr_with_our_port_serves_where_it_must():
+def test_an_active_mgr_with_its_own_port_serves_at_the_right_place():
     seen, spec = alone()
     own = Setting(section="mgr", name="mgr/prometheus/b/server_port", value="9284")
     mgr = replace(facts.view().mgr, active="b", standbys=("a",))
@@ -127,7 +129,7 @@ def test_an_active_mgr_with_our_port_serves_where_it_must():
     assert found == Service(port=9284)
 
 
-def test_ceph_config_has_the_last_word():
+def test_ceph_config_wins():
     name = "mgr/prometheus/b/server_port"
     spec = facts.spec(cephConfig={"mgr": {name: "9999"}})
 

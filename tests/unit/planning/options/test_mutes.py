@@ -1,9 +1,9 @@
-"""Health warnings: muted as the manifest says, and unmuted when it was us."""
+"""Health warnings are muted as the manifest says, and unmuted only if we have muted them."""
 
 import pytest
 
 from orchestrator.model.facts import HealthMute, Owned
-from orchestrator.planning import mutes
+from orchestrator.planning.options import mutes
 from tests.fakes import facts
 
 
@@ -56,17 +56,17 @@ def test_mutes_follow_the_manifest(policies, present, owned, on, off):
     assert len(found.changes) == len(on) + len(off)
 
 
-def test_a_mute_that_ends_by_itself_is_not_enough():
+def test_a_mute_that_ends_by_itself_is_replaced_by_a_sticky_one():
     assert planned({"OSD_DOWN": "mute"}, "OSD_DOWN", sticky=False).on == ("OSD_DOWN",)
 
 
-def test_a_new_cluster_is_given_all():
+def test_a_new_cluster_gets_all_mutes():
     spec = facts.spec(healthCheck={"muteHealthWarning": {"OSD_DOWN": {"policy": "mute"}}})
 
     assert mutes.planned(spec, None).on == ("OSD_DOWN",)
 
 
-def test_nothing_is_done_while_the_health_is_not_known():
+def test_nothing_is_muted_while_the_health_is_unknown():
     spec = facts.spec(healthCheck={"muteHealthWarning": {"OSD_DOWN": {"policy": "mute"}}})
 
     assert mutes.planned(spec, facts.view(status={})) == mutes.Mutes()

@@ -1,9 +1,9 @@
-"""Values of options: which ones are the same to Ceph. The left one is always as Ceph stores it."""
+"""Which values of an option mean the same to Ceph. The left one has the form that Ceph stores."""
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils import redact
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import redact
 
-from orchestrator.planning import option_values
+from orchestrator.planning.options import option_values
 
 
 @pytest.mark.parametrize(
@@ -37,7 +37,7 @@ from orchestrator.planning import option_values
         ),
     ],
 )
-def test_another_writing_is_the_same_value(current, wanted):
+def test_another_form_is_the_same_value(current, wanted):
     assert option_values.same(current, wanted)
 
 
@@ -58,7 +58,7 @@ def test_another_writing_is_the_same_value(current, wanted):
         (f"sha256:{'0' * 64}", "secret"),
     ],
 )
-def test_another_meaning_is_another_value(current, wanted):
+def test_another_meaning_is_a_different_value(current, wanted):
     assert not option_values.same(current, wanted)
 
 

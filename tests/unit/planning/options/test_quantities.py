@@ -1,4 +1,4 @@
-"""Quantities, in the manner of Kubernetes' own table."""
+"""Quantities, compared with the table in Kubernetes' own tests."""
 
 from decimal import Decimal
 
@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from orchestrator.planning import quantities
+from orchestrator.planning.options import quantities
 
 
 @pytest.mark.parametrize(
@@ -53,7 +53,7 @@ def test_a_suffix_is_a_factor(number, suffix):
     assert quantities.exact(f"{number}{suffix}") == Decimal(number * factor)
 
 
-def test_an_absurd_exponent_costs_nothing_and_a_text_is_refused():
+def test_a_huge_exponent_needs_no_time_and_a_wrong_text_is_refused():
     assert quantities.whole("1e999999999") == 10**30
     with pytest.raises(ValueError, match="'much' is no quantity"):
         quantities.exact("much")

@@ -1,11 +1,11 @@
-"""What daemons may use: merged as Rook merges, defaulted as Kubernetes defaults."""
+"""Resources of daemons: merged as in Rook, with the defaults of Kubernetes."""
 
 import pytest
 
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.model.spec import Node
-from orchestrator.planning import resources
+from orchestrator.planning.options import resources
 from tests.fakes import facts
 
 GIB = 1024**3
@@ -24,19 +24,19 @@ def spec(**given):
         ({"limits": {"cpu": 2}}, (0, 0, 2000)),
     ],
 )
-def test_a_request_of_memory_is_its_limit_unless_it_is_given(given, expected):
+def test_the_memory_request_equals_the_limit_unless_it_is_given(given, expected):
     found = resources.of(spec(mon=given), DaemonType.MON)
 
     assert (found.memory_limit, found.memory_request, found.cpu_limit) == expected
 
 
-def test_nothing_given_limits_nothing():
+def test_without_resources_nothing_is_limited():
     assert resources.of(spec(), DaemonType.MON) == UNLIMITED
     assert resources.recorded(UNLIMITED) == {}
     assert resources.environment(UNLIMITED) == {}
 
 
-def test_an_osd_has_what_its_class_has_and_else_what_all_have():
+def test_an_osd_gets_the_resources_of_its_class_or_else_the_common_ones():
     given = spec(osd={"limits": {"memory": "4Gi"}}, **{"osd-ssd": {"limits": {"cpu": 2}}})
 
     assert resources.of_osd(given, None, "hdd").memory_limit == 4 * GIB
@@ -45,7 +45,7 @@ def test_an_osd_has_what_its_class_has_and_else_what_all_have():
     assert resources.osd_classes(given) == ("ssd",)
 
 
-def test_a_node_has_its_own_and_takes_what_it_lacks_from_all():
+def test_a_nodes_own_resources_win_and_the_common_ones_complete_them():
     node = Node.model_validate({"name": "a", "resources": {"limits": {"memory": "8Gi"}}})
     given = spec(osd={"limits": {"memory": "4Gi", "cpu": 2}, "requests": {"memory": "3Gi"}})
 
@@ -54,27 +54,27 @@ def test_a_node_has_its_own_and_takes_what_it_lacks_from_all():
     assert found == DaemonResources(memory_limit=8 * GIB, memory_request=3 * GIB, cpu_limit=2000)
 
 
-def test_an_osd_is_told_as_rook_tells_it():
+def test_an_osd_learns_its_memory_from_the_same_variables_as_in_rook():
     found = resources.environment(DaemonResources(memory_limit=4 * GIB, memory_request=3 * GIB))
 
     assert found == {"POD_MEMORY_LIMIT": "4294967296", "POD_MEMORY_REQUEST": "3221225472"}
 
 
-def test_a_limit_below_rooks_minimum_is_said():
+def test_a_limit_below_rooks_minimum_is_reported():
     given = spec(
-        osd={"limits": {"memory": "1Gi"}},
+        osd={"limits": {"memory": "1536Mi"}},
         mon={"limits": {"memory": "1Gi"}},
         mgr={"requests": {"memory": "1Mi"}},
-        **{"osd-ssd": {"limits": {"memory": "512Mi"}}},
+        **{"osd-ssd": {"limits": {"memory": "1200Mi"}}},
     )
 
     assert [reason.message for reason in resources.notices(given)] == [
         (
-            "spec.resources.osd allows 1024 MiB of memory, and one needs 2048 MiB; "
+            "spec.resources.osd allows 1536 MiB of memory, and one needs 2048 MiB; "
             "raise limits.memory"
         ),
         (
-            "spec.resources.osd-ssd allows 512 MiB of memory, and one needs 2048 MiB; "
+            "spec.resources.osd-ssd allows 1200 MiB of memory, and one needs 2048 MiB; "
             "raise limits.memory"
         ),
     ]

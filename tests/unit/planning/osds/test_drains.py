@@ -1,4 +1,4 @@
-"""Which OSDs may be evicted: one failure domain at a time, and none while data is at risk."""
+"""Which OSDs may be evicted: those of one failure domain, and none while data is at risk."""
 
 from dataclasses import replace
 
@@ -7,8 +7,9 @@ import pytest
 from orchestrator import planning
 from orchestrator.model.facts import Osd, Service, Taint
 from orchestrator.model.names import OsdId
-from orchestrator.planning import drains, host_services
-from tests.fakes import facts
+from orchestrator.planning.osds import drains
+from orchestrator.planning.services import host_services
+from tests.fakes import crush, facts
 
 CLEAN = {"num_pgs": 9, "pgs_by_state": [{"state_name": "active+clean", "count": 9}]}
 WEAK = {"num_pgs": 9, "pgs_by_state": [{"state_name": "active+undersized+degraded", "count": 9}]}
@@ -18,7 +19,7 @@ RACKS = {"store-a": {"rack": "r1"}, "store-b": {"rack": "r1"}, "store-c": {"rack
 
 
 def room(*down, pgs=CLEAN, cordoned=(), **cluster):
-    """Three hosts with one OSD each, 0 to 2."""
+    """Three hosts with one OSD each: osd.0 to osd.2."""
     osds = tuple(
         Osd(id=OsdId(number), uuid=facts.uuid(number), up=number not in down, host=f"store-{name}")
         for number, name in enumerate("abc")
@@ -38,7 +39,24 @@ def noted(domain, seconds=0, noout="true"):
     return {"draining": domain, "seconds": str(seconds), "noout": noout}
 
 
-def test_while_all_is_well_one_osd_may_go():
+def test_a_lost_host_is_found_by_its_bucket_whatever_the_inventory_calls_it():
+    places = {"ceph-1.example.test": {0: "ceph-1"}, "ceph-2.example.test": {1: "ceph-2"}}
+    lost = facts.silent("ceph-1.example.test")
+    found = crush.room(
+        lost, crush.host("ceph-2.example.test", {1: "ceph-2"}), places=places, up=False
+    )
+    osds = (found.cluster.osds[0], replace(found.cluster.osds[1], up=True))
+    seen = replace(
+        found,
+        cluster=replace(
+            found.cluster, osds=osds, status={"pgmap": WEAK}, failure_domains=("host",)
+        ),
+    )
+
+    assert (wanted(seen).draining, wanted(seen).domains) == ("ceph-1", ("ceph-2",))
+
+
+def test_while_all_is_well_one_osd_may_be_evicted():
     found = wanted(room())
 
     assert (found.draining, found.most, found.domains, found.noout) == ("", 1, (), False)
@@ -46,13 +64,13 @@ def test_while_all_is_well_one_osd_may_go():
 
 
 @pytest.mark.parametrize(("pgs", "most"), [(MOVING, 1), (WEAK, 0)])
-def test_no_osd_may_go_while_copies_are_missing(pgs, most):
+def test_no_osd_may_be_evicted_while_copies_are_missing(pgs, most):
     found = wanted(room(pgs=pgs))
 
     assert (found.draining, found.most) == ("", most)
 
 
-def test_a_drained_node_may_lose_all_its_osds_and_the_others_none():
+def test_all_osds_of_a_drained_node_may_be_evicted_and_no_others():
     found = wanted(room(0, pgs=WEAK, cordoned=["store-a"]))
 
     assert (found.draining, found.noout, found.most) == ("store-a", True, 0)
@@ -60,14 +78,14 @@ def test_a_drained_node_may_lose_all_its_osds_and_the_others_none():
     assert found.reason == "OSDs of host store-a are down: those elsewhere have to stay"
 
 
-def test_an_osd_that_fails_holds_the_others_but_its_data_is_moved():
+def test_a_failed_osd_blocks_the_others_but_its_data_may_move():
     found = wanted(room(1, pgs=WEAK))
 
     assert (found.draining, found.noout) == ("store-b", False)
     assert found.domains == ("store-a", "store-c")
 
 
-def test_a_drain_goes_before_a_failure_and_before_a_second_drain():
+def test_a_drain_has_priority_over_a_failure_and_over_a_second_drain():
     assert wanted(room(0, 2, pgs=WEAK, cordoned=["store-c"])).draining == "store-c"
     both = room(0, 2, pgs=WEAK, cordoned=["store-a", "store-c"])
     assert wanted(both, noted("store-c", 5)).draining == "store-c"
@@ -81,13 +99,13 @@ def test_a_drain_goes_before_a_failure_and_before_a_second_drain():
         (noted("store-a", 61), "", 2),
     ],
 )
-def test_what_ceph_says_right_after_an_eviction_is_not_believed(notes, draining, most):
+def test_ceph_is_not_believed_right_after_an_eviction(notes, draining, most):
     found = wanted(room(0, cordoned=["store-a"]), notes)
 
     assert (found.draining, found.most) == (draining, most)
 
 
-def test_a_lost_node_holds_the_others_until_its_data_is_elsewhere():
+def test_a_lost_node_blocks_other_evictions_until_its_data_is_copied():
     lost = facts.silent("store-b")
     weak = wanted(facts.changed(room(1, pgs=WEAK), lost))
     assert (weak.draining, weak.noout, weak.domains) == ("store-b", False, ("store-a", "store-c"))
@@ -95,13 +113,13 @@ def test_a_lost_node_holds_the_others_until_its_data_is_elsewhere():
     assert (whole.draining, whole.most) == ("", 2)
 
 
-def test_an_osd_without_a_deployment_is_nobodys_to_evict():
+def test_an_osd_without_a_deployment_cannot_be_evicted():
     found = room(1)
     bare = replace(found.hosts["store-b"], daemons=())
     assert wanted(facts.changed(found, bare)).most == 1
 
 
-def test_an_osd_that_is_down_for_good_holds_nobody_once_its_data_is_elsewhere():
+def test_a_permanently_stopped_osd_blocks_nothing_once_its_data_is_copied():
     found = wanted(room(1))
 
     assert (found.draining, found.most) == ("", 2)
@@ -116,7 +134,7 @@ def test_after_a_drain_the_others_wait_until_the_data_is_whole():
     assert wanted(room(), noted("store-a", 300)).draining == ""
 
 
-def test_data_is_kept_in_its_place_for_as_long_as_the_manifest_says():
+def test_data_stays_in_its_place_as_long_as_the_manifest_says():
     drained = room(0, pgs=WEAK, cordoned=["store-a"])
     assert wanted(drained, noted("store-a", 1799)).noout
     late = wanted(drained, noted("store-a", 1800))
@@ -124,7 +142,7 @@ def test_data_is_kept_in_its_place_for_as_long_as_the_manifest_says():
     assert not wanted(drained, noted("store-a", 60), osdMaintenanceTimeout=1).noout
 
 
-def test_racks_are_drained_as_a_whole_where_no_pool_needs_less():
+def test_a_whole_rack_may_be_drained_if_every_pool_can_lose_it():
     found = wanted(room(0, pgs=WEAK, failure_domains=("rack",), crush_hosts=RACKS))
 
     assert (found.level, found.draining, found.domains) == ("rack", "r1", ("r2",))
@@ -132,20 +150,20 @@ def test_racks_are_drained_as_a_whole_where_no_pool_needs_less():
     assert wanted(narrow).draining == "store-a"
 
 
-def test_where_a_pool_keeps_copies_on_one_host_one_osd_goes_at_a_time():
+def test_if_a_pool_keeps_copies_on_one_host_one_osd_is_evicted_at_a_time():
     found = wanted(room(0, pgs=WEAK, cordoned=["store-a"], failure_domains=("host", "osd")))
 
     assert (found.level, found.draining, found.most) == ("osd", "", 1)
 
 
-def test_the_manifests_pattern_says_what_is_healthy():
+def test_the_manifests_pattern_decides_which_states_are_healthy():
     found = wanted(room(1, pgs=MOVING), pgHealthyRegex="active")
 
     assert (found.draining, found.most) == ("", 2)
 
 
 @pytest.mark.parametrize("section", ["osds", "status", "failure_domains"])
-def test_nothing_is_said_of_what_is_not_known(section):
+def test_nothing_is_planned_while_the_state_is_unknown(section):
     assert wanted(room(unanswered=(section,))) is None
 
 
@@ -166,7 +184,7 @@ def with_budgets(found, **service):
 MADE = {"active": "active", "enabled": True}
 
 
-def test_budgets_are_planned_as_what_the_namespace_has_once():
+def test_budgets_are_planned_once_for_a_namespace():
     ((line, service),) = lines(with_budgets(room()), managePodBudgets=True)
     assert line == "create budgets: as spec.disruptionManagement says"
     made = with_budgets(room(), **MADE, record=service.record)
@@ -179,14 +197,14 @@ def test_budgets_are_planned_as_what_the_namespace_has_once():
     assert "released" in service.settings
 
 
-def test_budgets_that_are_not_asked_for_go():
+def test_unwanted_budgets_are_removed():
     assert lines(with_budgets(room())) == []
     ((line, service),) = lines(with_budgets(room(), **MADE, record="r"))
     assert line == "remove budgets: the manifest does not ask for it here"
     assert not service.present
 
 
-def test_the_note_of_what_was_is_no_change():
+def test_a_changed_note_alone_is_no_change():
     drained = room(0, pgs=WEAK, cordoned=["store-a"])
     first = lines(with_budgets(drained), managePodBudgets=True)[0][1]
     again = with_budgets(drained, **MADE, record=first.record, notes=noted("store-a", 90))
@@ -204,8 +222,8 @@ def test_the_note_of_what_was_is_no_change():
         (room(pgs=WEAK), {}, 7.0),
     ],
 )
-def test_what_is_so_for_a_while_is_looked_at_again(found, notes, seconds):
-    """Nobody tells of time that passes, nor of data that moves once it has all its copies."""
+def test_a_temporary_state_is_looked_at_again(found, notes, seconds):
+    """Nothing reports that time has passed, or that data moves although it has all copies."""
     asked = {
         "disruptionManagement": {"managePodBudgets": True},
         "healthCheck": {"daemonHealth": {"osd": {"interval": "7s"}}},
@@ -217,7 +235,7 @@ def test_what_is_so_for_a_while_is_looked_at_again(found, notes, seconds):
 
 
 @pytest.mark.parametrize(("interval", "seconds"), [("1m30s", 90.0), ("0s", 60.0)])
-def test_it_is_looked_at_as_often_as_osds_are(interval, seconds):
+def test_the_next_look_follows_the_interval_of_osds(interval, seconds):
     asked = {"healthCheck": {"daemonHealth": {"osd": {"interval": interval}}}}
 
     assert drains.pause(facts.spec(**asked)) == seconds

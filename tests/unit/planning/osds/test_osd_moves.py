@@ -1,15 +1,15 @@
-"""Units that stayed behind when a disk was carried to another host."""
+"""Units on the old host of a disk that was moved to another host."""
 
 from dataclasses import replace
 
 from orchestrator.model.facts import Osd
 from orchestrator.model.plan import Remains, RemovedDaemon
-from orchestrator.planning import osd_moves
+from orchestrator.planning.osds import osd_moves
 from tests.fakes import facts
 
 
 def carried(*, old="failed", new="", up=False, error="", osds=None):
-    """The disk of osd.0 is on store-b now; its units there and on store-a are in these states."""
+    """The disk of osd.0 is now in store-b. Its units there and on store-a are in these states."""
     found = facts.healthy()
     here, there = found.hosts["store-a"], found.hosts["store-b"]
     daemons = tuple(replace(one, active=old) if one.type == "osd" else one for one in here.daemons)
@@ -34,7 +34,7 @@ def gone(found):
 LEFT = RemovedDaemon(type="osd", id="0", host="store-a", data=Remains.ASIDE)
 
 
-def test_it_goes_once_the_osd_runs_where_its_disk_is():
+def test_the_old_unit_is_removed_once_the_osd_runs_on_the_new_host():
     assert gone(carried(new="active", up=True)) == [LEFT]
     assert gone(carried(old="activating", new="active", up=True)) == [LEFT]
     (step,) = osd_moves.steps(facts.context(carried(new="active", up=True)))
@@ -43,20 +43,20 @@ def test_it_goes_once_the_osd_runs_where_its_disk_is():
     ]
 
 
-def test_it_stays_as_long_as_the_osd_does_not_run_there():
+def test_the_old_unit_stays_while_the_osd_does_not_run_on_the_new_host():
     assert gone(carried()) == []
     assert gone(carried(new="failed")) == []
 
 
-def test_one_that_runs_without_its_disk_is_stopped():
+def test_a_unit_that_runs_without_its_disk_is_stopped():
     assert gone(carried(old="active")) == [LEFT]
 
 
-def test_one_that_ceph_has_up_may_have_its_disk_and_is_left_to_a_person():
+def test_a_unit_whose_osd_is_up_may_have_its_disk_and_stays():
     assert gone(carried(old="active", up=True)) == []
 
 
-def test_one_of_which_too_little_is_known_is_left_to_a_person():
+def test_a_unit_stays_if_too_little_is_known():
     assert gone(carried(old="active", error="cannot be read")) == []
     assert gone(carried(old="active", osds=())) == []
     stranger = Osd(id=0, uuid=facts.uuid(9), up=False)
@@ -65,7 +65,7 @@ def test_one_of_which_too_little_is_known_is_left_to_a_person():
     assert gone(replace(found, cluster=facts.view(unanswered=("osds",)))) == []
 
 
-def test_without_a_disk_elsewhere_nothing_goes():
+def test_no_unit_is_removed_if_the_disk_is_on_no_other_host():
     assert gone(facts.healthy()) == []
     found = facts.with_daemon(facts.healthy(), "store-a", "osd", active="failed")
     assert gone(found) == []

@@ -1,4 +1,4 @@
-"""Deployments of OSDs that Ceph does without for good (ROOK-COMPAT section 6)."""
+"""Deployments of OSDs that the cluster no longer needs."""
 
 from dataclasses import replace
 
@@ -7,7 +7,7 @@ import pytest
 from orchestrator import planning
 from orchestrator.model.facts import Osd
 from orchestrator.model.plan import RemovedDaemon
-from orchestrator.planning import osd_removal, osds
+from orchestrator.planning.osds import osd_removal, osds
 from tests.fakes import facts
 
 HOUR = 3600.0
@@ -17,7 +17,7 @@ GONE = RemovedDaemon(type="osd", id="0", host="store-a")
 
 
 def spare(*, osd=SPARE, safe=(0,), pods=True, made=HOUR, **daemon):
-    """A healthy cluster in which osd.0 is what a test says, with a Deployment made so long ago."""
+    """A healthy cluster where osd.0 is in the given state. Its Deployment is `made` seconds old."""
     found = facts.healthy()
     here = found.hosts["store-a"]
     given = {"active": "inactive", "made_seconds": made, **daemon}
@@ -30,7 +30,7 @@ def spare(*, osd=SPARE, safe=(0,), pods=True, made=HOUR, **daemon):
 
 
 def without(found):
-    """The same once its Deployment is gone."""
+    """The same cluster after the Deployment was removed."""
     here = found.hosts["store-a"]
     daemons = tuple(one for one in here.daemons if one.type != "osd")
     return facts.changed(found, replace(here, daemons=daemons))
@@ -46,7 +46,7 @@ def started(found, **spec):
     return [one.subject for step in osds.planned(context).steps for one in step.changes]
 
 
-def test_one_that_is_down_out_and_safe_to_destroy_loses_its_deployment():
+def test_the_deployment_of_an_osd_that_is_down_out_and_safe_to_destroy_is_removed():
     assert gone(spare()) == [GONE]
     (step,) = osd_removal.steps(facts.context(spare(), **WANTED))
     (change,) = step.changes
@@ -71,15 +71,15 @@ def test_one_that_is_down_out_and_safe_to_destroy_loses_its_deployment():
     ],
     ids=["not safe", "not told", "in", "up", "young", "unknown age", "left alone", "other", "host"],
 )
-def test_any_other_stays(found):
+def test_any_other_deployment_stays(found):
     assert gone(found) == []
 
 
-def test_without_the_field_nothing_goes():
+def test_without_the_field_no_deployment_is_removed():
     assert gone(spare(), removeOSDsIfOutAndSafeToRemove=False) == []
 
 
-def test_the_one_of_a_node_that_is_lost_goes_too():
+def test_the_deployment_on_a_lost_node_is_removed_too():
     found = spare()
     (daemon,) = (one for one in found.hosts["store-a"].daemons if one.type == "osd")
     lost = replace(found.hosts["store-a"], reachable=False, error="not ready", daemons=())
@@ -92,7 +92,7 @@ def test_the_one_of_a_node_that_is_lost_goes_too():
     assert "its node does not answer" in step.changes[0].reason
 
 
-def test_it_is_not_started_again_as_long_as_ceph_does_without_it():
+def test_the_osd_is_not_started_again_while_ceph_does_not_need_it():
     found = without(spare())
     assert started(found) == []
     assert started(found, removeOSDsIfOutAndSafeToRemove=False) == ["osd.0"]
@@ -100,7 +100,7 @@ def test_it_is_not_started_again_as_long_as_ceph_does_without_it():
     assert started(without(spare(safe=()))) == ["osd.0"]
 
 
-def test_a_disk_that_comes_beside_it_does_not_start_it():
+def test_a_new_disk_on_its_host_does_not_start_the_osd():
     found = without(spare())
     here = found.hosts["store-a"]
     found = facts.changed(found, replace(here, devices=(*here.devices, facts.disk("sdc"))))
@@ -111,26 +111,28 @@ def test_a_disk_that_comes_beside_it_does_not_start_it():
     assert work.ignored == (facts.uuid(0),)
 
 
-def test_while_ceph_cannot_tell_it_is_not_started_either():
+def test_the_osd_is_not_started_while_ceph_cannot_say_whether_it_is_needed():
     assert started(without(spare(safe=None))) == []
     silent = without(spare())
     assert started(replace(silent, cluster=facts.view(osds=(), unanswered=("osds",)))) == []
 
 
-def test_one_that_is_about_to_go_is_not_mended_before():
+def test_an_osd_that_will_be_removed_is_not_repaired_before():
     assert started(spare(drifted=("Deployment rook-ceph-osd-0 was edited",))) == []
     young = spare(made=5.0, active="active", drifted=("Deployment rook-ceph-osd-0 was edited",))
     assert started(young) == ["osd.0"]
 
 
-def test_the_reader_is_told_how_to_end_it_or_to_bring_it_back():
+def test_the_notice_says_how_to_purge_the_osd_or_bring_it_back():
     (notice,) = osd_removal.notices(facts.context(without(spare()), **WANTED))
     assert notice.code == "SpareOsd"
-    assert "`ceph osd purge 0` ends it for good, `ceph osd in 0` brings it back" in notice.message
+    assert (
+        "`ceph osd purge 0` removes it for good, `ceph osd in 0` brings it back" in notice.message
+    )
     assert list(osd_removal.notices(facts.context(spare(), **WANTED))) == []
 
 
-def test_the_whole_plan_takes_it_away_and_is_at_rest_then():
+def test_the_whole_plan_removes_the_osd_and_is_then_empty():
     spec = facts.spec(mgr={"count": 2}, **WANTED)
     plan = planning.plan(spec, spare())
     assert [one.subject for one in plan.changes] == ["osd.0"]

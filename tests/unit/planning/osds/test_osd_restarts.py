@@ -1,22 +1,24 @@
-"""Which OSDs restart together, when, and with whose consent (CASES C37, C39)."""
+"""Which OSDs restart together, when, and whether Ceph must agree."""
 
 from dataclasses import replace
 
+import pytest
+
 from orchestrator.model.facts import DaemonType, Osd, Restarts, StopAnswer
-from orchestrator.planning import osds
+from orchestrator.planning.osds import osds
 from tests.fakes import facts
 from tests.fakes.osds import SDC, blocked, lines, stoppable, with_disks
 
 
 def outdated(*names, **view):
-    """Facts in which the OSDs of these hosts run by an older description."""
+    """Facts where the OSDs of these hosts run with an older description."""
     found = facts.healthy()
     for name in names:
         found = facts.with_daemon(found, name, DaemonType.OSD, record="old.net")
     return replace(found, cluster=facts.view(**view))
 
 
-def test_c37_ceph_is_asked_before_anything_restarts():
+def test_ceph_is_asked_before_any_osd_restarts():
     part = osds.planned(facts.context(outdated("store-a", "store-b")))
 
     assert part.asks
@@ -25,8 +27,28 @@ def test_c37_ceph_is_asked_before_anything_restarts():
     assert [(one.code, one.transient) for one in part.blocked] == [("NotOkToStop", True)]
 
 
-def test_those_that_ceph_allows_together_restart_in_one_step_across_hosts():
+def with_one_that_tried(found, **changes):
+    """Adds a fourth OSD, on store-c, that runs with the new description."""
+    host = found.hosts["store-c"]
+    more = replace(facts.osd(3, host), **changes)
+    return facts.changed(found, replace(host, daemons=(*host.daemons, more)))
+
+
+FOUR = tuple(Osd(id=number, uuid=facts.uuid(number), up=True, in_=True) for number in range(4))
+
+
+def test_one_osd_tries_a_new_description_before_others_restart_with_it():
     found = outdated("store-a", "store-b", "store-c", ok_to_stop=(stoppable(0, 2),))
+
+    (step,) = osds.planned(facts.context(found)).steps
+
+    assert [(one.host, one.restarts) for one in step.hosts] == [("store-a", (0,))]
+    assert step.next == Restarts(waiting=(1, 2), begun=(0, 1, 2), at_once=20)
+
+
+def test_osds_that_may_stop_together_restart_in_one_step_across_hosts():
+    view = {"ok_to_stop": (stoppable(0, 2),), "osds": FOUR}
+    found = with_one_that_tried(outdated("store-a", "store-b", "store-c", **view))
 
     (step,) = osds.planned(facts.context(found)).steps
 
@@ -42,7 +64,45 @@ def test_those_that_ceph_allows_together_restart_in_one_step_across_hosts():
     ]
 
 
-def test_c37_one_that_may_not_stop_is_told_of_and_stops_nobody():
+@pytest.mark.parametrize("failed", [False, True], ids=["by an earlier run", "in this run"])
+@pytest.mark.parametrize("spec", [{}, {"skipUpgradeChecks": True}], ids=["checks", "no checks"])
+@pytest.mark.parametrize(
+    "left", [{}, {"record": "old.net", "drifted": ("x.conf: changed",)}], ids=["up once", "never"]
+)
+def test_no_osd_restarts_while_another_did_not_come_back(failed, spec, left):
+    view = {"ok_to_stop": (stoppable(0),), "osds": (*FOUR[:3], replace(FOUR[3], up=False))}
+    found = with_one_that_tried(outdated("store-a", "store-b", **view), active="failed", **left)
+    if failed:
+        lost = replace(found.hosts["store-c"], reachable=False, refusal="HostFailed", devices=())
+        found = facts.changed(found, lost)
+
+    part = osds.planned(facts.context(found, **spec))
+
+    assert [host.restarts for step in part.steps for host in step.hosts if host.restarts] == []
+    text = (
+        "osd.3 was started with its new description and is not up; 2 running OSDs are not "
+        "restarted until it is"
+    )
+    assert [(one.code, one.host, one.message) for one in part.blocked] == [
+        (
+            "OsdNotBack",
+            "store-c",
+            f"{text}. `journalctl -u ceph-osd@3` on store-c says why",
+        )
+    ]
+
+
+def test_an_osd_that_was_down_before_the_change_blocks_nothing():
+    view = {"ok_to_stop": (stoppable(0),), "osds": (*FOUR[:3], replace(FOUR[3], up=False))}
+    down = {"active": "failed", "record": "old.net"}
+    found = with_one_that_tried(outdated("store-a", "store-b", **view), **down)
+
+    part = osds.planned(facts.context(found))
+
+    assert [host.restarts for step in part.steps for host in step.hosts] == [(0,)]
+
+
+def test_an_osd_that_may_not_stop_is_reported_and_does_not_delay_others():
     refused = StopAnswer(osd=0, ok=False, reason="pg 11.3 would become inactive")
     found = outdated("store-a", "store-b", ok_to_stop=(refused, stoppable(1)))
     begun = replace(found, restarts=Restarts(begun=(0, 1, 2)))
@@ -55,7 +115,7 @@ def test_c37_one_that_may_not_stop_is_told_of_and_stops_nobody():
     assert notice.message == ("OSDs restarted so far: 1 of 3; osd.0: pg 11.3 would become inactive")
 
 
-def test_c37_when_none_may_stop_the_rest_goes_on_and_it_is_tried_later():
+def test_if_no_osd_may_stop_other_work_continues_and_ceph_is_asked_again():
     refused = StopAnswer(osd=0, ok=False, reason="pg 11.3 would become inactive")
     found = outdated("store-a", ok_to_stop=(refused,))
     found = with_disks(found, "store-a", facts.disk("sdc"))
@@ -70,13 +130,13 @@ def test_c37_when_none_may_stop_the_rest_goes_on_and_it_is_tried_later():
     (reason,) = part.blocked
     assert (reason.code, reason.transient) == ("NotOkToStop", True)
     assert reason.message == (
-        "OSDs restarted so far: 2 of 3; osd.0: pg 11.3 would become inactive; wait, or let "
-        "spec.continueUpgradeAfterChecksEvenIfNotHealthy restart them one at a time all the same, "
-        "which stops the clients of such placement groups meanwhile"
+        "OSDs restarted so far: 2 of 3; osd.0: pg 11.3 would become inactive; wait, or set "
+        "spec.continueUpgradeAfterChecksEvenIfNotHealthy to restart them one at a time; meanwhile "
+        "clients cannot use such placement groups"
     )
 
 
-def test_c37_going_on_regardless_needs_no_consent():
+def test_after_the_waiting_time_no_consent_is_needed():
     refused = StopAnswer(osd=0, ok=False, reason="pg 11.3 would become inactive")
     found = outdated("store-a", "store-b", ok_to_stop=(refused,))
     long_enough = replace(found, restarts=Restarts(refused=True, refused_seconds=600))
@@ -87,7 +147,7 @@ def test_c37_going_on_regardless_needs_no_consent():
     assert (step.need_consent, [one.restarts for one in step.hosts]) == (False, [(0,)])
 
 
-def test_going_on_regardless_waits_first_and_tells_how_long():
+def test_a_restart_without_consent_waits_first_and_says_how_long():
     refused = StopAnswer(osd=0, ok=False, reason="pg 11.3 would become inactive")
     found = outdated("store-a", ok_to_stop=(refused,))
     waited = replace(found, restarts=Restarts(refused=True, refused_seconds=130))
@@ -102,12 +162,12 @@ def test_going_on_regardless_waits_first_and_tells_how_long():
     (reason,) = part.blocked
     assert (reason.code, reason.transient) == ("NotOkToStop", True)
     assert reason.message.endswith(
-        "pg 11.3 would become inactive; one of them restarts all the same in 3 min, unless Ceph "
-        "allows it before (spec.waitTimeoutForHealthyOSDInMinutes)"
+        "pg 11.3 would become inactive; one of them restarts anyway in 3 min, if Ceph does "
+        "not allow it before (spec.waitTimeoutForHealthyOSDInMinutes)"
     )
 
 
-def test_without_checks_osds_restart_one_after_the_other_and_nobody_is_asked():
+def test_without_checks_osds_restart_one_at_a_time_and_ceph_is_not_asked():
     part = osds.planned(facts.context(outdated("store-a", "store-b"), skipUpgradeChecks=True))
 
     (step,) = part.steps
@@ -115,7 +175,7 @@ def test_without_checks_osds_restart_one_after_the_other_and_nobody_is_asked():
     assert (part.asks, step.next.waiting) == (False, ())
 
 
-def test_a_step_for_new_osds_does_not_touch_those_that_wait():
+def test_a_step_for_new_osds_does_not_touch_waiting_ones():
     found = outdated("store-a", ok_to_stop=(stoppable(0),))
     found = with_disks(found, "store-a", facts.disk("sdc"))
 
@@ -127,7 +187,7 @@ def test_a_step_for_new_osds_does_not_touch_those_that_wait():
     assert [(len(one.devices), one.osds, one.ignored) for one in restarts.hosts] == [(0, (0,), ())]
 
 
-def test_a_restart_leaves_those_of_its_host_that_still_wait():
+def test_a_restart_does_not_touch_waiting_osds_of_the_same_host():
     host = outdated("store-a").hosts["store-a"]
     other = facts.osd(7, host, record="old.net")
     found = facts.changed(
@@ -148,7 +208,7 @@ def test_a_restart_leaves_those_of_its_host_that_still_wait():
     assert [(one.restarts, one.ignored) for one in step.hosts] == [((0,), (facts.uuid(7),))]
 
 
-def test_what_needs_no_restart_waits_for_nobody():
+def test_changes_without_a_restart_do_not_wait():
     drifted = {"drifted": ("/etc/x: missing",)}
     for values in (drifted, {"record": ""}, {"record": "old"}, {"enabled": False}):
         found = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, **values)
@@ -158,7 +218,7 @@ def test_what_needs_no_restart_waits_for_nobody():
         assert not part.asks
 
 
-def test_osds_of_hosts_that_the_manifest_gave_up_are_not_restarted():
+def test_osds_of_hosts_that_left_the_manifest_are_not_restarted():
     storage = {"nodes": [{"name": "store-b", "useAllDevices": True}]}
     part = osds.planned(facts.context(outdated("store-a"), storage=storage))
 
@@ -168,7 +228,7 @@ def test_osds_of_hosts_that_the_manifest_gave_up_are_not_restarted():
 DIRTY = {"pgmap": {"num_pgs": 2, "pgs_by_state": [{"state_name": "active+clean", "count": 1}]}}
 
 
-def test_c39_restarts_wait_for_clean_pgs_where_that_is_wanted_and_new_osds_do_not():
+def test_restarts_wait_for_clean_placement_groups_if_wanted_and_new_osds_do_not():
     found = outdated("store-a", status=DIRTY, ok_to_stop=(stoppable(0),))
     found = with_disks(found, "store-b", facts.disk("sdc"))
     wanted = {"upgradeOSDRequiresHealthyPGs": True}
@@ -182,7 +242,7 @@ def test_c39_restarts_wait_for_clean_pgs_where_that_is_wanted_and_new_osds_do_no
     assert len(lines(found, **wanted, skipUpgradeChecks=True)) == 2
 
 
-def test_c39_the_wait_passes_by_itself_and_names_osds_and_states():
+def test_the_wait_for_clean_placement_groups_names_osds_and_states():
     found = outdated("store-a", "store-b", status={})
 
     (reason,) = osds.planned(facts.context(found, upgradeOSDRequiresHealthyPGs=True)).blocked
@@ -194,7 +254,7 @@ def test_c39_the_wait_passes_by_itself_and_names_osds_and_states():
     )
 
 
-def test_stopped_osds_start_whatever_the_pgs_are():
+def test_stopped_osds_start_whatever_the_placement_groups_are():
     found = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
     found = replace(found, cluster=facts.view(status=DIRTY))
 

@@ -1,4 +1,4 @@
-"""What of OSDs that are there follows the manifest, and only if it says so."""
+"""Changes of existing OSDs that the manifest must allow."""
 
 from dataclasses import replace
 
@@ -49,7 +49,7 @@ def told(plan):
     return [one.message for one in plan.notices if one.code == "DeviceClassDiffers"]
 
 
-def test_another_class_is_set_where_the_manifest_allows_it():
+def test_another_class_is_set_if_the_manifest_allows_it():
     plan = planned("hdd", "ssd", "", config={"deviceClass": "ssd"}, allowDeviceClassUpdate=True)
     (step,) = plan.steps
     assert isinstance(step, ConfigStep)
@@ -61,29 +61,30 @@ def test_another_class_is_set_where_the_manifest_allows_it():
     assert told(plan) == []
 
 
-def test_nothing_is_left_to_do_once_it_is_so():
+def test_nothing_is_left_to_do_after_the_change():
     plan = planned("ssd", "ssd", "ssd", config={"deviceClass": "ssd"}, allowDeviceClassUpdate=True)
     assert plan.converged
 
 
-def test_else_it_stays_and_a_notice_says_so():
+def test_without_permission_the_class_stays_with_a_notice():
     plan = planned("hdd", "ssd", "hdd", config={"deviceClass": "ssd"})
     assert plan.steps == ()
     (text,) = told(plan)
     assert text == (
-        "the manifest gives osd.0, osd.2 the device class ssd, and Ceph has hdd; it stays so, as a "
-        "change may move data. Set spec.storage.allowDeviceClassUpdate to true to change it"
+        "the manifest gives osd.0, osd.2 the device class ssd, and Ceph has hdd; it is not "
+        "changed, because that may move data. Set spec.storage.allowDeviceClassUpdate to true to "
+        "change it"
     )
 
 
 @pytest.mark.parametrize("allowed", [True, False])
-def test_a_manifest_that_gives_no_class_changes_none(allowed):
+def test_a_manifest_without_a_class_changes_none(allowed):
     plan = planned("hdd", "ssd", "nvme", allowDeviceClassUpdate=allowed)
     assert plan.converged
     assert told(plan) == []
 
 
-def test_the_class_of_a_single_device_goes_before_that_of_its_node():
+def test_the_class_of_a_device_wins_over_that_of_its_node():
     nodes = [
         {
             "name": "store-a",
@@ -97,19 +98,19 @@ def test_the_class_of_a_single_device_goes_before_that_of_its_node():
     assert dict(plan.steps[0].device_classes) == {0: "fast", 1: "ssd"}
 
 
-def test_an_osd_that_is_not_in_the_crush_map_has_no_class_to_change():
+def test_the_class_of_an_osd_outside_the_crush_map_is_not_changed():
     one = found("", "", "", host="")
     wanted = spec(config={"deviceClass": "ssd"}, allowDeviceClassUpdate=True)
     assert planning.plan(wanted, one).converged
 
 
-def test_a_number_that_another_osd_has_now_says_nothing_of_the_disk():
+def test_an_id_that_now_belongs_to_another_osd_proves_nothing():
     other = found("hdd", "hdd", "hdd", uuid="22222222-0000-4000-8000-000000000000")
     wanted = spec(config={"deviceClass": "ssd"}, allowDeviceClassUpdate=True)
     assert not any(isinstance(one, ConfigStep) for one in planning.plan(wanted, other).steps)
 
 
-def test_the_osd_of_a_volume_is_that_of_its_disk():
+def test_the_osd_on_a_volume_gets_the_class_of_its_disk():
     seen = found("hdd", "hdd", "hdd")
     disk = facts.disk("sdb", filesystem="LVM2_member", children=("dm-0",))
     volume = replace(facts.osd_disk("dm-0", 0), type="lvm", parent="sdb")
@@ -129,7 +130,7 @@ def grown(*, allowed):
     return planning.plan(spec(allowOsdCrushWeightUpdate=allowed), seen)
 
 
-def test_the_weight_of_an_osd_that_has_grown_follows_its_size_where_that_is_allowed():
+def test_the_weight_of_an_osd_that_has_grown_follows_its_size_if_allowed():
     (step,) = grown(allowed=True).steps
     assert isinstance(step, ConfigStep)
     assert dict(step.weights) == {0: 1.8189}
@@ -138,5 +139,5 @@ def test_the_weight_of_an_osd_that_has_grown_follows_its_size_where_that_is_allo
     ]
 
 
-def test_else_no_weight_changes():
+def test_without_permission_no_weight_changes():
     assert grown(allowed=False).converged

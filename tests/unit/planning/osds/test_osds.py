@@ -1,17 +1,19 @@
-"""OSDs: what is prepared and started, and what is left alone."""
+"""OSDs: which are prepared and started, and which are left alone."""
 
 from dataclasses import replace
 
 from orchestrator.model.decisions import WantedDevice
 from orchestrator.model.facts import Conf, DaemonType, LvmOsd, Osd, Taint, Unfinished
 from orchestrator.model.plan import OsdHost
-from orchestrator.planning import osds, topology
+from orchestrator.planning.crush import topology
+from orchestrator.planning.crush.crush_names import Buckets
+from orchestrator.planning.osds import osds
 from tests.fakes import facts
 from tests.fakes.facts import GIB
 from tests.fakes.osds import ALL, SDC, lines, notices, with_disks
 
 
-def test_a_healthy_cluster_needs_nothing_and_nothing_is_said():
+def test_a_healthy_cluster_needs_nothing_and_has_no_notices():
     assert lines(facts.healthy()) == []
     assert notices(facts.healthy()) == []
 
@@ -43,7 +45,7 @@ def test_blank_disks_of_all_hosts_are_prepared_in_one_step():
     )
 
 
-def test_stopped_osds_start_together_and_with_new_disks():
+def test_stopped_osds_start_in_one_step_with_new_disks():
     found = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
     found = with_disks(found, "store-b", facts.disk("sdc"))
 
@@ -55,7 +57,7 @@ def test_stopped_osds_start_together_and_with_new_disks():
     ]
 
 
-def test_large_disks_are_given_in_tebibytes_and_several_osds_are_counted():
+def test_large_disks_are_shown_in_tebibytes_with_the_number_of_osds():
     found = with_disks(facts.healthy(), "store-a", facts.disk("sdc", size=4 * 10**12))
 
     assert lines(found, storage={**ALL, "config": {"osdsPerDevice": "2"}}) == [
@@ -63,7 +65,7 @@ def test_large_disks_are_given_in_tebibytes_and_several_osds_are_counted():
     ]
 
 
-def test_a_preparation_that_was_cut_off_is_cleared_up_though_nothing_asks_for_the_disk():
+def test_an_interrupted_preparation_is_removed_even_if_the_disk_is_not_selected():
     host = facts.healthy().hosts["store-a"]
     left = Unfinished(device="/dev/sdq", by_id="/dev/disk/by-id/wwn-sdq", fsid=facts.OURS)
     foreign = Unfinished(by_id="/dev/sdr", fsid=facts.OTHER)
@@ -77,11 +79,11 @@ def test_a_preparation_that_was_cut_off_is_cleared_up_though_nothing_asks_for_th
     assert [(one.host, one.devices, one.osds) for one in step.hosts] == [("store-a", (), ())]
 
 
-def test_a_preparation_that_was_cut_off_on_a_selected_disk_is_one_change():
+def test_an_interrupted_preparation_on_a_selected_disk_is_one_change():
     disk = facts.disk("sdc", unfinished=True, filesystem="ceph_bluestore")
     host = facts.healthy().hosts["store-a"]
     left = Unfinished(device="/dev/sdc", by_id=SDC, fsid=facts.OURS)
-    again = "cut off before; matched by useAllDevices"
+    again = "its preparation was interrupted; matched by useAllDevices"
     changed = replace(host, unfinished=(left,), devices=(*host.devices, disk))
 
     assert lines(facts.changed(facts.healthy(), changed)) == [
@@ -100,7 +102,7 @@ def test_an_osd_in_a_closed_encrypted_volume_is_known_by_its_tags():
     ]
 
 
-def test_a_disk_whose_unit_is_gone_is_activated():
+def test_an_osd_whose_unit_is_missing_is_activated():
     host = facts.healthy().hosts["store-c"]
     bare = replace(host, daemons=(facts.mon("c"),))
 
@@ -109,7 +111,7 @@ def test_a_disk_whose_unit_is_gone_is_activated():
     ]
 
 
-def test_an_old_ceph_conf_is_named_once_for_all_osds_of_a_host():
+def test_an_outdated_ceph_conf_is_named_once_for_all_osds_of_a_host():
     bare = facts.host("store-d", conf=Conf())
     numbers = range(10, 14)
     host = replace(
@@ -125,14 +127,14 @@ def test_an_old_ceph_conf_is_named_once_for_all_osds_of_a_host():
     ]
 
 
-def test_a_label_that_ceph_does_not_know_is_left_alone_and_named():
+def test_an_osd_that_ceph_does_not_know_is_left_alone_and_named():
     found = with_disks(facts.healthy(), "store-a", facts.osd_disk("sdx", 7))
 
     assert lines(found) == []
     assert notices(found) == [("OrphanOsd", "store-a")]
 
 
-def test_a_label_with_another_uuid_than_cephs_is_left_alone():
+def test_an_osd_with_another_uuid_than_in_ceph_is_left_alone():
     view = facts.view(osds=(Osd(id=0, uuid=facts.uuid(99), up=True), *facts.view().osds[1:]))
     found = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
     found = replace(found, cluster=view)
@@ -141,7 +143,7 @@ def test_a_label_with_another_uuid_than_cephs_is_left_alone():
     assert notices(found) == [("OrphanOsd", "store-a")]
 
 
-def test_osds_of_which_ceph_did_not_tell_are_neither_orphans_nor_forgotten():
+def test_while_ceph_does_not_list_osds_they_are_neither_orphans_nor_forgotten():
     found = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
     found = replace(found, cluster=facts.view(osds=(), unanswered=("osds",)))
 
@@ -160,6 +162,18 @@ def test_a_stopped_osd_without_its_disk_is_named_and_not_started():
     assert ("OsdDiskMissing", "store-a") in notices(found)
 
 
+def test_if_volumes_cannot_be_listed_no_disk_is_called_missing():
+    host = facts.healthy().hosts["store-a"]
+    stopped = replace(facts.osd(0, host), active="failed")
+    unlisted = replace(
+        host, devices=(), daemons=(facts.mon("a"), stopped), volumes_error="it gave no answer"
+    )
+    found = notices(facts.changed(facts.healthy(), unlisted))
+
+    assert ("VolumesNotListed", "store-a") in found
+    assert ("OsdDiskMissing", "store-a") not in found
+
+
 def test_an_osd_that_the_manifest_no_longer_names_keeps_running():
     storage = {"useAllNodes": False, "nodes": [{"name": "store-b", "useAllDevices": True}]}
     found = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
@@ -168,7 +182,7 @@ def test_an_osd_that_the_manifest_no_longer_names_keeps_running():
     assert ("OsdNotInManifest", "store-a") in notices(found, storage=storage)
 
 
-def test_a_silent_host_and_one_without_the_programs_get_no_work():
+def test_a_silent_host_or_one_without_the_programs_gets_no_work():
     bare = replace(facts.healthy().hosts["store-b"], binaries=("ceph-mon",), devices=())
     found = facts.changed(facts.healthy(), bare, facts.silent("store-c"))
     found = with_disks(found, "store-b", facts.disk("sdc"))
@@ -177,11 +191,14 @@ def test_a_silent_host_and_one_without_the_programs_get_no_work():
     assert notices(found) == [("MissingPackage", "store-b")]
 
 
-def test_the_crush_host_has_no_dots_and_the_root_is_the_manifests():
+def test_the_crush_host_has_no_dots_and_the_manifest_sets_the_root():
     host = facts.host("store-a.example.net", addresses=())
     spec = facts.spec(storage={**ALL, "config": {"crushRoot": "racks"}})
 
-    assert topology.location(spec, facts.healthy(), host) == "root=racks host=store-a-example-net"
+    assert (
+        topology.location(spec, Buckets(facts=facts.healthy()), host)
+        == "root=racks host=store-a-example-net"
+    )
 
 
 AWAY = {
@@ -203,7 +220,7 @@ def messages(found, **spec):
     return [(one.code, one.host, one.message) for one in planned.notices]
 
 
-def test_no_osd_is_made_where_placement_does_not_take_the_host_and_those_there_stay():
+def test_a_host_excluded_by_the_placement_gets_no_osd_and_keeps_existing_ones():
     found = with_disks(facts.healthy(), "store-a", facts.disk("sdc"))
     found = with_disks(found, "store-b", facts.disk("sdc"))
     labelled = replace(found.hosts["store-b"], labels={"disk": "hdd"})
@@ -219,13 +236,13 @@ def test_no_osd_is_made_where_placement_does_not_take_the_host_and_those_there_s
     assert ("OsdNotInManifest", "store-a", kept) in messages(found, placement=AWAY, storage=ALL)
 
 
-def test_a_stopped_osd_is_started_where_no_new_one_would_be_made():
+def test_a_stopped_osd_is_started_even_if_its_host_would_get_no_new_one():
     found = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, active="failed")
 
     assert lines(found, placement=AWAY) == [["start osd.0 on store-a: ceph-osd@0 is failed"]]
 
 
-def test_a_named_host_that_placement_leaves_out_is_said():
+def test_a_named_host_that_the_placement_excludes_is_reported():
     named = {"nodes": ({"name": "store-a", "useAllDevices": True},)}
 
     text = f"no OSD is made on store-a: {WHY}"
@@ -233,14 +250,14 @@ def test_a_named_host_that_placement_leaves_out_is_said():
     assert ("HostExcluded", None, text) in found
 
 
-def test_hosts_that_are_all_left_out_are_said():
+def test_if_all_hosts_are_excluded_that_is_reported():
     text = f"no OSD is made on store-a, store-b, store-c: {WHY}"
     found = messages(facts.healthy(), placement=AWAY, storage=ALL)
 
     assert ("HostExcluded", None, text) in found
 
 
-def test_a_cordoned_host_gets_no_osd_unless_the_manifest_says_always():
+def test_a_cordoned_host_gets_no_osd_unless_the_manifest_allows_it():
     cordoned = Taint(key="node.kubernetes.io/unschedulable", effect="NoSchedule")
     found = with_disks(facts.healthy(), "store-a", facts.disk("sdc"))
     found = facts.changed(found, replace(found.hosts["store-a"], taints=(cordoned,)))
@@ -249,7 +266,7 @@ def test_a_cordoned_host_gets_no_osd_unless_the_manifest_says_always():
     assert len(lines(found, storage={**ALL, "scheduleAlways": True})) == 1
 
 
-def test_networks_are_what_an_osd_reads_only_at_its_start():
+def test_an_osd_reads_its_networks_only_when_it_starts():
     host = facts.healthy().hosts["store-a"]
     ranges = {"public": ["192.0.2.0/24"], "cluster": ["10.0.0.0/24", "10.0.1.0/24"]}
     spec = facts.spec(network={"addressRanges": ranges})
@@ -270,7 +287,7 @@ def limited(**resources):
     }
 
 
-def test_a_limit_of_cpu_changes_osds_without_a_restart():
+def test_a_cpu_limit_changes_osds_without_a_restart():
     spec = limited(osd={"cpu": 2})
     (step,) = osds.planned(facts.context(facts.healthy(), **spec)).steps
 
@@ -280,13 +297,13 @@ def test_a_limit_of_cpu_changes_osds_without_a_restart():
     assert step.hosts[0].classes[""].environment == {}
 
 
-def test_a_limit_of_memory_needs_a_restart_which_waits_to_be_asked_for():
+def test_a_memory_limit_needs_a_restart_and_ceph_is_asked_first():
     planned = osds.planned(facts.context(facts.healthy(), **limited(osd={"memory": "4Gi"})))
 
     assert planned.restarts.waiting == (0, 1, 2)
 
 
-def test_a_class_has_its_own_amounts_and_ceph_says_which_osd_is_of_it():
+def test_a_device_class_has_its_own_resources_and_ceph_says_which_osds_have_it():
     found = facts.healthy()
     seen = replace(
         found.cluster,
@@ -303,14 +320,14 @@ def test_a_class_has_its_own_amounts_and_ceph_says_which_osd_is_of_it():
     assert host.device_classes == {1: "ssd"}
 
 
-def test_nothing_is_said_of_classes_where_nothing_is_limited():
+def test_classes_do_not_matter_if_nothing_is_limited():
     found = with_disks(facts.healthy(), "store-a", facts.disk("sdc"))
     (step,) = osds.planned(facts.context(found, storage=ALL)).steps
 
     assert step.hosts[0].classes == {}
 
 
-def test_the_amounts_of_a_node_are_for_its_osds():
+def test_the_resources_of_a_node_apply_to_its_osds():
     node = {"name": "store-a", "useAllDevices": True, "resources": {"limits": {"cpu": 3}}}
     spec = {"storage": {"nodes": (node,)}, "dataDirHostPath": "/a"}
     (step,) = osds.planned(facts.context(facts.healthy(), **spec)).steps

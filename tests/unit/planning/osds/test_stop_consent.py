@@ -1,10 +1,10 @@
-"""When running OSDs may be stopped (CASES C37, C39)."""
+"""When running OSDs may be stopped."""
 
 import pytest
 
 from orchestrator.model.facts import StopAnswer
-from orchestrator.planning import safety
-from orchestrator.planning.safety import Batch, Consent
+from orchestrator.planning.osds import stop_consent
+from orchestrator.planning.osds.stop_consent import Batch, Consent
 from tests.fakes import facts
 
 
@@ -15,7 +15,7 @@ def pgmap(total, **states):
 
 DIRTY = pgmap(641, **{"active+clean": 640, "active+recovering+undersized+degraded+remapped": 1})
 CLEAN = pgmap(641, **{"active+clean": 641})
-C39 = [
+PG_STATES = [
     (pgmap(641, **{"active+clean": 641}), True),
     (
         pgmap(
@@ -40,16 +40,16 @@ C39 = [
 ]
 
 
-@pytest.mark.parametrize(("found", "expected"), C39)
-def test_c39_which_states_are_clean(found, expected):
-    assert safety.clean(found) is expected
+@pytest.mark.parametrize(("found", "expected"), PG_STATES)
+def test_some_states_of_placement_groups_count_as_clean(found, expected):
+    assert stop_consent.clean(found) is expected
 
 
-def test_c39_a_pattern_of_the_manifest_replaces_the_default():
+def test_a_pattern_in_the_manifest_replaces_the_default():
     found = pgmap(2, **{"active+clean": 1, "active+undersized": 1})
 
-    assert safety.clean(found, "^active")
-    assert not safety.clean(pgmap(1, **{"active+clean": 1}), "^active$")
+    assert stop_consent.clean(found, "^active")
+    assert not stop_consent.clean(pgmap(1, **{"active+clean": 1}), "^active$")
 
 
 @pytest.mark.parametrize(
@@ -76,19 +76,19 @@ def test_c39_a_pattern_of_the_manifest_replaces_the_default():
         ),
     ],
 )
-def test_c39_the_manifests_settings_open_the_gate(settings, waits):
-    assert bool(safety.restarts_wait(facts.spec(**settings), DIRTY)) is waits
-    assert safety.restarts_wait(facts.spec(**settings), CLEAN) == ""
+def test_the_manifest_decides_whether_restarts_wait_for_placement_groups(settings, waits):
+    assert bool(stop_consent.restarts_wait(facts.spec(**settings), DIRTY)) is waits
+    assert stop_consent.restarts_wait(facts.spec(**settings), CLEAN) == ""
 
 
-def test_c39_the_reason_names_the_states():
+def test_the_reason_names_the_states():
     spec = facts.spec(upgradeOSDRequiresHealthyPGs=True)
 
-    assert safety.restarts_wait(spec, DIRTY) == (
+    assert stop_consent.restarts_wait(spec, DIRTY) == (
         "placement groups are not clean (640 active+clean, "
         "1 active+recovering+undersized+degraded+remapped, of 641)"
     )
-    assert safety.restarts_wait(spec, {}) == (
+    assert stop_consent.restarts_wait(spec, {}) == (
         "placement groups are not clean (Ceph did not tell their states)"
     )
 
@@ -105,55 +105,55 @@ def yes(osd, *others):
     return StopAnswer(osd=osd, ok=True, osds=(osd, *others))
 
 
-def test_c37_ceph_is_asked_before_any_osd_stops():
+def test_ceph_is_asked_before_any_osd_stops():
     for answers in (None, (), (yes(99),)):
-        assert safety.next_batch((26, 27), answers, ASK) == Batch(asks=True)
+        assert stop_consent.next_batch((26, 27), answers, ASK) == Batch(asks=True)
 
 
-def test_c37a_one_that_may_not_stop_keeps_nobody_waiting():
-    found = safety.next_batch((27, 26, 28), (no(27), yes(26)), ASK)
+def test_an_osd_that_may_not_stop_does_not_delay_others():
+    found = stop_consent.next_batch((27, 26, 28), (no(27), yes(26)), ASK)
 
     assert found == Batch(osds=(26,), consented=True, refused={27: WHY})
 
 
-def test_c37a_whoever_was_refused_goes_to_the_back_of_the_queue():
-    assert safety.asking_order((26, 27, 28), (no(26), yes(27))) == [27, 28, 26]
-    assert safety.asking_order((26, 27), None) == [26, 27]
+def test_osds_that_were_refused_are_asked_about_last():
+    assert stop_consent.asking_order((26, 27, 28), (no(26), yes(27))) == [27, 28, 26]
+    assert stop_consent.asking_order((26, 27), None) == [26, 27]
 
 
-def test_c37b_when_all_may_not_stop_none_is_stopped():
-    found = safety.next_batch((26, 27, 28), [no(osd) for osd in (26, 27, 28)], ASK)
+def test_if_no_osd_may_stop_none_is_stopped():
+    found = stop_consent.next_batch((26, 27, 28), [no(osd) for osd in (26, 27, 28)], ASK)
 
     assert (found.osds, found.asks) == ((), False)
     assert found.refused == dict.fromkeys((26, 27, 28), WHY)
 
 
-def test_c37_going_on_regardless_takes_the_asked_one_alone_and_says_so():
+def test_a_restart_without_consent_takes_one_osd_and_says_so():
     regardless = Consent(patience=600, most=20)
 
-    assert safety.next_batch((27, 26), (no(27), no(26)), regardless, 600) == Batch(
+    assert stop_consent.next_batch((27, 26), (no(27), no(26)), regardless, 600) == Batch(
         osds=(27,), consented=False, refused={27: WHY, 26: WHY}
     )
-    assert safety.next_batch((27, 26), (no(27), yes(26)), regardless, 600).osds == (26,)
+    assert stop_consent.next_batch((27, 26), (no(27), yes(26)), regardless, 600).osds == (26,)
 
 
-def test_going_on_regardless_comes_after_the_time_that_the_manifest_gives_ceph():
+def test_a_restart_without_consent_comes_after_the_time_in_the_manifest():
     answers = (no(27), no(26))
 
-    assert safety.next_batch((27, 26), answers, Consent(patience=600), 599).osds == ()
-    assert safety.next_batch((27, 26), answers, Consent(patience=None), 1e9).osds == ()
+    assert stop_consent.next_batch((27, 26), answers, Consent(patience=600), 599).osds == ()
+    assert stop_consent.next_batch((27, 26), answers, Consent(patience=None), 1e9).osds == ()
 
 
-def test_c37_never_more_than_was_asked_for_and_never_others():
+def test_never_more_osds_than_asked_about_and_never_others_may_stop():
     answers = (yes(1, 3, 4, 9),)
 
-    assert safety.next_batch((1, 2, 3, 4), answers, ASK).osds == (1, 3, 4)
-    assert safety.next_batch((1, 2, 3, 4), answers, Consent(most=2)).osds == (1, 3)
+    assert stop_consent.next_batch((1, 2, 3, 4), answers, ASK).osds == (1, 3, 4)
+    assert stop_consent.next_batch((1, 2, 3, 4), answers, Consent(most=2)).osds == (1, 3)
 
 
-def test_without_checks_one_after_the_other_is_restarted_and_nobody_asked():
-    assert safety.next_batch((1, 2), None, Consent(asked=False)) == Batch(osds=(1,))
-    assert safety.next_batch((), None, ASK) == Batch()
+def test_without_checks_osds_restart_one_at_a_time_without_a_question():
+    assert stop_consent.next_batch((1, 2), None, Consent(asked=False)) == Batch(osds=(1,))
+    assert stop_consent.next_batch((), None, ASK) == Batch()
 
 
 @pytest.mark.parametrize(
@@ -180,5 +180,5 @@ def test_without_checks_one_after_the_other_is_restarted_and_nobody_asked():
         ({"storage": {"useAllNodes": True, "osdMaxUpdatesInParallel": 3}}, 9, Consent(most=3)),
     ],
 )
-def test_what_the_manifest_wants_asked(settings, osds, expected):
-    assert safety.consent(facts.spec(**settings), osds) == expected
+def test_the_manifest_decides_whether_ceph_is_asked(settings, osds, expected):
+    assert stop_consent.consent(facts.spec(**settings), osds) == expected

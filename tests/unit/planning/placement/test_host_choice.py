@@ -1,9 +1,9 @@
-"""Placement tables in the manner of cephadm's scheduler: hosts in, places out."""
+"""Tables of placements, as in the tests of cephadm's scheduler."""
 
 import pytest
 
 from orchestrator.model.facts import DaemonType, Facts
-from orchestrator.planning import placement
+from orchestrator.planning.placement import host_choice
 from tests.fakes import facts
 
 HOSTS = ("store-a", "store-b", "store-c")
@@ -26,18 +26,18 @@ def rooms(**groups):
     ],
 )
 def test_a_group_restricts_its_daemons_to_its_members(groups, kind, expected):
-    found = placement.eligible(rooms(**groups), kind)
+    found = host_choice.eligible(rooms(**groups), kind)
 
     assert "".join(host.name[-1] for host in found) == expected
 
 
-def test_a_silent_host_is_eligible_and_never_chosen():
+def test_a_silent_host_is_eligible_but_never_chosen():
     found = facts.changed(rooms(), facts.silent("store-a"))
 
-    eligible = placement.eligible(found, DaemonType.MON)
+    eligible = host_choice.eligible(found, DaemonType.MON)
 
     assert len(eligible) == 3
-    places = placement.choose(3, eligible, load=lambda _: 0, per_host=1)
+    places = host_choice.choose(3, eligible, load=lambda _: 0, per_host=1)
     assert [host.name for host in places] == ["store-b", "store-c"]
 
 
@@ -55,10 +55,12 @@ def test_a_silent_host_is_eligible_and_never_chosen():
         (-1, {}, 1, ""),
     ],
 )
-def test_the_emptiest_host_is_next_in_inventory_order(count, loads, per_host, expected):
+def test_the_next_daemon_goes_to_the_emptiest_host_in_inventory_order(
+    count, loads, per_host, expected
+):
     hosts = [facts.host(name) for name in HOSTS]
 
-    places = placement.choose(
+    places = host_choice.choose(
         count, hosts, load=lambda host: loads.get(host.name[-1], 0), per_host=per_host
     )
 
@@ -77,5 +79,5 @@ def test_the_emptiest_host_is_next_in_inventory_order(count, loads, per_host, ex
         (0, ["a"], ()),
     ],
 )
-def test_ids_go_on_after_the_highest_letter(count, taken, expected):
-    assert placement.next_names(count, taken) == expected
+def test_new_ids_follow_the_highest_letter(count, taken, expected):
+    assert host_choice.next_names(count, taken) == expected

@@ -1,12 +1,12 @@
-"""What keeps a daemon off a host, and what makes it leave, in the words that the plan says."""
+"""Why a daemon may not go to a host or must leave it, in the words of the plan."""
 
 from dataclasses import replace
 
 import pytest
 
 from orchestrator.model.facts import DaemonType, Facts, Taint
-from orchestrator.planning import host_rules, placement
-from orchestrator.planning.host_rules import Rules
+from orchestrator.planning.placement import host_choice, host_rules
+from orchestrator.planning.placement.host_rules import Rules
 from tests.fakes import facts
 
 ZONE, RACK = "topology.kubernetes.io/zone", "topology.rook.io/rack"
@@ -14,7 +14,7 @@ MON = "app: rook-ceph-mon"
 
 
 def affinity(*expressions, fields=(), preferred=()):
-    """A placement with one required term, or with preferred ones alone."""
+    """A placement with one required term, or only with preferred ones."""
     terms = [{"matchExpressions": tuple(expressions), "matchFields": tuple(fields)}]
     required = {"nodeSelectorTerms": tuple(terms)} if expressions or fields else None
     weighted = tuple(
@@ -72,7 +72,7 @@ def rules(placements, *given, kind=DaemonType.MON, **more):
         (one("slots", "Gt", "12"), "slots Gt [12] (it has 12)"),
     ],
 )
-def test_a_requirement_that_is_not_met_is_named_with_what_the_host_has(asked, expected):
+def test_an_unmet_requirement_is_named_with_what_the_host_has(asked, expected):
     given = host("a", disk="hdd", slots="12")
 
     found = rules({"mon": affinity(asked)}, given)
@@ -81,7 +81,7 @@ def test_a_requirement_that_is_not_met_is_named_with_what_the_host_has(asked, ex
     assert found.eviction(given) == found.refusal(given)
 
 
-def test_a_host_can_be_named_by_its_own_name():
+def test_a_host_can_be_selected_by_its_own_name():
     name = one("metadata.name", "In", "store-b")
     found = rules({"mon": affinity(fields=[name])}, host("a"), host("b"))
 
@@ -96,7 +96,7 @@ def test_a_host_can_be_named_by_its_own_name():
     ("effect", "refused", "evicted"),
     [("NoSchedule", True, False), ("NoExecute", True, True), ("PreferNoSchedule", False, False)],
 )
-def test_a_taint_keeps_new_daemons_away_and_only_no_execute_drives_them_out(
+def test_a_taint_keeps_new_daemons_away_and_only_no_execute_removes_running_ones(
     effect, refused, evicted
 ):
     given = host("a", f"dedicated=db:{effect}")
@@ -107,7 +107,7 @@ def test_a_taint_keeps_new_daemons_away_and_only_no_execute_drives_them_out(
     assert found.eviction(given) == (text if evicted else "")
 
 
-def test_a_toleration_of_all_helps_each_kind():
+def test_a_toleration_under_all_applies_to_each_kind():
     every = {"all": {"tolerations": ({"operator": "Exists"},)}, "mon": affinity(one("a", "Exists"))}
     given = host("a", "dedicated=db:NoExecute", a="1")
 
@@ -115,7 +115,7 @@ def test_a_toleration_of_all_helps_each_kind():
     assert rules(every, given, kind=DaemonType.MGR).refusal(given) == ""
 
 
-def test_the_part_of_a_kind_replaces_that_of_all():
+def test_a_part_of_a_kinds_own_placement_replaces_that_of_all():
     given = host("a", mgr="yes")
     every = {"all": affinity(one("mon", "Exists")), "mgr": affinity(one("mgr", "Exists"))}
 
@@ -123,25 +123,25 @@ def test_the_part_of_a_kind_replaces_that_of_all():
     assert rules(every, given).refusal(given) == "nodeAffinity asks for mon Exists (it has none)"
 
 
-def test_a_group_is_a_reason_too():
+def test_a_host_outside_the_group_is_refused_with_that_reason():
     found = rules({}, host("a", groups=("mons",)), host("b"))
 
     assert found.eviction(host("b")) == "it is not in the inventory's group mons"
     assert found.eviction(host("a", groups=("mons",))) == ""
 
 
-def test_mons_keep_apart_by_zone():
+def test_mons_can_be_kept_in_different_zones():
     hosts = [host(name, zone=zone) for name, zone in zip("abcd", "xxyz", strict=True)]
     found = rules({"mon": apart(ZONE)}, *hosts)
 
-    places = placement.choose(3, hosts, load=lambda _: 0, per_host=1, rules=found)
+    places = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=found)
 
     assert [one.name for one in places] == ["store-a", "store-c", "store-d"]
     text = f"a new mon is in the same {ZONE} (x), and podAntiAffinity keeps them apart"
     assert found.refusal(hosts[1], places) == text
 
 
-def test_a_daemon_that_wants_to_be_apart_keeps_others_away_too():
+def test_a_daemon_with_anti_affinity_also_keeps_new_ones_away():
     mon = host("a", zone="x", daemons=(facts.mon("a"),))
     asked = {"mon": apart(ZONE, app="rook-ceph-mgr")}
     found = rules(asked, mon, host("b", zone="x"), kind=DaemonType.MGR)
@@ -151,7 +151,7 @@ def test_a_daemon_that_wants_to_be_apart_keeps_others_away_too():
     assert found.refusal(host("c", zone="y")) == ""
 
 
-def test_a_daemon_that_leaves_keeps_nobody_away():
+def test_a_daemon_that_will_leave_keeps_no_other_away():
     mon = host("a", zone="x", daemons=(facts.mon("a"),))
     other = host("b", zone="x")
 
@@ -160,54 +160,54 @@ def test_a_daemon_that_leaves_keeps_nobody_away():
     assert found.refusal(other) == ""
 
 
-def test_mgrs_go_where_mons_are():
+def test_mgrs_can_be_placed_near_mons():
     hosts = [host("a"), host("b", daemons=(facts.mon("a"),)), host("c")]
     asked = {"mgr": apart("kubernetes.io/hostname", side="podAffinity")}
     found = rules(asked, *hosts, kind=DaemonType.MGR)
 
-    places = placement.choose(2, hosts, load=lambda _: 0, per_host=1, rules=found)
+    places = host_choice.choose(2, hosts, load=lambda _: 0, per_host=1, rules=found)
 
     assert [one.name for one in places] == ["store-b"]
     text = "no daemon that podAffinity asks for is in its kubernetes.io/hostname (store-a)"
     assert found.refusal(hosts[0]) == text
 
 
-def test_the_first_of_a_group_that_wants_to_be_together_may_be_anywhere():
+def test_the_first_daemon_of_a_group_that_must_be_together_may_be_anywhere():
     hosts = [host("a", zone="x"), host("b", zone="y"), host("c", zone="x")]
     asked = {"mgr": apart(ZONE, app="rook-ceph-mgr", side="podAffinity")}
     found = rules(asked, *hosts, kind=DaemonType.MGR)
 
-    places = placement.choose(3, hosts, load=lambda _: 0, per_host=1, rules=found)
+    places = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=found)
 
     assert [one.name for one in places] == ["store-a", "store-c"]
 
 
-def test_spreading_counts_each_zone():
+def test_spreading_counts_the_daemons_of_each_zone():
     hosts = [host(name, zone=zone) for name, zone in zip("abcde", "xxxyz", strict=True)]
     limit = {"maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": "DoNotSchedule"}
     selector = {"labelSelector": {"matchLabels": {"app": "rook-ceph-mon"}}}
     asked = {"mon": {"topologySpreadConstraints": ({**limit, **selector},)}}
     found = rules(asked, *hosts)
 
-    places = placement.choose(5, hosts, load=lambda _: 0, per_host=1, rules=found)
+    places = host_choice.choose(5, hosts, load=lambda _: 0, per_host=1, rules=found)
 
     assert [one.name[-1] for one in places] == ["a", "d", "e", "b"]
     text = f"{ZONE} x would have 2 more than another, and maxSkew is 1"
     assert found.refusal(hosts[2], places) == text
 
 
-def test_preferences_rank_and_rule_nobody_out():
+def test_preferences_rank_hosts_and_exclude_none():
     hosts = [host("a", "slow:PreferNoSchedule"), host("b"), host("c", disk="nvme", zone="x")]
     liked = affinity(preferred=[(10, one("disk", "In", "nvme")), (90, one(ZONE, "Exists"))])
     found = rules({"mon": liked}, *hosts)
 
-    places = placement.choose(3, hosts, load=lambda _: 0, per_host=1, rules=found)
+    places = host_choice.choose(3, hosts, load=lambda _: 0, per_host=1, rules=found)
 
     assert [one.name[-1] for one in places] == ["c", "b", "a"]
     assert found.scores(hosts) == [0, 300, 500]
 
 
-def test_of_osds_both_all_and_osd_hold_and_the_preparation_too():
+def test_for_osds_the_placements_all_osd_and_prepareosd_must_match():
     spec = facts.spec(
         placement={
             "all": affinity(one("storage", "Exists")),
@@ -226,7 +226,7 @@ def test_of_osds_both_all_and_osd_hold_and_the_preparation_too():
     )
 
 
-def test_hosts_with_one_reason_are_named_together():
+def test_hosts_with_the_same_reason_are_named_together():
     given = [host("a", "x:NoSchedule"), host("b"), host("c", "x:NoSchedule")]
 
     found = list(host_rules.excluded(rules({}, *given), given))
@@ -247,7 +247,7 @@ def test_hosts_with_one_reason_are_named_together():
         ({"namespaces": ("store",), "namespaceSelector": {"matchLabels": {"team": "a"}}}, True),
     ],
 )
-def test_a_term_means_the_daemons_of_its_namespaces(term, expected):
+def test_a_term_only_selects_daemons_in_its_namespaces(term, expected):
     selector = {"labelSelector": {"matchLabels": {"rook_cluster": "store"}}}
     one_term = {"topologyKey": ZONE, **selector, **term}
     asked = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": (one_term,)}}
@@ -259,7 +259,7 @@ def test_a_term_means_the_daemons_of_its_namespaces(term, expected):
     assert bool(found.refusal(host("b", zone="x"))) is expected
 
 
-def test_labels_of_the_manifest_are_labels_of_the_daemons():
+def test_labels_in_the_manifest_are_added_to_the_daemons():
     term = {"topologyKey": ZONE, "labelSelector": {"matchLabels": {"team": "a"}}}
     asked = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": (term,)}}
     there = host("a", zone="x", daemons=(facts.mon("a"),))

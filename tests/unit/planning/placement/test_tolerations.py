@@ -1,10 +1,10 @@
-"""Tolerations in the manner of Kubernetes' own table: which taints they mean."""
+"""Which taints a toleration matches, compared with the table in Kubernetes' own tests."""
 
 import pytest
 
 from orchestrator.model.facts import Taint
 from orchestrator.model.spec.kube import Toleration
-from orchestrator.planning import tolerations
+from orchestrator.planning.placement import tolerations
 
 TAINT = Taint(key="foo", value="bar", effect="NoSchedule")
 
@@ -26,11 +26,11 @@ TAINT = Taint(key="foo", value="bar", effect="NoSchedule")
         ({"key": "foo", "operator": "In", "value": "bar"}, False),
     ],
 )
-def test_which_toleration_means_a_taint(toleration, expected):
+def test_a_toleration_matches_these_taints(toleration, expected):
     assert tolerations.tolerates(Toleration.model_validate(toleration), TAINT) is expected
 
 
-def test_only_taints_that_prefer_are_counted_and_never_refuse():
+def test_prefer_no_schedule_is_counted_and_never_refuses():
     given = [Taint(key="a", effect="PreferNoSchedule"), Taint(key="b", effect="PreferNoSchedule")]
     one = Toleration.model_validate({"key": "a", "operator": "Exists"})
 

@@ -1,4 +1,4 @@
-"""The collector of crashes and the rotation of logs, on hosts with daemons, as it is asked for."""
+"""Services such as the crash collector and the rotation of logs, on hosts with daemons."""
 
 from dataclasses import replace
 
@@ -7,7 +7,7 @@ import pytest
 from orchestrator import planning
 from orchestrator.model.facts import Service
 from orchestrator.model.plan import HostStep, OsdStep
-from orchestrator.planning import host_services
+from orchestrator.planning.services import host_services
 from tests.fakes import facts
 
 CRASH = Service(name="crash", installed=True, active="active", enabled=True)
@@ -37,19 +37,26 @@ def lines(found, **spec):
     ]
 
 
-def test_every_host_with_a_daemon_collects_crashes_and_rotates_nothing_unasked():
+def test_every_host_with_a_daemon_has_a_crash_collector_and_no_unwanted_rotation():
     assert lines(room(CRASH, ROTATE)) == [
         f"create crash on store-{name}: as spec.crashCollector says" for name in "abc"
     ]
 
 
-def test_hosts_without_daemons_have_neither():
+def test_a_node_whose_disks_could_not_be_read_keeps_its_collector():
+    found = room(ready(facts.spec(), "crash"))
+    doubtful = {"reachable": False, "refusal": "HostFailed", "pods": True}
+
+    assert lines(facts.changed(found, replace(found.hosts["store-b"], **doubtful))) == []
+
+
+def test_hosts_without_daemons_have_no_services():
     found = facts.changed(room(), facts.host("store-d", services=(CRASH, ROTATE)))
 
     assert lines(found, **LOGS) == []
 
 
-def test_what_is_as_it_should_be_needs_nothing():
+def test_services_in_the_right_state_need_nothing():
     spec = facts.spec(**LOGS)
 
     assert lines(room(ready(spec, "crash"), ready(spec, "logrotate")), **LOGS) == []
@@ -66,13 +73,13 @@ def test_what_is_as_it_should_be_needs_nothing():
         ({"installed": False}, ""),
     ],
 )
-def test_what_is_not_as_it_should_be_is_mended(changed, expected):
+def test_services_in_a_wrong_state_are_repaired(changed, expected):
     found = lines(room(ready(facts.spec(), "crash", **changed)))
 
     assert found[:1] == ([expected] if expected else [])
 
 
-def test_a_program_that_is_missing_is_said():
+def test_a_missing_program_is_reported():
     hosts = (facts.host("store-a", services=(Service(name="logrotate"),)),)
 
     (notice,) = host_services.notices(facts.spec(**LOGS), hosts)
@@ -82,7 +89,7 @@ def test_a_program_that_is_missing_is_said():
     assert list(host_services.notices(facts.spec(), hosts)) == []
 
 
-def test_an_image_without_a_program_is_said_once():
+def test_an_image_without_a_program_is_reported_once():
     hosts = [
         facts.host(f"store-{name}", pods=True, services=(Service(name="exporter"),))
         for name in "ab"
@@ -91,12 +98,12 @@ def test_an_image_without_a_program_is_said_once():
     (notice,) = host_services.notices(facts.spec(), hosts)
 
     assert (notice.code, notice.host) == ("MissingPackage", None)
-    assert notice.message.startswith("the image has no ceph-exporter, so none is run")
+    assert notice.message.startswith("the image of spec.cephVersion has no ceph-exporter, so")
     off = facts.spec(monitoring={"metricsDisabled": True})
     assert list(host_services.notices(off, hosts)) == []
 
 
-def test_a_collector_that_is_switched_off_goes_also_when_the_package_started_it():
+def test_a_disabled_collector_is_stopped_even_if_the_package_started_it():
     off = {"crashCollector": {"disable": True}}
 
     assert lines(room(CRASH), **off)[0] == (
@@ -112,7 +119,31 @@ def test_a_collector_that_is_switched_off_goes_also_when_the_package_started_it(
     assert lines(elsewhere, **off) == []
 
 
-def test_rotation_that_is_not_asked_for_any_more_goes():
+KEYRING = "/etc/ceph/ceph.client.crash.keyring"
+BEFORE = ("ceph-crash.service", KEYRING)
+
+
+def test_a_collector_that_was_there_before_stays_unless_the_manifest_forbids_it():
+    ours = ready(facts.spec(), "crash", stays=BEFORE)
+    idle = facts.changed(room(), facts.host("store-d", services=(ours,)))
+    (step,) = host_services.added(facts.context(idle), ())
+
+    (change,) = step.changes
+    assert change.reason == (
+        f"the manifest does not ask for it here; ceph-crash.service and {KEYRING} were there "
+        "before and stay"
+    )
+    assert step.services[0].services[0].settings == {"as_found": True}
+
+    (step,) = host_services.added(facts.context(room(ours), crashCollector={"disable": True}), ())
+
+    assert step.changes[0].reason == (
+        f"the manifest does not ask for it here; {KEYRING} was there before and stays"
+    )
+    assert step.services[0].services[0].settings == {}
+
+
+def test_a_rotation_that_is_no_longer_wanted_is_removed():
     found = room(ready(facts.spec(**LOGS), "logrotate"))
 
     assert lines(found)[0] == ("remove logrotate on store-a: the manifest does not ask for it here")
@@ -129,7 +160,7 @@ def test_rotation_that_is_not_asked_for_any_more_goes():
         ({"maxLogSize": "999k"}, ("daily", 1)),
     ],
 )
-def test_periods_and_sizes_are_read_as_rook_reads_them(collector, expected):
+def test_periods_and_sizes_are_read_as_in_rook(collector, expected):
     spec = facts.spec(logCollector={"enabled": True, **collector})
 
     found = host_services.wanted(spec, "logrotate", present=True).settings
@@ -147,7 +178,7 @@ def test_limits_are_part_of_the_description():
     assert found.record != host_services.wanted(plain, "crash", present=True).record
 
 
-def test_services_come_with_the_step_that_makes_osds_and_else_in_their_own():
+def test_services_are_set_up_in_the_step_that_creates_osds_or_in_their_own():
     spec = facts.spec(storage={"useAllNodes": True, "useAllDevices": True}, mgr={"count": 2})
     fresh = room(CRASH)
     host = replace(fresh.hosts["store-a"], devices=(facts.disk("sdc"),))
@@ -161,7 +192,7 @@ def test_services_come_with_the_step_that_makes_osds_and_else_in_their_own():
     assert isinstance(alone, HostStep)
 
 
-def test_days_to_retain_are_the_crash_modules_own_option():
+def test_the_days_to_keep_crashes_are_an_option_of_the_crash_module():
     kept = facts.spec(crashCollector={"daysToRetain": 30})
     off = facts.spec(crashCollector={"daysToRetain": 30, "disable": True})
 
@@ -172,7 +203,7 @@ def test_days_to_retain_are_the_crash_modules_own_option():
 EXPORTER = Service(name="exporter", installed=True)
 
 
-def test_nodes_with_a_daemon_serve_counters_unless_metrics_are_off():
+def test_nodes_with_a_daemon_have_an_exporter_unless_metrics_are_off():
     found = room(ready(facts.spec(), "crash"), EXPORTER)
     off = {"monitoring": {"metricsDisabled": True}}
 
@@ -187,20 +218,20 @@ def test_nodes_with_a_daemon_serve_counters_unless_metrics_are_off():
     )
 
 
-def test_an_exporter_without_its_key_is_mended():
+def test_an_exporter_without_its_key_is_repaired():
     found = room(ready(facts.spec(), "exporter"))
 
     assert lines(found)[0] == "repair exporter on store-a: its keyring is missing"
 
 
-def test_what_drivers_need_is_there_once_whatever_runs_on_its_node():
+def test_settings_for_csi_drivers_exist_once_whatever_runs_on_the_node():
     csi = Service(name="csi", installed=True)
     empty = facts.changed(facts.healthy(), facts.host("store-d", services=(csi,)))
 
     assert lines(empty) == ["create csi on store-d: as spec.csi says"]
 
 
-def test_users_of_drivers_are_made_unless_the_manifest_skips_them():
+def test_users_for_csi_drivers_are_created_unless_the_manifest_skips_them():
     skipping = {"csi": {"skipUserCreation": True}}
     made = room(ready(facts.spec(), "csi", keyring=True))
     lost = room(ready(facts.spec(), "csi"))
@@ -216,7 +247,7 @@ def test_users_of_drivers_are_made_unless_the_manifest_skips_them():
 MONITORING = {"monitoring": {"enabled": True}}
 
 
-def test_prometheus_is_told_of_the_cluster_where_that_is_asked_for_and_served():
+def test_service_monitors_are_created_if_wanted_and_available():
     served = Service(name="monitors", installed=True, keyring=True)
     assert lines(room(served)) == []
     assert lines(room(served), **MONITORING)[0] == (
@@ -229,7 +260,7 @@ def test_prometheus_is_told_of_the_cluster_where_that_is_asked_for_and_served():
     assert lines(made)[0] == ("remove monitors on store-a: the manifest does not ask for it here")
 
 
-def test_where_no_service_monitors_are_served_that_is_said_once_and_nothing_fails():
+def test_missing_service_monitors_are_reported_once_and_nothing_fails():
     found = room(Service(name="monitors"))
     assert lines(found, **MONITORING) == []
     plan = planning.plan(facts.spec(mgr={"count": 2}, **MONITORING), found)
@@ -240,7 +271,7 @@ def test_where_no_service_monitors_are_served_that_is_said_once_and_nothing_fail
     assert planning.plan(facts.spec(mgr={"count": 2}), found).notices == ()
 
 
-def test_old_reports_of_crashes_are_removed_for_as_long_as_the_manifest_says_when():
+def test_old_crash_reports_are_deleted_after_the_days_in_the_manifest():
     kept = {"crashCollector": {"daysToRetain": 30}}
     bare = room(Service(name="pruner", installed=True, keyring=True))
     assert lines(bare) == []

@@ -1,9 +1,12 @@
-"""Users of a preparation that was cut off are removed, and nobody else's."""
+"""Users that an interrupted preparation has left are removed, and no others."""
 
 import pytest
 
 from orchestrator.converge import Patience, converge
+from orchestrator.model.facts import AuthEntity, Owned
+from orchestrator.planning.users import bootstrap_users
 from orchestrator.reconcile import reconcile
+from tests.fakes import facts
 from tests.fakes.clusters import cluster, room
 from tests.fakes.stores import world
 
@@ -22,7 +25,7 @@ PATIENCE = Patience(seconds=0, sleep=lambda _seconds: None)
     ],
     ids=["both", "ours", "somebody's bootstrap key", "none"],
 )
-def test_only_what_we_made_is_removed(users: set[str], left: set[str]) -> None:
+def test_only_users_that_we_have_created_are_removed(users: set[str], left: set[str]) -> None:
     machines = room(3, 1)
     the_world = world(cluster(), machines)
     key = the_world.specs.cluster.key  # type: ignore[attr-defined]
@@ -36,7 +39,23 @@ def test_only_what_we_made_is_removed(users: set[str], left: set[str]) -> None:
     assert machines.runs == (["facts.yml", "config.yml"] if OURS in users else ["facts.yml"])
 
 
-def test_a_step_that_makes_osds_removes_them_itself() -> None:
+def test_a_user_of_somebody_else_gets_its_caps_back_and_the_plan_shows_them() -> None:
+    auth = tuple(AuthEntity(entity=user, caps={"mon": "allow r"}) for user in (BOOTSTRAP, OURS))
+    owned = Owned(users={BOOTSTRAP: {"mon": "allow profile bootstrap-osd"}})
+    found = facts.changed(facts.healthy(), cluster=facts.view(auth=auth, owned=owned))
+    (step,) = bootstrap_users.steps(facts.context(found), ())
+    assert step.removed_users == (BOOTSTRAP, OURS)
+    assert [(one.action, one.subject) for one in step.changes] == [
+        ("repair", "user client.bootstrap-osd"),
+        ("remove", "user client.ceph-orchestrator-osd"),
+    ]
+    assert step.changes[0].reason == (
+        "an interrupted preparation of OSDs has changed its caps; they become mon allow "
+        "profile bootstrap-osd"
+    )
+
+
+def test_a_step_that_creates_osds_removes_them_itself() -> None:
     machines = room(3, 1)
     the_world = world(cluster(storage={"useAllNodes": True}), machines)
     key = the_world.specs.cluster.key  # type: ignore[attr-defined]

@@ -1,4 +1,4 @@
-"""CASES C31: caps that differ are repaired in place, whatever entity of ours has them."""
+"""Wrong capabilities (caps) are repaired in place for all our users and daemons."""
 
 from dataclasses import replace
 from types import MappingProxyType
@@ -6,7 +6,8 @@ from types import MappingProxyType
 import pytest
 
 from orchestrator.model.facts import AuthEntity, Service
-from orchestrator.planning import caps, config
+from orchestrator.planning.config import config
+from orchestrator.planning.users import caps
 from tests.fakes import facts
 
 
@@ -18,7 +19,7 @@ def drifted(*found):
 OSD = {"mon": "allow profile osd", "osd": "allow *"}
 
 
-def test_c31_the_missing_cap_of_an_osd_is_repaired_with_the_whole_set():
+def test_a_missing_cap_of_an_osd_is_repaired_with_the_whole_set():
     (step,) = config.steps(facts.context(drifted(("osd.1", OSD))))
 
     (user,) = step.users
@@ -34,14 +35,14 @@ def test_c31_the_missing_cap_of_an_osd_is_repaired_with_the_whole_set():
 
 
 @pytest.mark.parametrize("entity", ["client.admin", "mgr.a", "osd.0"])
-def test_c31_every_entity_of_ours_is_looked_at(entity):
+def test_all_our_users_and_daemons_are_checked(entity):
     kind = entity if entity == caps.ADMIN else entity.split(".")[0]
 
     assert list(caps.drifted(drifted((entity, {"mon": "allow r"}))))
     assert not list(caps.drifted(drifted((entity, caps.CAPS[kind]))))
 
 
-def test_c31_one_cap_too_many_is_taken_away():
+def test_a_surplus_cap_is_removed():
     ((change, user),) = caps.drifted(drifted(("mgr.a", {**caps.CAPS["mgr"], "mgr": "allow *"})))
 
     assert "mgr" not in user.caps
@@ -49,7 +50,7 @@ def test_c31_one_cap_too_many_is_taken_away():
 
 
 @pytest.mark.parametrize("entity", ["client.rbd", "mgr.z", "osd.77", "mds.a", "client.crash"])
-def test_entities_that_are_not_ours_are_left_alone(entity):
+def test_users_of_others_are_left_alone(entity):
     assert not list(caps.drifted(drifted((entity, {"mon": "allow r"}))))
 
 
@@ -66,7 +67,7 @@ def test_entities_that_are_not_ours_are_left_alone(entity):
         ),
     ],
 )
-def test_c31_the_user_of_a_service_is_ours_where_a_host_runs_it(service, entity, wanted):
+def test_the_user_of_a_service_is_ours_if_a_host_runs_the_service(service, entity, wanted):
     wrong = AuthEntity(entity=entity, caps={"mon": "allow r"})
     collector = Service(name=service, installed=True, active="active", enabled=True, record="r")
     seen = facts.changed(facts.healthy(), cluster=facts.view(auth=(wrong,)))
@@ -78,11 +79,28 @@ def test_c31_the_user_of_a_service_is_ours_where_a_host_runs_it(service, entity,
     assert (user.entity, user.caps) == (entity, wanted)
 
 
-def test_ceph_s_two_ways_of_writing_a_profile_are_one():
+def test_cephs_two_ways_to_write_a_profile_are_equal():
     own = {"mds": "allow *", "mon": "profile mgr", "osd": "allow *"}
 
     assert not list(caps.drifted(drifted(("mgr.a", own))))
 
 
-def test_nothing_is_known_without_the_cluster():
+@pytest.mark.parametrize(
+    ("found", "count"),
+    [
+        ({"mgr": "profile crash", "mon": "profile crash"}, 0),
+        ({"mgr": "allow rw", "mon": "profile crash", "osd": "allow r"}, 0),
+        ({"mon": "profile crash"}, 1),
+    ],
+    ids=["ceph's manual", "more of a person", "too little"],
+)
+def test_caps_that_somebody_gave_the_crash_collector_stay_or_the_first_plan_names_them(
+    found, count
+):
+    steps = list(config.steps(facts.context(drifted(("client.crash", found)))))
+
+    assert [one.subject for step in steps for one in step.changes] == ["user client.crash"] * count
+
+
+def test_nothing_is_repaired_while_the_cluster_is_unknown():
     assert not list(caps.drifted(facts.changed(facts.healthy(), cluster=None)))

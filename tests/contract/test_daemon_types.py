@@ -1,0 +1,43 @@
+"""Workstation, hosts and roles know the same types of daemons, by the same names."""
+
+from typing import Any
+
+import pytest
+import yaml
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+
+from orchestrator.model.daemon_types import DaemonType
+from tests.contract.paths import ROOT
+
+
+def role(name: str, file: str) -> Any:
+    return yaml.safe_load((ROOT / "roles" / name / file).read_text())
+
+
+def test_both_tables_have_the_same_types_in_the_same_order() -> None:
+    assert list(daemon_types.TYPES) == [str(kind) for kind in DaemonType]
+    assert [one.name for one in daemon_types.TYPES.values()] == list(daemon_types.TYPES)
+
+
+@pytest.mark.parametrize("kind", DaemonType)
+def test_both_tables_give_a_daemon_the_same_names(kind: DaemonType) -> None:
+    here, there = kind.about, daemon_types.TYPES[kind]
+    assert f"{here.units}.service" == there.units
+    assert here.folders == f"/var/lib/ceph/{there.folders}"
+    assert (here.program, here.entities, here.ports) == (
+        there.program,
+        there.entities,
+        there.ports,
+    )
+
+
+def test_the_role_cleanup_takes_daemons_of_all_types() -> None:
+    options = role("cleanup", "meta/argument_specs.yml")["argument_specs"]["main"]["options"]
+    assert options["cleanup_daemons"]["options"]["type"]["choices"] == list(DaemonType)
+
+
+@pytest.mark.parametrize("kind", [kind for kind in DaemonType if kind.about.caps])
+def test_the_role_of_a_type_makes_users_with_its_caps(kind: DaemonType) -> None:
+    users = role(str(kind), "vars/main.yml")[f"_{kind}_user"]
+    assert users["caps"] == kind.about.caps
+    assert users["entity"] == kind.about.entity("{id}")

@@ -1,0 +1,54 @@
+"""Rook's example manifests of other kinds than CephCluster, and objects that Rook has stored."""
+
+import pytest
+import yaml
+
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model import manifest
+from tests.contract.paths import ROOKS, beside_rooks
+
+pytestmark = beside_rooks
+
+STORED = ROOKS.parent / "rook-objects"
+CLUSTER = {
+    "apiVersion": "ceph.rook.io/v1",
+    "kind": "CephCluster",
+    "metadata": {"name": "any", "namespace": "rook-ceph"},
+    "spec": {"storage": {"useAllNodes": True}},
+}
+
+
+def objects(path):
+    """The objects of a file that are of a kind beside the CephCluster which is read."""
+    found = yaml.load_all(path.read_text(), Loader=yaml.CSafeLoader)
+    known = {kind.name for kind in CHILDREN}
+    return [one for one in found if one and one["kind"] in known]
+
+
+FOUND = [
+    pytest.param(one, id=f"{path.stem}-{one['metadata']['name']}")
+    for path in (*sorted(ROOKS.glob("*.yaml")), *sorted(STORED.glob("*.yaml")))
+    for one in objects(path)
+]
+
+
+@pytest.mark.parametrize("raw", FOUND)
+def test_rooks_manifest_gives_no_warning(raw):
+    cluster = {**CLUSTER, "metadata": {"name": "any", "namespace": raw["metadata"]["namespace"]}}
+    text = yaml.safe_dump_all([cluster, raw])
+    found = manifest.parse_manifest(text, source="f.yaml", kinds=CHILDREN)
+
+    assert [child.key.name for child in found.children] == [raw["metadata"]["name"]]
+    assert found.warnings == ()
+
+
+@pytest.mark.parametrize("raw", [one for one in FOUND if "status" in one.values[0]])
+def test_the_status_that_rook_writes_is_named_in_the_schema(raw):
+    (kind,) = (one for one in CHILDREN if one.name == raw["kind"])
+
+    assert kind.status
+    kind.status.model_validate(raw["status"], strict=False)
+
+
+def test_some_were_found():
+    assert FOUND

@@ -1,0 +1,46 @@
+"""Functions for tests about mons: their manifest, their addresses and their quorum."""
+
+from pathlib import Path
+from typing import Any
+
+from tests.e2e.site import Site, checked
+from tests.waiting import eventually
+
+
+def manifest(site: Site, count: int, **values: Any) -> Path:
+    disk = {"name": "/dev/disk/by-id/lab-disk-a"}
+    storage = {"useAllNodes": False, "nodes": [{"name": "ceph-1", "devices": [disk]}]}
+    network = {"ipFamily": "IPv6", "connections": values.pop("connections", {})}
+    spec = {"mgr": {"count": 1}, "mon": {"count": count}, "network": network, "storage": storage}
+    bare = {"crashCollector": {"disable": True}, "logCollector": {"enabled": False}}
+    return site.changed_manifest("mons", **{**bare, **spec, **values})
+
+
+def mons(site: Site) -> dict[str, dict[str, str]]:
+    """The mons with their addresses for each messenger. Fails if one isn't in quorum."""
+    dump = site.ceph("mon", "dump")
+    assert len(dump["quorum"]) == len(dump["mons"]), dump
+    return {
+        mon["name"]: {one["type"]: one["addr"] for one in mon["public_addrs"]["addrvec"]}
+        for mon in dump["mons"]
+    }
+
+
+def hosts_of(site: Site) -> dict[str, str]:
+    return {one["name"]: one["hostname"] for one in site.ceph("mon", "metadata")}
+
+
+def converged(site: Site, path: Path) -> None:
+    """Run, and check that nothing is left to do."""
+    checked(site.orchestrator("run", manifest=path))
+    planned = site.orchestrator("plan", manifest=path)
+    assert planned.code == 0, planned.text
+
+
+def until_quorum(site: Site, names: list[str]) -> dict[str, Any]:
+    return eventually(
+        lambda: site.ceph("status"),
+        300,
+        good=lambda status: status.get("quorum_names") == names,
+        pause=1,
+    )

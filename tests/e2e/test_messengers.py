@@ -1,0 +1,139 @@
+"""Mons grow to five and shrink to three, and their messenger changes with the encryption."""
+
+import json
+from collections.abc import Iterator
+
+import pytest
+import yaml
+
+from tests.e2e.mons import converged, hosts_of, manifest, mons, until_quorum
+from tests.e2e.site import Site, checked, thrown_away
+
+pytestmark = pytest.mark.long
+
+HOSTS = 5
+BOTH = {"v1", "v2"}
+SECURE = {"requireMsgr2": True, "encryption": {"enabled": True}}
+OPTIONS = ("ms_client_mode", "ms_cluster_mode", "ms_service_mode", "rbd_default_map_options")
+
+
+@pytest.fixture(scope="module")
+def five() -> Iterator[Site]:
+    """Five hosts with IPv4 and IPv6, and a cluster of one mon, one mgr and one OSD."""
+    with thrown_away("messengers", "--hosts", str(HOSTS), "--disks", "1", "--ipv6") as found:
+        checked(found.orchestrator("run", manifest=manifest(found, 1)))
+        yield found
+
+
+def test_mons_grow_one_at_a_time_with_a_quorum_after_each(five: Site) -> None:
+    path, before = manifest(five, HOSTS), five.runs()
+    done = five.orchestrator("run", "--output", "json", manifest=path)
+    checked(done)
+    events = [json.loads(line) for line in done.out.splitlines()]
+    created = [one["subject"] for one in events if one.get("action") == "create"]
+    assert [name for name in created if "mon." in name] == ["mon.b", "mon.c", "mon.d", "mon.e"]
+    assert sum(name.endswith("-mon") for name in set(five.runs()) - set(before)) >= HOSTS - 1
+    assert hosts_of(five) == dict(zip("abcde", [f"ceph-{n}" for n in range(1, 6)], strict=True))
+    assert five.orchestrator("plan", manifest=path).code == 0
+
+
+def test_surplus_mons_leave_the_map_and_their_stores_are_put_aside(five: Site) -> None:
+    path = manifest(five, 3)
+    converged(five, path)
+    assert sorted(mons(five)) == ["a", "b", "c"]
+    for host, name in (("ceph-4", "d"), ("ceph-5", "e")):
+        left = five.ssh(host, "ls /var/lib/ceph/mon; systemctl is-active ceph-mon@* || true")
+        assert f"removed-ceph-{name}-" in left
+        assert "\nactive" not in left
+
+
+def test_encryption_removes_the_old_messenger(five: Site) -> None:
+    converged(five, manifest(five, 3, connections=SECURE))
+    assert {kind for addrs in mons(five).values() for kind in addrs} == {"v2"}
+    assert five.ssh("ceph-1", "ss -Hltn sport = :6789").strip() == ""
+    assert [option(five, name) for name in OPTIONS] == ["secure"] * 3 + ["ms_mode=secure"]
+
+
+def test_without_encryption_the_old_messenger_comes_back_though_a_peer_keeps_a_mon_out(
+    five: Site,
+) -> None:
+    """What such a peer does is done by rules of routing, which its next start takes away."""
+    address = cut_off_from_its_peers(five)
+    until_quorum(five, ["a", "c"])
+    five.ssh("ceph-1", f"ceph mon set-addrs b [v2:[{address}]:3300,v1:[{address}]:6789]")
+    started = since(five, "ceph-3", "c")
+    path = manifest(five, 3)
+
+    done = five.orchestrator("run", "--output", "json", manifest=path)
+
+    checked(done)
+    events = [json.loads(line) for line in done.out.splitlines()]
+    again = [one for one in events if one.get("action") == "restart"]
+    # Each mon that then gets its old addresses back may be kept out in its turn.
+    for_b = {one["subject"] for one in again if "mon.b is kept out" in one["reason"]}
+    assert for_b == {"mon.c"}, f"the leader comes last, and was not needed: {again}"
+    assert since(five, "ceph-3", "c") > started
+    assert all(set(addrs) == BOTH for addrs in mons(five).values())
+    assert [option(five, name) for name in OPTIONS] == [""] * 4
+    assert five.orchestrator("plan", manifest=path).code == 0
+
+
+def cut_off_from_its_peers(site: Site) -> str:
+    """Let mon.b answer nobody until mon.c starts again; gives its address."""
+    found = {name: addrs["v2"].rpartition(":")[0].strip("[]") for name, addrs in mons(site).items()}
+    plain = yaml.safe_load(site.inventory.read_text())["all"]["hosts"]["ceph-2"]["ansible_host"]
+    site.ssh("ceph-2", DEAF.format(**found))
+    site.ssh("ceph-3", CALL.format(address=plain))
+    return found["b"]
+
+
+# Only what runs as the user ceph is cut off: the host itself can connect, as where a peer is deaf.
+DEAF = """\
+cat > /run/deaf.py <<'END'
+import socket, subprocess
+called = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+called.bind(("", 9999))
+called.recv(1)
+for peer in ("{a}", "{c}"):
+    rule = "ip -6 rule del uidrange $(id -u ceph)-$(id -u ceph) blackhole to "
+    subprocess.run(rule + peer + "/128", shell=True)
+END
+systemd-run --quiet python3 /run/deaf.py
+user=$(id -u ceph)
+for peer in {a} {c}; do ip -6 rule add uidrange $user-$user to $peer/128 blackhole; done
+"""
+CALL = """\
+cat > /run/call.py <<'END'
+import socket
+socket.socket(socket.AF_INET, socket.SOCK_DGRAM).sendto(b"x", ("{address}", 9999))
+END
+mkdir -p /run/systemd/system/ceph-mon@c.service.d
+printf '[Service]\\nExecStartPre=+/usr/bin/python3 /run/call.py\\n' \
+  > /run/systemd/system/ceph-mon@c.service.d/call.conf
+systemctl daemon-reload
+"""
+
+
+def since(site: Site, host: str, name: str) -> int:
+    """The start time of a mon's process, by the kernel's clock."""
+    query = f"systemctl show -P ExecMainStartTimestampMonotonic ceph-mon@{name}"
+    return int(site.ssh(host, query))
+
+
+def option(site: Site, name: str) -> str:
+    """The value of a global option in the mons' store. Empty if it isn't set."""
+    found = {one["name"]: one["value"] for one in site.ceph("config", "dump")}
+    return str(found.get(name, ""))
+
+
+def test_a_mon_moves_off_a_host_that_leaves_the_group_and_gets_a_new_id(five: Site) -> None:
+    inventory = yaml.safe_load(five.inventory.read_text())
+    del inventory["all"]["children"]["mons"]["hosts"]["ceph-2"]
+    five.inventory.write_text(yaml.safe_dump(inventory))
+    path = manifest(five, 3)
+    planned = five.orchestrator("plan", "-o", "json", manifest=path)
+    changes = [one for step in json.loads(planned.out)["steps"] for one in step["changes"]]
+    moves = [(one["action"], one["subject"]) for one in changes if "mon." in one["subject"]]
+    assert moves[:2] == [("create", "mon.f"), ("remove", "mon.b")]
+    converged(five, path)
+    assert hosts_of(five) == {"a": "ceph-1", "c": "ceph-3", "f": "ceph-4"}

@@ -1,0 +1,154 @@
+"""A simulated API server for the Kubernetes client of the modules."""
+
+import copy
+import json
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass, field
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+
+Object = dict[str, Any]
+NOT_FOUND, CONFLICT, EXISTS, EXPIRED = 404, 409, 409, 410
+
+
+class Refusal(Exception):  # noqa: N818 - what the client's own are called
+    def __init__(self, status: int) -> None:
+        super().__init__(f"status {status}")
+        self.status = status
+
+
+@dataclass(frozen=True)
+class Question:
+    """One request: its verb, kind, name and other arguments."""
+
+    verb: str
+    kind: str
+    name: str = ""
+    given: dict[str, Any] = field(default_factory=dict)
+
+
+class Server:
+    """Has objects by kind and name. `questions` are all requests in their order.
+
+    If `expired` is set, the server refuses the next piece of a list.
+    """
+
+    def __init__(self, objects: Iterable[Object] = ()) -> None:
+        self.objects: dict[tuple[str, str], Object] = {}
+        self.questions: list[Question] = []
+        self.resources = SimpleNamespace(get=self._resource, search=self._search)
+        self.expired = False
+        self.served: frozenset[str] = frozenset()
+        self._version = 0
+        for one in objects:
+            self.put(one)
+
+    def put(self, body: Object) -> Object:
+        """Keep an object as the server does, with a version that no other has."""
+        self._version += 1
+        kept = copy.deepcopy(body)
+        kept["metadata"] |= {"resourceVersion": str(self._version)}
+        kept["metadata"].setdefault("uid", f"uid-{self._version}")
+        self.objects[body["kind"], body["metadata"]["name"]] = kept
+        return kept
+
+    def find(self, kind: str, name: str) -> Object:
+        return self.objects[kind, name]
+
+    def writes(self) -> list[tuple[str, str, str]]:
+        verbs = ("create", "replace", "delete")
+        return [(one.verb, one.kind, one.name) for one in self.questions if one.verb in verbs]
+
+    def request(self, verb: str, path: str, **given: Any) -> SimpleNamespace:
+        """List custom resources of a kind that is `served`."""
+        self.questions.append(Question(verb, path, given=given))
+        plural = path.rpartition("/")[2]
+        kinds = [kind for kind in self.served if f"{kind.lower()}s" == plural]
+        if not kinds:
+            raise Refusal(NOT_FOUND)
+        found = [one for (kind, _name), one in self.objects.items() if kind == kinds[0]]
+        return SimpleNamespace(data=json.dumps({"items": found}))
+
+    @staticmethod
+    def _search(group: str, kind: str) -> list[SimpleNamespace]:
+        del kind
+        return [SimpleNamespace(group_version=f"{group}/v1")]
+
+    def _resource(self, *, kind: str, **_place: str) -> "Resource":
+        return Resource(self, kind)
+
+
+@dataclass(frozen=True)
+class Resource:
+    """One kind of object, as the dynamic client has it."""
+
+    server: Server
+    kind: str
+
+    def get(self, name: str = "", **given: Any) -> Any:
+        if name:
+            return _answer(self._held(Question("get", self.kind, name, given)))
+        self.server.questions.append(Question("list", self.kind, given=given))
+        found = list(self._matching(given.get("label_selector", "")))
+        if given.get("field_selector"):
+            field, _equals, value = given["field_selector"].partition("=")
+            found = [one for one in found if one.get(field) == value]
+        start = int(given.get("_continue") or 0)
+        if start and self.server.expired:
+            raise Refusal(EXPIRED)
+        end = start + (given.get("limit") or len(found) or 1)
+        more = str(end) if end < len(found) else None
+        return _answer({"metadata": {"continue": more}, "items": found[start:end]})
+
+    def create(self, body: Object, **given: Any) -> Any:
+        name = body["metadata"]["name"]
+        self.server.questions.append(Question("create", self.kind, name, given))
+        if (self.kind, name) in self.server.objects:
+            raise Refusal(EXISTS)
+        return _answer(self.server.put(body))
+
+    def replace(self, body: Object, name: str, **given: Any) -> Any:
+        held = self._held(Question("replace", self.kind, name, given))
+        version = body["metadata"].get("resourceVersion")
+        if version and version != held["metadata"]["resourceVersion"]:
+            raise Refusal(CONFLICT)
+        return _answer(self.server.put(body))
+
+    def delete(self, name: str, **given: Any) -> None:
+        self._held(Question("delete", self.kind, name, given))
+        del self.server.objects[self.kind, name]
+
+    def _held(self, question: Question) -> Object:
+        self.server.questions.append(question)
+        if (self.kind, question.name) not in self.server.objects:
+            raise Refusal(NOT_FOUND)
+        return self.server.objects[self.kind, question.name]
+
+    def _matching(self, selector: str) -> Iterator[Object]:
+        tests = [_test(one) for one in selector.split(",") if one and "(" not in selector]
+        for (kind, _name), one in sorted(self.server.objects.items()):
+            labels = one["metadata"].get("labels") or {}
+            if kind == self.kind and all(test(labels) for test in tests):
+                yield one
+
+
+def _test(requirement: str) -> Callable[[dict[str, str]], bool]:
+    key, equals, value = requirement.partition("=")
+    return lambda labels: labels.get(key) == value if equals else key in labels
+
+
+def _answer(body: Object) -> SimpleNamespace:
+    text = json.dumps(body)
+    return SimpleNamespace(to_dict=lambda: json.loads(text))
+
+
+def connect(monkeypatch: pytest.MonkeyPatch, *objects: Object) -> Server:
+    """Have the modules speak to a server with these objects."""
+    server = Server(objects)
+    monkeypatch.setattr(kubernetes_api, "_client", lambda: server)
+    return server

@@ -1,0 +1,51 @@
+"""Hosts with OSDs at certain places in the CRUSH map."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from orchestrator.model.facts import Conf, Facts, Host, Osd
+from orchestrator.model.names import OsdId
+from tests.fakes import facts
+
+Places = Mapping[str, Mapping[int, str]]
+"""Inventory name → the OSDs whose disks are there, each with its bucket; "" is not in the map."""
+
+
+def host(
+    name: str, osds: Mapping[int, str], *, running: bool = True, conf: Any = None, **said: Any
+) -> Host:
+    """A host whose machine has the short name, as most have."""
+    short = name.split(".", maxsplit=1)[0]
+    bare = facts.host(name, hostname=short, addresses=(), **said)
+    state = "active" if running else "failed"
+    return replace(
+        bare,
+        daemons=tuple(facts.osd(osd, bare, active=state) for osd in osds),
+        devices=tuple(facts.osd_disk(f"sd{osd}", osd) for osd in osds),
+        conf=_conf(conf or {}),
+    )
+
+
+def _conf(sections: Mapping[str, Mapping[str, str]]) -> Conf:
+    line = sections.get("osd", {}).get("crush_location", "")
+    return Conf(
+        present=True,
+        fsid=facts.OURS,
+        mon_host=facts.MON_HOST,
+        crush_location=line,
+        sections=sections,
+    )
+
+
+def room(*hosts: Host, places: Places, up: bool = True, **more: Any) -> Facts:
+    """A cluster with these hosts, in which the OSDs of `places` are where it says."""
+    known = {osd: bucket for own in places.values() for osd, bucket in own.items()}
+    osds = tuple(
+        Osd(id=OsdId(osd), uuid=facts.uuid(osd), up=up, in_=True, host=bucket)
+        for osd, bucket in known.items()
+    )
+    above = {bucket: {"root": "default"} for bucket in known.values() if bucket}
+    weights = dict.fromkeys((osd.id for osd in osds), 1.0)
+    seen = {"crush_hosts": above, "crush_weights": weights, "osds": osds, **more}
+    return replace(facts.empty(), hosts=facts.hosts(*hosts), cluster=facts.view(**seen))

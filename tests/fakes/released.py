@@ -1,0 +1,20 @@
+"""Deployments as an earlier release of the operator has created them."""
+
+import json
+from pathlib import Path
+from typing import Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    drift as kubernetes_drift,
+)
+
+_HELD: dict[str, Any] = json.loads(Path(__file__).with_suffix(".json").read_text(encoding="utf-8"))
+
+CLUSTER: dict[str, Any] = _HELD["cluster"]
+DAEMONS: list[dict[str, Any]] = _HELD["daemons"]
+"""What the roles said of the mon, the mgr and the OSD."""
+
+
+def deployments() -> list[dict[str, Any]]:
+    """The Deployments, with the annotation of that release."""
+    return [kubernetes_drift.marked(one) for one in _HELD["deployments"]]

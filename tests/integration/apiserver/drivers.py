@@ -1,0 +1,80 @@
+"""Adds the kinds of the CSI drivers' operator to an API server, with the fields that we use.
+
+The server drops fields that aren't defined, so a test notices a wrong name. As in the real kinds,
+the namespace in RADOS can't change.
+"""
+
+from typing import Any
+
+from orchestrator.stores.kubernetes.client_profiles import CEPH_CONNECTION, CLIENT_PROFILE
+from orchestrator.stores.kubernetes.connection import Connection, Kind, Object
+from tests.integration.apiserver.monitoring import STRING, STRINGS, fields
+from tests.integration.apiserver.site import CRD, made
+from tests.waiting import eventually
+
+LISTED = {"type": "array", "items": STRING, "minItems": 1}
+FIXED = {
+    **STRING,
+    "x-kubernetes-validations": [{"rule": "self == oldSelf", "message": "field is immutable"}],
+}
+SECRET = {"x-kubernetes-map-type": "atomic", **fields(name=STRING, namespace=STRING)}
+SECRETS = fields(controllerPublishSecret=SECRET, nodePublishSecret=SECRET)
+SPECS = {
+    CEPH_CONNECTION: {
+        "required": ["monitors"],
+        **fields(
+            monitors=LISTED,
+            rbdMirrorDaemonCount={"type": "integer", "minimum": 1},
+            readAffinity={
+                "required": ["crushLocationLabels"],
+                **fields(crushLocationLabels=LISTED),
+            },
+        ),
+    },
+    CLIENT_PROFILE: {
+        "required": ["cephConnectionRef"],
+        **fields(
+            cephConnectionRef=fields(name=STRING),
+            rbd=fields(radosNamespace=FIXED, cephCsiSecrets=SECRETS),
+            cephFs=fields(
+                subVolumeGroup=STRING,
+                radosNamespace=FIXED,
+                kernelMountOptions=STRINGS,
+                fuseMountOptions=STRINGS,
+                cephCsiSecrets=SECRETS,
+            ),
+        ),
+    },
+}
+
+
+def definition(kind: Kind, spec: dict[str, Any]) -> Object:
+    group, _, version = kind.api_version.partition("/")
+    singular = kind.name.lower()
+    schema = {"type": "object", "properties": {"spec": spec}}
+    served = {"name": version, "served": True, "storage": True}
+    return {
+        "apiVersion": CRD.api_version,
+        "kind": CRD.name,
+        "metadata": {"name": f"{singular}s.{group}"},
+        "spec": {
+            "group": group,
+            "scope": "Namespaced",
+            "names": {"kind": kind.name, "plural": f"{singular}s", "singular": singular},
+            "versions": [{**served, "schema": {"openAPIV3Schema": schema}}],
+        },
+    }
+
+
+def serve(connection: Connection) -> None:
+    """Add the kinds, and wait until the server knows them."""
+    for kind, spec in SPECS.items():
+        made(connection, CRD, definition(kind, spec))
+    eventually(lambda: set(SPECS) <= set(connection.served(CLIENT_PROFILE.api_version)))
+
+
+def remove(connection: Connection) -> None:
+    """Remove the kinds, because other tests share the server."""
+    for kind, spec in SPECS.items():
+        connection.delete(CRD, "", definition(kind, spec)["metadata"]["name"])
+    eventually(lambda: not connection.served(CLIENT_PROFILE.api_version))

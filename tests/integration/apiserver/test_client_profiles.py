@@ -1,0 +1,279 @@
+"""CSI drivers reach a cluster and its parts, and forget what is deleted."""
+
+import json
+from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from typing import Any
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    csi_objects as kubernetes_csi_objects,
+)
+
+from lab.kubernetes.plane import ControlPlane
+from orchestrator.model import client_profiles as ids
+from orchestrator.model.client_profiles import ClientProfile
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes.client_profiles import (
+    CEPH_CONNECTION,
+    CLIENT_PROFILE,
+    LEAVING,
+    UNSERVED,
+    ClientProfiles,
+    is_kept,
+)
+from orchestrator.stores.kubernetes.connection import Connection, Kind
+from tests.fakes import released
+from tests.integration.apiserver import drivers
+from tests.integration.apiserver.site import Site
+from tests.integration.apiserver.test_external import ANSWER, answering, imported
+from tests.waiting import eventually
+
+ROOKS = json.loads(Path(released.__file__).with_name("rook_objects.json").read_text())["csi"]
+MONS = ["192.0.2.1:6789", "192.0.2.2:6789"]
+TENANT = Kind("ceph.rook.io/v1", "CephBlockPoolRadosNamespace")
+STORE = Kind(TENANT.api_version, "CephObjectStore")
+CLEANING = "csi.ceph.com/cleanup"
+"""The finalizer that the drivers' operator sets."""
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _drivers(connection: Connection) -> Iterator[None]:
+    drivers.serve(connection)
+    yield
+    drivers.remove(connection)
+
+
+@pytest.fixture
+def profiles(site: Site) -> ClientProfiles:
+    return ClientProfiles(connection=site.connection)
+
+
+@pytest.fixture
+def keep(site: Site, control_plane: ControlPlane, monkeypatch: pytest.MonkeyPatch) -> Any:
+    """Keep the objects of the whole cluster, as the role does."""
+    monkeypatch.setenv("K8S_AUTH_KUBECONFIG", str(control_plane.kubeconfig))
+
+    def kept(mons: list[str] = MONS, **spec: Any) -> list[str]:
+        raw = {"metadata": {"name": "c1", "namespace": site.namespace}, "spec": spec}
+        cluster = kubernetes_cluster.parse(raw)
+        api = kubernetes_api.Api(site.namespace)
+        return kubernetes_csi_objects.write(api, cluster, mons, check=False)
+
+    return kept
+
+
+def get(site: Site, kind: Kind, name: str = "") -> dict[str, Any]:
+    return site.connection.get(kind, site.namespace, name or site.namespace) or {}
+
+
+def group(site: Site, name: str = "group-a", **more: str) -> ClientProfile:
+    return ids.of_subvolume_group(site.namespace, "myfs", name, **more)
+
+
+def test_drivers_follow_the_mons(site: Site, keep: Any) -> None:
+    name = site.namespace
+    assert keep(MONS[:1]) == [f"create CephConnection {name}", f"create ClientProfile {name}"]
+    assert keep(MONS, csi={"readAffinity": {"enabled": True}}) == [f"change CephConnection {name}"]
+    found = get(site, CEPH_CONNECTION)["spec"]
+    assert found["monitors"] == MONS
+    assert "kubernetes.io/hostname" in found["readAffinity"]["crushLocationLabels"]
+    assert keep(MONS, csi={"readAffinity": {"enabled": True}}) == []
+
+
+def test_a_part_of_a_pool_gets_the_same_profile_as_from_rook(
+    site: Site, profiles: ClientProfiles
+) -> None:
+    wanted = ids.of_rados_namespace(site.namespace, "replicapool", "namespace-a")
+    assert profiles.keep(site.namespace, wanted) == ""
+    made = get(site, CLIENT_PROFILE, wanted.cluster_id)
+    secret = {"name": "rook-csi-rbd-provisioner", "namespace": site.namespace}
+    assert made["spec"] == {
+        "cephConnectionRef": {"name": site.namespace},
+        "rbd": {
+            "cephCsiSecrets": {"controllerPublishSecret": secret},
+            "radosNamespace": "namespace-a",
+        },
+    }
+    profiles.keep(site.namespace, wanted)
+    assert get(site, CLIENT_PROFILE, wanted.cluster_id) == made
+    held = profiles.held(site.namespace) or {}
+    assert is_kept(held, site.namespace, wanted)
+    assert not is_kept(held, site.namespace, group(site))
+
+
+def test_a_group_is_mounted_like_the_whole_cluster_and_edits_by_others_stay(
+    site: Site, profiles: ClientProfiles, keep: Any
+) -> None:
+    keep()
+    wanted = group(site)
+    profiles.keep(site.namespace, wanted)
+    more = {"spec": {"cephFs": {"fuseMountOptions": {"debug": "true"}, "radosNamespace": ""}}}
+    site.connection.patch(CLIENT_PROFILE, site.namespace, wanted.cluster_id, more)
+
+    keep(csi={"cephfs": {"kernelMountOptions": "ms_mode=secure"}})
+    profiles.keep(site.namespace, wanted)
+    found = get(site, CLIENT_PROFILE, wanted.cluster_id)["spec"]["cephFs"]
+    assert found["kernelMountOptions"] == {"ms_mode": "secure"}
+    assert (found["fuseMountOptions"], found["radosNamespace"]) == ({"debug": "true"}, "")
+    assert found["subVolumeGroup"] == "group-a"
+
+
+def test_a_cluster_id_belongs_to_one_part(site: Site, profiles: ClientProfiles, keep: Any) -> None:
+    profiles.keep(site.namespace, group(site, chosen="team"))
+    both = ids.of_rados_namespace(site.namespace, "images", "team", chosen="team")
+    assert profiles.keep(site.namespace, both) == ""  # drivers for pools and for filesystems
+    assert set(get(site, CLIENT_PROFILE, "team")["spec"]) == {"cephConnectionRef", "cephFs", "rbd"}
+
+    keep()
+    for taken in ("team", site.namespace):
+        with pytest.raises(StoreError, match=f'"{taken}": is the clusterID of something else'):
+            profiles.keep(site.namespace, group(site, "group-b", chosen=taken))
+    with pytest.raises(StoreError, match='"Team_A": cannot be the name of a ClientProfile'):
+        profiles.keep(site.namespace, group(site, chosen="Team_A"))
+
+
+def test_a_deleted_part_is_forgotten_and_the_whole_cluster_is_not(
+    site: Site, profiles: ClientProfiles, keep: Any
+) -> None:
+    keep()
+    wanted = group(site)
+    profiles.keep(site.namespace, wanted)
+    profiles.drop("elsewhere", wanted.cluster_id)
+    profiles.drop(site.namespace, site.namespace)
+    assert get(site, CLIENT_PROFILE, wanted.cluster_id)
+    profiles.drop(site.namespace, wanted.cluster_id)
+    assert not get(site, CLIENT_PROFILE, wanted.cluster_id)
+    assert get(site, CLIENT_PROFILE)
+
+
+def test_a_profile_that_is_being_cleaned_up_is_waited_for(
+    site: Site, profiles: ClientProfiles
+) -> None:
+    wanted = group(site)
+    profiles.keep(site.namespace, wanted)
+    cleaned(site, wanted.cluster_id, [CLEANING])
+    profiles.drop(site.namespace, wanted.cluster_id)
+    assert profiles.keep(site.namespace, wanted) == LEAVING
+    cleaned(site, wanted.cluster_id, None)
+    assert profiles.keep(site.namespace, wanted) == ""
+
+
+def cleaned(site: Site, name: str, finalizers: list[str] | None) -> None:
+    body = {"metadata": {"finalizers": finalizers}}
+    site.connection.patch(CLIENT_PROFILE, site.namespace, name, body)
+
+
+def test_with_a_deleted_cluster_the_connection_goes_last(site: Site, keep: Any) -> None:
+    with site.managed():
+        site.apply()
+        eventually(site.ready)
+        keep()
+        cleaned(site, site.namespace, [CLEANING])
+        site.delete()
+        eventually(lambda: "deletionTimestamp" in get(site, CLIENT_PROFILE)["metadata"])
+        assert get(site, CEPH_CONNECTION)  # the drivers' operator needs it to clean up
+        cleaned(site, site.namespace, None)
+        eventually(lambda: not site.get())
+    assert not get(site, CEPH_CONNECTION)
+
+
+def test_a_deleted_cluster_does_not_wait_for_drivers_that_are_gone(
+    site: Site, profiles: ClientProfiles, keep: Any
+) -> None:
+    keep()
+    cleaned(site, site.namespace, [CLEANING])
+    now = datetime.now(UTC)
+    assert not profiles.forgotten(site.namespace, now)
+    assert profiles.forgotten(site.namespace, now + timedelta(minutes=5))
+    assert get(site, CEPH_CONNECTION)
+    cleaned(site, site.namespace, None)
+
+
+def test_drivers_reach_an_external_cluster_until_it_is_deleted(site: Site) -> None:
+    site.runners.prepare = answering
+    imported(site)
+    with site.managed():
+        site.apply(external={"enable": True}, csi={"readAffinity": {"enabled": True}})
+        eventually(lambda: get(site, CLIENT_PROFILE))
+        found = get(site, CEPH_CONNECTION)["spec"]
+        assert found["monitors"] == ["10.9.0.1:3300"]
+        assert "kubernetes.io/hostname" in found["readAffinity"]["crushLocationLabels"]
+        assert get(site, CLIENT_PROFILE)["spec"]["cephFs"]["kernelMountOptions"]
+
+        mons = [{"name": "a", "rank": 0, "addrs": ["[v2:10.9.0.7:3300]"]}]
+        site.runner().answer = {**ANSWER, "mons": mons}
+        site.apply(csi={"readAffinity": {"enabled": False}})
+        moved = {"monitors": ["10.9.0.7:3300"]}
+        eventually(lambda: get(site, CEPH_CONNECTION)["spec"] == moved)
+        site.delete()
+        eventually(lambda: not site.get())
+    assert not get(site, CEPH_CONNECTION)
+    assert not get(site, CLIENT_PROFILE)
+
+
+def test_without_the_drivers_operator_nothing_fails(site: Site, profiles: ClientProfiles) -> None:
+    drivers.remove(site.connection)
+    try:
+        assert profiles.keep(site.namespace, group(site)) == UNSERVED
+        profiles.drop(site.namespace, "some")
+        assert profiles.forgotten(site.namespace, datetime.now(UTC))
+    finally:
+        drivers.serve(site.connection)
+
+
+def test_the_operator_keeps_the_profile_of_a_part_as_long_as_the_part(site: Site) -> None:
+    with site.managed():
+        site.apply()
+        eventually(site.ready)
+        child(site, "CephBlockPool", "images", replicated={"size": 3})
+        for name in ("blue", "same"):
+            child(site, TENANT.name, name, name="tenant", blockPoolName="images")
+        wanted = ids.of_rados_namespace(site.namespace, "images", "tenant").cluster_id
+        eventually(lambda: [cluster_id(site, name) for name in ("blue", "same")] == [wanted] * 2)
+        assert get(site, CLIENT_PROFILE, wanted)["spec"]["rbd"]["radosNamespace"] == "tenant"
+
+        site.connection.delete(TENANT, site.namespace, "same")
+        eventually(lambda: not get(site, TENANT, "same"))
+        assert get(site, CLIENT_PROFILE, wanted)  # the other object stands for the same part
+        site.connection.delete(TENANT, site.namespace, "blue")
+        eventually(lambda: not get(site, TENANT, "blue"))
+        assert not get(site, CLIENT_PROFILE, wanted)
+
+
+def test_a_part_of_an_external_cluster_is_only_told_to_drivers(site: Site) -> None:
+    site.runners.prepare = answering
+    imported(site)
+    with site.managed():
+        site.apply(external={"enable": True})
+        child(site, TENANT.name, "blue", blockPoolName="images", clusterID="blue")
+        eventually(lambda: cluster_id(site, "blue") == "blue")
+        assert get(site, TENANT, "blue")["status"]["phase"] == "Ready"
+        assert get(site, CLIENT_PROFILE, "blue")["spec"]["rbd"]["radosNamespace"] == "blue"
+        site.connection.delete(TENANT, site.namespace, "blue")
+        eventually(lambda: not get(site, TENANT, "blue"))
+        assert not get(site, CLIENT_PROFILE, "blue")
+        there = {"port": 80, "externalRgwEndpoints": [{"ip": "192.0.2.7"}]}
+        child(site, STORE.name, "far", gateway=there)
+        eventually(lambda: "info" in (get(site, STORE, "far").get("status") or {}))
+        assert get(site, STORE, "far")["status"]["info"] == {"endpoint": "http://192.0.2.7:80"}
+        assert site.runner().machines.runs == []
+
+
+def child(site: Site, kind: str, name: str, /, **spec: Any) -> None:
+    asked = Kind(TENANT.api_version, kind)
+    meta = {"name": name, "namespace": site.namespace}
+    body = {"apiVersion": asked.api_version, "kind": kind, "metadata": meta, "spec": spec}
+    site.connection.create(asked, body)
+
+
+def cluster_id(site: Site, name: str) -> str:
+    status = get(site, TENANT, name).get("status") or {}
+    return str((status.get("info") or {}).get("clusterID") or "")

@@ -1,0 +1,45 @@
+"""CephClients in a real API server: made, and removed with the last that describes a user."""
+
+from typing import Any
+
+import pytest
+
+from orchestrator.stores.kubernetes.connection import Kind
+from tests.integration.apiserver.site import Site
+from tests.integration.apiserver.test_pools import built
+from tests.waiting import eventually
+
+__all__ = ["built"]
+
+CLIENT = Kind("ceph.rook.io/v1", "CephClient")
+USER = "client.app"
+
+
+def apply(site: Site, called: str, **spec: Any) -> None:
+    meta = {"name": called, "namespace": site.namespace}
+    body = {"apiVersion": CLIENT.api_version, "kind": CLIENT.name, "metadata": meta}
+    site.connection.create(CLIENT, {**body, "spec": {"caps": {"mon": "allow r"}, **spec}})
+
+
+def phase(site: Site, name: str) -> str:
+    found = site.connection.get(CLIENT, site.namespace, name) or {}
+    return str((found.get("status") or {}).get("phase") or "")
+
+
+@pytest.mark.usefixtures("built")
+def test_a_user_goes_with_the_last_object_that_describes_it(site: Site) -> None:
+    apply(site, "app")
+    eventually(lambda: phase(site, "app") == "Ready")
+    users = site.runner().machines.caps
+    assert users[USER] == {"mon": "allow r"}
+
+    apply(site, "twin", name="app")
+    eventually(lambda: phase(site, "twin") == "Failure")
+    site.connection.delete(CLIENT, site.namespace, "app")
+    eventually(lambda: phase(site, "twin") == "Ready")
+    assert site.connection.get(CLIENT, site.namespace, "app") is None
+    assert USER in users
+
+    site.connection.delete(CLIENT, site.namespace, "twin")
+    eventually(lambda: site.connection.get(CLIENT, site.namespace, "twin") is None)
+    assert USER not in users

@@ -1,0 +1,119 @@
+"""CephBlockPools in a real API server: made, reported, refused, and removed when deleted."""
+
+from typing import Any
+
+import pytest
+
+from orchestrator.stores.kubernetes.connection import Kind
+from tests.integration.apiserver.site import Site
+from tests.waiting import eventually
+
+POOL = Kind("ceph.rook.io/v1", "CephBlockPool")
+TENANT = Kind("ceph.rook.io/v1", "CephBlockPoolRadosNamespace")
+HASH_DIGITS = 32
+FINALIZER = "cephblockpool.ceph.rook.io"
+
+
+def apply(site: Site, name: str, **spec: Any) -> None:
+    meta = {"name": name, "namespace": site.namespace}
+    body = {"apiVersion": POOL.api_version, "kind": POOL.name, "metadata": meta}
+    site.connection.create(POOL, {**body, "spec": spec})
+
+
+def get(site: Site, name: str) -> dict[str, Any]:
+    return site.connection.get(POOL, site.namespace, name) or {}
+
+
+def status(site: Site, name: str) -> dict[str, Any]:
+    return get(site, name).get("status") or {}
+
+
+def tenant(site: Site) -> dict[str, Any]:
+    found = site.connection.get(TENANT, site.namespace, "blue") or {}
+    return found.get("status") or {}
+
+
+def is_in(site: Site, name: str, phase: str) -> bool:
+    return status(site, name).get("phase") == phase
+
+
+@pytest.fixture
+def built(site: Site):
+    site.apply()
+    with site.managed():
+        eventually(site.ready)
+        eventually(lambda: (site.status().get("ceph") or {}).get("health") == "HEALTH_OK")
+        yield site
+
+
+def test_a_pool_is_made_and_reported_and_an_invalid_one_harms_nobody(built: Site) -> None:
+    apply(built, "bad", replicated={"size": 1, "requireSafeReplicaSize": True})
+    apply(built, "good", replicated={"size": 3})
+    eventually(lambda: is_in(built, "good", "Ready") and is_in(built, "bad", "Failure"))
+
+    pools = built.runner().machines.pools
+    assert list(pools) == ["good"]
+    good = get(built, "good")
+    assert good["metadata"]["finalizers"] == [FINALIZER]
+    assert good["status"]["observedGeneration"] == good["metadata"]["generation"]
+    assert good["status"]["poolID"] == pools["good"]["id"]
+    assert good["status"]["info"] == {"type": "Replicated", "failureDomain": "host"}
+    (condition,) = status(built, "bad")["conditions"]
+    assert (condition["type"], condition["status"]) == ("Ready", "False")
+    assert "requireSafeReplicaSize is true" in condition["message"]
+    assert "observedGeneration" not in status(built, "bad")
+    assert built.ready()
+    assert [event[:2] for event in built.events("bad")] == [("Warning", "ReconcileFailed")]
+    assert [event[:2] for event in built.events("good")] == [("Normal", "ReconcileSucceeded")]
+
+
+def test_a_pool_stays_while_it_has_a_rados_namespace(built: Site) -> None:
+    apply(built, "images", replicated={"size": 3})
+    eventually(lambda: is_in(built, "images", "Ready"))
+    meta = {"name": "blue", "namespace": built.namespace}
+    body = {"apiVersion": TENANT.api_version, "kind": TENANT.name, "metadata": meta}
+    built.connection.create(TENANT, {**body, "spec": {"blockPoolName": "images"}})
+    eventually(lambda: tenant(built).get("phase") == "Ready")
+    assert len(tenant(built)["info"]["clusterID"]) == HASH_DIGITS
+    built.connection.delete(POOL, built.namespace, "images")
+    eventually(lambda: is_in(built, "images", "Deleting"))
+
+    held = {one["type"]: one for one in status(built, "images")["conditions"]}["DeletionIsBlocked"]
+    assert (held["status"], held["reason"]) == ("True", "ObjectHasDependents")
+    assert held["message"].endswith("CephBlockPoolRadosNamespaces: [blue]")
+    assert list(built.runner().machines.pools) == ["images"]
+    built.connection.delete(TENANT, built.namespace, "blue")
+    eventually(lambda: not get(built, "images"))
+
+
+def test_with_a_cluster_that_is_destroyed_a_pool_goes_without_a_word_to_ceph(built: Site) -> None:
+    apply(built, "images", replicated={"size": 3})
+    eventually(lambda: is_in(built, "images", "Ready"))
+    made = built.runner().machines.runs.count("objects.yml")
+    built.apply(cleanupPolicy={"confirmation": "yes-really-destroy-data"})
+    built.delete()
+    built.connection.delete(POOL, built.namespace, "images")
+    eventually(lambda: not get(built, "images"))
+    assert built.runner().machines.runs.count("objects.yml") == made
+    eventually(lambda: not built.get())
+
+
+def test_a_deleted_pool_does_not_wait_for_a_cluster_that_is_gone(site: Site) -> None:
+    apply(site, "images", replicated={"size": 3})
+    held = {"metadata": {"finalizers": [FINALIZER]}}
+    site.connection.patch(POOL, site.namespace, "images", held)
+    site.connection.delete(POOL, site.namespace, "images")
+    assert get(site, "images")
+    with site.managed():
+        eventually(lambda: not get(site, "images"))
+
+
+def test_a_deleted_pool_goes_from_ceph_and_then_its_object(built: Site) -> None:
+    apply(built, "images", replicated={"size": 3})
+    eventually(lambda: is_in(built, "images", "Ready"))
+    built.connection.delete(POOL, built.namespace, "images")
+    eventually(lambda: not get(built, "images"))
+
+    assert built.runner().machines.pools == {}
+    assert built.ready()
+    assert "Deleting" in [one[1] for one in built.events("images")]

@@ -1,0 +1,77 @@
+"""The real Ansible reads a key on this machine from a fake of librados, and leaves it nowhere."""
+
+import sys
+from pathlib import Path
+
+import pytest
+
+from orchestrator.ansible import private
+from orchestrator.ansible.run import Runner
+from orchestrator.model.names import HostName
+
+START, END = "AQAASYNTHETIC", "MARKERAAAAAAAAAAAAAAAAAAAA=="
+RADOS = f"""\
+import json
+
+FSID = "0a1b2c3d-1111-4222-8333-444455556666"
+ANSWERS = {{"fsid": {{"fsid": FSID}}, "auth get": [{{"key": "{START}" + "{END}", "caps": {{}}}}]}}
+
+
+class Rados:
+    def __init__(self, **_settings):
+        pass
+
+    def connect(self, timeout):
+        pass
+
+    def mon_command(self, text, _input):
+        return 0, json.dumps(ANSWERS[json.loads(text)["prefix"]]).encode(), ""
+"""
+TALKATIVE = {
+    "ANSIBLE_DEBUG": "True",
+    "ANSIBLE_KEEP_REMOTE_FILES": "True",
+    "ANSIBLE_VERBOSITY": "4",
+}
+
+
+@pytest.fixture
+def place(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """A folder with everything that the run may write to."""
+    for name in ("private", "python"):
+        (tmp_path / name).mkdir()
+    (tmp_path / "python" / "rados.py").write_text(RADOS)
+    (tmp_path / "ceph.conf").write_text("[global]\nmon_host = 192.0.2.1\n")
+    host = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
+    words = " ".join(f"{name}={value}" for name, value in host.items())
+    (tmp_path / "hosts").write_text(f"here {words} ansible_remote_tmp={tmp_path}/remote\n")
+    monkeypatch.setattr(private, "TMPFS", tmp_path / "private")
+    return tmp_path
+
+
+@pytest.mark.parametrize("settings", [{}, TALKATIVE], ids=["usual", "talkative"])
+def test_a_key_is_read_and_is_in_no_file_afterwards(
+    place: Path, settings: dict[str, str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for name, value in settings.items():
+        monkeypatch.setenv(name, value)
+    said: list[object] = []
+    runner = Runner(
+        inventories=(place / "hosts",),
+        artifacts=place / "runs",
+        on_progress=said.append,
+        canceled=lambda: False,
+        environment={
+            "CEPH_CONF": str(place / "ceph.conf"),
+            "PYTHONPATH": str(place / "python"),
+            "ANSIBLE_LOG_PATH": str(place / "ansible.log"),
+        },
+    )
+    outcome, found = runner.credentials(HostName("here"), {"credentials_users": ["client.app"]})
+
+    assert outcome.ok, outcome.failures
+    assert found == {"client.app": {"key": START + END}}
+    written = [path for path in place.rglob("*") if path.is_file() and path.suffix != ".py"]
+    assert {"ansible.log", "stdout", "command"} <= {path.name for path in written}
+    assert not [path for path in written if END.encode() in path.read_bytes()]
+    assert END not in str(said)
+    assert list((place / "private").iterdir()) == []

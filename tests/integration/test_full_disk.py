@@ -1,0 +1,159 @@
+"""If the workstation's disk is full, there is one message with the file's name, no traceback."""
+
+import subprocess
+import sys
+from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import Path
+
+import pytest
+from click.testing import CliRunner, Result
+
+from orchestrator import app, cli
+from orchestrator.ansible import private
+from orchestrator.ansible.run import Runner
+from tests.fakes.clusters import room
+from tests.fakes.commands import MANIFEST
+from tests.fakes.commands import Runner as FakeRunner
+
+HERE = """\
+all:
+  vars: {{ansible_connection: local, ansible_python_interpreter: {python}}}
+  hosts: {{127.0.0.1: {{}}, 127.0.0.2: {{}}}}
+"""
+
+
+@pytest.fixture
+def disk(tmp_path: Path) -> Iterator[Path]:
+    """A small file system."""
+    place = tmp_path / "disk"
+    place.mkdir()
+    subprocess.run(["mount", "-t", "tmpfs", "-o", "size=512k", "tmpfs", place], check=True)
+    yield place
+    subprocess.run(["umount", place], check=True)
+
+
+def fill(disk: Path) -> None:
+    with suppress(OSError), (disk / "ballast").open("ab", buffering=0) as file:
+        while True:
+            file.write(b"x" * 4096)
+
+
+def test_a_look_works_on_a_full_disk(disk: Path, tmp_path: Path) -> None:
+    inventory = tmp_path / "hosts.yml"
+    inventory.write_text(HERE.format(python=sys.executable))
+    troubles: list[str] = []
+    one = Runner(
+        inventories=(inventory,),
+        artifacts=disk / "runs",
+        on_progress=lambda _: None,
+        canceled=lambda: False,
+        on_trouble=troubles.append,
+    )
+    fill(disk)
+    outcome = one.observe()
+
+    assert outcome.ok, outcome.failures
+    assert set(outcome.reports) == {"127.0.0.1", "127.0.0.2"}
+    (text,) = troubles
+    assert text.startswith(f"cannot write {disk}/runs")
+    assert text.endswith(": No space left on device")
+
+
+def test_without_space_for_its_files_a_run_fails_with_one_message(
+    disk: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(private, "TMPFS", disk)
+    inventory = tmp_path / "hosts.yml"
+    inventory.write_text(HERE.format(python=sys.executable))
+    one = Runner(
+        inventories=(inventory,),
+        artifacts=tmp_path / "runs",
+        on_progress=lambda _: None,
+        canceled=lambda: False,
+    )
+    fill(disk)
+    outcome = one.observe()
+
+    (failure,) = outcome.failures
+    assert str(failure).startswith(f"localhost: cannot write {disk}")
+    assert str(failure).endswith(": No space left on device")
+
+
+@pytest.fixture
+def fake(monkeypatch: pytest.MonkeyPatch) -> type[FakeRunner]:
+    found = type("Fake", (FakeRunner,), {"machines": room(3, 1)})
+    monkeypatch.setattr(app, "Runner", found)
+    return found
+
+
+def orchestrator(disk: Path, command: str, *words: str) -> Result:
+    manifest, inventory = disk.parent / "cluster.yaml", disk.parent / "hosts.yml"
+    manifest.write_text(MANIFEST)
+    inventory.write_text("")
+    hosts = [] if command == "report" else ["-i", str(inventory)]
+    environment = {"XDG_STATE_HOME": str(disk)}
+    given = [command, "-f", str(manifest), *hosts, *words]
+    return CliRunner().invoke(cli.cli, given, env=environment)
+
+
+@pytest.mark.usefixtures("fake")
+def test_a_run_does_not_start_on_a_full_disk(disk: Path, fake: type[FakeRunner]) -> None:
+    fill(disk)
+    result = orchestrator(disk, "run")
+
+    assert result.exit_code == 3
+    assert result.stderr.startswith("Error: cannot ")
+    assert f" {disk}/orchestrator/rook-ceph/test" in result.stderr
+    assert result.stderr.endswith(": No space left on device\n")
+    assert fake.machines.runs == []
+
+
+@pytest.fixture
+def filling(disk: Path, fake: type[FakeRunner], monkeypatch: pytest.MonkeyPatch) -> None:
+    """Fill the disk when the first step begins."""
+    apply = fake.apply
+
+    def filled(self, variables, *, check=False):  # type: ignore[no-untyped-def]
+        fill(disk)
+        return apply(self, variables, check=check)
+
+    monkeypatch.setattr(fake, "apply", filled)
+
+
+@pytest.mark.usefixtures("filling")
+def test_a_run_whose_disk_fills_up_goes_on_and_says_what_it_did(disk: Path) -> None:
+    result = orchestrator(disk, "run")
+
+    assert result.exit_code == 0, result.output
+    home = disk / "orchestrator" / "rook-ceph" / "test"
+    assert f"note: StateNotWritten: cannot write {home}" in result.stderr
+    assert "rook-ceph/test: converged, HEALTH_OK" in result.stderr
+
+
+@pytest.mark.usefixtures("filling")
+def test_failures_are_reported_on_a_full_disk(disk: Path, fake: type[FakeRunner]) -> None:
+    fake.machines.broken = {"store-3"}
+    result = orchestrator(disk, "run")
+
+    assert result.exit_code == 1
+    assert 'failed: store-3: task "Prepare": exit code 1: no space left' in result.stderr
+    assert "note: StateNotWritten: cannot write" in result.stderr
+
+
+@pytest.mark.usefixtures("fake")
+def test_a_report_on_a_full_disk_keeps_the_one_that_was_there(disk: Path) -> None:
+    assert orchestrator(disk, "run").exit_code == 0
+    page = disk / "report.html"
+    page.write_text("before")
+    fill(disk)
+    result = orchestrator(disk, "report", "-o", str(page))
+
+    assert result.exit_code == 2
+    assert f"Could not open file '{page}': No space left on device" in result.stderr
+    assert page.read_text() == "before"
+    assert sorted(path.name for path in disk.iterdir()) == [
+        "ballast",
+        "orchestrator",
+        "report.html",
+    ]

@@ -1,0 +1,92 @@
+"""Before the first mons are made, the nodes that get them are looked into, and no others."""
+
+import base64
+from contextlib import contextmanager
+from types import SimpleNamespace
+
+import pytest
+
+from orchestrator.ansible.kubernetes import jobs, nodes, reports
+from orchestrator.ansible.kubernetes.mon_folders import Folder
+from orchestrator.ansible.kubernetes.runner import ClusterRunner
+from tests.fakes import facts
+from tests.fakes.runners import cluster_runner
+
+NAMES = ("a", "b", "c", "d")
+SPEC = {"dataDirHostPath": "/data/", "mon": {"count": 3}}
+THEIRS = (Folder(mon="a", fsid=facts.OTHER, key="0" * 64),)
+READY = {"conditions": [{"type": "Ready", "status": "True"}]}
+
+
+def node(name):
+    labels = {"kubernetes.io/hostname": name}
+    return {"metadata": {"name": name, "labels": labels}, "status": READY}
+
+
+class Cluster:
+    """A CephCluster with nothing made of it, and what a look at its nodes tells."""
+
+    def __init__(self, tmp_path, monkeypatch, *, fsid="", despite=""):
+        metadata = {"name": "c", "namespace": "n", "uid": "u"}
+        metadata["annotations"] = {"ceph-orchestrator/new-cluster-despite": despite}
+        raw = {"metadata": metadata, "spec": SPEC, "status": {"ceph": {"fsid": fsid}}}
+        self.runner = cluster_runner(tmp_path, lambda: raw)
+        self.mons = {"a": THEIRS, "b": (), "c": ()}
+        self.looks = []
+        self.secret = None
+        self.runner._disks = SimpleNamespace(
+            looked_into=self.looked_into, mons=lambda _pods: self.mons
+        )
+        api = SimpleNamespace(secret=lambda _name: self.secret)
+        monkeypatch.setattr(ClusterRunner, "_api", api)
+
+    @contextmanager
+    def looked_into(self, names, purpose):
+        self.looks.append((names, purpose))
+        yield {}
+
+    def seen(self):
+        found = nodes.read(map(node, NAMES))
+        host = {"mon_services": True, "binaries": facts.PROGRAMS}
+        answer = {"hosts": dict.fromkeys(NAMES, host), "cluster": None, "digests": {}}
+        return self.runner._before_mons(found, reports.told(found, answer, {}))
+
+
+@pytest.fixture
+def cluster(tmp_path, monkeypatch):
+    return Cluster(tmp_path, monkeypatch)
+
+
+def others(outcome):
+    return {name: report["host"].get("other_mons") for name, report in outcome.reports.items()}
+
+
+def test_one_look_tells_of_all_nodes_that_get_a_mon(cluster):
+    found = others(cluster.seen())
+    theirs = {"id": "a", "fsid": facts.OTHER, "path": "/data/mon-a"}
+    assert found == {"a": [theirs], "b": [], "c": [], "d": None}
+    assert cluster.looks == [(("a", "b", "c"), jobs.BEGIN)]
+
+
+def test_what_an_interrupted_creation_left_is_not_anothers(cluster):
+    coded = base64.b64encode(facts.OTHER.encode()).decode()
+    cluster.secret = {"data": {"fsid": coded}}
+    assert others(cluster.seen())["a"] == []
+
+
+def test_a_node_that_did_not_tell_is_unknown_and_not_empty(cluster):
+    del cluster.mons["b"]
+    outcome = cluster.seen()
+    assert not outcome.ok
+    assert outcome.reports["b"]["host"]["reachable"] is False
+    assert "no pod came up to look for mons" in outcome.reports["b"]["host"]["error"]
+    assert "reachable" not in outcome.reports["a"]["host"]
+
+
+@pytest.mark.parametrize(("despite", "looks"), [("", 0), (facts.OURS, 1)])
+def test_no_pod_starts_for_a_cluster_that_lost_its_identity_until_it_is_given_up(
+    tmp_path, monkeypatch, despite, looks
+):
+    cluster = Cluster(tmp_path, monkeypatch, fsid=facts.OURS, despite=despite)
+    cluster.seen()
+    assert len(cluster.looks) == looks

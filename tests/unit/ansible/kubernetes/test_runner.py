@@ -1,0 +1,42 @@
+"""What the programs that look at a cluster are told about it."""
+
+from types import SimpleNamespace
+
+import pytest
+
+from orchestrator.ansible.kubernetes import ClusterRunner, inventory
+from orchestrator.ansible.kubernetes.versions import Image
+from orchestrator.ansible.variables import Variables
+from tests.fakes.runners import cluster_runner
+
+CLUSTER = {
+    "metadata": {"name": "c1", "namespace": "rook-ceph"},
+    "spec": {"csi": {"readAffinity": {"enabled": True}}},
+}
+
+
+@pytest.mark.parametrize(("version", "kept"), [("20.2.0", False), ("20.2.1", True)])
+def test_a_look_and_a_playbook_know_the_same_settings_for_drivers(
+    monkeypatch, tmp_path, version, kept
+):
+    told = []
+    found = cluster_runner(tmp_path, lambda: CLUSTER)
+    api = SimpleNamespace(secret=lambda _name: None, config_map=lambda _name: None)
+    monkeypatch.setattr(ClusterRunner, "_api", api)
+    image = Image(version=version)
+    monkeypatch.setattr(found, "_images", SimpleNamespace(found=lambda: image))
+    monkeypatch.setattr(found, "_disks", SimpleNamespace(notes=dict))
+    monkeypatch.setattr(found, "_nodes", tuple)
+    look = {"hosts": {}, "cluster": None}
+    looker = SimpleNamespace(look=lambda asked, _canceled: told.append(asked["cluster"]) or look)
+    monkeypatch.setattr(found, "_looker", looker)
+    runner = SimpleNamespace(run=lambda order, _callbacks: told.append(order.overlay))
+    monkeypatch.setattr(found, "_runner", runner)
+
+    found.glance(lambda: False)
+    found.beside(Variables(playbook="objects.yml", targets=(), hosts={}, extra={}), lambda: False)
+
+    seen, overlay = told
+    given = overlay["all"]["vars"]["daemon_cluster"]
+    assert [("readAffinity" in one["spec"]["csi"]) for one in (seen, given)] == [kept, kept]
+    assert str(inventory.OPERATOR) in overlay["all"]["hosts"]

@@ -1,0 +1,109 @@
+"""Ansible gets the user's settings for connections, but none that would change our plays."""
+
+import locale
+
+import pytest
+
+from orchestrator.ansible import ansible_environment
+
+
+@pytest.fixture
+def around(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+    def found(text="", **environment):
+        (tmp_path / "ansible.cfg").write_text(text)
+        return ansible_environment.found(environment)
+
+    return found
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("", {}),
+        ("[ssh_connection]\nretries = 1\n", {}),
+        ("[ssh_connection]\nretries = 10\n", {"ANSIBLE_SSH_RETRIES": "1"}),
+        ("[defaults]\ntimeout = 20\n", {}),
+        (
+            "[defaults]\ntimeout = 300\n[ssh_connection]\nssh_args = -C\n",
+            {"ANSIBLE_SSH_ARGS": "-o ConnectTimeout=30 -C"},
+        ),
+        ("[connection]\nretries = 5\n", {"ANSIBLE_SSH_RETRIES": "1"}),
+        ("[ssh_connection]\nssh_args = -F ./bastion.conf\n", {}),
+        (
+            "[ssh_connection]\nssh_args = -F ./bastion.conf -o ConnectionAttempts=100\n",
+            {
+                "ANSIBLE_SSH_ARGS": "-o ConnectionAttempts=1 -F ./bastion.conf "
+                "-o ConnectionAttempts=100"
+            },
+        ),
+        (
+            "[ssh_connection]\nssh_common_args = -o ConnectionAttempts=100\n",
+            {
+                "ANSIBLE_SSH_ARGS": "-o ConnectionAttempts=1 "
+                "-C -o ControlMaster=auto -o ControlPersist=60s"
+            },
+        ),
+    ],
+)
+def test_a_look_has_its_own_limits(around, text, expected):
+    assert around(text).patience() == expected
+
+
+def test_retries_of_the_environment_are_limited_too(around):
+    assert around(ANSIBLE_SSH_RETRIES="10").patience() == {"ANSIBLE_SSH_RETRIES": "1"}
+
+
+def test_ansible_asks_nobody_and_large_results_are_not_cut(around, tmp_path):
+    found = around("[defaults]\nask_pass = True\n").environment(5)
+
+    names = ("ANSIBLE_ASK_PASS", "ANSIBLE_BECOME_ASK_PASS", "ANSIBLE_ASK_VAULT_PASS")
+    assert [found[name] for name in names] == ["False", "False", "False"]
+    assert (found["MAX_EVENT_RES"], found["ANSIBLE_FORKS"]) == ("50000000", "5")
+    assert found["ANSIBLE_CONFIG"] == str(tmp_path / "ansible.cfg")
+
+
+def test_collections_of_the_user_follow_ours(around, tmp_path, monkeypatch):
+    monkeypatch.setenv("HOME", "/home/me")
+    ours = tmp_path / "ours"
+
+    usual = "~/.ansible/collections:/usr/share/ansible/collections"
+    assert around().collections(ours) == f"{ours}:{usual}"
+    found = around("[defaults]\ncollections_path = ./theirs:~/more\n")
+    assert found.collections(ours) == f"{ours}:{tmp_path}/theirs:/home/me/more"
+    assert around(ANSIBLE_COLLECTIONS_PATH="/a").collections(ours) == f"{ours}:/a"
+
+
+def test_an_inventory_of_ours_is_read_whatever_plugins_are_chosen(around):
+    found = around("[inventory]\nenable_plugins = ini, auto\n").environment(1)
+
+    assert found["ANSIBLE_INVENTORY_ENABLED"] == "ini, auto,yaml"
+    assert "ANSIBLE_INVENTORY_ENABLED" not in around().environment(1)
+
+
+@pytest.mark.parametrize("said", ["True", "False"])
+def test_keys_of_hosts_are_checked_where_that_is_asked_for(around, said):
+    name = "ANSIBLE_HOST_KEY_CHECKING"
+
+    assert around(f"[defaults]\nhost_key_checking = {said}\n").environment(1)[name] == said
+    assert around(ANSIBLE_HOST_KEY_CHECKING=said).environment(1)[name] == said
+    assert name not in around().environment(1)
+
+
+@pytest.mark.parametrize(
+    ("variable", "name"), [("LANG", "xx_XX.UTF-8"), ("LC_ALL", "C"), ("LC_ALL", "xx_XX.UTF-8")]
+)
+def test_a_locale_that_is_not_there_is_replaced(around, monkeypatch, variable, name):
+    monkeypatch.delenv("LC_ALL", raising=False)
+    monkeypatch.setenv(variable, name)
+    before = locale.setlocale(locale.LC_ALL)
+
+    assert around().environment(1)["LC_ALL"] == "C.UTF-8"
+    assert locale.setlocale(locale.LC_ALL) == before
+
+
+def test_a_locale_that_serves_is_left_alone(around, monkeypatch):
+    monkeypatch.setenv("LC_ALL", "C.UTF-8")
+
+    assert "LC_ALL" not in around().environment(1)

@@ -1,0 +1,98 @@
+"""Which ansible.cfg counts, what it says, and mistakes in it with their lines."""
+
+from pathlib import Path
+
+import pytest
+
+from orchestrator.ansible import config_file
+from orchestrator.ansible.config_file import ConfigError
+
+RETRIES = ("ANSIBLE_SSH_RETRIES", ("connection", "retries"), ("ssh_connection", "retries"))
+ASKS = ("ANSIBLE_ASK_PASS", ("defaults", "ask_pass"))
+
+
+@pytest.fixture(autouse=True)
+def nobody(tmp_path, monkeypatch):
+    monkeypatch.setenv("HOME", str(tmp_path / "home"))
+
+
+def read(folder, text, environment=None):
+    (folder / "ansible.cfg").write_text(text)
+    return config_file.find(environment or {}, folder)
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        (
+            "[defaults]\nforks = 20\nhost_key_checking = False\nforks = 30\n",
+            "4: the option forks is there a second time; remedy: remove one of them",
+        ),
+        (
+            "[defaults]\nforks = 20\n[defaults]\n",
+            "3: the section [defaults] is there a second time; remedy: put its options together",
+        ),
+        (
+            "forks = 20\n",
+            "1: this line stands in no section; remedy: write [defaults] above it",
+        ),
+        (
+            "[defaults]\nforks\n",
+            "2: 'forks\\n' is no option; remedy: write name = value, or a # before it",
+        ),
+    ],
+)
+def test_a_mistake_is_reported_with_its_line(tmp_path, text, expected):
+    with pytest.raises(ConfigError) as caught:
+        read(tmp_path, text)
+
+    assert str(caught.value) == f"ansible.cfg:{expected}"
+
+
+def test_a_file_elsewhere_is_named_in_full(tmp_path):
+    other = tmp_path / "other.cfg"
+    other.write_bytes(b"\xff")
+    (tmp_path / "here").mkdir()
+
+    with pytest.raises(ConfigError) as caught:
+        config_file.find({"ANSIBLE_CONFIG": str(other)}, tmp_path / "here")
+
+    assert str(caught.value) == f"{other}: is no text in UTF-8; remedy: save it in UTF-8"
+
+
+def test_what_ansible_accepts_is_accepted(tmp_path):
+    text = "# a comment\n[ssh_connection]\ncontrol_path = %(directory)s/%%h\nretries=3 ; no\n"
+
+    assert read(tmp_path, text).number(*RETRIES) == 3
+
+
+def test_the_first_file_in_ansibles_order_counts(tmp_path):
+    (tmp_path / "home").mkdir()
+    (tmp_path / "home" / ".ansible.cfg").write_text("")
+    (tmp_path / "here").mkdir()
+    assert config_file.find({}, tmp_path / "here").path == tmp_path / "home" / ".ansible.cfg"
+
+    (tmp_path / "here" / "ansible.cfg").write_text("")
+    assert config_file.find({}, tmp_path / "here").path == tmp_path / "here" / "ansible.cfg"
+
+    (tmp_path / "chosen.cfg").write_text("")
+    chosen = config_file.find({"ANSIBLE_CONFIG": "../chosen.cfg"}, tmp_path / "here")
+    assert chosen.path.resolve() == tmp_path / "chosen.cfg"
+
+
+def test_a_user_without_a_home_has_no_file_there(monkeypatch):
+    def unknown(_uid):
+        raise KeyError
+
+    monkeypatch.delenv("HOME")
+    monkeypatch.setattr("pwd.getpwuid", unknown)
+
+    assert config_file.expanded("~/.ansible.cfg") == Path("~/.ansible.cfg")
+
+
+@pytest.mark.parametrize(("text", "asks"), [("True", True), ("yes", True), ("no", False)])
+def test_a_variable_wins_over_the_file(tmp_path, text, asks):
+    found = read(tmp_path, f"[defaults]\nask_pass = {text}\n")
+
+    assert found.wants(*ASKS) == asks
+    assert not read(tmp_path, "[defaults]\nask_pass = yes\n", {ASKS[0]: "False"}).wants(*ASKS)

@@ -1,0 +1,114 @@
+"""Objects beside the CephCluster in one file: read, checked and named in the plan."""
+
+import json
+
+import pytest
+
+from tests.fakes.commands import MANIFEST
+
+POOL = """\
+---
+apiVersion: ceph.rook.io/v1
+kind: CephBlockPool
+metadata: {name: replicapool, namespace: rook-ceph}
+spec:
+  replicated: {size: 3}
+"""
+FILES = """\
+---
+apiVersion: ceph.rook.io/v1
+kind: CephFilesystem
+metadata: {name: files, namespace: rook-ceph}
+spec:
+  metadataPool: {replicated: {size: 3}}
+  dataPools: [{name: data, replicated: {size: 3}}]
+  metadataServer: {activeCount: 1, activeStandby: true}
+"""
+
+
+@pytest.fixture
+def beside(tmp_path):
+    """Writes more objects behind the CephCluster."""
+    path = tmp_path / "cluster.yaml"
+
+    def write(text):
+        path.write_text(MANIFEST + text)
+        return path
+
+    return write
+
+
+def test_a_plan_shows_a_pool_after_the_cluster(orchestrator, beside):
+    beside(POOL)
+    result = orchestrator("plan", "-f", "F", "-i", "I")
+
+    assert (result.exit_code, result.stderr) == (10, "")
+    *_, last = result.stdout.split("\nrun ")
+    assert " ".join(last.split()) == (
+        "2: objects create pool replicapool 3 copies, no two in the same host"
+    )
+
+
+def test_a_run_makes_it_and_then_nothing_is_to_be_done(orchestrator, beside):
+    beside(POOL)
+    assert orchestrator("run", "-f", "F", "-i", "I").exit_code == 0
+
+    result = orchestrator("plan", "-f", "F", "-i", "I", "-o", "json")
+    found = json.loads(result.stdout)
+    assert (result.exit_code, found["steps"], found["blocked"]) == (0, [], [])
+
+
+def test_a_filesystem_is_made_grows_shrinks_and_goes_with_its_cluster(orchestrator, beside):
+    for active in (1, 2, 1):
+        beside(FILES.replace("activeCount: 1", f"activeCount: {active}"))
+        assert orchestrator("run", "-f", "F", "-i", "I").exit_code == 0
+        result = orchestrator("plan", "-f", "F", "-i", "I", "-o", "json")
+        assert json.loads(result.stdout)["steps"] == []
+
+    result = orchestrator("delete", "-f", "F", "-i", "I", "--yes")
+    assert result.exit_code == 0
+    assert "mds.files-a" in result.output
+
+
+def test_a_mistake_in_a_pool_is_told_with_its_place_before_any_host_is_touched(
+    orchestrator, beside
+):
+    path = beside(POOL.replace("3}", "1, requireSafeReplicaSize: true}"))
+    result = orchestrator("plan", "-f", "F", "-i", "I")
+
+    assert result.exit_code == 2
+    assert (
+        f"{path}:14: spec.replicated.size: 1: is not safe, and requireSafeReplicaSize is true; "
+        "remedy: use 3, or set requireSafeReplicaSize to false to keep a single copy"
+    ) in result.stderr
+
+
+def test_a_deletion_speaks_of_no_pool_that_was_never_made(built, beside):
+    beside(POOL)
+    result = built("delete", "-f", "F", "-i", "I", "--yes")
+
+    assert result.exit_code == 0
+    assert "CephBlockPool" not in result.output
+
+
+CLIENT = """\
+---
+apiVersion: ceph.rook.io/v1
+kind: CephClient
+metadata:
+  name: app
+  namespace: rook-ceph
+  annotations: {ceph-orchestrator/keyring-hosts: store-2}
+spec:
+  caps: {mon: profile rbd, osd: profile rbd pool=replicapool}
+"""
+
+
+def test_a_user_and_its_keyring_are_made_beside_a_pool_in_one_run(orchestrator, beside, fake):
+    beside(POOL + CLIENT)
+    assert orchestrator("run", "-f", "F", "-i", "I").exit_code == 0
+    assert list(fake.machines.machines["store-2"].keyrings) == ["/etc/ceph/ceph.client.app.keyring"]
+
+    result = orchestrator("plan", "-f", "F", "-i", "I")
+    assert (result.exit_code, "app" in result.stdout) == (0, False)
+    assert fake.machines.runs.count("objects.yml") == 1

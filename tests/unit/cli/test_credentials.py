@@ -1,0 +1,103 @@
+"""What an application needs, printed in each form, and why it is not there."""
+
+import json
+import shlex
+
+import pytest
+
+OBJECTS = """\
+---
+apiVersion: ceph.rook.io/v1
+kind: CephBlockPool
+metadata: {name: images, namespace: rook-ceph}
+spec: {replicated: {size: 3}}
+---
+apiVersion: ceph.rook.io/v1
+kind: CephClient
+metadata: {name: glance, namespace: rook-ceph}
+spec:
+  caps: {mon: profile rbd, osd: profile rbd pool=images}
+"""
+
+
+@pytest.fixture
+def shown(built, fake, tmp_path):
+    """The command for a cluster with a user client.glance."""
+    (tmp_path / "cluster.yaml").write_text((tmp_path / "cluster.yaml").read_text() + OBJECTS)
+    fake.machines.caps["client.glance"] = {"mon": "profile rbd"}
+    return lambda *words: built("credentials", *words, "-f", "F", "-i", "I")
+
+
+def test_the_text_is_a_configuration_with_the_key(shown, fake):
+    result = shown("CephClient/glance")
+    (fsid,) = fake.machines.fsids
+
+    assert (result.exit_code, result.stderr) == (0, "")
+    assert result.stdout.splitlines() == [
+        "# for example: ceph --id glance status",
+        "[global]",
+        f"fsid = {fsid}",
+        (
+            "mon_host = [v2:10.0.0.1:3300,v1:10.0.0.1:6789],[v2:10.0.0.2:3300,v1:10.0.0.2:6789],"
+            "[v2:10.0.0.3:3300,v1:10.0.0.3:6789]"
+        ),
+        "",
+        "[client.glance]",
+        "key = key-of-client.glance",
+    ]
+
+
+def test_a_pool_is_reached_as_the_user_who_may_use_it(shown, fake):
+    found = json.loads(shown("cephbp/images", "-o", "json").stdout)
+    (fsid,) = fake.machines.fsids
+
+    assert found.pop("mon_host").startswith("[v2:10.0.0.1:3300,")
+    key = "key-of-client.glance"
+    assert found == {"user": "glance", "key": key, "fsid": fsid, "pool": "images"}
+
+
+def test_a_shell_reads_the_lines_for_the_environment(shown):
+    lines = shown("CephBlockPool/images", "-o", "env").stdout.splitlines()
+    found = dict(shlex.split(line)[0].split("=", 1) for line in lines)
+
+    assert [found[f"CEPH_{name}"] for name in ("USER", "POOL")] == ["glance", "images"]
+    assert found["CEPH_ARGS"].startswith(
+        "--conf=/dev/null --id=glance --key=key-of-client.glance --fsid="
+    )
+
+
+@pytest.mark.parametrize(
+    ("wanted", "code", "text"),
+    [
+        ("CephCluster/test", 2, "'CephCluster/test' has no credentials; use "),
+        ("CephClient", 2, "'CephClient' has no credentials; use "),
+        ("CephClient/nova", 2, "there is no CephClient nova in the manifest; it has: glance"),
+    ],
+)
+def test_a_wrong_name_is_told_with_the_right_ones(shown, wanted, code, text):
+    result = shown(wanted)
+    assert (result.exit_code, result.stdout) == (code, "")
+    assert text in result.stderr
+
+
+def test_a_user_that_was_not_made_yet_is_named(shown, fake):
+    del fake.machines.caps["client.glance"]
+    result = shown("CephClient/glance")
+    assert (result.exit_code, result.stdout) == (3, "")
+    assert "the cluster has no user client.glance yet; `orchestrator run` makes it" in result.stderr
+
+
+def test_a_pool_without_a_user_says_which_one_to_add(shown, tmp_path):
+    path = tmp_path / "cluster.yaml"
+    path.write_text(path.read_text().replace("pool=images", "pool=images-2"))
+    result = shown("CephBlockPool/images")
+    assert result.exit_code == 3
+    assert "no CephClient of the manifest may use the pool images; add one" in result.stderr
+
+
+def test_a_cluster_that_does_not_answer_is_told_with_the_reason(shown, fake):
+    for name in ("store-1", "store-2"):
+        fake.machines.machines[name].reachable = False
+    result = shown("CephClient/glance")
+    assert (result.exit_code, result.stdout) == (3, "")
+    assert "CephClient rook-ceph/glance: the cluster does not answer: " in result.stderr

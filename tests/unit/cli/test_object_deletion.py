@@ -1,0 +1,123 @@
+"""`orchestrator delete KIND/NAME`: deletes what was made here and has nothing inside."""
+
+import pytest
+
+from tests.fakes.commands import MANIFEST
+from tests.unit.cli.test_children import CLIENT, POOL
+
+NAME = "CephBlockPool/replicapool"
+
+
+@pytest.fixture
+def manifest(tmp_path):
+    """Writes the manifest: the CephCluster with these objects."""
+
+    def write(*objects):
+        (tmp_path / "cluster.yaml").write_text(MANIFEST + "".join(objects))
+
+    return write
+
+
+@pytest.fixture
+def pool(orchestrator, manifest):
+    """The command with a cluster that has a pool."""
+    manifest(POOL)
+    assert orchestrator("run", "-f", "F", "-i", "I").exit_code == 0
+    return orchestrator
+
+
+def test_a_pool_that_left_the_manifest_stays_and_the_plan_names_the_command(pool, manifest, fake):
+    manifest()
+
+    result = pool("plan", "-f", "F", "-i", "I")
+
+    assert result.exit_code == 0
+    assert f"`orchestrator delete {NAME}`" in result.stdout
+    assert pool("run", "-f", "F", "-i", "I").exit_code == 0
+    assert list(fake.machines.pools) == ["replicapool"]
+
+
+def test_the_command_deletes_it_and_nothing_else(pool, manifest, fake):
+    manifest()
+
+    result = pool("delete", "cephblockpools/replicapool", "-f", "F", "-i", "I", "--yes")
+
+    assert (result.exit_code, result.stderr) == (0, f"{NAME}: deleted\n")
+    assert "remove   pool replicapool" in result.stdout
+    assert "no way back" in result.stdout
+    assert fake.machines.pools == {}
+    assert "nothing to do" in pool("plan", "-f", "F", "-i", "I").stdout
+    assert NAME not in pool("plan", "-f", "F", "-i", "I").stdout
+
+
+def test_what_is_still_in_the_manifest_is_deleted_and_told_to_come_back(pool):
+    result = pool("delete", NAME, "-f", "F", "-i", "I", "--yes")
+
+    assert result.exit_code == 0
+    assert f"note: StillInManifest: {NAME} is still in the manifest" in result.stdout
+    assert "create   pool replicapool" in pool("plan", "-f", "F", "-i", "I").stdout
+
+
+def test_what_is_inside_is_named_and_blocks_the_deletion(pool, fake):
+    fake.machines.inside["replicapool"] = "pool replicapool: it is not empty: 1 images (disk)"
+
+    result = pool("delete", NAME, "-f", "F", "-i", "I", "--yes")
+
+    assert result.exit_code == 3
+    assert "blocked: ObjectNotDeleted: pool replicapool: it is not empty" in result.stdout
+    assert list(fake.machines.pools) == ["replicapool"]
+
+
+@pytest.mark.parametrize(("words", "code"), [((), 2), (("--check",), 10)])
+def test_without_consent_the_plan_is_shown_and_nothing_done(pool, fake, words, code):
+    result = pool("delete", NAME, "-f", "F", "-i", "I", *words)
+
+    assert result.exit_code == code
+    assert "remove   pool replicapool" in result.stdout
+    assert list(fake.machines.pools) == ["replicapool"]
+
+
+def test_a_pool_that_somebody_else_made_is_not_deleted(pool, fake):
+    fake.machines.pools["replicapool"]["owner"] = ""
+
+    result = pool("delete", NAME, "-f", "F", "-i", "I", "--yes")
+
+    assert result.exit_code == 3
+    assert "blocked: NotMadeHere: " in result.stdout
+    assert list(fake.machines.pools) == ["replicapool"]
+
+
+@pytest.mark.parametrize(
+    ("name", "why"),
+    [
+        ("CephBlockPool/other", f"there is no such object; these can be deleted: {NAME}"),
+        ("CephBlockPool", "is no object that can be deleted; use CephBlockPool/NAME"),
+        ("CephCluster/test", "is no object that can be deleted; use CephBlockPool/NAME"),
+    ],
+)
+def test_a_wrong_name_is_refused_with_the_right_ones(pool, fake, name, why):
+    result = pool("delete", name, "-f", "F", "-i", "I", "--yes")
+
+    assert result.exit_code == 2
+    assert why in result.stderr
+    assert list(fake.machines.pools) == ["replicapool"]
+
+
+def test_the_cluster_can_be_looked_at_before_its_deletion(pool, fake):
+    before = len(fake.machines.runs)
+
+    result = pool("delete", "-f", "F", "-i", "I", "--check")
+
+    assert (result.exit_code, "run 3: cleanup" in result.stdout) == (10, True)
+    assert fake.machines.runs[before:] == ["facts.yml"]
+
+
+def test_a_user_goes_with_its_keyring(orchestrator, manifest, fake):
+    manifest(POOL, CLIENT)
+    assert orchestrator("run", "-f", "F", "-i", "I").exit_code == 0
+
+    result = orchestrator("delete", "cephcl/app", NAME, "-f", "F", "-i", "I", "--yes")
+
+    assert result.exit_code == 0
+    assert "client.app" not in fake.machines.caps
+    assert fake.machines.machines["store-2"].keyrings == {}

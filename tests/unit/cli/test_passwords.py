@@ -1,0 +1,92 @@
+"""Passwords are asked for once. Without a terminal the command ends and names a remedy."""
+
+import pytest
+
+from orchestrator.ansible.passwords import Passwords
+from orchestrator.cli import passwords
+
+CONFIG = "[defaults]\nask_pass = {ssh}\n[privilege_escalation]\nbecome_ask_pass = {become}\n"
+
+
+@pytest.fixture
+def typed(monkeypatch):
+    """A person at a terminal, who answers each prompt with its first word."""
+    asked = []
+
+    def answer(prompt):
+        asked.append(prompt)
+        return "" if "defaults to" in prompt else prompt.split()[0]
+
+    monkeypatch.setattr(passwords, "_is_attended", lambda: True)
+    monkeypatch.setattr(passwords, "_typed", answer)
+    return asked
+
+
+@pytest.fixture
+def given(fake, monkeypatch, tmp_path):
+    """The passwords that the runner got."""
+    monkeypatch.chdir(tmp_path)
+    found = []
+    begin = fake.__init__
+
+    def noted(self, *, passwords, **others):
+        found.append(passwords)
+        begin(self, **others)
+
+    monkeypatch.setattr(fake, "__init__", noted)
+    return found
+
+
+@pytest.mark.parametrize("command", ["plan", "run", "devices", "status", "delete"])
+def test_every_command_that_reaches_hosts_asks(command, orchestrator, given, typed):
+    more = ("--yes",) if command == "delete" else ()
+    orchestrator(command, "-f", "F", "-i", "I", "-k", "-K", "-J", *more)
+
+    assert typed == ["SSH password", "BECOME password[defaults to SSH password]", "Vault password"]
+    assert given == [Passwords(connection="SSH", become="SSH", vault="Vault")]
+
+
+def test_passwords_that_ansible_cfg_demands_are_asked_for(orchestrator, given, typed, tmp_path):
+    (tmp_path / "ansible.cfg").write_text(CONFIG.format(ssh=False, become=True))
+    orchestrator("plan", "-f", "F", "-i", "I")
+
+    assert typed == ["BECOME password"]
+    assert given == [Passwords(become="BECOME")]
+
+
+@pytest.mark.parametrize("words", [("plan",), ("run",), ("run", "--watch")])
+def test_without_a_terminal_the_option_and_the_remedy_are_named(
+    words, orchestrator, fake, monkeypatch, tmp_path
+):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(passwords, "_is_attended", lambda: False)
+    (tmp_path / "ansible.cfg").write_text(CONFIG.format(ssh=False, become=True))
+
+    result = orchestrator(*words, "-f", "F", "-i", "I")
+
+    assert result.exit_code == 2
+    expected = (
+        f"Error: become_ask_pass = True in {tmp_path}/ansible.cfg asks for a password, and there "
+        "is no terminal to type it at; remedy: name a file with the password (--become-password-"
+    )
+    assert expected in result.stderr
+    assert fake.machines.runs == []
+
+
+def test_a_file_with_the_password_answers_the_question(orchestrator, given, monkeypatch, tmp_path):
+    monkeypatch.setattr(passwords, "_is_attended", lambda: False)
+    (tmp_path / "ansible.cfg").write_text(CONFIG.format(ssh=True, become=True))
+    file = tmp_path / "secret"
+    file.write_text("x")
+    options = ("--connection-password-file", str(file), "--become-pass-file", str(file))
+
+    assert orchestrator("plan", "-f", "F", "-i", "I", *options).exit_code == 10
+    assert given == [Passwords(connection_file=file, become_file=file)]
+
+
+def test_passwords_are_only_for_hosts(orchestrator, tmp_path):
+    (tmp_path / "kubeconfig").write_text("")
+    result = orchestrator("plan", "-f", "F", "--kubeconfig", str(tmp_path / "kubeconfig"), "-K")
+
+    assert result.exit_code == 2
+    assert "Error: passwords are for hosts, and not for --kubeconfig" in result.stderr

@@ -1,0 +1,87 @@
+"""Where the text of a manifest comes from, and in which encodings."""
+
+import os
+import threading
+
+import pytest
+from click.testing import CliRunner
+
+from orchestrator import cli
+from tests.fakes.commands import MANIFEST
+
+
+@pytest.fixture
+def piped(orchestrator, tmp_path):
+    """Calls a command with a manifest on its standard input."""
+
+    def call(*words, text=MANIFEST):
+        places = {"I": str(tmp_path / "hosts.yml")}
+        return CliRunner().invoke(cli.cli, [places.get(one, one) for one in words], input=text)
+
+    return call
+
+
+def test_the_manifest_is_read_from_standard_input(piped, orchestrator):
+    result = piped("plan", "-f", "-", "-i", "I")
+
+    assert result.exit_code == 10
+    assert result.stdout == orchestrator("plan", "-f", "F", "-i", "I").stdout
+
+
+@pytest.mark.parametrize(
+    ("words", "code"),
+    [
+        (("run",), 0),
+        (("status",), 0),
+        (("devices",), 0),
+        (("delete", "--yes"), 0),
+    ],
+)
+def test_every_command_takes_it(built, piped, words, code):
+    assert piped(*words, "-f", "-", "-i", "I").exit_code == code
+
+
+def test_the_report_takes_it(built, piped):
+    result = piped("report", "-f", "-", "-o", "-")
+
+    assert "rook-ceph/test" in result.stdout
+    assert result.exit_code == 0
+
+
+def test_a_problem_in_it_names_standard_input(piped):
+    result = piped("plan", "-f", "-", "-i", "I", text="kind: Pod\n")
+
+    assert result.exit_code == 2
+    assert result.stderr.startswith('Error: standard input:1: kind: "Pod": is not a CephCluster')
+
+
+def test_a_pipe_by_name_is_read_once_for_a_command_that_asks_twice(built, tmp_path):
+    pipe = tmp_path / "pipe"
+    os.mkfifo(pipe)
+    writer = threading.Thread(target=pipe.write_text, args=(MANIFEST,), daemon=True)
+    writer.start()
+
+    assert built("status", "-f", str(pipe), "-i", "I").exit_code == 0
+    writer.join()
+
+
+def test_a_watch_needs_a_file_that_can_be_read_again(piped, fake):
+    result = piped("run", "--watch", "-f", "-", "-i", "I")
+
+    assert result.exit_code == 2
+    assert (
+        "--watch reads the manifest again and again, but standard input can be read only once; "
+        "save it to a file, and name that with -f"
+    ) in " ".join(result.stderr.split())
+    assert fake.machines.runs == []
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+@pytest.mark.parametrize("end", ["\n", "\r\n", "\r"])
+def test_encodings_that_name_themselves_and_all_ends_of_lines_are_read(
+    orchestrator, tmp_path, encoding, end
+):
+    expected = orchestrator("plan", "-f", "F", "-i", "I").stdout
+    (tmp_path / "cluster.yaml").write_bytes(MANIFEST.replace("\n", end).encode(encoding))
+
+    assert orchestrator("plan", "-f", "F", "-i", "I").stdout == expected

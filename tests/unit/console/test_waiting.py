@@ -1,0 +1,32 @@
+"""If a look takes long, the slow hosts are named."""
+
+from orchestrator.ansible.events import Progress
+from orchestrator.console.waiting import PATIENCE_SECONDS, Waiting
+
+
+def progress(kind, host=""):
+    return Progress(run="1-facts", playbook="facts.yml", kind=kind, host=host)
+
+
+def test_hosts_that_do_not_answer_are_named_after_a_while():
+    said, timers = [], []
+    one = Waiting(said.append, lambda seconds, call: timers.append((seconds, call)))
+    one.on_progress(progress("task"))
+    for host in ("store-1", "store-2", "store-3"):
+        one.on_progress(progress("start", host))
+    one.on_progress(progress("ok", "store-2"))
+
+    ((seconds, call),) = timers
+    assert (seconds, said) == (PATIENCE_SECONDS, [])
+    call()
+    assert said == ["waiting for an answer from store-1, store-3"]
+
+
+def test_nothing_is_said_once_all_have_answered():
+    said, timers = [], []
+    one = Waiting(said.append, lambda _seconds, call: timers.append(call))
+    one.on_progress(progress("start", "store-1"))
+    one.on_progress(progress("unreachable", "store-1"))
+    timers[0]()
+
+    assert said == []

@@ -1,0 +1,61 @@
+"""Which Events the passes over pools and other objects write."""
+
+from types import SimpleNamespace
+
+import pytest
+
+from orchestrator.controller import object_passes
+from orchestrator.controller.object_passes import ObjectPasses
+from orchestrator.kinds import states
+from orchestrator.kinds.pools import BLOCK_POOL
+from orchestrator.kinds.states import Phase, State
+from orchestrator.stores.kubernetes.objects import Found
+from tests.unit.kinds.test_states import child
+
+RAW = {"metadata": {"namespace": "rook-ceph", "name": "images"}}
+NAME = 'CephBlockPool "rook-ceph/images"'
+STAYS = (
+    f"{NAME} will not be deleted until all dependents are removed: "
+    "CephBlockPoolRadosNamespaces: [a]"
+)
+
+
+@pytest.mark.parametrize(
+    ("state", "expected"),
+    [
+        (object_passes.BEGUN, []),
+        (
+            object_passes.WAITING,
+            [("Normal", "ReconcileRequeuing", f"{NAME} waits: the CephCluster is not ready yet")],
+        ),
+        (
+            State(phase=Phase.READY),
+            [("Normal", "ReconcileSucceeded", f"successfully configured {NAME}")],
+        ),
+        (
+            states.leaving(BLOCK_POOL, child("images")),
+            [
+                ("Normal", "Deleting", f"deleting {NAME}"),
+                ("Normal", "ReconcileStarted", f"starting the deletion of {NAME}"),
+            ],
+        ),
+        (
+            states.needed(BLOCK_POOL, child("images"), {"CephBlockPoolRadosNamespaces": ["a"]}),
+            [
+                (
+                    "Warning",
+                    "ReconcileFailed",
+                    f"failed to reconcile {NAME}. {STAYS}",
+                )
+            ],
+        ),
+    ],
+)
+def test_each_new_state_has_its_event(state, expected):
+    told, changed = [], [True, False]
+    store = SimpleNamespace(put=lambda _found, _state: changed.pop(0))
+    passes = ObjectPasses(objects=store, tell=lambda _raw, *event: told.append(event))
+    found = Found(kind=BLOCK_POOL, raw=RAW, child=child("images"))
+    passes._put(found, state)
+    passes._put(found, state)  # the status is the same as before
+    assert told == expected

@@ -1,0 +1,162 @@
+"""What is planned for users of applications, and for their keyrings on hosts."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds.clients import planning
+from orchestrator.kinds.clients.spec import ClientSpec
+from orchestrator.model.facts import AuthEntity, Keyring, Owned
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child, Objects
+from tests.fakes import facts
+from tests.fakes.clusters import cluster
+
+CAPS = {"mon": "profile rbd", "osd": "profile rbd pool=images"}
+ADMIN = AuthEntity(entity="client.admin", caps={"mon": "allow *"})
+GLANCE = AuthEntity(entity="client.glance", caps=CAPS, key_digest="sha256:1")
+HOSTS, PATH = "ceph-orchestrator/keyring-hosts", "ceph-orchestrator/keyring-path"
+PLACE = "/etc/ceph/ceph.client.glance.keyring"
+
+
+def room(*users, owned=(), **view):
+    """The healthy cluster with these users beside the admin."""
+    found = facts.view(auth=(ADMIN, *users), owned=Owned(clients=owned), **view)
+    return replace(facts.healthy(), cluster=found)
+
+
+def client(called="glance", annotations=None, **spec):
+    return Child(
+        key=ObjectKey("CephClient", "rook-ceph", called),
+        spec=ClientSpec.model_validate({"caps": CAPS, **spec}),
+        annotations=annotations or {},
+    )
+
+
+def planned(found, *clients):
+    return planning.plan(Objects(cluster=cluster(), children=clients or (client(),)), found)
+
+
+def lines(plan):
+    where = [f"{one.host}: " if one.host else "" for one in plan.changes]
+    return [
+        f"{at}{one.action} {one.subject}: {one.reason}"
+        for at, one in zip(where, plan.changes, strict=True)
+    ]
+
+
+@pytest.mark.parametrize("found", [room(), facts.empty("store-a")], ids=["known", "new cluster"])
+def test_a_user_that_is_missing_is_made(found):
+    plan = planned(found)
+    assert lines(plan) == [
+        "create user client.glance: caps: mon profile rbd, osd profile rbd pool=images"
+    ]
+    wanted = {"clients_wanted": [{"entity": "client.glance", "caps": CAPS}]}
+    assert (plan.roles, plan.hosts, plan.blocked) == ({"clients": wanted}, {}, ())
+
+
+def test_a_user_as_described_needs_nothing():
+    plan = planned(room(GLANCE))
+    assert (plan.changes, plan.roles, plan.blocked, plan.notices) == ((), {}, (), ())
+
+
+@pytest.mark.parametrize(
+    ("owned", "taken"),
+    [
+        (("client.glance",), ""),
+        ((), "; somebody else made this user, and now the manifest keeps it"),
+    ],
+)
+def test_other_caps_are_named_with_the_old_ones_and_who_made_the_user(owned, taken):
+    others = replace(GLANCE, caps={"mon": "profile rbd", "osd": "allow r", "mgr": "allow r"})
+    assert lines(planned(room(others, owned=owned))) == [
+        (
+            "set caps of user client.glance: mgr nothing instead of allow r, osd profile rbd "
+            f"pool=images instead of allow r; its key stays{taken}"
+        )
+    ]
+
+
+@pytest.mark.parametrize(
+    ("clients", "why"),
+    [
+        ([client("admin")], "admin: its name is taken: the cluster itself needs the user "),
+        ([client("osd.3")], "osd.3: its name is taken"),
+        ([client("crash")], "crash: its name is taken"),
+        ([client("a", name="x"), client("x")], "a: another CephClient has the same user client.x"),
+        (
+            [client(security={"cephx": {"keyType": "aes"}})],
+            (
+                "glance: the mons accept no keys of the type aes; remove "
+                "spec.security.cephx.keyType, or run: ceph mon set auth_allowed_ciphers aes256k,aes"
+            ),
+        ),
+    ],
+)
+def test_one_that_must_not_be_made_is_refused_and_the_others_are_made(clients, why):
+    plan = planned(room(ciphers=("aes256k",)), *clients, client("nova"))
+    assert plan.blocked[0].code == "ClientRefused"
+    assert plan.blocked[0].message.startswith(f"CephClient {why}")
+    assert [one.subject for one in plan.changes] == ["user client.nova"]
+
+
+def test_the_keyring_is_written_where_the_annotation_says():
+    wanted = client(annotations={HOSTS: "store-a, store-b"})
+    plan = planned(room(GLANCE), wanted)
+    assert lines(plan) == [
+        f"store-a: create {PLACE}: applications there are client.glance",
+        f"store-b: create {PLACE}: applications there are client.glance",
+    ]
+    entry = {"entity": "client.glance", "path": PLACE}
+    assert plan.hosts == {name: {"clients_keyrings": [entry]} for name in ("store-a", "store-b")}
+    assert plan.roles["clients"]["clients_wanted"][0]["entity"] == "client.glance"
+
+
+@pytest.mark.parametrize(
+    ("digest", "expected"),
+    [
+        ("sha256:1", []),
+        ("sha256:2", ["store-a: update /srv/key: client.glance has another key in Ceph"]),
+    ],
+)
+def test_a_keyring_is_written_again_if_the_key_is_another_one(digest, expected):
+    found = room(GLANCE)
+    keyring = Keyring(path="/srv/key", keys={"client.glance": digest})
+    found = facts.changed(found, replace(found.hosts["store-a"], keyrings=(keyring,)))
+    plan = planned(found, client(annotations={HOSTS: "store-a", PATH: "/srv/key"}))
+    assert lines(plan) == expected
+
+
+@pytest.mark.parametrize(
+    ("annotations", "why"),
+    [
+        ({HOSTS: "app-1"}, f"{PLACE} is not written: the inventory has no such host"),
+        ({HOSTS: "store-c"}, f"{PLACE} is not written: it does not answer"),
+        ({HOSTS: "store-a", PATH: "key"}, "must be the absolute path of a file: key"),
+        ({HOSTS: "store-a", PATH: "/etc/../key"}, "must be the absolute path of a file"),
+    ],
+)
+def test_a_keyring_that_cannot_be_written_is_named_and_its_user_is_made(annotations, why):
+    found = facts.changed(room(), facts.silent("store-c"))
+    plan = planned(found, client(annotations=annotations))
+    (reason,) = plan.blocked
+    assert (reason.code, why in reason.message) == ("KeyringNotWritten", True)
+    assert [one.subject for one in plan.changes] == ["user client.glance"]
+
+
+def test_nothing_is_planned_without_ceph_s_list_of_users():
+    found = replace(facts.healthy(), cluster=facts.view(auth=()))
+    assert planned(found).blocked == (planning.UNKNOWN,)
+
+
+def test_a_keyring_on_a_node_of_kubernetes_is_not_written():
+    found = facts.changed(room(GLANCE), replace(facts.host("store-a"), pods=True))
+    plan = planned(found, client(annotations={HOSTS: "store-a"}))
+    assert plan.hosts == {}
+    assert [one.code for one in plan.notices] == ["KeyringNotWritten"]
+
+
+def test_a_rotation_has_no_effect_and_says_so():
+    cephx = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}
+    (notice,) = planned(room(GLANCE), client(security={"cephx": cephx})).notices
+    assert notice.code == "ClientKeepsKey"

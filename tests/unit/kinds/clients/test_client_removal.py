@@ -1,0 +1,53 @@
+"""What goes with a deleted CephClient."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds.clients import removal
+from orchestrator.model.facts import Keyring
+from tests.fakes import facts
+from tests.unit.kinds.clients.test_client_planning import GLANCE, PATH, client, lines, room
+
+PLACE = "/srv/keyring"
+
+
+def keeping(found, name, **keys):
+    """The same hosts, where `name` has a file that we wrote, with these keys."""
+    host = replace(found.hosts[name], keyrings=(Keyring(path=PLACE, keys=keys),))
+    return replace(found, hosts={**found.hosts, name: host})
+
+
+def test_the_user_goes_with_the_files_that_we_wrote():
+    found = keeping(room(GLANCE), "store-b", **{"client.glance": "sha256:1"})
+    plan = removal.plan(client(), found)
+    assert lines(plan) == [
+        "remove user client.glance: applications with its key lose their access",
+        f"store-b: remove {PLACE}: its key is of no use any more",
+    ]
+    assert plan.roles == {"clients": {"clients_removed": ["client.glance"]}}
+    entry = {"entity": "client.glance", "path": PLACE}
+    assert plan.hosts == {"store-b": {"clients_keyrings_removed": [entry]}}
+
+
+def test_a_file_that_an_interrupted_removal_left_goes_too():
+    found = keeping(room(), "store-b", **{"client.glance": "sha256:1"})
+    assert lines(removal.plan(client(), found)) == [
+        f"store-b: remove {PLACE}: its key is of no use any more"
+    ]
+
+
+def test_nothing_is_left_to_remove():
+    found = keeping(room(), "store-b", **{"client.other": "sha256:1"})
+    assert removal.plan(client(annotations={PATH: PLACE}), found).changes == ()
+
+
+@pytest.mark.parametrize("name", ["admin", "bootstrap-osd", "crash"])
+def test_a_refused_name_never_takes_a_user_of_the_cluster_away(name):
+    admin = replace(GLANCE, entity=f"client.{name}")
+    assert removal.plan(client(name), room(admin)).changes == ()
+
+
+def test_unknown_users_are_not_taken_for_gone():
+    unknown = replace(facts.healthy(), cluster=facts.view(auth=()))
+    assert [one.code for one in removal.plan(client(), unknown).blocked] == ["ClientsUnknown"]

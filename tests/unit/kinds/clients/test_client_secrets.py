@@ -1,0 +1,98 @@
+"""In Kubernetes a CephClient has a Secret with the key of its user."""
+
+import hashlib
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds.clients import CLIENT, planning, secrets
+from orchestrator.model.facts import UserSecret
+from orchestrator.model.objects import Objects
+from tests.fakes import facts
+from tests.fakes.clusters import cluster
+from tests.unit.kinds.clients.test_client_planning import GLANCE, client, room
+
+NAME = "rook-ceph-client-glance"
+OWNER = {"kind": "CephClient", "name": "glance", "uid": "u-2"}
+ID = f"sha256:{hashlib.sha256(b'glance').hexdigest()}"
+GOOD = {"glance": "sha256:1", "userID": ID, "userKey": "sha256:1"}
+
+
+def nodes(*held, users=(GLANCE,)):
+    node = replace(facts.host("store-a"), pods=True, user_secrets=held)
+    return facts.changed(room(*users), node)
+
+
+def secret(owner="u-2", name=NAME, **values):
+    return UserSecret(name=name, owner=owner, values={**GOOD, **values})
+
+
+def mine(**spec):
+    return replace(client(**spec), uid="u-2")
+
+
+def planned(found, **spec):
+    return planning.plan(Objects(cluster=cluster(), children=(mine(**spec),)), found)
+
+
+def lines(plan):
+    return [f"{one.action} {one.subject}" for one in plan.changes]
+
+
+def test_a_new_user_and_its_secret_are_made_in_one_run():
+    plan = planned(nodes(users=()))
+    assert lines(plan) == ["create user client.glance", f"create Secret {NAME}"]
+    (entry,) = plan.roles["clients"]["clients_secrets"]
+    assert entry == {
+        "name": NAME,
+        "owner": OWNER,
+        "texts": {"userID": "glance"},
+        "keys": {"glance": "client.glance", "userKey": "client.glance"},
+        "labels": {},
+    }
+
+
+def test_the_old_key_of_a_user_that_is_gone_is_replaced_in_the_same_run():
+    plan = planned(nodes(replace(secret(), intact=True), users=()))
+    assert lines(plan) == ["create user client.glance"]
+    assert plan.roles["clients"]["clients_secrets"]
+
+
+def test_the_secret_of_rook_is_right_as_it_is():
+    assert planned(nodes(secret())).changes == ()
+
+
+@pytest.mark.parametrize(
+    "values", [{"userKey": "sha256:2"}, {"userID": "sha256:2"}, {"more": "sha256:3"}]
+)
+def test_an_edited_secret_is_written_again(values):
+    plan = planned(nodes(secret(**values)))
+    assert lines(plan) == [f"update Secret {NAME}"]
+    assert plan.roles["clients"]["clients_wanted"][0]["entity"] == "client.glance"
+
+
+def test_the_secret_of_another_object_is_not_ours():
+    assert lines(planned(nodes(secret(owner="u-3")))) == [f"create Secret {NAME}"]
+
+
+def test_a_secret_has_the_user_s_name_in_ceph_and_only_keys_that_kubernetes_allows():
+    user = replace(GLANCE, entity="client.a@b")
+    (entry,) = planned(nodes(users=(user,)), name="a@b").roles["clients"]["clients_secrets"]
+    assert (entry["texts"], entry["keys"]) == ({"userID": "a@b"}, {"userKey": "client.a@b"})
+
+
+def test_a_secret_under_another_name_replaces_the_old_one():
+    plan = planned(nodes(secret()), secretName="keys")
+    assert lines(plan) == ["create Secret keys", f"remove Secret {NAME}"]
+
+
+def test_an_unwanted_secret_is_removed():
+    plan = planned(nodes(secret()), removeSecret=True)
+    (entry,) = plan.roles["clients"]["clients_secrets"]
+    assert entry == {"name": NAME, "owner": OWNER, "state": "absent"}
+    assert planned(nodes(), removeSecret=True).changes == ()
+
+
+def test_the_status_names_the_secret_once_it_is_there():
+    assert secrets.reported(mine(), nodes()) == {"info": {}}
+    assert CLIENT.reported(mine(), nodes(secret())) == {"info": {"secretName": NAME}}

@@ -1,0 +1,259 @@
+"""What is planned for filesystems: their pools, their MDS, and what Ceph would never finish."""
+
+import json
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds.filesystems import planning
+from orchestrator.kinds.filesystems.mds import Daemons
+from orchestrator.kinds.filesystems.spec import FilesystemSpec
+from orchestrator.model.facts import (
+    AuthEntity,
+    DaemonType,
+    Filesystem,
+    Osd,
+    Pool,
+    Setting,
+)
+from orchestrator.model.names import HostName, ObjectKey, OsdId
+from orchestrator.model.objects import Child, Objects
+from tests.fakes import facts
+from tests.fakes.clusters import cluster
+
+SPEC = {
+    "metadataPool": {"replicated": {"size": 3}},
+    "dataPools": [{"replicated": {"size": 3}}],
+    "metadataServer": {"activeCount": 1, "activeStandby": True},
+}
+POOLS = tuple(
+    Pool(id=number, name=name, rule=name, applications=("cephfs",))
+    for number, name in enumerate(("files-metadata", "files-data0"), 1)
+)
+FILES = Filesystem(
+    name="files",
+    metadata_pool="files-metadata",
+    data_pools=("files-data0",),
+    standby_replay=True,
+    ranks=1,
+    active=("files-a",),
+)
+
+
+def read(spec):
+    return FilesystemSpec.model_validate_json(json.dumps(spec))
+
+
+def room(*mds, hosts="abc", without="", **view):
+    """A healthy cluster whose hosts have the package, with MDS such as `files-a` by host."""
+    found = facts.healthy()
+    osds = tuple(
+        Osd(id=OsdId(at), uuid=facts.uuid(at), up=True, in_=True, host=f"store-{one}")
+        for at, one in enumerate("abc")
+    )
+    above = {f"store-{one}": {"root": "default"} for one in "abc"}
+    seen = {"osds": osds, "crush_hosts": above, "pools": (), "filesystems": (), **view}
+    own = [
+        replace(
+            host,
+            binaries=(*host.binaries, *(() if host.name[-1] in without else ("ceph-mds",))),
+            daemons=(*host.daemons, *(one for name, one in mds if name == host.name[-1])),
+        )
+        for host in found.hosts.values()
+        if host.name[-1] in hosts
+    ]
+    return replace(found, hosts=facts.hosts(*own), cluster=facts.view(**seen))
+
+
+def mds(on, name, **values):
+    spec = read(SPEC)
+    own = Daemons(name="files", spec=spec, cluster=cluster().spec, facts=facts.healthy())
+    record = own._target(name, HostName("")).record
+    return on, facts.daemon(DaemonType.MDS, name, **{"record": record, **values})
+
+
+def served(*found, **view):
+    """The filesystem as SPEC wants it."""
+    config = tuple(
+        Setting(section=f"mds.files-{letter}", name="mds_join_fs", value="files")
+        for letter in "abc"
+    )
+    return room(*found, **{"pools": POOLS, "filesystems": (FILES,), "config": config, **view})
+
+
+BOTH = (mds("a", "files-a"), mds("b", "files-b"))
+
+
+def child(name="files", **spec):
+    return Child(key=ObjectKey("CephFilesystem", "rook-ceph", name), spec=read({**SPEC, **spec}))
+
+
+def planned(found, *others, **spec):
+    children = (child(**spec), *others)
+    return planning.plan(Objects(cluster=cluster(), children=children), found)
+
+
+def lines(plan):
+    return [f"{one.action} {one.subject} {one.host or ''}".strip() for one in plan.changes]
+
+
+def server(**values):
+    return {"metadataServer": {**SPEC["metadataServer"], **values}}
+
+
+def codes(reasons):
+    return [one.code for one in reasons]
+
+
+def test_a_new_filesystem_gets_pools_and_daemons_on_different_hosts_in_one_run():
+    plan = planned(room())
+    assert lines(plan) == [
+        "create pool files-metadata",
+        "create pool files-data0",
+        "create mds.files-a store-a",
+        "create mds.files-b store-b",
+        "create filesystem files",
+    ]
+    assert list(plan.roles) == ["pools", "mds", "filesystems"]
+    assert plan.roles["filesystems"]["filesystems_wanted"] == [
+        {
+            "name": "files",
+            "metadata_pool": "files-metadata",
+            "data_pools": ["files-data0"],
+            "max_mds": 1,
+            "standby_replay": True,
+            "standbys_wanted": 1,
+        }
+    ]
+    assert [one["id"] for own in plan.hosts.values() for one in own["mds_daemons"]] == [
+        "files-a",
+        "files-b",
+    ]
+    assert (plan.blocked, plan.notices) == ((), ())
+
+
+def test_a_filesystem_as_described_needs_nothing():
+    plan = planned(served(*BOTH))
+    assert (plan.changes, plan.roles, plan.hosts, plan.blocked, plan.notices) == (
+        (),
+        {},
+        {},
+        (),
+        (),
+    )
+
+
+def test_a_stopped_mds_is_started_again():
+    plan = planned(served(BOTH[0], mds("b", "files-b", active="failed")))
+    assert lines(plan) == ["start mds.files-b store-b"]
+    assert list(plan.hosts) == ["store-b"]
+
+
+def test_more_active_mds_get_more_daemons():
+    plan = planned(served(*BOTH), **server(activeCount=2))
+    assert lines(plan) == [
+        "create mds.files-c store-c",
+        "create mds.files-d store-a",
+        "set max_mds of filesystem files",
+        "set standbys_wanted of filesystem files",
+    ]
+    assert codes(plan.notices) == ["MdsTogether"]
+
+
+def test_fewer_mds_leave_with_their_users_and_options():
+    found = replace(FILES, max_mds=2, standbys_wanted=2)
+    plan = planned(served(*BOTH, mds("c", "files-c"), filesystems=(found,)))
+    assert lines(plan)[-1] == "remove mds.files-c store-c"
+    assert plan.hosts == {"store-c": {"mds_removed": [{"id": "files-c"}]}}
+    given = plan.roles["filesystems"]
+    assert given["mds_removed_users"] == ["mds.files-c"]
+    assert given["mds_removed_settings"] == [{"section": "mds.files-c", "name": "mds_join_fs"}]
+
+
+def test_mds_that_others_have_set_up_stay():
+    assert planned(served(*BOTH, mds("c", "files-c", record=""))).changes == ()
+
+
+def test_the_cache_gets_its_share_of_the_memory():
+    plan = planned(room(), **server(resources={"limits": {"memory": "8Gi"}}))
+    values = {one["name"]: one["value"] for one in plan.roles["mds"]["mds_settings"]}
+    assert values == {"mds_join_fs": "files", "mds_cache_memory_limit": str(4 * 1024**3)}
+    limit = {"memory_limit": 8 * 1024**3}
+    assert plan.hosts[HostName("store-a")]["mds_daemons"][0]["resources"] == limit
+
+
+def test_without_the_package_nothing_is_made_and_the_hosts_are_named():
+    plan = planned(room(without="abc"))
+    assert codes(plan.blocked) == ["FilesystemImpossible"]
+    assert codes(plan.notices) == ["MdsPlacement", *["MissingPackage"] * 3]
+    assert (plan.changes, plan.roles) == ((), {})
+
+
+def test_a_single_mds_is_told():
+    assert codes(planned(room(), **server(activeStandby=False)).notices) == ["MdsNoStandby"]
+
+
+def test_mds_go_to_the_hosts_of_their_group():
+    found = room()
+    host = replace(found.hosts[HostName("store-c")], groups=("mdss",))
+    plan = planned(facts.changed(found, host))
+    assert set(plan.hosts) == {"store-c"}
+
+
+def test_an_anti_affinity_of_rooks_examples_keeps_them_apart():
+    label = {"matchExpressions": [{"key": "app", "operator": "In", "values": ["rook-ceph-mds"]}]}
+    term = {"labelSelector": label, "topologyKey": "kubernetes.io/hostname"}
+    apart = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}
+    plan = planned(room(), **server(activeCount=2, placement=apart))
+    assert len(plan.hosts) == 3
+    assert "MdsPlacement" in codes(plan.notices)
+
+
+def test_an_mds_that_may_be_on_a_silent_host_is_not_made_twice():
+    found = served(BOTH[0], auth=(AuthEntity(entity="mds.files-b", caps={}),))
+    assert planned(facts.changed(found, facts.silent("store-b"))).changes == ()
+
+
+@pytest.mark.parametrize(
+    ("spec", "name"),
+    [
+        ({"dataPools": [{"name": "a", "replicated": {"size": 3}}]}, "files-a"),
+        (
+            {
+                "preservePoolNames": True,
+                "metadataPool": {"name": "meta", "replicated": {"size": 3}},
+                "dataPools": [{"name": "a", "replicated": {"size": 3}}],
+            },
+            "a",
+        ),
+    ],
+    ids=["name", "whole-name"],
+)
+def test_pools_have_rooks_names(spec, name):
+    assert planned(room(), **spec).changes[1].subject == f"pool {name}"
+
+
+def test_what_ceph_did_not_tell_is_not_taken_for_nothing():
+    assert codes(planned(room(filesystems=None)).blocked) == ["FilesystemsUnknown"]
+
+
+def test_a_filesystem_that_cannot_be_made_does_not_hold_up_the_others():
+    ssd = {"dataPools": [{"replicated": {"size": 3}, "deviceClass": "ssd"}]}
+    plan = planned(room(), child("other", **ssd))
+    assert codes(plan.blocked) == ["PoolImpossible"]
+    assert "create filesystem files" in lines(plan)
+    assert not any("other" in line for line in lines(plan))
+
+
+def test_mds_are_kept_running_while_a_new_pool_has_no_place():
+    found = served(BOTH[0], mds("b", "files-b", active="failed"))
+    more = [*SPEC["dataPools"], {"replicated": {"size": 3}, "deviceClass": "ssd", "name": "b"}]
+    plan = planned(found, dataPools=more)
+    assert codes(plan.blocked) == ["PoolImpossible"]
+    assert lines(plan) == ["start mds.files-b store-b"]
+
+
+def test_a_pool_without_places_holds_up_its_filesystem():
+    plan = planned(room(crush_hosts={"store-a": {"root": "default"}}))
+    assert "PoolImpossible" in codes(plan.blocked)
+    assert not any("filesystem" in line for line in lines(plan))

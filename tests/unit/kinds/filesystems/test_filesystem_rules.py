@@ -1,0 +1,79 @@
+"""Mistakes in filesystems and in their groups, each with its place in the manifest."""
+
+import json
+
+import pytest
+
+from orchestrator.kinds import filesystems
+from orchestrator.model.manifest import children, rule
+from tests.fakes.clusters import cluster
+from tests.unit.kinds.filesystems.test_filesystem_planning import SPEC
+
+CODED = {"erasureCoded": {"dataChunks": 2, "codingChunks": 1}}
+COPIES = {"replicated": {"size": 3}}
+
+
+def findings(kind, rules, spec):
+    found = rule.apply(rules, kind.spec.model_validate_json(json.dumps(spec)), ())
+    return [".".join(map(str, one.path)) for one in found]
+
+
+@pytest.mark.parametrize(
+    ("spec", "paths"),
+    [
+        ({}, []),
+        ({"dataPools": [COPIES, {**CODED, "name": "wide"}]}, []),
+        ({"dataPools": [CODED]}, ["dataPools.0.erasureCoded"]),
+        ({"metadataPool": CODED}, ["metadataPool.erasureCoded"]),
+        ({"dataPools": [{}]}, ["dataPools.0"]),
+        ({"metadataPool": {}, "dataPools": []}, []),
+        (
+            {"dataPools": [{**COPIES, "name": "a"}, {**COPIES, "name": "a"}]},
+            ["dataPools.0.name", "dataPools.1.name"],
+        ),
+        ({"preservePoolNames": True}, ["metadataPool.name", "dataPools.0.name"]),
+    ],
+    ids=["good", "wide", "first", "metadata", "nothing", "existing", "twice", "unnamed"],
+)
+def test_a_filesystem_that_ceph_would_refuse_is_refused(spec, paths):
+    kind = filesystems.FILESYSTEM
+    assert findings(kind, kind.refusals, {**SPEC, **spec}) == paths
+
+
+def test_a_probe_may_run_any_command():
+    probe = {"probe": {"exec": {"command": ["sh", "-c", "ask ${NAME} '{{ x }}'"]}}}
+    server = {**SPEC["metadataServer"], "livenessProbe": probe}
+    raw = {
+        "apiVersion": "ceph.rook.io/v1",
+        "kind": "CephFilesystem",
+        "metadata": {"name": "files", "namespace": "rook-ceph"},
+        "spec": {**SPEC, "metadataServer": server},
+    }
+    found = children.in_kubernetes(raw, filesystems.FILESYSTEM)
+    child, problems = children.single(found, cluster())
+    assert problems == ()
+    assert child.spec.metadata_server.liveness_probe.probe.exec.command[2].startswith("ask ${NAME}")
+
+
+def test_pools_that_are_named_by_their_place_are_told():
+    kind, pools = filesystems.FILESYSTEM, [{**COPIES, "name": "a"}, COPIES]
+    assert findings(kind, kind.warnings, {**SPEC, "dataPools": pools}) == ["dataPools.1.name"]
+
+
+def test_pools_in_a_stretch_cluster_have_four_copies():
+    zones = [{"name": name, "arbiter": name == "a"} for name in "abc"]
+    stretched = cluster(mon={"count": 5, "stretchCluster": {"zones": tuple(zones)}}).spec
+    spec = filesystems.FILESYSTEM.spec.model_validate_json(json.dumps(SPEC))
+    found = [one.path for one in filesystems.FILESYSTEM.fits(spec, stretched)]
+    assert found == [("metadataPool", "replicated", "size"), ("dataPools", 0, "replicated", "size")]
+
+
+@pytest.mark.parametrize(
+    ("pinning", "paths"),
+    [({}, []), ({"export": 1}, []), ({"export": 1, "random": 0.5}, ["pinning"])],
+    ids=["none", "one", "two"],
+)
+def test_a_group_is_pinned_in_one_way(pinning, paths):
+    kind = filesystems.SUB_VOLUME_GROUP
+    spec = {"filesystemName": "files", "pinning": pinning}
+    assert findings(kind, kind.refusals, spec) == paths

@@ -1,0 +1,83 @@
+"""What is planned for groups for subvolumes."""
+
+import json
+from dataclasses import replace
+
+from orchestrator.kinds.filesystems import SUB_VOLUME_GROUP, groups
+from orchestrator.kinds.filesystems.group_spec import GroupSpec
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import ObjectPlan
+from tests.fakes.clusters import cluster
+from tests.unit.kinds.filesystems.test_filesystem_planning import SPEC, read, room, served
+
+FILES = Child(key=ObjectKey("CephFilesystem", "rook-ceph", "files"), spec=read(SPEC))
+
+
+def read_group(**spec):
+    return GroupSpec.model_validate_json(json.dumps(spec))
+
+
+def group(**spec):
+    given = read_group(**{"filesystemName": "files", **spec})
+    key = ObjectKey("CephFilesystemSubVolumeGroup", "rook-ceph", "team-a")
+    return Child(key=key, spec=given)
+
+
+def planned(found, *children):
+    return groups.plan(Objects(cluster=cluster(), children=children), found)
+
+
+def test_a_group_is_made_in_the_same_run_as_its_filesystem():
+    plan = planned(room(made={}), FILES, group(quota="1Gi", name="csi"))
+    (change,) = plan.changes
+    assert change.subject == "group csi of filesystem files"
+    (entry,) = plan.roles["subvolume_groups"]["subvolume_groups_wanted"]
+    assert entry == {
+        "filesystem": "files",
+        "name": "csi",
+        "size": 1024**3,
+        "pool": "",
+        "pinning": "distributed",
+        "pinned": "1",
+        "record": entry["record"],
+    }
+
+
+def test_a_group_that_was_made_as_described_needs_nothing():
+    one = group(pinning={"export": 0})
+    record = groups.entry(one)["record"]
+    made = {"CephFilesystemSubVolumeGroup/files/team-a": f"{record}-0"}
+    assert planned(served(made=made), one) == ObjectPlan()
+    (change,) = planned(served(made=made), group(pinning={"export": 1})).changes
+    assert (change.action, "its description changed" in change.reason) == ("update", True)
+
+
+def test_a_group_is_made_again_in_a_filesystem_that_was_made_again():
+    record = groups.entry(group())["record"]
+    made = {"CephFilesystemSubVolumeGroup/files/team-a": f"{record}-7"}
+    assert [one.action for one in planned(served(made=made), group()).changes] == ["create"]
+
+
+def test_a_group_without_its_filesystem_waits():
+    plan = planned(room(made={}), group())
+    assert [one.code for one in plan.blocked] == ["SubVolumeGroupWaits"]
+    assert plan.changes == ()
+
+
+def test_the_status_has_the_values_of_rook():
+    one = replace(group(), key=replace(group().key, name="group-a"))
+    profile = SUB_VOLUME_GROUP.profile(replace(one, spec=read_group(filesystemName="myfs")))
+    assert profile.cluster_id == "4df0bb6e1b7ddc0c1ea080cbe043dd1a"
+    assert SUB_VOLUME_GROUP.reported(one, room()) == {"info": {"pinning": "distributed=1"}}
+
+
+def test_what_ceph_did_not_tell_is_not_taken_for_nothing():
+    plan = planned(served(made=None), group())
+    assert [one.code for one in plan.blocked] == ["SubVolumeGroupsUnknown"]
+
+
+def test_fields_for_kubernetes_are_named():
+    plan = planned(served(made={}), group(clusterID="mine"))
+    assert "spec.clusterID" in plan.notices[0].message
+    assert replace(plan, notices=()) == planned(served(made={}), group())

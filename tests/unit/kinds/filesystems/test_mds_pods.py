@@ -1,0 +1,98 @@
+"""The MDS of a filesystem in Kubernetes: no node is chosen, and active ones restart last."""
+
+from dataclasses import replace
+
+import pytest
+
+from tests.fakes import facts
+from tests.unit.kinds.filesystems.test_filesystem_planning import (
+    FILES,
+    codes,
+    lines,
+    planned,
+    served,
+    server,
+)
+
+VERSION = "ceph version 20.2.4 (7f79) tentacle (stable)"
+
+
+def pods(*records, image="20.2.4", **view):
+    """The filesystem `files` in Kubernetes. All its MDS are reported with the first node."""
+    ids = (f"files-{letter}" for letter in "abc")
+    found = [
+        facts.daemon(facts.DaemonType.MDS, name, record=record)
+        for name, record in zip(ids, records, strict=False)
+    ]
+    seen = served(**{"versions": {"mon": {VERSION: 3}, "osd": {VERSION: 3}}, **view})
+    hosts = [replace(one, pods=True, ceph_version=image) for one in seen.hosts.values()]
+    first = replace(hosts[0], daemons=(*hosts[0].daemons, *found))
+    return replace(seen, hosts=facts.hosts(first, *hosts[1:]))
+
+
+def daemons(plan):
+    ((place, given),) = plan.hosts.items()
+    assert place == "store-a"
+    return given["mds_daemons"]
+
+
+@pytest.fixture
+def records():
+    return {one["id"][-1]: one["record"] for one in daemons(planned(pods()))}
+
+
+def test_missing_mds_are_made_for_their_object():
+    plan = planned(pods(filesystems=()))
+    assert lines(plan) == ["create mds.files-a", "create mds.files-b", "create filesystem files"]
+    owner = daemons(plan)[0]["object"]
+    assert (owner["kind"], owner["name"], owner["staying"]) == ("CephFilesystem", "files", 1)
+
+
+def test_a_second_pass_changes_nothing(records):
+    plan = planned(pods(records["a"], records["b"]))
+    assert (plan.changes, plan.roles, plan.hosts, plan.blocked, plan.notices) == (
+        (),
+        {},
+        {},
+        (),
+        (),
+    )
+
+
+def test_the_active_mds_restarts_last_and_the_run_waits_for_it():
+    plan = planned(pods("old", "old"))
+    assert lines(plan) == ["update mds.files-b", "update mds.files-a"]
+    assert [one["id"] for one in daemons(plan)] == ["files-b", "files-a"]
+    assert list(plan.roles) == ["mds", "filesystems"]
+
+
+def test_a_filesystem_without_an_active_mds_is_not_ready(records):
+    plan = planned(pods(records["a"], records["b"], filesystems=(replace(FILES, active=()),)))
+    (change,) = plan.changes
+    assert (change.subject, change.reason) == ("filesystem files", "0 of 1 MDS are active")
+
+
+def test_mds_are_upgraded_after_the_osds(records):
+    plan = planned(pods(records["a"], f"{records['b']}.stale", image="20.3.0"))
+    assert (codes(plan.blocked), plan.changes) == (["FilesystemWaits"], ())
+    assert plan.blocked[0].transient
+
+
+def test_a_surplus_mds_leaves_with_its_user(records):
+    alone = server(activeStandby=False)
+    found = replace(FILES, standby_replay=False, standbys_wanted=0)
+    first = daemons(planned(pods(filesystems=(found,)), **alone))[0]["record"]
+    plan = planned(pods(first, records["b"], filesystems=(found,)), **alone)
+    assert lines(plan) == ["remove mds.files-b"]
+    assert plan.hosts == {"store-a": {"mds_removed": [{"id": "files-b"}]}}
+    assert plan.roles["filesystems"]["mds_removed_users"] == ["mds.files-b"]
+
+
+def test_for_an_upgrade_a_single_mds_works_alone_and_then_all_are_active_again(records):
+    old = {"ceph version 19.2.3 (0123) squid (stable)": 2}
+    versions = {"mon": {VERSION: 3}, "osd": {VERSION: 3}, "mds": old}
+    plan = planned(pods(*(f"{records[one]}.stale" for one in "ab"), versions=versions))
+    (alone,) = plan.roles["mds"]["mds_alone"]
+    assert (alone["name"], alone["max_mds"], alone["standby_replay"]) == ("files", 1, False)
+    (after,) = plan.roles["filesystems"]["filesystems_wanted"]
+    assert after["standby_replay"]

@@ -1,0 +1,52 @@
+"""A pool that was renamed or moved in the manifest never becomes a new, empty one."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.model.facts import Pool
+from tests.unit.kinds.filesystems.test_filesystem_planning import (
+    BOTH,
+    FILES,
+    POOLS,
+    codes,
+    lines,
+    planned,
+    served,
+)
+
+COPIES = {"replicated": {"size": 3}}
+WIDE = Pool(id=3, name="files-wide", rule="files-wide", applications=("cephfs",))
+TWO = replace(FILES, data_pools=("files-data0", "files-wide"))
+
+
+@pytest.mark.parametrize(
+    ("pools", "name"),
+    [
+        ([{"name": "bulk", **COPIES}], "files-bulk"),
+        ([{"name": "wide", **COPIES}, COPIES], "files-data1"),
+    ],
+    ids=["renamed", "moved"],
+)
+def test_the_new_name_is_refused_and_both_are_named(pools, name):
+    found = served(*BOTH, pools=(*POOLS, WIDE), filesystems=(TWO,))
+    plan = planned(found, dataPools=pools)
+    assert (lines(plan), codes(plan.blocked)) == ([], ["FilesystemPoolRenamed"])
+    assert f"ceph osd pool rename files-data0 {name}" in plan.blocked[0].message
+
+
+def test_an_additional_pool_is_made():
+    plan = planned(served(*BOTH), dataPools=[COPIES, {"name": "wide", **COPIES}])
+    assert lines(plan) == ["create pool files-wide", "set pool files-wide of filesystem files"]
+
+
+def test_a_pool_that_somebody_else_added_prevents_nothing():
+    theirs = replace(FILES, data_pools=("files-data0", "archive"))
+    found = served(*BOTH, filesystems=(theirs,))
+    assert planned(found, dataPools=[COPIES, {"name": "wide", **COPIES}]).blocked == ()
+
+
+def test_a_renamed_pool_for_metadata_is_not_made_and_told():
+    plan = planned(served(*BOTH), metadataPool={"name": "meta", **COPIES})
+    assert lines(plan) == []
+    assert "FilesystemDiffers" in codes(plan.notices)

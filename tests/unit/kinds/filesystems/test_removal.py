@@ -1,0 +1,79 @@
+"""What goes with a deleted CephFilesystem, and what stays."""
+
+from dataclasses import replace
+
+from orchestrator.kinds.filesystems import removal
+from orchestrator.model.facts import AuthEntity, Pool
+from tests.unit.kinds.filesystems.test_filesystem_planning import (
+    BOTH,
+    FILES,
+    POOLS,
+    child,
+    codes,
+    served,
+)
+
+USERS = tuple(AuthEntity(entity=f"mds.{name}", caps={}) for name in ("files-a", "other-a"))
+OURS = tuple(replace(pool, owner="CephFilesystem=files") for pool in POOLS)
+NOTHING = served(config=(), filesystems=(), pools=())
+
+
+def removed(found, **spec):
+    plan = removal.plan(child(**spec), found)
+    return [one.subject for one in plan.changes], plan.roles
+
+
+def test_a_filesystem_goes_with_its_pools_and_daemons():
+    subjects, roles = removed(served(BOTH[0], auth=USERS, pools=OURS))
+    assert subjects == [
+        "filesystem files",
+        "pool files-metadata",
+        "pool files-data0",
+        "mds.files-a",
+        "mds.files-b",
+        "mds.files-c",
+    ]
+    ((entry,),) = roles["filesystems"].values()
+    assert (entry["name"], entry["pools"]) == ("files", ["files-metadata", "files-data0"])
+    assert (entry["mds"], entry["users"]) == ([{"id": "files-a"}], ["mds.files-a"])
+    assert {"section": "mds.files-c", "name": "mds_join_fs"} in entry["settings"]
+
+
+def test_nothing_is_left_to_do_once_all_of_it_is_gone():
+    assert removed(NOTHING) == ([], {})
+
+
+def test_pools_of_others_stay():
+    shared = Pool(id=7, name="files-data0", rule="r", applications=("cephfs", "rbd"))
+    other = replace(FILES, name="other", data_pools=())
+    found = served(pools=(POOLS[0], shared), filesystems=(FILES, other), config=())
+    assert removed(found)[0] == ["filesystem files"]
+
+
+def test_a_filesystem_can_be_preserved():
+    for spec in ({"preserveFilesystemOnDelete": True}, {"dataPools": []}):
+        subjects, roles = removed(served(BOTH[0], config=()), **spec)
+        assert subjects == ["mds.files-a"]
+        (entry,) = roles["filesystems"]["filesystems_removed"]
+        assert (entry["name"], entry["preserve"], entry["pools"]) == ("files", True, [])
+
+
+def test_what_ceph_did_not_tell_is_not_taken_for_gone():
+    assert codes(removal.plan(child(), served(filesystems=None)).blocked) == ["FilesystemsUnknown"]
+
+
+def test_on_hosts_pools_that_somebody_else_made_stay():
+    theirs = tuple(replace(pool, owner="") for pool in OURS)
+    assert removed(served(pools=theirs, config=()))[0] == ["filesystem files"]
+
+
+def test_a_filesystem_that_was_made_here_is_known_by_its_pools():
+    (found,) = removal.made(served(pools=OURS))
+    assert (found.key.name, found.spec.preserve_filesystem_on_delete) == ("files", False)
+    staying = tuple(replace(pool, owner=f"{pool.owner}=stays") for pool in OURS)
+    assert list(removal.made(served(pools=staying, filesystems=(), config=()))) == []
+
+
+def test_a_filesystem_of_others_is_not_ours_because_of_one_pool_that_we_added():
+    theirs = (replace(OURS[0], owner=""), *OURS[1:])
+    assert list(removal.made(served(pools=theirs))) == []

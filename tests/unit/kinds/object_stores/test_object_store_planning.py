@@ -1,0 +1,209 @@
+"""What is planned for object stores: pools, then realm and zone, then gateways."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds.object_stores import planning
+from orchestrator.kinds.object_stores.gateways import Gateways
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model.facts import AuthEntity, DaemonType, Facts, Osd, Pool
+from orchestrator.model.names import ObjectKey, OsdId
+from orchestrator.model.objects import Child, Objects
+from tests.fakes import facts
+from tests.fakes.clusters import cluster
+
+COPIES = {"replicated": {"size": 3}}
+SMALLEST = {"metadataPool": COPIES, "dataPool": COPIES, "gateway": {"port": 80, "instances": 2}}
+PROGRAMS = (*facts.PROGRAMS, "radosgw")
+POOLS = tuple(
+    Pool(
+        id=number,
+        name=name,
+        rule=name,
+        applications=("rgw",),
+        parameters={} if name.endswith("data") else {"pg_num_min": "8"},
+    )
+    for number, name in enumerate((planning.ROOT, *planning.names("objects")), start=1)
+)
+
+
+def child(name, spec):
+    key = ObjectKey("CephObjectStore", "rook-ceph", name)
+    return Child(key=key, spec=ObjectStoreSpec.model_validate(spec))
+
+
+def room(*pools, programs=PROGRAMS, **gateways):
+    """Three hosts with an OSD on each, and the gateways by the letter of their host."""
+    osds = tuple(
+        Osd(id=OsdId(number), uuid=facts.uuid(number), up=True, in_=True, host=f"store-{letter}")
+        for number, letter in enumerate("abc")
+    )
+    above = {f"store-{one}": {"root": "default"} for one in "abc"}
+    seen = facts.healthy()
+    hosts = [
+        replace(
+            host,
+            binaries=programs,
+            daemons=(*host.daemons, *gateways.get(host.name.removeprefix("store-"), ())),
+        )
+        for host in seen.hosts.values()
+    ]
+    view = facts.view(osds=osds, crush_hosts=above, pools=pools)
+    return replace(seen, hosts=facts.hosts(*hosts), cluster=view)
+
+
+def gateway(name, spec=SMALLEST, store="objects", **values):
+    wanted = Gateways(
+        store=store,
+        spec=ObjectStoreSpec.model_validate(spec),
+        cluster=cluster().spec,
+        facts=Facts(hosts={}),
+    )
+    return facts.daemon(DaemonType.RGW, name, **{"record": wanted.record(name), **values})
+
+
+def planned(found, spec=SMALLEST, name="objects", others=()):
+    children = (child(name, spec), *others)
+    return planning.plan(Objects(cluster=cluster(), children=children), found)
+
+
+def lines(plan):
+    where = [f" on {one.host}" if one.host else "" for one in plan.changes]
+    return [
+        f"{one.action} {one.subject}{on}: {one.reason}"
+        for one, on in zip(plan.changes, where, strict=True)
+    ]
+
+
+def codes(reasons):
+    return [one.code for one in reasons]
+
+
+def test_a_new_store_gets_its_pools_then_its_zone_then_its_gateways():
+    plan = planned(room())
+    assert list(plan.roles) == ["pools", "object_stores", "rgw"]
+    made = {pool["name"]: pool for pool in plan.roles["pools"]["pools_wanted"]}
+    assert list(made) == [
+        ".rgw.root",
+        "objects.rgw.control",
+        "objects.rgw.meta",
+        "objects.rgw.log",
+        "objects.rgw.buckets.index",
+        "objects.rgw.buckets.non-ec",
+        "objects.rgw.otp",
+        "objects.rgw.buckets.data",
+    ]
+    assert made["objects.rgw.meta"]["parameters"] == {"pg_num_min": "8"}
+    assert {pool["application"] for pool in made.values()} == {"rgw"}
+    (store,) = plan.roles["object_stores"]["object_stores_wanted"]
+    assert (store["name"], sorted(store["pools"])) == ("objects", sorted(made))
+    assert lines(plan)[-3:] == [
+        "create object store objects: served on port 80",
+        "create rgw.objects.a on store-a: 2 wanted, 0 exist",
+        "create rgw.objects.b on store-b: 2 wanted, 0 exist",
+    ]
+    (entry,) = plan.hosts["store-b"]["rgw_daemons"]
+    assert (entry["id"], entry["port"]) == ("objects.b", 80)
+    assert entry["settings"] == {
+        "rgw_frontends": "beast port=80",
+        "rgw_realm": "objects",
+        "rgw_zonegroup": "objects",
+        "rgw_zone": "objects",
+    }
+
+
+def test_a_store_that_is_served_needs_nothing():
+    plan = planned(room(*POOLS, a=[gateway("objects.a")], b=[gateway("objects.b")]))
+    assert (plan.changes, plan.roles, plan.hosts) == ((), {}, {})
+    assert (plan.blocked, plan.notices) == ((), ())
+
+
+def test_a_stopped_gateway_is_started_again():
+    stopped = gateway("objects.b", active="inactive")
+    plan = planned(room(*POOLS, a=[gateway("objects.a")], b=[stopped]))
+    assert lines(plan) == ["start rgw.objects.b on store-b: ceph-radosgw@rgw.objects.b is inactive"]
+    assert list(plan.hosts) == ["store-b"]
+
+
+def test_running_gateways_get_new_options_one_after_the_other():
+    before = {**SMALLEST, "gateway": {"port": 8080, "instances": 2}}
+    old = [gateway(f"objects.{letter}", before) for letter in "ab"]
+    plan = planned(room(*POOLS, a=old[:1], b=old[1:]))
+    assert lines(plan) == ["update rgw.objects.a on store-a: its description changed"]
+
+
+@pytest.mark.parametrize(
+    ("instances", "expected"),
+    [
+        (1, ["remove rgw.objects.b on store-b: 1 wanted, 2 exist"]),
+        (3, ["create rgw.objects.c on store-c: 3 wanted, 2 exist"]),
+    ],
+)
+def test_the_number_of_gateways_changes(instances, expected):
+    spec = {**SMALLEST, "gateway": {"port": 80, "instances": instances}}
+    plan = planned(room(*POOLS, a=[gateway("objects.a")], b=[gateway("objects.b")]), spec)
+    assert lines(plan) == expected
+
+
+def test_a_gateway_on_a_silent_host_is_not_replaced():
+    found = room(*POOLS, a=[gateway("objects.a")])
+    users = (AuthEntity(entity="client.rgw.objects.b", caps={}),)
+    view = replace(found.cluster, auth=users)
+    hosts = {**found.hosts, "store-b": facts.silent("store-b")}
+    assert planned(replace(found, hosts=hosts, cluster=view)).changes == ()
+
+
+def test_two_stores_on_one_port_share_no_host():
+    more = {**SMALLEST, "gateway": {"port": 80, "instances": 1}}
+    plan = planned(room(), others=[child("more", more)])
+    assert {host: one["rgw_daemons"][0]["id"] for host, one in plan.hosts.items()} == {
+        "store-a": "objects.a",
+        "store-b": "objects.b",
+        "store-c": "more.a",
+    }
+    made = [pool["name"] for pool in plan.roles["pools"]["pools_wanted"]]
+    assert made.count(".rgw.root") == 1
+
+
+def test_the_pool_that_all_stores_share_stays_as_it_is():
+    root = Pool(id=1, name=planning.ROOT, size=2, rule="other", applications=("rgw",))
+    made = planned(room(root)).roles["pools"]["pools_wanted"]
+    assert [pool["name"] for pool in made] == planning.names("objects")
+
+
+def test_hosts_without_the_program_are_named():
+    plan = planned(room(programs=facts.PROGRAMS))
+    assert plan.changes == ()
+    assert codes(plan.blocked) == [*["MissingPackage"] * 3, "GatewayPlacement"]
+
+
+def test_gateways_go_to_the_hosts_of_the_inventorys_group():
+    found = room()
+    hosts = {**found.hosts, "store-c": replace(found.hosts["store-c"], groups=("rgws",))}
+    plan = planned(replace(found, hosts=hosts))
+    assert list(plan.hosts) == ["store-c"]
+    assert "GatewayPlacement" in codes(plan.notices)
+
+
+@pytest.mark.parametrize(
+    ("more", "code"),
+    [
+        ({"zone": {"name": "paris"}}, "ObjectStoreNotBuilt"),
+        ({"gateway": {"securePort": 443}}, "ObjectStoreNotBuilt"),
+        ({"metadataPool": {}}, "ObjectStoreImpossible"),
+    ],
+)
+def test_a_store_that_would_be_made_wrong_holds_up_no_other(more, code):
+    plan = planned(room(), {**SMALLEST, **more}, others=[child("good", SMALLEST)])
+    assert codes(plan.blocked) == [code]
+    names = [one["name"] for one in plan.roles["object_stores"]["object_stores_wanted"]]
+    assert names == ["good"]
+
+
+def test_fields_without_effect_are_named():
+    spec = {**SMALLEST, "gateway": {"port": 80, "securePort": 443}}
+    (notice,) = planned(room(), spec).notices
+    assert notice.message == (
+        "object store objects is made without spec.gateway.securePort: no effect yet"
+    )

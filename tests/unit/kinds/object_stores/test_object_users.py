@@ -1,0 +1,97 @@
+"""What is planned for the users of object stores."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds.object_stores import users
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child, Objects
+from tests.fakes.clusters import cluster
+from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, SMALLEST, child, room
+
+META = next(pool for pool in POOLS if pool.name == "objects.rgw.meta")
+
+
+def alice(namespace="rook-ceph", **spec):
+    key = ObjectKey("CephObjectStoreUser", namespace, "alice")
+    return Child(key=key, spec=ObjectStoreUserSpec.model_validate({"store": "objects", **spec}))
+
+
+def planned(user, store=SMALLEST, made=()):
+    found = room(*POOLS)
+    found = replace(found, cluster=replace(found.cluster, made=dict(made)))
+    children = (child("objects", store), user)
+    return users.plan(Objects(cluster=cluster(), children=children), found)
+
+
+def test_a_new_user_is_made_in_the_same_run_as_the_store():
+    plan = planned(alice(quotas={"maxSize": "1Ki"}, capabilities={"amz-cache": "read"}))
+    (entry,) = plan.roles["object_users"]["object_users_wanted"]
+    del entry["record"]
+    assert entry == {
+        "name": "alice",
+        "store": "objects",
+        "display_name": "alice",
+        "caps": {"amz-cache": "read"},
+        "operations": "read, write, delete",
+        "max_buckets": 1000,
+        "max_size": 1024,
+        "max_objects": -1,
+    }
+    assert [one.subject for one in plan.changes] == ["user alice of object store objects"]
+
+
+def test_only_a_changed_user_needs_work():
+    record = users.entry(alice())["record"]
+    made = {"CephObjectStoreUser/objects/alice": f"{record}-{META.id}"}
+    assert planned(alice(), made=made).changes == ()
+    (change,) = planned(alice(displayName="Alice"), made=made).changes
+    assert (change.action, change.reason) == ("update", "its description changed")
+
+
+def test_users_are_made_again_for_a_store_that_was_made_again():
+    made = {"CephObjectStoreUser/objects/alice": f"{users.entry(alice())['record']}-99"}
+    (change,) = planned(alice(), made=made).changes
+    assert change.action == "create"
+
+
+@pytest.mark.parametrize(
+    ("user", "code"),
+    [
+        (alice(store="other"), "ObjectUserImpossible"),
+        (alice(namespace="apps"), "ObjectUserImpossible"),
+        (alice(opMask=()), "ObjectUserNotBuilt"),
+        (alice(keys=({"accessKeyRef": {"key": "id"}},)), "ObjectUserNotBuilt"),
+    ],
+)
+def test_a_user_that_would_be_made_wrong_is_refused(user, code):
+    plan = planned(user)
+    assert ([one.code for one in plan.blocked], plan.changes) == ([code], ())
+
+
+def test_a_store_may_allow_users_of_other_namespaces():
+    store = {**SMALLEST, "allowUsersInNamespaces": ("apps",)}
+    assert ObjectStoreSpec.model_validate(store)
+    assert planned(alice(namespace="apps"), store).blocked == ()
+
+
+def test_a_user_waits_for_its_store():
+    (reason,) = planned(alice(), {**SMALLEST, "zone": {"name": "paris"}}).blocked
+    assert (reason.code, reason.transient) == ("ObjectUserWaits", True)
+
+
+def test_the_stores_are_looked_at_once_for_all_users(monkeypatch):
+    asked = []
+    find = Objects.of
+    monkeypatch.setattr(Objects, "of", lambda one, kind: asked.append(kind) or find(one, kind))
+    counts = []
+    for number in (1, 20):
+        made = [replace(alice(), key=replace(alice().key, name=f"u{one}")) for one in range(number)]
+        children = (child("objects", SMALLEST), *made)
+        asked.clear()
+        users.plan(Objects(cluster=cluster(), children=children), room(*POOLS))
+        counts.append(len(asked))
+    assert counts[0] == counts[1]

@@ -1,0 +1,176 @@
+"""Object stores in Kubernetes: one Deployment of gateways, options in the mons, and the end."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds.object_stores import OBJECT_STORE, planning, removal
+from orchestrator.kinds.object_stores.pod_gateways import PodGateways, daemon_id
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model.facts import AuthEntity, DaemonType, Pool, Setting
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child, Objects
+from tests.fakes import facts
+from tests.fakes.clusters import cluster
+from tests.unit.kinds.object_stores.test_object_store_planning import SMALLEST, codes, lines, room
+
+STORE = "my-store"
+ID = "my.store.a"
+USER = f"client.rgw.{ID}"
+POOLS = tuple(
+    Pool(
+        id=number,
+        name=name,
+        rule=name,
+        applications=("rgw",),
+        parameters={} if name.endswith("data") else {"pg_num_min": "8"},
+    )
+    for number, name in enumerate((planning.ROOT, *planning.names(STORE)), start=1)
+)
+OPTIONS = tuple(
+    Setting(section=USER, name=f"rgw_{name}", value="true")
+    for name in ("enable_usage_log", "log_nonexistent_bucket", "log_object_name_utc")
+)
+
+
+def child(spec=SMALLEST, name=STORE):
+    key = ObjectKey("CephObjectStore", "rook-ceph", name)
+    return Child(key=key, spec=ObjectStoreSpec.model_validate(spec), uid="u-7")
+
+
+def pods(*pools, daemons=(), config=(), users=()):
+    """Three nodes. The gateways belong to none of them and are told with the first."""
+    seen = room(*pools, programs=facts.PROGRAMS)
+    hosts = {name: replace(one, pods=True) for name, one in seen.hosts.items()}
+    first = next(iter(hosts))
+    hosts[first] = replace(hosts[first], daemons=(*hosts[first].daemons, *daemons))
+    auth = tuple(AuthEntity(entity=one, caps={}) for one in users)
+    return replace(seen, hosts=hosts, cluster=replace(seen.cluster, config=config, auth=auth))
+
+
+def served(spec=SMALLEST, seconds=60.0):
+    """The gateways as they run after a pass."""
+    record = PodGateways(child=child(spec), facts=pods()).entry(ID)["record"]
+    return facts.daemon(DaemonType.RGW, ID, record=record, running_seconds=seconds)
+
+
+def planned(found, spec=SMALLEST, name=STORE):
+    return planning.plan(Objects(cluster=cluster(), children=(child(spec, name),)), found)
+
+
+def with_gateway(**values):
+    return {**SMALLEST, "gateway": {"port": 80, "instances": 2, **values}}
+
+
+def test_a_new_store_gets_one_daemon_with_all_replicas():
+    plan = planned(pods())
+    assert list(plan.roles) == ["pools", "object_stores", "rgw"]
+    assert lines(plan)[-2:] == [
+        "create object store my-store: served on port 80",
+        "create rgw.my.store.a: 2 wanted for object store my-store",
+    ]
+    (host,) = plan.hosts.values()
+    (entry,) = host["rgw_daemons"]
+    assert entry["id"] == daemon_id(STORE) == ID
+    assert entry["object"]["gateway"]["instances"] == 2
+    assert (entry["object"]["uid"], entry["object"]["staying"]) == ("u-7", 1)
+    assert set(entry["settings"]) == {"rgw_realm", "rgw_zonegroup", "rgw_zone"}
+    sections = {one["section"] for one in plan.roles["rgw"]["rgw_settings"]}
+    assert sections == {USER}
+
+
+def test_a_served_store_needs_nothing():
+    plan = planned(pods(*POOLS, daemons=[served()], config=OPTIONS))
+    assert (plan.changes, plan.blocked, plan.notices) == ((), (), ())
+
+
+def test_a_store_whose_gateways_have_not_started_is_not_ready():
+    plan = planned(pods(*POOLS, daemons=[served(seconds=-1.0)], config=OPTIONS))
+    assert plan.changes == ()
+    assert [(one.code, one.transient) for one in plan.blocked] == [("GatewaysStart", True)]
+
+
+def test_an_option_of_the_manifest_reaches_running_gateways_through_the_mons():
+    spec = with_gateway(rgwConfig={"rgw_max_concurrent_requests": "9"})
+    plan = planned(pods(*POOLS, daemons=[served()], config=OPTIONS), spec)
+    assert lines(plan) == ["update rgw.my.store.a: options rgw_max_concurrent_requests"]
+    (setting,) = plan.roles["rgw"]["rgw_settings"]
+    assert setting["value"] == "9"
+
+
+@pytest.mark.parametrize(
+    ("spec", "name", "word"),
+    [
+        (with_gateway(securePort=443), STORE, "sslCertificateRef"),
+        (SMALLEST, "my.store", "dots"),
+    ],
+)
+def test_what_kubernetes_could_never_serve_is_refused(spec, name, word):
+    plan = planned(pods(), spec, name)
+    assert codes(plan.blocked) == ["ObjectStoreImpossible"]
+    assert word in plan.blocked[0].message
+    assert plan.roles == {}
+
+
+def test_a_store_with_a_certificate_alone_is_made():
+    secure = {**SMALLEST, "gateway": {"securePort": 443, "sslCertificateRef": "web"}}
+    plan = planned(pods(), secure)
+    assert (plan.blocked, plan.notices) == ((), ())
+
+
+def test_the_status_tells_how_to_reach_the_store():
+    both = {"securePort": 443, "sslCertificateRef": "web"}
+    found = OBJECT_STORE.reported(child(with_gateway(**both)), pods())
+    assert found["info"] == {
+        "endpoint": "http://rook-ceph-rgw-my-store.rook-ceph.svc:80",
+        "secureEndpoint": "https://rook-ceph-rgw-my-store.rook-ceph.svc:443",
+    }
+    assert found["replicas"] == 2
+    assert found["selector"] == (
+        "app=rook-ceph-rgw,ceph_daemon_id=my-store,rgw=my-store,rook_cluster=rook-ceph,"
+        "rook_object_store=my-store"
+    )
+    told = {"advertiseEndpoint": {"dnsName": "s3.example.com", "port": 443, "useTls": True}}
+    found = OBJECT_STORE.reported(child({**SMALLEST, "hosting": told}), pods())
+    assert found["info"]["secureEndpoint"] == "https://s3.example.com:443"
+
+
+def test_the_status_of_an_external_store_names_its_gateways():
+    there = ({"ip": "192.0.2.7"}, {"hostname": "s3.example.com"})
+    store = child({"gateway": {"port": 80, "externalRgwEndpoints": there}})
+    found = OBJECT_STORE.reported(store, pods())
+    assert found["endpoints"]["insecure"] == ["http://192.0.2.7:80", "http://s3.example.com:80"]
+    assert found["info"] == {"endpoint": "http://192.0.2.7:80"}
+    assert (found["replicas"], OBJECT_STORE.is_external(store.spec)) == (0, True)
+
+
+def removed(found, **more):
+    plan = removal.plan(child({**SMALLEST, **more}), found)
+    return plan.roles.get("object_stores", {}).get("object_stores_removed", [])
+
+
+def test_a_deleted_store_goes_with_its_pools_its_gateways_and_their_options():
+    (entry,) = removed(pods(*POOLS, users=[USER], config=OPTIONS))
+    assert entry["pools"] == planning.names(STORE)
+    assert entry["gateways"] == [{"id": ID}]
+    assert [one["section"] for one in entry["settings"]] == [USER] * 3
+    assert removed(pods()) == []
+
+
+def test_a_store_whose_buckets_may_be_elsewhere_stays():
+    shared = {"sharedPools": {"metadataPoolName": "meta", "dataPoolName": "data"}}
+    for more in (shared, {"zone": {"name": "here"}}):
+        plan = removal.plan(child({**SMALLEST, **more}), pods(users=[USER]))
+        assert (plan.changes, codes(plan.blocked)) == ((), ["ObjectStoreNotBuilt"])
+
+
+def test_pools_stay_if_the_manifest_wants_it_or_does_not_describe_them():
+    there = pods(*POOLS, users=[USER])
+    assert removed(there, preservePoolsOnDelete=True)[0]["pools"] == []
+    assert removed(there, metadataPool={}, dataPool={})[0]["pools"] == []
+    assert removed(pods(*POOLS), preservePoolsOnDelete=True) == []
+
+
+def test_nothing_is_taken_for_gone_while_ceph_does_not_answer():
+    silent = replace(pods(), cluster=None)
+    assert codes(removal.plan(child(), silent).blocked) == ["PoolsUnknown"]

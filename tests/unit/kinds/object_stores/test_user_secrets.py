@@ -1,0 +1,64 @@
+"""In Kubernetes a CephObjectStoreUser has a Secret with its keys."""
+
+import hashlib
+from dataclasses import replace
+
+from orchestrator.kinds.object_stores import OBJECT_STORE_USER, users
+from orchestrator.model.facts import UserSecret
+from orchestrator.model.objects import Objects
+from tests.fakes import facts
+from tests.fakes.clusters import cluster
+from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, SMALLEST, child, room
+from tests.unit.kinds.object_stores.test_object_users import META, alice
+
+NAME = "rook-ceph-object-user-objects-alice"
+URL = "http://rook-ceph-rgw-objects.rook-ceph.svc:80"
+MADE = {"CephObjectStoreUser/objects/alice": f"{users.entry(alice())['record']}-{META.id}"}
+ALICE = replace(alice(), uid="u-2")
+
+
+def secret(*, url=URL, intact=True):
+    digest = f"sha256:{hashlib.sha256(url.encode()).hexdigest()}"
+    values = {"AccessKey": "sha256:1", "SecretKey": "sha256:2", "Endpoint": digest}
+    return UserSecret(name=NAME, owner="u-2", values=values, intact=intact)
+
+
+def nodes(*held, made=()):
+    found = room(*POOLS)
+    found = replace(found, cluster=replace(found.cluster, made=dict(made)))
+    name = next(iter(found.hosts))
+    return facts.changed(found, replace(found.hosts[name], pods=True, user_secrets=held))
+
+
+def planned(found):
+    store = child("objects", SMALLEST)
+    plan = users.plan(Objects(cluster=cluster(), children=(store, ALICE)), found)
+    return [f"{one.action} {one.subject}" for one in plan.changes], plan.roles.get("object_users")
+
+
+def test_a_new_user_gets_a_secret_with_rook_s_content():
+    changes, variables = planned(nodes())
+    assert changes == ["create user alice of object store objects", f"create Secret {NAME}"]
+    (entry,) = variables["object_users_secrets"]
+    assert entry["texts"] == {"Endpoint": URL}
+    assert entry["keys"] == {"AccessKey": "alice/access_key", "SecretKey": "alice/secret_key"}
+    assert variables["object_users_shown"] == [{"name": "alice", "store": "objects"}]
+
+
+def test_a_secret_stays_until_somebody_edits_it_or_the_store_moves():
+    assert planned(nodes(secret(), made=MADE)) == ([], None)
+    for other in (secret(intact=False), secret(url="http://old")):
+        changes, variables = planned(nodes(other, made=MADE))
+        assert changes == [f"update Secret {NAME}"]
+        assert "object_users_wanted" not in variables
+
+
+def test_the_keys_of_a_user_that_is_made_again_are_compared_with_the_secret():
+    changes, variables = planned(nodes(secret()))
+    assert changes == ["create user alice of object store objects"]
+    assert variables["object_users_secrets"]
+
+
+def test_the_status_names_the_secret_once_it_is_there():
+    assert OBJECT_STORE_USER.reported(ALICE, nodes()) == {"info": {}}
+    assert OBJECT_STORE_USER.reported(ALICE, nodes(secret())) == {"info": {"secretName": NAME}}

@@ -1,0 +1,101 @@
+"""Namespaces in pools: when they are made, when they wait, and when they go."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds.pools import namespaces
+from orchestrator.kinds.pools.namespace_spec import NamespaceSpec
+from orchestrator.kinds.pools.spec import BlockPoolSpec
+from orchestrator.model.facts import Pool
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child, Objects
+from tests.fakes.clusters import cluster
+from tests.unit.kinds.pools.test_pool_planning import room
+
+IMAGES = Pool(id=7, name="images", rule="images", applications=("rbd",))
+MADE = {"CephBlockPoolRadosNamespace/images/team-a": "7"}
+PLACE = {"pool": "images", "name": "team-a"}
+
+
+def pool(**spec):
+    given = BlockPoolSpec.model_validate(spec or {"replicated": {"size": 3}})
+    return Child(key=ObjectKey("CephBlockPool", "rook-ceph", "images"), spec=given)
+
+
+def namespace(called="team-a", **spec):
+    given = NamespaceSpec.model_validate({"blockPoolName": "images", **spec})
+    return Child(key=ObjectKey(namespaces.KIND, "rook-ceph", called), spec=given)
+
+
+def known(*pools, made=None):
+    found = room(*pools)
+    return replace(found, cluster=replace(found.cluster, made=made or {}))
+
+
+def planned(found, *children):
+    wanted = Objects(cluster=cluster(), children=children or (pool(), namespace()))
+    return namespaces.plan(wanted, found)
+
+
+def codes(plan):
+    return [one.code for one in plan.blocked]
+
+
+def test_a_namespace_is_made_in_the_run_that_makes_its_pool():
+    for found in (known(), known(IMAGES)):
+        plan = planned(found)
+        assert plan.roles == {"rados_namespaces": {"rados_namespaces_wanted": [PLACE]}}
+        assert [one.subject for one in plan.changes] == ["namespace team-a of pool images"]
+
+
+def test_one_that_was_made_needs_nothing_until_its_pool_is_another_one():
+    assert planned(known(IMAGES, made=MADE)).changes == ()
+    assert planned(known(replace(IMAGES, id=8), made=MADE)).changes
+
+
+def test_two_objects_for_the_same_namespace_make_it_once():
+    plan = planned(known(IMAGES), pool(), namespace(), namespace("twin", name="team-a"))
+    assert len(plan.changes) == 1
+
+
+def test_the_unnamed_part_of_a_pool_is_always_there():
+    implicit = namespace(name="<implicit>")
+    assert planned(known(IMAGES), pool(), implicit).changes == ()
+    assert namespaces.removal(implicit, known(IMAGES)).changes == ()
+
+
+@pytest.mark.parametrize(
+    ("parents", "code", "transient"),
+    [
+        ([], "RadosNamespaceWaits", False),
+        ([pool(replicated={"size": 9})], "RadosNamespaceWaits", True),
+        (
+            [pool(erasureCoded={"dataChunks": 2, "codingChunks": 1})],
+            "RadosNamespaceImpossible",
+            False,
+        ),
+        ([pool(name=".mgr", replicated={"size": 3})], "RadosNamespaceImpossible", False),
+    ],
+    ids=["no pool", "impossible pool", "erasure coded", "of Ceph itself"],
+)
+def test_one_without_a_usable_pool_is_not_made(parents, code, transient):
+    plan = planned(known(), *parents, namespace())
+    assert plan.changes == ()
+    assert [(one.code, one.transient) for one in plan.blocked] == [(code, transient)]
+
+
+def test_mirroring_is_named_as_not_done():
+    plan = planned(known(IMAGES), pool(), namespace(mirroring={"mode": "image"}))
+    assert [one.code for one in plan.notices] == ["RadosNamespaceIncomplete"]
+
+
+def test_a_deleted_namespace_goes_unless_the_records_are_unknown():
+    plan = namespaces.removal(namespace(), known(IMAGES, made=MADE))
+    assert plan.roles == {"rados_namespaces": {"rados_namespaces_removed": [PLACE]}}
+    assert namespaces.removal(namespace(), known(made=MADE)).changes == ()
+
+    unknown = known(IMAGES)
+    unknown = replace(unknown, cluster=replace(unknown.cluster, made=None))
+    assert codes(namespaces.removal(namespace(), unknown)) == ["RadosNamespacesUnknown"]
+    assert codes(planned(unknown)) == ["RadosNamespacesUnknown"]

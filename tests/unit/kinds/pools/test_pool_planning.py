@@ -1,0 +1,246 @@
+"""What is planned for pools: made, changed, told, or refused."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds.pools import owners, planning
+from orchestrator.kinds.pools.spec import BlockPoolSpec
+from orchestrator.model.facts import CrushRule, Osd, Pool, Setting
+from orchestrator.model.names import ObjectKey, OsdId
+from orchestrator.model.objects import Child, Objects
+from tests.fakes import facts
+from tests.fakes.clusters import cluster
+
+GIB = 1024**3
+RULE = CrushRule(name="images", root="default", failure_domain="host")
+IMAGES = Pool(id=1, name="images", rule="images", applications=("rbd",), stored=10 * GIB)
+
+
+def room(*pools, hosts="abc", classes=("hdd",), **view):
+    """One OSD of each class on each host."""
+    osds = tuple(
+        Osd(
+            id=OsdId(number),
+            uuid=facts.uuid(number),
+            up=True,
+            in_=True,
+            host=f"store-{hosts[number // len(classes)]}",
+            device_class=classes[number % len(classes)],
+        )
+        for number in range(len(hosts) * len(classes))
+    )
+    above = {f"store-{one}": {"root": "default", "rack": "r1"} for one in hosts}
+    seen = {"osds": osds, "crush_hosts": above, "crush_rules": (RULE,), "pools": pools, **view}
+    return replace(facts.healthy(), cluster=facts.view(**seen))
+
+
+def planned(spec, found):
+    child = Child(
+        key=ObjectKey("CephBlockPool", "rook-ceph", "images"),
+        spec=BlockPoolSpec.model_validate({"replicated": {"size": 3}, **spec}),
+    )
+    return planning.plan(Objects(cluster=cluster(), children=(child,)), found)
+
+
+def lines(plan):
+    return [f"{one.action} {one.subject}: {one.reason}" for one in plan.changes]
+
+
+def test_a_pool_that_is_missing_is_made():
+    plan = planned({"deviceClass": "hdd", "quotas": {"maxSize": "1Gi"}}, room())
+    assert lines(plan) == [
+        "create pool images: 3 copies, no two in the same host on disks of the class hdd"
+    ]
+    assert plan.roles == {
+        "pools": {
+            "pools_wanted": [
+                {
+                    "name": "images",
+                    "size": 3,
+                    "failure_domain": "host",
+                    "root": "default",
+                    "device_class": "hdd",
+                    "application": "rbd",
+                    "owner": "CephBlockPool=images",
+                    "max_bytes": GIB,
+                }
+            ]
+        }
+    }
+
+
+def test_a_pool_as_described_needs_nothing():
+    plan = planned({"parameters": {"target_size_ratio": "0"}}, room(IMAGES))
+    assert (plan.changes, plan.roles, plan.blocked, plan.notices) == ((), {}, (), ())
+
+
+@pytest.mark.parametrize(
+    ("spec", "line"),
+    [
+        (
+            {"replicated": {"size": 2}},
+            "set size of pool images: 2 copies instead of 3; about 10.0 GiB become free",
+        ),
+        (
+            {"failureDomain": "osd", "enableCrushUpdates": True},
+            "set CRUSH rule of pool images: images_osd instead of images; up to 30.0 GiB move",
+        ),
+        (
+            {"parameters": {"pg_num": "64"}},
+            "set pg_num of pool images: 64 instead of nothing; data moves",
+        ),
+        ({"application": "mine"}, "set application of pool images: mine beside rbd"),
+        ({"quotas": {"maxObjects": 5}}, "set quota of pool images: 5 objects instead of no limit"),
+        ({"compressionMode": "force"}, "set compression_mode of pool images: force instead of"),
+    ],
+    ids=["size", "rule", "parameter", "application", "quota", "older-field"],
+)
+def test_what_differs_is_set_and_moving_data_is_named(spec, line):
+    (found,) = lines(planned(spec, room(IMAGES)))
+    assert found.startswith(line)
+
+
+def test_copies_stay_where_they_are_unless_the_manifest_allows_it():
+    plan = planned({"failureDomain": "osd"}, room(IMAGES))
+    assert plan.changes == ()
+    (notice,) = plan.notices
+    assert notice.code == "PoolDiffers"
+    assert "Set spec.enableCrushUpdates to true to move them" in notice.message
+
+
+@pytest.mark.parametrize(
+    ("spec", "hosts", "code"),
+    [
+        ({}, "a", "PoolImpossible"),
+        ({"deviceClass": "nvme"}, "abc", "PoolImpossible"),
+        ({"crushRoot": "other"}, "abc", "PoolImpossible"),
+        ({"failureDomain": "rack", "replicated": {"size": 2}}, "abc", None),
+        (
+            {"replicated": {"size": 0}, "erasureCoded": {"dataChunks": 3, "codingChunks": 1}},
+            "ab",
+            "PoolImpossible",
+        ),
+    ],
+    ids=["hosts", "class", "root", "one-rack", "chunks"],
+)
+def test_a_pool_for_which_there_is_no_place_is_not_made(spec, hosts, code):
+    plan = planned(spec, room(hosts=hosts))
+    assert [one.code for one in plan.blocked] == ([code] if code else [])
+    assert bool(plan.changes) is (code is None)
+
+
+def test_a_pool_that_will_lack_copies_is_made_and_told():
+    plan = planned({}, room(hosts="ab"))
+    assert (len(plan.changes), plan.blocked) == (1, ())
+    assert [one.code for one in plan.notices] == ["PoolUndersized"]
+
+
+def test_a_pool_beyond_the_limit_of_placement_groups_is_not_made():
+    limit = Setting(section="global", name="mon_max_pg_per_osd", value="40")
+    full = replace(IMAGES, name="other", pg_num=32)
+    plan = planned({}, room(full, config=(limit,)))
+    assert [one.code for one in plan.blocked] == ["TooManyPlacementGroups"]
+    assert planned({}, room(full)).blocked == ()
+
+
+def test_what_ceph_did_not_tell_is_not_taken_for_nothing():
+    assert [one.code for one in planned({}, room(pools=None)).blocked] == ["PoolsUnknown"]
+    down = room(osds=())
+    assert [one.code for one in planned({}, down).blocked] == ["PoolsWait"]
+
+
+def test_before_there_is_a_cluster_all_pools_are_to_be_made():
+    assert len(planned({}, facts.empty("store-a")).changes) == 1
+
+
+CODED = {"replicated": {"size": 0}, "erasureCoded": {"dataChunks": 2, "codingChunks": 1}}
+
+
+def test_an_erasure_coded_pool_keeps_its_chunks_and_their_places():
+    there = replace(IMAGES, erasure_coded=True, size=3)
+    moving = {"failureDomain": "osd", "enableCrushUpdates": True, "quotas": {"maxObjects": 5}}
+    plan = planned({**CODED, **moving}, room(there))
+    (wanted,) = plan.roles["pools"]["pools_wanted"]
+    assert "rule" not in wanted
+    (notice,) = plan.notices
+    assert notice.message.endswith("chunks stay where they are (root default, failure domain host)")
+    more = {"erasureCoded": {"dataChunks": 4, "codingChunks": 2}, "failureDomain": "host"}
+    (notice, *_) = planned({**CODED, **more}, room(there, hosts="abcdef")).notices
+    assert "it has 3 chunks, and their number never changes" in notice.message
+
+
+HYBRID = {"size": 3, "hybridStorage": {"primaryDeviceClass": "ssd", "secondaryDeviceClass": "hdd"}}
+HYBRID_STEPS = (
+    "take default class ssd",
+    "chooseleaf firstn 1 type host",
+    "emit",
+    "take default class hdd",
+    "chooseleaf firstn 0 type host",
+    "emit",
+)
+
+
+def test_the_first_copy_can_be_on_disks_of_another_class():
+    plan = planned({"replicated": HYBRID}, room(classes=("ssd", "hdd")))
+    assert lines(plan) == [
+        "create pool images: 3 copies, the first on disks of the class ssd and the others on hdd"
+    ]
+    (entry,) = plan.roles["pools"]["pools_wanted"]
+    assert entry["steps"] == list(HYBRID_STEPS)
+
+
+@pytest.mark.parametrize("classes", [("hdd",), ("ssd",)])
+def test_each_class_needs_a_disk(classes):
+    plan = planned({"replicated": HYBRID}, room(classes=classes))
+    assert (plan.changes, plan.blocked[0].code) == ((), "PoolImpossible")
+
+
+def test_each_failure_domain_can_have_several_copies():
+    copies = {"size": 2, "replicasPerFailureDomain": 2}
+    spec = {"failureDomain": "rack", "replicated": {**copies, "size": 4}}
+    plan = planned(spec, room(hosts="a"))
+    assert plan.blocked[0].code == "PoolImpossible"  # no rack has places for two copies
+    above = {
+        f"store-{one}": {"root": "default", "rack": f"r{at // 2}"} for at, one in enumerate("abcd")
+    }
+    plan = planned(spec, room(hosts="abcd", crush_hosts=above))
+    assert lines(plan) == ["create pool images: 4 copies, 2 in each rack"]
+    (entry,) = plan.roles["pools"]["pools_wanted"]
+    assert entry["steps"][1:3] == ["choose firstn 0 type rack", "chooseleaf firstn 2 type host"]
+
+
+def test_an_existing_pool_gets_such_a_rule_when_its_data_may_move():
+    found = room(IMAGES, classes=("ssd", "hdd"))
+    assert [one.code for one in planned({"replicated": HYBRID}, found).notices] == ["PoolDiffers"]
+    plan = planned({"replicated": HYBRID, "enableCrushUpdates": True}, found)
+    assert lines(plan) == [
+        "set CRUSH rule of pool images: images_host_ssd-hdd instead of images; up to 30.0 GiB move"
+    ]
+    rule = replace(RULE, device_class="ssd", steps=HYBRID_STEPS)
+    as_wanted = room(IMAGES, classes=("ssd", "hdd"), crush_rules=(rule,))
+    plan = planned({"replicated": HYBRID, "enableCrushUpdates": True}, as_wanted)
+    assert (plan.changes, plan.notices) == ((), ())
+
+
+@pytest.mark.parametrize(
+    ("listed", "wanted", "line"),
+    [
+        ("other", True, ["Prometheus gets those of each image; no data moves"]),
+        ("other,images", False, ["Prometheus gets none; no data moves"]),
+        ("other,images", True, []),
+        ("other", False, []),
+    ],
+)
+def test_statistics_of_images_are_turned_on_and_off(listed, wanted, line):
+    option = Setting(section="mgr", name="mgr/prometheus/rbd_stats_pools", value=listed)
+    plan = planned({"enableRBDStats": wanted}, room(IMAGES, config=(option,)))
+    assert [one.reason for one in plan.changes] == line
+
+
+def test_a_note_follows_the_manifest_and_only_in_our_own_pools():
+    stays = owners.note("CephFilesystem", "files", stays=True)
+    ours = replace(IMAGES, owner=owners.note("CephFilesystem", "files"))
+    assert owners.differs(stays, ours)
+    assert not owners.differs(stays, IMAGES)
+    assert not owners.differs(owners.note("CephBlockPool", "files"), ours)

@@ -1,0 +1,247 @@
+"""CephBlockPools as people write them: defaults, what is refused, and what is only told."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds import pools
+from orchestrator.model import manifest
+from tests.fakes.manifests import HEAD
+
+READ_ALONE = replace(pools.BLOCK_POOL, plan=None)
+"""Mistakes are then told beside the pool, and refuse nothing."""
+
+CLUSTER = f"{HEAD}spec: {{storage: {{useAllNodes: true}}}}\n"
+STRETCH = CLUSTER.replace(
+    "spec: {",
+    "spec: {mon: {count: 5, stretchCluster: {zones: [{name: a, arbiter: true}, {name: b}, "
+    "{name: c}]}}, ",
+)
+
+
+def read(spec, cluster=CLUSTER):
+    text = (
+        f"{cluster}---\napiVersion: ceph.rook.io/v1\nkind: CephBlockPool\n"
+        f"metadata: {{name: images}}\nspec: {spec}\n"
+    )
+    return manifest.parse_manifest(text, source="f.yaml", kinds=[READ_ALONE])
+
+
+def told(spec, cluster=CLUSTER):
+    """What is said of the pool, without the note that nothing is made of it yet."""
+    found = read(spec, cluster).warnings
+    note = ": only a warning, because CephBlockPools are not made yet"
+    return [str(one).replace(note, "") for one in found if one.line > 5]
+
+
+def test_what_is_left_out_has_rooks_defaults():
+    (pool,) = read("{replicated: {size: 3}}").children
+    spec = pool.spec
+
+    assert str(pool.key) == "CephBlockPool default/images"
+    assert (spec.failure_domain, spec.crush_root, spec.device_class) == ("host", "default", "")
+    assert (spec.is_replicated, spec.is_erasure_coded) == (True, False)
+    assert spec.replicated.sub_failure_domain == "host"
+    assert spec.status_check.mirror.interval == "60s"
+    assert (spec.name, spec.application, spec.quotas.max_size) == (None, "", None)
+
+
+def test_empty_values_as_rook_stores_them_are_defaults():
+    spec = (
+        "{application: '', failureDomain: '', crushRoot: '', mirroring: {}, quotas: {}, "
+        "erasureCoded: {codingChunks: 0, dataChunks: 0}, replicated: {size: 3}, "
+        "statusCheck: {mirror: {}}}"
+    )
+
+    assert told(spec) == []
+    (pool,) = read(spec).children
+    assert (pool.spec.failure_domain, pool.spec.crush_root) == ("host", "default")
+
+
+CODED = "erasureCoded: {dataChunks: 2, codingChunks: 1}"
+REFUSED = [
+    ("{}", "spec: says neither how many copies nor how many chunks there are"),
+    ("{replicated: {size: 0}}", "spec: says neither how many copies nor how many chunks there are"),
+    (f"{{replicated: {{size: 3}}, {CODED}}}", "spec.erasureCoded: cannot stand beside replicated"),
+    ("{replicated: {size: -1}}", "spec.replicated.size: -1: must be at least 0"),
+    ("{replicated: {}}", "spec.replicated.size: is required"),
+    (
+        "{replicated: {size: 1, requireSafeReplicaSize: true}}",
+        "spec.replicated.size: 1: is not safe, and requireSafeReplicaSize is true",
+    ),
+    (
+        "{failureDomain: zone, replicated: {size: 3, replicasPerFailureDomain: 2}}",
+        (
+            "spec.replicated.replicasPerFailureDomain: 2: must be smaller than replicated.size, "
+            "which is 3, and divide it"
+        ),
+    ),
+    (
+        "{failureDomain: zone, replicated: {size: 2, replicasPerFailureDomain: 2}}",
+        (
+            "spec.replicated.replicasPerFailureDomain: 2: must be smaller than replicated.size, "
+            "which is 2, and divide it"
+        ),
+    ),
+    (
+        "{replicated: {size: 4, replicasPerFailureDomain: 2}}",
+        'spec.replicated.subFailureDomain: "host": must differ from failureDomain',
+    ),
+    (
+        "{failureDomain: rack, replicated: {size: 3, subFailureDomain: rack}}",
+        'spec.replicated.subFailureDomain: "rack": must differ from failureDomain',
+    ),
+    (
+        "{replicated: {size: 3, hybridStorage: {primaryDeviceClass: ssd}}}",
+        "spec.replicated.hybridStorage.secondaryDeviceClass: is required",
+    ),
+    (
+        "{erasureCoded: {dataChunks: 1, codingChunks: 1}}",
+        "spec.erasureCoded.dataChunks: 1: must be at least 2",
+    ),
+    (
+        "{erasureCoded: {dataChunks: 2, codingChunks: 0}}",
+        "spec.erasureCoded.codingChunks: 0: must be at least 1",
+    ),
+    (
+        "{erasureCoded: {dataChunks: 2, codingChunks: 1, crushNumFailureDomains: 3}}",
+        "spec.erasureCoded.crushOSDsPerFailureDomain: is required beside crushNumFailureDomains",
+    ),
+    (
+        "{erasureCoded: {dataChunks: 2, codingChunks: 1, algorithm: lrc}}",
+        "spec.erasureCoded.algorithm: \"lrc\": must be one of 'isa' or 'jerasure'",
+    ),
+    (
+        "{erasureCoded: {dataChunks: 2, codingChunks: 1, stripeUnit: 8Ki}}",
+        'spec.erasureCoded.stripeUnit: "8Ki": must be one of 4Ki, 16Ki, 64Ki, 256Ki, 1Mi',
+    ),
+    (f"{{name: .mgr, {CODED}}}", 'spec.name: ".mgr": is a pool of Ceph\'s own'),
+    (
+        "{name: images, replicated: {size: 3}}",
+        "spec.name: \"images\": must be one of '.rgw.root', '.nfs' or '.mgr'",
+    ),
+    (
+        "{replicated: {size: 3}, parameters: {compression_mode: much}}",
+        'spec.parameters.compression_mode: "much": must be one of none, passive, aggressive, force',
+    ),
+    (
+        "{replicated: {size: 3}, mirroring: {enabled: true}}",
+        "spec.mirroring.mode: is required when mirroring is enabled",
+    ),
+    (
+        (
+            "{replicated: {size: 3}, mirroring: {enabled: true, mode: image, "
+            "snapshotSchedules: [{startTime: '14:00'}]}}"
+        ),
+        "spec.mirroring.snapshotSchedules[0].interval: is required beside startTime",
+    ),
+    (
+        (
+            "{replicated: {size: 3}, mirroring: {enabled: true, mode: image, "
+            "snapshotSchedules: [{interval: 24h, startTime: noon}]}}"
+        ),
+        'spec.mirroring.snapshotSchedules[0].startTime: "noon": must be a time',
+    ),
+    (
+        (
+            "{replicated: {size: 3}, mirroring: {enabled: true, mode: image, "
+            "snapshotSchedules: [{interval: daily}]}}"
+        ),
+        'spec.mirroring.snapshotSchedules[0].interval: "daily": must be a number of minutes',
+    ),
+    (
+        "{replicated: {size: 3}, quotas: {maxSize: 10 GB}}",
+        'spec.quotas.maxSize: "10 GB": must be a size',
+    ),
+    (
+        "{replicated: {size: 3}, quotas: {maxObjects: -1}}",
+        "spec.quotas.maxObjects: -1: must be at least 0",
+    ),
+]
+
+
+@pytest.mark.parametrize(("spec", "problem"), REFUSED)
+def test_a_mistake_is_named_once_with_its_place_and_remedy(spec, problem):
+    (found,) = told(spec)
+
+    assert found.startswith(f"f.yaml:9: {problem}")
+    assert "; remedy: " in found
+    assert read(spec).children == ()
+
+
+WARNED = [
+    (
+        "{replicated: {size: 3}, compressionMode: force, parameters: {compression_mode: none}}",
+        'spec.compressionMode: "force": has no effect beside parameters.compression_mode',
+    ),
+    (
+        "{replicated: {size: 3, targetSizeRatio: .5}, parameters: {target_size_ratio: '.2'}}",
+        "spec.replicated.targetSizeRatio: 0.5: has no effect beside parameters.target_size_ratio",
+    ),
+    (
+        "{replicated: {size: 3}, quotas: {maxSize: 10Gi, maxBytes: 5}}",
+        "spec.quotas.maxBytes: 5: has no effect beside quotas.maxSize",
+    ),
+    (
+        f"{{{CODED}, mirroring: {{enabled: true, mode: image}}}}",
+        "spec.mirroring: has no effect on an erasure coded pool",
+    ),
+    (
+        "{replicated: {size: 3}, mirroring: {snapshotSchedules: [{interval: 24h}]}}",
+        "spec.mirroring.snapshotSchedules: has no effect, as mirroring is not enabled",
+    ),
+    (
+        "{replicated: {size: 3}, mirroring: {peers: {secretNames: [a, b]}}}",
+        "spec.mirroring.peers.secretNames: names several peers",
+    ),
+    (
+        (
+            "{replicated: {size: 3}, mirroring: {enabled: true, mode: pool, "
+            "snapshotSchedules: [{interval: 24h, path: /a}]}}"
+        ),
+        'spec.mirroring.snapshotSchedules[0].path: "/a": has no effect',
+    ),
+    (
+        "{replicated: {size: 3}, failureDomian: osd}",
+        (
+            'spec.failureDomian: "osd": is not a field of CephBlockPool: ignored; '
+            "remedy: did you mean failureDomain?"
+        ),
+    ),
+]
+
+
+@pytest.mark.parametrize(("spec", "warning"), WARNED)
+def test_what_has_no_effect_is_told_and_the_pool_is_one(spec, warning):
+    (found,) = told(spec)
+
+    assert found.startswith(f"f.yaml:9: {warning}")
+    assert len(read(spec).children) == 1
+
+
+@pytest.mark.parametrize(
+    ("spec", "problem"),
+    [
+        ("{replicated: {size: 3}}", "spec.replicated.size: 3: must be 4 in a stretch cluster"),
+        (f"{{{CODED}}}", "spec.erasureCoded: is not possible in a stretch cluster"),
+    ],
+)
+def test_a_stretch_cluster_wants_two_copies_in_each_zone(spec, problem):
+    (found,) = told(spec, STRETCH)
+
+    assert found.startswith(f"f.yaml:9: {problem}")
+    assert told("{replicated: {size: 4}}", STRETCH) == []
+
+
+@pytest.mark.parametrize(
+    "schedule",
+    [
+        "{interval: 24h, startTime: '14:00:00-05:00'}",
+        "{interval: 30m}",
+        "{interval: 7d, startTime: 2026-01-01T00:00:00Z}",
+    ],
+)
+def test_a_schedule_as_ceph_takes_it(schedule):
+    mirroring = f"{{enabled: true, mode: image, snapshotSchedules: [{schedule}]}}"
+
+    assert told(f"{{replicated: {{size: 3}}, mirroring: {mirroring}}}") == []

@@ -1,0 +1,75 @@
+"""Which objects can be deleted on hosts, and what prevents it."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds import leaving
+from orchestrator.model.names import HostName
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import Plan, Reason
+from tests.fakes.clusters import cluster
+from tests.unit.kinds.filesystems.test_filesystem_planning import served
+from tests.unit.kinds.filesystems.test_group_planning import FILES, group
+from tests.unit.kinds.pools.test_pool_planning import IMAGES, room
+
+OURS = replace(IMAGES, owner="CephBlockPool=images")
+MADE = {"CephFilesystemSubVolumeGroup/files/team-a": "5e-0"}
+KNOWN = Plan(admin_host=HostName("store-a"))
+
+
+def wanted(*children):
+    return Objects(cluster=cluster(), children=children)
+
+
+def names(children):
+    return [leaving.label(child) for child in children]
+
+
+def test_only_what_was_made_here_is_told_to_be_deletable():
+    assert names(leaving.made(room(OURS, replace(IMAGES, id=2, name="theirs")))) == [
+        "CephBlockPool/images"
+    ]
+    assert names(leaving.made(served(made=MADE))) == ["CephFilesystemSubVolumeGroup/files/team-a"]
+
+
+def test_an_object_of_the_manifest_gets_no_notice():
+    found = served(made=MADE)
+    assert leaving.with_notices(Plan(), wanted(group()), found).notices == ()
+    (notice,) = leaving.with_notices(Plan(), wanted(), found).notices
+    assert notice.code == "NotInManifest"
+
+
+def test_in_kubernetes_users_delete_objects_themselves():
+    found = room(OURS)
+    pods = {name: replace(host, pods=True) for name, host in found.hosts.items()}
+    assert leaving.with_notices(Plan(), wanted(), replace(found, hosts=pods)).notices == ()
+
+
+def test_without_a_host_for_commands_the_plan_of_the_cluster_says_why():
+    quorum = Reason(code="NoQuorum", message="no quorum")
+    (pool,) = leaving.made(room(OURS))
+    plan = leaving.deletion([pool], wanted(), room(OURS), Plan(blocked=(quorum,)))
+    assert (plan.steps, plan.blocked) == ((), (quorum,))
+
+
+@pytest.mark.parametrize("size", [0, 3 * 1024**3])
+def test_the_plan_says_how_much_data_is_lost(size):
+    found = room(replace(OURS, stored=size))
+    plan = leaving.deletion(leaving.made(found), wanted(), found, KNOWN)
+    (change,) = plan.changes
+    assert change.reason == ("3.0 GiB of data are lost" if size else "it has no data")
+
+
+def test_a_group_is_deleted_alone():
+    found = served(made=MADE)
+    plan = leaving.deletion([group()], wanted(FILES, group()), found, KNOWN)
+    assert [one.subject for one in plan.changes] == ["group team-a of filesystem files"]
+
+
+def test_what_needs_others_goes_first():
+    (pool,) = leaving.made(room(OURS))
+    key = pool.key
+    kinds = ("CephBlockPool", "CephObjectStore", "CephObjectStoreUser")
+    found = [replace(pool, key=replace(key, kind=kind)) for kind in kinds]
+    assert [one.key.kind for one in leaving.in_order(found)] == list(reversed(kinds))

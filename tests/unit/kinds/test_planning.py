@@ -1,0 +1,94 @@
+"""The table of kinds, and the plan for all objects beside a CephCluster."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds import planning, pools, table
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import HostName, ObjectKey
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Action, Change, HostStep, ObjectPlan, Plan, Reason
+from tests.fakes import facts
+from tests.fakes.clusters import cluster
+
+FACTS = Facts(hosts={})
+ADMIN = HostName("store-a")
+BEFORE = HostStep(changes=(), fsid=facts.OURS, mons=facts.MONS, admin_host=ADMIN)
+PLAN = Plan(steps=(BEFORE,), fsid=facts.OURS, mons=facts.MONS, admin_host=ADMIN)
+WAITS = Reason(code="Waits", message="for a pool")
+
+
+def wanted(*names, kind="CephBlockPool"):
+    children = tuple(Child(key=ObjectKey(kind, "rook-ceph", name), spec=None) for name in names)
+    return Objects(cluster=cluster(), children=children)
+
+
+def kind(role, subject):
+    """A kind whose objects need one change, and one of whose objects waits."""
+    change = Change(action=Action.CREATE, subject=subject, reason="it is missing")
+
+    def plan(objects, found):
+        assert found is FACTS
+        names = [child.key.name for child in objects.children]
+        return ObjectPlan(
+            changes=(change,), roles={role: {f"{role}_wanted": names}}, blocked=(WAITS,)
+        )
+
+    return replace(pools.BLOCK_POOL, name=subject, plan=plan)
+
+
+def test_objects_that_are_not_made_yet_are_named_in_one_notice(monkeypatch):
+    monkeypatch.setattr(planning, "CHILDREN", [replace(pools.BLOCK_POOL, plan=None)])
+    notice = Reason(
+        code="KindNotMade", message="CephBlockPools are read and checked, and not made yet: a, b"
+    )
+    assert planning.plan(wanted("a", "b"), FACTS, PLAN) == replace(PLAN, notices=(notice,))
+    assert planning.plan(wanted(), FACTS, PLAN) == PLAN
+
+
+def test_all_objects_that_need_work_share_one_run_after_the_clusters_own(monkeypatch):
+    monkeypatch.setattr(planning, "CHILDREN", [kind("pools", "A"), kind("clients", "B")])
+    objects = Objects(
+        cluster=cluster(),
+        children=(*wanted("a", kind="A").children, *wanted("b", kind="B").children),
+    )
+    found = planning.plan(objects, FACTS, PLAN)
+
+    assert found.steps[0] is BEFORE
+    (step,) = found.steps[1:]
+    assert (step.fsid, step.mons, step.admin_host) == (facts.OURS, facts.MONS, ADMIN)
+    assert [one.subject for one in step.changes] == ["A", "B"]
+    assert list(step.roles) == ["pools", "clients"]
+    assert found.blocked == (WAITS, WAITS)
+
+
+def test_kinds_that_use_the_same_role_share_its_lists(monkeypatch):
+    monkeypatch.setattr(planning, "CHILDREN", [kind("pools", "A"), kind("pools", "B")])
+    both = (*wanted("a", kind="A").children, *wanted("b", kind="B").children)
+    found = planning.plan(Objects(cluster=cluster(), children=both), FACTS, PLAN)
+    assert found.steps[-1].roles == {"pools": {"pools_wanted": ["a", "b", "a", "b"]}}
+
+
+def test_a_host_gets_the_variables_of_all_kinds_that_have_work_there(monkeypatch):
+    def planned(name):
+        change = Change(action=Action.CREATE, subject=name, reason="")
+        work = ObjectPlan(changes=(change,), hosts={ADMIN: {name: 1}})
+        return replace(pools.BLOCK_POOL, name=name, plan=lambda _wanted, _facts: work)
+
+    monkeypatch.setattr(planning, "CHILDREN", [planned("A"), planned("B")])
+    children = (*wanted("a", kind="A").children, *wanted("b", kind="B").children)
+    found = planning.plan(Objects(cluster=cluster(), children=children), FACTS, PLAN)
+    assert found.steps[-1].hosts == {ADMIN: {"A": 1, "B": 1}}
+
+
+def test_nothing_is_made_while_nobody_knows_where_to_ask_ceph(monkeypatch):
+    monkeypatch.setattr(planning, "CHILDREN", [kind("pools", "CephBlockPool")])
+    found = planning.plan(wanted("a"), FACTS, replace(PLAN, admin_host=None))
+    assert found.steps == (BEFORE,)
+
+
+@pytest.mark.parametrize("what", ["name", "crd"])
+def test_no_kind_stands_in_the_table_twice(what):
+    names = [getattr(one, what) for one in table.KINDS]
+    assert len(names) == len(set(names))

@@ -1,0 +1,51 @@
+"""Daemons of an object in Kubernetes: described once, and repaired when they differ."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds import pod_daemons
+from orchestrator.kinds.filesystems.spec import MetadataServer
+from orchestrator.model.facts import DaemonType
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child
+from tests.fakes.facts import changed, daemon, healthy, host
+
+KEY = ObjectKey("CephFilesystem", "rook-ceph", "files")
+
+
+def owner(**given):
+    server = MetadataServer.model_validate({"activeCount": 1, **given})
+    return pod_daemons.owner(Child(key=KEY, spec=None, uid="u-7"), server, 1)
+
+
+def wanted(**given):
+    return pod_daemons.description(DaemonType.MDS, "files-a", object=owner(**given))
+
+
+def test_an_owner_is_told_with_the_settings_of_its_pods_alone():
+    resources = {"limits": {"memory": "4Gi"}}
+    assert owner(resources=resources, labels={}, activeStandby=True) == {
+        "kind": "CephFilesystem",
+        "name": "files",
+        "uid": "u-7",
+        "settings": {"resources": resources},
+        "staying": 1,
+    }
+
+
+@pytest.mark.parametrize(
+    ("found", "change"),
+    [
+        (None, "create mds.files-a: one is wanted"),
+        ({"record": wanted()["record"]}, None),
+        ({"record": "old"}, "update mds.files-a: its description changed"),
+        ({"record": "old", "drifted": ("x was edited",)}, "repair mds.files-a: x was edited"),
+    ],
+)
+def test_a_daemon_is_made_and_repaired(found, change):
+    there = () if found is None else (daemon(DaemonType.MDS, "files-a", **found),)
+    facts = changed(healthy(), replace(host("node-9"), pods=True, daemons=there))
+    changes = pod_daemons.change(DaemonType.MDS, wanted(), facts, "one is wanted")
+    told = [f"{one.action} {one.subject}: {one.reason}" for one in changes]
+    assert told == ([change] if change else [])

@@ -1,0 +1,135 @@
+"""What the status of an object says after a pass."""
+
+from dataclasses import replace
+from datetime import UTC, datetime
+
+from orchestrator.kinds import states
+from orchestrator.kinds.pools import BLOCK_POOL
+from orchestrator.kinds.pools.spec import BlockPoolSpec
+from orchestrator.kinds.states import Phase, State
+from orchestrator.model.client_profiles import ClientProfile
+from orchestrator.model.facts import Pool
+from orchestrator.model.names import HostName, ObjectKey
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.outcome import Failure
+from tests.fakes.clusters import cluster
+from tests.unit.kinds.pools.test_pool_planning import room
+
+NOON, LATER = (datetime(2026, 1, 1, hour, tzinfo=UTC) for hour in (12, 13))
+
+
+def child(name):
+    spec = BlockPoolSpec.model_validate({"replicated": {"size": 3}})
+    return Child(key=ObjectKey("CephBlockPool", "rook-ceph", name), spec=spec)
+
+
+def failed(message):
+    return (Failure(host=HostName("n1"), task="Keep the pools", message=message),)
+
+
+def judged(name, found, failures=()):
+    wanted = Objects(cluster=cluster(), children=(child("images"), child("other")))
+    return states.judged(BLOCK_POOL, child(name), wanted, found, failures)
+
+
+def test_an_object_is_ready_although_another_one_failed():
+    pool = Pool(id=7, name="images", rule="images", applications=("rbd",))
+    failures = failed("pool other: no such rule")
+    ready = judged("images", room(pool), failures)
+    assert (ready.phase, ready.fields["poolID"]) == (Phase.READY, 7)
+
+    other = judged("other", room(pool), failures)
+    assert (other.phase, other.message) == (Phase.FAILURE, "pool other: no such rule")
+
+
+def test_the_cluster_id_for_storage_classes_is_beside_the_other_information():
+    profile = ClientProfile(cluster_id="team-a", section="rbd", fields={})
+    kind = replace(BLOCK_POOL, profile=lambda _child: profile)
+    wanted = Objects(cluster=cluster(), children=(child("images"),))
+    found = states.judged(kind, child("images"), wanted, room(), ())
+    assert found.fields["info"] == {
+        "type": "Replicated",
+        "failureDomain": "host",
+        "clusterID": "team-a",
+    }
+
+
+def test_each_object_gets_its_own_failure_or_else_that_of_the_whole_run():
+    both = failed("pool images: refused; pool other: no such rule")
+    assert judged("other", room(), both).message == "pool other: no such rule"
+    assert judged("other", room(), failed("no mon answers")).message == "no mon answers"
+    assert "create pool other is still needed" in judged("other", room()).message
+
+
+def test_a_status_is_only_changed_by_another_state():
+    ready = State(phase=Phase.READY, fields={"poolID": 7})
+    first = states.status(ready, {"mirroringInfo": {"mode": "image"}}, 2, NOON)
+    assert first["observedGeneration"] == 2
+    assert first["mirroringInfo"] == {"mode": "image"}
+    assert states.status(ready, first, 2, LATER) == first
+
+    second = states.status(State(phase=Phase.FAILURE, message="refused"), first, 3, LATER)
+    (condition,) = second["conditions"]
+    assert (second["phase"], second["observedGeneration"]) == ("Failure", 2)
+    assert (condition["status"], condition["reason"]) == ("False", "ReconcileFailed")
+    assert condition["lastTransitionTime"] == "2026-01-01T13:00:00Z"
+
+
+def test_a_removed_pool_is_gone_and_one_with_images_is_named():
+    pool = Pool(id=7, name="images", rule="images")
+    assert states.removed(BLOCK_POOL, child("images"), room(crush_rules=()), ()) is None
+
+    text = "pool images: is not empty: 1 images (disk)"
+    found = states.removed(BLOCK_POOL, child("images"), room(pool), failed(text))
+    assert found
+    assert found.held == (("PoolDeletionIsBlocked", True, "PoolNotEmpty", text),)
+
+    held = states.status(found, {}, 1, NOON)
+    freed = states.status(replace(found, held=()), held, 1, LATER)
+    over = {one["type"]: (one["status"], one["reason"]) for one in freed["conditions"]}
+    assert over["PoolDeletionIsBlocked"] == ("False", "PoolEmpty")
+
+
+def test_a_forced_deletion_deletes_the_images_too():
+    found = room(Pool(id=7, name="images", rule="images"))
+    pods = {name: replace(host, pods=True) for name, host in found.hosts.items()}
+    forced = replace(child("images"), annotations={"rook.io/force-deletion": "true"})
+    for one, emptied in ((forced, ["images"]), (child("images"), [])):
+        plan = BLOCK_POOL.remove(one, replace(found, hosts=pods))
+        assert plan.roles["pools"].get("pools_emptied", []) == emptied
+
+
+def test_a_pool_of_ceph_itself_stays_when_its_object_goes():
+    own = child("builtin-mgr")
+    own = replace(own, spec=own.spec.model_copy(update={"name": ".mgr"}))
+    mgr = Pool(id=1, name=".mgr", rule="replicated_rule")
+    assert states.removed(BLOCK_POOL, own, room(mgr), ()) is None
+
+
+def test_dependents_are_named_by_kind():
+    found = states.needed(BLOCK_POOL, child("images"), {"CephBlockPoolRadosNamespaces": ("a", "b")})
+    assert found.message == (
+        'CephBlockPool "rook-ceph/images" will not be deleted until all dependents are removed: '
+        "CephBlockPoolRadosNamespaces: [a b]"
+    )
+
+
+def test_only_objects_that_need_it_are_planned_alone():
+    names = [f"pool-{number}" for number in range(64)]
+    pools = [Pool(id=1, name=name, rule=name, applications=("rbd",)) for name in names]
+    sizes = []
+
+    def plan(wanted, found):
+        sizes.append(len(wanted.children))
+        return BLOCK_POOL.plan(wanted, found)
+
+    counted = replace(BLOCK_POOL, plan=plan)
+    children = tuple(map(child, names))
+    wanted = Objects(cluster=cluster(), children=children)
+    assert len(set(states.settled(counted, children, wanted, room(*pools)))) == 64
+    assert sizes == [64]
+
+    lacking = room(*pools[:50], *pools[51:])
+    keys = {key.name for key in states.settled(counted, children, wanted, lacking)}
+    assert set(names) - keys == {"pool-50"}
+    assert len(sizes) < 20

@@ -1,0 +1,86 @@
+"""Objects beside the CephCluster: to which cluster they belong, and when a mistake refuses them."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds import pools
+from tests.fakes.manifests import HEAD, parse, refusals
+
+CLUSTER = f"{HEAD}spec: {{storage: {{useAllNodes: true}}}}\n"
+UNMADE = replace(pools.BLOCK_POOL, plan=None)
+
+
+def pool(metadata, spec="{replicated: {size: 3}}", version="ceph.rook.io/v1"):
+    return f"---\napiVersion: {version}\nkind: CephBlockPool\nmetadata: {metadata}\nspec: {spec}\n"
+
+
+def read(*objects, **choice):
+    found = parse("".join((CLUSTER, *objects)), kinds=[UNMADE], **choice)
+    return [str(one.key) for one in found.children], [str(one) for one in found.warnings]
+
+
+def test_objects_in_the_clusters_namespace_belong_to_it_in_their_order():
+    keys, warnings = read(pool("{name: b}"), pool("{name: a, namespace: default}"))
+
+    assert keys == ["CephBlockPool default/b", "CephBlockPool default/a"]
+    assert warnings == []
+
+
+def test_an_object_in_another_namespace_causes_a_warning():
+    keys, (warning,) = read(pool("{name: a, namespace: other}"))
+
+    assert keys == []
+    assert warning == (
+        'f.yaml:8: metadata.namespace: "other": is not the namespace of a CephCluster: this '
+        "CephBlockPool is ignored; remedy: write namespace: default"
+    )
+
+
+def test_an_object_of_another_cluster_in_the_file_belongs_to_that_one():
+    other = CLUSTER.replace("my-cluster", "c, namespace: other")
+    objects = (f"---\n{other}", pool("{name: a, namespace: other}"), pool("{name: b}"))
+
+    assert read(*objects, name="my-cluster") == (["CephBlockPool default/b"], [])
+    assert read(*objects, name="other/c") == (["CephBlockPool other/a"], [])
+
+
+def test_of_two_objects_with_one_name_the_first_counts_with_a_warning():
+    keys, (warning,) = read(pool("{name: a}"), pool("{name: a}"))
+
+    assert keys == ["CephBlockPool default/a"]
+    assert warning.startswith('f.yaml:13: metadata.name: "a": names a second CephBlockPool')
+
+
+def test_a_kind_with_the_same_name_in_another_api_group_is_ignored():
+    keys, (warning,) = read(pool("{name: a}", version="other.example/v1"))
+
+    assert keys == []
+    assert "objects of other kinds are ignored: CephBlockPool (line 6)" in warning
+
+
+def test_another_version_of_our_api_group_is_a_mistake():
+    _, (warning,) = read(pool("{name: a}", version="ceph.rook.io/v2"))
+
+    assert warning.startswith(
+        'f.yaml:6: apiVersion: "ceph.rook.io/v2": must be ceph.rook.io/v1: only a warning'
+    )
+
+
+@pytest.mark.parametrize(
+    ("metadata", "spec", "problem"),
+    [
+        ("{name: A}", "{replicated: {size: 3}}", 'f.yaml:8: metadata.name: "A": must be a DNS'),
+        ("{name: a}", "{replicated: {size: x}}", 'f.yaml:9: spec.replicated.size: "x": must be'),
+        ("{name: a}", "text", 'f.yaml:9: spec: "text": must be a mapping of fields'),
+    ],
+)
+def test_a_mistake_refuses_the_manifest_only_if_the_kind_has_an_effect(metadata, spec, problem):
+    (found,) = refusals(CLUSTER + pool(metadata, spec), kinds=[pools.BLOCK_POOL])
+
+    assert found.startswith(problem)
+    assert "only a warning" not in found
+    keys, (warning,) = read(pool(metadata, spec))
+    assert keys == []
+    assert warning.startswith(problem)
+    assert ": only a warning, because CephBlockPools are not made yet; remedy: " in warning

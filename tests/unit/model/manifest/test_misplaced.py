@@ -1,0 +1,95 @@
+"""Fields at a wrong place: the message names the right one.
+
+They are refused if disks are at risk.
+"""
+
+import pytest
+
+from tests.fakes.manifests import HEAD, SPEC, refusals, warnings
+
+EVERY_DISK = "  storage: {useAllNodes: true, useAllDevices: true}\n"
+AFFINITY = (
+    "{nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: []}}}"
+)
+UNKNOWN = "is not a field of CephCluster"
+STORAGE = "belongs under spec.storage: correct the indentation"
+
+
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("nodes", '[{"name": "store-1"}]'),
+        ("devices", '[{"name": "sdb"}]'),
+        ("deviceFilter", '"^sdb$"'),
+        ("devicePathFilter", '"^/dev/sdb$"'),
+        ("useAllDevices", "false"),
+        ("useAllNodes", "false"),
+        ("config", '{"limit": "1"}'),
+    ],
+)
+@pytest.mark.parametrize(("indent", "path"), [("  ", "spec."), ("", "")])
+def test_a_selection_of_disks_outside_of_storage_is_refused(name, value, indent, path):
+    found = refusals(f"{SPEC}{EVERY_DISK}{indent}{name}: {value}\n")
+
+    assert found == [f"f.yaml:6: {path}{name}: {value}: {UNKNOWN}; remedy: {name} {STORAGE}"]
+
+
+def test_a_misspelt_selection_of_disks_is_refused_too():
+    (found,) = refusals(f"{SPEC}{EVERY_DISK}  devicefilter: ^sdb$\n")
+
+    assert found.startswith(f'f.yaml:6: spec.devicefilter: "^sdb$": {UNKNOWN}; remedy: ')
+
+
+def test_storage_beside_spec_is_refused():
+    text = f"{HEAD}storage: {{useAllNodes: false}}\nspec:\n{EVERY_DISK}"
+
+    assert refusals(text) == [
+        (
+            f'f.yaml:4: storage: {{"useAllNodes": false}}: {UNKNOWN}; '
+            "remedy: storage belongs under spec: correct the indentation"
+        )
+    ]
+
+
+@pytest.mark.parametrize(
+    ("slip", "path", "remedy"),
+    [
+        ("  osd: %s\n", "spec.osd", "osd belongs under spec.placement: correct the indentation"),
+        ("  all: %s\n", "spec.all", "all belongs under spec.placement: correct the indentation"),
+        ("  placment: {osd: %s}\n", "spec.placment", "did you mean placement?"),
+        (
+            "placement: {osd: %s}\n",
+            "placement",
+            "placement belongs under spec: correct the indentation",
+        ),
+        (
+            "  placement: {osd: {nodeAfinity: %s}}\n",
+            "spec.placement.osd.nodeAfinity",
+            "did you mean nodeAffinity?",
+        ),
+    ],
+)
+def test_a_selection_of_hosts_for_osds_is_never_ignored(slip, path, remedy):
+    (found,) = refusals(SPEC + EVERY_DISK + slip % AFFINITY)
+
+    assert found.startswith(f"f.yaml:6: {path}: ")
+    assert found.endswith(f"{UNKNOWN}; remedy: {remedy}")
+
+
+@pytest.mark.parametrize(
+    ("slip", "value", "remedy"),
+    [
+        ("connections", '{"requireMsgr2": true}', "spec.network"),
+        ("provider", '"host"', "spec.network"),
+        ("all", '{"tolerations": []}', "spec.placement"),
+        ("osd", '{"limits": {"cpu": 1}}', "spec.resources"),
+        ("allowMultiplePerNode", "true", "spec.mgr or spec.mon"),
+    ],
+)
+def test_for_other_fields_the_message_names_the_right_place(slip, value, remedy):
+    assert warnings(f"{SPEC}{EVERY_DISK}  {slip}: {value}\n") == [
+        (
+            f"f.yaml:6: spec.{slip}: {value}: {UNKNOWN}: ignored; "
+            f"remedy: {slip} belongs under {remedy}: correct the indentation"
+        )
+    ]

@@ -1,0 +1,70 @@
+"""Options in Rook's ConfigMap: they apply in Kubernetes, and a warning names them on hosts."""
+
+import pytest
+
+from orchestrator.model.manifest import Platform
+from tests.fakes.manifests import SPEC, parse, warnings
+
+CONFIG_MAP = """\
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: %s, namespace: %s}
+data:
+  config: |
+    # only one OSD
+    [global]
+    osd_pool_default_size = 1
+    mon warn on pool no redundancy = false  ; a comment
+    [client.rgw.a]
+      debug_rgw = 5
+---
+"""
+CLUSTER = f"{SPEC}  storage: {{useAllNodes: true}}\n"
+NAME = "rook-config-override"
+
+
+def told(name=NAME, namespace="default", cluster=CLUSTER):
+    return warnings(CONFIG_MAP % (name, namespace) + cluster)
+
+
+def test_each_option_is_named_with_its_place_in_the_manifest():
+    assert told() == [
+        (
+            f"f.yaml:5: {NAME} has osd_pool_default_size, mon_warn_on_pool_no_redundancy: not used "
+            "on hosts; remedy: write them under spec.cephConfig.global"
+        ),
+        (
+            f"f.yaml:5: {NAME} has debug_rgw: not used on hosts; "
+            'remedy: write it under spec.cephConfig["client.rgw.a"]'
+        ),
+    ]
+
+
+def test_an_option_that_the_manifest_has_too_needs_no_warning():
+    options = (
+        '  cephConfig: {global: {osd_pool_default_size: "1"}, client.rgw.a: {debug_rgw: "4"}}\n'
+    )
+
+    assert [
+        line.partition(" has ")[2].partition(":")[0] for line in told(cluster=CLUSTER + options)
+    ] == [
+        "mon_warn_on_pool_no_redundancy",
+        "debug_rgw",
+    ]
+
+
+def test_options_for_one_node_apply_to_its_osds():
+    assert told(f"{NAME}-store-1")[0].endswith('spec.cephConfig["osd/host:store-1"]')
+
+
+@pytest.mark.parametrize(("name", "namespace"), [(NAME, "other"), ("something", "default")])
+def test_other_config_maps_are_ignored(name, namespace):
+    assert told(name, namespace) == [
+        "f.yaml:1: objects of other kinds are ignored: ConfigMap (line 1)"
+    ]
+
+
+def test_in_kubernetes_the_options_apply():
+    text = CONFIG_MAP % (NAME, "default") + CLUSTER
+
+    assert parse(text, platform=Platform.KUBERNETES).warnings == ()

@@ -1,0 +1,58 @@
+"""Options that running OSDs would remove from the store are left out, with a notice."""
+
+import pytest
+
+from orchestrator.model.facts import Setting
+from orchestrator.planning.config import config
+from tests.fakes import facts
+
+BACKFILLS = {"osd": {"osd_max_backfills": "2"}}
+OVERRIDE = {"osd_mclock_override_recovery_settings": "true"}
+
+
+def running(*versions, **view):
+    osds = {f"ceph version {one} (0123abcd) some (stable)": 3 for one in versions}
+    return facts.changed(facts.healthy(), cluster=facts.view(versions={"osd": osds}, **view))
+
+
+def names(seen, options):
+    steps = config.steps(facts.context(seen, cephConfig=options))
+    settings = (one for step in steps for one in step.settings)
+    return [one.name for one in settings if one.section.startswith("osd")]
+
+
+def test_a_limit_that_mclock_controls_is_left_out_with_a_notice():
+    context = facts.context(running("20.2.4"), cephConfig=BACKFILLS)
+
+    assert names(running("20.2.4"), BACKFILLS) == []
+    text = (
+        "osd/osd_max_backfills: not set, because the OSDs' scheduler mClock controls it and would "
+        'remove it; also set osd_mclock_override_recovery_settings: "true", or remove it from '
+        "cephConfig"
+    )
+    found = [(one.code, one.message) for one in config.notices(context)]
+    assert found == [("OptionTakenBack", text)]
+
+
+@pytest.mark.parametrize("version", ["17.2.8", "18.2.7", "19.2.3", "20.2.4"])
+def test_every_release_with_mclock_controls_its_limits(version):
+    assert names(running(version), BACKFILLS) == []
+
+
+@pytest.mark.parametrize(
+    ("seen", "options"),
+    [
+        (running("16.2.15"), BACKFILLS),
+        (running("16.2.15", "18.2.7"), BACKFILLS),
+        (running(), BACKFILLS),
+        (running("20.2.4"), {"osd": {**BACKFILLS["osd"], **OVERRIDE}}),
+        (running("20.2.4"), {"osd/class:ssd": BACKFILLS["osd"]}),
+        (
+            running("20.2.4", config=(Setting(section="osd", name="osd_op_queue", value="wpq"),)),
+            BACKFILLS,
+        ),
+    ],
+    ids=["no mClock", "not all", "no OSD yet", "override", "a mask", "other scheduler"],
+)
+def test_the_limit_is_set_if_the_osds_keep_it(seen, options):
+    assert "osd_max_backfills" in names(seen, options)

@@ -1,0 +1,76 @@
+"""New OSDs are not created with a feature that loses data in some releases."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.model.facts import Setting
+from orchestrator.model.plan import ConfigStep
+from tests.fakes import facts
+
+SUBJECT = "config osd/bluestore_elastic_shared_blobs"
+REASON = (
+    "false instead of nothing: OSDs that Ceph 19.2.0 to 19.2.3 makes with it can lose data of "
+    "erasure-coded pools"
+)
+WORDS = (SUBJECT, REASON)
+
+
+def seen(version, mons="", config=(), disks=("sdx",)):
+    found = facts.healthy()
+    hosts = {
+        name: replace(
+            host,
+            ceph_version=version,
+            devices=(*host.devices, *(facts.disk(disk) for disk in disks)),
+        )
+        for name, host in found.hosts.items()
+    }
+    versions = {"mon": {f"ceph version {mons or version} (0123abcd) x (stable)": 3}}
+    cluster = replace(found.cluster, versions=versions, config=config)
+    return replace(found, hosts=hosts, cluster=cluster)
+
+
+def changes(found, **spec):
+    steps = planning.plan(facts.spec(**spec), found).steps
+    return [
+        (change.subject, change.reason)
+        for step in steps
+        if isinstance(step, ConfigStep)
+        for change in step.changes
+    ]
+
+
+@pytest.mark.parametrize(
+    ("version", "expected"),
+    [("18.2.7", []), ("19.2.0", [WORDS]), ("19.2.3", [WORDS]), ("19.2.4", []), ("20.2.4", [])],
+)
+def test_the_option_is_off_before_a_faulty_release_creates_an_osd(version, expected):
+    assert changes(seen(version)) == expected
+
+
+def test_nothing_is_set_if_no_osd_is_created_or_the_mons_do_not_know_the_option():
+    assert changes(seen("19.2.3", disks=())) == []
+    assert changes(seen("19.2.3", mons="18.2.7")) == []
+
+
+def test_a_value_that_somebody_has_set_is_kept():
+    name = "bluestore_elastic_shared_blobs"
+    said = Setting(section="global", name=name, value="true")
+    assert changes(seen("19.2.3", config=(said,))) == []
+    assert changes(seen("19.2.3"), cephConfig={"osd": {name: "true"}}) == [
+        (SUBJECT, "true instead of nothing")
+    ]
+
+
+def test_a_new_cluster_starts_with_the_option():
+    found = facts.empty("store-a", "store-b", "store-c")
+    disk = facts.disk("sdb")
+    hosts = {
+        name: replace(host, ceph_version="19.2.3", devices=(disk,))
+        for name, host in found.hosts.items()
+    }
+    (creation,) = planning.plan(facts.spec(), replace(found, hosts=hosts)).steps
+    settings = creation.parts[0].settings
+    assert [one.value for one in settings if one.name.endswith("_blobs")] == ["false"]

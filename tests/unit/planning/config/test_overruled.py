@@ -1,0 +1,85 @@
+"""An option in a host's ceph.conf wins over the manifest, and the user is told."""
+
+from dataclasses import replace
+
+from orchestrator import planning
+from orchestrator.model.facts import Setting
+from orchestrator.planning.config import config
+from tests.fakes import facts
+
+SCRUBS = {"osd": {"osd_max_scrubs": "3"}}
+DONE = Setting(section="osd", name="osd_max_scrubs", value="3")
+
+
+def files(sections, *names, config=()):
+    """A healthy cluster where these hosts have `sections` in their ceph.conf."""
+    seen = facts.changed(facts.healthy(), cluster=facts.view(config=config))
+    hosts = [seen.hosts[f"store-{name}"] for name in names]
+    return facts.changed(
+        seen, *(replace(host, conf=replace(host.conf, sections=sections)) for host in hosts)
+    )
+
+
+def noted(found, wanted):
+    context = facts.context(found, cephConfig=wanted)
+    return [(one.code, one.message) for one in config.notices(context)]
+
+
+def test_the_notice_stays_as_long_as_the_line_is_in_the_file():
+    found = files({"osd": {"osd_max_scrubs": "1"}}, "a", "b", config=(DONE,))
+    text = (
+        "ceph.conf on store-a, store-b sets osd_max_scrubs = 1 in [osd], which wins over the "
+        "manifest's 3; remove it there, and start the daemons again"
+    )
+
+    assert noted(found, SCRUBS) == [("OverruledByFile", text)]
+    plan = planning.plan(facts.spec(mgr={"count": 2}, cephConfig=SCRUBS), found)
+    assert ("OverruledByFile", text) in [(one.code, one.message) for one in plan.notices]
+
+
+def reasons(found, wanted):
+    steps = config.steps(facts.context(found, cephConfig=wanted))
+    return [change.reason for step in steps for change in step.changes]
+
+
+def test_the_change_that_sets_the_option_mentions_the_file():
+    assert reasons(files({"osd": {"osd_max_scrubs": "1"}}, "a"), SCRUBS) == [
+        "3 instead of nothing; ceph.conf on store-a has 1, which wins"
+    ]
+    assert reasons(files({"global": {"osd_max_scrubs": "3"}}, "a"), SCRUBS) == [
+        "3 instead of nothing; ceph.conf on store-a has 3, already"
+    ]
+
+
+def test_the_first_section_that_a_daemon_reads_counts():
+    sections = {"osd.0": {"osd_max_scrubs": "3"}, "osd": {"osd_max_scrubs": "1"}}
+
+    assert noted(files(sections, "a"), SCRUBS) == []
+    ((_, text),) = noted(files(sections, "b"), SCRUBS)
+    assert "store-b sets osd_max_scrubs = 1 in [osd]" in text
+
+
+def test_equal_values_and_options_of_other_daemons_are_not_mentioned():
+    memory = {"osd": {"osd_memory_target": "4Gi"}}
+
+    assert noted(files({"osd": {"osd_memory_target": "4294967296"}}, "a"), memory) == []
+    assert noted(files({"mds": {"osd_max_scrubs": "1"}}, "a"), SCRUBS) == []
+    assert noted(files({"osd": {"osd_max_backfills": "1"}}, "a"), SCRUBS) == []
+
+
+def test_the_sections_of_a_client_are_compared_too():
+    wanted = {"client.rgw.x": {"rgw_enable_usage_log": "true"}}
+
+    ((_, text),) = noted(files({"client.rgw.x": {"rgw_enable_usage_log": "false"}}, "a"), wanted)
+    assert "in [client.rgw.x]" in text
+
+
+def test_secrets_are_shown_by_their_digest():
+    digest = f"sha256:{'0' * 64}"
+    wanted = {"client.rgw.x": {"rgw_keystone_admin_password": "marker"}}
+    found = files({"client": {"rgw_keystone_admin_password": digest}}, "a")
+
+    ((_, text),) = noted(found, wanted)
+
+    assert "marker" not in text
+    assert "sets rgw_keystone_admin_password = sha256:000000000000 in [client]" in text

@@ -1,0 +1,171 @@
+"""The line `crush_location` in ceph.conf never changes a place that somebody has chosen."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.model.facts import Setting
+from orchestrator.planning.crush import crush_line
+from orchestrator.planning.crush.crush_names import Buckets
+from orchestrator.planning.osds import osds
+from tests.fakes import crush, facts
+from tests.fakes.osds import ALL
+
+FULL = "ceph-1.example.test"
+OWN = "root=default rack=r1 host=ceph-1"
+HOOK = {"crush_location_hook": "/usr/local/bin/place"}
+SHORT = "root=default host=ceph-1"
+
+
+def wanted(osds, *, conf=None, config=(), name=FULL, **said):
+    host = crush.host(name, osds, conf=conf, **said)
+    found = crush.room(host, places={name: osds}, config=config)
+    return crush_line.wanted(facts.spec(), Buckets(facts=found), host)
+
+
+def line(text):
+    return {"osd": {"crush_location": text}}
+
+
+def test_osds_stay_in_the_bucket_that_ceph_has_named():
+    assert wanted({0: "ceph-1"}) == "", "Ceph puts them there by itself"
+    assert wanted({0: "hall-7"}) == "root=default host=hall-7"
+    assert wanted({0: "ceph-1"}, conf=line("root=default host=ceph-1-example-test")) == SHORT
+
+
+def test_our_own_cluster_with_whole_names_is_not_changed():
+    own = "root=default host=ceph-1-example-test"
+
+    assert wanted({0: "ceph-1-example-test"}, conf=line(own)) == own
+
+
+def test_a_line_that_somebody_has_written_is_not_changed():
+    assert wanted({0: "ceph-1"}, conf=line(OWN)) == OWN
+    assert wanted({}, conf=line(OWN)) == OWN, "before the first OSD, too"
+
+
+def test_a_line_copied_from_another_host_is_ignored():
+    assert wanted({}, conf=line("root=default host=ceph-2")) == (
+        "root=default host=ceph-1-example-test"
+    )
+
+
+@pytest.mark.parametrize(
+    "option",
+    [
+        Setting(section="osd", name="crush_location_hook", value="/usr/local/bin/place"),
+        Setting(section="osd.0", name="crush_location", value="root=default host=ssd-1"),
+        Setting(section="global", name="osd_crush_update_on_start", value="false"),
+    ],
+    ids=["hook", "own-place", "no-update"],
+)
+def test_places_set_in_the_mons_are_respected(option):
+    assert wanted({0: "hall-7"}, config=(option,)) == ""
+
+
+@pytest.mark.parametrize(
+    "sections",
+    [{"osd": HOOK}, {"global": HOOK}, {"osd.0": {"crush_location": "root=default host=x"}}],
+    ids=["osd", "global", "one-osd"],
+)
+def test_places_set_elsewhere_in_the_file_are_respected(sections):
+    assert wanted({0: "hall-7"}, conf=sections) == ""
+
+
+@pytest.mark.parametrize(
+    "option",
+    [
+        Setting(section="osd.7", name="crush_location", value="root=default host=ssd-1"),
+        Setting(section="osd", name="osd_crush_update_on_start", value="true"),
+        Setting(section="osd", name="osd_max_scrubs", value="2"),
+    ],
+)
+def test_options_of_other_daemons_or_about_other_things_do_not_count(option):
+    assert wanted({0: "hall-7"}, config=(option,)) == "root=default host=hall-7"
+
+
+def test_no_line_is_written_if_the_osds_of_a_host_are_in_several_places():
+    assert wanted({0: "ceph-1-hdd", 1: "ceph-1-ssd"}) == ""
+    assert wanted({0: "ceph-1", 1: ""}) == "", "up, and in no host of the map"
+
+
+def test_a_pod_is_always_told_its_place():
+    option = Setting(section="osd", name="crush_location_hook", value="x")
+
+    assert wanted({0: "x"}, config=(option,), pods=True) == "root=default host=ceph-1-example-test"
+
+
+def test_no_line_is_written_while_ceph_does_not_answer():
+    host = crush.host(FULL, {0: "hall-7"})
+    found = crush.room(host, places={FULL: {0: "hall-7"}}, unanswered=("config",))
+
+    assert crush_line.wanted(facts.spec(), Buckets(facts=found), host) == ""
+
+
+def test_an_initial_weight_has_a_place_even_if_no_line_is_written():
+    host = crush.host("ceph-1", {0: "ceph-1"})
+    blank = replace(host, devices=(*host.devices, facts.disk("sdx")))
+    found = crush.room(blank, places={"ceph-1": {0: "ceph-1"}})
+
+    for weight, place in (("0", SHORT), ("", "")):
+        storage = {**ALL, "config": {"initialWeight": weight}}
+        (step,) = osds.planned(facts.context(found, storage=storage)).steps
+        assert [(one.crush_location, one.first_place) for one in step.hosts] == [("", place)]
+
+
+def leaving(places, **conf):
+    host = crush.host("ceph-1", places, conf=conf)
+    found = crush.room(host, places={"ceph-1": places}, df={"total_used_raw_bytes": 6 * 1024**3})
+    return [(one.code, one.message) for one in crush_line.notices(Buckets(facts=found))]
+
+
+def test_osds_that_will_move_at_their_start_are_named_with_the_amount_of_data():
+    places = {0: "ceph-1", 1: "ssd-1", 2: "ssd-1"}
+    text = (
+        "osd.1, osd.2: now in host ssd-1 of the CRUSH map, and in host ceph-1 after the next "
+        "start, with about 4.0 GiB of data; `crush_location` in a section [osd.N] of this host's "
+        "ceph.conf keeps an OSD where it is"
+    )
+
+    assert leaving(places) == [("OsdMovesAtStart", text)]
+    assert leaving(places, osd={"crush_location": SHORT}) == [("OsdMovesAtStart", text)]
+
+
+def test_the_data_of_a_disk_moves_with_it_to_another_host():
+    here, there = crush.host("store-b", {1: "store-b"}), crush.host("store-a", {0: "store-a"})
+    carried = replace(here, devices=(*here.devices, facts.osd_disk("sdx", 2)))
+    places = {"store-a": {0: "store-a", 2: "store-a"}, "store-b": {1: "store-b"}}
+    found = crush.room(there, carried, places=places, df={"total_used_raw_bytes": 3 * 1024**3})
+    down = tuple(replace(one, up=one.id != 2) for one in found.cluster.osds)
+    seen = replace(found, cluster=replace(found.cluster, osds=down))
+
+    (step,) = osds.planned(facts.context(seen)).steps
+
+    (reason,) = (one.reason for one in step.changes if one.subject == "osd.2")
+    assert reason == (
+        "its disk is here and no unit starts it; in the CRUSH map it goes from host store-a to "
+        "store-b, with about 1.0 GiB of data"
+    )
+
+
+def test_osds_that_keep_their_place_are_not_mentioned():
+    places, own = {0: "ceph-1", 1: "ssd-1"}, {"crush_location": "root=default host=ssd-1"}
+
+    assert leaving({0: "ceph-1"}) == []
+    assert leaving(places, osd=HOOK) == []
+    assert leaving(places, **{"osd.1": own}) == []
+    assert leaving(places, osd={"osd_crush_update_on_start": "false"}) == []
+
+
+def test_a_taken_over_host_with_a_full_name_keeps_its_place():
+    host = crush.host(FULL, {0: "ceph-1"}, conf=line("root=default host=ceph-1-example-test"))
+    found = crush.room(host, places={FULL: {0: "ceph-1"}})
+
+    (step,) = osds.planned(facts.context(found)).steps
+
+    (change,) = step.changes
+    assert change.reason == (
+        "its crush_location is root=default host=ceph-1-example-test, and should be "
+        "root=default host=ceph-1"
+    )
+    assert [one.crush_location for one in step.hosts] == [SHORT]

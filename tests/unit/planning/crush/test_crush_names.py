@@ -1,0 +1,114 @@
+"""Which bucket of the CRUSH map belongs to which host, whatever the inventory calls the host."""
+
+from dataclasses import replace
+
+from orchestrator.planning.crush.crush_names import Buckets
+from tests.fakes import crush, facts
+
+
+def known(places, *, running=True, more=(), **view):
+    hosts = [crush.host(name, osds, running=running) for name, osds in places.items()]
+    found = crush.room(*hosts, *more, places=places, up=running, **view)
+    return dict(Buckets(facts=found).known)
+
+
+def test_a_host_with_a_full_name_is_found_by_the_short_name_of_its_bucket():
+    places = {"ceph-1.example.test": {0: "ceph-1"}, "ceph-2.example.test": {1: "ceph-2"}}
+
+    for running in (True, False):
+        found = known(places, running=running)
+        assert found == {"ceph-1.example.test": "ceph-1", "ceph-2.example.test": "ceph-2"}
+
+
+def test_buckets_with_whole_names_stay_with_their_hosts():
+    assert known({"ceph-1.example.com": {0: "ceph-1-example-com"}}) == {
+        "ceph-1.example.com": "ceph-1-example-com"
+    }
+
+
+def test_a_bucket_with_an_unrelated_name_is_found_by_its_osds():
+    places = {"ceph-1": {0: "hall-7-left"}}
+    empty = {"hall-7-left": {"root": "default"}, "ceph-1": {"root": "default"}}
+
+    assert known(places) == {"ceph-1": "hall-7-left"}
+    assert known(places, running=False, crush_hosts=empty) == {"ceph-1": "hall-7-left"}
+
+
+def test_a_host_without_osds_has_the_bucket_that_only_fits_its_name():
+    empty = {"store-x": {"root": "default"}}
+    one = facts.host("Store-X.example.test")
+
+    assert known({}, more=(one,), crush_hosts=empty) == {"Store-X.example.test": "store-x"}
+    assert known({}, more=(one, facts.host("store-x.dc2")), crush_hosts=empty) == {}
+
+
+def test_a_disk_from_another_host_does_not_bring_its_bucket():
+    there, here = crush.host("store-a", {}), crush.host("store-b", {0: "store-a"}, running=False)
+    places = {"store-b": {0: "store-a"}}
+
+    both = Buckets(facts=crush.room(there, here, places=places, up=False))
+    alone = Buckets(facts=crush.room(here, places=places, up=False))
+
+    assert both.known == {"store-a": "store-a"}
+    assert both.places(here) == frozenset()
+    assert alone.known == {"store-b": "store-a"}, "the machine was replaced: nothing moves"
+
+
+def test_a_new_host_gets_a_name_of_the_same_kind_as_the_others():
+    new = facts.host("ceph-9.example.test")
+
+    for bucket, expected in (("ceph-1", "ceph-9"), ("ceph-1-example-test", "ceph-9-example-test")):
+        places = {"ceph-1.example.test": {0: bucket}}
+        host = crush.host("ceph-1.example.test", {0: bucket})
+        assert Buckets(facts=crush.room(host, new, places=places)).of(new) == expected
+
+
+def test_new_hosts_with_the_same_short_name_get_their_whole_names():
+    host, new = crush.host("b.dc1", {0: "b"}), [facts.host(f"a.dc{one}") for one in (1, 2)]
+    found = Buckets(facts=crush.room(host, *new, places={"b.dc1": {0: "b"}}))
+
+    assert [found.of(one) for one in new] == ["a-dc1", "a-dc2"]
+    assert found.shared == {}
+
+
+def test_a_node_keeps_its_own_bucket_beside_those_of_osds_on_claims():
+    node = crush.host("node-1.example.test", {0: "set1-data-0"}, pods=True)
+    found = Buckets(facts=crush.room(node, places={"node-1": {0: "set1-data-0"}}))
+
+    assert (found.of(node), found.shared) == ("node-1-example-test", {})
+
+
+def shared(*hosts, places=None):
+    return Buckets(facts=crush.room(*hosts, places=places or {})).shared
+
+
+def test_if_two_names_become_one_the_later_host_is_refused():
+    why = (
+        "its OSDs would be in store-a of the CRUSH map, and that is the host store.a; "
+        "give one of the two another name in the inventory"
+    )
+    assert shared(facts.host("store.a"), facts.host("store-a")) == {"store-a": why}
+    assert list(shared(facts.host("store-a"), facts.host("STORE-A"))) == ["STORE-A"]
+    assert shared(facts.host("a.dc1"), facts.host("a.dc2")) == {}
+
+
+def test_a_host_in_the_map_keeps_its_name_even_if_it_comes_later():
+    there = crush.host("store-a", {0: "store-a"})
+
+    assert list(shared(facts.host("store.a"), there, places={"store-a": {0: "store-a"}})) == [
+        "store.a"
+    ]
+
+
+def test_two_hosts_in_one_bucket_are_told_how_to_separate():
+    places = {"a.dc1": {0: "a"}, "a.dc2": {1: "a"}}
+    hosts = [crush.host(name, osds) for name, osds in places.items()]
+
+    assert shared(*hosts, places=places) == {
+        "a.dc2": "its OSDs are in a of the CRUSH map, and that is the host a.dc1; "
+        "`ceph osd crush set osd.N WEIGHT root=default host=a-dc2` gives each another place"
+    }
+
+
+def test_without_an_answer_of_ceph_no_bucket_is_known():
+    assert Buckets(facts=replace(facts.healthy(), cluster=None)).known == {}

@@ -1,0 +1,55 @@
+"""Options that an older release does not know are left out, with a notice."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.model.plan import ConfigStep
+from tests.fakes import facts
+
+NAME = "ms_osd_compress_mode"
+COMPRESSED = {"network": {"connections": {"compression": {"enabled": True}}}}
+
+
+def planned(version, found=None, **spec):
+    found = found or facts.healthy()
+    hosts = {name: replace(one, ceph_version=version) for name, one in found.hosts.items()}
+    versions = {"mon": {f"ceph version {version} (0123abcd) x (stable)": 3}}
+    cluster = found.cluster and replace(found.cluster, versions=versions)
+    return planning.plan(
+        facts.spec(**COMPRESSED, **spec), replace(found, hosts=hosts, cluster=cluster)
+    )
+
+
+def options(plan):
+    parts = (part for step in plan.steps for part in getattr(step, "parts", (step,)))
+    steps = (part for part in parts if hasattr(part, "settings"))
+    return {setting.name: setting.value for step in steps for setting in step.settings}
+
+
+@pytest.mark.parametrize("found", [facts.healthy(), facts.empty("store-a", "store-b", "store-c")])
+@pytest.mark.parametrize(
+    ("version", "value"),
+    [
+        ("16.2.15", None),
+        ("17.2.8", "force"),
+        ("18.2.7", "force"),
+        ("19.2.3", "force"),
+        ("20.2.4", "force"),
+    ],
+)
+def test_compression_is_only_set_for_releases_that_have_it(version, value, found):
+    assert options(planned(version, found)).get(NAME) == value
+
+
+def test_the_notice_names_the_field():
+    (notice,) = (one for one in planned("16.2.15").notices if one.code == "CompressionNotKnown")
+    assert notice.message.startswith("spec.network.connections.compression.enabled: ")
+    assert not [one for one in planned("17.2.0").notices if one.code == "CompressionNotKnown"]
+
+
+def test_an_option_named_in_ceph_config_is_set_in_any_case():
+    plan = planned("16.2.15", cephConfig={"global": {NAME: "force"}})
+    (step,) = (one for one in plan.steps if isinstance(one, ConfigStep))
+    assert NAME in {setting.name for setting in step.settings}

@@ -1,0 +1,166 @@
+"""Hosts in the inventory that are not hosts of the cluster: workstations, switches, proxies."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.model.facts import Facts, Host
+from orchestrator.planning import explain
+from orchestrator.planning.hosts import cluster_hosts
+from tests.fakes import facts
+
+ALL = {"useAllNodes": True, "useAllDevices": True}
+SPEC = facts.spec(mon={"count": 1}, storage=ALL)
+
+
+def store(name, **values):
+    return facts.host(name, devices=(facts.disk("sdb", wwn=name),), **values)
+
+
+def workstation(name="localhost", hostname="laptop", **values):
+    return store(name, hostname=hostname, addresses=("198.51.100.7/24",), **values)
+
+
+def inventory(*hosts, **values):
+    return Facts(hosts=facts.hosts(*hosts), **values)
+
+
+def places(found, spec=SPEC):
+    plan = planning.plan(spec, found)
+    return {(one.subject.split(" ")[0], str(one.host)) for one in plan.changes if one.host}
+
+
+OF_STORES = {("mon.a", "store-a"), ("mgr.a", "store-a"), ("osd", "store-a"), ("osd", "store-b")}
+OF_LOCALHOST = {("mon.a", "localhost"), ("mgr.a", "localhost"), ("osd", "localhost")}
+
+
+@pytest.mark.parametrize(
+    "local",
+    [
+        workstation(),
+        workstation(hostname="localhost"),
+        workstation("localhost.localdomain"),
+        workstation("127.0.0.1"),
+        replace(workstation(), devices=(facts.osd_disk("sdb", 0, facts.OTHER),)),
+        Host(name="localhost", reachable=False, error="sudo: a password is required"),
+        Host(name="localhost", reachable=False, refusal="HostnameMismatch"),
+    ],
+)
+def test_localhost_beside_other_hosts_is_not_used_and_blocks_nothing(local):
+    found = inventory(local, store("store-a"), store("store-b"))
+
+    assert places(found) == OF_STORES
+    assert planning.plan(SPEC, found).blocked == ()
+
+
+@pytest.mark.parametrize(
+    ("binaries", "expected"), [(("ceph-osd",), ["localhost"]), (("ceph",), [])]
+)
+def test_a_workstation_that_looks_like_a_host_is_mentioned(binaries, expected):
+    found = inventory(workstation(binaries=binaries), store("store-a"))
+
+    notices = [one for one in planning.plan(SPEC, found).notices if one.code == "HostExcluded"]
+
+    assert [one.host for one in notices] == expected
+
+
+@pytest.mark.parametrize("hostname", ["localhost", "laptop"])
+def test_localhost_alone_is_a_cluster_of_one_host(hostname):
+    assert places(inventory(workstation(hostname=hostname))) == OF_LOCALHOST
+
+
+def test_localhost_is_the_cluster_if_the_groups_only_name_it():
+    local = workstation(groups=("mons", "osds"))
+
+    assert places(inventory(local, facts.silent("switch-a"), store("web-a"))) >= {
+        ("mon.a", "localhost"),
+        ("osd", "localhost"),
+    }
+    assert ("osd", "web-a") not in places(inventory(local, store("web-a")))
+
+
+def test_localhost_in_a_group_is_a_normal_host_if_the_machine_has_that_name():
+    local = workstation(hostname="localhost", groups=("osds",))
+    found = inventory(local, store("store-a", groups=("osds",)))
+
+    assert {("osd", "localhost"), ("osd", "store-a")} <= places(found)
+
+
+def test_localhost_among_others_is_refused_because_it_is_another_machine_elsewhere():
+    found = inventory(workstation(groups=("osds",)), store("store-a", groups=("osds",)))
+
+    plan = planning.plan(SPEC, found)
+
+    (refused,) = plan.blocked
+    assert (refused.code, refused.host) == ("ClusterStateUnknown", "localhost")
+    assert "write `laptop ansible_connection=local` in its place" in refused.message
+
+
+def test_localhost_with_daemons_of_the_cluster_stays_in_it():
+    seen = facts.healthy()
+    local = replace(seen.hosts["store-a"], name="localhost", hostname="localhost")
+    rest = {name: host for name, host in seen.hosts.items() if name != "store-a"}
+    found = replace(seen, hosts={"localhost": local, **rest})
+
+    assert cluster_hosts.of(found).hosts.keys() == {"localhost", "store-b", "store-c"}
+    assert planning.plan(facts.spec(mgr={"count": 2}), found).blocked == ()
+
+
+def test_localhost_with_a_mon_of_an_unknown_cluster_prevents_a_new_one():
+    local = workstation(hostname="localhost", daemons=(facts.mon("a"),))
+
+    plan = planning.plan(SPEC, inventory(local, store("store-a")))
+
+    assert plan.steps == ()
+    assert [one.code for one in plan.blocked] == ["NoQuorum"]
+
+
+def test_a_deletion_looks_at_a_workstation_that_may_have_been_a_host():
+    found = inventory(workstation(hostname="localhost"), store("store-a"))
+
+    assert cluster_hosts.of(found, deleting=True) == found
+    assert list(cluster_hosts.of(found).hosts) == ["store-a"]
+
+
+GROUPED = ("mons", "osds")
+
+
+def test_a_silent_host_outside_the_clusters_groups_blocks_nothing():
+    seen = facts.healthy()
+    members = [replace(host, groups=GROUPED) for host in seen.hosts.values()]
+    found = facts.changed(seen, *members, facts.silent("switch-a"))
+
+    assert planning.plan(facts.spec(mgr={"count": 2}), found).converged
+
+
+def test_a_silent_host_that_may_have_a_daemon_is_reported():
+    seen = facts.healthy()
+    members = [replace(host, groups=GROUPED) for host in seen.hosts.values()]
+    found = facts.changed(seen, *members, replace(facts.silent("store-b"), groups=()))
+
+    blocked = planning.plan(facts.spec(mgr={"count": 2}), found).blocked
+
+    assert ("HostUnreachable", "store-b") in [(one.code, one.host) for one in blocked]
+
+
+def test_without_groups_a_silent_host_prevents_a_new_cluster():
+    plan = planning.plan(SPEC, inventory(store("store-a"), facts.silent("switch-a")))
+
+    assert [(one.code, one.host) for one in plan.blocked] == [("ClusterStateUnknown", "switch-a")]
+    assert plan.blocked[0].message.endswith("put the cluster's hosts into groups mons, mgrs, osds")
+
+
+def test_the_explanation_says_why_the_workstation_is_left_out():
+    found = inventory(workstation(), store("store-a"))
+
+    said = [
+        one for one in explain(SPEC, found, planning.plan(SPEC, found)) if one.host != "store-a"
+    ]
+
+    assert [(str(one.daemon), str(one.standing)) for one in said] == [
+        ("mon", "excluded"),
+        ("mgr", "excluded"),
+        ("osd", "excluded"),
+    ]
+    assert said[0].reason.startswith("it is the machine on which the orchestrator runs; to")

@@ -1,0 +1,127 @@
+"""Names of hosts in affinities are read like those in `storage.nodes`."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.model.facts import Facts
+from orchestrator.planning.hosts import host_names
+from tests.fakes import facts
+
+HOSTNAME = "kubernetes.io/hostname"
+CONTROL = "node-role.kubernetes.io/control-plane"
+
+
+def affinity(operator, *values, key=HOSTNAME):
+    term = {"matchExpressions": ({"key": key, "operator": operator, "values": values},)}
+    required = {"nodeSelectorTerms": (term,)}
+    return {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": required}}
+
+
+def room(*names, **values):
+    hosts = [
+        facts.host(name, addresses=(f"192.0.2.{at}/24",), devices=(facts.disk("sdb", wwn=name),))
+        for at, name in enumerate(names, start=1)
+    ]
+    return Facts(hosts=facts.hosts(*(replace(host, **values) for host in hosts)))
+
+
+def resolved(names, found, operator="In"):
+    spec = host_names.resolved(facts.spec(placement={"mon": affinity(operator, *names)}), found)
+    asked = spec.placement["mon"].node_affinity
+    required = asked.required_during_scheduling_ignored_during_execution
+    return list(required.node_selector_terms[0].match_expressions[0].values)
+
+
+@pytest.mark.parametrize(
+    ("names", "hosts", "expected"),
+    [
+        (["store-1"], ["store-1.example.com"], ["store-1.example.com"]),
+        (["STORE-1"], ["store-1"], ["store-1"]),
+        (["store-1.example.com"], ["store-1"], ["store-1"]),
+        (["store-1"], ["store-1", "store-1.example.com"], ["store-1"]),
+        (["store-1"], ["store-1.a.com", "store-1.b.com"], ["store-1"]),
+        (["nobody"], ["store-1"], ["nobody"]),
+    ],
+)
+def test_a_name_selects_the_host_that_storage_nodes_would_find(names, hosts, expected):
+    assert resolved(names, room(*hosts)) == expected
+
+
+def test_a_name_that_excludes_daemons_excludes_every_host_that_it_fits():
+    found = room("store-1.a.com", "store-1.b.com", "store-2")
+
+    assert resolved(["store-1"], found, "NotIn") == ["store-1", "store-1.a.com", "store-1.b.com"]
+
+
+def test_labels_of_hosts_must_match_exactly():
+    assert resolved(["store-1"], room("store-1.example.com", pods=True)) == ["store-1"]
+    assert resolved(["x"], room("x.example.com", labels={HOSTNAME: "y"})) == ["x"]
+
+
+def test_disks_of_a_host_excluded_by_its_short_name_are_left_alone():
+    spec = facts.spec(
+        mon={"count": 1},
+        placement={"osd": affinity("NotIn", "store-2")},
+        storage={"useAllNodes": True, "useAllDevices": True},
+    )
+
+    plan = planning.plan(spec, room("store-1.example.com", "store-2.example.com"))
+
+    disks = {one.host for one in plan.changes if one.subject.startswith("osd on")}
+    assert disks == {"store-1.example.com"}
+
+
+def test_a_running_mon_stays_even_if_a_short_name_now_excludes_its_host():
+    seen = facts.healthy()
+    full = {
+        f"{name}.example.com": replace(host, name=f"{name}.example.com")
+        for name, host in seen.hosts.items()
+    }
+    spec = facts.spec(mgr={"count": 2}, placement={"all": affinity("NotIn", "store-a")})
+
+    plan = planning.plan(spec, replace(seen, hosts=full))
+
+    assert not [one for one in plan.changes if one.subject.startswith(("mon.", "mgr."))]
+
+
+LABEL = (
+    "no host has the label {}; set it with ceph_labels in the inventory, or remove spec.placement"
+)
+
+
+@pytest.mark.parametrize(
+    ("asked", "label"),
+    [
+        (affinity("In", "storage-node", key="role"), "role=storage-node"),
+        (affinity("In", "a", "b", key="role"), "role=a or b"),
+        (affinity("Exists", key=CONTROL), CONTROL),
+    ],
+)
+def test_if_no_host_has_the_label_only_that_is_reported(asked, label):
+    plan = planning.plan(facts.spec(placement={"all": asked}), room("a", "b", "c"))
+
+    assert [(one.code, one.message) for one in plan.blocked] == [
+        ("HostExcluded", LABEL.format(label))
+    ]
+
+
+def test_in_kubernetes_the_message_says_how_to_label_a_node():
+    spec = facts.spec(placement={"mon": affinity("In", "x", key="role")})
+
+    (refused,) = planning.plan(spec, room("a", "b", "c", pods=True, address="192.0.2.1")).blocked
+
+    assert refused.message.startswith("no node has the label role=x; set it with `kubectl label")
+
+
+def test_a_missing_label_for_osds_alone_is_only_a_notice():
+    spec = facts.spec(
+        mon={"count": 1},
+        placement={"osd": affinity("In", "x", key="role")},
+        storage={"useAllNodes": True, "useAllDevices": True},
+    )
+
+    plan = planning.plan(spec, room("a"))
+
+    assert LABEL.format("role=x") in [one.message for one in plan.notices]

@@ -1,0 +1,65 @@
+"""One machine with two names in the inventory, one for each of its networks."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.model.facts import Facts
+from orchestrator.planning.hosts import same_machine
+from tests.fakes import facts
+
+ALL = {"useAllNodes": True, "useAllDevices": True}
+
+
+def machine(number, **values):
+    known = {"hostname": f"pm{number}", "fqdn": f"pm{number}.example.com"}
+    own = {"addresses": (f"192.0.2.{number}/24",), "devices": (facts.disk("vdb"),), **known}
+    return [facts.host(name, **{**own, **values}) for name in known.values()]
+
+
+def inventory(*hosts, **values):
+    return Facts(hosts=facts.hosts(*hosts), **values)
+
+
+@pytest.mark.parametrize("address", ["", "192.0.2.1"])
+def test_no_new_cluster_is_created_on_one_machine_with_two_names(address):
+    found = inventory(*machine(1, address=address), *machine(2))
+
+    plan = planning.plan(facts.spec(storage=ALL), found)
+
+    assert not plan.steps
+    assert [one.code for one in plan.blocked] == ["SameMachine"] * 2
+    assert plan.blocked[1].message == (
+        "pm2 and pm2.example.com are one machine; keep one of them in the inventory"
+    )
+
+
+@pytest.mark.parametrize(
+    "other", [{"boot_id": "b"}, {"addresses": ("192.0.2.9/24",)}, {"hostname": "pm9"}]
+)
+def test_machines_with_any_difference_are_two(other):
+    first, second = machine(1, boot_id="a")
+
+    assert same_machine.doubled(inventory(first, replace(second, **other))) == ()
+
+
+def test_in_an_existing_cluster_the_first_name_stands_for_both():
+    seen = facts.healthy()
+    first = replace(seen.hosts["store-a"], groups=("osds",))
+    again = replace(first, name="store-a.example.com", groups=("mons", "wan"))
+    members = [
+        replace(seen.hosts[name], groups=("mons", "osds")) for name in ("store-b", "store-c")
+    ]
+
+    plan = planning.plan(facts.spec(mgr={"count": 2}), facts.changed(seen, first, again, *members))
+
+    assert (plan.steps, plan.blocked) == ((), ())
+    assert [one.code for one in plan.notices] == ["SameMachine"]
+
+
+def test_its_disk_is_listed_once():
+    survey, aside = planning.survey(facts.spec(storage=ALL), inventory(*machine(1)))
+
+    assert [one.host for one in survey.devices] == ["pm1"]
+    assert "SameMachine" in [one.code for one in aside]

@@ -1,0 +1,187 @@
+"""Another cluster on the hosts prevents a new one until the manifest names it."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.model.facts import (
+    Conf,
+    DaemonType,
+    Listener,
+    LvmOsd,
+    OtherCluster,
+    StoredIdentity,
+)
+from orchestrator.model.names import OsdId
+from tests.fakes import facts
+
+SPEC = facts.spec(mgr={"count": 2})
+EMPTY = facts.empty("store-a", "store-b", "store-c")
+BEGUN = StoredIdentity(fsid=facts.OURS, established=False)
+PATH = f"/var/lib/ceph/{facts.OTHER}"
+CEPHADM = OtherCluster(
+    fsid=facts.OTHER, keeper="cephadm", path=PATH, daemons=("mon.store-b",), running=True
+)
+CONTAINERS = OtherCluster(
+    fsid=facts.OURS, keeper="ceph-ansible", path="/etc/systemd/system/ceph-mon@.service"
+)
+MON = Listener(address="192.0.2.2", port=3300, program="ceph-mon")
+LVM = LvmOsd(id=OsdId(3), uuid="u3", fsid=facts.OTHER, path="/dev/vg/lv")
+
+
+def codes(plan):
+    return [(reason.code, reason.host) for reason in plan.blocked]
+
+
+@pytest.mark.parametrize(
+    ("found", "words"),
+    [
+        ({"other_clusters": (CEPHADM,)}, f"a cluster that cephadm runs: {facts.OTHER}"),
+        ({"other_clusters": (replace(CEPHADM, running=False),)}, "a cluster that cephadm runs"),
+        ({"other_clusters": (replace(CEPHADM, keeper="Rook"),)}, "a cluster that Rook runs"),
+        ({"other_clusters": (replace(CEPHADM, keeper="another name"),)}, "whose name is not ceph"),
+        ({"devices": (facts.osd_disk("sdb", 3, facts.OTHER),)}, "(store-b: osd.3)"),
+        ({"osds_lvm": (LVM,)}, "(store-b: osd.3)"),
+        ({"mon_ports": (MON,)}, "a mon runs outside Ceph's packaged units"),
+    ],
+    ids=["cephadm", "cephadm at rest", "rook", "name", "disk", "volume", "port"],
+)
+def test_any_sign_of_another_cluster_prevents_a_new_one(found, words):
+    plan = planning.plan(SPEC, facts.changed(EMPTY, facts.host("store-b", **found)))
+
+    assert plan.steps == ()
+    assert codes(plan) == [("OtherCluster", None)]
+    assert words in plan.blocked[0].message
+
+
+def test_the_message_says_how_to_allow_the_new_cluster():
+    old = facts.host("store-b", devices=(facts.osd_disk("sdb", 3, facts.OTHER),))
+
+    plan = planning.plan(SPEC, facts.changed(EMPTY, old))
+
+    assert plan.blocked[0].message == (
+        f"disks hold OSDs of another cluster: {facts.OTHER} (store-b: osd.3); if it is still "
+        "needed, add the hosts of its mons to the inventory. If it is gone and a new cluster is "
+        "meant, say so in the manifest: metadata.annotations "
+        f"ceph-orchestrator/new-cluster-despite: {facts.OTHER}"
+    )
+
+
+@pytest.mark.parametrize(
+    "found",
+    [
+        {"devices": (facts.osd_disk("sdb", 3, facts.OTHER),)},
+        {"other_clusters": (replace(CEPHADM, running=False),)},
+    ],
+    ids=["disk", "cephadm"],
+)
+def test_a_cluster_named_in_the_manifest_prevents_nothing_and_its_disk_is_not_used(found):
+    seen = facts.changed(EMPTY, facts.host("store-b", **found))
+
+    plan = planning.plan(SPEC, seen, despite={facts.OTHER})
+
+    assert plan.blocked == ()
+    assert plan.first.parts[0].new_cluster
+    assert not [change for change in plan.changes if change.action == "prepare"]
+
+
+def test_naming_a_different_cluster_allows_nothing():
+    seen = facts.changed(EMPTY, facts.host("store-b", other_clusters=(CEPHADM,)))
+
+    assert codes(planning.plan(SPEC, seen, despite={facts.OURS})) == [("OtherCluster", None)]
+
+
+def test_a_used_port_prevents_a_new_cluster_whatever_the_manifest_names():
+    host = facts.host("store-b", other_clusters=(CEPHADM,), mon_ports=(MON,))
+
+    plan = planning.plan(SPEC, facts.changed(EMPTY, host), despite={facts.OTHER})
+
+    assert codes(plan) == [("PortInUse", "store-b")]
+    assert plan.blocked[0].message.startswith(
+        "ceph-mon listens on port 3300, which mon.b needs; stop it"
+    )
+
+
+@pytest.mark.parametrize(
+    ("address", "port", "code"),
+    [("0.0.0.0", 6789, "PortInUse"), ("::", 3300, "PortInUse"), ("10.9.9.9", 3300, None)],  # noqa: S104
+)
+def test_a_program_blocks_a_mon_only_if_it_listens_at_the_mons_address(address, port, code):
+    other = Listener(address=address, port=port, program="nzbget")
+
+    plan = planning.plan(SPEC, facts.changed(EMPTY, facts.host("store-b", mon_ports=(other,))))
+
+    assert [reason.code for reason in plan.blocked] == ([code] if code else [])
+
+
+@pytest.mark.parametrize("identity", [BEGUN, None], ids=["stored", "a mon's data"])
+def test_a_creation_that_began_beside_old_disks_continues(identity):
+    begun = facts.host("store-a", daemons=(facts.mon("a", monmap_epoch=0),))
+    old = facts.host("store-b", devices=(facts.osd_disk("sdb", 3, facts.OTHER),))
+    seen = facts.changed(EMPTY, begun, old, identity=identity)
+
+    plan = planning.plan(SPEC, seen)
+
+    assert plan.blocked == ()
+    assert plan.first.fsid == facts.OURS
+
+
+def test_a_creation_that_began_beside_a_running_cluster_stops_and_names_its_leftovers():
+    left = facts.mon("a", monmap_epoch=0, active="failed")
+    host = facts.host("store-a", daemons=(left,), other_clusters=(CEPHADM,))
+
+    plan = planning.plan(SPEC, facts.changed(EMPTY, host, identity=BEGUN))
+
+    assert codes(plan) == [("OtherCluster", None)]
+    assert plan.blocked[0].message.endswith(
+        ". mon.a on store-a would take its ports after a reboot"
+    )
+
+
+@pytest.mark.parametrize("identity", [None, replace(BEGUN, established=True)])
+def test_a_cluster_that_cephadm_adopted_is_not_called_lost(identity):
+    adopted = replace(CEPHADM, fsid=facts.OURS, running=False)
+    conf = Conf(present=True, fsid=facts.OURS)
+    disk = facts.osd_disk("sdb", 3)
+    host = facts.host("store-b", conf=conf, other_clusters=(adopted,), devices=(disk,))
+
+    plan = planning.plan(SPEC, facts.changed(EMPTY, host, identity=identity))
+
+    assert codes(plan) == [("OtherCluster", None)]
+    assert "this tool does not manage it" in plan.blocked[0].message
+
+
+def test_a_host_that_cephadm_took_over_gets_no_second_mon():
+    adopted = replace(CEPHADM, fsid=facts.OURS)
+    host = replace(facts.healthy().hosts["store-c"], daemons=(), other_clusters=(adopted,))
+
+    plan = planning.plan(SPEC, facts.changed(facts.healthy(), host))
+
+    assert codes(plan) == [("OtherCluster", "store-c")]
+    assert plan.steps == ()
+
+
+def test_units_that_start_containers_are_not_mistaken_for_ours():
+    seen = facts.healthy()
+    hosts = [replace(host, other_clusters=(CONTAINERS,)) for host in seen.hosts.values()]
+
+    stopped = planning.plan(SPEC, replace(facts.changed(seen, *hosts), cluster=None))
+    running = planning.plan(SPEC, facts.changed(seen, *hosts))
+
+    expected = [("OtherCluster", f"store-{letter}") for letter in "abc"]
+    assert codes(stopped) == expected
+    assert [code for code in codes(running) if code[0] == "OtherCluster"] == expected
+    assert (stopped.steps, running.steps) == ((), ())
+
+
+def test_an_existing_cluster_continues_beside_another_one_on_its_hosts():
+    host = replace(facts.healthy().hosts["store-c"], other_clusters=(CEPHADM,))
+    seen = facts.with_daemon(
+        facts.changed(facts.healthy(), host), "store-c", DaemonType.OSD, active="failed"
+    )
+
+    plan = planning.plan(SPEC, seen)
+
+    assert plan.blocked == ()
+    assert [change.subject for change in plan.changes] == ["osd.2"]

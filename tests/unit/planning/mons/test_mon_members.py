@@ -1,0 +1,55 @@
+"""On which hosts the members of the monmap are."""
+
+from dataclasses import replace
+
+from orchestrator.model.endpoints import Ports
+from orchestrator.model.facts import DaemonType, MonmapEntry, MonMember
+from orchestrator.planning.mons import mon_members
+from tests.fakes import facts
+
+HEALTHY = facts.healthy()
+
+
+def homes(seen):
+    return {mon.name: mon.host for mon in mon_members.members(seen)}
+
+
+def test_the_host_of_a_member_is_found_by_its_address():
+    assert homes(HEALTHY) == {"a": "store-a", "b": "store-b", "c": "store-c"}
+
+
+def test_data_with_the_same_name_on_another_host_is_not_the_member():
+    left = facts.host("store-d", daemons=(facts.mon("b"),))
+
+    assert homes(facts.changed(HEALTHY, left))["b"] == "store-b"
+
+
+def test_a_member_on_a_silent_host_is_not_searched_on_other_hosts():
+    silent = replace(facts.silent("store-b"), address="192.0.2.2")
+    left = facts.host("store-d", daemons=(facts.mon("b"),))
+
+    assert homes(facts.changed(HEALTHY, silent, left))["b"] is None
+
+
+def test_a_mon_behind_a_translated_address_is_found_by_its_data():
+    inside = replace(HEALTHY.hosts["store-b"], addresses=("10.0.0.2/24",))
+
+    assert homes(facts.changed(HEALTHY, inside))["b"] == "store-b"
+
+
+def test_an_address_that_two_hosts_have_identifies_neither():
+    twin = facts.host("store-d", addresses=("192.0.2.2/24",))
+
+    assert homes(facts.changed(HEALTHY, twin))["b"] == "store-b"
+    bare = replace(HEALTHY.hosts["store-b"], daemons=())
+    assert homes(facts.changed(HEALTHY, bare, twin))["b"] is None
+
+
+def test_ports_come_from_the_monmap_or_from_the_newest_store():
+    member = MonMember(name="a", rank=0, addrs=("v2:192.0.2.1:3301/0",))
+    seen = facts.changed(HEALTHY, cluster=facts.view(mons=(member,)))
+    assert mon_members.members(seen)[0].ports == Ports(v2=3301, v1=0)
+
+    entry = MonmapEntry(name="a", addr="192.0.2.1", addrs=("v2:192.0.2.1:3301/0",))
+    old = facts.with_daemon(HEALTHY, "store-a", DaemonType.MON, monmap=(entry,), monmap_epoch=9)
+    assert mon_members.members(replace(old, cluster=None))[0].ports == Ports(v2=3301, v1=0)

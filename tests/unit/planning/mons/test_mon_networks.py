@@ -1,0 +1,241 @@
+"""All mons of a new cluster are in one network, at permanent addresses of their hosts."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.model.facts import Facts, MonmapEntry
+from tests.fakes import facts
+
+REMEDY = "name the mons' network in spec.network.addressRanges.public"
+
+
+def hosts(seen, address=(), reached=(), **values):
+    """Hosts store-a, store-b and so on.
+
+    Each has its own addresses, the one in the inventory, and the one by which it was reached.
+    """
+    return Facts(
+        hosts=facts.hosts(
+            *(
+                facts.host(
+                    f"store-{letter}",
+                    addresses=tuple(sorted(own)),
+                    address=dict(zip("abc", address, strict=False)).get(letter, ""),
+                    reached_at=dict(zip("abc", reached, strict=False)).get(letter, ""),
+                    **values,
+                )
+                for letter, own in zip("abcde", seen, strict=False)
+            )
+        )
+    )
+
+
+def mons(found, **spec):
+    """The addresses of new mons, or the reasons why there are none."""
+    plan = planning.plan(facts.spec(**spec), found)
+    made = [one.reason for one in plan.changes if one.subject.startswith("mon.")]
+    return [text.split(", ")[-1] for text in made] or [one.code for one in plan.blocked]
+
+
+LAN = ("192.168.1.11", "192.168.1.12", "192.168.1.13")
+VPN = ("10.8.0.11", "10.8.0.12", "10.8.0.13")
+
+
+def with_lan(*more):
+    return [(f"{own}/24", *others) for own, others in zip(LAN, more, strict=True)]
+
+
+BOTH = with_lan(*((f"{one}/24",) for one in VPN))
+SIX = ("2001:db8::11", "2001:db8::12", "2001:db8::13")
+DUAL = with_lan(*((f"{one}/64",) for one in SIX))
+
+
+@pytest.mark.parametrize(
+    "seen",
+    [
+        with_lan((), ("172.17.0.1/16",), ()),
+        with_lan((), ("172.17.0.1/16",), ("172.17.0.1/16",)),
+        with_lan(("10.8.0.1/24",), (), ()),
+        with_lan((), (), ("192.168.1.100/32",)),
+        with_lan(("10.42.0.0/32", "10.42.0.1/24"), ("10.42.1.0/32", "10.42.1.1/24"), ()),
+        DUAL,
+    ],
+)
+def test_addresses_of_bridges_tunnels_and_services_are_not_used_for_mons(seen):
+    assert mons(hosts(seen)) == list(LAN)
+
+
+def test_an_extra_address_is_not_used_even_if_ansible_uses_it():
+    seen = with_lan((), (), ("192.168.1.100/24",))
+    moving = hosts(seen, reached=("", "", "192.168.1.100"), moving_addresses=("192.168.1.100/24",))
+
+    assert mons(moving) == list(LAN)
+
+
+def test_an_address_that_the_host_does_not_have_belongs_to_a_gateway():
+    outside = ("203.0.113.98", "203.0.113.90", "203.0.113.104")
+
+    assert mons(hosts(with_lan((), (), ()), address=outside)) == list(LAN)
+
+
+@pytest.mark.parametrize(
+    ("known", "expected"),
+    [
+        ({"reached": LAN}, LAN),
+        ({"reached": VPN}, VPN),
+        ({"address": VPN, "reached": LAN}, VPN),
+        ({"reached": (VPN[0], *LAN[1:])}, LAN),
+    ],
+)
+def test_of_several_networks_the_one_that_ansible_uses_is_chosen(known, expected):
+    assert mons(hosts(BOTH, **known)) == list(expected)
+
+
+def test_if_several_networks_are_possible_the_message_names_the_field_that_decides():
+    found = planning.plan(facts.spec(), hosts(BOTH))
+
+    (refused,) = found.blocked
+    assert (refused.code, refused.host) == ("NoAddress", None)
+    assert refused.message == (
+        "the hosts have several networks in common (10.8.0.0/24, 192.168.1.0/24), and a mon keeps "
+        f"its address for life; {REMEDY}"
+    )
+    ranges = {"addressRanges": {"public": ["192.168.1.0/24"]}}
+    assert mons(hosts(BOTH), network=ranges) == list(LAN)
+
+
+def test_a_single_host_needs_no_decision():
+    assert mons(hosts(BOTH[:1], reached=LAN), mon={"count": 1}) == [LAN[0]]
+    assert mons(hosts(BOTH[:1]), mon={"count": 1}) == [VPN[0]]
+
+
+@pytest.mark.parametrize(
+    ("known", "spec", "expected"),
+    [
+        ({"reached": SIX}, {}, LAN),
+        ({"address": SIX}, {}, SIX),
+        ({"reached": LAN}, {"network": {"ipFamily": "IPv6"}}, SIX),
+    ],
+)
+def test_a_host_with_both_families_uses_ipv4_by_default(known, spec, expected):
+    assert mons(hosts(DUAL, **known), **spec) == list(expected)
+
+
+ROUTED = ("10.1.1.5", "10.1.2.5", "10.1.3.5")
+
+
+@pytest.mark.parametrize("length", [24, 32])
+@pytest.mark.parametrize("count", [1, 3])
+def test_hosts_without_a_common_network_use_their_only_addresses(length, count):
+    seen = [(f"{one}/{length}",) for one in ROUTED]
+
+    assert mons(hosts(seen), mon={"count": count}) == list(ROUTED[:count])
+
+
+def test_hosts_without_a_common_network_use_the_address_by_which_they_are_reached():
+    seen = [(f"{one}/24", f"10.42.{at}.1/24") for at, one in enumerate(ROUTED)]
+
+    assert mons(hosts(seen, reached=ROUTED)) == list(ROUTED)
+    refused = planning.plan(facts.spec(), hosts(seen)).blocked
+    assert [one.code for one in refused] == ["MonPlacement", *["NoAddress"] * 3]
+    assert refused[1].message == (
+        "has several addresses (10.1.1.5, 10.42.0.1) and no network in common with the other "
+        f"hosts; {REMEDY}, or set ansible_host to an IP"
+    )
+
+
+def test_a_host_outside_the_network_gets_no_mon_if_others_are_enough():
+    seen = [("203.0.113.5/24",), *with_lan((), (), ())]
+
+    assert mons(hosts(seen)) == list(LAN)
+
+
+def test_nodes_of_kubernetes_use_the_address_that_they_name():
+    assert mons(hosts(BOTH, address=VPN, pods=True)) == list(VPN)
+    assert mons(hosts(BOTH, address=(LAN[0], *VPN[1:]), pods=True)) == [LAN[0], *VPN[1:]]
+
+
+def racks(*letters):
+    """Hosts where each rack has its own network."""
+    places = [(f"10.1.{letter}.{at}/24",) for at, letter in enumerate(letters, start=1)]
+    found = hosts(places)
+    zones = [{"topology.kubernetes.io/zone": str(letter)} for letter in letters]
+    labelled = [
+        replace(host, labels=zone) for host, zone in zip(found.hosts.values(), zones, strict=True)
+    ]
+    return facts.changed(found, *labelled)
+
+
+@pytest.mark.parametrize(
+    ("letters", "count", "expected"),
+    [
+        ((1, 2, 1, 2), 1, ["10.1.1.1"]),
+        ((1, 2, 2, 2), 3, ["10.1.2.2", "10.1.2.3", "10.1.2.4"]),
+        ((1, 2, 1, 2), 3, ["10.1.1.1", "10.1.2.2", "10.1.1.3"]),
+        ((1, 1, 1, 2), 4, ["10.1.1.1", "10.1.1.2", "10.1.1.3", "10.1.2.4"]),
+    ],
+)
+def test_mons_are_in_one_rack_if_its_hosts_are_enough(letters, count, expected):
+    assert mons(racks(*letters), mon={"count": count}) == expected
+
+
+def test_placement_across_racks_wins_over_a_common_network():
+    apart = {
+        "topologyKey": "topology.kubernetes.io/zone",
+        "labelSelector": {"matchLabels": {"app": "rook-ceph-mon"}},
+    }
+    required = {"requiredDuringSchedulingIgnoredDuringExecution": (apart,)}
+    placement = {"mon": {"podAntiAffinity": required}}
+
+    assert mons(racks(1, 1, 1, 2, 3), placement=placement) == ["10.1.1.1", "10.1.2.4", "10.1.3.5"]
+
+
+def test_a_new_mon_joins_the_network_of_the_existing_ones():
+    grown = facts.host("store-d", addresses=("10.8.0.4/24", "192.0.2.4/24"), reached_at="10.8.0.4")
+    others = [
+        replace(host, addresses=(f"10.8.0.{at}/24", *host.addresses))
+        for at, host in enumerate(facts.healthy().hosts.values(), start=1)
+    ]
+    found = facts.changed(facts.healthy(), grown, *others)
+
+    assert mons(found, mon={"count": 4}, mgr={"count": 2}) == ["192.0.2.4"]
+
+
+def test_existing_mons_keep_addresses_that_no_new_mon_would_get():
+    seen = facts.healthy()
+    found = facts.changed(
+        seen,
+        replace(seen.hosts["store-a"], addresses=("192.0.2.1/32", "192.0.2.9/24")),
+        replace(
+            seen.hosts["store-b"], addresses=("192.0.2.2/24",), moving_addresses=("192.0.2.2/24",)
+        ),
+        replace(seen.hosts["store-c"], addresses=("10.0.0.3/24",), address="192.0.2.3"),
+    )
+
+    assert planning.plan(facts.spec(mgr={"count": 2}), found).converged
+
+
+def begun(found, known):
+    monmap = tuple(
+        MonmapEntry(name=name, addr=addr) for name, addr in zip("abc", known, strict=True)
+    )
+    first = found.hosts["store-a"]
+    return facts.changed(
+        found, replace(first, daemons=(facts.mon("a", monmap_epoch=0, monmap=monmap),))
+    )
+
+
+def test_an_interrupted_creation_keeps_its_addresses_wherever_it_is_continued_from():
+    assert mons(begun(hosts(BOTH, reached=VPN), LAN)) == list(LAN)
+
+
+def test_a_creation_whose_mons_cannot_reach_each_other_is_refused_with_a_remedy():
+    outside = ("203.0.113.98", "203.0.113.90", "203.0.113.104")
+    found = begun(hosts(with_lan((), (), ()), address=outside), outside)
+
+    (refused,) = planning.plan(facts.spec(), found).blocked
+
+    assert (refused.code, refused.host) == ("InterruptedCreation", "store-a")
+    assert "remove /var/lib/ceph/mon/ceph-a there" in refused.message

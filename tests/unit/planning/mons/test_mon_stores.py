@@ -1,0 +1,119 @@
+"""A mon whose store cannot be read: the others know the cluster, so all other work continues."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.model.facts import Conf, DaemonType, Store
+from orchestrator.model.plan import AbsentStep, MonStep, Remains
+from tests.fakes import facts
+
+SPEC = facts.spec(mgr={"count": 2})
+DAMAGED = {
+    "fsid": "",
+    "monmap": (),
+    "monmap_epoch": -1,
+    "active": "failed",
+    "store": Store.BROKEN,
+    "problem": "mon.c: its store cannot be opened: Corruption: CURRENT file corrupted",
+}
+FULL = {
+    **DAMAGED,
+    "store": Store.REFUSED,
+    "problem": "mon.c: no space left on /var/lib/ceph/mon/ceph-c (0 of 400 MB are free)",
+}
+STARTING = {**DAMAGED, "active": "activating", "store": Store.USUAL, "problem": "mon.c: refused"}
+WITHOUT_C = facts.view(quorum_names=("a", "b"))
+
+
+def seen(mon, cluster=WITHOUT_C):
+    """A cluster where an OSD on another host has stopped, and mon.c is in the state of the test."""
+    found = facts.with_daemon(facts.healthy(), "store-c", DaemonType.MON, **mon)
+    found = facts.with_daemon(found, "store-b", DaemonType.OSD, active="failed")
+    return replace(found, cluster=cluster)
+
+
+def lines(plan):
+    return [(str(change.action), change.subject, change.host) for change in plan.changes]
+
+
+def codes(plan):
+    return [(reason.code, reason.host) for reason in plan.blocked]
+
+
+def test_a_damaged_store_is_moved_aside_and_its_mon_created_again():
+    plan = planning.plan(SPEC, seen(DAMAGED))
+
+    assert codes(plan) == []
+    assert lines(plan) == [
+        ("remove", "mon.c", "store-c"),
+        ("create", "mon.c", "store-c"),
+        ("start", "osd.1", "store-b"),
+    ]
+    aside, made, _ = plan.steps
+    assert isinstance(aside, AbsentStep)
+    assert aside.changes[0].reason == (
+        "its data is put aside: its store cannot be opened: Corruption: CURRENT file corrupted"
+    )
+    assert [(one.id, one.data) for one in aside.daemons] == [("c", Remains.ASIDE)]
+    assert aside.unmapped == ()
+    assert isinstance(made, MonStep)
+    assert not made.new_cluster
+
+
+def test_a_full_disk_is_named_and_other_work_continues():
+    found = seen(FULL)
+    emptied = replace(found.hosts["store-c"], conf=Conf(present=True))
+
+    plan = planning.plan(SPEC, facts.changed(found, emptied))
+
+    assert codes(plan) == [("MonStoreUnusable", "store-c")]
+    assert plan.blocked[0].message == (
+        "mon.c cannot start: no space left on /var/lib/ceph/mon/ceph-c (0 of 400 MB are free). "
+        "All other work continues"
+    )
+    assert lines(plan) == [
+        ("start", "osd.1", "store-b"),
+        ("repair", "/etc/ceph/ceph.conf", "store-c"),
+    ]
+
+
+def test_a_starting_mon_is_awaited_and_other_work_continues():
+    plan = planning.plan(SPEC, seen(STARTING))
+
+    assert codes(plan) == [("MonSilent", "store-c")]
+    assert plan.blocked[0].transient
+    assert ("start", "osd.1", "store-b") in lines(plan)
+
+
+def test_a_busy_mon_in_quorum_is_not_reported():
+    busy = {**STARTING, "active": "active", "problem": "mon.c: no answer within 10 s"}
+
+    plan = planning.plan(SPEC, seen(busy, facts.view()))
+
+    assert codes(plan) == []
+    assert lines(plan) == [("start", "osd.1", "store-b")]
+
+
+@pytest.mark.parametrize("mon", [DAMAGED, FULL], ids=["damaged", "full"])
+def test_without_a_quorum_other_mons_start_and_no_data_is_moved(mon):
+    found = seen(mon, None)
+    for name in ("store-a", "store-b"):
+        found = facts.with_daemon(found, name, DaemonType.MON, active="inactive")
+
+    plan = planning.plan(SPEC, found)
+
+    assert lines(plan) == [("start", "mon.a", "store-a"), ("start", "mon.b", "store-b")]
+    assert codes(plan) == [("MonStoreUnusable", "store-c")]
+
+
+@pytest.mark.parametrize(("mon", "transient"), [(DAMAGED, False), (FULL, False), (STARTING, True)])
+def test_if_no_other_mon_knows_the_cluster_the_cause_is_named(mon, transient):
+    host = facts.host("store-c", daemons=(facts.mon("c", **mon),))
+
+    (reason,) = planning.plan(SPEC, facts.changed(facts.empty("store-a"), host)).blocked
+
+    assert (reason.code, reason.transient) == ("ClusterStateUnknown", transient)
+    cause = str(mon["problem"]).removeprefix("mon.c: ")
+    assert reason.message == f"mon.c does not tell its cluster: {cause}"

@@ -1,0 +1,90 @@
+"""An OSD whose key was changed in Ceph is brought back, and no key is shown for that."""
+
+from dataclasses import replace
+
+from orchestrator import planning
+from orchestrator.ansible import host_variables
+from orchestrator.model.facts import AuthEntity, DaemonType, StopAnswer
+from orchestrator.model.names import HostName, OsdId
+from tests.fakes import facts
+
+OLD, NEW = "sha256:aa", "sha256:bb"
+REASON = "its key was changed in Ceph, and its disk remembers the old one"
+IN_POD = "its key was changed in Ceph, and its pod started with the old one"
+
+
+def seen(key, *, up=False, active="active"):
+    found = facts.with_daemon(
+        facts.healthy(), "store-a", DaemonType.OSD, key_digest=OLD, active=active
+    )
+    osds = (replace(found.cluster.osds[0], up=up), *found.cluster.osds[1:])
+    caps = {"mon": "allow profile osd", "mgr": "allow profile osd", "osd": "allow *"}
+    auth = (AuthEntity(entity="osd.0", caps=caps, key_digest=key),)
+    return replace(found, cluster=replace(found.cluster, osds=osds, auth=auth))
+
+
+def changes(found):
+    steps = planning.plan(facts.spec(mgr={"count": 2}), found).steps
+    return [(one.subject, one.host, one.reason) for step in steps for one in step.changes]
+
+
+def rekeyed(found):
+    (step,) = planning.plan(facts.spec(mgr={"count": 2}), found).steps
+    return host_variables.of(step, found)[HostName("store-a")]["osd_rekeyed"]
+
+
+def test_the_plan_names_the_osd_and_the_step_only_has_its_id():
+    assert changes(seen(NEW)) == [("osd.0", "store-a", REASON)]
+    assert rekeyed(seen(NEW)) == [{"id": 0, "restart": True}]
+
+
+def test_a_running_osd_gets_its_key_without_a_restart():
+    assert rekeyed(seen(NEW, up=True)) == [{"id": 0, "restart": False}]
+
+
+def test_an_osd_that_could_not_connect_is_restarted_with_the_new_key():
+    assert changes(seen(NEW, active="failed")) == [("osd.0", "store-a", REASON)]
+
+
+def test_an_equal_or_unknown_key_needs_nothing():
+    assert changes(seen(OLD)) == []
+    assert changes(seen("")) == []
+
+
+def in_pods(key, *, up, stoppable=True):
+    """The same OSD in a pod, and what Ceph says of stopping it."""
+    found = seen(key, up=up)
+    why = "" if stoppable else "3 PGs"
+    answer = StopAnswer(osd=OsdId(0), ok=stoppable, osds=(OsdId(0),), reason=why)
+    hosts = (replace(host, pods=True) for host in found.hosts.values())
+    return facts.changed(found, *hosts, cluster=replace(found.cluster, ok_to_stop=(answer,)))
+
+
+def step_in_pods(found):
+    (step,) = planning.plan(facts.spec(mgr={"count": 2}), found).steps
+    return step.need_consent, host_variables.of(step, found)[HostName("store-a")]
+
+
+def test_a_pod_that_serves_data_starts_anew_for_its_key_once_ceph_allows_it():
+    found = in_pods(NEW, up=True)
+    assert changes(found) == [("osd.0", "store-a", IN_POD)]
+    consent, variables = step_in_pods(found)
+    assert (consent, variables["osd_restarts"], variables["osd_renewed"]) == (True, [0], [0])
+    assert "osd_rekeyed" not in variables
+
+
+def test_a_pod_waits_for_its_key_while_data_needs_it():
+    plan = planning.plan(facts.spec(mgr={"count": 2}), in_pods(NEW, up=True, stoppable=False))
+    assert plan.steps == ()
+    assert [(one.code, "3 PGs" in one.message) for one in plan.blocked] == [("NotOkToStop", True)]
+
+
+def test_a_pod_that_runs_in_vain_starts_anew_at_once():
+    _, variables = step_in_pods(in_pods(NEW, up=False, stoppable=False))
+    assert variables["osd_renewed"] == [0]
+    assert "osd_restarts" not in variables
+
+
+def test_a_pod_with_the_key_of_ceph_and_one_that_tells_none_need_nothing():
+    assert changes(in_pods(OLD, up=True)) == []
+    assert changes(in_pods("", up=True)) == []

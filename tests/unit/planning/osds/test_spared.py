@@ -1,0 +1,76 @@
+"""A host where a task has failed is not lost: the rest of the run leaves it as it is."""
+
+from dataclasses import replace
+from datetime import UTC, datetime
+
+import pytest
+
+from orchestrator import planning, reconcile
+from orchestrator.ansible import facts as answers
+from orchestrator.converge import Patience, converge
+from orchestrator.model.facts import Outage, Service
+from orchestrator.model.names import ClusterKey, HostName
+from orchestrator.model.outcome import Failure
+from tests.fakes.clusters import cluster, room
+from tests.fakes.stores import world
+
+KEY = ClusterKey("rook-ceph", "test")
+SPEC = {"mon": {"count": 3}, "mgr": {"count": 2}}
+ASIDE = HostName("store-2")
+"""The host of mon.b, mgr.b and osd.1."""
+
+SERVICES = tuple(
+    Service(name=name, installed=True, active="active", enabled=True, record="before")
+    for name in ("crash", "logrotate")
+)
+
+
+def failed_after(drift, **cluster_view):
+    """A healthy cluster of four hosts. One of them had drifted, and its repair has failed."""
+    the_world = world(cluster(**SPEC), room(4, 1))
+    converge(KEY, the_world, Patience(seconds=1, sleep=lambda _: None))
+    found, _ = reconcile.observed(KEY, the_world, cluster(**SPEC))
+    host = found.hosts[ASIDE]
+    drifted = replace(
+        host,
+        daemons=tuple(replace(one, **drift) for one in host.daemons),
+        services=tuple(replace(one, **drift) for one in SERVICES),
+    )
+    failure = Failure(host=ASIDE, task="Hold the lock", message="no")
+    hosts = {**found.hosts, ASIDE: drifted}
+    view = replace(found.cluster, **cluster_view)
+    return answers.without(replace(found, hosts=hosts, cluster=view), {ASIDE: failure})
+
+
+@pytest.mark.parametrize(
+    "drift",
+    [{}, {"record": "older"}, {"active": "failed"}, {"enabled": False}, {"drifted": ("x",)}],
+    ids=str,
+)
+@pytest.mark.parametrize(
+    "wish",
+    [
+        {},
+        {"mgr": {"count": 1}},
+        {"mgr": {"count": 3}},
+        {"mon": {"count": 1}},
+        {"crashCollector": {"disable": True}},
+        {"logCollector": {"enabled": True, "periodicity": "1h", "maxLogSize": "10M"}},
+    ],
+    ids=str,
+)
+def test_nothing_is_planned_on_such_a_host(drift, wish):
+    wanted = planning.plan(cluster(**{**SPEC, **wish}).spec, failed_after(drift))
+
+    assert [str(one) for one in wanted.changes if one.host == ASIDE] == []
+    assert ("HostFailed", ASIDE) in [(one.code, one.host) for one in wanted.blocked]
+
+
+def test_its_mon_is_not_replaced_because_it_could_not_be_started_in_this_run():
+    found = failed_after({"active": "inactive"}, quorum_names=("a", "c"))
+    since = datetime(2030, 1, 1, tzinfo=UTC)
+    found = replace(found, outages={"b": Outage(since=since, seconds=3600.0)})
+
+    wanted = planning.plan(cluster(**SPEC).spec, found)
+
+    assert [f"{one.action} {one.subject}" for one in wanted.changes] == []

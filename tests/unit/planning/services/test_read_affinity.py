@@ -1,0 +1,32 @@
+"""With Ceph 20.2.0, CSI drivers never read from the nearest OSD, because data could be lost."""
+
+import pytest
+
+from orchestrator.planning.services import read_affinity
+from tests.fakes import facts
+
+ASKED = {"csi": {"readAffinity": {"enabled": True}, "skipUserCreation": False}}
+
+
+@pytest.mark.parametrize(
+    ("version", "kept"),
+    [("20.2.0", {"skipUserCreation": False}), ("20.2.1", ASKED["csi"]), ("", ASKED["csi"])],
+)
+def test_only_the_unsafe_release_goes_without_it(version, kept):
+    cluster = {"metadata": {"name": "c1"}, "spec": ASKED}
+    assert read_affinity.applied(cluster, version) == {**cluster, "spec": {"csi": kept}}
+
+
+@pytest.mark.parametrize(
+    ("asked", "version", "pods", "told"),
+    [
+        (ASKED, "20.2.0", True, ["ReadAffinityUnsafe"]),
+        (ASKED, "20.2.1", True, []),
+        (ASKED, "20.2.0", False, []),
+        ({}, "20.2.0", True, []),
+    ],
+)
+def test_the_user_learns_of_it(asked, version, pods, told):
+    host = facts.host("store-a", ceph_version=version, pods=pods)
+    found = read_affinity.notices(facts.spec(**asked), [host])
+    assert [one.code for one in found] == told

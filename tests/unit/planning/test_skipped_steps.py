@@ -1,0 +1,46 @@
+"""What continues if a step has failed, and what does not."""
+
+import pytest
+
+from orchestrator.model.plan import AbsentStep, Action, Change, ConfigStep, MonStep, Plan
+from orchestrator.planning import skipped_steps
+from tests.fakes import facts
+
+
+def step(kind, *subjects, **more):
+    changes = tuple(Change(action=Action.SET, subject=name, reason="as asked") for name in subjects)
+    base = {"changes": changes, "fsid": facts.OURS, "mons": facts.MONS, "admin_host": "store-a"}
+    return kind(**base, **more)
+
+
+MON = step(MonStep, "mon.d", targets=(), new_cluster=False)
+OPTION = step(ConfigStep, "config osd/x")
+OPTIONS = step(ConfigStep, "config osd/x", "config osd/y")
+MON_GOES = step(AbsentStep, "mon.b", unmapped=("b",))
+MGR_GOES = step(AbsentStep, "mgr.c")
+
+
+@pytest.mark.parametrize(
+    ("steps", "tried", "left"),
+    [
+        ((OPTION, MGR_GOES), OPTION, (MGR_GOES,)),
+        ((OPTIONS, MGR_GOES), OPTION, (OPTIONS, MGR_GOES)),
+        ((MON, OPTION, MON_GOES, MGR_GOES), MON, (OPTION, MGR_GOES)),
+        ((MON, OPTION, MON_GOES), OPTION, (MON, MON_GOES)),
+    ],
+    ids=["others go on", "a new change is tried", "the majority waits for each mon", "mons go on"],
+)
+def test_other_steps_continue_unless_they_rely_on_the_failed_one(steps, tried, left):
+    found = skipped_steps.without(Plan(steps=steps), dict.fromkeys(skipped_steps.work(tried), "no"))
+
+    assert found.steps == left
+    assert [one.code for one in found.blocked] == ([] if tried not in steps else ["StepFailed"])
+
+
+def test_a_step_that_was_given_up_is_reported_with_its_cause():
+    (reason,) = skipped_steps.without(
+        Plan(steps=(OPTION,)), dict.fromkeys(skipped_steps.work(OPTION), "it is taken back")
+    ).blocked
+
+    assert reason.message == "set config osd/x was tried in this run: it is taken back"
+    assert not reason.transient

@@ -1,0 +1,69 @@
+"""The first plan for an existing cluster says what is written on each host. Nothing restarts."""
+
+from dataclasses import replace
+
+from orchestrator import planning
+from orchestrator.model import daemon_types
+from orchestrator.model.daemon_types import DaemonType
+from orchestrator.planning import takeover
+from tests.fakes import facts
+
+
+def somebodys(name="store-a", **conf):
+    """A healthy cluster where somebody else has set up one host."""
+    seen = facts.healthy()
+    host = seen.hosts[name]
+    daemons = tuple(replace(one, record="") for one in host.daemons)
+    return facts.changed(seen, replace(host, daemons=daemons, conf=replace(host.conf, **conf)))
+
+
+def noted(found):
+    return [
+        (one.code, one.host, one.message) for one in takeover.notices(facts.context(found), found)
+    ]
+
+
+def test_each_host_says_what_is_written_and_that_nothing_restarts():
+    ((code, host, text),) = noted(somebodys(mon_host="192.0.2.1"))
+
+    assert (code, host) == ("TakenOver", "store-a")
+    assert text == (
+        "mon.a, mgr.a, osd.0 of this host are taken over as they run, without a restart. What is "
+        "written there: mon_host, public_addrv of mon.a in /etc/ceph/ceph.conf; a drop-in "
+        "orchestrator.conf for the unit of each; /etc/ceph/ceph.mon.keyring and "
+        "/etc/ceph/ceph.client.admin.keyring; a program in /usr/local/libexec/ceph-orchestrator "
+        "that finds the disks of OSDs; notes in /var/lib/ceph-orchestrator. All else stays as it is"
+    )
+
+
+def test_a_host_without_a_mon_gets_no_keys():
+    found = somebodys()
+    host = found.hosts["store-a"]
+    osd = tuple(one for one in host.daemons if one.type == "osd")
+
+    ((_, _, text),) = noted(facts.changed(found, replace(host, daemons=osd)))
+
+    assert "osd.0 of this host" in text
+    assert "keyring" not in text
+
+
+def test_our_own_hosts_and_interrupted_creations_are_not_taken_over():
+    assert noted(facts.healthy()) == []
+    assert noted(somebodys(ours="all")) == []
+
+
+def test_a_type_that_nothing_here_keeps_is_not_taken_over(monkeypatch):
+    about = replace(DaemonType.MGR.about, kept=False)
+    monkeypatch.setitem(daemon_types.DESCRIPTIONS, DaemonType.MGR, about)
+
+    ((_, _, text),) = noted(somebodys())
+
+    assert text.startswith("mon.a, osd.0 of this host are taken over")
+
+
+def test_the_plan_shows_it_as_a_notice():
+    plan = planning.plan(facts.spec(mgr={"count": 2}), somebodys(mon_host="192.0.2.1"))
+
+    (note,) = (one for one in plan.notices if one.code == "TakenOver")
+    assert note.host == "store-a"
+    assert "mon_host, public_addrv of mon.a in /etc/ceph/ceph.conf" in note.message

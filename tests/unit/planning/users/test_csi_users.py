@@ -1,0 +1,160 @@
+"""Users of CSI drivers: their keys work with the kernels of the nodes, and the mons accept them."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.model.facts import AuthEntity, HealthMute, Owned, Service
+from orchestrator.planning.config import config
+from orchestrator.planning.services import host_services
+from orchestrator.planning.users import caps, csi_users
+from tests.fakes import facts
+
+ASKED = {"security": {"cephx": {"csi": {"keyType": "aes"}}}}
+NEWEST = ("aes256k",)
+BOTH = ("aes", "aes256k")
+
+
+def users(key_type, generation=""):
+    return tuple(
+        AuthEntity(entity=f"{one}{generation}", caps=caps.CAPS[one], key_type=key_type)
+        for one in csi_users.ENTITIES
+    )
+
+
+def seen(auth=(), ciphers=NEWEST, **view):
+    """A cluster in pods that already has the users of CSI drivers."""
+    record = host_services.wanted(facts.spec(), "csi", present=True).record
+    kept = Service(
+        name="csi", installed=True, active="active", enabled=True, record=record, keyring=True
+    )
+    found = facts.healthy()
+    hosts = [replace(one, pods=True, ceph_version="20.2.4") for one in found.hosts.values()]
+    hosts[0] = replace(hosts[0], services=(kept,))
+    admin = AuthEntity(entity="client.admin", caps=caps.CAPS["client.admin"], key_type="aes256k")
+    ceph = facts.view(auth=(admin, *auth), ciphers=ciphers, **view)
+    return facts.changed(found, *hosts, cluster=ceph)
+
+
+def work(found, **spec):
+    steps = host_services.added(facts.context(found, **spec), ())
+    return [(change.reason, one.settings) for step in steps for change, one in _each(step)]
+
+
+def _each(step):
+    services = [one for host in step.services for one in host.services]
+    return zip(step.changes, services, strict=True)
+
+
+def test_another_type_of_keys_is_only_used_for_new_users():
+    ((reason, settings),) = work(seen(users("aes256k")), **ASKED)
+
+    assert reason == (
+        "spec.security.cephx.csi.keyType is aes, and client.csi-rbd-provisioner and 3 more have "
+        "keys of the type aes256k: new users with the wanted type are created, and the old ones "
+        "stay for mounted volumes"
+    )
+    assert settings == {
+        "users": True,
+        "key_type": "aes",
+        "keys_renewed": True,
+        "ciphers": ["aes", "aes256k"],
+    }
+
+
+@pytest.mark.parametrize(
+    ("auth", "ciphers", "spec"),
+    [
+        ((*users("aes256k"), *users("aes", ".1")), BOTH, ASKED),
+        (users("aes256k"), NEWEST, {}),  # a manifest that says nothing changes no key
+        (users("aes"), (), ASKED),  # an older Ceph
+        (users("aes256k"), NEWEST, {**ASKED, "csi": {"skipUserCreation": False}, "security": {}}),
+    ],
+    ids=["renewed", "unsaid", "older", "none"],
+)
+def test_keys_of_the_right_type_need_nothing(auth, ciphers, spec):
+    assert work(seen(auth, ciphers), **spec) == []
+
+
+@pytest.mark.parametrize(
+    ("cephx", "expected"),
+    [
+        ({}, "aes"),
+        ({"csi": {"keyType": "aes256k"}}, "aes256k"),
+        ({"allowedCiphers": ["aes256k"]}, "aes256k"),
+        ({"allowedCiphers": ["aes", "aes256k"]}, "aes"),
+    ],
+)
+def test_new_keys_work_with_any_kernel_unless_the_manifest_says_otherwise(cephx, expected):
+    assert csi_users.key_type(facts.spec(security={"cephx": cephx})) == expected
+
+
+def test_mons_accept_a_type_from_the_first_key_that_needs_it():
+    spec = facts.spec()
+    assert csi_users.settings(spec, None)["ciphers"] == ["aes", "aes256k"]
+    assert csi_users.settings(spec, seen().cluster)["ciphers"] == ["aes", "aes256k"]
+    assert csi_users.settings(spec, seen(users("aes256k")).cluster)["ciphers"] == []
+
+
+def test_a_listed_type_that_the_mons_refuse_is_accepted_from_then_on():
+    listed = {"security": {"cephx": {"allowedCiphers": ["aes", "aes256k"]}}}
+    ((reason, settings),) = work(seen(users("aes256k")), **listed)
+    assert reason == ("spec.security.cephx.allowedCiphers has aes, and the mons refuse such keys")
+    assert settings["ciphers"] == ["aes", "aes256k"]
+
+
+def test_a_type_that_the_manifest_leaves_out_stays_accepted_with_a_notice():
+    listed = {"security": {"cephx": {"allowedCiphers": ["aes256k"]}}}
+    found = seen((*users("aes256k"), AuthEntity(entity="client.x", caps={}, key_type="aes")), BOTH)
+    assert work(found, **listed) == []
+    (notice,) = csi_users.notices(facts.spec(**listed), found)
+    assert notice.code == "CipherStillAccepted"
+    assert notice.message == (
+        "spec.security.cephx.allowedCiphers leaves out aes, but the mons still accept such keys, "
+        "because 1 users have one: client.x; give them other keys, then run: ceph mon set "
+        "auth_allowed_ciphers aes256k"
+    )
+    assert list(csi_users.notices(facts.spec(**listed), facts.healthy())) == []
+
+
+MUTED = tuple(HealthMute(code=code, sticky=True) for code in csi_users.WARNINGS)
+OURS = {"owned": Owned(mutes=csi_users.WARNINGS), "mutes": MUTED}
+
+
+@pytest.mark.parametrize(
+    ("found", "spec", "expected"),
+    [
+        (seen(users("aes256k")), ASKED, csi_users.WARNINGS),
+        (seen((*users("aes256k"), *users("aes", ".1")), BOTH, **OURS), ASKED, csi_users.WARNINGS),
+        (seen(users("aes", ".1"), BOTH), ASKED, ()),  # as Rook left it
+        (seen(users("aes256k")), {}, ()),
+        (facts.healthy(), ASKED, ()),  # hosts have no drivers
+        (replace(seen(), cluster=None), {}, csi_users.WARNINGS),
+    ],
+    ids=["beginning", "since", "rooks", "unsaid", "hosts", "new"],
+)
+def test_warnings_about_keys_that_the_manifest_needs_are_muted(found, spec, expected):
+    assert csi_users.muted(facts.spec(**spec), found) == expected
+
+
+def test_the_manifest_may_unmute_them():
+    shown = {"AUTH_INSECURE_KEYS_ALLOWED": {"policy": "unmute"}}
+    spec = {**ASKED, "healthCheck": {"muteHealthWarning": shown}}
+    (step,) = config.steps(facts.context(seen(users("aes256k")), **spec))
+    assert step.mutes == ("AUTH_INSECURE_CLIENT_KEY_TYPE", "AUTH_INSECURE_KEYS_CREATABLE")
+    assert step.changes[0].reason == (
+        "users of CSI have keys that Linux before 7.0 can use, and Ceph warns of such keys"
+    )
+
+
+def test_caps_of_the_newest_generation_are_kept():
+    (old, *_), (new, *rest) = users("aes256k"), users("aes", ".1")
+    found = seen((replace(old, caps={}), replace(new, caps={"mon": "allow r"}), *rest), BOTH)
+    ((_, user),) = caps.drifted(found)
+    assert user.entity == "client.csi-rbd-provisioner.1"
+
+
+def test_a_converged_cluster_has_an_empty_plan():
+    found = seen((*users("aes256k"), *users("aes", ".1")), BOTH, **OURS)
+    assert planning.plan(facts.spec(mgr={"count": 2}, **ASKED), found).steps == ()

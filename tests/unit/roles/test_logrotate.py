@@ -1,0 +1,42 @@
+"""The rotation rules that Ansible writes for the host's version of logrotate."""
+
+import json
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+ROLE = Path(__file__).resolve().parents[3] / "roles" / "logrotate"
+
+
+def filled_in(said, tmp_path):
+    """Give the service's only file, for a host where `logrotate --version` printed this."""
+    given = tmp_path / "given.json"
+    given.write_text(json.dumps({"_logrotate_said": {"stdout": "", "stderr": said}}))
+    ansible = Path(sys.executable).with_name("ansible")
+    words = ("localhost", "-c", "local", "-m", "debug", "-a", "var=_logrotate_service.files[0]")
+    files = (ROLE / "defaults" / "main.yml", ROLE / "vars" / "main.yml", given)
+    done = subprocess.run(
+        [ansible, *words, *(word for path in files for word in ("-e", f"@{path}"))],
+        env={**os.environ, "ANSIBLE_CALLBACK_RESULT_FORMAT": "json", "ANSIBLE_NOCOLOR": "1"},
+        capture_output=True,
+        text=True,
+        check=True,
+    )
+    return json.loads(done.stdout.partition("=> ")[2])["_logrotate_service.files[0]"]
+
+
+@pytest.mark.parametrize("said", ["logrotate 3.21.0\n", ""])
+def test_a_new_logrotate_ignores_the_packaged_rules(said, tmp_path):
+    found = filled_in(said, tmp_path)
+    assert found["path"] == "/etc/logrotate.d/00-ceph-orchestrator"
+    assert "\n    ignoreduplicates\n" in found["content"]
+
+
+@pytest.mark.parametrize("said", ["logrotate 3.18.0\n", "logrotate 3.19.0\n"])
+def test_an_older_logrotate_gets_no_unknown_option(said, tmp_path):
+    found = filled_in(said, tmp_path)
+    assert found["path"] == "/var/lib/ceph-orchestrator/logrotate.conf"
+    assert "ignoreduplicates" not in found["content"]

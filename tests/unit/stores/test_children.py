@@ -1,0 +1,70 @@
+"""Pools and the like as the API server gives them."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds import pools
+from orchestrator.stores import SilentError, StoreError
+from orchestrator.stores.kubernetes import children
+from orchestrator.stores.kubernetes.connection import Kind
+from tests.fakes.clusters import cluster
+
+POOL = Kind("ceph.rook.io/v1", "CephBlockPool")
+
+
+def pool(name, **spec):
+    meta = {"name": name, "namespace": "rook-ceph", "uid": name, "labels": None}
+    return {"apiVersion": POOL.api_version, "kind": POOL.name, "metadata": meta, "spec": spec}
+
+
+class Server:
+    """Has the given pools; None means that the kind is not served."""
+
+    def __init__(self, pools=None, error=None):
+        self.pools, self.error = pools, error
+
+    def served(self, api_version):
+        return (POOL,) if self.pools is not None and api_version == POOL.api_version else ()
+
+    def list(self, kind, namespace):
+        assert (kind, namespace) == (POOL, cluster().key.namespace)
+        if self.error:
+            raise self.error
+        return self.pools
+
+
+def names(server):
+    return [str(one.key) for one in children.stored(server, cluster())]
+
+
+def test_valid_objects_are_read_and_null_is_absent():
+    found = [pool("a", replicated={"size": 3}, quotas=None), pool("b", replicated={"size": -1})]
+
+    assert names(Server(found)) == ["CephBlockPool rook-ceph/a"]
+    (child,) = children.stored(Server(found), cluster())
+    assert (child.uid, child.source) == ("a", "CephBlockPool rook-ceph/a")
+
+
+def test_a_kind_that_is_not_served_has_no_objects():
+    assert names(Server()) == []
+
+
+def test_a_kind_that_may_not_be_listed_matters_once_it_is_made(monkeypatch):
+    server = Server([], StoreError("forbidden"))
+    with pytest.raises(StoreError, match="forbidden"):
+        names(server)
+
+    monkeypatch.setattr(children, "CHILDREN", [replace(pools.BLOCK_POOL, plan=None)])
+    assert names(server) == []
+
+
+def test_an_object_that_is_being_deleted_is_wanted_no_more():
+    leaving = pool("a", replicated={"size": 3})
+    leaving["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
+    assert names(Server([leaving])) == []
+
+
+def test_a_server_that_is_silent_is_never_taken_for_one_without_objects():
+    with pytest.raises(SilentError):
+        names(Server([], SilentError("no answer")))

@@ -1,0 +1,58 @@
+"""What CSI drivers learn of an external cluster."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.model.facts import MonMember
+from orchestrator.stores.kubernetes import external_drivers
+from tests.fakes import facts
+
+BOTH = ("v2:192.0.2.2:3300/0", "v1:192.0.2.2:6789/0")
+NEW = ("v2:[2001:db8::1]:3300/0",)
+ENCRYPTED = {"network": {"connections": {"encryption": {"enabled": True}}}}
+
+
+def seen(*mons, version="20.2.4"):
+    members = tuple(
+        MonMember(name=name, rank=rank, addrs=addrs)
+        for rank, (name, addrs) in enumerate(zip("ba", mons, strict=False))
+    )
+    versions = {"osd": {f"ceph version {version} (abc) tentacle (stable)": 3}}
+    return replace(facts.view(), mons=members, versions=versions)
+
+
+@pytest.mark.parametrize(
+    ("spec", "mons", "addresses", "options"),
+    [
+        ({}, [BOTH, NEW], ["[2001:db8::1]:3300", "192.0.2.2:6789"], None),
+        ({}, [NEW], ["[2001:db8::1]:3300"], {"ms_mode": "prefer-crc"}),
+        (ENCRYPTED, [BOTH], ["192.0.2.2:3300"], {"ms_mode": "secure"}),
+        (
+            {"csi": {"cephfs": {"kernelMountOptions": "ms_mode=crc, noatime"}}},
+            [BOTH],
+            ["192.0.2.2:6789"],
+            {"ms_mode": "crc"},
+        ),
+    ],
+)
+def test_drivers_use_the_protocol_that_the_mons_speak(spec, mons, addresses, options):
+    cluster, found = facts.cluster(**spec), seen(*mons)
+    assert external_drivers.connection(cluster, found)["monitors"] == addresses
+    mounting = external_drivers.profile(cluster, found)["cephFs"]
+    assert mounting.get("kernelMountOptions") == options
+
+
+@pytest.mark.parametrize(
+    ("labels", "version", "expected"),
+    [
+        (["rack"], "20.2.4", ["rack"]),
+        ([], "20.2.4", ["kubernetes.io/hostname", "topology.kubernetes.io/region"]),
+        (["rack"], "20.2.0", None),
+    ],
+)
+def test_drivers_read_nearby_unless_data_could_be_lost(labels, version, expected):
+    asked = {"enabled": True, "crushLocationLabels": labels}
+    cluster = facts.cluster(csi={"readAffinity": asked})
+    found = external_drivers.connection(cluster, seen(BOTH, version=version))["readAffinity"]
+    assert (found and found["crushLocationLabels"][:2]) == expected

@@ -1,0 +1,52 @@
+"""The identity of a cluster is in its Secret, or in its status if the Secret is lost."""
+
+import base64
+
+import pytest
+
+from orchestrator.model.facts import StoredIdentity
+from orchestrator.model.names import ClusterKey, Fsid
+from orchestrator.stores.kubernetes.identities import IdentityObjects
+
+KEY = ClusterKey("rook-ceph", "store")
+OURS = Fsid("0a1b2c3d-1111-4222-8333-444455556666")
+OTHER = Fsid("9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff")
+SECRET = {"data": {"fsid": base64.b64encode(OURS.encode()).decode()}}
+REPORTED = {"metadata": {}, "status": {"ceph": {"fsid": OTHER}}}
+
+
+class Objects:
+    """An API server that has these objects, by their kinds."""
+
+    def __init__(self, **found):
+        self.found = found
+
+    def get(self, kind, _namespace, _name):
+        return self.found.get(kind.name)
+
+
+@pytest.mark.parametrize(
+    ("found", "expected"),
+    [
+        ({}, None),
+        ({"CephCluster": {"metadata": {}}}, None),
+        ({"Secret": SECRET}, StoredIdentity(fsid=OURS, established=False)),
+        (
+            {"Secret": SECRET, "CephCluster": REPORTED},
+            StoredIdentity(fsid=OURS, established=False),
+        ),
+        ({"CephCluster": REPORTED}, StoredIdentity(fsid=OTHER, established=True)),
+        ({"CephCluster": {**REPORTED, "metadata": {"deletionTimestamp": "now"}}}, None),
+    ],
+    ids=["nothing", "new", "begun", "begun anew", "secret lost", "deleted"],
+)
+def test_a_lost_secret_leaves_the_cluster_of_the_status(found, expected):
+    assert IdentityObjects(Objects(**found)).remembered(KEY) == expected
+
+
+def test_a_new_cluster_never_gets_the_fsid_of_a_lost_one():
+    identities = IdentityObjects(Objects(CephCluster=REPORTED))
+
+    assert identities.begin(KEY, None) != OTHER
+    assert identities.begin(KEY, OURS) == OURS
+    assert IdentityObjects(Objects(Secret=SECRET)).begin(KEY, None) == OURS

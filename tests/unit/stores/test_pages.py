@@ -1,0 +1,46 @@
+"""Long lists in pieces, from a server that hands them out two at a time."""
+
+import pytest
+from kubernetes.client.exceptions import ApiException
+
+from orchestrator.stores.kubernetes import pages
+
+NAMES = ["a", "b", "c", "d", "e"]
+
+
+class Server:
+    """Gives two items and the place to go on from; it forgets the place where told so."""
+
+    def __init__(self, error=0):
+        self.error, self.asked = error, []
+
+    def list(self, limit=None, _continue=""):
+        self.asked.append((limit, _continue))
+        if _continue and self.error:
+            raise ApiException(status=self.error, reason="The provided continue parameter is")
+        begin = int(_continue or 0)
+        end = begin + 2 if limit else len(NAMES)
+        more = {"continue": str(end)} if end < len(NAMES) else {}
+        return {"items": NAMES[begin:end], "metadata": {"resourceVersion": "7", **more}}
+
+
+def test_all_pieces_make_one_list():
+    server = Server()
+    found = pages.whole(server.list)
+    assert found == {"items": NAMES, "metadata": {"resourceVersion": "7"}}
+    assert server.asked == [(500, ""), (500, "2"), (500, "4")]
+
+
+def test_where_the_server_forgot_the_place_everything_is_asked_for_at_once():
+    server = Server(error=410)
+    assert pages.whole(server.list)["items"] == NAMES
+    assert server.asked == [(500, ""), (500, "2"), (None, "")]
+
+
+def test_other_errors_are_raised():
+    with pytest.raises(ApiException, match="500"):
+        pages.whole(Server(error=500).list)
+
+
+def test_a_list_that_is_null_is_an_empty_one():
+    assert pages.whole(lambda **_: {"items": None})["items"] == []
