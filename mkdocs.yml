@@ -23,6 +23,8 @@ theme:
 
 plugins: [search]
 
+hooks: [handbook/navigation.py]
+
 markdown_extensions:
   - admonition
   - attr_list
@@ -43,24 +45,32 @@ nav:
   - First cluster:
       - On hosts: first-cluster.md
       - On Kubernetes: first-cluster-kubernetes.md
+      - Store your first object: first-object.md
   - How it works: architecture.md
+  - Which tool to take: choosing.md
   - Coming from:
       - ceph-ansible: from-ceph-ansible.md
       - cephadm: from-cephadm.md
       - Rook: from-rook.md
   - Describing a cluster:
       - Every field: manifest.md
+      - Other kinds: kinds/
       - Hosts and placement: placement.md
       - Disks: storage.md
+      - Filesystems: filesystems.md
       - Options, secrets, mgr modules: configuration.md
       - Services and limits: services.md
+      - Object stores: object-stores.md
+      - Access for applications: applications.md
   - Running it:
+      - Connecting to hosts: connecting.md
       - Every command: commands.md
       - Daily operations: operations.md
       - Watching, as a service: watch.md
       - On Kubernetes: kubernetes.md
       - The operator: operator.md
       - Objects in Kubernetes: kubernetes-objects.md
+      - How long it takes: speed.md
       - Troubleshooting: troubleshooting.md
       - Security: security.md
   - Using and testing the collection:

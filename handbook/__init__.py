@@ -1,1 +1,1 @@
-"""The pages of docs/ that are made from the sources, so that they cannot be untrue."""
+"""Makes pages of docs/ from the sources, so that they are always correct."""

@@ -1,10 +1,11 @@
-"""Writes the pages that are made from the sources: `python -m handbook`."""
+"""Writes the pages of docs/ that are made from the sources: `python -m handbook`."""
 
 from handbook.pages import DOCS, made
 
 
 def main() -> None:
     for name, text in made().items():
+        (DOCS / name).parent.mkdir(exist_ok=True)
         (DOCS / name).write_text(text, encoding="utf-8")
 
 

@@ -1,4 +1,4 @@
-"""Every command with its options, from click itself."""
+"""Makes the page about all commands and options from click's definitions."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -8,7 +8,7 @@ import click
 HEAD = """\
 # Every command
 
-Made from the program by `make reference`; `orchestrator COMMAND --help` says the same.
+`orchestrator COMMAND --help` says the same. `make reference` makes this page from the program.
 
 <!-- run: here -->
 ```console
@@ -27,18 +27,20 @@ EXIT_CODES = """
 
 | code | meaning |
 |---|---|
-| 0 | `run`, `delete`: done; `plan`: nothing to do |
-| 1 | a run failed, or nobody could be asked, as when Kubernetes does not answer |
-| 2 | wrong usage, or a manifest or inventory that cannot be used; no host was touched |
-| 3 | blocked: what is asked cannot be done now, and the reason has been told |
+| 0 | `run`, `delete`: done. `plan`: nothing to do |
+| 1 | a run failed; or nothing is known, as no host answered or there was no run yet |
+| 2 | a mistake in the options, the manifest or the inventory; no host was touched |
+| 3 | blocked: this cannot be done now, or Kubernetes refused it; the message has the reason |
 | 10 | `plan`, `run --check`: changes are pending |
 | 128 + signal | interrupted |
+
+With code 2 the message names every mistake at once, with file, line, field, value and remedy.
 """
 
 
 def page(group: click.Group) -> str:
-    """The page of all commands of a group, in the order of their names."""
-    # Its own settings: click keeps the help option that it makes for the first context.
+    """The page about all commands of a group, sorted by name."""
+    # Without the group's own settings, click would create a wrong help option here and keep it.
     context = click.Context(group, info_name="orchestrator", **group.context_settings)
     found = dict(sorted(group.commands.items()))
     rows = [
@@ -86,7 +88,7 @@ def _line(text: str | None) -> str:
 
 
 def _hint(option: click.Option, context: click.Context) -> str:
-    """What `--help` puts behind the text of an option, in square brackets."""
+    """The text in square brackets that `--help` adds to an option, such as its default."""
     record = option.get_help_record(context)
     text = record[1] if record else ""
     written = " ".join((option.help or "").split())

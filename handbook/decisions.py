@@ -1,4 +1,4 @@
-"""The index of the decisions, from the title of each."""
+"""Makes the list of decisions from their titles."""
 
 import re
 from pathlib import Path
@@ -6,7 +6,7 @@ from pathlib import Path
 HEAD = """\
 # Decisions
 
-Why things are as they are, one page each: what was decided, why, and what it costs.
+Each page says what was decided, why, and what it costs.
 
 | | |
 |---|---|
@@ -15,7 +15,7 @@ TITLE = re.compile(r"# (\d+)\. (.+)")
 
 
 def page(folder: Path) -> str:
-    """The index of a folder of decisions; ValueError for a page without its number and title."""
+    """The list of the decisions in a folder. Raises ValueError if a page has no correct title."""
     return HEAD + "".join(_row(path) for path in sorted(folder.glob("[0-9]*.md")))
 
 

@@ -1,7 +1,10 @@
-"""Draws a diagram of boxes and arrows from its description, always the same for the same text.
+"""Draws a diagram of boxes and arrows from a description in YAML.
 
-The description has `title`, `boxes` (place in the grid, kind, one or two lines), `arrows` (from,
-to, corners in the grid, text) and a `legend` of the kinds.
+The description has:
+- `title`
+- `boxes`: each has a place in the grid, a kind, and one or two lines of text
+- `arrows`: each has a start, an end, corners in the grid, and a text
+- `legend`: a text for each kind of box
 """
 
 from collections.abc import Mapping
@@ -21,7 +24,7 @@ Point = tuple[float, float]
 
 
 def drawn(path: Path) -> str:
-    """The SVG of a description."""
+    """Draw a description as SVG."""
     return _Drawing(yaml.safe_load(path.read_text(encoding="utf-8"))).text()
 
 
@@ -106,7 +109,7 @@ def _centre(at: tuple[float, float]) -> Point:
 
 
 def _edge(inside: Point, towards: Point) -> Point:
-    """Where the line between two points leaves the box around the first."""
+    """The point where the line from `inside` to `towards` leaves the box around `inside`."""
     (x, y), (x2, y2) = inside, towards
     dx, dy = x2 - x, y2 - y
     scale = min(_reach(BOX[0], dx), _reach(BOX[1], dy))

@@ -1,4 +1,4 @@
-"""Walks the models of the manifest: every field with its path, type, default and effect."""
+"""Lists all fields of the manifest with their path, type, default and effect."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
@@ -16,10 +16,10 @@ from orchestrator.model.spec.kube import KubeObject
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Effect:
-    """Whether a platform acts on a field.
+    """Whether a field has an effect on a platform.
 
-    `keys` are those of a map, where not all have an effect; `given` is the value that the platform
-    gives anyway, where it takes no other.
+    `keys`: if only some keys of a map have an effect, these are listed here.
+    `given`: if the platform allows only one value, it is here.
     """
 
     acted_on: bool
@@ -29,7 +29,7 @@ class Effect:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Field:
-    """One field below spec. `[]` in a path is any element of a list, `*` any key of a map."""
+    """One field below `spec`. In its path, `[]` is any element of a list and `*` any key."""
 
     path: str
     type: str
@@ -38,7 +38,7 @@ class Field:
 
 
 def fields(model: type[Section], path: str = "") -> Iterator[Field]:
-    """Every field of a section and of the sections in it, in the order of the model."""
+    """All fields of a section and of its subsections, in the order of the model."""
     for name, info in model.model_fields.items():
         yield from _field(f"{path}.{info.alias or name}".lstrip("."), info)
 
@@ -70,13 +70,13 @@ def _effect(platform: Platform, path: str, pattern: str) -> Effect:
 
 
 def _keys(before: str, acted_on: frozenset[str]) -> tuple[str, ...]:
-    """Of a map with keys that have an effect and others that have none, the former."""
+    """The keys of a map that have an effect."""
     found = {one.removeprefix(before) for one in acted_on if one.startswith(before)}
     return tuple(sorted({key.partition(".")[0] for key in found}))
 
 
 def _inside(path: str, annotation: Any) -> tuple[str, Any]:  # noqa: ANN401 - any annotation
-    """Follow lists, maps and choices with null to what they hold."""
+    """The path and the type of what is inside lists, maps and optional types."""
     origin, arguments = get_origin(annotation), get_args(annotation)
     if origin is Annotated:
         return _inside(path, arguments[0])
@@ -100,7 +100,7 @@ def _default(info: FieldInfo) -> str:
 
 
 def _text(value: object) -> str:
-    """As YAML has it; nothing for what is empty or absent."""
+    """Write a value as in YAML. An empty or missing value gives ""."""
     if isinstance(value, bool):
         return str(value).lower()
     return (

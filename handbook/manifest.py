@@ -1,4 +1,4 @@
-"""The reference of the manifest: every field of the models, and whether it has an effect."""
+"""Makes the page about all fields of the manifest, and whether each has an effect."""
 
 from itertools import groupby
 
@@ -9,19 +9,22 @@ from orchestrator.model.spec import CephClusterSpec
 HEAD = """\
 # Every field of the manifest
 
-Made from the models by `make reference`. The manifest is Rook's `CephCluster` (`ceph.rook.io/v1`);
-every field of Rook's is understood and checked. A field that is set and has no effect is named in a
-warning, never dropped in silence. A field that does not exist is named with the closest one that
-does; under `storage` it refuses the manifest ([decision 5](decisions/0005-unknown-fields.md)).
+The manifest is Rook's `CephCluster` (`ceph.rook.io/v1`). Every field of Rook's is read and checked.
+Other kinds have pages of their own, such as [CephBlockPool](kinds/CephBlockPool.md).
 
-Paths are below `spec`; `[]` stands for any element of a list, `*` for any key of a map. `null` is
-the same as leaving a field out. Types in italics are Kubernetes' own.
-
-| on hosts, in Kubernetes | |
+| on hosts, in Kubernetes | what happens if you set the field |
 |---|---|
-| **yes** | is acted on |
-| **as is** | the value that is named is what there is anyway; any other is named in a warning |
-| no | is named in a warning |
+| **yes** | it has an effect |
+| **as is** | only the value in the table is possible; with another value you get a warning |
+| no | it has no effect, and you get a warning |
+
+A field that does not exist gives a warning too, with the name of the closest field that exists. If
+it could choose disks or hosts, the manifest is refused
+([decision 5](decisions/0005-unknown-fields.md)). A mistake in a field that has no effect on hosts
+is a warning there; in Kubernetes the manifest is refused.
+
+Paths are below `spec`. `[]` stands for any element of a list, `*` for any key of a map. `null`
+means the same as no field. Types in italics are Kubernetes' own. `make reference` makes this page.
 
 """
 
@@ -51,7 +54,7 @@ TABLE = "| field | type | default | on hosts | in Kubernetes |\n|---|---|---|---
 
 
 def page() -> str:
-    """The whole page: a section for each field directly below spec."""
+    """The whole page. It has a section for each field directly below `spec`."""
     found = groupby(fields(CephClusterSpec), key=lambda one: _top(one.path))
     return HEAD + "\n".join(_section(top, tuple(group)) for top, group in found)
 

@@ -1,8 +1,8 @@
-"""Every page that is made from the sources, by its name below docs/."""
+"""All pages that are made from the sources, by their name in docs/."""
 
 from pathlib import Path
 
-from handbook import commands, decisions, diagram, manifest
+from handbook import commands, decisions, diagram, kinds, manifest
 from orchestrator.cli import cli
 
 DOCS = Path(__file__).resolve().parents[1] / "docs"
@@ -14,4 +14,5 @@ def made() -> dict[str, str]:
         "decisions/index.md": decisions.page(DOCS / "decisions"),
         "images/pass.svg": diagram.drawn(DOCS / "images" / "pass.yaml"),
         "manifest.md": manifest.page(),
+        **kinds.pages(),
     }

@@ -1,6 +1,6 @@
-"""The terminal picture of the README, from a real run: `make picture`.
+"""Makes the picture of a terminal in the README from a real run: `make picture`.
 
-The commands run on a terminal of their own; what it shows in the end is drawn by rich.
+The commands run in an emulated terminal. rich draws what it shows at the end.
 """
 
 import fcntl
@@ -31,7 +31,7 @@ COMMANDS = (
     ("orchestrator", "run", *LAB),
     ("orchestrator", "status"),
 )
-# rich would have a reader's browser fetch a font from elsewhere.
+# Without this, the reader's browser would download a font from another site.
 SVG = re.sub(r"@font-face \{\{.*?\}\}", "", CONSOLE_SVG_FORMAT, flags=re.DOTALL).replace(
     "Fira Code, monospace", "ui-monospace, 'DejaVu Sans Mono', monospace"
 )
@@ -50,12 +50,12 @@ def main() -> None:
 
 
 def picture(console: Console) -> str:
-    """What was printed, as an SVG that loads nothing."""
+    """The printed text as SVG. It needs no other files."""
     return console.export_svg(title="three empty hosts", code_format=SVG, unique_id="run")
 
 
 def shown(command: Sequence[str]) -> list[Text]:
-    """The lines that a terminal shows once the command has ended."""
+    """Run a command, and return the lines that the terminal shows at the end."""
     screen = pyte.Screen(COLUMNS, MOST_LINES)
     stream = pyte.ByteStream(screen)
     ours, its = pty.openpty()
@@ -72,7 +72,7 @@ def shown(command: Sequence[str]) -> list[Text]:
 
 
 def _read(terminal: int) -> bytes:
-    """The next piece; nothing once the other side is closed, of which Linux makes an error."""
+    """Read the next piece of output. Empty if the command has ended: Linux then gives an error."""
     try:
         return os.read(terminal, 65536)
     except OSError:
@@ -90,7 +90,7 @@ def _line(cells: Mapping[int, Any]) -> Text:
 
 
 def _colour(name: str) -> str:
-    """The name or hexadecimal digits of pyte in rich's form."""
+    """Translate a colour of pyte for rich."""
     return f"#{name}" if re.fullmatch("[0-9a-f]{6}", name) else name.replace("brown", "yellow")
 
 

@@ -1,8 +1,11 @@
-"""The commands that pages show, and where each is run by a test.
+"""Finds the commands in the documentation, so that tests can run them.
 
-A block of `console` (commands behind `$`, and what they print) or `sh` (commands alone) has a
-comment right before it: `<!-- run: here -->` needs no hosts, `<!-- run: lab -->` needs the lab,
-`<!-- run: nodes -->` a cluster on nodes, and `<!-- run: no, REASON -->` is not run.
+Blocks of `console` have commands after `$` and their output. Blocks of `sh` have only commands. A
+comment right before the block says where a test runs it:
+- `<!-- run: here -->`: anywhere, without hosts
+- `<!-- run: lab -->`: in the lab
+- `<!-- run: nodes -->`: with a cluster in Kubernetes
+- `<!-- run: no, REASON -->`: nowhere
 """
 
 import re
@@ -17,7 +20,7 @@ ANYTHING = "…"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Command:
-    """A command line with the lines that it is said to print; `…` stands for any text or lines."""
+    """A command and its output in the documentation. `…` stands for any text or any lines."""
 
     text: str
     prints: tuple[str, ...] = ()
@@ -25,7 +28,7 @@ class Command:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Block:
-    """A block of commands; `run` is what its comment says, empty where it has none."""
+    """A block of commands. `run` is the text of its comment, or empty."""
 
     page: str
     line: int
@@ -34,7 +37,7 @@ class Block:
 
 
 def blocks(path: Path) -> Iterator[Block]:
-    """Every block of commands of a page."""
+    """All blocks of commands in a page."""
     kind, start, mark, inside = "", 0, "", [""]
     for number, raw in enumerate(path.read_text(encoding="utf-8").splitlines(), start=1):
         line = raw.strip()
@@ -67,7 +70,7 @@ def _commands(kind: str, lines: list[str]) -> Iterator[Command]:
 
 
 def missing(command: Command, output: str) -> str:
-    """The first line that the command did not print where it should have; empty if none."""
+    """The first documented line that is missing in the real output. Empty if none is."""
     lines = iter([" ".join(line.split()) for line in output.splitlines()])
     for wanted in (" ".join(line.split()) for line in command.prints):
         parts = [re.escape(part) for part in wanted.split(ANYTHING)]

@@ -1,14 +1,16 @@
-"""The type of a field in words, from its JSON schema."""
+"""Describes the type of a field in words, from its JSON schema."""
 
 from collections.abc import Mapping
 from typing import Any
 
 WIDEST = 2**31 - 1
-"""Bounds of whole machine numbers say nothing to a reader."""
+"""A limit beyond this is not shown, because it is only the limit of the number's type."""
 
 
 def words(schema: Mapping[str, Any]) -> str:
-    """`integer, 0 to 9`, "list of string", or the name of a model."""
+    """The type in words, such as `integer, 0 to 9`, `list of string` or the name of a model."""
+    if "enum" in schema:
+        return _named(schema)
     choices = [one for one in schema.get("anyOf", ()) if one.get("type") != "null"]
     if choices:
         return " or ".join(words(one) for one in choices)

@@ -1,0 +1,58 @@
+"""Makes a page for each kind other than CephCluster, with all its fields."""
+
+from handbook.fields import Field, fields
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.manifest.kind import Kind
+
+FOLDER = "kinds"
+MADE = "The orchestrator makes what such an object describes."
+NOT_MADE = """\
+This release reads and checks such an object, but makes nothing of it yet. `orchestrator plan` names
+it in a note ([KindNotMade](../troubleshooting.md#kindnotmade)). A mistake in it is a warning."""
+PAGE = """\
+# {kind.name}
+
+{kind.about}
+
+{made}
+
+Its `apiVersion` is `{kind.api_version}`. It has the namespace of its `CephCluster`, and on hosts it
+is in the same file.{blocks}
+
+Paths are below `spec`. `[]` stands for any element of a list, `*` for any key of a map. `null`
+means the same as no field. A required field is needed only if the section above it is there.
+`make reference` makes this page.
+
+| field | type | default |
+|---|---|---|
+{rows}"""
+ON_HOSTS = (
+    "On hosts the orchestrator makes what such an object describes. In Kubernetes it has no effect "
+    "yet."
+)
+BLOCKS = " In Kubernetes a cluster is not deleted while it has one."
+
+
+def pages() -> dict[str, str]:
+    """All these pages, by their name in docs/."""
+    return {f"{FOLDER}/{kind.name}.md": _page(kind) for kind in CHILDREN}
+
+
+def _page(kind: Kind) -> str:
+    return PAGE.format(
+        kind=kind,
+        made=_made(kind),
+        blocks=BLOCKS if kind.blocks_deletion else "",
+        rows="".join(_row(one) for one in fields(kind.spec)) if kind.spec else "",
+    )
+
+
+def _made(kind: Kind) -> str:
+    if kind.on_hosts_alone:
+        return ON_HOSTS
+    return MADE if kind.plan else NOT_MADE
+
+
+def _row(one: Field) -> str:
+    default = one.default if one.default in {"", "required"} else f"`{one.default}`"
+    return f"| `{one.path}` | {one.type} | {default} |\n"
