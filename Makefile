@@ -1,7 +1,8 @@
 # All commands for developers and for CI. Each target first installs what it needs, if it is missing.
 
 CEPH ?= 20
-PYTHON ?= python3
+# Debian's own Python is built with all optimisations. One from pyenv needs much more processor time.
+PYTHON ?= /usr/bin/python3
 # How many labs the tests use at the same time. A lab mostly waits, so it needs little processor time.
 LABS ?= 2
 
@@ -18,6 +19,8 @@ SHELL := /bin/bash
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory
 export LC_ALL := C.UTF-8
+# Many containers set this. Python would then compile all our sources again for each command.
+unexport PYTHONDONTWRITEBYTECODE
 # Without this, the theme of the documentation prints an advertisement at each build.
 export NO_MKDOCS_2_WARNING := 1
 export PATH := $(CURDIR)/.venv/bin:$(PATH):/usr/sbin:/sbin
