@@ -1,8 +1,8 @@
-"""The plan: what has to be done so that the cluster becomes what the manifest asks for.
+"""Computes the plan: the steps that bring the cluster to the state in the manifest.
 
-It is computed from the manifest and the facts alone: no client, clock, file or logger is imported
-here. The first question is which cluster this is, and nothing is planned before that is known. Then
-come mons, options, mgrs and OSDs, in the order in which Ceph needs them.
+The plan depends only on the manifest and the facts: no client, clock, file or logger is imported
+here. The cluster is identified first, before any step is planned. Then mons, options, mgrs and OSDs
+are planned, in the order in which Ceph needs them.
 """
 
 from collections.abc import Collection, Iterator
@@ -57,8 +57,8 @@ def plan(
     """Every step that leads from the present state to what `spec` asks for, in order.
 
     `Plan.blocked` says what prevents further steps. With `deleting`, the steps remove the cluster
-    from the hosts; its data is removed only if the manifest confirms that. `despite` names other
-    clusters that hosts still belong to: a new cluster is created although these exist.
+    from the hosts; its data is removed only if the manifest confirms that. `despite` has the fsids
+    of other clusters on the hosts that must not block a new cluster.
     """
     stop = tuple(_refused(spec, facts, deleting=deleting))
     if stop:
@@ -79,9 +79,9 @@ def plan(
 
 
 def survey(spec: CephClusterSpec, facts: Facts) -> tuple[Survey, tuple[Reason, ...]]:
-    """The verdicts on all disks, and the reasons why some hosts are left out.
+    """Decides for each disk whether it becomes an OSD, and reports the skipped hosts.
 
-    The verdicts are given even if something else blocks the plan.
+    This works even if the plan is blocked.
     """
     usable, excluded = foreign_hosts.exclude(cluster_hosts.of(facts))
     known = frozenset(reason.host for reason in excluded)
@@ -96,7 +96,7 @@ def survey(spec: CephClusterSpec, facts: Facts) -> tuple[Survey, tuple[Reason, .
 
 
 def first_mons(spec: CephClusterSpec, facts: Facts) -> tuple[HostName, ...]:
-    """The hosts that will get the mons of a new cluster. Empty if it cannot be created now."""
+    """The hosts for the mons of a new cluster. Empty if the cluster cannot be created now."""
     if any(_refused(spec, facts, deleting=False)):
         return ()
     usable, _ = foreign_hosts.exclude(cluster_hosts.of(facts))
@@ -196,8 +196,8 @@ def _ordered(spec: CephClusterSpec, seen: Facts, fsid: Fsid | None, found: mon_p
 def _without_quorum(begun: Plan, facts: Facts) -> Plan:
     """The plan while the mons have no quorum. It has only the steps for mons.
 
-    Without a quorum, Ceph answers no questions, and later steps need its answers. The plan also
-    names no admin host. So no step for pools follows, which would create existing pools again.
+    Later steps need data from Ceph, and Ceph does not answer without a quorum. The plan has no
+    admin host either. This prevents the steps for pools, which would create existing pools again.
     """
     begun = replace(begun, admin_host=None)
     if begun.steps:
@@ -206,7 +206,7 @@ def _without_quorum(begun: Plan, facts: Facts) -> Plan:
 
 
 def _completed(begun: Plan, context: Context, facts: Facts) -> Plan:
-    """The whole plan: `begun` has the steps for mons, and all later steps are added here.
+    """Adds all remaining steps to the plan `begun`, which has only the steps for mons.
 
     `context` describes the state after the steps for mons. `facts` describe the present state.
     """
@@ -270,7 +270,7 @@ def silent(facts: Facts) -> Iterator[Reason]:
 
 
 def unanswered(facts: Facts) -> Iterator[Reason]:
-    """Says which questions Ceph did not answer. Steps that need these answers are not planned."""
+    """Reports queries that Ceph did not answer. Steps that need the answers are not planned."""
     if facts.cluster and facts.cluster.unanswered:
         sections = ", ".join(facts.cluster.unanswered)
         why = "; ".join(facts.cluster.errors) or "no reason was given"

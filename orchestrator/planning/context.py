@@ -47,7 +47,7 @@ class Context:
     def told_classes(self) -> Mapping[OsdId, str]:
         """The device class of OSDs, by the OSD's id.
 
-        Only classes that have their own resources in the manifest are listed.
+        An OSD is listed only if `spec.resources` has an entry for its class, such as `osd-ssd`.
         """
         own, known = resources.osd_classes(self.spec), self.known_osds or {}
         return {osd: one.device_class for osd, one in known.items() if one.device_class in own}

@@ -16,7 +16,10 @@ Finding = tuple[Standing, str]
 
 
 def explain(spec: CephClusterSpec, facts: Facts, plan: Plan) -> tuple[HostVerdict, ...]:
-    """A verdict for mons, mgrs and OSDs on every host, in the order of the inventory."""
+    """Explains for each host why it does or does not get mons, mgrs and OSDs.
+
+    For each type of daemon, the hosts are in inventory order.
+    """
     usable, _ = foreign_hosts.exclude(cluster_hosts.of(facts))
     spec = host_names.resolved(spec, usable)
     survey = Survey(spec=spec, facts=usable, fsid=plan.fsid)

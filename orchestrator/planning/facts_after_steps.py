@@ -15,9 +15,8 @@ Foreseen = MonStep | MgrStep | AbsentStep
 def after(context: Context, steps: Iterable[Foreseen]) -> Context:
     """The `context` as it will be after `steps`.
 
-    Hosts then have the ceph.conf that the steps write, and lack the daemons that the steps remove.
-    Removed daemons must be left out, because a host's daemons decide which later step writes its
-    ceph.conf.
+    The result has the ceph.conf files that the steps write. It omits the daemons that the steps
+    remove, because the remaining daemons of a host decide which later step writes ceph.conf.
     """
     hosts = dict(context.facts.hosts)
     changed = False

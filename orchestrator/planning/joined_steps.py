@@ -1,8 +1,8 @@
 """Joins the steps that create a new cluster on bare hosts, so that they share one Ansible run.
 
-Each run needs time to start, and to read the facts when it ends. These facts are not needed between
-the steps of a new cluster, because the places of its mgrs and OSDs are chosen before it has mons.
-If the mons get no quorum, the run ends on all hosts.
+Each run needs time to start, and to gather facts when it ends. These facts are not needed between
+the steps of a new cluster, because mgrs and OSDs are placed before the mons exist. If the mons get
+no quorum, the run ends on all hosts.
 """
 
 from collections.abc import Sequence
@@ -17,7 +17,7 @@ ORDER: tuple[type[Part], ...] = (MonStep, MgrStep, OsdStep)
 
 
 def joined(steps: Sequence[Step], facts: Facts) -> tuple[Step, ...]:
-    """The steps of a plan. All steps that create a new cluster are joined into one.
+    """Returns `steps`, with the steps that create a new cluster merged into one step.
 
     In Kubernetes they stay separate. There the disks are examined while the mons are created, so
     OSDs can only be planned after that.
@@ -29,7 +29,7 @@ def joined(steps: Sequence[Step], facts: Facts) -> tuple[Step, ...]:
 
 
 def _parts(steps: Sequence[Step]) -> tuple[Part, ...]:
-    """The steps that create a new cluster and can share one run: for mons, mgrs and OSDs.
+    """The mon, mgr and OSD steps that create a new cluster and can share one Ansible run.
 
     Empty if the cluster exists. The list ends at the first step that needs its own run.
     """
@@ -45,11 +45,11 @@ def _parts(steps: Sequence[Step]) -> tuple[Part, ...]:
 
 
 def _follows(step: MgrStep | OsdStep, before: Part) -> bool:
-    """Whether `step` can share the run of the step `before` it.
+    """Whether `step` can be in the same Ansible run as the previous step, `before`.
 
-    Both steps must have the same cluster, mons and admin host. A step that sets up the dashboard
-    must wait for an active mgr, and a step that restarts OSDs must wait for Ceph's consent. So such
-    steps need their own run.
+    Both steps must have the same cluster, mons and admin host. A dashboard setup needs its own run,
+    because it waits for an active mgr. An OSD restart needs its own run, because it waits for `ceph
+    osd ok-to-stop`.
     """
     told = (step.fsid, step.mons, step.admin_host) == (before.fsid, before.mons, before.admin_host)
     if not told or ORDER.index(type(step)) <= ORDER.index(type(before)):

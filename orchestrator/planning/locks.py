@@ -12,18 +12,18 @@ from orchestrator.model.plan import Plan, Reason
 
 
 def respected(plan: Plan, facts: Facts) -> Plan:
-    """The plan. If somebody else works on the cluster, all its steps are removed.
+    """Returns `plan`, but without steps if somebody else holds a lock on the cluster.
 
-    Then the only reason in the plan is that we must wait. Faults are not reported, because the
-    other work may not be finished. For example, ceph.conf may name a mon that does not exist yet. A
-    plan without steps stays as it is.
+    The lock then replaces all other reasons in `blocked`, because unfinished work can look like a
+    fault. For example, ceph.conf may name a mon that does not exist yet. A plan that has no steps
+    is returned unchanged.
     """
     reasons = others(facts)
     return plan if plan.converged or not reasons else replace(plan, steps=(), blocked=reasons)
 
 
 def others(facts: Facts) -> tuple[Reason, ...]:
-    """The reasons to wait: one for each owner of a lock that is not ours."""
+    """Reports each other owner who holds a lock on the cluster."""
     longest: dict[str, Lock] = {}
     for lock in _locks(facts):
         if lock.id != facts.owner and lock.seconds_left > 0:

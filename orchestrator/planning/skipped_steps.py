@@ -1,8 +1,7 @@
 """Leaves out steps that failed or had no lasting effect, so that other work can continue.
 
-For example, new disks can still be used if Ceph refuses a mgr module. Steps that change the mons
-are different: each of them relies on the steps before it. If one of them fails, all of them are
-left out.
+For example, new disks can still be used if Ceph refuses a mgr module. If a mon step fails, all mon
+steps are left out, because each depends on the previous one.
 """
 
 from collections.abc import Iterator, Mapping
@@ -14,7 +13,7 @@ from orchestrator.model.plan import AbsentStep, CreationStep, MonStep, Plan, Rea
 Work = tuple[type[Step], str, HostName | None]
 """Identifies a change: the kind of its step, its subject and its host.
 
-The reason of the change is left out, because it may be another one at each attempt.
+The reason of the change is left out, because it may differ between attempts.
 """
 
 
@@ -23,10 +22,10 @@ def work(step: Step) -> tuple[Work, ...]:
 
 
 def without(plan: Plan, given_up: Mapping[Work, str]) -> Plan:
-    """The plan without steps that were given up, but with a reason for each of their changes.
+    """Returns `plan` without the failed steps, and reports their changes in `blocked`.
 
-    `given_up` says why each change was given up. A step is left out if all its changes were given
-    up. If such a step changes the mons, all steps that change the mons are left out.
+    `given_up` maps each failed change to the cause. A step is dropped if all its changes are in
+    `given_up`. If one mon step is dropped, all mon steps are dropped.
     """
     if not given_up:
         return plan

@@ -1,4 +1,4 @@
-"""Says what the first run changes on hosts whose daemons somebody else has set up.
+"""Reports what the first run changes on hosts when it adopts an existing cluster.
 
 The daemons keep running. It is unknown which changes would need a restart, so no restart is
 planned.

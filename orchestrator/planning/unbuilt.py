@@ -1,4 +1,4 @@
-"""Refuses fields that do not work in Kubernetes yet, if it would be harmful to ignore them.
+"""Refuses manifest fields that are not implemented in Kubernetes and are unsafe to ignore.
 
 Most fields without effect only cause a warning. But if these fields were ignored, mons and OSDs
 could be created in the wrong place. For example, they would be on folders and disks of a node,

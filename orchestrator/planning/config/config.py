@@ -1,9 +1,9 @@
-"""Options that the mons store for all daemons: which ones are set, changed and unset.
+"""Decides which options are set, changed and unset in the mons' config database.
 
 The options in `cephConfig` always get the values in the manifest. Rook's defaults are set only in a
 new cluster: if an admin later turns off mon_allow_pool_delete, for example, it stays off. When an
-option leaves the manifest, it is unset, or gets the value that it had before. If somebody else has
-changed the option since, it stays as it is.
+option is removed from the manifest, it is unset, or gets the value that it had before. If somebody
+else has changed the option since, it stays as it is.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -67,8 +67,8 @@ def wanted(
     """The options that the manifest asks for, sorted by section and name.
 
     They come from `cephConfig` and from other fields, such as `spec.network`. If both set the same
-    option, `cephConfig` wins. `lacked` has options that the mons' release does not know. They are
-    left out unless `cephConfig` names them.
+    option, `cephConfig` wins. `lacked` names options that the mons are too old to know. These
+    options are left out unless `cephConfig` names them.
     """
     meant = network_options.settings(spec, mons).items()
     found: dict[Key, str] = {key: value for key, value in meant if key[1] not in lacked}
@@ -125,7 +125,7 @@ def steps(context: Context) -> Iterator[ConfigStep]:
     left, released = _gone(context, current, owned)
     restored = tuple(_restored(left, owned))
     removed = tuple(one for one in left if _key(one) not in {_key(back) for back in restored})
-    # A new cluster begins with its mutes, as with its options.
+    # For a new cluster, the step that creates the mons also mutes the health warnings.
     expected = csi_users.muted(context.spec, context.facts)
     muting = mutes.planned(context.spec, cluster, expected) if cluster else mutes.NO_MUTES
     collects = not context.spec.crash_collector.disable
@@ -168,7 +168,7 @@ def steps(context: Context) -> Iterator[ConfigStep]:
 
 
 def blocked(context: Context) -> Iterator[Reason]:
-    """Reports secrets that the inventory lacks, and impossible ratios for full OSDs."""
+    """Reports secrets that are missing from the inventory, and full ratios in the wrong order."""
     yield from secrets.resolved(context).reasons()
     yield from full_ratios.blocked(context.spec, context.facts.cluster)
 
@@ -192,9 +192,9 @@ def _differing(context: Context, current: Current, owned: Owned) -> Iterator[Con
 def _due(context: Context) -> tuple[ConfigSetting, ...]:
     """The options that the mons must have once they have a quorum.
 
-    For a new cluster, these are only secrets, because it starts with all other options. For an
-    existing cluster, these are all options in the manifest. Rook's defaults are added until the
-    cluster has an OSD or a mgr, because an interrupted creation may not have set them.
+    A new cluster is created with all non-secret options, so only secret options are returned for
+    it. For an existing cluster, all options in the manifest are returned. Rook's defaults are added
+    until the cluster has an OSD or a mgr, because an interrupted creation may not have set them.
     """
     cluster, own = context.facts.cluster, all_wanted(context)
     named = {_key(setting) for setting in own}
@@ -215,8 +215,8 @@ def _current(cluster: Cluster | None) -> Current:
 def _same(current: str | None, setting: ConfigSetting, owned: Owned) -> bool:
     """Whether the option already has the wanted value.
 
-    `current` is the present value in Ceph. A secret is compared by its digest. Ceph may write a
-    secret in another form than we did, so `owned` has a digest of each form.
+    `current` is the present value in Ceph. A secret is compared by its digest. Ceph may normalize a
+    secret, so `owned` has the digests of the given and of the stored value.
     """
     if current is None:
         return False
@@ -229,7 +229,7 @@ def _same(current: str | None, setting: ConfigSetting, owned: Owned) -> bool:
 def _gone(
     context: Context, current: Current, owned: Owned
 ) -> tuple[tuple[ConfigOption, ...], tuple[ConfigOption, ...]]:
-    """Options that this product has set and that the manifest no longer asks for, in two groups.
+    """The options that we set earlier and that are no longer in the manifest, in two groups.
 
     Options in the first group still have our value, so they are unset. Options in the second group
     were changed or unset by somebody else, so they stay as they are.
@@ -250,7 +250,7 @@ def _gone(
 
 
 def _restored(left: Iterable[ConfigOption], owned: Owned) -> Iterator[ConfigSetting]:
-    """Gives options in `left` the value that they had before the manifest set them.
+    """Settings that restore each option in `left` to its value before the manifest set it.
 
     Options that had no value before are left out.
     """
@@ -311,7 +311,7 @@ def _unset(option: ConfigOption, current: Current) -> Change:
 
 
 def _released(option: ConfigOption, current: Current) -> Change:
-    """The line of the plan which says that this product no longer manages the option.
+    """The plan entry which says that the orchestrator no longer manages `option`.
 
     Nothing is changed in Ceph: somebody else has set or unset the option, or an interrupted run has
     never set it.

@@ -1,7 +1,7 @@
-"""Options of the manifest that are not set, because running OSDs would remove them again.
+"""Finds options in the manifest that must be skipped, because OSDs would remove them again.
 
-Since Ceph 17, the OSDs' scheduler mClock sets the limits of recovery itself. It removes other
-values from the mons, so every run would set them again.
+Since Ceph 17, the mClock scheduler of the OSDs sets the recovery limits itself. It removes custom
+limits from the mons' config database, so every run would set them again.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -21,8 +21,8 @@ def taken_back(
 ) -> tuple[ConfigSetting, ...]:
     """The options in `settings` that running OSDs would remove again.
 
-    `current` has the options that are set now. If one of these makes OSDs keep all values, for
-    example because it turns mClock off, the result is empty.
+    `current` has the options that are set now. The result is empty if an option turns mClock off or
+    allows custom recovery limits.
     """
     named = {name: value for (_, name), value in current.items()}
     named |= {one.name: one.value for one in settings}
@@ -34,10 +34,9 @@ def taken_back(
 
 
 def _is_theirs(section: str) -> bool:
-    """Whether OSDs remove options in this section of the mons' options.
+    """Whether OSDs remove custom recovery limits from `section` of the config database.
 
-    They do that for `osd` and for sections such as `osd.3`, but not if there is a mask, as in
-    `osd/class:ssd`.
+    True for `osd` and `osd.3`. False for a section with a mask, such as `osd/class:ssd`.
     """
     return section.partition(".")[0] == "osd" and "/" not in section
 

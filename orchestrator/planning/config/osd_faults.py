@@ -1,8 +1,8 @@
 """An option that protects new OSDs from a fault in Ceph 19.2.0 to 19.2.3.
 
-These releases create OSDs with a feature named elastic shared blobs. It destroys data about objects
-in erasure-coded pools. The OSD crashes when it reads such an object, and must be created anew. The
-feature must be off before an OSD is created; later the option has no effect.
+These releases create OSDs with a feature named elastic shared blobs. It corrupts the metadata of
+RADOS objects in erasure-coded pools. The OSD crashes when it reads such an object, and must be
+created anew. The feature must be off before an OSD is created; later the option has no effect.
 """
 
 from collections.abc import Iterator
@@ -19,7 +19,7 @@ _FIRST, _MENDED = (19, 2, 0), (19, 2, 4)
 
 
 def settings(context: Context) -> Iterator[ConfigSetting]:
-    """Turns the faulty feature off before a release with the fault creates an OSD.
+    """Turns off `bluestore_elastic_shared_blobs` before Ceph 19.2.0 to 19.2.3 creates an OSD.
 
     If somebody has set this option already, it keeps its value.
     """

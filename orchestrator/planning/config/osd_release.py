@@ -1,8 +1,7 @@
-"""The end of an upgrade: Ceph is told to refuse OSDs of older releases.
+"""Finishes an upgrade by raising `require-osd-release`, so that Ceph refuses older OSDs.
 
-Ceph's name for this setting is `require-osd-release`. As in Rook, it is changed once all OSDs run
-the same new release. Until then, the cluster cannot use the features of the new release, and Ceph
-shows the warning OSD_UPGRADE_FINISHED.
+As in Rook, the setting is changed once all OSDs run the same new release. Until then, the cluster
+cannot use the features of the new release, and Ceph shows the warning OSD_UPGRADE_FINISHED.
 """
 
 import re
@@ -15,11 +14,11 @@ _RELEASE = re.compile(r"ceph version \S+ \(\S*\) ([a-z]+)\b")
 
 
 def due(cluster: Cluster | None) -> str:
-    """The oldest release that OSDs may have from now on. Empty if the present setting stays.
+    """The new value for `require-osd-release`. Empty if the current value stays.
 
-    The setting changes only if all OSDs and mons run the same newer release. An OSD that is in but
-    down may run an older release, and must be able to start again. So the setting stays while there
-    is such an OSD. Releases can be compared as text, because their names are in alphabetical order.
+    The value changes only if all OSDs and mons run the same newer release. It does not change while
+    an OSD is `in` but `down`: that OSD may have an older release, and must be able to start again.
+    Release names are in alphabetical order, so they are compared as strings.
     """
     if cluster is None or not cluster.required_osd_release or "osds" in cluster.unanswered:
         return ""

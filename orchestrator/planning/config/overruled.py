@@ -1,7 +1,7 @@
-"""Options in a host's ceph.conf: on that host they win over the options of the mons.
+"""Finds options in a host's ceph.conf that override options of the manifest.
 
-What the manifest asks for is set in the mons, where all daemons find it. A daemon whose host has
-another value in ceph.conf keeps using that value, so the user is told about it.
+The manifest's options are stored in the mons' config database. But a daemon prefers the value in
+its local ceph.conf. So each conflict is reported to the user.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -37,7 +37,7 @@ Lines = Mapping[Line, Sequence[HostName]]
 
 
 def lines(context: Context, wanted: Sequence[ConfigSetting]) -> Lines:
-    """Options in ceph.conf that win over a setting in `wanted`, each with its hosts."""
+    """Maps each ceph.conf option that overrides a setting in `wanted` to the hosts that have it."""
     found: dict[Line, list[HostName]] = {}
     for host in context.facts.hosts.values():
         for line in dict.fromkeys(_of_host(host, wanted)):
@@ -58,11 +58,10 @@ def _of_host(host: Host, wanted: Sequence[ConfigSetting]) -> Iterator[Line]:
 
 
 def _line(section: str, value: str, meant: Sequence[ConfigSetting], places: Sequence[str]) -> Line:
-    """Finds the setting in the manifest with which an option in ceph.conf must be compared.
+    """Pairs an option from ceph.conf with one of the manifest's settings in `meant`.
 
-    Several settings in `meant` may be for the same option. One with the same value as ceph.conf is
-    taken first, so that no difference is reported. If there is none, it is the setting that the
-    daemon would use without ceph.conf.
+    A setting with the same `value` is preferred, so that no difference is reported. Otherwise the
+    result has the setting that the daemon would use without ceph.conf.
     """
     found = sorted(meant, key=lambda one: (places.index(_base(one)), "/" not in one.section))
     same = (one for one in found if option_values.same(value, one.value))
@@ -99,7 +98,7 @@ def notices(found: Lines) -> Iterator[Reason]:
 
 
 def beside(setting: ConfigSetting, found: Lines) -> str:
-    """Text for the plan: which hosts have the same option in their ceph.conf."""
+    """Text for the plan that lists the hosts whose ceph.conf also has the option of `setting`."""
     parts = []
     for line, hosts in found.items():
         if line.setting == setting:

@@ -1,9 +1,9 @@
 """The line `crush_location` in ceph.conf, which says where a host's OSDs are in the CRUSH map.
 
-When an OSD starts, it moves to the place that its `crush_location` names. The line in ceph.conf
-wins over the option in the mons and over every hook. So the line is not written if somebody has set
-the place in the mons or with a hook. If the OSDs are in the CRUSH map already, the line names their
-present place.
+When an OSD starts, it moves to its `crush_location`. The line in ceph.conf overrides the mons'
+config database and any location hook. So the line is not added if an admin has set the location in
+the database or with a hook. For OSDs that are already in the CRUSH map, the line names their
+current location.
 """
 
 from collections.abc import Iterator, Mapping
@@ -21,7 +21,7 @@ def wanted(spec: CephClusterSpec, buckets: Buckets, host: Host) -> str:
     """The text that the line `crush_location` in the host's ceph.conf must have.
 
     Empty if the line must stay as it is. In Kubernetes the text is never empty, because each pod
-    must be told its place.
+    needs an explicit CRUSH location.
     """
     if host.pods:
         return topology.location(spec, buckets, host)
@@ -39,7 +39,7 @@ def wanted(spec: CephClusterSpec, buckets: Buckets, host: Host) -> str:
 
 
 def _by_default(host: Host) -> str:
-    """The bucket that Ceph uses for a host's OSDs if nothing else names a bucket."""
+    """Ceph's default CRUSH bucket for the OSDs of `host`: the short hostname."""
     return host.hostname.split(".")[0]
 
 
@@ -75,7 +75,7 @@ def _is_place_set(buckets: Buckets, host: Host) -> bool:
 
 
 def _is_place_fixed(buckets: Buckets, host: Host) -> bool:
-    """Whether an option makes the host's OSDs keep their place when they start."""
+    """Whether `osd_crush_update_on_start` is off for any OSD of `host`."""
     return any(
         name == UPDATE and value in option_values.FALSE
         for name, value in _options_of_others(buckets, host)
@@ -83,7 +83,7 @@ def _is_place_fixed(buckets: Buckets, host: Host) -> bool:
 
 
 def _options_of_others(buckets: Buckets, host: Host) -> Iterator[tuple[str, str]]:
-    """Options that somebody else has set, and that decide where this host's OSDs are placed."""
+    """The CRUSH location options that an admin has set for the OSDs of `host`, as (name, value)."""
     own = {f"osd.{daemon.id}" for daemon in host.daemons_of(DaemonType.OSD)}
     for section, options in host.conf.sections.items():
         if section in {"global", "osd", *own}:

@@ -1,9 +1,9 @@
 """Which bucket of the CRUSH map belongs to which host.
 
 The bucket that contains a host's OSDs belongs to that host, even if the inventory uses another
-name. Ceph names a new bucket after the short name of the machine. This product usually takes the
-whole name in the inventory. Two hosts never share a bucket: otherwise several copies of the same
-data could be on one host.
+name. Ceph names a new bucket after the short name of the machine. The orchestrator usually uses the
+full inventory name. Two hosts never share a bucket: otherwise several copies of the same data could
+be on one host.
 """
 
 from collections import Counter
@@ -20,7 +20,7 @@ DECIDING = (LOCATION, "crush_location_hook", UPDATE)
 """The options that decide where an OSD is placed when it starts."""
 
 NO_HOST = ""
-"""The place of an OSD that is in the map, but in no host of it."""
+"""The bucket name for an OSD that is in the CRUSH map, but not under a host bucket."""
 
 
 def crush_name(text: str) -> str:
@@ -54,7 +54,7 @@ class Buckets:
 
     @cached_property
     def _are_short(self) -> bool:
-        """Whether buckets have short names where the inventory has long names of hosts."""
+        """Whether existing buckets use short names, such as `a` for the host `a.example.com`."""
         names = [
             (bucket == _short(host), bucket == crush_name(str(host.name)))
             for host in self.facts.hosts.values()
@@ -110,8 +110,8 @@ class Buckets:
     def known(self) -> Mapping[HostName, str]:
         """The bucket of each host that is in the CRUSH map.
 
-        A bucket belongs to the host that has its running OSDs. If no OSD of a host runs, the OSDs
-        on its disks decide. If that does not help either, the name of the bucket decides.
+        Hosts are matched with buckets first by their running OSDs, then by the OSDs on their disks,
+        and last by name.
         """
         owners: dict[str, HostName] = {}
         free = {host.name: host for host in self.facts.hosts.values()}
@@ -132,7 +132,7 @@ class Buckets:
         return [(name, bucket) for *_, name, bucket in sorted(claims, key=lambda one: one[:2])]
 
     def _by_disks(self, free: Mapping[HostName, Host]) -> list[tuple[HostName, str]]:
-        """Pairs of a host and a bucket that contains OSDs on the host's disks.
+        """Pairs each host in `free` with the CRUSH buckets that contain the OSDs on its disks.
 
         A disk may have come from another host. So a bucket that is named after another host is left
         out.
@@ -152,10 +152,9 @@ class Buckets:
 
     @cached_property
     def _called(self) -> Mapping[str, HostName]:
-        """Buckets whose name means exactly one host, each with that host.
+        """Maps each CRUSH bucket to the host that it is named after. Ambiguous names are left out.
 
-        If a bucket has the full name of one host, it means that host, even if other hosts have the
-        same short name.
+        A match with a host's full name has priority over a match with a short name.
         """
         cluster = self.facts.cluster
         listed = (*cluster.crush_hosts, *self._placed.values()) if cluster else ()
@@ -202,7 +201,7 @@ class Buckets:
     def shared(self) -> Mapping[HostName, str]:
         """Hosts whose next OSD would be put into another host's bucket.
 
-        Each has a text that explains this and says what helps.
+        Each value is a message that explains the conflict and how to fix it.
         """
         owners = {bucket.lower(): name for bucket, name in self._owners.items()}
         found: dict[HostName, str] = {}
@@ -227,10 +226,10 @@ def _remedy(host: Host, place: str) -> str:
 
 
 def _names(host: Host) -> tuple[str, ...]:
-    """The names that a bucket of this host may have. The name that this product uses comes first.
+    """All possible names of the CRUSH bucket of `host`.
 
-    The others are names that Ceph or a person may have given. In Kubernetes only the name of the
-    node counts, because every tool uses it.
+    The first is the inventory name, which the orchestrator uses. Ceph or an admin may have used one
+    of the later names. In Kubernetes only the node name is returned, because every tool uses it.
     """
     if host.pods:
         return (crush_name(str(host.name)),)

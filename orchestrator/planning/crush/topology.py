@@ -1,8 +1,8 @@
 """Places new hosts in the CRUSH map as their labels say, for example in a zone or a rack.
 
 The labels have the same keys as in Rook. A host that is in the CRUSH map already keeps its place,
-even if its labels change. To move a host means to move its data, so a person decides that. The plan
-names the command.
+even if its labels change. Moving a host also moves its data, so the plan only shows the command,
+and an admin decides.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -66,7 +66,10 @@ def notices(spec: CephClusterSpec, buckets: Buckets) -> Iterator[Reason]:
 
 
 def _differs(buckets: Buckets, host: Host, wanted: Mapping[str, str]) -> Reason:
-    """Says that the host keeps its place, which command moves it, and how much data that moves."""
+    """Reports that `host` is not at the CRUSH location `wanted`, and stays where it is.
+
+    The message has the command that moves the host, and the amount of data that would move.
+    """
     name, words = buckets.of(host), " ".join(f"{level}={one}" for level, one in wanted.items())
     cluster = buckets.facts.cluster
     osds = [osd.id for osd in cluster.osds if osd.host == name] if cluster else []

@@ -9,10 +9,10 @@ from orchestrator.planning.daemons.daemon_repair import listed_mons
 
 
 def admin_host(facts: Facts, mons: Sequence[PlacedMon]) -> HostName:
-    """The host on which `ceph` commands run: it has a mon that is in quorum.
+    """Chooses the host on which `ceph` commands run, preferably one with a mon in quorum.
 
-    If there is no such host, any host of a mon that answers is taken. Hosts whose ceph.conf and
-    admin key are intact are preferred, because `ceph` commands need both.
+    The fallback is any reachable mon host. Hosts whose ceph.conf and admin key are intact are
+    preferred, because `ceph` commands need both.
     """
     quorum = facts.cluster.quorum_names if facts.cluster else ()
     best = reachable_hosts(facts, [mon for mon in mons if mon.name in quorum])
@@ -34,7 +34,7 @@ def _damage(host: Host, facts: Facts, mons: set[str]) -> tuple[bool, bool]:
 
 
 def reachable_hosts(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[HostName, ...]:
-    """The hosts of `mons` that are known and answer."""
+    """The reachable hosts of `mons`."""
     return tuple(mon.host for mon in mons if mon.host and _reachable(facts, mon.host))
 
 

@@ -1,4 +1,4 @@
-"""Makes the step that removes daemons. Rules for several types of daemons use it."""
+"""Builds the step that removes daemons of any type."""
 
 from collections.abc import Iterator, Sequence
 

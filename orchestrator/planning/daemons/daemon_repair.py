@@ -39,12 +39,12 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
 ) -> Repair | None:
     """The repair that `daemon` needs. None if it needs no repair.
 
-    It names only the first fault, because one repair removes all faults. `record` is the hash of
-    the description that the daemon should have. `location` is the `crush_location` that ceph.conf
+    The result names only the first fault, but the repair fixes all faults. `record` is the hash of
+    the configuration that the daemon should have. `location` is the `crush_location` that ceph.conf
     should have. If `location` is empty, that line is not checked.
     """
     if daemon.store:
-        return None  # it cannot start, and every step would try to start it
+        return None  # its store is unusable, so every repair would fail to start it
     own = None if daemon.left_alone else _unit(daemon) or _files(daemon, record)
     found = own or _conf(host, daemon, fsid, mons) or _location(host, location)
     if found is None:
@@ -59,9 +59,9 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
 
 
 def shared_lines(changes: Sequence[Change]) -> Iterator[Change]:
-    """The changes as a plan shows them: each host's ceph.conf is named only once.
+    """Returns `changes`, with all changes to one host's ceph.conf merged into one entry.
 
-    Several daemons on a host share this file, so several of the `changes` may concern it.
+    All daemons on a host share this file, so several daemons may need to change it.
     """
     reasons: dict[HostName | None, dict[str, None]] = {}
     for change in changes:
@@ -79,11 +79,11 @@ def _differs(daemon: Daemon, record: str) -> bool:
 
 
 def did_not_come_back(daemon: Daemon, record: str) -> bool:
-    """Whether the daemon was started with its new description, but does not run.
+    """Whether `daemon` was started with its new configuration, but is not running.
 
-    Then no other daemon is restarted. `record` is the hash of the new description. A host gets this
-    hash only after a successful start. So if the daemon's files have changed, but its hash has not,
-    a start has failed.
+    If so, no other daemon is restarted. `record` is the hash of the new configuration. The host
+    stores the hash only after a successful start. So changed files with an old hash also mean a
+    failed start.
     """
     tried = daemon.record == record or bool(daemon.drifted)
     return tried and bool(daemon.record) and not daemon.running and not daemon.left_alone
@@ -138,7 +138,7 @@ def _location(host: Host, wanted: str) -> tuple[Action, str] | None:
 def _first_kind(host: Host) -> DaemonType:
     """The type of daemon whose step writes the host's ceph.conf.
 
-    So only one step writes this file, even if the host has daemons of several types.
+    Only one step writes this file, even if the host has daemons of several types.
     """
     present = {one.type for one in host.daemons if one.data and not one.store}
     return next((kind for kind in DaemonType if kind in present), DaemonType.OSD)

@@ -8,8 +8,7 @@ from orchestrator.planning.daemons.upgrades import Version, version
 
 COMPRESSION = "ms_osd_compress_mode"
 _SINCE: Mapping[str, Version] = {COMPRESSION: (17, 2, 0)}
-"""For an option that follows from a field of the manifest, the first release that knows the option.
-"""
+"""The first Ceph release that knows each option. Only for options derived from manifest fields."""
 
 
 def oldest(context: Context) -> Version | None:

@@ -1,8 +1,8 @@
 """Decides whether the cluster may change to the release of Ceph in the manifest's image.
 
-As in Rook, a cluster whose health is an error is not upgraded, unless the manifest skips the
-checks. An upgrade that has begun continues. This is safe, because the mons keep their quorum, and
-each OSD waits until Ceph allows it to stop.
+As in Rook, a cluster in HEALTH_ERR is not upgraded, unless the manifest skips the checks. An
+upgrade that has begun continues. This is safe, because the mons keep their quorum, and each OSD
+waits until Ceph allows it to stop.
 """
 
 import re
@@ -54,7 +54,7 @@ def refused(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
 
 
 def is_unfinished(facts: Facts, kinds: Collection[DaemonType] = FIRST) -> bool:
-    """Whether daemons of these types run another release than the one in the image for pods."""
+    """Whether any daemon of `kinds` runs a different Ceph release than the container image has."""
     image, listed = _in_image(facts), facts.cluster.versions if facts.cluster else {}
     texts = (text for kind in kinds for text in _listed(listed.get(str(kind))))
     return bool(image) and any(found and found != image for found in map(version, texts))
@@ -71,7 +71,7 @@ def _left_behind(cluster: Cluster) -> list[str]:
 
 
 def _in_image(facts: Facts) -> Version | None:
-    """The release of Ceph in the image for pods. None if it is unknown.
+    """The Ceph release in the container image. None if it is unknown.
 
     On bare hosts there is no image: people upgrade the packages.
     """

@@ -1,6 +1,6 @@
 """Finds everything on a host that belongs to a cluster: daemons, disks, keys and other files.
 
-Two clusters may share a host. The data of mons and OSDs names their cluster. The data of a mgr does
+Two clusters may share a host. The data of a mon or OSD contains the fsid. The data of a mgr does
 not, so the host's ceph.conf decides to which cluster the mgr belongs.
 """
 
@@ -107,10 +107,10 @@ def _is_ours(host: Host, daemon: Daemon, fsid: Fsid) -> bool:
 
 
 def _is_host_of(host: Host, fsid: Fsid) -> bool:
-    """Whether keys and other things that name no cluster belong to the cluster `fsid` on this host.
+    """Whether the files on `host` that have no fsid, such as keys, belong to the cluster `fsid`.
 
-    The host's ceph.conf decides. If an earlier pass has removed that file, these things belong to
-    the cluster, unless the host has a daemon of another cluster.
+    The fsid in ceph.conf decides. If an earlier pass has removed ceph.conf, the result is true
+    unless the host has a daemon of another cluster.
     """
     if host.conf.fsid:
         return host.conf.fsid == fsid

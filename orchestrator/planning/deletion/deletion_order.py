@@ -1,9 +1,9 @@
 """Plans the deletion of a cluster.
 
-First the mgrs, the OSDs and other daemons stop. The mons stop last, because they answer questions
+First the mgrs, the OSDs and other daemons stop. The mons stop last, so that Ceph answers queries
 until then. Then the configuration is removed from each host. Disks, data and keys are removed only
-if the manifest confirms that, in the same field as in Rook. After each step, the next pass can
-still find what is left. Things of other clusters are not touched.
+if `cleanupPolicy.confirmation` is set, as in Rook. After each step, the next pass can still find
+what is left. Other clusters are not touched.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -64,7 +64,7 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Plan:
 
 
 def _others(facts: Facts) -> Iterator[Reason]:
-    """Names daemons that keep running without their cluster, because others have set them up."""
+    """Reports daemons that the deletion does not stop, because somebody else has set them up."""
     names = sorted(_served(facts)) if not facts.in_kubernetes else ()
     if names:
         text = f"{', '.join(names)}: set up by others; they are not stopped, and lose their cluster"
@@ -72,7 +72,7 @@ def _others(facts: Facts) -> Iterator[Reason]:
 
 
 def _served(facts: Facts) -> Iterator[str]:
-    """Daemons that Ceph reports but no host of the inventory has, such as MDS and RGW."""
+    """Daemons in `ceph status` that were found on no inventory host, such as MDS and RGW."""
     held = [daemon for host in facts.hosts.values() for daemon in host.daemons]
     names = {daemon.name for daemon in held}
     told = facts.cluster.status if facts.cluster else {}

@@ -1,8 +1,8 @@
-"""Stops a confirmed deletion that would destroy data in pools. Rook has the same rule.
+"""Blocks the destruction of a cluster's data while its pools are not empty, as Rook does.
 
-The manifest can allow the loss of this data. If Ceph does not answer, there may still be such data,
-so the deletion waits for an answer. It no longer waits once it has stopped the OSDs, or has removed
-so many mons that they cannot get a quorum again.
+`cleanupPolicy.allowUninstallWithVolumes` turns this check off. If Ceph does not answer, the
+deletion waits, because the pools may have data. The deletion does not wait if it has already
+stopped the OSDs, or has removed too many mons for a quorum.
 """
 
 from collections.abc import Iterator, Mapping, Sequence

@@ -17,7 +17,7 @@ from orchestrator.planning.disks.refusals import Finding, Tree
 from orchestrator.planning.disks.selectors import Selector, named, names
 
 OURS = "/dev/mapper/ceph--"
-"""The path of each volume that ceph-volume makes begins with this. Other volumes are not ours."""
+"""The path prefix of all logical volumes that ceph-volume creates. Other volumes are not ours."""
 
 PARTS = frozenset({"part", "lvm"})
 
@@ -51,10 +51,9 @@ Draft = tuple[Decision, OsdSettings]
 def applied(
     metadata: Metadata, tree: Tree, fsid: Fsid | None, drafts: Sequence[Draft]
 ) -> Iterator[Decision]:
-    """The verdicts on selected devices, after the check of their metadata devices.
+    """Checks the metadata device of each disk in `drafts`, and yields the updated decisions.
 
-    If the metadata device cannot be used, the selected device is not used either, and the verdict
-    says why.
+    A disk is skipped if its metadata device cannot be used. The decision then has the reason.
     """
     missing = next(_missing(metadata, drafts), "")
     conflicts = _conflicts(metadata, drafts)

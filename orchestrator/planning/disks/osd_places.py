@@ -48,10 +48,10 @@ def places(facts: Facts, fsid: Fsid | None) -> Places:
 
 
 def _distinct(host: HostName, disks: Sequence[Device]) -> Iterator[Place]:
-    """One place for each different disk in `disks`.
+    """One `Place` for each physical disk in `disks`.
 
-    Two devices may lead to the same disk. Then only one of them counts. A device on top of another
-    one, such as a volume, does not count either.
+    Several paths to one disk count once. A child device, such as a logical volume, is skipped if
+    its parent is in `disks`.
     """
     names = {disk.name for disk in disks}
     identities: set[str] = set()

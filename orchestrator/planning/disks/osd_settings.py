@@ -1,6 +1,6 @@
-"""The `config` maps of `spec.storage` as typed values: how OSDs are made, and on which devices.
+"""Parses the `config` maps of `spec.storage`: how OSDs are created, and on which devices.
 
-The manifest has been checked before, so every number is valid. An empty text means "not set".
+The manifest has been checked before, so every number is valid. An empty string means "not set".
 """
 
 from collections.abc import Iterator, Mapping
@@ -77,7 +77,7 @@ def _number(config: Mapping[str, str], key: str) -> int:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Narrowing:
-    """Fields that exclude some of the selected devices, for example by their size or model.
+    """Filters that exclude selected devices, for example by size or model.
 
     Rook does not have these fields. They have the same names as in cephadm.
     """
@@ -93,7 +93,7 @@ class Narrowing:
         return bool(self.size or self.model or self.vendor or self.rotational)
 
     def mismatch(self, disk: Disk) -> str:
-        """The reason why these fields exclude the device. Empty if they do not."""
+        """The reason why a filter, such as `size`, excludes `disk`. Empty if `disk` passes."""
         return next(chain(self._size(disk), self._words(disk), self._kind(disk)), "")
 
     def _size(self, disk: Disk) -> Iterator[str]:

@@ -28,7 +28,7 @@ HALF_MADE = frozenset({"ceph_bluestore", "LVM2_member", "crypto_LUKS", "data of 
 """What an interrupted preparation can leave on a disk."""
 
 LEVELS = 5
-"""How many layers of devices are followed, such as: encryption, volume, multipath, disk."""
+"""The maximum depth of stacked devices, such as dm-crypt on LVM on multipath on a disk."""
 
 Finding = tuple[str, str]
 
@@ -45,9 +45,9 @@ class Tree:
 
     @cached_property
     def _lvm_devices(self) -> Mapping[str, Sequence[OsdLabel]]:
-        """OSDs in logical volumes, by the path of the volume and of each disk below it.
+        """Maps the path of each logical volume, and of each disk below it, to the OSDs on it.
 
-        This list is needed because such a disk has no label that names its OSDs.
+        The mapping is needed because a disk below LVM has no OSD label of its own.
         """
         found: dict[str, list[OsdLabel]] = {}
         for osd in self.host.osds_lvm:

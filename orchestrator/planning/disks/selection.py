@@ -25,7 +25,7 @@ def decide(
     cloned: Collection[str] = (),
     unasked: str = "",
 ) -> tuple[Decision, ...]:
-    """One verdict for every device of `host`.
+    """Decides for each device of `host` whether it becomes an OSD.
 
     `selector` says which devices the manifest asks for. If it is None, the host gets no new OSDs,
     and `unasked` is the reason. `cloned` has the uuids of OSDs that were found on more than one

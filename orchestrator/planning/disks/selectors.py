@@ -26,7 +26,7 @@ class Entry:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Request:
-    """Says that the manifest asks for a device.
+    """The manifest's request to use one device for OSDs.
 
     `asked_by` is the field that selects the device. `name` is the name in a `devices` entry. It is
     empty if another field selects the device, such as `deviceFilter`.
@@ -56,7 +56,7 @@ class Selector:
         return Request(asked_by=rule, settings=self.settings) if rule else None
 
     def unmet(self, disks: Sequence[Disk]) -> tuple[str, ...]:
-        """The names in `devices` entries that fit no device of the host."""
+        """The names in the manifest's `devices` list that match none of `disks`."""
         if not self.entries:
             return ()
         present = {name for disk in disks for name in names(disk)}
@@ -75,10 +75,10 @@ class Selector:
         return Request(asked_by=asked_by, settings=entry.settings, name=entry.name)
 
     def _rule(self, disk: Disk) -> str:
-        """The field that selects this device, or an empty text.
+        """The manifest field that selects `disk`. Empty if `disk` is not selected.
 
         Only the first of these fields that is set counts: `deviceFilter`, `devicePathFilter`,
-        `useAllDevices`. If it does not fit the device, the others are not tried.
+        `useAllDevices`. If that field does not match, the later fields are not tried.
         """
         if self.device_filter:
             found = patterns.search(self.device_filter, disk.name)
@@ -89,10 +89,10 @@ class Selector:
         return EVERY if self.use_all_devices else ""
 
     def filtered_link(self, disk: Disk) -> str:
-        """A link to this device that fits `deviceFilter`. Empty if no link fits.
+        """A symlink to `disk` that matches `deviceFilter`. Empty if no symlink matches.
 
-        Such a filter does not select the device, because `deviceFilter` is only compared with
-        kernel names such as `sda`. The link shows which device the user probably meant.
+        The result is only a hint for the user, who probably meant this device. `deviceFilter`
+        selects devices only by kernel names such as `sda`.
         """
         if self.entries or not self.device_filter:
             return ""
@@ -110,7 +110,7 @@ class Selector:
 
 
 def paths(disk: Disk) -> tuple[str, ...]:
-    """All paths of the device: its own node, such as `/dev/dm-0`, comes first, then every link."""
+    """All paths of `disk`: first the device file, such as `/dev/dm-0`, then every symlink."""
     return tuple(dict.fromkeys((f"/dev/{disk.name}", disk.path, *disk.links)))
 
 

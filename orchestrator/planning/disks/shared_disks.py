@@ -17,7 +17,7 @@ from orchestrator.planning.disks.selection import skipped
 MADE_UP = ("nvme.", "t10.")
 """A WWN with one of these prefixes is made of the disk's model and serial number.
 
-Two emulated disks may have the same one.
+Two emulated disks may have the same WWN.
 """
 
 Decided = Mapping[HostName, tuple[Decision, ...]]
@@ -25,7 +25,7 @@ Identity = tuple[str, str, str, int]
 
 
 def without_shared(facts: Facts, decided: Decided) -> Decided:
-    """The verdicts in `decided`, but disks that two hosts would use are refused."""
+    """Returns `decided`, with each disk marked as skipped if several hosts have selected it."""
     refused = {
         (one.host, one.disk.name): _refused(one, reached)
         for reached in _by_identity(facts, decided).values()

@@ -1,8 +1,8 @@
-"""Finds the host that each entry of `storage.nodes` means.
+"""Matches each entry of `storage.nodes` with a host of the inventory.
 
 An entry may have the short or the full name in the inventory, in upper or lower case. If one name
-fits two hosts, or two entries fit one host, the disks of these hosts are not used: a wrong guess
-would use the disks of the wrong host. All later rules use the name in the inventory.
+matches two hosts, or two entries match one host, the disks of these hosts are not used: a wrong
+guess would use the disks of the wrong host. All later rules use the name in the inventory.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -53,7 +53,7 @@ def assign(spec: CephClusterSpec, hosts: Sequence[Host]) -> Assignment:
 
 
 def matching_hosts(names: Iterable[str], hosts: Sequence[Host]) -> Iterator[tuple[HostName, ...]]:
-    """For each name in `names`, the hosts that the name may mean.
+    """For each name in `names`, the hosts whose full or short name matches.
 
     If a host has exactly this name, only that host counts.
     """

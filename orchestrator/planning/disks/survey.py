@@ -1,4 +1,4 @@
-"""The verdicts on the disks of all hosts. Steps, reasons and status all use these verdicts."""
+"""Decides for all disks whether they become OSDs. The plan and the status use the result."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -21,9 +21,9 @@ OUTSIDE = f"it is not in the inventory's group {GROUPS[DaemonType.OSD]}"
 
 @dataclass(frozen=True, kw_only=True)
 class Survey:
-    """The verdicts on the disks of all hosts.
+    """The decision for each disk of each host: whether it becomes an OSD, and why.
 
-    Each property is computed when it is first needed, and then kept.
+    Properties are computed on first use, and cached.
     """
 
     spec: CephClusterSpec
@@ -53,7 +53,7 @@ class Survey:
 
     @cached_property
     def decisions(self) -> Mapping[HostName, tuple[Decision, ...]]:
-        """The verdicts on all devices of every host that answered."""
+        """For each reachable host, the decisions whether its devices become OSDs."""
         alone = {
             host.name: self._decided(host) for host in self.facts.hosts.values() if host.reachable
         }
@@ -91,10 +91,9 @@ class Survey:
 
     @cached_property
     def alike(self) -> tuple[str, ...]:
-        """Groups of the inventory that are probably meant as the group `osds`.
+        """Inventory groups with a name similar to `osds`, such as `ceph_osd`.
 
-        They have names such as `ceph_osd`. If the manifest names the hosts itself, such groups do
-        not matter, and the result is empty.
+        Empty unless `useAllNodes` is set, because otherwise the manifest lists the hosts itself.
         """
         groups = inventory_groups.existing(self.facts.hosts.values())
         every = self.spec.storage.use_all_nodes
@@ -112,7 +111,7 @@ class Survey:
     def unplaced(self) -> Mapping[HostName, str]:
         """Hosts that get no OSD only because another host owns their bucket in the CRUSH map.
 
-        Each has a text that says why.
+        Each value is a message that explains the conflict.
         """
         shared = self.buckets.shared
         return {name: why for name, why in shared.items() if self._would_get(name, why)}

@@ -1,6 +1,6 @@
-"""Reports names in the storage section for which there is no host or device.
+"""Reports names in `spec.storage` that match no host or device.
 
-The verdicts on disks cannot show these names, because each verdict is about an existing device.
+The list of disk decisions cannot show these names, because it has only existing devices.
 """
 
 from collections.abc import Iterator

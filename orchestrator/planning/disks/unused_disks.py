@@ -79,7 +79,8 @@ def _listed(names: Sequence[str]) -> str:
 def kept(host: Host, decisions: Sequence[Decision], excluded: str = "") -> Iterator[Reason]:
     """Says that OSDs keep running, although the manifest does not ask for their devices.
 
-    `excluded` is the reason why this host gets no new OSDs. It is empty if the host may get some.
+    `excluded` is the reason why this host gets no new OSDs. It is empty if the host may get new
+    OSDs.
     """
     asked = {osd for one in decisions if one.asked_by for osd in one.osds}
     present = {osd for one in decisions for osd in one.osds}

@@ -1,7 +1,7 @@
-"""The verdict on a single device. Later rules compare several devices.
+"""Decides whether a single device becomes an OSD. selection.py then compares the devices.
 
-The content of the device counts first, and then the manifest. So an existing OSD stays an OSD, and
-a device with other content is never used, even if the manifest names it.
+The content of the device has priority over the manifest. So an existing OSD stays an OSD, and a
+device with other content is never used, even if the manifest names it.
 """
 
 from collections.abc import Collection, Mapping
@@ -36,9 +36,9 @@ STRUCTURAL = frozenset(
         "PhantomPartition",
     }
 )
-"""If a filter selects a device that is refused for one of these reasons, users get no notice.
+"""Refusal codes that cause no notice if a filter, such as `deviceFilter`, selected the device.
 
-A filter often selects such devices too, for example the parts of a disk that is already an OSD.
+Filters often match extra devices, for example the partitions of a disk that is already an OSD.
 """
 
 OBVIOUS = STRUCTURAL | {
@@ -50,9 +50,9 @@ OBVIOUS = STRUCTURAL | {
     "TypeNotSupported",
     "Volatile",
 }
-"""If useAllDevices selects a device that is refused for one of these reasons, users get no notice.
+"""Refusal codes that cause no notice if `useAllDevices` selected the device.
 
-A filter has fewer such reasons, because somebody has written it for certain devices.
+The set for filters is smaller, because a user writes a filter for specific devices.
 """
 
 IMPOSSIBLE = frozenset(
@@ -66,21 +66,21 @@ IMPOSSIBLE = frozenset(
         "Volatile",
     }
 )
-"""If `devices` names a device that is refused for one of these reasons, the manifest has a mistake.
+"""Refusal codes that mean an error in the manifest if a `devices` entry names the device.
 
 The device can never become an OSD in the way that the manifest asks for.
 """
 
 ROOM = 0.9
-"""How much of its share of a disk must be free for one more OSD.
+"""The free space that one more OSD needs, as a fraction of (disk size / `osdsPerDevice`).
 
-It is less than the whole share, because LVM rounds the sizes of volumes.
+It is below 1, because LVM rounds the sizes of volumes.
 """
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DeviceJudge:
-    """Makes the verdicts on the devices of one host."""
+    """Decides for each device of one host whether it becomes an OSD."""
 
     tree: Tree
     selector: Selector | None
@@ -170,9 +170,9 @@ class DeviceJudge:
         return "ExistingOsd", text
 
     def _asked_above(self, disk: Disk) -> Request | None:
-        """The request for the disk that contains this volume. It counts for the volume too.
+        """The manifest's request for a parent device of the volume `disk`.
 
-        None if the manifest does not ask for the disk.
+        A volume inherits the request of its parent. None if the manifest selects no parent.
         """
         for _ in range(LEVELS):
             parent = self.tree.parent(disk)
@@ -185,7 +185,7 @@ class DeviceJudge:
 
 
 def _has_room(disk: Disk, tree: Tree, present: int, wanted: int) -> bool:
-    """Whether the missing OSDs can still be created on a disk that already has some.
+    """Whether `disk`, which has `present` OSDs, has room for `wanted` OSDs in total.
 
     The disk must have only volumes with OSDs, and enough free space for each missing OSD.
     """

@@ -24,7 +24,7 @@ OUTSIDER = "it does not answer, and no group of the cluster's daemons names it"
 
 
 def of(facts: Facts, *, deleting: bool = False) -> Facts:
-    """The facts about the cluster's hosts only.
+    """Returns `facts` without the hosts that do not belong to the cluster.
 
     A machine with two names in the inventory is kept once. If no host belongs to the cluster, all
     hosts are kept.
@@ -51,7 +51,7 @@ def _own(facts: Facts, *, deleting: bool = False) -> Facts:
 class _Inventory:
     """Decides which hosts of the inventory belong to the cluster.
 
-    Each property is computed when it is first needed, and then kept.
+    Properties are computed on first use, and cached.
     """
 
     facts: Facts
@@ -72,9 +72,9 @@ class _Inventory:
         return self.includes(host) or not is_localhost(host.name) or is_localhost(host.hostname)
 
     def identified(self, host: Host) -> Host:
-        """The host. If it is called `localhost` and there are other hosts, it is marked as refused.
+        """Returns `host`, marked as refused if it is `localhost` in a cluster with several hosts.
 
-        The reason is that `localhost` means another machine on each workstation.
+        The name `localhost` is ambiguous: it means a different machine on each workstation.
         """
         named = is_localhost(host.hostname) or not host.hostname
         if host.pods or not host.reachable or not is_localhost(host.name) or named or self._alone:
@@ -171,7 +171,7 @@ def left_out(facts: Facts) -> Iterator[tuple[HostName, str]]:
 
 
 def notices(facts: Facts) -> Iterator[Reason]:
-    """Says that the workstation is not used for the cluster, although it has Ceph's programs."""
+    """Reports that `localhost` is not used for the cluster, although Ceph is installed on it."""
     for name, why in left_out(facts):
         host = facts.hosts[name]
         if is_localhost(name) and {"ceph-mon", "ceph-osd"} & set(host.binaries):

@@ -25,7 +25,7 @@ NOT_IN = "NotIn"
 
 
 def resolved(spec: CephClusterSpec, facts: Facts) -> CephClusterSpec:
-    """The manifest, in which all node affinities use the names of hosts in the inventory."""
+    """Returns `spec`, with the host names in node affinities replaced by inventory names."""
     hosts = tuple(facts.hosts.values())
     if not spec.placement or any(host.pods or HOSTNAME in host.labels for host in hosts):
         return spec
@@ -37,9 +37,9 @@ def resolved(spec: CephClusterSpec, facts: Facts) -> CephClusterSpec:
 
 
 def _holders(kind: str, hosts: Sequence[Host]) -> Iterator[HostName]:
-    """Hosts that already have a mon or a mgr, if the placement for `kind` applies to it.
+    """The hosts that already have a daemon of type `kind`, which may be `all`. OSDs are ignored.
 
-    If a short name in the manifest excluded these hosts, their daemons would have to leave.
+    A short name in `NotIn` must not exclude these hosts, because that would evict their daemons.
     """
     for host in hosts:
         for daemon in host.daemons:
@@ -77,9 +77,9 @@ def _placement(asked: Placement, hosts: Sequence[Host], holders: Collection[Host
 def _requirement(
     asked: Requirement, key: str, hosts: Sequence[Host], holders: Collection[HostName]
 ) -> Requirement:
-    """The requirement `asked`, with the names that its hosts have in the inventory.
+    """Returns the requirement `asked`, with its host names resolved to inventory names.
 
-    A short name may fit several hosts. Then `In` selects none of them. `NotIn` excludes all of
+    A short name may match several hosts. Then `In` selects none of them. `NotIn` excludes all of
     them, except the hosts in `holders`.
     """
     if asked.key != key or asked.operator not in {IN, NOT_IN}:

@@ -1,8 +1,10 @@
 """Leaves out hosts that belong to another cluster, so that work on our cluster can continue.
 
-This is done only if it is certain which cluster is ours. There are two such cases. Either the mons
-of our cluster have a quorum. Or the fsid of our cluster is stored, and no daemon of the other
-cluster runs. In all other cases, identity.py refuses all changes.
+Hosts are left out only if our cluster is identified for certain, which is true in two cases:
+- Our mons have a quorum.
+- Our fsid is stored, and no daemon of the other cluster runs.
+
+In all other cases, identity.py refuses all changes.
 """
 
 from collections.abc import Mapping, Sequence
@@ -19,7 +21,7 @@ Foreign = Mapping[HostName, Sequence[Claim]]
 
 
 def exclude(facts: Facts) -> tuple[Facts, tuple[Reason, ...]]:
-    """The facts with hosts of other clusters marked as unreachable, and the reasons for that."""
+    """Marks hosts of other clusters as unreachable. Returns the new facts and a reason per host."""
     ours = _ours(facts)
     found = _foreign(facts, ours) if ours else {}
     if facts.cluster is None and _alive(found):

@@ -27,7 +27,7 @@ class Known:
 class Fresh:
     """The cluster does not exist yet: its mons never had a quorum.
 
-    `fsid` is the one that an interrupted creation chose, if there was one.
+    `fsid` is set if an earlier, interrupted run has already chosen an fsid.
     """
 
     fsid: Fsid | None
@@ -45,7 +45,7 @@ Identity = Known | Fresh | Unknown
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Claim:
-    """One place that names an fsid. `alive` says that a daemon of that cluster runs."""
+    """An fsid and where it was found. `alive` is true if a daemon of that cluster runs."""
 
     fsid: Fsid
     where: str
@@ -55,8 +55,8 @@ class Claim:
 def identify(facts: Facts, mon_hosts: Sequence[Host], despite: Collection[Fsid] = ()) -> Identity:
     """Decides from `facts` which cluster this is.
 
-    `mon_hosts` are all hosts that may have a mon. `despite` names other clusters: a new cluster is
-    created although parts of them exist.
+    `mon_hosts` are all hosts that may have a mon. `despite` has the fsids of other clusters on the
+    hosts that must not block a new cluster.
     """
     contained = tuple(_contained(facts))
     if contained:
@@ -73,11 +73,10 @@ def identify(facts: Facts, mon_hosts: Sequence[Host], despite: Collection[Fsid] 
 
 
 def doubtful(facts: Facts) -> Reason | None:
-    """The reason why it is uncertain which cluster is meant. None if it is certain.
+    """Reports conflicting fsids that make the cluster's identity unclear. None if all agree.
 
-    The mons in quorum tell their fsid, and an fsid may be stored. If the two differ, it is
-    uncertain which cluster is meant. If there is neither, the hosts must have parts of one cluster
-    only.
+    The fsid from the mon quorum is compared with the stored fsid. If neither exists, the fsids on
+    the hosts are compared with each other.
     """
     claims = tuple(_claims(facts))
     sure = [claim for claim in claims if claim.where in {STORED, QUORUM}]
@@ -88,8 +87,8 @@ def doubtful(facts: Facts) -> Reason | None:
 def _was_in_quorum(facts: Facts) -> bool:
     """Whether the mons ever had a quorum.
 
-    Before the first quorum, every monmap has epoch 0. If an epoch cannot be read, the mon counts as
-    one that had a quorum.
+    Before the first quorum, every monmap has epoch 0. If an epoch cannot be read, an earlier quorum
+    is assumed.
     """
     held = facts.daemons(DaemonType.MON)
     return facts.cluster is not None or any(mon.fsid and mon.monmap_epoch for _, mon in held)
@@ -114,7 +113,7 @@ def _claims(facts: Facts) -> Iterator[Claim]:
 
 
 def claims_of(host: Host) -> Iterator[Claim]:
-    """The places on a host that name an fsid: ceph.conf, data of mons, and running OSDs.
+    """The fsids found on `host`: in ceph.conf, in the data of mons, and in running OSDs.
 
     The disk of a stopped OSD does not count here.
     """

@@ -1,8 +1,8 @@
-"""Finds old mons of another cluster on nodes that would get the first mons of a new cluster.
+"""Finds mon data of another cluster on the nodes that would get the mons of a new cluster.
 
 This only concerns Kubernetes. A new mon does not start if its folder has the data of another
 cluster's mon. So no cluster is created before somebody moves that folder away. If no new mon needs
-the folder, the folder can stay, but the manifest must name the other cluster.
+the folder, the folder can stay, but an annotation in the manifest must name the other cluster.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -29,9 +29,9 @@ class Folder:
 
 
 def taken(facts: Facts, mons: Sequence[PlacedMon], despite: Collection[Fsid]) -> Iterator[Reason]:
-    """One reason for each other cluster whose old mons prevent a new cluster with `mons`.
+    """Reports each other cluster whose leftover mon data blocks the creation of `mons`.
 
-    Old mons of a cluster in `despite` only matter if a new mon needs their folder.
+    A cluster in `despite` is reported only if a new mon needs the same folder.
     """
     places = {(mon.host, mon.name) for mon in mons}
     found: dict[Fsid, list[Folder]] = {}

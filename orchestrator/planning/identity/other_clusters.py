@@ -22,7 +22,7 @@ ANYWHERE = ("0.0.0.0", "::")  # noqa: S104 - compared with, never bound to
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Sign:
-    """Something that shows that a host has a Ceph cluster, such as the disk of an OSD.
+    """Evidence of a Ceph cluster on a host, such as the disk of an OSD.
 
     `keeper` is the tool that runs the cluster's daemons, if it is known.
     """
@@ -37,13 +37,11 @@ class Sign:
 def refused(
     facts: Facts, despite: Collection[Fsid], *, begun: bool, claimed: Collection[Fsid]
 ) -> tuple[Reason, ...]:
-    """The reasons why no cluster is created here: one for each other cluster.
+    """Reports each other cluster on the hosts that blocks the creation of a new cluster.
 
-    - `despite`: clusters that the user has named; they do not count
-    - `begun`: whether the creation of our cluster has begun; then only running daemons of other
-      clusters can stop it
-    - `claimed`: clusters that may be our own; only their daemons count, and only if another tool
-      runs them
+    - `despite`: clusters that the user wants to ignore
+    - `begun`: whether our cluster is partly created; then only running daemons block
+    - `claimed`: clusters that may be our own; they block only if another tool runs their daemons
     """
     found: dict[Fsid, list[Sign]] = {}
     for host in facts.hosts.values():
@@ -60,13 +58,13 @@ def contained(host: Host) -> OtherCluster | None:
     """The cluster that ceph-ansible runs in containers on this host. None if there is none.
 
     Its systemd units have the same names as the units of Ceph's packages. So without this check,
-    its daemons would be taken for ours.
+    its daemons would be mistaken for ours.
     """
     return next((one for one in host.other_clusters if one.keeper == CONTAINERS), None)
 
 
 def taken_over(host: Host, fsid: Fsid) -> OtherCluster | None:
-    """The sign that another tool now runs daemons of our cluster. None if there is no sign."""
+    """Evidence that another tool runs daemons of the cluster `fsid` on `host`, or None."""
     found = (one for one in host.other_clusters if one.running and one.fsid == fsid)
     return contained(host) or next(found, None)
 
@@ -117,7 +115,7 @@ def _signs(host: Host) -> Iterator[Sign]:
 def _reason(fsid: Fsid, signs: Sequence[Sign], left: Sequence[str]) -> Reason:
     keeper = next((sign.keeper for sign in signs if sign.keeper), "")
     running = any(sign.running for sign in signs)
-    telling = [sign for sign in signs if sign.keeper == keeper]  # disks are not named
+    telling = [sign for sign in signs if sign.keeper == keeper]  # omit disks if a tool is known
     places = "; ".join(_places(telling))
     what = _kept(keeper) if keeper or running else "disks hold OSDs of another cluster"
     name = fsid or "its fsid is not known"
@@ -129,9 +127,9 @@ def _reason(fsid: Fsid, signs: Sequence[Sign], left: Sequence[str]) -> Reason:
 
 
 def _places(signs: Sequence[Sign]) -> Iterator[str]:
-    """Texts that say which signs were found on which hosts.
+    """Formats `signs` for a message, such as `host1: osd.0`.
 
-    Hosts with the same signs share one text.
+    Hosts with the same signs share one string.
     """
     held: dict[HostName, list[str]] = {}
     for sign in signs:
@@ -164,7 +162,7 @@ def _remedy(fsid: Fsid, keeper: str, *, running: bool) -> str:
 
 
 def _left_enabled(facts: Facts) -> Iterator[str]:
-    """Mons of a failed creation that start again when their host boots."""
+    """Mons that never had a quorum, but whose systemd units are still enabled."""
     for host, mon in facts.daemons(DaemonType.MON):
         if mon.enabled and mon.monmap_epoch == 0:
             yield f"{mon.name} on {host.name}"

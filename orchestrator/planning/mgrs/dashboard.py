@@ -18,7 +18,7 @@ from orchestrator.planning.options import option_values
 NAME = "dashboard"
 ADMIN = "admin"
 PASSWORD = SecretKey(name="rook-ceph-dashboard-password", key="password")
-"""Rook's own Secret with the password. A user may create it before Rook does."""
+"""The Secret for the dashboard password, named as in Rook. A user may create it in advance."""
 
 
 def planned(context: Context) -> tuple[DashboardSetup | None, tuple[Change, ...]]:

@@ -32,7 +32,7 @@ def mgr_steps(context: Context) -> Iterator[AbsentStep]:
 def _worth(context: Context, mgr: Daemon) -> tuple[bool, bool, bool, int, str]:
     """The sort key that puts the mgrs to keep first, and the mgrs to remove last.
 
-    The order is: the active mgr, other running mgrs, stopped mgrs, mgrs that must leave their host.
+    The order is: the active mgr, other running mgrs, stopped mgrs, evicted mgrs.
     """
     active = context.facts.cluster.mgr.active if context.facts.cluster else ""
     return mgr.id in mgrs.evicted(context), mgr.id != active, not mgr.running, len(mgr.id), mgr.id

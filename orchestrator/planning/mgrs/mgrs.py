@@ -29,9 +29,9 @@ from orchestrator.planning.placement.host_rules import Rules
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Work:
-    """The work on one mgr, which is created or repaired.
+    """The creation or repair of one mgr.
 
-    `alone` is true if a running mgr must restart for that. Such work gets its own step.
+    `alone` is true if the repair restarts a running mgr. Each restart gets its own step.
     """
 
     change: Change
@@ -144,7 +144,7 @@ def on_silent_hosts(context: Context) -> set[str]:
 
 
 def _exists(mgr: Daemon) -> bool:
-    """Whether there is more of the mgr than the name of its systemd unit.
+    """Whether `mgr` has data, is running, or was set up by us. A unit name alone is not enough.
 
     A mgr that only lacks its keyring exists too: it is repaired, not replaced.
     """
@@ -214,12 +214,13 @@ def _in_map(facts: Facts) -> set[str]:
 
 
 def _alive_on_silent_hosts(facts: Facts) -> set[str]:
-    """Ids of mgrs that Ceph still hears, although their host does not answer us.
+    """Ids of mgrs that are still in the mgr map, although their host is unreachable.
 
-    No new mgr replaces them. If Ceph has not heard a mgr for 30 seconds, the mgr is no longer in
-    the result, and a new mgr replaces it. If the old host comes back, there is one mgr too many,
-    which is better than no mgr. In Kubernetes, every mgr with a key is in the result, because
-    Kubernetes itself moves a mgr to another node.
+    These mgrs are not replaced. Ceph drops a mgr from the map after 30 seconds without a beacon,
+    and then a new mgr replaces it. If the old host comes back, there is one mgr too many, which is
+    better than no mgr.
+
+    In Kubernetes, a mgr counts as long as its key exists, because Kubernetes reschedules the pod.
     """
     moved = facts.in_kubernetes
     found = _known(facts) if moved else _in_map(facts)
@@ -240,12 +241,11 @@ def _with_key(facts: Facts) -> set[str]:
 
 
 def _taken(facts: Facts) -> set[str]:
-    """Ids that no new mgr may get, because another mgr has them.
+    """The mgr ids that are in use, so that a new mgr must not get them.
 
-    That mgr may be on a host that does not answer or is not in the inventory, and may come back.
-    Its id is free again if every host has answered, and nothing but the name of its systemd unit
-    was found. Ceph lists a removed mgr for some seconds more. Its key is gone at once, so the keys
-    count and not that list.
+    This includes mgrs on hosts that are unreachable or not in the inventory, because they may come
+    back. They are found by their cephx keys, because the mgr map still lists a removed mgr for some
+    seconds. An id is free again if all hosts answered and only its systemd unit name is left.
     """
     seen = {mgr.id for _, mgr in facts.daemons(DaemonType.MGR)}
     remains = set() if _someone_is_silent(facts) else seen - _names(facts)

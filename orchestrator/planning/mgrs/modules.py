@@ -12,7 +12,7 @@ from orchestrator.planning.options import module_options
 from orchestrator.planning.placement import host_choice
 
 BUILT_IN_OF_ROOK = "rook"
-"""Rook's own mgr module. It talks to an operator in Kubernetes, so it is useless on hosts."""
+"""Rook's own mgr module. It talks to an operator in Kubernetes, so it is useless on bare hosts."""
 
 ROOKS_MODULE = Reason(
     code="RookModuleOn",
@@ -25,7 +25,7 @@ FIELDS: Mapping[str, str] = {"dashboard": "spec.dashboard", "prometheus": "spec.
 """Modules that have their own field in the manifest. `spec.mgr.modules` has no effect on them."""
 
 FAULTS = ("MGR_MODULE_DEPENDENCY", "MGR_MODULE_ERROR")
-"""With these health checks, Ceph reports modules that cannot run until somebody helps."""
+"""Ceph's health checks for mgr modules that cannot run until an admin fixes them."""
 
 
 def wanted(spec: CephClusterSpec) -> dict[str, bool]:
@@ -70,7 +70,8 @@ def _elsewhere(context: Context, cluster: Cluster, name: str) -> Iterator[Module
 def expected(context: Context, cluster: Cluster, name: str) -> Service | None:
     """The port and the path that the web server of a module should use.
 
-    None if somebody has set other options for the active mgr. Then this address is not checked.
+    None if the active mgr has its own options for the module that are not from the manifest. Then
+    the module's URL is not checked.
     """
     active, prefix = cluster.mgr.active, f"mgr/{name}/"
     options = {(one.section, one.name): one.value for one in config.all_wanted(context)}
@@ -92,7 +93,7 @@ def is_at(url: str, place: Service) -> bool:
 
 
 def _is_unknown(facts: Facts, name: str) -> bool:
-    """Whether the mgrs do not have this module.
+    """Whether the mgr module `name` is not installed.
 
     A running mgr lists its modules. Before the first mgr runs, the modules that are installed on
     the hosts count.

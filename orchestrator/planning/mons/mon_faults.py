@@ -1,4 +1,4 @@
-"""Decides which mons must be replaced: dead for good, in the wrong place, or without an address."""
+"""Decides which mons must be replaced: down too long, on a wrong host, or at a wrong address."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -32,9 +32,9 @@ def _start_failed(facts: Facts, mon: PlacedMon) -> bool:
 class Judge:
     """Decides which mons must be replaced.
 
-    `evicted` gives the reason why a host may not keep its mon, or an empty text. A mon in quorum is
-    not replaced just because its host does not list the mon's address: that is normal with address
-    translation (NAT).
+    `evicted` gives the reason why a host may not keep its mon, or an empty string. A mon in quorum
+    is not replaced just because its host does not list the mon's address: that is normal with
+    address translation (NAT).
     """
 
     spec: CephClusterSpec
@@ -83,8 +83,8 @@ class Judge:
     def _timed_out(self, mon: PlacedMon) -> str:
         """The reason to replace a mon that was out of quorum for too long. Empty if it stays.
 
-        As in Rook, a timeout of 0 means that such mons are never replaced. If the mon only has to
-        be started, it stays.
+        As in Rook, a timeout of 0 turns this failover off. A mon is not replaced if it only needs
+        to be started.
         """
         limit, outage = timeout(self.spec), self.facts.outages.get(mon.name)
         if not limit or outage is None or outage.seconds <= limit or self._is_maintained():
@@ -96,14 +96,14 @@ class Judge:
         return f"out of quorum for {outage.seconds:.0f} s, longer than {limit:.0f} s"
 
     def _is_maintained(self) -> bool:
-        """Whether a mon has Rook's label that forbids changes, because somebody works on it.
+        """Whether any mon is under maintenance: it has Rook's label that forbids changes.
 
         Then no mon is replaced, because the quorum may depend on the mon with the label.
         """
         return any(mon.left_alone for _, mon in self.facts.daemons(DaemonType.MON))
 
     def _doubled(self, mons: Sequence[PlacedMon], faults: Mapping[str, str]) -> Iterator[PlacedMon]:
-        """Mons that share a host with another mon, although a host may have only one.
+        """Mons that share a host with another mon, although `allowMultiplePerNode` is false.
 
         Mons in `faults` do not count, because they are replaced anyway.
         """

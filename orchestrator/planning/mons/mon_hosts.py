@@ -38,8 +38,9 @@ class Places:
     def rules(self, taken: Sequence[PlacedMon] = (), existing: Collection[str] = ()) -> Rules:
         """The rules that decide which hosts may get a new mon.
 
-        `taken` are mons that already have a place. `existing` are the names of mons that stay.
-        Other mons on the hosts do not count, because they will be removed or created again.
+        `taken` are the mons that are already assigned to a host. `existing` names the mons that
+        stay. All other mons found on the hosts are ignored, because they will be removed or created
+        again.
         """
         mons = (mon for _, mon in self.facts.daemons(DaemonType.MON) if mon.id not in existing)
         hosts = [mon.host for mon in taken if mon.host and mon.name not in existing]
@@ -73,12 +74,11 @@ class Places:
     def address(self, host: Host) -> str | None:
         """The IP that a mon on this host gets. None if the host has no suitable IP.
 
-        The IP is empty if it is only known after the mon is created. That is possible in
-        Kubernetes.
+        The result is an empty string if the mon gets its IP later, from a Kubernetes Service.
         """
         if host.mon_services:
             return ""
-        if host.pods:  # Kubernetes names one address of a node, and Rook uses the same
+        if host.pods:  # as in Rook, use the address that Kubernetes reports for the node
             found = self.networks
             return addresses.mon_address(host, found.ranges, found.family, found.shared)
         return self.networks.address(host)
@@ -123,8 +123,8 @@ class Places:
     ) -> PlacedMon | None:
         """The host, address and ports for one more mon. None if no host is left.
 
-        `taken` are the mons that already have a place. `existing` are the names of mons that are
-        already created. If `only` is given, no other host is considered.
+        `taken` are the mons that are already assigned to a host. `existing` are the names of mons
+        that are already created. If `only` is given, no other host is considered.
         """
         ready = [host for host in self.candidates if self._unfit(host) is None]
         ready.sort(key=self.networks.is_on_other_network)
@@ -164,7 +164,7 @@ class Places:
 
     def _unfit(self, host: Host) -> Reason | None:
         if not host.reachable:
-            return None  # the plan itself names hosts that did not answer
+            return None  # unreachable hosts are reported elsewhere in the plan
         if not _has_programs(host):
             text = "ceph-mon is not installed; install the package ceph-mon"
             return Reason(code="MissingPackage", host=host.name, message=text)

@@ -55,9 +55,9 @@ def _homes(facts: Facts) -> Mapping[str, HostName]:
 def _home(facts: Facts, homes: Mapping[str, HostName], mon: PlacedMon) -> HostName | None:
     """The host of the mon. None if the host is unknown or does not answer.
 
-    The host that has the mon's address is taken, even if another host has data of a mon with the
-    same name. If no host has the address, the host with the mon's data is taken, but only if there
-    is exactly one.
+    The host is found by the mon's address, even if another host has mon data with the same name. If
+    no host has the address, the host is found by the mon's data. Then exactly one host must have
+    that data.
     """
     host = facts.hosts.get(homes[mon.address]) if mon.address in homes else None
     if host is not None:
@@ -77,7 +77,7 @@ def _knows(daemon: Daemon, mon: PlacedMon) -> bool:
 
 
 def is_data_of(daemon: Daemon, mon: PlacedMon) -> bool:
-    """Whether the host has data of a mon with this name. It may be an older mon."""
+    """Whether `daemon` has data and the same name as `mon`. The address is not compared."""
     return daemon.data and daemon.id == mon.name
 
 

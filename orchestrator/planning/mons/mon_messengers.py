@@ -16,7 +16,7 @@ from orchestrator.planning.daemons.daemon_repair import CONF
 def with_present_ports(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[PlacedMon, ...]:
     """The mons, each with the ports that clients can use now.
 
-    If a mon does not use v2 yet, but will use it later, its present ports are in the field `heard`.
+    If a mon is about to get a msgr2 port, its field `heard` is set to its current ports.
     """
     members = facts.cluster.mons if facts.cluster else ()
     known = {member.name: endpoints.read(member.addrs)[1] for member in members if member.addrs}

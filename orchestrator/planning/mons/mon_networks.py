@@ -1,9 +1,9 @@
 """Chooses the network of the mons, and the address that each host has in it.
 
 A mon keeps its address for its whole life. So the address must be permanent and belong to one host
-only, and all mons of a new cluster must be in one network. The networks of bridges and VPNs do not
-suit, because they may exist on one host only. If several networks are possible, the one through
-which Ansible reaches the hosts is used.
+only, and all mons of a new cluster must be in one network. The networks of bridges and VPNs are
+unsuitable, because they may exist on one host only. If several networks are possible, the one
+through which Ansible reaches the hosts is used.
 """
 
 import ipaddress
@@ -51,7 +51,7 @@ class MonNetworks:
         return str(found.ip) if found else None
 
     def is_on_other_network(self, host: Host) -> bool:
-        """Whether the host is outside the common network. Such hosts get a mon last."""
+        """Whether `host` is outside the mons' network, and so is the last choice for a mon."""
         if not self.common or len(self.mons) != self._count(self.mons, self.common[0]):
             return False
         return not any(_is_on(one, self.common) for one in self._own(host))
@@ -90,9 +90,10 @@ class MonNetworks:
         return found if self._compete(found) else found[:1]
 
     def _compete(self, networks: Sequence[Network]) -> bool:
-        """Whether the user must choose, because a host is in several of these networks.
+        """Whether the user must choose one of `networks`, because a host is in several of them.
 
-        There is nothing to choose if there is only one host, or if the manifest has ranges.
+        There is nothing to choose if there is only one host, or if the manifest sets
+        `addressRanges.public`.
         """
         if self.ranges or len(self.hosts) == 1:
             return False
@@ -100,7 +101,7 @@ class MonNetworks:
         return len(hosts) != len(set(hosts))
 
     def lacking(self, host: Host) -> str:
-        """The reason why the host has no address for a mon, and what helps."""
+        """A message that says why `host` has no address for a mon, and how to fix that."""
         if own := self._own(host):
             text = f"has several addresses ({_listed([one.ip for one in own])}) and no network in "
             return f"{text}common with the other hosts; {REMEDY}, or set ansible_host to an IP"
@@ -113,7 +114,7 @@ class MonNetworks:
 
     @property
     def doubt(self) -> str:
-        """Lists the possible networks, and says where to choose one."""
+        """A message that lists the possible mon networks and asks the user to choose one."""
         text = (
             f"the hosts have several networks in common ({_listed(self.common)}), and a mon keeps "
         )
@@ -165,7 +166,10 @@ class MonNetworks:
 
     @cached_property
     def _is_ipv6_meant(self) -> bool:
-        """Whether IPv6 is asked for. If not, a host with both kinds uses its IPv4 address."""
+        """Whether an IP family is set, or an inventory host or a created mon has an IPv6 address.
+
+        If not, a dual-stack host uses its IPv4 address.
+        """
         named = (*self.begun, *(host.address for host in self.hosts))
         return self.family is not None or "IPv6" in map(addresses.family_of, named)
 

@@ -1,10 +1,9 @@
-"""Finds mons that cannot join the quorum because of another mon, and restarts that other mon.
+"""Finds a mon that cannot join the quorum because a peer rejects it, and restarts the peer.
 
-When the address of a mon changes, this mon restarts by itself. Another mon may still keep its
-connection to the old address, and reject the new connection. Then the first mon stays in the state
-`probing` for ever (seen with Ceph 20). Only a restart of the other mon helps. Only mons that
-started before the last change of the monmap are restarted. So each mon restarts at most once, and
-nothing has to be stored for that.
+A mon restarts by itself when its address changes. A peer may keep its connection to the old
+address, and reject the new connection. Then the mon stays in the state `probing` until the peer
+restarts (seen with Ceph 20). A peer is restarted only if it started before the last monmap change.
+So each peer restarts at most once, and no state has to be stored.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -17,10 +16,7 @@ GRACE = 20.0
 """How many seconds a mon may need after its start to find the other mons."""
 
 SOON = 300.0
-"""If a mon leaves the quorum soon after a change of the monmap, the change may be the cause.
-
-This is the longest time between the two, in seconds. After that, other mons are not suspected.
-"""
+"""Peers are suspected only if a mon left the quorum within this many seconds of a monmap change."""
 
 SURE = 90.0
 """For a mon in a pod: how many seconds it must be out of quorum before other mons are suspected.
@@ -30,18 +26,18 @@ Its node may just have died. Until Kubernetes notices that, the mon seems to run
 
 PROBING = "probing"
 OUTSIDE = (PROBING, "electing")
-"""The states of a mon that other mons keep out of the quorum.
+"""The states of a mon whose peers keep it out of the quorum.
 
-It looks for the others (`probing`). If some of them hear it, it also starts elections, which fail.
+The mon looks for its peers (`probing`). If it reaches some peers, it starts elections, which fail.
 """
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class KeptOut:
-    """A mon that runs, but that other mons keep out of the quorum.
+    """A running mon that cannot join the quorum, probably because a peer rejects it.
 
-    One of the mons in `peers` may be the cause. The leader of the mons is the last one in this
-    list. `certain` is true if the mon has had enough time to join.
+    `peers` are the suspected mons, with the leader last. `certain` is true if the mon has had
+    enough time to join.
     """
 
     mon: PlacedMon
@@ -58,7 +54,7 @@ class KeptOut:
 
 
 def kept_out(facts: Facts, members: Sequence[PlacedMon], faulty: Collection[str]) -> KeptOut | None:
-    """The first mon that runs, but that other mons keep out of the quorum. None if there is none.
+    """The first running mon that cannot join the quorum because a peer may reject it, or None.
 
     Mons in `faulty` are ignored, because they will be replaced.
     """
@@ -109,10 +105,9 @@ def cut_off(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[Reason]:
 
 
 def deadlocked(facts: Facts, members: Sequence[PlacedMon]) -> tuple[PlacedMon, ...]:
-    """The mons that must restart, because the mons do not find each other.
+    """The mons to restart if there is no quorum and all mons are stuck in the state `probing`.
 
-    This concerns only clusters without a quorum. All mons run and look for each other, so a restart
-    does no harm.
+    A restart does no harm then, because there is no quorum to lose.
     """
     found = [(mon, one) for mon in members for one in _daemon(facts, mon)]
     if facts.cluster or len(found) < len(members):

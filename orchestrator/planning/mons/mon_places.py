@@ -31,12 +31,16 @@ from orchestrator.planning.placement import host_choice
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Mons:
-    """The mons of the cluster: `placed` exist, and `missing` will be created.
+    """The existing mons of the cluster, and the planned changes to them.
 
-    `remade` are mons whose data is lost. `moves` are the changes of the monmap in their order.
-    `removed` are mons that these changes remove. `readdressed` are mons that get other ports.
-    `kept_out` is a mon that other mons keep out of the quorum. `forming` is true if the cluster is
-    new.
+    - `placed`: mons that exist
+    - `missing`: mons that will be created
+    - `remade`: mons that lost their data and will be created again
+    - `moves`: the changes of the monmap, in order
+    - `removed`: mons that `moves` remove
+    - `readdressed`: mons that get new ports
+    - `kept_out`: a mon that its peers keep out of the quorum
+    - `forming`: whether the cluster is new
     """
 
     placed: tuple[PlacedMon, ...] = ()
@@ -84,8 +88,8 @@ def _split(facts: Facts, found: Mons) -> Mons:
 def _forming(places: Places) -> Mons:
     """The mons of a new cluster.
 
-    Some of them may exist already, because an earlier run was interrupted. The choice of hosts
-    ignores these mons, so that it gives the same hosts again.
+    An interrupted run may have created some mons already. Placement ignores these mons, so that it
+    chooses the same hosts again.
     """
     if places.doubt:
         return Mons(blocked=(places.doubt,))
@@ -110,7 +114,7 @@ def _forming(places: Places) -> Mons:
 
 
 def _as_begun(places: Places, mon: PlacedMon) -> PlacedMon:
-    """The mon with the address that it got in an earlier run that was interrupted.
+    """Returns `mon` with its address from an earlier, interrupted run, if that is still usable.
 
     Other mons from that run look for the mon at this address.
     """
@@ -146,7 +150,7 @@ def _mixed(spec: CephClusterSpec, mons: Sequence[PlacedMon]) -> Iterator[Reason]
 
 
 def _moved(places: Places, members: tuple[PlacedMon, ...]) -> Mons:
-    """The existing mons, and all changes that lead to the mons that the manifest asks for."""
+    """Plans which mons to add, remove or change, so that `members` match the manifest."""
     spec, facts = places.spec, places.facts
     unread = tuple(mon.name for mon in members if not mon.address)
     if 2 * len(unread) > len(members):

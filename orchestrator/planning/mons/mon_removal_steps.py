@@ -1,6 +1,6 @@
 """Removes mons: first from the monmap, then the daemon is stopped and its data moved aside.
 
-The data is not deleted, because it has the maps and keys of the whole cluster. It is the last hope
+The data is not deleted, because it has the maps and keys of the whole cluster. It allows a recovery
 if all other mons are lost. The data is never used for a mon again: its folder gets another name,
 and the mon's id is not given to a new mon.
 """
@@ -45,11 +45,10 @@ def _has(host: Host, mon: PlacedMon) -> bool:
 def leftovers(
     facts: Facts, fsid: Fsid | None, mons: Mons, admin_host: HostName
 ) -> Iterator[AbsentStep]:
-    """One step that removes old mons from hosts, if they are not in the monmap.
+    """One step that removes leftover mons: they are on a host, but not in the monmap.
 
-    Such a mon remains after an interrupted removal, or if its host comes back after the mon was
-    replaced. The mon may join the others before this step runs. So the step also removes it from
-    the monmap.
+    A mon is left over after an interrupted removal, or if its host comes back after a failover. The
+    step also removes the mon from the monmap, in case the mon has rejoined meanwhile.
     """
     if facts.cluster is None:
         return
@@ -73,10 +72,9 @@ def leftovers(
 
 
 def _is_left(mons: Mons, host: Host, mon: Daemon, fsid: Fsid | None) -> bool:
-    """Whether the mon on this host is an old one that must be removed.
+    """Whether `mon` on `host` is a leftover that must be removed.
 
-    The cluster may have a mon with the same name, but it may be unknown on which host. It could be
-    this one, so it stays.
+    False if the cluster has a mon with the same name on an unknown host: both may be the same mon.
     """
     known = (*mons.wanted, *mons.removed)
     if any(one.name == mon.id and one.host in (host.name, None) for one in known):

@@ -1,7 +1,7 @@
 """Decides in which order mons are created, repaired and added.
 
 The mons of a new cluster are created in one step. Each starts with the full monmap, so they find
-each other and get a quorum at once. In an existing cluster, mons are added one at a time, and
+each other and get a quorum immediately. In an existing cluster, mons are added one at a time, and
 running mons are restarted one at a time. So a majority is always left.
 """
 
@@ -40,7 +40,7 @@ __all__ = ["admin_host", "reachable_hosts"]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Beginning:
-    """Settings of a new cluster: options, muted health checks, and the ratios of full OSDs."""
+    """Settings of a new cluster: options, muted health checks, and OSD full ratios."""
 
     settings: tuple[ConfigSetting, ...] = ()
     muting: Mutes = NO_MUTES
@@ -177,7 +177,7 @@ def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
 
 
 def _is_lost(facts: Facts, mons: Mons, mon: PlacedMon) -> bool:
-    """Whether the mon was restarted and does not run since then.
+    """Whether `mon` failed to come back after a restart.
 
     This is also checked on hosts where a task has failed in this run.
     """
@@ -189,9 +189,10 @@ def _is_lost(facts: Facts, mons: Mons, mon: PlacedMon) -> bool:
 def may_restart(facts: Facts, name: str) -> bool:
     """Whether the mon may restart now.
 
-    A mon that is out of quorum may always restart. A mon in quorum may restart if the other mons in
-    quorum are still a majority. If all mons are in quorum, any mon may restart. Without this
-    exception, a cluster with 1 or 2 mons could never restart a mon.
+    It may restart in any of these cases:
+    - The mon is out of quorum.
+    - The other mons in quorum are still a majority.
+    - All mons are in quorum. This lets a cluster with 1 or 2 mons restart them.
     """
     if facts.cluster is None:
         return True
@@ -248,7 +249,7 @@ def _move(facts: Facts, fsid: Fsid | None, mons: Mons, move: Transition) -> MonS
 
 
 def _restart_of_peer(fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
-    """Restarts one of the mons that may keep another mon out of the quorum.
+    """Restarts one peer that is suspected of keeping a mon out of the quorum.
 
     The next pass sees whether that was enough.
     """
@@ -281,7 +282,7 @@ def _again(fsid: Fsid | None, mons: Mons, found: Sequence[PlacedMon], why: str) 
 
 
 def _where(mon: PlacedMon) -> str:
-    """The mon's address, with its ports if they are not Ceph's own."""
+    """The mon's address, with its ports if they are not the defaults."""
     if not mon.address:
         return "with an address of its own"
     return mon.address if mon.ports == BOTH else mon.addrs
@@ -316,10 +317,10 @@ def _target(mons: Mons, mon: PlacedMon) -> PlacedDaemon:
 
 
 def mon_record(mon: PlacedMon, limits: DaemonResources = UNLIMITED) -> str:
-    """The hash of a mon's description: its name, its address and its resources.
+    """The hash of a mon's configuration: its name, its address and its resources.
 
-    The ports are not included: they are in the monmap, and a mon follows the monmap by itself. An
-    address that Kubernetes creates for the mon is not included either.
+    The ports are not included: they are in the monmap, and a mon follows the monmap by itself. The
+    IP of a Kubernetes Service is not included either.
     """
     address = {} if mon.served else {"address": mon.address}
     return record(type="mon", id=mon.name, **address, **resources.recorded(limits))

@@ -1,4 +1,4 @@
-"""IP addresses of hosts: which of them others can reach, and which are permanent."""
+"""Finds the IP addresses of a host that are permanent and that other hosts can reach."""
 
 import ipaddress
 from collections import Counter
@@ -31,7 +31,7 @@ def mon_address(
 def lasting(host: Host) -> tuple[Interface, ...]:
     """The host's own permanent addresses. The address that Ansible uses comes first.
 
-    The address in the inventory may belong to a gateway. So only addresses that the host itself
+    The address in the inventory may belong to a NAT gateway. So only addresses that the host itself
     reports are used. For a node of Kubernetes, the address in the inventory is used too.
     """
     texts = (host.address, *host.addresses) if host.pods or not host.addresses else host.addresses
@@ -46,8 +46,8 @@ def lasting(host: Host) -> tuple[Interface, ...]:
 def is_reached_on(host: Host, network: Network) -> bool:
     """Whether Ansible reaches the host through this network.
 
-    The address in the inventory decides, if it is one of the host's own addresses. Otherwise it may
-    belong to a gateway. Then the address at which Ansible has reached the host decides.
+    The inventory address is checked if the host itself has that address. If not, it may belong to a
+    NAT gateway, and `host.reached_at` (the IP that Ansible connected to) is checked instead.
     """
     own = {str(one.ip) for one in map(_interface, host.addresses) if one}
     reached = _parse(host.address if host.address in own else host.reached_at)
@@ -60,10 +60,10 @@ def _rank(host: Host, one: Interface) -> int:
 
 
 def _is_added(one: Interface, others: Iterable[Interface]) -> bool:
-    """Whether this is an additional address of the host, usually for a service.
+    """Whether the address `one` looks like a virtual IP of a service.
 
-    Such an address has a prefix length like /32, so its own network has only one address. But the
-    address is also inside the network of another address of the host.
+    That is a /32 or /128 address inside the network of an address in `others`, such as 10.0.0.9/32
+    beside 10.0.0.2/24.
     """
     return one.network.num_addresses == 1 and any(
         other.network.num_addresses > 1 and inside(one.ip, other.network) for other in others
@@ -90,7 +90,7 @@ def of_host(host: Host, *, own: bool = False) -> Iterator[str]:
 
 
 def fits(text: str, ranges: Sequence[str], family: str | None) -> bool:
-    """Whether the IP has this family, and is inside one of the ranges if there are any."""
+    """Whether the IP `text` is of `family` and in one of `ranges`. Empty filters match any IP."""
     address = _parse(text)
     if address is None or (family and address.version != FAMILIES[family]):
         return False

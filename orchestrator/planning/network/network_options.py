@@ -38,9 +38,9 @@ def _ranges(spec: CephClusterSpec) -> dict[str, str]:
 def binds(spec: CephClusterSpec, mons: Iterable[PlacedMon] = ()) -> dict[str, str]:
     """The options that make daemons use IPv4, IPv6 or both.
 
-    If the manifest does not choose, daemons use IPv6 when all mons have IPv6 addresses. Otherwise
-    they use Ceph's default, which is IPv4, and the result is empty. A family that is not chosen is
-    turned off, because the hosts may not have it.
+    If the manifest sets no IP family, daemons use IPv6 when all mons have IPv6 addresses. With any
+    other mon addresses, the result is empty, and Ceph defaults to IPv4. If one family is chosen,
+    the second family is turned off, because the hosts may not have it.
     """
     if spec.network.dual_stack:
         return {"ms_bind_ipv4": "true", "ms_bind_ipv6": "true"}

@@ -1,1 +1,1 @@
-"""Names and values of Ceph's options, and when two of them mean the same."""
+"""Names and values of Ceph's options, and how they are compared."""

@@ -1,7 +1,7 @@
 """Sets the ratios at which OSDs count as full, if the manifest names them.
 
 As in Rook, the ratios are in the OSD map, where `ceph osd set-full-ratio` and similar commands set
-them. If a ratio leaves the manifest, it keeps its last value.
+them. If a ratio is removed from the manifest, it keeps its last value.
 """
 
 from collections.abc import Iterator, Mapping
@@ -19,7 +19,7 @@ Ratios = Mapping[str, float]
 
 
 def wanted(spec: CephClusterSpec) -> dict[str, float]:
-    """The ratios in the manifest by Ceph's names, the lowest first."""
+    """The full ratios in the manifest, lowest first. Keys are Ceph's names, such as `nearfull`."""
     named = {kind: getattr(spec.storage, name) for kind, name in FULL_RATIOS.items()}
     return {kind: round(value, DIGITS) for kind, value in named.items() if value is not None}
 
@@ -46,7 +46,7 @@ def changes(ratios: Ratios, cluster: Cluster | None) -> Iterator[Change]:
 
 
 def blocked(spec: CephClusterSpec, cluster: Cluster | None) -> Iterator[Reason]:
-    """Reports ratios in the manifest that do not fit the ratios that Ceph has now.
+    """Reports full ratios in the manifest that conflict with the ratios that Ceph has now.
 
     For example, `nearfull` must not be above `full`.
     """
@@ -60,9 +60,10 @@ def blocked(spec: CephClusterSpec, cluster: Cluster | None) -> Iterator[Reason]:
 
 
 def _out_of_order(asked: Ratios, current: Ratios) -> list[tuple[str, str, Ratios]]:
-    """Pairs of ratios in the wrong order, if the manifest names at least one of the two.
+    """Pairs of ratios that would be in the wrong order, such as `nearfull` above `full`.
 
-    Each pair comes with the values of all ratios.
+    A pair counts only if `asked` sets at least one of its ratios. Each item has the two names, and
+    the values of all ratios.
     """
     if not current:
         return []

@@ -16,11 +16,11 @@ from orchestrator.planning.options import module_options
 HIGHEST_PORT = 65535
 
 Places = Mapping[str, HostName]
-"""The host of each mgr, by the mgr's id, now or in future."""
+"""The host of each existing or planned mgr, by the mgr's id."""
 
 
 def sharing(spec: CephClusterSpec, facts: Facts, places: Places) -> dict[str, HostName]:
-    """The mgrs that use the IP addresses of their host, each with this host.
+    """The entries of `places` for the mgrs that use the host network.
 
     Mgrs in pods that have their own IP address are left out.
     """
@@ -31,7 +31,7 @@ def sharing(spec: CephClusterSpec, facts: Facts, places: Places) -> dict[str, Ho
 
 
 def wanted(spec: CephClusterSpec, places: Places) -> dict[tuple[str, str], str]:
-    """The options for ports of all mgrs except the first one on each host.
+    """The options that give separate ports to the second and later mgrs on a host.
 
     The keys are the section and the name of the option.
     """
@@ -53,5 +53,5 @@ def _later(places: Places) -> Iterator[tuple[str, int]]:
 
 
 def _next(port: int, index: int) -> int:
-    """The port number plus `index`. If that is too high for a port, the number minus `index`."""
+    """Returns `port + index`, or `port - index` if the sum is above 65535."""
     return port + index if port + index <= HIGHEST_PORT else port - index

@@ -28,7 +28,7 @@ SERVING = (DASHBOARD, PROMETHEUS)
 
 
 def serving(spec: CephClusterSpec) -> set[str]:
-    """The modules with a web server that the manifest turns on."""
+    """The enabled mgr modules that run a web server: `dashboard`, `prometheus`, both or none."""
     on = {DASHBOARD: spec.dashboard.enabled, PROMETHEUS: not spec.monitoring.metrics_disabled}
     return {name for name in SERVING if on[name]}
 

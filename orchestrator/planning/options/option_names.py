@@ -1,4 +1,4 @@
-"""Brings sections and names of options into Ceph's own form, so that they can be compared."""
+"""Normalizes the sections and names of options as Ceph does, so that they can be compared."""
 
 
 def option_key(section: str, name: str) -> tuple[str, str]:

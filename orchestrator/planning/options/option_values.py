@@ -26,7 +26,7 @@ _DURATION = re.compile(r"(\d+)\s*(s|sec|m|min|h|hr|d|day|w|wk|week)s?")
 
 
 def shown(name: str, value: str) -> str:
-    """The value as a plan may show it. Of a secret, only the start of its digest is shown."""
+    """The value as a plan may show it. For a secret, only the start of its digest is shown."""
     return hidden(value) if is_secret(name) or value.startswith(DIGEST) else value
 
 

@@ -1,4 +1,4 @@
-"""Functions with which planning reads quantities of Kubernetes, such as `4Gi`."""
+"""Parses Kubernetes quantities, such as `4Gi`."""
 
 from orchestrator.model.quantities import exact, thousandths, whole
 

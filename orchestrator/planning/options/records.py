@@ -1,16 +1,15 @@
-"""The record of a daemon: a hash of the description with which the daemon was set up.
+"""The record of a daemon: a hash of the configuration with which the daemon was set up.
 
-A later pass compares this hash with that of the wanted description, and sees whether something has
-changed. Rook's last-applied annotation works the same way. A description has only values that need
-a restart or a new unit file. The list of mons is not in it, because ceph.conf is compared
-separately.
+A later pass detects changes by comparing the record with the hash of the wanted configuration.
+Rook's last-applied annotation works the same way. The hash covers only values that need a restart
+or a new unit file. It does not cover the list of mons, because ceph.conf is compared separately.
 """
 
 import hashlib
 import json
 
 FORMAT = 1
-"""Increase this number if the roles now do something else for the same description.
+"""Increase this number when the Ansible roles change how they set up a daemon.
 
 Then all daemons are set up again.
 """

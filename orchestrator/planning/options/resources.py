@@ -1,4 +1,4 @@
-"""The memory and CPU that daemons may use, from `spec.resources` and from the entries of nodes.
+"""The memory and CPU that daemons may use, from `spec.resources` and from `storage.nodes`.
 
 These values are merged as in Rook and Kubernetes. An OSD learns from its environment how much
 memory it may use. With POD_MEMORY_LIMIT and POD_MEMORY_REQUEST it sets `osd_memory_target` to the
@@ -23,15 +23,15 @@ MIB = 1024**2
 
 
 def of(spec: CephClusterSpec, kind: DaemonType | str) -> DaemonResources:
-    """The resources of one kind of daemon, such as `mon` or `mgr`."""
+    """The CPU and memory resources of one kind of daemon, such as `mon` or `mgr`."""
     given = spec.resources.get(str(kind))
     return read(given.limits, given.requests) if given else UNLIMITED
 
 
 def of_osd(spec: CephClusterSpec, node: Node | None, device_class: str) -> DaemonResources:
-    """The resources of an OSD.
+    """The CPU and memory resources of an OSD.
 
-    Values for its node win over values for its device class. Those win over values for all OSDs.
+    The values of `node` have priority, then the values for `device_class`, then those for all OSDs.
     """
     every = spec.resources.get("osd", Resources())
     common = spec.resources.get(f"osd-{device_class}", every) if device_class else every
@@ -40,7 +40,7 @@ def of_osd(spec: CephClusterSpec, node: Node | None, device_class: str) -> Daemo
 
 
 def osd_classes(spec: CephClusterSpec) -> tuple[str, ...]:
-    """The device classes that have their own resources in the manifest."""
+    """The device classes that have their own entry in `spec.resources`, such as `osd-ssd`."""
     return tuple(name.removeprefix("osd-") for name in spec.resources if name.startswith("osd-"))
 
 
@@ -55,13 +55,13 @@ def read(limits: Amounts, requests: Amounts) -> DaemonResources:
 
 
 def recorded(resources: DaemonResources) -> dict[str, dict[str, int]]:
-    """The resources as part of a daemon's description. Empty if there are none."""
+    """`resources` as input for the hash of a daemon's configuration. Empty if none are set."""
     amounts = {name: amount for name, amount in asdict(resources).items() if amount}
     return {"resources": amounts} if amounts else {}
 
 
 def environment(resources: DaemonResources) -> dict[str, str]:
-    """The variables that tell an OSD how much memory it has. Rook sets the same variables."""
+    """The environment variables with an OSD's memory limit and request, as in Rook."""
     found = {
         "POD_MEMORY_LIMIT": resources.memory_limit,
         "POD_MEMORY_REQUEST": resources.memory_request,

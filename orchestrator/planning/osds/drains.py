@@ -1,9 +1,9 @@
 """Decides which OSDs Kubernetes may evict from their nodes, so that data stays available.
 
-These are Rook's rules. While all is well, one OSD may be evicted. If OSDs of a failure domain are
-down and placement groups lack copies, all other OSDs of the same domain may be evicted too. So the
-nodes of this domain can be drained. OSDs of other domains must stay until the placement groups have
-all copies again.
+These are Rook's rules. In a healthy cluster, one OSD may be evicted. If OSDs of a failure domain
+are down and placement groups lack copies, all other OSDs of the same domain may be evicted too. So
+the nodes of this domain can be drained. OSDs of other domains must stay until the placement groups
+have all copies again.
 """
 
 from collections.abc import Iterator, Mapping
@@ -21,7 +21,7 @@ SETTLING = 60.0
 """Seconds after which Ceph has certainly noticed the first evictions of a drain."""
 
 LOOK_SECONDS = 60.0
-"""Rook's default time between two looks at OSDs."""
+"""Rook's default interval between two health checks of OSDs, in seconds."""
 
 OSD, HOST = "osd", "host"
 LEVELS = (OSD, HOST, *reversed(tuple(topology.LEVELS)))
@@ -42,8 +42,8 @@ class Wanted:
     - `draining`: the domain that is drained now; all its OSDs may be evicted
     - `domains`: while a domain is drained, all other domains; their OSDs must stay
     - `most`: while no domain is drained, how many OSDs of the whole cluster may be evicted
-    - `noout`: Ceph does not copy the data of the drained domain to other OSDs
-    - `released`: domains whose data Ceph may copy again
+    - `noout`: whether the drained domain gets Ceph's `noout` flag
+    - `released`: domains whose `noout` flag must be unset
     """
 
     level: str
@@ -55,7 +55,7 @@ class Wanted:
 
     @property
     def is_temporary(self) -> bool:
-        """Whether these rules only hold for some time, for example until OSDs are up again."""
+        """Whether the eviction rules are temporary, for example until OSDs are up again."""
         return bool(self.draining) or not self.most
 
     @property
@@ -74,9 +74,10 @@ class Wanted:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Drain:
-    """The present state of the cluster, from which the rules for evictions follow.
+    """The cluster state that decides which OSDs may be evicted.
 
-    `noted` is the domain that was draining at the last look. It has been draining for `seconds`.
+    `noted` is the failure domain that was draining in the previous pass. `seconds` is how long it
+    has been draining.
     """
 
     context: Context
@@ -139,10 +140,7 @@ class _Drain:
 
     @property
     def _over(self) -> bool:
-        """Whether the time limit for the recovery of placement groups has passed.
-
-        The manifest sets this limit.
-        """
+        """Whether the wait for healthy placement groups has exceeded `pgHealthCheckTimeout`."""
         minutes = self.context.spec.disruption_management.pg_health_check_timeout
         return minutes > 0 and self.seconds >= 60 * minutes
 
@@ -175,8 +173,8 @@ def is_whole(cluster: Cluster) -> bool:
 def wanted(context: Context, notes: Mapping[str, str]) -> Wanted | None:
     """The rules for the PodDisruptionBudgets. None if the state of the cluster is unknown.
 
-    `notes` come from the last look. They name the domain that was `draining`, for how many
-    `seconds`, and whether `noout` was set.
+    `notes` is the state that the previous pass saved: `draining` (the drained failure domain),
+    `seconds` (the duration of the drain), and `noout` (whether that flag was set).
     """
     cluster = context.facts.cluster
     if cluster is None or {"osds", "status", "failure_domains"} & set(cluster.unanswered):
@@ -203,18 +201,18 @@ def wanted(context: Context, notes: Mapping[str, str]) -> Wanted | None:
 
 
 def pause(spec: CephClusterSpec) -> float:
-    """Seconds until the PodDisruptionBudgets are checked again, while their rules are temporary.
+    """Seconds between two checks of temporary PodDisruptionBudgets, for example during a drain.
 
-    It is the time that the manifest sets between two checks of OSDs.
+    The value is `healthCheck.daemonHealth.osd.interval` in the manifest.
     """
     found = float(durations.seconds(spec.health_check.daemon_health.osd.interval))
     return found if found > 0 else LOOK_SECONDS
 
 
 def narrowest(domains: tuple[str, ...]) -> str:
-    """The smallest failure domain that a pool has, such as `osd` or `host`.
+    """The smallest of the pools' failure `domains`, such as `osd` or `host`.
 
-    Every pool can lose one such domain. If there is no pool, the result is `host`.
+    Every pool survives the loss of one domain of this type. Without pools, the result is `host`.
     """
     return next((level for level in LEVELS if level in domains), HOST)
 

@@ -1,4 +1,4 @@
-"""The resources of a host's OSDs, by device class.
+"""The CPU and memory resources of a host's OSDs, by device class.
 
 Most manifests have the same resources for all OSDs. But a device class may have its own, under a
 key such as `osd-ssd`. Ceph knows the class of an existing OSD. The class of a new OSD comes from
@@ -11,7 +11,7 @@ from orchestrator.planning.context import Context
 from orchestrator.planning.options import resources
 
 REST = ""
-"""Stands for all classes without their own resources."""
+"""The key for all device classes that have no entry in `spec.resources`."""
 
 
 def limits(context: Context, host: Host, device_class: str) -> DaemonResources:
@@ -20,9 +20,9 @@ def limits(context: Context, host: Host, device_class: str) -> DaemonResources:
 
 
 def of_host(context: Context, host: Host) -> dict[str, DaemonResources]:
-    """The resources of the host's OSDs, by device class. Empty if the manifest sets none.
+    """The CPU and memory of the host's OSDs, by device class. Empty if the manifest sets none.
 
-    An empty name stands for all classes that do not have their own resources.
+    The key `""` is for all classes that have no entry in `spec.resources`.
     """
     names = (REST, *resources.osd_classes(context.spec))
     found = {name: limits(context, host, name) for name in names}
@@ -30,5 +30,5 @@ def of_host(context: Context, host: Host) -> dict[str, DaemonResources]:
 
 
 def unknown(context: Context) -> bool:
-    """Whether the resources of OSDs are unknown, because Ceph did not tell their device classes."""
+    """Whether the CPU and memory of OSDs depend on device classes that Ceph did not report."""
     return context.known_osds is None and bool(resources.osd_classes(context.spec))

@@ -32,7 +32,7 @@ def changed(context: Context, host: Host) -> Mapping[OsdId, bool]:
 
 
 def needs_consent(context: Context, host: Host, osd: OsdId) -> bool:
-    """Whether Ceph must allow a restart before the OSD can get its new key.
+    """Whether `osd` must pass `ceph osd ok-to-stop` before it can get its new key.
 
     That is so in Kubernetes if the OSD is up, because its pod must restart.
     """

@@ -1,7 +1,7 @@
-"""Removes the unit of an OSD from its old host, if the disk is now in another host.
+"""Removes the systemd unit of an OSD from its old host, if the disk is now in another host.
 
 The label on the disk proves that the disk was moved: only one device has this label, and it is in
-the other host. No data is lost, because the folder of an OSD can be made again from the label.
+the other host. No data is lost, because the folder of an OSD can be recreated from the label.
 Still, the old folder is only moved aside.
 """
 

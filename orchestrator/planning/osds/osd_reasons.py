@@ -1,4 +1,4 @@
-"""What users must know about OSDs and disks: what prevents work, and what is only a notice."""
+"""Messages about OSDs and disks: problems that block work, and notices."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
@@ -18,7 +18,7 @@ SHOWN = 8
 
 
 def ready(hosts: Iterable[Host]) -> tuple[Host, ...]:
-    """Hosts that answered and have the programs for OSDs."""
+    """The hosts that are reachable and have `ceph-osd` and `ceph-volume` installed."""
     return tuple(host for host in hosts if host.reachable and set(host.binaries) >= PROGRAMS)
 
 
@@ -60,7 +60,7 @@ def runs_elsewhere(
 ) -> Reason | None:
     """The reason why an OSD is not started on this host: it may still run on another host.
 
-    Then both would write to the same disk. None if the OSD can start here.
+    Two daemons would write to the same disk. None if the OSD can start here.
     """
     if any(one.daemon.osd_uuid == uuid and one.daemon.running for one in context.survey.moved):
         text = f"osd.{osd} still runs on the host that its disk came from"

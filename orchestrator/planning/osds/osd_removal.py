@@ -34,9 +34,9 @@ class _Spare:
 
 
 def spare(context: Context) -> Mapping[OsdId, Osd]:
-    """OSDs that the cluster no longer needs, by id.
+    """The OSDs that are down, out and safe to destroy, by id.
 
-    The result is empty on bare hosts, and if the manifest does not want to remove such OSDs.
+    Empty on bare hosts, and if `spec.removeOSDsIfOutAndSafeToRemove` is not set.
     """
     cluster = context.facts.cluster
     if cluster is None or not _asked(context):
@@ -57,9 +57,9 @@ def _idle(osd: Osd) -> bool:
 def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> dict[OsdId, str]:
     """The OSDs in `present` that should run on the host.
 
-    An OSD that the cluster no longer needs is left out once its Deployment is old enough to be
-    removed. If Ceph cannot say whether an OSD is needed, its Deployment stays, but no new
-    Deployment is created for it.
+    An OSD is left out if it is down, out and safe to destroy, and its Deployment is old enough to
+    be removed. If Ceph does not report whether an OSD is safe to destroy, an existing Deployment
+    stays, but a missing Deployment is not created.
     """
     found = spare(context)
     idle = _doubtful(context, present) | set(found)

@@ -1,7 +1,7 @@
-"""Restarts running OSDs in groups. Ceph must allow that all OSDs of a group stop together.
+"""Restarts running OSDs in groups. Each group must pass `ceph osd ok-to-stop`.
 
 The OSDs of a group may be on several hosts. No list of the restarts is stored. Instead, each pass
-finds the OSDs that still run with an old description, and asks Ceph again.
+finds the OSDs that still run with an old configuration, and asks Ceph again.
 """
 
 import math
@@ -21,15 +21,15 @@ REGARDLESS = (
     "wait, or set spec.continueUpgradeAfterChecksEvenIfNotHealthy to restart them one at a time; "
     "meanwhile clients cannot use such placement groups"
 )
-"""What helps if Ceph can never allow a restart, for example with three OSDs on one host."""
+"""Advice for users if Ceph can never allow a restart, for example with three OSDs on one host."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Round:
-    """Says what happens to the OSDs that wait for a restart.
+    """One round of OSD restarts.
 
-    The OSDs in `batch` restart now. Ceph is then asked about the OSDs in `next`. `blocked` and
-    `notices` say why the others do not restart now.
+    The OSDs in `batch` restart now. The OSDs in `next` are checked with `ok-to-stop` afterwards.
+    `blocked` and `notices` say why the remaining OSDs wait.
     """
 
     batch: stop_consent.Batch = stop_consent.NOBODY
@@ -91,7 +91,7 @@ def _unhealthy_pgs(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
 def _reason(
     restarts: Restarts, batch: stop_consent.Batch, rest: Sequence[OsdId], how: stop_consent.Consent
 ) -> Reason:
-    """Says how many OSDs have restarted, and why the others in `rest` must wait."""
+    """Reports how many OSDs have restarted, and why the OSDs in `rest` must wait."""
     said = list(_answers(batch, rest))
     more = f" and {len(said) - SHOWN} more" if len(said) > SHOWN else ""
     text = f"OSDs restarted so far: {restarts.progress}; {'; '.join(said[:SHOWN])}{more}"

@@ -1,9 +1,9 @@
-"""New start options are tried with one OSD first. The others restart only if this OSD comes up.
+"""Tests new startup options on one canary OSD. More OSDs restart only if the canary comes up.
 
-If a memory limit is too small, every OSD that starts with it fails. Ceph allows the next OSD to
-stop as long as the data has enough copies, so one host after the other would lose its OSDs. Nothing
-is stored for these trials: the records say which description each OSD started with, and Ceph says
-which OSDs are up.
+For example, every OSD fails if its new memory limit is too small. Ceph allows the next OSD to stop
+as long as the data has enough copies. So without a canary, one host after another would lose its
+OSDs. No extra state is stored: each OSD has a hash of the configuration that it started with, and
+Ceph reports which OSDs are up.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -17,7 +17,7 @@ from orchestrator.planning.daemons.daemon_repair import did_not_come_back
 
 
 def read_at_start(record: str) -> str:
-    """The part of an OSD's record for the options that the OSD reads only when it starts."""
+    """The hash of an OSD's startup-only options: the part of `record` after the dot."""
     return record.partition(".")[2]
 
 
@@ -37,16 +37,17 @@ class Trials:
     def first(self, batch: Sequence[OsdId]) -> tuple[OsdId, ...]:
         """The OSDs in `batch` that may restart now.
 
-        OSDs restart together only if another OSD is already up with the same start options. If that
-        is not so for the first OSD, it restarts alone, as a trial.
+        OSDs restart together only if their startup options are proven: another OSD is already up
+        with the same options. If the first OSD has unproven options, it restarts alone, as a
+        canary.
         """
         known = tuple(osd for osd in batch if self.wanted.get(osd) in self.proven)
         return known if known and known[0] == batch[0] else tuple(batch[:1])
 
     def obstacle(self, waiting: Sequence[OsdId]) -> Reason | None:
-        """The reason why the OSDs that wait for a restart must keep waiting.
+        """Reports that the OSDs in `waiting` cannot restart, because a restarted OSD is still down.
 
-        None if they need not wait.
+        None if all restarted OSDs are up.
         """
         if not self.lost:
             return None
@@ -66,10 +67,10 @@ def _where(osd: OsdId, host: Host) -> str:
 
 
 def seen(context: Context, expected: Callable[[Host, Daemon], str]) -> Trials:
-    """Finds out which start options were tried, and which OSDs are not up since then.
+    """Finds the startup options that work, and the OSDs that stayed down after a restart.
 
-    `expected` gives the record that an OSD should have. Hosts that failed in this run are included,
-    because their OSDs may be down.
+    `expected` returns the configuration hash that an OSD should have. Hosts that failed in this run
+    are included, because their OSDs may be down.
     """
     known = context.known_osds or {}
     wanted: dict[OsdId, str] = {}

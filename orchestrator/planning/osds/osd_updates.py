@@ -1,4 +1,4 @@
-"""Changes of existing OSDs that the manifest must allow: device class and CRUSH weight.
+"""Updates the device class and the CRUSH weight of existing OSDs, if the manifest allows it.
 
 A new OSD gets what the manifest says. If an existing OSD gets another class or weight, data moves.
 So, as in Rook, the manifest must allow it: `storage.allowDeviceClassUpdate` for the class, and
@@ -18,9 +18,9 @@ from orchestrator.planning.context import Context
 from orchestrator.planning.osds.osd_reasons import listed
 
 CERTAIN = frozenset({"ExistingOsd", "PartlyPrepared"})
-"""If the verdict on a device has one of these codes, we surely know which OSDs are on the device.
+"""Decision codes that guarantee that the OSD ids found on a device are correct.
 
-With other codes, Ceph may mean other OSDs by the same ids.
+With any other code, the same ids may belong to different OSDs in Ceph.
 """
 
 
@@ -111,7 +111,7 @@ class Updates:
         return tuple(one for _, one in sorted(found.items()) if one.current != one.wanted)
 
     def _classes(self) -> Iterator[Class]:
-        """The present and the wanted device class of each OSD that the manifest gives a class."""
+        """The current and the wanted device class of each OSD that has a class in the manifest."""
         for name, decisions in self.context.survey.decisions.items():
             uuids = _uuids(self.context.facts.hosts[name])
             yield from _of_host(decisions, self._placed, uuids)

@@ -130,7 +130,10 @@ def _steps(
 
 
 def _restarting(work: HostWork, batch: frozenset[OsdId]) -> Work:
-    """The restarts on one host. Its other OSDs are not touched, even if they wait for a restart."""
+    """The work that restarts the OSDs in `batch` on one host.
+
+    OSDs outside `batch` are not touched, even if they need a restart.
+    """
     now = {osd: change for osd, change in work.restarts.items() if osd in batch}
     waiting = {work.present[osd] for osd in work.restarts if osd not in batch}
     return Work(
@@ -186,11 +189,11 @@ def _classes(context: Context, host: Host) -> dict[str, OsdClass]:
 
 
 def osd_record(spec: CephClusterSpec, host: Host, limits: DaemonResources = UNLIMITED) -> str:
-    """The record of an OSD: a hash of the description with which it should be set up.
+    """The hash of the wanted configuration of an OSD on `host`.
 
-    The part after the dot is for options that an OSD reads only when it starts. The description
-    names the root of the CRUSH map, and the host as in the inventory. Other levels, such as the
-    rack, are left out, because Ceph does not move a host when they change.
+    If the OSD has startup-only options, a dot and a second hash for these options follow. The first
+    hash covers the CRUSH root and the host's inventory name. It omits other CRUSH levels, such as
+    the rack, because Ceph does not move a host when they change.
     """
     location = f"root={topology.root(spec)} host={crush_name(str(host.name))}"
     found = record(type="osd", crush_location=location, **resources.recorded(limits))
@@ -246,7 +249,7 @@ def _prepare(host: Host, decision: Decision) -> Change:
 
 
 def _cleaning(context: Context, host: Host, decisions: Sequence[Decision]) -> Iterator[Change]:
-    """The changes that remove what interrupted preparations left on devices.
+    """The changes that clean up devices after an interrupted OSD preparation.
 
     Devices that are selected now are left out, because they are prepared again.
     """
@@ -294,7 +297,7 @@ def _needs(context: Context, host: Host, present: Mapping[OsdId, str]) -> Iterat
         )
         restarts = _is_outdated(daemon, expected)
         if restarts and context.survey.selector(host) is None:
-            continue  # as in Rook, an OSD that left the manifest is neither changed nor removed
+            continue  # as in Rook, do not change or remove an OSD that the manifest omits
         if osd in rekeyed:
             stops = restarts or osd_keys.needs_consent(context, host, osd)
             yield Need(osd=osd, change=osd_keys.change(host, daemon), restarts=stops)
@@ -304,9 +307,9 @@ def _needs(context: Context, host: Host, present: Mapping[OsdId, str]) -> Iterat
 
 
 def _expected(context: Context, host: Host, daemon: Daemon) -> str:
-    """The record that the OSD should have.
+    """The configuration hash that the OSD `daemon` should have.
 
-    If it differs from the record that the OSD has, the OSD is set up again.
+    If the OSD's stored hash differs, the OSD is set up again.
     """
     kind = context.told_classes.get(OsdId(int(daemon.id)), osd_classes.REST)
     found = osd_record(context.spec, host, osd_classes.limits(context, host, kind))

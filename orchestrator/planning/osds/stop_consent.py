@@ -1,4 +1,4 @@
-"""Decides when a running OSD may stop. Usually Ceph must allow it.
+"""Decides when a running OSD may stop. Usually it must pass `ceph osd ok-to-stop`.
 
 If the manifest asks for it, all placement groups must be healthy too. If Ceph does not answer, no
 OSD is stopped. Even if Ceph allows more OSDs to stop, only those that wait for a restart are
@@ -18,12 +18,12 @@ HEALTHY_PGS = (
     r"^(active\+clean|active\+clean\+scrubbing|active\+clean\+scrubbing\+deep"
     r"|active\+clean\+snaptrim|active\+clean\+snaptrim_wait)$"
 )
-"""The states of healthy placement groups, as in Rook. They may be scrubbed or trimmed meanwhile."""
+"""The states of healthy placement groups, as in Rook. Scrubbing and snaptrim count as healthy."""
 
 SHOWN_STATES = 5
 
 FEW = 3
-"""With fewer OSDs, Ceph almost never agrees, so it is not asked. Rook does the same."""
+"""With fewer OSDs than this, `ok-to-stop` almost always fails, so it is skipped, as in Rook."""
 
 
 def pgmap(cluster: Cluster | None) -> Mapping[str, Any]:
@@ -77,9 +77,9 @@ def _states(pgmap: Mapping[str, Any]) -> str:
 class Consent:
     """The rules for restarts of OSDs.
 
-    `asked` says whether Ceph is asked first. At most `most` OSDs restart at once. If Ceph refuses
-    for longer than `patience` seconds, one OSD restarts anyway. If `patience` is None, that never
-    happens.
+    - `asked`: whether `ceph osd ok-to-stop` is checked first
+    - `patience`: after this many seconds of refusals, one OSD restarts anyway; None means never
+    - `most`: the maximum number of OSDs that restart in parallel
     """
 
     asked: bool = True
@@ -105,8 +105,8 @@ def consent(spec: CephClusterSpec, osds: int | None) -> Consent:
 class Batch:
     """The OSDs that restart now.
 
-    `consented` says whether Ceph has allowed their restart. If `asks` is true, Ceph must be asked
-    first. `refused` has Ceph's reason for each OSD that may not stop.
+    `consented` is true if the OSDs passed `ceph osd ok-to-stop`. `asks` is true if this check must
+    still run. `refused` has Ceph's reason for each OSD that failed the check.
     """
 
     osds: tuple[OsdId, ...] = ()
@@ -124,7 +124,7 @@ def next_batch(
     how: Consent,
     refused_seconds: float = 0.0,
 ) -> Batch:
-    """The OSDs that restart now: the first one that may stop, and others that may stop with it.
+    """Chooses the OSDs to restart now: the first group in `waiting` that passed `ok-to-stop`.
 
     An OSD that may not stop does not delay the others. If Ceph refuses all of them, the batch is
     empty. But if Ceph has refused for longer than the manifest allows, one OSD restarts anyway.
@@ -150,6 +150,6 @@ def _together(allowed: StopAnswer, waiting: Sequence[OsdId], most: int) -> tuple
 
 
 def asking_order(waiting: Sequence[OsdId], answers: Sequence[StopAnswer] | None) -> list[OsdId]:
-    """The order in which Ceph is asked about OSDs. OSDs that Ceph has refused come last."""
+    """Sorts `waiting` for the next `ok-to-stop` check. OSDs that Ceph has refused come last."""
     refused = {one.osd for one in answers or () if not one.ok}
     return sorted(waiting, key=lambda osd: osd in refused)

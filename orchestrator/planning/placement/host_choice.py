@@ -4,7 +4,7 @@ If the inventory has a group `mons`, `mgrs` or `osds`, these daemons only go to 
 the group, every host is possible. `spec.placement` excludes some of these hosts and gives the
 others a score (host_rules.py). The next daemon goes to the host with the fewest daemons of its
 type. If several hosts have the same number, the highest score decides. After that, mgrs prefer the
-hosts of mons. At last, the order in the inventory decides. So the same input always gives the same
+hosts of mons. Finally, the order in the inventory decides. So the same input always gives the same
 result.
 """
 
@@ -80,7 +80,7 @@ def next_names(count: int, taken: Collection[str]) -> tuple[str, ...]:
 
 
 def _is_letter(name: str) -> bool:
-    """Whether the id has only one or two letters.
+    """Whether `name` is a daemon id of one or two lowercase letters, such as `a` or `ab`.
 
     A longer id, such as `store`, is the name of a host.
     """

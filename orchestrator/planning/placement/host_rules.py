@@ -1,9 +1,9 @@
 """Decides whether a host may run a type of daemon, and gives the reason if it may not.
 
-A new daemon must meet all rules of Kubernetes. A running daemon leaves its host only if the host is
-not in the inventory's group, does not meet the required nodeAffinity, or has a taint with
-NoExecute. Rook would also move a daemon for such reasons. Some inventories have a group with a
-similar name, such as `ceph_osd` for `osds`. Such a group only matters for new daemons.
+A new daemon must meet all scheduling rules of Kubernetes. A running daemon leaves its host only if
+the host is not in the inventory's group, does not meet the required nodeAffinity, or has a taint
+with NoExecute. Rook would also move a daemon for such reasons. A group with a non-standard name,
+such as `ceph_osd` instead of `osds`, restricts only new daemons.
 """
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -67,7 +67,7 @@ class Rules:
 
     @cached_property
     def alike(self) -> tuple[str, ...]:
-        """Groups that are probably meant for this type of daemon, such as `ceph_osd` for `osds`.
+        """Inventory groups named like the group of this daemon type: `ceph_osd` for `osds`.
 
         New daemons only go to hosts in these groups.
         """
@@ -109,7 +109,7 @@ class Rules:
     def unfit(self, host: Host) -> str:
         """The reason why this host may not get a new daemon. Empty if it may.
 
-        The places of other daemons are not considered here.
+        Pod affinities and topology spread constraints are not checked here.
         """
         return (
             self.eviction(host)
@@ -124,7 +124,7 @@ class Rules:
 
     @cached_property
     def _among_others(self) -> bool:
-        """Whether the manifest has rules that depend on the places of other daemons."""
+        """Whether the manifest has pod affinity, pod anti-affinity or spread constraints."""
         return any(
             one.pod_affinity or one.pod_anti_affinity or one.topology_spread_constraints
             for one in self.spec.placement.values()
@@ -185,8 +185,8 @@ UNSCHEDULABLE = "node.kubernetes.io/unschedulable"
 def osd_refusal(spec: CephClusterSpec, host: Host) -> str:
     """The reason why this host may not get a new OSD. Empty if it may.
 
-    Both placements, `osd` and `prepareosd`, must allow the host. The places of other daemons do not
-    matter, because an OSD must be where its disk is.
+    Both placements, `osd` and `prepareosd`, must allow the host. Pod affinities and spread
+    constraints are ignored, because an OSD must be where its disk is.
     """
     always = spec.storage.schedule_always
     taints = [one for one in host.taints if not (always and one.key == UNSCHEDULABLE)]

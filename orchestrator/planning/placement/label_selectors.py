@@ -1,7 +1,7 @@
 """Compares labels with the requirements in a manifest, by the rules of Kubernetes.
 
-Requirements that Kubernetes would refuse, such as an unknown operator or an invalid number, are
-refused when the manifest is read. Here they match nothing.
+An invalid requirement, such as an unknown operator or a bad number, matches nothing here. The
+manifest validation rejects it earlier, as Kubernetes would.
 """
 
 import re

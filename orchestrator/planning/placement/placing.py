@@ -1,7 +1,7 @@
 """The placement of a type of daemon: its own placement, merged with `all` as in Rook.
 
-For mons and mgrs, each part of their own placement replaces the same part of `all`. Only the
-tolerations of both placements are added up. For OSDs, both placements count: a host must match the
+For mons and mgrs, the tolerations of both placements are combined. Every other field of their own
+placement replaces the same field of `all`. For OSDs, both placements count: a host must match the
 first terms of both node affinities. The preparation of disks has its own placement, `prepareosd`.
 With `storage.onlyApplyOSDPlacement`, `all` is ignored for OSDs and for the preparation.
 """
@@ -25,9 +25,10 @@ NONE = Placement()
 
 
 def of(spec: CephClusterSpec, kind: DaemonType) -> Placement:
-    """The placement of mons, of mgrs, or of OSDs that exist already.
+    """The placement for daemons of type `kind`.
 
-    Other daemons have no key in the placement of the CephCluster, so `all` does not count for them.
+    For mons, mgrs and existing OSDs, it is merged with `spec.placement.all`. Other daemon types
+    have no key in the CephCluster's placement, so `all` does not apply to them.
     """
     own = spec.placement.get(str(kind), NONE)
     if not kind.about.placement:
@@ -49,7 +50,7 @@ def _base(spec: CephClusterSpec) -> Placement:
 
 
 def merged(base: Placement, own: Placement) -> Placement:
-    """Merges two placements: each part of `own` replaces the same part of `base`.
+    """Merges two placements: each field that `own` sets replaces the same field of `base`.
 
     The tolerations of both are kept.
     """

@@ -1,8 +1,8 @@
 """Applies podAffinity and podAntiAffinity as the scheduler of Kubernetes does.
 
 A domain consists of all hosts with the same value for a topology key. For `kubernetes.io/hostname`,
-each host is its own domain. Anti-affinity works in both directions: if a daemon must be apart from
-others, new daemons cannot go near it either.
+each host is its own domain. Anti-affinity works in both directions: the rule of an existing daemon
+also keeps matching new daemons out of its domain.
 """
 
 from collections import Counter
@@ -18,12 +18,12 @@ Domain = tuple[str, str]
 """A topology key and its value."""
 
 HARD_WEIGHT = 1
-"""If an existing daemon must be near daemons like the new one, its host gets this many points."""
+"""The score that a domain gets if the required podAffinity of a pod in it matches the new pod."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Neighbours:
-    """Decides whether a new pod may be near the existing pods in `others`."""
+    """Checks pod affinity and anti-affinity between the new `pod` and the existing `others`."""
 
     pod: Pod
     others: Sequence[Placed]
@@ -39,11 +39,10 @@ class Neighbours:
         )
 
     def _missing_neighbour(self, labels: Labels) -> str:
-        """Says that the pod must be near a certain daemon, which is missing here.
+        """The reason why a host with `labels` fails the required podAffinity. Empty if it passes.
 
-        The text is empty if nothing is missing. Only daemons that match all terms count. If no host
-        has such a daemon yet, a pod that matches its own terms may go anywhere, because it is the
-        first of its group.
+        Only daemons that match all terms count. If no daemon matches yet, a pod that matches its
+        own terms may run anywhere, because it is the first of its group.
         """
         terms = required(self.pod.placement)
         if not terms:
@@ -97,9 +96,9 @@ class Neighbours:
         return found
 
     def _wishes(self, other: Pod) -> Iterator[tuple[PodAffinityTerm, int]]:
-        """The preferences that the new pod and the pod `other` have about each other.
+        """The affinity terms between the new pod and `other` that affect the score, with weights.
 
-        Each preference comes with its weight.
+        The terms of both pods count. Anti-affinity terms have negative weights.
         """
         for of, meant in ((self.pod, other), (other, self.pod)):
             for preferred, sign in _preferred(of.placement):

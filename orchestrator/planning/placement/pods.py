@@ -14,7 +14,7 @@ from orchestrator.planning.placement.label_selectors import Labels, selects
 
 HOSTNAME = "kubernetes.io/hostname"
 FILESYSTEM = "rook_file_system"
-"""This label of an MDS has the name of its filesystem. The id of the MDS begins with this name."""
+"""The label with the filesystem name of an MDS. The id of the MDS begins with that name."""
 NAMESPACE_NAME = "kubernetes.io/metadata.name"
 
 
@@ -111,10 +111,10 @@ def narrowed(
     equal: Collection[str],
     different: Collection[str] = (),
 ) -> LabelSelector:
-    """The selector with more conditions for the labels of other pods.
+    """Returns `selector` with one more expression for each label key in `equal` and `different`.
 
-    For labels in `equal`, other pods must have the same value as in `own`. For labels in
-    `different`, they must have another value.
+    For a key in `equal`, a pod must have the same value as the labels `own`. For a key in
+    `different`, a pod must not have that value.
     """
     added: list[Mapping[str, object]] = [
         {"key": key, "operator": operator, "values": (own[key],)}

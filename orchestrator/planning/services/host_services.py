@@ -42,7 +42,7 @@ FIELDS = {
 }
 WITH_KEYRING = (CRASH, EXPORTER)
 NAMESPACED = (CSI, BUDGETS, MONITORS, PRUNER)
-"""Kubernetes has each of these services only once in a namespace, not once for each node."""
+"""The services that exist once per Kubernetes namespace, instead of once per node."""
 
 PROGRAMS = {CRASH: "ceph-crash", EXPORTER: "ceph-exporter"}
 PERIODS = {"1h": "hourly", "24h": "daily", "1d": "daily", "": "daily"}
@@ -62,10 +62,10 @@ Work = tuple[Change, WantedService]
 
 
 def added(context: Context, steps: Sequence[Step]) -> tuple[Step, ...]:
-    """The steps of a plan, with the services that hosts need.
+    """Returns `steps`, plus the setup of host services such as the crash collector.
 
-    If the last step creates OSDs, it also sets up the services. Otherwise they get a step of their
-    own.
+    If the last step creates OSDs, it also sets up the services. Otherwise the services get a
+    separate step.
     """
     found = list(_needed(context, steps))
     if not found:
@@ -121,8 +121,8 @@ def _asked(context: Context, service: Service, *, present: bool) -> Iterator[Wan
 def _drivers(context: Context, *, present: bool) -> WantedService:
     """The wanted state of the service that creates Ceph users for CSI drivers.
 
-    The record does not depend on the type of new keys. So if only this type changes, existing keys
-    stay as they are.
+    The service's configuration hash omits the key type for new users. So a change of that type
+    alone does not replace existing keys.
     """
     spec, cluster = context.spec, context.facts.cluster
     one = wanted(spec, CSI, present=present)
@@ -135,8 +135,8 @@ def _drivers(context: Context, *, present: bool) -> WantedService:
 def next_look(context: Context) -> float | None:
     """Seconds until the PodDisruptionBudgets must be checked again. None if that is not needed.
 
-    When OSDs stop or come back, a pass starts at once. The check after this time finds all other
-    changes. Without it, a change that was missed could block evictions for ever.
+    A pass starts immediately when OSDs stop or come back. The timed check finds all other changes.
+    Without the timed check, a missed change could block evictions for ever.
     """
     if not context.spec.disruption_management.manage_pod_budgets:
         return None
@@ -152,7 +152,7 @@ def next_look(context: Context) -> float | None:
 def _budgets(drain: drains.Wanted) -> WantedService:
     """The wanted state of the PodDisruptionBudgets.
 
-    The record leaves out the domains in `released`, because they matter only once.
+    The configuration hash omits `drain.released`, because unsetting `noout` is a one-time action.
     """
     lasting = {name: value for name, value in drain.settings.items() if name != "released"}
     return WantedService(
@@ -165,7 +165,7 @@ def _budgets(drain: drains.Wanted) -> WantedService:
 
 
 def _hosts_with_daemons(context: Context, steps: Sequence[Step]) -> set[HostName]:
-    """Hosts that have daemons of the cluster, or will have some."""
+    """The hosts that have daemons of the cluster now, or get daemons in `steps`."""
     hosts = context.facts.hosts.values()
     known = (host for host in hosts if host.reachable or host.failed_in_run)
     found = {host.name for host in known if any(_is_ours(host, context))}
@@ -219,7 +219,7 @@ def _logrotate(spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
 
 
 def _csi(spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
-    """Says that the service `csi` is always wanted, and gives its settings.
+    """Returns True, because the service `csi` is always wanted, and the service's settings.
 
     The setting `users` says whether the service creates Ceph users for the CSI drivers.
     """
@@ -235,9 +235,9 @@ def _pruner(spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
 
 
 def _no_budgets(_spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
-    """Says that there should be no PodDisruptionBudgets.
+    """Returns `(False, {})`: no PodDisruptionBudgets are wanted.
 
-    This is only used if the manifest does not want them. Otherwise `_budgets` describes them.
+    Used only if `managePodBudgets` is off. If it is on, `_budgets` is used.
     """
     return False, {}
 
@@ -294,8 +294,8 @@ def _difference(service: Service, one: WantedService) -> tuple[Action, str] | No
 def _absent(service: Service, *, forbidden: bool) -> tuple[Action, str] | None:
     """What must be done to remove or disable a service. None if nothing must be done.
 
-    A service that this product has set up is removed. If `forbidden` is true, the crash collector
-    of Ceph's package is disabled. Otherwise a unit that somebody else has started stays.
+    A service that the orchestrator has set up is removed. The `ceph-crash` unit from Ceph's package
+    is disabled if `forbidden` is true. All other units are not touched.
     """
     if service.record:
         return (
@@ -308,7 +308,10 @@ def _absent(service: Service, *, forbidden: bool) -> tuple[Action, str] | None:
 
 
 def staying(service: Service, *, off: bool = False) -> str:
-    """Text for the removal of a service: which parts stay, because they were there before it."""
+    """Text for the plan that lists what is kept when `service` is removed.
+
+    Anything that existed before the orchestrator set up the service is kept.
+    """
     found = [one for one in service.stays if not off or one.startswith("/")]
     if not found:
         return ""
@@ -317,7 +320,7 @@ def staying(service: Service, *, off: bool = False) -> str:
 
 
 def notices(spec: CephClusterSpec, hosts: Sequence[Host]) -> Iterator[Reason]:
-    """Reports programs that services need, but that a host or the image for pods does not have."""
+    """Reports programs, such as `ceph-crash`, that are missing on a host or in the Ceph image."""
     lacking = [
         (host, PROGRAMS.get(service.name, service.name))
         for host in hosts
@@ -339,9 +342,9 @@ def notices(spec: CephClusterSpec, hosts: Sequence[Host]) -> Iterator[Reason]:
 
 
 def settings(spec: CephClusterSpec) -> dict[tuple[str, str], str]:
-    """The option that says after how long the mgr deletes reports of old crashes.
+    """The option that sets how long the mgr keeps crash reports.
 
-    It is empty if the manifest sets no time.
+    Empty if the manifest does not set `daysToRetain`, or disables the crash collector.
     """
     days = spec.crash_collector.days_to_retain
     if not days or spec.crash_collector.disable:

@@ -1,7 +1,7 @@
-"""Leaves out `csi.readAffinity` with a release of Ceph that would lose data.
+"""Ignores `csi.readAffinity` with Ceph 20.2.0, where the setting can cause data loss.
 
-With this setting, CSI drivers read from the nearest OSD. With Ceph 20.2.0, filesystems can lose
-data by that (https://tracker.ceph.com/issues/73997).
+The setting makes CSI drivers read from the nearest OSD. The bug affects CephFS:
+https://tracker.ceph.com/issues/73997
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -15,7 +15,7 @@ UNSAFE = "20.2.0"
 
 
 def applied(cluster: Mapping[str, Any], version: str) -> dict[str, Any]:
-    """The CephCluster, without this setting if `version` of Ceph is unsafe."""
+    """A copy of the CephCluster `cluster`, without `csi.readAffinity` if `version` is 20.2.0."""
     spec = cluster.get("spec") or {}
     csi = spec.get("csi") or {}
     if version != UNSAFE or "readAffinity" not in csi:
@@ -25,13 +25,13 @@ def applied(cluster: Mapping[str, Any], version: str) -> dict[str, Any]:
 
 
 def is_unsafe(cluster: Cluster) -> bool:
-    """Whether a daemon of the cluster runs the unsafe release."""
+    """Whether any daemon runs Ceph 20.2.0, where read affinity can cause data loss."""
     running = (text for versions in cluster.versions.values() for text in versions)
     return any(text.startswith(f"ceph version {UNSAFE} ") for text in running)
 
 
 def notices(spec: CephClusterSpec, hosts: Iterable[Host]) -> Iterator[Reason]:
-    """Says that the setting is left out."""
+    """Reports that `spec.csi.readAffinity` is ignored, because the image has Ceph 20.2.0."""
     if spec.csi.read_affinity.enabled and any(
         host.pods and host.ceph_version == UNSAFE for host in hosts
     ):

@@ -1,9 +1,9 @@
-"""Removes Ceph users that an interrupted preparation of OSDs has left.
+"""Removes temporary Ceph users that remain after an interrupted OSD preparation.
 
-A preparation creates two users, and removes them at the end. One of them, `client.bootstrap-osd`,
-may also belong to whoever made the cluster. So it is only touched if our own user exists too: a
-preparation creates both together, and removes ours last. If `client.bootstrap-osd` existed before
-the preparation, it is not removed, but gets its old caps back. The cluster has stored them.
+A preparation creates `client.bootstrap-osd` and `client.ceph-orchestrator-osd` together. At the
+end, it removes them in that order. Another tool may also own `client.bootstrap-osd`, so this user
+is touched only while `client.ceph-orchestrator-osd` exists. If `client.bootstrap-osd` existed
+before the preparation, it stays and gets its old caps back. The old caps are stored in the cluster.
 """
 
 from collections.abc import Iterator, Sequence
@@ -14,12 +14,11 @@ from orchestrator.planning.context import Context
 
 OURS = "client.ceph-orchestrator-osd"
 SHORT_LIVED = ("client.bootstrap-osd", OURS)
-"""The users that exist only during a preparation of OSDs, in the order in which they are removed.
-"""
+"""The temporary Ceph users of an OSD preparation, in the order of their removal."""
 
 
 def steps(context: Context, osd_steps: Sequence[OsdStep]) -> Iterator[ConfigStep]:
-    """One step that removes users which an interrupted preparation of OSDs has left.
+    """One step that removes the temporary Ceph users of an interrupted OSD preparation.
 
     There is no step if OSDs are created now, because their preparation removes these users at its
     end.

@@ -50,9 +50,7 @@ CAPS: Mapping[str, Mapping[str, str]] = {
     },
     **{str(kind): kind.about.caps for kind in DaemonType if kind.about.caps},
 }
-"""The caps that each user should have, by the user's name or the type of daemon. Rook sets the
-same.
-"""
+"""The wanted caps, by user name or by daemon type. Rook sets the same caps."""
 
 
 def drifted(facts: Facts, *, crashes: bool = False) -> Iterator[tuple[Change, User]]:
@@ -70,10 +68,10 @@ def drifted(facts: Facts, *, crashes: bool = False) -> Iterator[tuple[Change, Us
 
 
 def _is_enough(one: AuthEntity, wanted: Mapping[str, str]) -> bool:
-    """Whether the user has the right caps.
+    """Whether the Ceph user `one` has acceptable caps.
 
-    The caps must be equal to `wanted`. The crash collector is an exception: it may also have the
-    caps in Ceph's manual, or more caps than it needs.
+    For `client.crash`, each cap may be the one in `wanted`, `profile crash` (as in Ceph's manual),
+    or `allow *`. Every other user must have exactly the caps in `wanted`.
     """
     has, needs = _normal(one.caps), _normal(wanted)
     if one.entity != CRASH:
@@ -86,9 +84,9 @@ HANDING_IN = ("profile crash", "allow *")
 
 
 def _ours(facts: Facts) -> dict[str, Mapping[str, str]]:
-    """The right caps of each user that this product checks.
+    """The wanted caps of each Ceph user that the orchestrator manages.
 
-    These are the admin, the daemons on the hosts, and the services that this product has set up.
+    The result covers `client.admin`, the daemons on the hosts, and the services that we set up.
     """
     daemons: dict[str, Mapping[str, str]] = {
         kind.about.entity(daemon.id): kind.about.caps

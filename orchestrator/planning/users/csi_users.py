@@ -53,7 +53,7 @@ def key_type(spec: CephClusterSpec) -> str:
 
 
 def settings(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, object]:
-    """The settings that the Ansible role gets about the keys of CSI users."""
+    """The Ansible role's settings for the keys of CSI users."""
     return {
         "key_type": key_type(spec),
         "keys_renewed": spec.security.cephx.csi.key_type is not None,
@@ -62,11 +62,11 @@ def settings(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, object
 
 
 def _ciphers(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
-    """Types of keys that the mons must accept. Empty if nothing must change.
+    """The cephx key types that the mons must accept. Empty if nothing must change.
 
-    Rook makes the mons accept all types, unless the manifest lists some. Ceph shows a warning about
-    that, so this product does it only when a key must be created. If the mons already accept a
-    type, they keep accepting it, because somebody may have such a key.
+    If the manifest has no `allowedCiphers`, all types are allowed, as in Rook. That causes a health
+    warning, so it is done only when a key must be created. A type that the mons already accept is
+    never removed, because existing keys may use it.
     """
     listed = spec.security.cephx.allowed_ciphers or ()
     if not listed and not _makes_keys(spec, cluster):
@@ -138,8 +138,8 @@ def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
 def muted(spec: CephClusterSpec, facts: Facts) -> tuple[str, ...]:
     """Warnings that are muted because CSI drivers need keys of the type aes.
 
-    They are muted only if this product made the mons accept such keys. If the mons accepted them
-    before, somebody else has made that choice, and the warnings are shown.
+    They are muted only if the orchestrator enabled aes in the mons. If somebody else enabled aes
+    earlier, the warnings stay visible.
     """
     hosts, cluster = facts.hosts.values(), facts.cluster
     if spec.csi.skip_user_creation or key_type(spec) != AES or not any(map(_has_drivers, hosts)):
