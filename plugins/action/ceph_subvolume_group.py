@@ -1,6 +1,6 @@
 """Runs the module `ceph_subvolume_group`.
 
-If CEPH_ORCHESTRATOR_IN_PROCESS is set, a task on the local machine does not start another Python.
+If CEPH_ORCHESTRATOR_IN_PROCESS is set, a local task runs inside Ansible's worker process.
 """
 
 from __future__ import annotations

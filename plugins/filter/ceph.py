@@ -19,7 +19,7 @@ LOCATION = re.compile(r"[^=;,\s]+=[^=;,\s]+(?:[;,\s]+[^=;,\s]+=[^=;,\s]+)*")
 
 
 def crush_location(place: Any) -> str:  # noqa: ANN401 - an inventory may hold anything
-    """Check that Ceph can read this CRUSH location, and give the location unchanged.
+    """Check that Ceph can read this CRUSH location, and return the location unchanged.
 
     Raise an error if Ceph cannot read it, because OSDs would not start with it.
     """
@@ -30,7 +30,7 @@ def crush_location(place: Any) -> str:  # noqa: ANN401 - an inventory may hold a
 
 
 def mon_members(mons: Mapping[str, str] | Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
-    """Give each mon's id, name, host and addresses.
+    """Return each mon's id, name, host and addresses.
 
     Takes either a mapping of hosts to addresses or a list of mons. The mons of a mapping are named
     a, b, c and so on. Mons in a list have a name and either an `address` or Ceph's own `addrs`.
@@ -54,26 +54,26 @@ def addressed(
 
 
 def mon_host(members: Iterable[Mapping[str, Any]]) -> str:
-    """Give the value of Ceph's option `mon_host`: the addresses of all mons.
+    """Return the value of Ceph's option `mon_host`: the addresses of all mons.
 
-    If a mon does not use its new addresses yet, its field `heard` has the present ones. These are
-    then given instead. A mon without addresses is left out.
+    During an address change, a mon's field `heard` has the addresses that it still listens on.
+    `heard` then overrides `addrs`. A mon without addresses is left out.
     """
     listed = (member.get("heard") or member["addrs"] for member in members)
     return ",".join(addrs for addrs in listed if addrs)
 
 
 def monmap_arguments(members: Iterable[Mapping[str, Any]]) -> list[str]:
-    """Give the arguments with which monmaptool adds these mons."""
+    """Return the arguments with which monmaptool adds these mons."""
     return [word for member in members for word in ("--addv", str(member["name"]), member["addrs"])]
 
 
 def lowest_rank_last(monmap: str, mon: str) -> list[str]:
-    """Give the command that a new mon runs before its first start.
+    """Return the command that a new mon runs before its first start.
 
     If `mon` has the lowest rank in the file `monmap`, the command waits up to 10 seconds for the
-    other mons. A new cluster then elects its leader faster. For any other mon, the command ends at
-    once.
+    other mons. A new cluster then elects its leader faster. For any other mon, the command ends
+    immediately.
     """
     return mon_election.words(mon, monmap)
 
@@ -81,7 +81,7 @@ def lowest_rank_last(monmap: str, mon: str) -> list[str]:
 def daemon_descriptions(
     instances: Iterable[Mapping[str, Any]], description: Mapping[str, Any]
 ) -> list[dict[str, Any]]:
-    """Make a description of each daemon in `instances` from the common `description`.
+    """Build a description of each daemon in `instances` from the common `description`.
 
     `{id}` and other placeholders are replaced by the daemon's own values.
     """
@@ -113,8 +113,9 @@ def booting(
 ) -> list[dict[str, Any]]:
     """Add `booted_after` to each OSD, so that a later check can tell whether the OSD has restarted.
 
-    An OSD is ready only if it booted after this epoch of the OSD map. For a restarted OSD, this is
-    the epoch of its last boot before the restart. For all other OSDs it is -1, so any boot counts.
+    `booted_after` is an OSD map epoch: the OSD counts as ready only if it booted later. An OSD in
+    `restarted` gets the epoch of its previous boot, from `booted`. All other OSDs get -1, so any
+    boot counts.
     """
     epochs = {f"osd.{osd}": epoch for osd, epoch in (booted or {}).items()}
     last = {name: epochs.get(name, -1) for name in restarted}
@@ -128,9 +129,9 @@ def classed(
 ) -> list[dict[str, Any]]:
     """Add to each OSD the options that `classes` has for its device class.
 
-    The key "" in `classes` has the options for all other device classes. `known` maps an OSD's
-    number to the device class that Ceph has for the OSD. An OSD that is not in `known` counts with
-    its wanted class. If no class is wanted, the kind of disk decides: hdd or ssd.
+    `classes[""]` is the default for unlisted device classes. `known` maps OSD ids to their current
+    class in Ceph. For an OSD that is not in `known`, use its `device_class`, or else its disk type:
+    hdd or ssd.
     """
     if not classes:
         return [dict(osd) for osd in osds]
@@ -155,9 +156,9 @@ def with_keys(
 def with_objects(
     entries: Iterable[Mapping[str, Any]], daemons: Iterable[Mapping[str, Any]]
 ) -> list[dict[str, Any]]:
-    """Add to each entry the `object` of the daemon at the same place in `daemons`, if it has one.
+    """Copy the field `object`, if set, from `daemons[i]` to `entries[i]`. Return the new entries.
 
-    In Kubernetes, this object owns the daemon, such as the CephFilesystem of an MDS.
+    `object` is the Kubernetes resource that owns the daemon, such as the CephFilesystem of an MDS.
     """
     return [
         {**entry, **({"object": daemon["object"]} if daemon.get("object") else {})}
@@ -168,10 +169,11 @@ def with_objects(
 def for_users(
     secrets: Iterable[Mapping[str, Any]], keys: Mapping[str, Any]
 ) -> list[dict[str, Any]]:
-    """Put the users' keys into the Secrets. `keys` has them by the names that the Secrets give.
+    """Return `secrets`, with each user name in their `keys` field replaced by that user's key.
 
-    If a user has several keys, a Secret names one of them as `alice/access_key`. A Secret whose
-    user has no key is left out, because this user could not be made.
+    The parameter `keys` maps user names to keys. If a user has several keys, a name such as
+    `alice/access_key` selects one. A Secret is left out if a key is missing, which means that the
+    user could not be created.
     """
     known = dict(_named_keys(keys))
     return [
@@ -190,12 +192,12 @@ def _named_keys(keys: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 
 
 def absent_users(entities: Iterable[str]) -> list[dict[str, str]]:
-    """Give the list with which the module `ceph_auth` removes these users."""
+    """Return the `users` argument that makes the module `ceph_auth` remove `entities`."""
     return [{"entity": str(entity), "state": "absent"} for entity in entities]
 
 
 def absent_mons(names: Iterable[str]) -> list[dict[str, str]]:
-    """Give the list with which the module `ceph_mon` removes these mons from the monmap."""
+    """Return the `mons` argument that makes the module `ceph_mon` remove the mons `names`."""
     return [{"name": str(name), "state": "absent"} for name in names]
 
 
@@ -215,7 +217,7 @@ def with_secrets(
 
 
 def secret_value(secret: Mapping[str, str] | None, secrets: Mapping[str, Mapping[str, Any]]) -> str:
-    """Give the value to which a secret's `name` and `key` refer, or "" if no secret is given."""
+    """Look up the reference `secret` ({name, key}) in `secrets`. Return "" if `secret` is None."""
     return _text(secrets[secret["name"]][secret["key"]]) if secret else ""
 
 
@@ -233,15 +235,15 @@ def _text(value: Any) -> str:  # noqa: ANN401 - whatever YAML gave
 
 
 def restarted(modules: Iterable[str]) -> list[dict[str, Any]]:
-    """Give the list with which the Ansible module `ceph_mgr_module` restarts these mgr modules."""
+    """Return the `modules` argument that makes `ceph_mgr_module` restart the given mgr modules."""
     return [{"name": str(name), "enabled": True, "restart": True} for name in modules]
 
 
 def owned_by_nobody(settings: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
-    """Mark settings, so that the orchestrator does not record them as its own.
+    """Set `owned: false` on each setting, so that the orchestrator does not remove it later.
 
-    The orchestrator later removes only settings that it has recorded. The marked settings are those
-    with which a new cluster starts.
+    The orchestrator removes only settings that it owns. This filter is for the initial settings of
+    a new cluster.
     """
     return [{**setting, "owned": False} for setting in settings]
 
@@ -249,7 +251,7 @@ def owned_by_nobody(settings: Iterable[Mapping[str, Any]]) -> list[dict[str, Any
 def present_mons(
     members: Iterable[Mapping[str, Any]], names: Iterable[str]
 ) -> list[dict[str, str]]:
-    """Give the named mons with their addresses, in the form that the module `ceph_mon` takes."""
+    """Return the named mons with their addresses, in the form that the module `ceph_mon` takes."""
     wanted = set(names)
     return [
         {"name": str(mon["name"]), "state": "present", "addrs": mon["addrs"]}
@@ -259,14 +261,14 @@ def present_mons(
 
 
 def unit(kind: str, daemon_id: str) -> str:
-    """Give the name of a daemon's systemd unit."""
+    """Return the name of a daemon's systemd unit."""
     return daemon_types.of(kind).unit(str(daemon_id))
 
 
 def with_addrs(mons: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
-    """Add the field `addrs` to each mon: its addresses in Ceph's form.
+    """Add `addrs` to each mon: its address vector, such as `[v2:IP:3300,v1:IP:6789]`.
 
-    If the mon has no such addresses yet, they are made from its IP.
+    If a mon has no `addrs` yet, build the vector from its field `address`.
     """
     return [{**mon, "addrs": _addresses(mon)} for mon in mons]
 
@@ -275,7 +277,7 @@ _OWN = ("resources", "environment", "settings", "object")
 
 
 def _kept(instance: Mapping[str, Any]) -> dict[str, Any]:
-    """Give the values of `instance` that replace values of the common description."""
+    """Return the fields of the daemon `instance` that override the shared daemon description."""
     return {
         **({"record": str(instance["record"])} if instance.get("record") else {}),
         **{key: dict(instance[key]) for key in _OWN if instance.get(key)},

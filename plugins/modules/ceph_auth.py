@@ -169,8 +169,9 @@ def difference(
 ) -> list[Change]:
     """List the changes that give the users their wanted caps, or remove them.
 
-    `lent` has the former caps of users that got other caps for a while. Such a user is not removed,
-    but gets its former caps back. The order of caps does not matter.
+    `lent` has the original caps of users whose caps we changed temporarily. For a user in `lent`,
+    `state: absent` restores the original caps instead of removing the user. The order of caps does
+    not matter.
     """
     changes = []
     for user in users:
@@ -189,7 +190,7 @@ def difference(
 def lending(
     record: owned.Owned, current: Mapping[str, User], users: Sequence[Mapping[str, Any]]
 ) -> owned.Owned:
-    """Add to the record the present caps of users that will get other caps for a while."""
+    """Return a copy of `record` that saves the current caps of users who get temporary caps."""
     noted = owned.Owned(record.document())
     for user in users:
         entity, temporary = user["entity"], user["temporary"] and user["state"] == "present"
@@ -201,10 +202,10 @@ def lending(
 def returned(
     record: owned.Owned, users: Sequence[Mapping[str, Any]], new: Collection[str] = ()
 ) -> owned.Owned:
-    """Give the record as it must be after the changes.
+    """Return a copy of the ownership record, updated after the changes to `users`.
 
-    Users that are gone or have their former caps again are no longer in it. Users in `new` are
-    added if the task asks to note them.
+    Drop the users with `state: absent`: they were removed or got their original caps back. Add the
+    newly created users (`new`) that have the option `noted`.
     """
     left = owned.Owned(record.document())
     for user in users:
@@ -222,7 +223,7 @@ def _caps(user: Mapping[str, Any]) -> dict[str, str]:
 
 
 def apply(client: CephClient, changes: Sequence[Change]) -> dict[str, CephError]:
-    """Make the changes. Give the error for each user whose change the cluster refused."""
+    """Apply `changes`. Return the errors of the changes that Ceph refused, by user."""
     refused: dict[str, CephError] = {}
     answers = client.together([_command(change) for change in changes])
     for change, answer in zip(changes, answers):
@@ -247,7 +248,10 @@ def _command(change: Change) -> tuple[str, dict[str, Any]]:
 
 
 def _final(client: CephClient, change: Change, error: CephError) -> CephError | None:
-    """Try once more what may succeed a moment later. Give the error that is left."""
+    """Retry `change` if `error` means that the mons do not accept its key type yet.
+
+    Return None if a retry succeeds. Otherwise return the last error.
+    """
     if not cephx_keys.is_early(error):
         return error
     prefix, given = _command(change)
@@ -261,10 +265,11 @@ def _final(client: CephClient, change: Change, error: CephError) -> CephError | 
 def settled(
     client: CephClient, users: Sequence[Mapping[str, Any]], wanted: Sequence[str]
 ) -> tuple[Sequence[Mapping[str, Any]], list[str]]:
-    """Find the users' exact names, and the types of keys that the mons must accept.
+    """Return `users` with their current entity names, and the key types that the mons must allow.
 
-    For example, the user `client.x` may now have the name `client.x.1`. The list of types is empty
-    if the mons' setting is already right, or if this release of Ceph has only one type.
+    A key rotation can change a name, for example from `client.x` to `client.x.1`. The list of key
+    types is empty if `auth_allowed_ciphers` is already correct, or if this Ceph release has only
+    one type.
     """
     if not wanted and not any(user["key_type"] or user["generations"] for user in users):
         return users, []
@@ -321,9 +326,10 @@ def _accept(client: CephClient, ciphers: Sequence[str]) -> None:
 
 
 def _record(client: CephClient, users: Sequence[Mapping[str, Any]]) -> owned.Owned:
-    """Read our record from the cluster. Give an empty record if none of `users` needs it.
+    """Read the ownership record, in which the cluster stores which users we created or changed.
 
-    Most runs only check the users of daemons, which do not need the record.
+    If no user is `temporary`, `noted` or absent, skip the read and return an empty record. This is
+    the usual case, because most runs check only the users of daemons.
     """
     matters = any(user["temporary"] or user["noted"] or user["state"] == "absent" for user in users)
     return owned.read(client) if matters else owned.Owned()

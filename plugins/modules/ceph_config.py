@@ -114,9 +114,9 @@ class Setting(NamedTuple):
 
 
 class Wanted(NamedTuple):
-    """What is wanted for a setting. `value` is None if the setting must not exist.
+    """The desired state of one Ceph option. `value` is None if the option must not be set.
 
-    `hidden` marks a value that must not be shown, although the task does not call it a secret.
+    `hidden` masks the value in the output, even if the task does not set `secret`.
     """
 
     value: str | None
@@ -142,7 +142,7 @@ def observe(client: CephClient) -> dict[Setting, str]:
 
 
 def _section(entry: Mapping[str, Any]) -> str:
-    """Give the section in the form that `config set` takes, with the mask after a slash."""
+    """Return the section in the form that `config set` takes, with the mask after a slash."""
     mask = str(entry.get("mask") or "")
     return f"{entry['section']}/{mask}" if mask else str(entry["section"])
 
@@ -160,9 +160,9 @@ def wanted(entries: Sequence[Mapping[str, Any]]) -> Changes:
 
 
 def with_hidden(settings: Mapping[Setting, Wanted], record: owned.Owned) -> Changes:
-    """Mark the values that must not be shown, because they are or were secrets.
+    """Return `settings` with `hidden` set for each option that is or was a secret.
 
-    A secret is known by the option's name or from our record.
+    An option counts as a secret if its name suggests so, or if `record` lists it as a secret.
     """
     names = record.secret_names()
     return {
@@ -186,7 +186,7 @@ def _is_same(current: str | None, value: str | None) -> bool:
 
 
 def apply(client: CephClient, changes: Mapping[Setting, Wanted]) -> Failures:
-    """Try to make all changes. Give the error of each change that failed."""
+    """Try to make all changes. Return the error of each change that failed."""
     tried = ((setting, _failure(client, setting, wish)) for setting, wish in changes.items())
     return {setting: failure for setting, failure in tried if failure}
 
@@ -234,10 +234,10 @@ def claimed(
     changes: Changes,
     current: Mapping[Setting, str],
 ) -> None:
-    """Note in the record which settings will now be set, and their former values.
+    """Add the options that we are about to set, and their old values, to the ownership record.
 
-    A secret is noted even if the cluster already has it, because only the record can show later
-    that the secret is still the same.
+    Add secrets even if they do not change. Later runs need `record` to check that a secret is still
+    the same.
     """
     for setting, wish in settings.items():
         if wish.value is None or not wish.owned:
@@ -251,9 +251,10 @@ def claimed(
 def settled(
     record: owned.Owned, settings: Mapping[Setting, Wanted], stored: Mapping[Setting, str]
 ) -> None:
-    """Remove from the record the settings that no longer exist or are no longer ours.
+    """Update the ownership record after the settings were applied.
 
-    Note secrets in the form in which the cluster stores them.
+    Drop the options that were removed or that we no longer manage. For each secret, record a digest
+    of its value in `stored`, the config that was read back from Ceph.
     """
     for setting, wish in settings.items():
         given_back = wish.value is not None and not wish.owned
@@ -269,9 +270,9 @@ def disclaimed(
     current: Mapping[Setting, str],
     failures: Failures,
 ) -> None:
-    """Undo the record's entries for changes that the cluster refused.
+    """Roll back the entries in the ownership record for the changes that Ceph refused.
 
-    If it is unknown whether a change was made, its entry stays.
+    If the outcome of a change is unknown, its entry stays.
     """
     for setting, failure in failures.items():
         if failure.refused and setting in current:
@@ -326,9 +327,10 @@ def _recorded(
     settings: Mapping[Setting, Wanted],
     changes: Changes,
 ) -> tuple[bool, Failures]:
-    """Make the changes and update the record.
+    """Apply `changes`, and update the record of which options we manage.
 
-    Say whether the record lost any setting, and give the errors of changes that failed.
+    Return a flag and the errors by setting. The flag is true if the record needed an update after
+    the changes, for example to drop an option.
     """
     record = owned.Owned(before.document())
     claimed(record, settings, changes, current)

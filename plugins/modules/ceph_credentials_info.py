@@ -1,4 +1,4 @@
-"""Reads the keys with which applications reach the cluster."""
+"""Reads the keys of Ceph users and object store users, for use by applications."""
 
 from __future__ import annotations
 
@@ -88,7 +88,7 @@ def keys(client: CephClient, users: Sequence[str]) -> dict[str, dict[str, str]]:
 
 
 def of_store(user: Mapping[str, str]) -> dict[str, str]:
-    """Give the first key of an object store's user."""
+    """Return the first S3 access key and secret key of an object store user."""
     try:
         found = object_stores.ask(user["store"], ("user", "info", f"--uid={user['name']}"))["keys"]
     except HostError as error:

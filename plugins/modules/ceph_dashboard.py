@@ -100,7 +100,7 @@ _NOT_READY = (
 
 
 class Seen(NamedTuple):
-    """What the mons store for the dashboard.
+    """The dashboard's current state, read from the mons' config-key store.
 
     The mgr is not asked, because it may not answer yet.
     """
@@ -145,7 +145,7 @@ def difference(seen: Seen, wanted: Wanted) -> list[str]:
 
 
 def random_password() -> str:
-    """Make a random password, as long as Rook's.
+    """Generate a random password of 20 characters, the same length as in Rook.
 
     It has only letters and digits, so it needs no quotes in a shell or a file.
     """
@@ -191,11 +191,11 @@ def apply(
     tell: Callable[..., None],
     keep: Callable[..., None],
 ) -> None:
-    """Make the changes.
+    """Create the certificate, create the user or set the password, as listed in `changes`.
 
-    `tell` sends a command to the mgr, and `keep` stores the password in the cluster. A random
-    password is stored before the dashboard gets it, so that it is never lost. A password from the
-    task is stored afterwards, so that the cluster never stores one that the dashboard lacks.
+    `tell` sends a command to the mgr. `keep` saves the password in the cluster. A generated
+    password is saved first, so that it cannot be lost. A password from the task is saved only after
+    the dashboard has accepted it.
     """
     if "certificate" in changes:
         tell("dashboard create-self-signed-cert")

@@ -1,4 +1,4 @@
-"""Makes Ceph's filesystems and keeps their settings as wanted."""
+"""Creates, updates and removes CephFS filesystems."""
 
 from __future__ import annotations
 
@@ -167,9 +167,10 @@ def _kept(
     done: list[str],
     until: float | None,
 ) -> Iterator[str]:
-    """Make or change one filesystem, and add each command to `done`.
+    """Create or update one filesystem, and add each command to `done`.
 
-    Stop at the first command that fails, and report its error. If `until` is None, nothing is sent.
+    Stop at the first failure and yield its message. `until` is the deadline for an MDS to become
+    active. None means check mode: no command is sent.
     """
     try:
         for command in filesystems.commands(wanted, found.get(wanted["name"])):
@@ -189,9 +190,9 @@ def _removed(
     done: list[str],
     until: float | None,
 ) -> Iterator[str]:
-    """Delete a filesystem and its pools. Give the reason if it stays.
+    """Delete the filesystem `gone` and its pools. If that is not possible, yield the reason.
 
-    If `until` is None, nothing is sent.
+    Nothing is deleted if `gone["preserve"]` is true, or in check mode (`until` is None).
     """
     name = gone["name"]
     if gone["preserve"] and not found.get(name, {}).get("active"):
@@ -213,9 +214,11 @@ def _removed(
 
 
 def _contents(client: CephClient, found: Mapping[str, Any], until: float | None) -> str:
-    """List what is in a filesystem. Only an active MDS can tell.
+    """Describe the contents of the filesystem `found`. Return "" if it is empty.
 
-    A filesystem that no MDS ever served is empty. An earlier removal may have stopped the MDS.
+    This needs an active MDS, but an earlier removal attempt may have stopped all of them. In that
+    case, make the filesystem joinable and wait for an MDS. A filesystem that never had an MDS is
+    empty.
     """
     if not found["ranks"] and not _was_served(client, found["name"]):
         return ""
@@ -230,16 +233,13 @@ def _contents(client: CephClient, found: Mapping[str, Any], until: float | None)
 
 
 def _was_served(client: CephClient, name: str) -> bool:
-    """Say whether the MDS of a filesystem were stopped, as after `ceph fs set NAME down true`."""
+    """Whether the filesystem has stopped MDS ranks, as after `ceph fs set NAME down true`."""
     maps = [one["mdsmap"] for one in client.command("fs dump")["filesystems"]]
     return any(one["fs_name"] == name and one.get("stopped") for one in maps)
 
 
 def _served(client: CephClient, wanted: Mapping[str, Any], until: float) -> None:
-    """Wait until an MDS serves the filesystem.
-
-    Then make the group in which CSI keeps its volumes.
-    """
+    """Wait until an MDS serves the filesystem, then create the subvolume group `csi`."""
     while why := filesystems.waiting(wanted, observe(client).get(wanted["name"])):
         if time.monotonic() > until:
             raise CephError(errno.ETIMEDOUT, why)

@@ -68,7 +68,7 @@ if TYPE_CHECKING:
 
 
 def observe(client: CephClient) -> dict[str, bool]:
-    """Give the codes that are muted, and whether each mute is sticky."""
+    """Return the codes that are muted, and whether each mute is sticky."""
     health = client.command("status").get("health") or {}
     return {str(one["code"]): bool(one.get("sticky")) for one in health.get("mutes") or ()}
 
@@ -76,7 +76,7 @@ def observe(client: CephClient) -> dict[str, bool]:
 def difference(
     current: Mapping[str, bool], muted: Collection[str], unmuted: Collection[str]
 ) -> tuple[list[str], list[str]]:
-    """Give the codes to mute, and the codes to unmute."""
+    """Return the codes to mute, and the codes to unmute."""
     on = [code for code in muted if not current.get(code)]
     return on, [code for code in unmuted if code in current and code not in muted]
 
@@ -116,7 +116,8 @@ def _applied(
 ) -> None:
     """Mute the codes in `on`, and unmute the codes in `off`.
 
-    If the cluster refuses, the record keeps only the mutes that were really made.
+    If Ceph refuses a command, correct our ownership record: drop the new mutes that did not take
+    effect. Then raise the error.
     """
     try:
         apply(client, on, off)

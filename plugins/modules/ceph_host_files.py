@@ -159,15 +159,15 @@ def observe(fsid: str, given: list[daemon_description.Daemon]) -> State:
 
 
 def _keyrings() -> list[str]:
-    """List the keyrings of the cluster and of applications.
+    """List the paths of the cluster's keyrings and of application keyrings.
 
-    The list also has the file in which the applications' keyrings are recorded.
+    Also include our index file, which lists the application keyrings.
     """
     return [*file_paths.KEYRINGS, *client_keyrings.whole(), str(client_keyrings.RECORD)]
 
 
 def _clusters() -> Iterator[str]:
-    """Give the fsid of each cluster with data here, "" if it is unknown."""
+    """Yield the cluster fsid of each mon store and OSD on this host. An unknown fsid is ""."""
     yield from (store.fsid for store in mon_store.observe())
     for path in found_daemons.DATA.glob("osd/*/ceph_fsid"):
         with contextlib.suppress(OSError):
@@ -175,11 +175,11 @@ def _clusters() -> Iterator[str]:
 
 
 def difference(state: State, fsid: str, *, data: bool) -> Changes:
-    """Decide what to remove.
+    """Decide which files of the cluster `fsid` to remove from this host.
 
-    Keyrings and crash reports don't name their cluster, but ceph.conf does. If ceph.conf has no
-    fsid, the keyrings and crash reports count as ours, unless another cluster has data here. The
-    record of the lines that we wrote into ceph.conf stays as long as ceph.conf exists.
+    Keyrings and crash reports contain no fsid. They count as this cluster's if ceph.conf has
+    `fsid`. They also count if ceph.conf has no fsid and no other cluster has data here. The file
+    that tracks our lines in ceph.conf is removed only together with ceph.conf.
     """
     mine = state.whose == fsid or (not state.whose and not state.shared)
     left = conf_record.without(state.conf) if mine else state.conf

@@ -534,7 +534,7 @@ def _has_mon(found: Sequence[found_daemons.Daemon]) -> bool:
 
 
 def _unfinished(disks: Sequence[devices.Device]) -> list[dict[str, Any]]:
-    """List interrupted attempts to make an OSD, and mark the disks that show traces of them."""
+    """List interrupted OSD preparations, and set `unfinished` on the affected `disks`."""
     records = [record.result() for record in prepare_records.all_records()]
     begun = {uuid for record in records for uuid in record["uuids"]}
     for disk in disks:
@@ -586,10 +586,9 @@ def _cluster(
 
 
 def _keyrings(mon_id: str) -> list[tuple[str, str]]:
-    """List the keyrings with which the cluster can be asked.
+    """List the (user, keyring path) pairs to try when connecting to the cluster.
 
-    The keyring of client.admin comes first. The mon's own keyring is used if the first is not
-    valid.
+    client.admin comes first. The mon's own keyring is the fallback.
     """
     known = {
         "client.admin": ceph_install.ADMIN_KEYRING,

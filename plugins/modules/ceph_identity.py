@@ -1,4 +1,4 @@
-"""Writes a cluster's identity on a mon host before the first mon is made.
+"""Writes a cluster's fsid and keys on a mon host before the first mon is created.
 
 If the creation is interrupted, the next run continues with the same fsid and the same keys.
 """
@@ -57,7 +57,10 @@ def observe() -> dict[str, str]:
 
 
 def refusal(current: dict[str, str], fsid: str, keys: dict[str, tuple[str, str]]) -> str:
-    """Say which file has another fsid or key than the wanted one, without showing the key."""
+    """Return an error message if a file in `current` has a different fsid or key, else "".
+
+    The message never contains a key.
+    """
     held = ceph_conf.parse(current[cluster.CONF]).get("global", {}).get("fsid", "").lower()
     if held and held != fsid:
         return f"{cluster.CONF} belongs to the cluster {held}, not to {fsid}: refused"
@@ -70,9 +73,9 @@ def refusal(current: dict[str, str], fsid: str, keys: dict[str, tuple[str, str]]
 def wanted(
     current: dict[str, str], fsid: str, keys: dict[str, tuple[str, str]]
 ) -> list[managed_file.ManagedFile]:
-    """Give the files with their wanted content.
+    """Return ceph.conf, the admin keyring and the mon keyring, with their wanted content.
 
-    ceph.conf with the fsid is written first, because keyrings don't name their cluster.
+    ceph.conf comes first, because only its fsid shows which cluster the keyrings belong to.
     """
     admin, mon = keys[cluster.ADMIN_KEYRING], keys[cluster.MON_KEYRING]
     admin_text = keyring.render(*admin, dict.fromkeys(("mds", "mgr", "mon", "osd"), "allow *"))
@@ -88,7 +91,7 @@ def wanted(
 def _file(
     path: str, current: dict[str, str], users: list[tuple[str, str]], text: str
 ) -> managed_file.ManagedFile:
-    """Give the file with the new `text`, or with its present text if all keys in it are right."""
+    """Return the wanted keyring file: unchanged if it has the keys of all `users`, else `text`."""
     held = all(keyring.key_of(current[path], entity) == key for entity, key in users)
     return managed_file.ManagedFile(path, current[path] if held else text, 0o600)
 

@@ -1,4 +1,4 @@
-"""Finds out to which cluster a mon host belongs. This is asked before anything is made there."""
+"""Finds out which cluster a mon host belongs to, before anything is created on the host."""
 
 from __future__ import annotations
 
@@ -120,7 +120,7 @@ _MON_KEY_SECONDS = 5.0
 
 @dataclass(frozen=True)
 class Held:
-    """The identity that the host has, and where it was found."""
+    """The fsids and keys found on this host: in ceph.conf, mon stores, keyrings and OSDs."""
 
     conf_fsid: str = ""
     mons: tuple[mon_store.MonStore, ...] = ()
@@ -131,7 +131,7 @@ class Held:
 
     @property
     def places(self) -> dict[str, str]:
-        """Map each path that names a cluster to that cluster's fsid."""
+        """Map the paths of the mon stores and of ceph.conf to the fsid that each contains."""
         places = {mon.path: mon.fsid for mon in self.mons if mon.fsid}
         if self.conf_fsid:
             places[cluster.CONF] = self.conf_fsid
@@ -187,10 +187,10 @@ def _osd_fsids() -> tuple[str, ...]:
 
 
 def conflict(held: Held, wanted: str) -> str:
-    """Say why this host must not be changed, "" if it may be changed.
+    """Return an error message if this host may belong to a cluster other than `wanted`, else "".
 
-    It must not be changed if any part of it belongs to another cluster. A mon that cannot be read
-    is accepted if ceph.conf names the wanted cluster.
+    The fsids in ceph.conf and in the mon stores are checked. An unreadable mon store is an error
+    too, unless ceph.conf has the fsid `wanted`.
     """
     unread = [f"{mon.path}: {mon.problem}" for mon in held.mons if mon.problem]
     if unread and (not wanted or held.conf_fsid != wanted):

@@ -110,9 +110,9 @@ _EVERYBODY = 0o007
 
 
 def wanted(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
-    """Give the files with their wanted content.
+    """Return the keyring files with their wanted content.
 
-    If a file already has the right key, its other text stays too.
+    A file that already has the right key keeps its whole content.
     """
     return [_file(entry) for entry in entries if entry["state"] == "present"]
 
@@ -125,7 +125,7 @@ def _file(entry: dict[str, Any]) -> managed_file.ManagedFile:
 
 
 def shared(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
-    """Give the keyring files of applications, with their wanted content.
+    """Return the keyring files of applications, with their wanted content.
 
     Several users may be in one file. The file may belong to an application's account.
     """
@@ -144,7 +144,7 @@ def shared(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
 
 
 def notes(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
-    """Give the records of what was in the services' keyring files before we wrote them."""
+    """Return the files that record the original content of each service's keyrings."""
     kept = [entry for entry in entries if entry["state"] == "present"]
     found = [
         keyring_record.noted(
@@ -156,10 +156,10 @@ def notes(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
 
 
 def restored(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
-    """Give the keyring files that stay on the host when their service is removed.
+    """Return the keyring files that stay on the host when their service is removed.
 
-    These are files that somebody else made before us or has changed since. They get or keep the
-    text that this person wrote.
+    A keyring that existed before we wrote it gets its original content back. A keyring that
+    somebody edited afterwards keeps the edited content.
     """
     texts = {
         entry["path"]: keyring_record.without(entry["service"], entry["path"])
@@ -174,9 +174,10 @@ def restored(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
 
 
 def unwanted(entries: list[dict[str, Any]]) -> list[str]:
-    """List the files to remove.
+    """List the paths of the keyring files to remove.
 
-    The record about them stays until the service is gone, because this step may run again.
+    Our record of their original content stays until the service is removed, because this task may
+    run again.
     """
     staying = {file.path for file in restored(entries)}
     paths = [entry["path"] for entry in entries if entry["state"] == "absent"]

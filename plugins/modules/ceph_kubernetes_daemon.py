@@ -158,14 +158,14 @@ class Run:
 
 
 def address(daemon: Mapping[str, Any]) -> str:
-    """Give the IP of a mon from its addresses in Ceph's form."""
+    """Return a mon's IP address, from its setting `public_addrv` or else `public_addr`."""
     settings = daemon.get("settings") or {}
     found = _ADDRESS.search(str(settings.get("public_addrv") or ""))
     return found[1].strip("[]") if found else str(settings.get("public_addr") or "")
 
 
 class Keeper:
-    """Makes the daemons of one node match their descriptions."""
+    """Creates, updates and removes the Deployments of one node's Ceph daemons."""
 
     def __init__(self, parameters: Mapping[str, Any], *, check: bool) -> None:
         self._check, self._wait = check, float(parameters["wait"])
@@ -222,29 +222,32 @@ class Keeper:
             self._accepted()
 
     def _certified(self, daemon: Mapping[str, Any]) -> Mapping[str, Any]:
-        """Add the form of the certificate's Secret to the description of gateways with TLS."""
+        """Return `daemon`. For an RGW gateway with TLS, add the format of its TLS Secret."""
         name = kubernetes_rgw.certificate(daemon)
         secret = self._api.get("Secret", name) if name else None
         return kubernetes_rgw.certified(daemon, secret) if name else daemon
 
     def _may_go_on(self, daemon: Mapping[str, Any]) -> bool:
-        """Wait until the last changed daemon of an object runs again, before the next one stops.
+        """Whether `daemon` may be updated now. For MDS and RGW, first wait for earlier rollouts.
 
-        The daemons of an object replace each other. If the new pod does not run, the others stay as
-        they are.
+        MDS and RGW daemons provide failover for each other, so only one may stop at a time. Return
+        False if an earlier rollout does not finish in time.
         """
         if not self.run.rolling or daemon["type"] not in kubernetes_cluster.OF_OBJECTS:
             return True
         return kubernetes_api.until(self._settled, self._wait)
 
     def _beside(self, daemons: Sequence[Mapping[str, Any]]) -> None:
-        """Write what the daemons of each object share, and remove a budget that is not wanted."""
+        """Write the Services, ConfigMaps and disruption budgets of MDS and RGW daemons.
+
+        Delete a budget that is no longer wanted.
+        """
         objects = {(one["type"], one["object"]["name"]): one for one in daemons if "object" in one}
         for (kind, name), daemon in objects.items():
             version = self._api.newest(kubernetes_cluster.BUDGET)
             wanted = self._known.beside(daemon, version)
             for body in wanted:
-                # A ConfigMap is the user's once it is there.
+                # Never update an existing ConfigMap, because users may edit it.
                 if body["kind"] != "ConfigMap" or not self._is_there(body):
                     self._shared(body)
             budget = f"{kubernetes_cluster.app(kind)}-{name}"
@@ -260,7 +263,7 @@ class Keeper:
         return self._api.get(body["kind"], body["metadata"]["name"]) is not None
 
     def _dashboard_password(self) -> None:
-        """Make a random password for the dashboard, unless its Secret already exists."""
+        """Generate a random password for the dashboard, unless its Secret already exists."""
         if self._check or self._api.get("Secret", _DASHBOARD):
             return
         letters = string.ascii_letters + string.digits + "!#$%()*+,-./:;<=>?@[]^_|~"
@@ -282,7 +285,7 @@ class Keeper:
         live = self._api.get("Deployment", name)
         if kubernetes_cluster.is_left_alone(live) or self._is_held(daemon):
             return
-        if daemon["type"] == "mon":  # only a mon has a step that may refuse to start
+        if daemon["type"] == "mon":  # only a mon's init container may refuse the start
             self.run.mons.append(name)
         if live and kubernetes_adoption.is_strange(live):
             self._adopt(live, wanted, str(daemon["type"]))
@@ -311,22 +314,21 @@ class Keeper:
             (self.run.rolling if live else self.run.made).append(name)
 
     def _is_held(self, daemon: Mapping[str, Any]) -> bool:
-        """Say whether another Deployment shows that somebody is repairing this daemon."""
+        """Whether `daemon` is in maintenance: it has a Deployment labelled `do-not-reconcile`."""
         return (daemon["type"], str(daemon["id"])) in kubernetes_maintenance.told(self._api)
 
     def _adopt(self, live: dict[str, Any], wanted: dict[str, Any], kind: str) -> None:
-        """Mark the Deployment as ours. The next run notices what else must change."""
+        """Adopt Rook's Deployment `live` by annotating it. The next run applies other changes."""
         self.run.actions.append(f"adopt Deployment {wanted['metadata']['name']}")
         if not self._check:
             self._api.replace(kubernetes_adoption.adopted(live, wanted, kind))
 
     def _settled(self) -> bool:
-        """Say whether the module can stop waiting for the pods.
+        """Whether the module can stop waiting for the pods.
 
-        This is so when the new pods run and the old ones are gone, because only then may another
-        daemon be stopped. For a new mon, it is enough that the steps before its start are done:
-        Ceph soon shows whether the mon works, but its pod's probes show it much later. The wait
-        also ends if a daemon refuses to start.
+        Updated Deployments must be fully rolled out, because only then may another daemon stop. A
+        new mon only has to finish its init containers, because Ceph shows its health much sooner
+        than the pod's probes. The wait also ends if an init container refuses to start its daemon.
         """
         found = [live for name in self.run.rolling if (live := self._api.get("Deployment", name))]
         waiting = [live for live in found if not kubernetes_desired.rolled_out(live)]
@@ -339,9 +341,9 @@ class Keeper:
         return live is None or kubernetes_desired.begun(self._pods(live))
 
     def _accepted(self) -> None:
-        """Fail if a daemon refuses to start, and give the daemon's message.
+        """Raise HostError with the init container's message if a mon refuses to start.
 
-        Daemons whose Deployments were made by Rook are checked too.
+        This also checks mons that Rook created.
         """
         mons = [self._api.get("Deployment", name) for name in self.run.mons]
         refused = self._refusals([one for one in mons if one])
@@ -362,7 +364,7 @@ class Keeper:
             self._api, self._cluster, daemons, self._wait, check=self._check
         )
         if all(one["type"] in kubernetes_cluster.OF_OBJECTS for one in daemons):
-            return  # the node's own services belong to the CephCluster
+            return  # the crash collector and the exporter belong to the CephCluster
         self.run.actions += kubernetes_absence.beside(
             self._api, self._cluster, self._node, check=self._check
         )

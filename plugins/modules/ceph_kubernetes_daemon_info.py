@@ -53,9 +53,9 @@ _LINES = 3
 
 
 def words(pod: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    """Give the name of each container that does not run, and the reason.
+    """Yield (container name, reason) for each container of `pod` that is waiting or has failed.
 
-    A pod without a node has no containers yet. The reason is then given with an empty name.
+    For an unscheduled pod, yield the scheduler's reason with an empty name.
     """
     status = pod.get("status") or {}
     for condition in status.get("conditions") or []:

@@ -87,7 +87,7 @@ def stores(root: Path) -> list[Path]:
 
 
 def is_ours(store: Path, key: str) -> bool:
-    """Say whether a mon's store belongs to this cluster.
+    """Whether a mon's store belongs to this cluster.
 
     It does if its keyring has the mons' `key`, or if the store is empty. If `key` is "", a store
     with a keyring does not count as ours.
@@ -103,7 +103,7 @@ def _folders(home: Path) -> list[Path]:
 
 
 def _osds(home: Path, fsid: str) -> tuple[list[Path], list[Path]]:
-    """Give the folders of this cluster's OSDs, and the folders of other clusters' OSDs."""
+    """Return the folders of this cluster's OSDs, and the folders of other clusters' OSDs."""
     found = [path for path in _folders(home) if _OSD.fullmatch(path.name)]
     ours = [path for path in found if path.name.startswith(f"{fsid}_")]
     return ours, [path for path in found if path not in ours]

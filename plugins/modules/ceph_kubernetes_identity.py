@@ -1,4 +1,4 @@
-"""Writes a cluster's identity into its namespace, and gives each mon its address."""
+"""Writes a cluster's fsid and keys into its namespace, and assigns an address to each mon."""
 
 from __future__ import annotations
 
@@ -106,7 +106,10 @@ if TYPE_CHECKING:
 
 
 def refusal(stored: Mapping[str, Any] | None, parameters: Mapping[str, Any]) -> str:
-    """Say which fsid or key in the namespace is not the given one, without showing the key."""
+    """Return an error message if the Secret `stored` conflicts with `parameters`, else "".
+
+    The fsid and the keys are compared. The message never contains a key.
+    """
     held = kubernetes_identity.read_identity(stored)
     where = f"the Secret {kubernetes_identity.MON}"
     if held.fsid and held.fsid != parameters["fsid"].lower():
@@ -121,19 +124,18 @@ def refusal(stored: Mapping[str, Any] | None, parameters: Mapping[str, Any]) -> 
 
 
 class Writer:
-    """Writes objects. In check mode it only lists them."""
+    """Writes Kubernetes objects and lists them in `written`. In check mode, nothing is written."""
 
     def __init__(self, api: Api, *, check: bool) -> None:
         self._api, self._check = api, check
         self.written: list[str] = []
 
     def once(self, body: dict[str, Any], *, users: bool = False) -> None:
-        """Create an object, or add what an existing one lacks. Existing values never change.
+        """Create a Secret or ConfigMap, or add its missing data keys. Existing values never change.
 
-        An object that was restored by hand may have no owner. It then gets the cluster as its
-        owner, and is later removed with the cluster. A ConfigMap that Rook made gets the label
-        through which we notice changes. If `users` is true, the object belongs to the users, and a
-        missing owner or label is no reason to change it.
+        Also add a missing ownerReference, so that a manually restored object is deleted with the
+        cluster. Add our label to a ConfigMap from Rook, so that we notice its changes. `users=True`
+        means that users manage the object: a missing owner or label then causes no update.
         """
         live = self._api.get(body["kind"], body["metadata"]["name"]) or {}
         held = live.get("data") or {}
@@ -153,7 +155,7 @@ class Writer:
     def config(self, body: dict[str, Any]) -> None:
         """Write the Secret with the mons' addresses if it must change.
 
-        Another order of the addresses is not a change.
+        A different order of the addresses is not a change.
         """
         live = self._api.get("Secret", body["metadata"]["name"])
         held, wanted = kubernetes_identity.values(live), kubernetes_identity.values(body)
@@ -166,7 +168,7 @@ class Writer:
 
 
 def _unmarked(live: Mapping[str, Any], body: Mapping[str, Any]) -> bool:
-    """Say whether an object lacks the owner or a label that our objects have.
+    """Whether `live` lacks the ownerReference or a label that the wanted object `body` has.
 
     The labels of Secrets don't count, because Rook restarts a daemon when its Secret changes.
     """
@@ -183,7 +185,10 @@ def addressed(
     mons: Sequence[Mapping[str, Any]],
     known: kubernetes_identity.MonMap,
 ) -> dict[str, Mon]:
-    """Give each mon with its address. On the pod network this is the address of its Service."""
+    """Return the mons with their addresses, by name.
+
+    On the pod network, create or update each mon's Service, and use its ClusterIP as the address.
+    """
     nodes = api.nodes(cluster.hostname_label)
     found = {}
     for mon in mons:

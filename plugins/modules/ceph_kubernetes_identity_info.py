@@ -1,4 +1,4 @@
-"""Finds out to which cluster a namespace belongs. This is asked before anything is made there."""
+"""Finds out which cluster a Kubernetes namespace belongs to, before anything is created in it."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
-"""Records in the namespace that mons are in quorum.
+"""Records that mons have reached quorum, by raising maxMonId in the mon endpoints ConfigMap.
 
-From then on, the namespace contains a cluster that must be protected.
+Later runs then know that the namespace has an existing cluster, which they must protect.
 """
 
 from __future__ import annotations

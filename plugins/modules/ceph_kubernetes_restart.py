@@ -1,4 +1,4 @@
-"""Restarts Ceph daemons in Kubernetes: it deletes their pods, and the Deployments make new ones."""
+"""Restarts Ceph daemons in Kubernetes by deleting their pods, which the Deployments recreate."""
 
 from __future__ import annotations
 
@@ -94,7 +94,7 @@ def _is_new(
     names: Sequence[tuple[str, str]],
     old: set[str],
 ) -> bool:
-    """Say whether the old pods are gone and every Deployment has a new pod that runs."""
+    """Whether the old pods are gone and every Deployment has a new pod that runs."""
     for name in names:
         if old & {one["metadata"]["name"] for one in _pods(api, cluster, *name)}:
             return False

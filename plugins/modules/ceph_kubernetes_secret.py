@@ -1,4 +1,4 @@
-"""Stores users' keys as Secrets for applications without showing them."""
+"""Stores the keys of Ceph users in Secrets for applications. The output never shows a key."""
 
 from __future__ import annotations
 
@@ -97,7 +97,7 @@ if TYPE_CHECKING:
 
 
 class Secrets:
-    """Writes and removes Secrets, and notes what it did and what it could not do."""
+    """Writes and removes Secrets. The results are in `written`, `removed` and `failures`."""
 
     def __init__(self, cluster: kubernetes_cluster.Cluster, *, check: bool) -> None:
         self._cluster, self._check = cluster, check

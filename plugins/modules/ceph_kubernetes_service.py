@@ -98,7 +98,7 @@ if TYPE_CHECKING:
 
 
 class Keeper:
-    """Makes the services of one node match the manifest."""
+    """Creates, updates and removes one node's helper services, such as the crash collector."""
 
     def __init__(self, parameters: Mapping[str, Any], *, check: bool) -> None:
         self._check, self._node = check, str(parameters["node"])
@@ -128,10 +128,10 @@ class Keeper:
             self._kept(wanted)
 
     def _clients(self, record: str) -> None:
-        """Write the objects from which clients learn the mons' addresses.
+        """Publish the mon addresses in the EndpointSlices, the CSI resources and the CSI ConfigMap.
 
-        The object that has our record is written last. If this work is interrupted, the record is
-        therefore not up to date, and the next run does the work again.
+        The ConfigMap is written last, because its `record` annotation marks the work as done. So
+        after an interruption, the next run repeats the work.
         """
         stored = self._api.get("ConfigMap", kubernetes_identity.ENDPOINTS) or {}
         mons = kubernetes_identity.read_map(stored.get("data"))
@@ -149,10 +149,10 @@ class Keeper:
         self._kept(kubernetes_csi.config(self._cluster, listed, record, live))
 
     def _budgets(self, asked: Mapping[str, Any], record: str) -> None:
-        """Write the disruption budgets that protect OSDs, then remove the other budgets of OSDs.
+        """Write the wanted PodDisruptionBudgets for OSDs, then delete the obsolete ones.
 
-        The object that has our record is written last. If this work is interrupted, the record is
-        therefore not up to date, and the next run does the work again.
+        The drain state ConfigMap is written last, because its `record` annotation marks the work as
+        done. So after an interruption, the next run repeats the work.
         """
         version = self._api.newest(kubernetes_cluster.BUDGET)
         wanted = kubernetes_budgets.budgets(self._cluster, version, asked)
@@ -183,10 +183,11 @@ class Keeper:
             self._api.ensure(wanted, keep=_KEPT.get(kind, ()))
 
     def absent(self, name: str) -> None:
-        """Remove a service from this node. On the last node, also remove what all nodes share.
+        """Remove the helper service `name`, such as the metrics exporter, from this node.
 
-        The node's own Deployment is removed first. If two nodes do this at the same time, at least
-        one of them then sees that no other node is left.
+        If no other node runs it, also delete its Kubernetes Service. The Deployment is deleted
+        before that check. So if the last two nodes run in parallel, at least one of them deletes
+        the Service.
         """
         if name == kubernetes_budgets.NAME:
             self._no_budgets(set())

@@ -89,7 +89,7 @@ if TYPE_CHECKING:
 
 
 class Locks:
-    """The lock on a cluster: a file on this host and, if asked for, an entry in the mons' store."""
+    """The cluster lock: a file on this host, and optionally an entry in the config-key store."""
 
     def __init__(self, mine: Claim, store: claims.Store | None) -> None:
         self._here = locks.HostStore(locks.FILE)
@@ -97,16 +97,16 @@ class Locks:
         self.mine = mine
 
     def observe(self) -> dict[str, Claim]:
-        """Read who holds the lock or asks for it. Map the id of each claim to the claim."""
+        """Return all claims by id. A claim shows that somebody holds or requests the lock."""
         here = self._here.claim()
         stored = self._store.claims() if self._store else {}
         return {**stored, **({here.id: here} if here else {})}
 
     def take(self) -> Claim | None:
-        """Take the lock on this host and, if asked for, in the mons' store.
+        """Acquire the lock on this host, and in the config-key store if that is in use.
 
-        If somebody else's claim blocks the lock in one of these places, give that claim and do not
-        keep the lock.
+        Return None on success. If another claim blocks either lock, hold neither and return that
+        claim.
         """
         with self._here.alone():
             found = self._here.claim()
@@ -136,10 +136,10 @@ class Locks:
 
 @contextmanager
 def opened(parameters: Mapping[str, Any], *, check: bool) -> Iterator[Locks]:
-    """Give the lock, with a connection to the cluster if the lock is also in the mons' store.
+    """Yield the `Locks`, connected to Ceph if the option `in_cluster` is true.
 
-    If this host lacks the files for a connection, check mode and the release of the lock use only
-    the file on this host.
+    Exception: if this host lacks the files to connect, check mode and `state: absent` use only the
+    local lock file.
     """
     mine = claims.Claim(parameters["owner"], parameters["id"], parameters["seconds"], 0.0)
     optional = check or parameters["state"] == "absent"
@@ -151,7 +151,7 @@ def opened(parameters: Mapping[str, Any], *, check: bool) -> Iterator[Locks]:
 
 
 def difference(seen: Mapping[str, Claim], mine: Claim, state: str, now: float) -> dict[str, str]:
-    """Name the lock's owner before and after the task.
+    """Return the lock's owner before and after the task.
 
     Both names are the same if the lock keeps its owner.
     """
@@ -183,10 +183,7 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
 
 
 def _held(holder: Claim | None) -> bool:
-    """Say whether somebody else really has the lock.
-
-    `holder` may also be somebody who has only asked for the lock, and may still step back.
-    """
+    """Whether `holder` has acquired the lock. False if it has only requested the lock."""
     return holder is not None and holder.held
 
 

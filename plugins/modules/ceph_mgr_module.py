@@ -141,7 +141,7 @@ def difference(current: Modules, wanted: Sequence[Mapping[str, Any]]) -> dict[st
 
 
 def misplaced(current: Modules, wanted: Sequence[Mapping[str, Any]]) -> list[str]:
-    """Name the modules that must be restarted: on request, or because they have a wrong address."""
+    """List the mgr modules to restart: those with `restart` set, and those serving a wrong URL."""
     on = [module for module in wanted if module["enabled"] and module["name"] in current.enabled]
     return [str(module["name"]) for module in on if _must_restart(current, module)]
 
@@ -160,9 +160,9 @@ def _is_at(url: str, place: Mapping[str, Any]) -> bool:
 
 
 def settled(client: CephClient, wanted: Sequence[Mapping[str, Any]]) -> Modules:
-    """Wait a few seconds until every module has the right address, and give the modules' state.
+    """Wait a few seconds for the mgr modules to serve the wanted URLs. Return their state.
 
-    The wait is useful because some modules correct their address themselves.
+    Some modules move to a new URL without a restart.
     """
     until = time.monotonic() + _MOVING_SECONDS
     current = observe(client)
@@ -177,7 +177,7 @@ def _moving(wanted: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
 
 
 def restart(client: CephClient, names: Sequence[str], before: Modules, *, patience: float) -> None:
-    """Turn modules off, wait until the mgr has noticed, turn them on again and wait for them."""
+    """Restart the mgr modules `names` by disabling and enabling them. Wait after each step."""
     for name in names:
         client.command("mgr module disable", module=name)
     until = time.monotonic() + _MOVING_SECONDS
@@ -191,13 +191,13 @@ def restart(client: CephClient, names: Sequence[str], before: Modules, *, patien
 
 
 def _back(client: CephClient, names: Sequence[str], before: Modules) -> bool:
-    """Say whether a mgr is active and the modules have their addresses again."""
+    """Whether a mgr is active and the restarted modules `names` publish their URLs again."""
     now = observe(client)
     return now.available and all(name in now.services for name in names if name in before.services)
 
 
 def _unnoticed(client: CephClient, names: Sequence[str], before: Modules) -> bool:
-    """Say whether the mgr still runs the modules that were turned off.
+    """Whether the mgr still runs the modules that were turned off.
 
     When the mgr notices the change, it restarts with a new id.
     """
@@ -233,9 +233,9 @@ def _enable(client: CephClient, name: str, until: float) -> None:
 
 
 def _known(client: CephClient, name: str, *, last: bool) -> bool:
-    """Turn the module on, and say whether the mgr knows it.
+    """Enable the mgr module `name`. Return False if the mgr does not know the module yet.
 
-    On the last try an unknown module is an error.
+    If `last` is true, raise CephError instead of returning False.
     """
     try:
         client.command("mgr module enable", module=name)

@@ -159,7 +159,7 @@ def difference(current: Members, mons: Sequence[Mapping[str, Any]]) -> Changes:
 
 
 def refusal(current: Members, changes: Changes) -> str:
-    """Say why the changes are not allowed, "" if they are."""
+    """Return why the changes are not allowed, or "" if they are."""
     return _refused_removal(current, changes.removals) or _refused_restart(current, changes)
 
 
@@ -180,7 +180,7 @@ def _refused_removal(current: Members, removals: Sequence[str]) -> str:
 
 
 def _refused_restart(current: Members, changes: Changes) -> str:
-    """Say why the mons' addresses must not change now. Give "" if they may change.
+    """Return why the mons' addresses must not change now. Return "" if they may change.
 
     A mon restarts when its addresses change, so all mons must be in quorum before that.
     """
@@ -194,9 +194,10 @@ def _refused_restart(current: Members, changes: Changes) -> str:
 def apply(
     client: CephClient, changes: Changes, current: Members, seconds: float
 ) -> tuple[list[str], list[str]]:
-    """Make the changes.
+    """Remove mons and change mon addresses, one mon at a time.
 
-    Name the mons that got new addresses, and a mon that is not back in time.
+    Stop if a mon with new addresses does not rejoin the quorum in time. Return two lists: the mons
+    that got new addresses, and the mon that did not rejoin, if any.
     """
     staying, done = set(current.quorum), []
     for name in changes.removals:
@@ -216,7 +217,7 @@ def _settled(
 ) -> int:
     """Change the monmap, which starts an election, and wait until `voters` are in the new quorum.
 
-    Give the epoch of the election before the change.
+    Return the epoch of the election before the change.
     """
     before = int(client.command("quorum_status")["election_epoch"])
     try:
@@ -232,7 +233,10 @@ def _settled(
 
 
 def _missing(client: CephClient, before: int, voters: set[str], seconds: float) -> list[str]:
-    """Wait for a new election, and name the `voters` that are not in quorum when the time is up."""
+    """Wait up to `seconds` for `voters` to be in quorum after a new election.
+
+    `before` is the old election epoch. Return what is still missing, such as `mon.a`, or [].
+    """
 
     def look() -> readiness.Look:
         try:

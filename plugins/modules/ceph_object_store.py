@@ -1,4 +1,4 @@
-"""Makes the realm, zone group and zone of object stores, and keeps them as wanted."""
+"""Creates, updates and removes the realm, zone group and zone of object stores."""
 
 from __future__ import annotations
 
@@ -134,9 +134,9 @@ def _new(store: Mapping[str, Any]) -> Iterator[str]:
 def _kept(
     store: Mapping[str, Any], there: Collection[str], done: list[str], *, check: bool
 ) -> Iterator[str]:
-    """Make what the object store lacks, and add each command to `done`.
+    """Create or update the store's realm, zone group and zone. Add each command to `done`.
 
-    Stop at the first failure and report it.
+    Stop at the first failure and yield its message.
     """
     name = store["name"]
     missing = object_stores.missing_pools(store, there)
@@ -158,9 +158,9 @@ def _kept(
 def _removed(
     client: CephClient, store: Mapping[str, Any], done: list[str], *, check: bool
 ) -> Iterator[str]:
-    """Remove a store without buckets, and add each command to `done`.
+    """Remove an object store unless it has buckets. Add each command to `done`.
 
-    Stop at the first failure and report it.
+    Stop at the first failure and yield its message.
     """
     name = store["name"]
     try:

@@ -1,4 +1,4 @@
-"""Makes the users of object stores, and keeps their settings as wanted."""
+"""Creates, updates and removes the users of object stores."""
 
 from __future__ import annotations
 
@@ -163,9 +163,9 @@ def _kept(
     *,
     check: bool,
 ) -> Iterator[str]:
-    """Make or change one user, and add each command to `done`.
+    """Create or update one user, and add each command to `done`.
 
-    Stop at the first failure and report it.
+    Stop at the first failure and yield its message.
     """
     name, store = user["name"], user["store"]
     there = pools.get(f"{store}.rgw.meta")
@@ -178,7 +178,7 @@ def _kept(
                 object_stores.send(store, words)
             done.append(_shown(user, words))
         if not check and user["record"]:
-            # Users are stored in this pool. If it is made again, the record is no longer valid.
+            # Include the id of the users' pool, so that recreating the pool invalidates the record.
             made_objects.keep(client, KIND, f"{store}/{name}", f"{user['record']}-{there}")
     except (CephError, HostError) as error:
         yield f"user {name} of object store {store}: {error}"
@@ -192,9 +192,10 @@ def _removed(
     *,
     check: bool,
 ) -> Iterator[str]:
-    """Remove a user who has no buckets, and our record of the user.
+    """Remove an object store user unless it owns buckets. Also delete our record of the user.
 
-    Without the store's pools, there is no user. `radosgw-admin` would then make these pools.
+    If the store's metadata pool is missing, the user cannot exist. `radosgw-admin` is then not run,
+    because it would create the store's pools.
     """
     name, store = user["name"], user["store"]
     try:
@@ -214,9 +215,9 @@ def _removed(
 
 
 def _found(user: Mapping[str, Any]) -> Mapping[str, Any] | None:
-    """Read the user's present settings, None if the user does not exist.
+    """Read the user's current settings, or None if the user does not exist.
 
-    The result contains the user's keys, so only `object_users` gets it.
+    The result contains the user's secret keys. Pass it only to `object_users`.
     """
     try:
         found: Mapping[str, Any] = object_stores.ask(

@@ -1,4 +1,4 @@
-"""Makes OSDs on blank devices of a host, refuses all other devices, and lists the host's OSDs."""
+"""Creates OSDs on a host's blank devices, refuses all other devices, and lists the host's OSDs."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Sets the CRUSH device class of OSDs whose present class is not the wanted one."""
+"""Sets the CRUSH device class of OSDs whose current class is not the wanted one."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ if TYPE_CHECKING:
 
 
 def difference(current: Mapping[int, str], osds: Sequence[Mapping[str, Any]]) -> dict[int, str]:
-    """Give the wanted device class of each OSD whose present class is another one.
+    """Map OSD ids to the wanted device class, for the OSDs whose class must change.
 
     OSDs that are not in the CRUSH map are left out, because they cannot have a class.
     """

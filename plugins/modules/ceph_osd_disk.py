@@ -1,4 +1,4 @@
-"""Clears the disks of one cluster's OSDs, and no other disks."""
+"""Wipes the disks of one cluster's OSDs, and no other disks."""
 
 from __future__ import annotations
 
@@ -120,10 +120,10 @@ def observe(owner: sanitize.Owner, devices: Sequence[str]) -> list[sanitize.Verd
 
 
 def owner_of(fsid: str) -> sanitize.Owner:
-    """Say which labels on disks may be cleared: those with our fsid, or with a uuid in our records.
+    """Return the ids that mark a disk as this cluster's: `fsid` and the recorded OSD uuids.
 
-    An interrupted preparation may have left a label without an fsid. Our records have the uuid in
-    this label.
+    Only disks with a matching BlueStore label may be wiped. The uuids are needed because an
+    interrupted OSD preparation can leave a label without an fsid.
     """
     records = [record for record in prepare_records.all_records() if record.fsid == fsid]
     return sanitize.Owner(fsid, frozenset(uuid for one in records for uuid in one.uuids()))
@@ -150,7 +150,7 @@ def of_volumes(uuids: Sequence[str], fsid: str, known: Sequence[lvm_list.LvmOsd]
 def apply(
     verdicts: Sequence[sanitize.Verdict], owner: sanitize.Owner, way: sanitize.Way
 ) -> list[Done]:
-    """Clear all disks of the host at the same time, because large ones take long."""
+    """Wipe the disks that `verdicts` approves. Work in parallel, because large disks are slow."""
     with ThreadPoolExecutor(max_workers=_AT_ONCE) as pool:
         return list(pool.map(lambda verdict: _cleared(verdict, owner, way), verdicts))
 
@@ -183,11 +183,10 @@ def _zapped(osd: lvm_list.LvmOsd, way: sanitize.Way) -> Done:
 
 
 def _refuse_running(osd: lvm_list.LvmOsd) -> None:
-    """Fail if the OSD runs.
+    """Raise HostError if the OSD is running.
 
-    ceph-volume does not check this here, because it would need the OSD's number and gets only the
-    uuid. Our check also works for an encrypted OSD. Such an OSD opens a mapped device and not its
-    volume, but the kernel then keeps the volume in use.
+    ceph-volume checks this only when it gets an OSD id, and we pass the uuid. This check also works
+    for an encrypted OSD, because its dm-crypt device keeps the logical volume in use.
     """
     try:
         paths = filter(None, (osd.path, osd.db, osd.wal))

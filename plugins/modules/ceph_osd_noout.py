@@ -1,4 +1,4 @@
-"""Sets and removes the flag noout on parts of the CRUSH map."""
+"""Sets and unsets the flag noout on CRUSH buckets, such as hosts."""
 
 from __future__ import annotations
 
@@ -69,7 +69,7 @@ class Changes(NamedTuple):
 
 
 def observe(client: CephClient) -> set[str]:
-    """Name the parts of the CRUSH map that have the flag noout."""
+    """Return the names of the CRUSH buckets that have the flag noout."""
     flags: Mapping[str, Any] = client.command("osd dump").get("crush_node_flags") or {}
     return {name for name, held in flags.items() if _FLAG in held}
 

@@ -1,4 +1,4 @@
-"""Asks Ceph right before a stop whether OSDs may be stopped together."""
+"""Asks Ceph whether a group of OSDs is safe to stop. Runs just before the OSDs are stopped."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Keeps OSDs of older releases out of a cluster."""
+"""Raises `require-osd-release`, so that OSDs of older Ceph releases cannot join the cluster."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ def observe(client: CephClient) -> str:
 
 
 def difference(current: str, wanted: str) -> bool:
-    """Say whether the required release must be raised.
+    """Whether the required release must be raised.
 
     The names of Ceph's releases are in alphabetical order, so they can be compared as text.
     """

@@ -89,12 +89,12 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 
-_SAME = 1e-4  # Ceph stores both as fractions of 65536
+_SAME = 1e-4  # Ceph stores weights and affinities in steps of 1/65536
 
 
 @dataclass(frozen=True)
 class Current:
-    """The present weights of OSDs in the CRUSH map, and the affinity of each OSD."""
+    """The current weights of OSDs in the CRUSH map, and the affinity of each OSD."""
 
     weights: Mapping[int, float]
     affinities: Mapping[int, float]
@@ -102,7 +102,7 @@ class Current:
 
 @dataclass(frozen=True)
 class Changes:
-    """The values to set, by the OSD's number.
+    """The CRUSH weights and primary affinities to set, by OSD id.
 
     `weights` has all weights to set. `placed` has only the weights of OSDs that are already in the
     CRUSH map.
@@ -131,7 +131,7 @@ def difference(
 ) -> Changes:
     """Choose the weights and affinities to set.
 
-    OSDs that Ceph does not know are left out, because the command would create them.
+    OSDs that Ceph does not know are skipped, because setting a weight would create them.
     """
     known = [osd for osd in osds if osd["id"] in current.affinities]
     affinities = {

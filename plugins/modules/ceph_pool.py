@@ -1,4 +1,4 @@
-"""Makes pools and keeps their settings as wanted. Removes unwanted pools if they are empty."""
+"""Creates and updates pools. Removes unwanted pools if they are empty."""
 
 from __future__ import annotations
 
@@ -200,14 +200,14 @@ _POOL: dict[str, dict[str, Any]] = {
 
 
 def observe(client: CephClient) -> tuple[dict[str, Mapping[str, Any]], set[str]]:
-    """Give the pools by name, and the names of the CRUSH rules."""
+    """Return the pools by name, and the names of the CRUSH rules."""
     rules = client.command("osd crush rule dump")
     found = pools.pools(client.command("osd dump"), rules, {})
     return {pool["name"]: pool for pool in found}, {rule["rule_name"] for rule in rules}
 
 
 def send(client: CephClient, wave: Mapping[str, commands.Command]) -> dict[str, Exception]:
-    """Send one command for each pool, all at the same time. Give the errors by pool."""
+    """Send one command for each pool, all at the same time. Return the errors by pool."""
     new = [pool for pool, command in wave.items() if command.prefix == pool_setup.INIT]
     others = {pool: command for pool, command in wave.items() if pool not in new}
     answers = client.together([(one.prefix, one.arguments) for one in others.values()])
@@ -223,7 +223,7 @@ def _initialised(pools: Sequence[str]) -> list[HostError | None]:
 
 
 def _initialise(pool: str) -> HostError | None:
-    """Run `rbd pool init`, which mostly waits for the mons. Give the error if it fails."""
+    """Run `rbd pool init`, which mostly waits for the mons. Return the error if it fails."""
     try:
         program.run(["rbd", "pool", "init", pool], _INIT_SECONDS)
     except HostError as error:
@@ -261,9 +261,10 @@ def _ruled(
     *,
     check: bool,
 ) -> Iterator[str]:
-    """Add the CRUSH rules that change the whole CRUSH map, one after the other.
+    """Add the CRUSH rules that require rewriting the whole CRUSH map, one at a time.
 
-    These commands are taken out of `due`. A pool that did not get its rule is not made.
+    `due` has the pending commands by pool. Remove the rule commands from it. If a rule fails, yield
+    the error and drop all commands of that pool, so that the pool is not created.
     """
     for pool, found in due.items():
         rules = [one for one in found if one.prefix == pool_setup.TEXT_RULE]
@@ -280,7 +281,7 @@ def _ruled(
 
 
 def _emptied(client: CephClient, names: Iterable[str]) -> Iterator[str]:
-    """Begin to delete the images in these pools. Report what prevents it."""
+    """Start deleting the RBD images in the pools `names`. Yield a message for each failure."""
     for name in names:
         try:
             pool_emptying.begin(client, name)
@@ -296,7 +297,7 @@ def _removed(
     *,
     check: bool,
 ) -> Iterator[str]:
-    """Delete the pools in `names` that have no images. Give the reason for each pool that stays."""
+    """Delete each pool in `names` if it is empty. Yield the reason for each pool not deleted."""
     for name in names:
         used = {str(pool["rule"]) for pool in found.values() if pool["name"] != name}
         try:
@@ -319,7 +320,7 @@ def _counted(
     *,
     check: bool,
 ) -> Iterator[str]:
-    """Turn the statistics of pools on or off. Pools that are gone have none."""
+    """Enable or disable RBD statistics for `pools`. Disable them for the deleted pools `gone`."""
     told = {one["name"]: one["statistics"] for one in pools}
     wanted = {name: on for name, on in told.items() if on is not None}
     wanted.update(dict.fromkeys(gone, False))
@@ -329,9 +330,9 @@ def _counted(
 
 
 def _left(pool: Mapping[str, Any]) -> str:
-    """Say what is left in the pool, "" if it is empty.
+    """Describe the RBD content of `pool`. Return "" if there is none.
 
-    A replicated pool may have images. Any pool may also have data of images in other pools.
+    Only a replicated pool can contain images. But any pool can be the data pool of an image.
     """
     listed = "" if pool["erasure_coded"] else pool_removal.contents(pool["name"])
     return listed or pool_removal.data(pool["name"])
@@ -346,8 +347,8 @@ def _sent(
 ) -> Iterator[str]:
     """Send the commands of all pools, and add each command to `done`.
 
-    First the first command of each pool is sent, then the second ones, and so on. After an error, a
-    pool gets no more commands, and the error is reported.
+    The commands are sent in rounds, with one command per pool in each round. If a command fails,
+    yield the error and skip the remaining commands of that pool.
     """
     failed: set[str] = set()
     for number in range(max(map(len, due.values()), default=0)):

@@ -1,4 +1,4 @@
-"""Makes namespaces in pools for images of block devices, and removes them if they are empty."""
+"""Creates RADOS namespaces for RBD images, and removes unwanted namespaces if they are empty."""
 
 from __future__ import annotations
 
@@ -103,9 +103,9 @@ _PLACE = {"pool": {"type": "str", "required": True}, "name": {"type": "str", "re
 
 
 class Namespaces:
-    """Makes and removes namespaces, and notes each command in `done`.
+    """Creates and removes RADOS namespaces, and adds each command to `done`.
 
-    `pools` has the id of each pool.
+    `pools` maps pool names to pool ids.
     """
 
     def __init__(self, client: CephClient, pools: Mapping[str, int], *, check: bool) -> None:
@@ -113,7 +113,10 @@ class Namespaces:
         self.done: list[str] = []
 
     def keep(self, pool: str, name: str) -> None:
-        """Make a namespace. Our record has the pool's id, so it is void for a new pool."""
+        """Create the RADOS namespace if it is missing, and record it in the config-key store.
+
+        The record contains the pool id, so recreating the pool invalidates the record.
+        """
         if pool not in self._pools:
             if not self._check:
                 raise HostError("there is no such pool")
@@ -125,12 +128,12 @@ class Namespaces:
             made_objects.keep(self._client, KIND, f"{pool}/{name}", str(self._pools[pool]))
 
     def empty(self, pool: str, name: str) -> None:
-        """Begin to delete the images in a namespace."""
+        """Start deleting the RBD images in a RADOS namespace."""
         if pool in self._pools and name in _names(pool):
             pool_emptying.begin_part(self._client, f"{pool}/{name}")
 
     def remove(self, pool: str, name: str) -> None:
-        """Remove a namespace without images, and our record of it."""
+        """Remove a RADOS namespace and our record of it. Raise HostError if it has images."""
         if pool in self._pools and name in _names(pool):
             if left := pool_removal.namespace_contents(pool, name):
                 raise HostError(f"it {pool_removal.NOT_EMPTY}: {left}")

@@ -141,7 +141,7 @@ _PAUSE = 0.5
 
 
 def observe(client: CephClient, parameters: Mapping[str, Any]) -> Look:
-    """Check the daemons that `parameters` names, and read nothing else."""
+    """Check whether the mons, mgrs and OSDs in `parameters` are ready. Skip unneeded queries."""
     looks = [readiness.mons(client.command("mon dump"), parameters["mons"])]
     if parameters["mgrs"]:
         looks.append(readiness.mgrs(client.command("mgr dump"), parameters["mgrs"]))
@@ -166,7 +166,7 @@ def _local_mons(parameters: Mapping[str, Any]) -> Callable[[], Look]:
 
 @contextlib.contextmanager
 def _connected(parameters: Mapping[str, Any], seconds: float) -> Iterator[CephClient]:
-    """Try to connect until the time is up.
+    """Yield a connected Ceph client. If the task waits for mons, retry for up to `seconds`.
 
     Mons on other hosts don't answer before there is a quorum.
     """
@@ -207,9 +207,9 @@ _NOTHING: dict[str, Any] = {"fsid": "", "mons": [], "osds": [], "unknown_osds": 
 
 
 def _is_missing_quorum(parameters: Mapping[str, Any], error: CephError) -> bool:
-    """Say whether the task reports the mons as missing instead of failing.
+    """Whether the task reports the mons as missing instead of failing.
 
-    This is so if the mons gave no answer and the option `fail` is off.
+    This is true if the mons gave no answer and the option `fail` is off.
     """
     return bool(parameters["mons"]) and not parameters["fail"] and error.errno in _NOT_YET
 

@@ -1,4 +1,4 @@
-"""Makes groups for subvolumes in Ceph's filesystems, and keeps their settings as wanted."""
+"""Creates, updates and removes CephFS subvolume groups."""
 
 from __future__ import annotations
 
@@ -125,7 +125,7 @@ _REMOVED = {name: _GROUP[name] for name in ("name", "filesystem")}
 
 
 def observe(client: CephClient, group: Mapping[str, Any]) -> Mapping[str, Any] | None:
-    """Give what Ceph says about the group, None if the group does not exist."""
+    """Return the output of `fs subvolumegroup info`, or None if the group does not exist."""
     place = {"vol_name": group["filesystem"], "group_name": group["name"]}
     try:
         found: Mapping[str, Any] = client.command(_INFO, target="mgr", **place)
@@ -164,9 +164,9 @@ def _kept(
     *,
     check: bool,
 ) -> Iterator[str]:
-    """Make or change one group, and add each command to `done`.
+    """Create or update one group, and add each command to `done`.
 
-    Stop at the first failure and report it.
+    Stop at the first failure and yield its message.
     """
     try:
         # In check mode the filesystem may not be there yet.
@@ -177,7 +177,7 @@ def _kept(
             done.append(command.shown)
         if group["record"] and not check:
             name = f"{group['filesystem']}/{group['name']}"
-            # If the filesystem is made again, the record is no longer valid.
+            # Include the filesystem id, so that recreating the filesystem invalidates the record.
             text = f"{group['record']}-{ids[group['filesystem']]}"
             made_objects.keep(client, KIND, name, text)
     except CephError as error:
@@ -192,7 +192,7 @@ def _removed(
     *,
     check: bool,
 ) -> Iterator[str]:
-    """Remove a group that has no subvolumes, and our record of the group."""
+    """Remove a subvolume group and our record of it. Yield an error if it has subvolumes."""
     name, filesystem = group["name"], group["filesystem"]
     place = {"vol_name": filesystem, "group_name": name}
     try:

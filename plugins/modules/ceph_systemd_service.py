@@ -1,4 +1,4 @@
-"""Runs other services of a host under systemd, such as the collector of crash reports."""
+"""Runs a host's helper services, such as the crash collector, under systemd."""
 
 from __future__ import annotations
 

@@ -27,5 +27,5 @@ class _HandingOver:
 
 
 def action(name: str) -> type[Any]:
-    """Give the action plugin for a module whose result has secrets in `credentials`."""
+    """Return the action plugin for a module whose result has secrets in `credentials`."""
     return type("ActionModule", (_HandingOver, in_process.action(name)), {})

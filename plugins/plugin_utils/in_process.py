@@ -1,4 +1,4 @@
-"""Runs modules without starting another Python, if CEPH_ORCHESTRATOR_IN_PROCESS is set.
+"""Runs modules without a new Python process, if CEPH_ORCHESTRATOR_IN_PROCESS is set.
 
 Usually Ansible starts a new Python for each task, and this Python imports all packages again. For a
 short task on the local machine, this takes most of the time. Nearly all tasks of the operator are
@@ -26,17 +26,18 @@ _CLIENTS = {True: "kubernetes.dynamic", False: "rados"}
 
 
 def action(name: str) -> type[Normal]:
-    """Give the action plugin of a module.
+    """Return the action plugin class for the module `name`.
 
-    If the environment variable is not set, Ansible runs the module as usual.
+    If CEPH_ORCHESTRATOR_IN_PROCESS is not set, the plugin runs the module in Ansible's usual way.
     """
     return type("ActionModule", (_Action,), {"code": _code(name) if _is_wanted() else None})
 
 
 def _is_wanted() -> bool:
-    """Say whether modules must run without another Python.
+    """Whether modules should run inside Ansible's worker process.
 
-    This needs Ansible 2.19 or later, because earlier versions pass parameters in another way.
+    This needs CEPH_ORCHESTRATOR_IN_PROCESS and Ansible 2.19 or later. Earlier versions pass module
+    parameters differently.
     """
     return bool(os.environ.get(VARIABLE)) and hasattr(basic, "_ANSIBLE_PROFILE")
 
@@ -59,12 +60,15 @@ class _Action(Normal):  # type: ignore[misc]  # Ansible has no types
         self._update_module_args(self._task.action, given, options.get("task_vars") or {})
         answer = {"stdout": self._output_of(given), "stderr": ""}
         result: Any = self._parse_returned_data(answer, _PROFILE)
-        if hasattr(result, "as_result_dict"):  # since 2.21
+        if hasattr(result, "as_result_dict"):  # since Ansible 2.21
             result = result.as_result_dict(for_round_trip=True)
         return dict(result)
 
     def _output_of(self, given: dict[str, Any]) -> str:
-        """Run the module and give its output. This process is a fork, which ends with the task."""
+        """Run the module in this process with the arguments `given`, and return its stdout.
+
+        Changing global state is safe here: this process is a fork that ends with the task.
+        """
         from ansible.module_utils.common import json as profiles  # noqa: PLC0415 - may be missing
 
         encoder = profiles.get_module_encoder(_PROFILE, profiles.Direction.CONTROLLER_TO_MODULE)

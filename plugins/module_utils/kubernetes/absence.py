@@ -1,4 +1,4 @@
-"""Removes daemons from a namespace: their Deployments, and the objects that only they use."""
+"""Removes daemons from a namespace: their Deployments, Services and keyring Secrets."""
 
 from __future__ import annotations
 
@@ -40,10 +40,10 @@ def take_away(
     *,
     check: bool = False,
 ) -> list[str]:
-    """Delete the daemons' objects, wait until their pods are gone, and list what was done.
+    """Delete the daemons' Kubernetes objects, wait for their pods to end, and list the actions.
 
-    A mon whose data is kept is only stopped. Its Service and its entry in the map of mons stay,
-    because the mon may come back.
+    If a mon keeps its data, it may come back. So its Service and its entry in the mon endpoints
+    ConfigMap are not deleted.
     """
     wanted = [one for daemon in daemons for one in _objects(daemon)]
     there = [(kind, name) for kind, name in wanted if api.get(kind, name) is not None]
@@ -60,9 +60,9 @@ def take_away(
 
 
 def beside(api: Api, cluster: Cluster, node: str, *, check: bool = False) -> list[str]:
-    """If the cluster is being deleted, delete the node's crash collector and metrics exporter too.
+    """Delete the node's crash collector and metrics exporter if the cluster is being deleted.
 
-    The result lists what was done.
+    Return the actions taken.
     """
     if not cluster.deleting:
         return []

@@ -1,8 +1,7 @@
-"""Takes over Deployments that Rook made.
+"""Adopts Deployments that Rook created, without restarting their pods.
 
-Their pods run the same daemons as ours would, so the pods keep running. Each Deployment is compared
-with the manifest once. From then on, a change of the manifest or an edit by hand is noticed as in
-our own Deployments.
+Rook's pods run the same daemons as ours. At adoption, each Deployment is compared with the manifest
+once. After that, manifest changes and manual edits are detected as in our own Deployments.
 
 Pure: nothing is read or written here.
 """
@@ -24,9 +23,9 @@ if TYPE_CHECKING:
     Object = dict[str, Any]
 
 OTHER = "another"
-"""This text takes the place of the settings' hash if the pods differ from the manifest.
+"""A placeholder for the settings hash of an adopted Deployment that differs from the manifest.
 
-So the next run notices the difference.
+It matches no real hash, so the next run detects the difference.
 """
 
 _POD = ("hostNetwork", "priorityClassName", "nodeSelector", "topologySpreadConstraints")
@@ -34,17 +33,16 @@ _CONTAINER = ("image", "resources")
 
 
 def is_strange(live: Mapping[str, Any]) -> bool:
-    """Say whether this Deployment was made by somebody else, and we have not taken it over yet."""
+    """Whether the Deployment still needs adoption: it lacks our `record` annotation."""
     notes = live["metadata"].get("annotations") or {}
     return kubernetes_cluster.RECORD not in notes
 
 
 def adopted(live: Mapping[str, Any], wanted: Object, kind: str) -> Object:
-    """Give the live Deployment with our annotations. Nothing else changes, so no pod restarts.
+    """Return the Deployment `live` with our annotations and owner. No pod restarts for this.
 
-    If the Deployment's pods differ from the manifest, an annotation says so. These pods are then
-    replaced as after an edit of the manifest: mons and mgrs one after the other, OSDs when Ceph
-    allows it.
+    If the pod settings differ from `wanted`, an annotation marks the Deployment as outdated. A
+    later run then replaces the pods: mons and mgrs one at a time, OSDs when Ceph allows it.
     """
     notes = dict(wanted["metadata"]["annotations"])
     if differences(live, wanted, kind):
@@ -70,7 +68,7 @@ def _note(marked: Object) -> Object:
 
 
 def differences(live: Mapping[str, Any], wanted: Object, kind: str) -> list[str]:
-    """Name the settings in which Rook's pods differ from what the manifest wants.
+    """List the pod settings that differ between Rook's Deployment `live` and `wanted`.
 
     Settings that Rook adds by itself, such as tolerations, do not count.
     """

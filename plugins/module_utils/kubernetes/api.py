@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
 
     Object = dict[str, Any]
-    Objects = list[Object]  # where the method below hides the type
+    Objects = list[Object]  # inside `Api`, the method `list` hides the built-in type
 
 KUBECONFIG = "K8S_AUTH_KUBECONFIG"
 SERVICE_KEEPS = ("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy", "sessionAffinity")
@@ -53,7 +53,7 @@ _GROUPS = {
     kubernetes_cluster.CRON_JOB: "batch",
     "EndpointSlice": "discovery.k8s.io",
 }
-"""API groups of kinds that old servers have only in an older version."""
+"""The API group of each kind that old Kubernetes versions serve only as v1beta1."""
 
 merged = kubernetes_merging.merged
 
@@ -71,7 +71,7 @@ class Api:
         self._newest: dict[str, str] = {}
 
     def elsewhere(self, namespace: str) -> Api:
-        """Give access to the objects of another namespace, over the same connection."""
+        """Return a client for `namespace` that shares this client's connection."""
         other = copy.copy(self)
         other._namespace = namespace  # noqa: SLF001 - its own kind
         return other
@@ -101,7 +101,7 @@ class Api:
     def custom(self, version: str, plural: str, selector: str) -> Objects | None:
         """List custom resources.
 
-        Give None if the server lacks this kind or does not let us read it.
+        Return None if the server lacks this kind or does not let us read it.
         """
         path = f"/apis/{version}/namespaces/{self._namespace}/{plural}"
         query = [("labelSelector", selector)]
@@ -143,7 +143,7 @@ class Api:
         return {"namespace": self._namespace, "field_manager": FIELD_MANAGER}
 
     def delete(self, kind: str, name: str, uid: str = "") -> bool:
-        """Delete an object and everything that it owns. Say whether the object existed."""
+        """Delete an object and everything that it owns. Return whether the object existed."""
         options: Object = {"propagationPolicy": "Background"}
         if uid:
             options["preconditions"] = {"uid": uid}
@@ -156,10 +156,10 @@ class Api:
         return True
 
     def ensure(self, wanted: Object, *, keep: Iterable[str] = ()) -> str:
-        """Create or change an object so that it matches `wanted`.
+        """Create or update a Kubernetes object so that it matches `wanted`.
 
-        The result is "created", "changed" or "". Fields of the object's spec that are listed in
-        `keep` stay as they are, because Kubernetes does not let them change.
+        Return "created", "changed", or "" for no change. `keep` names the spec fields that keep
+        their live values, such as immutable fields.
         """
         marked = kubernetes_drift.marked(wanted)
         for attempt in range(_TRIES):
@@ -183,7 +183,7 @@ class Api:
         return "changed"
 
     def log(self, pod: str, container: str, lines: int) -> str:
-        """Give the end of a container's log, "" if there is none."""
+        """Return the end of a container's log, or "" if there is none."""
         path = f"/api/v1/namespaces/{self._namespace}/pods/{pod}/log"
         query = [("container", container), ("tailLines", lines), ("limitBytes", _LOG_BYTES)]
         try:
@@ -192,7 +192,7 @@ class Api:
             return ""
 
     def newest(self, kind: str) -> str:
-        """Give the newest API version that the server has for this kind."""
+        """Return the newest API version that the server has for this kind."""
         if kind not in self._newest:
             group = _GROUPS[kind]
             listed = self._client.resources.search(group=group, kind=kind)
@@ -208,22 +208,22 @@ class Api:
 
 
 def hostname(node: Mapping[str, Any], label: str) -> str:
-    """Give the name that manifests and nodeSelectors use for this node."""
+    """Return the name that manifests and nodeSelectors use for this node."""
     labels = node["metadata"].get("labels") or {}
     return str(labels.get(label) or node["metadata"]["name"])
 
 
 def internal_address(node: Mapping[str, Any]) -> str:
-    """Give the address that Rook would choose: the internal one, or else the external one."""
+    """Return the node's InternalIP, or else its ExternalIP, as Rook does."""
     listed = (node.get("status") or {}).get("addresses") or []
     found = {one["type"]: str(one["address"]) for one in reversed(listed)}
     return found.get("InternalIP") or found.get("ExternalIP") or ""
 
 
 def _paged(get: Callable[..., Any], **given: Any) -> Objects:  # noqa: ANN401 - the client's own
-    """Read a long list in pages.
+    """Call `get` page by page, and return all items.
 
-    The server may forget the list before the last page. The whole list is then read at once.
+    If the continue token expires, read the whole list again in a single request.
     """
     found: Objects = []
     mark = ""
@@ -242,7 +242,7 @@ def _paged(get: Callable[..., Any], **given: Any) -> Objects:  # noqa: ANN401 - 
 
 
 def finish(module: AnsibleModule, reconciled: Callable[..., dict[str, Any]]) -> None:
-    """End the module with the result of `reconciled`, or with its error."""
+    """Call `reconciled`, and exit the Ansible module with its result or its error."""
     try:
         module.exit_json(**reconciled(module.params, check=module.check_mode))
     except (managed_file.HostError, KubernetesError) as error:
@@ -250,7 +250,7 @@ def finish(module: AnsibleModule, reconciled: Callable[..., dict[str, Any]]) -> 
 
 
 def until(done: Callable[[], bool], seconds: float) -> bool:
-    """Wait until `done` gives true, but not longer than `seconds`. Say whether it gave true."""
+    """Poll until `done()` is true. Return False if `seconds` pass first."""
     end = time.monotonic() + seconds
     while not done():
         if time.monotonic() >= end:
@@ -262,7 +262,7 @@ def until(done: Callable[[], bool], seconds: float) -> bool:
 def _client() -> Any:  # noqa: ANN401 - kubernetes.dynamic's
     """Connect to the API server.
 
-    The environment may name a kubeconfig file. Without such a file, use the pod's own account.
+    Use the kubeconfig file that the environment names, or else the pod's service account.
     """
     try:
         import kubernetes.dynamic  # noqa: PLC0415 - only where it is needed
@@ -286,9 +286,9 @@ def _client() -> Any:  # noqa: ANN401 - kubernetes.dynamic's
 
 
 def limited(request: Callable[..., Any]) -> Callable[..., Any]:
-    """Give the function `request` with a time limit for each call.
+    """Wrap the function `request` so that every call has a timeout.
 
-    Without a limit, the client would wait forever for a lost answer.
+    Without a timeout, the Kubernetes client would wait forever for a lost response.
     """
 
     def asked(*arguments: Any, **named: Any) -> Any:  # noqa: ANN401 - the client's own

@@ -1,6 +1,6 @@
-"""Builds disruption budgets: of OSDs, and of the daemons of an object such as a CephFilesystem.
+"""Builds the PodDisruptionBudgets for OSDs, MDS daemons and RGW gateways.
 
-It also builds Rook's ConfigMap that names the drained domain.
+Also builds Rook's ConfigMap that names the failure domain that is being drained.
 
 Pure: nothing is read or written here.
 """
@@ -44,9 +44,10 @@ _LONGEST = 253
 
 
 def budgets(cluster: Cluster, version: str, asked: Mapping[str, Any]) -> list[Object]:
-    """Give one budget for all OSDs.
+    """Return the PodDisruptionBudgets for the OSDs.
 
-    While one failure domain is drained, give a separate budget for each other domain instead.
+    Normally one budget covers all OSDs. While a failure domain is being drained, each other domain
+    gets its own budget, which blocks evictions.
     """
     if not asked.get("draining"):
         most = int(asked.get("most") or 0)
@@ -56,10 +57,10 @@ def budgets(cluster: Cluster, version: str, asked: Mapping[str, Any]) -> list[Ob
 
 
 def of_object(cluster: Cluster, version: str, daemon: Mapping[str, Any]) -> Object:
-    """Give the budget for all daemons of an object, such as the MDS of a CephFilesystem.
+    """Return the PodDisruptionBudget for the daemons of a CephFilesystem or CephObjectStore.
 
-    `cluster` is the result of `seen_by` for this daemon. In the daemon's `object`, `staying` says
-    how many of the daemons must always run.
+    `cluster` must come from `Cluster.seen_by(daemon)`. The budget's minAvailable is
+    `daemon["object"]["staying"]`.
     """
     return {
         "apiVersion": version,
@@ -83,9 +84,9 @@ def _blocking(cluster: Cluster, version: str, level: str, domain: str) -> Object
 
 
 def _name(level: str, domain: str) -> str:
-    """Give the name of a domain's budget.
+    """Return the name of the PodDisruptionBudget for a failure domain.
 
-    Ceph allows domain names that Kubernetes does not allow. A hash then replaces the domain's name.
+    If `domain` is not valid in a Kubernetes name, a hash replaces it.
     """
     low, template = domain.lower(), f"{DEFAULT}-{level}-{{}}"
     return kubernetes_cluster.named(template, low, _LONGEST)
@@ -102,9 +103,10 @@ def state(
     live: Mapping[str, Any] | None,
     now: str,
 ) -> Object:
-    """Give the ConfigMap that says which failure domain is drained, and since when.
+    """Return the ConfigMap that says which failure domain is drained, and since when.
 
-    The time comes from `live` if the same domain was already drained, otherwise it is `now`.
+    `live` is the existing ConfigMap. If it names the same domain, its start time is reused.
+    Otherwise the start time is `now`.
     """
     draining = str(asked.get("draining") or "")
     before = (live or {}).get("data") or {}
@@ -127,9 +129,9 @@ def state(
 def told(
     live: Mapping[str, Any] | None, budgets: Mapping[str, Mapping[str, Any]], now: float
 ) -> Object:
-    """Report the state of the budgets.
+    """Report the state of the OSDs' PodDisruptionBudgets.
 
-    `live` is the ConfigMap about drains. `budgets` has the existing budgets by name.
+    `live` is the ConfigMap that tracks node drains. `budgets` has the existing budgets by name.
     """
     held = (live or {}).get("data") or {}
     names = [name for name in str(held.get(_MADE) or "").split(",") if name]

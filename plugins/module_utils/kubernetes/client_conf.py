@@ -1,4 +1,4 @@
-"""Writes the ceph.conf with which Ceph's clients in the operator's pod reach a cluster.
+"""Writes the ceph.conf and the keyring for Ceph clients in the operator's pod.
 
 Each cluster has its own file, and the environment variable CEPH_CONF names it. The file and its
 keyring are in a folder that nobody else can read. They are written again when their content
@@ -31,9 +31,9 @@ _TOOLS = "CEPH_ORCHESTRATOR_TOOLS_DIR"
 def write(fsid: str, hosts: str, user: str, key: str, namespace: str = "") -> str:
     """Write ceph.conf to the path in CEPH_CONF, and the keyring to the same folder.
 
-    The result is the path, or "" if nothing was written. With the cluster's `namespace`, both files
-    are also written to the place where Rook's tools expect them. These tools run Ceph's commands in
-    the operator's pod.
+    Return the path. If CEPH_CONF, `fsid` or `key` is empty, write nothing and return "". If
+    `namespace` is given, also write both files where Rook's tools expect them. Those tools run Ceph
+    commands in the operator's pod.
     """
     path = os.environ.get(_VARIABLE, "")
     if not path or not (fsid and key):
@@ -57,9 +57,9 @@ def _written(path: Path, keys: Path, told: tuple[str, str, str, str]) -> None:
 
 
 def _put(path: Path, content: str) -> None:
-    """Replace the file in one step.
+    """Replace the file atomically, with mode 0600.
 
-    Only the file's owner may read it, because an older folder may be open to others.
+    The mode matters because an existing folder may be readable by other users.
     """
     fresh = path.with_name(f".{path.name}.{os.getpid()}")
     descriptor = os.open(fresh, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
@@ -70,9 +70,9 @@ def _put(path: Path, content: str) -> None:
 
 @dataclass(frozen=True)
 class Stored:
-    """Gives objects that the caller has already read, and can be used in place of `Api`.
+    """A replacement for `Api` that serves Kubernetes objects from a dictionary.
 
-    The Kubernetes client, which is slow to load, is then not needed.
+    If the caller already has the objects, this avoids the slow import of the Kubernetes client.
     """
 
     objects: Mapping[str, Any] = field(repr=False)
@@ -82,7 +82,7 @@ class Stored:
         return found if isinstance(found, dict) else None
 
     def list(self, kind: str, selector: str = "") -> list[dict[str, Any]]:
-        """Give an empty list, because the caller has read only single objects."""
+        """Always return an empty list. This class supports only lookups by name, with `get`."""
         del kind, selector
         return []
 
@@ -90,9 +90,9 @@ class Stored:
 def from_secrets(
     api: Api | Stored,
 ) -> tuple[kubernetes_identity.Identity, kubernetes_identity.MonMap]:
-    """Read the cluster's identity and the map of its mons.
+    """Read the cluster's identity (fsid and keys) and its mon endpoints from Kubernetes.
 
-    Also write the ceph.conf with which clients find these mons.
+    Also write a ceph.conf and a keyring, so that local Ceph clients can connect.
     """
     stored = api.get("Secret", kubernetes_identity.MON)
     found = kubernetes_identity.read_identity(stored)
@@ -107,7 +107,7 @@ def from_secrets(
 
 
 def mon_map(api: Api | Stored) -> kubernetes_identity.MonMap:
-    """Read the map of the mons. If it is lost, read their Deployments instead."""
+    """Read the mons from their endpoints ConfigMap, or from their Deployments if it is missing."""
     stored = api.get("ConfigMap", kubernetes_identity.ENDPOINTS)
     if stored is not None:
         return kubernetes_identity.read_map(stored.get("data"))

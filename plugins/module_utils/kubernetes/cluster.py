@@ -1,4 +1,4 @@
-"""The parts of a CephCluster from which its Kubernetes objects are built: names, labels, owner."""
+"""Parses a CephCluster, and derives the names, labels and owner of its Kubernetes objects."""
 
 from __future__ import annotations
 
@@ -36,11 +36,10 @@ BUDGET = "PodDisruptionBudget"
 CRON_JOB = "CronJob"
 
 OBJECTS = {"CephFilesystem": "rook_file_system", "CephObjectStore": "rook_object_store"}
-"""The kinds of objects that have their own daemons. The value is the label that names the object.
-"""
+"""The custom resource kinds that own daemons, each with the label for the resource's name."""
 
 OF_OBJECTS = ("mds", "rgw")
-"""Daemons of these types belong to such an object, not to the CephCluster."""
+"""The daemon types that belong to a CephFilesystem or CephObjectStore, not to the CephCluster."""
 
 _PROBES = ("livenessProbe", "readinessProbe", "startupProbe")
 _NAME_LIMIT = 63
@@ -53,10 +52,10 @@ _MANAGER = "rook-ceph-operator"
 
 @dataclass(frozen=True)
 class Cluster:
-    """The parts of a CephCluster from which Kubernetes objects are built.
+    """The fields of a CephCluster that are needed to build Kubernetes objects.
 
-    `operator` has the operator's settings. `kind`, `name` and `uid` name the owner of the objects
-    that are built. Usually this is the CephCluster itself. `seen_by` replaces it.
+    `operator` has the operator's settings. `kind`, `name` and `uid` identify the owner of the built
+    objects. The owner is the CephCluster, except in a copy that `seen_by` returns.
     """
 
     name: str
@@ -68,12 +67,11 @@ class Cluster:
     operator: Mapping[str, Any] = field(default_factory=dict)
 
     def seen_by(self, daemon: Mapping[str, Any]) -> Cluster:
-        """Give the cluster with the right owner and settings for one daemon.
+        """Return the cluster with the owner and the pod settings that apply to `daemon`.
 
-        An MDS belongs to a CephFilesystem, and a gateway to a CephObjectStore. This object is then
-        the owner, and its settings for pods replace those of the CephCluster. The daemon's `object`
-        has its kind, name, uid and settings. A daemon without an `object` belongs to the
-        CephCluster.
+        An MDS belongs to a CephFilesystem, and an RGW gateway to a CephObjectStore.
+        `daemon["object"]` has that resource's kind, name, uid and pod settings, which replace those
+        of the CephCluster. For a daemon without `object`, return the cluster unchanged.
         """
         found = daemon.get("object")
         if not found:
@@ -87,7 +85,7 @@ class Cluster:
         )
 
     def _sections(self, kind: str, given: Mapping[str, Any]) -> Object:
-        """Write an object's settings for pods in the form that the spec of a CephCluster has."""
+        """Convert the MDS or RGW pod settings `given` into sections of a CephCluster spec."""
         own = {
             section: {kind: given.get(name) or {}}
             for section, name in (
@@ -102,7 +100,7 @@ class Cluster:
         return {**own, "resources": resources, "healthCheck": probes}
 
     def section(self, *path: str) -> Mapping[str, Any]:
-        """Give a part of the spec. The result is empty if the manifest does not have this part."""
+        """Return the section of the spec at `path`, or {} if it is missing."""
         found: Any = self.spec
         for name in path:
             found = (found or {}).get(name)
@@ -127,17 +125,17 @@ class Cluster:
 
     @property
     def operator_namespace(self) -> str:
-        """Give the namespace of the operator's pod. The modules run in this pod."""
+        """Return the namespace of the operator's pod. The modules run in this pod."""
         return os.environ.get("POD_NAMESPACE") or self.namespace
 
     @property
     def hostname_label(self) -> str:
-        """Give the name of the node label that has the node's host name."""
+        """Return the name of the node label that has the node's host name."""
         return str(self.operator.get("hostnameLabel") or HOSTNAME)
 
     @property
     def revisions(self) -> int:
-        """Give the number of old versions that Kubernetes keeps of each Deployment."""
+        """Return the revisionHistoryLimit for Deployments."""
         return int(self.operator.get("revisionHistoryLimit") or 0)
 
     @property
@@ -150,7 +148,7 @@ class Cluster:
         return int(self.section(kind).get("count") or default)
 
     def owner(self, *, controller: bool = True) -> Object:
-        """Give the reference that makes the CephCluster, or one of its objects, an owner.
+        """Return an ownerReference to this CephCluster, CephFilesystem or CephObjectStore.
 
         When the owner is deleted, Kubernetes also deletes the objects that it owns.
         """
@@ -171,7 +169,7 @@ class Cluster:
         *,
         controller: bool = True,
     ) -> Object:
-        """Give the metadata for an object of this cluster."""
+        """Return the metadata for an object of this cluster."""
         return {
             "name": name,
             "namespace": self.namespace,
@@ -182,7 +180,7 @@ class Cluster:
 
 
 def parse(raw: Mapping[str, Any]) -> Cluster:
-    """Read a CephCluster in the API server's form.
+    """Parse a CephCluster as the API server returns it.
 
     `raw` also has the operator's settings, under the key `operator`.
     """
@@ -198,32 +196,32 @@ def parse(raw: Mapping[str, Any]) -> Cluster:
 
 
 def pinned(pod: Mapping[str, Any]) -> str:
-    """Give the node that a pod's nodeSelector names, whichever label it uses.
+    """Return the node name in the pod's nodeSelector, or "" if it has no nodeSelector.
 
-    The result is "" if the pod has no nodeSelector.
+    Use the value of the standard hostname label, or else of the selector's first label.
     """
     selector = pod.get("nodeSelector") or {}
     return str(selector.get(HOSTNAME) or next(iter(selector.values()), ""))
 
 
 def record(live: Mapping[str, Any] | None) -> str:
-    """Give our record from an object's annotations.
+    """Return our `record` annotation: the hash of the description that we last applied.
 
-    The result is "" if the annotation or the whole object is missing.
+    Return "" if `live` is None or lacks the annotation.
     """
     metadata = (live or {}).get("metadata") or {}
     return str((metadata.get("annotations") or {}).get(RECORD) or "")
 
 
 def is_left_alone(live: Mapping[str, Any] | None) -> bool:
-    """Say whether an object has Rook's label or annotation that forbids changes."""
+    """Whether `live` has Rook's `do-not-reconcile` label or annotation."""
     metadata = (live or {}).get("metadata") or {}
     marks = {**(metadata.get("labels") or {}), **(metadata.get("annotations") or {})}
     return LEFT_ALONE in marks
 
 
 def moment(text: object) -> float:
-    """Convert the API server's time to seconds since 1970. The result is 0 for any other text."""
+    """Convert a Kubernetes timestamp to Unix time. Return 0 if `text` is not a timestamp."""
     try:
         return datetime.strptime(str(text), _TIME).timestamp()  # noqa: DTZ007 - _TIME has a zone
     except ValueError:
@@ -231,7 +229,7 @@ def moment(text: object) -> float:
 
 
 def as_text(labels: Mapping[str, str]) -> str:
-    """Write a label selector as text, in the form that the API server needs."""
+    """Format `labels` as a label selector, such as `app=rook-ceph-mon,mon=a`."""
     return ",".join(f"{key}={value}" for key, value in sorted(labels.items()))
 
 
@@ -244,10 +242,10 @@ def deployment_name(kind: str, daemon_id: str) -> str:
 
 
 def named(template: str, node: str, limit: int = _NAME_LIMIT) -> str:
-    """Make an object's name from `template` and a node's name.
+    """Build the name of a Kubernetes object by inserting `node` into `template`.
 
-    If the result is too long, or Kubernetes does not allow it, use Rook's hash of the node's name
-    instead. Nodes' names may come from labels, which can have capitals and underscores.
+    If the name is too long or invalid, insert a hash of `node` instead, as Rook does. For example,
+    a node name that comes from a label may contain capitals or underscores.
     """
     name = template.format(node)
     if len(name) <= limit and _VALID.fullmatch(name):
@@ -256,7 +254,7 @@ def named(template: str, node: str, limit: int = _NAME_LIMIT) -> str:
 
 
 def selector(cluster: Cluster, kind: str, daemon_id: str) -> dict[str, str]:
-    """Give the labels by which a daemon's pods are found. Kubernetes never lets them change."""
+    """Return the selector labels of a daemon's Deployment. The selector is immutable."""
     found = {"app": app(kind), "rook_cluster": cluster.namespace}
     daemon_id = label(kind, daemon_id)
     if kind == "osd":
@@ -272,26 +270,28 @@ def selector(cluster: Cluster, kind: str, daemon_id: str) -> dict[str, str]:
 
 
 def label(kind: str, daemon_id: str) -> str:
-    """Give the value of the labels that name a daemon.
+    """Return the label value that identifies a daemon. Usually this is `daemon_id`.
 
-    This is its id. But the gateways of an object store have the store's name there, as in Rook. For
-    the store `my-store` their id is `my.store.a`.
+    RGW gateways use their object store's name, as in Rook: `my.store.a` becomes `my-store`.
     """
     return daemon_id.rpartition(".")[0].replace(".", "-") if kind == "rgw" else daemon_id
 
 
 def labelled(kind: str, name: str) -> str:
-    """Give the id of the daemon whose labels have this `name`."""
+    """Convert the label value `name` to a daemon id. For RGW, `my-store` becomes `my.store.a`."""
     return f"{name.replace('-', '.')}.a" if kind == "rgw" and name else name
 
 
 def of_object(cluster: Cluster) -> dict[str, str]:
-    """Give the label by which all daemons of an object are found, such as those of a filesystem."""
+    """Return the label that selects all daemons of a CephFilesystem or CephObjectStore.
+
+    Return {} if `cluster.kind` is CephCluster.
+    """
     return {OBJECTS[cluster.kind]: cluster.name} if cluster.kind in OBJECTS else {}
 
 
 def labels(cluster: Cluster, kind: str, daemon_id: str) -> dict[str, str]:
-    """Give the labels that all daemons have. Some types add more."""
+    """Return the labels that all daemons have. Some types add more."""
     name = label(kind, daemon_id)
     return {
         **selector(cluster, kind, daemon_id),
@@ -309,9 +309,9 @@ def labels(cluster: Cluster, kind: str, daemon_id: str) -> dict[str, str]:
 
 
 def given(cluster: Cluster, section: str, kind: str) -> dict[str, str]:
-    """Give the labels or annotations that the manifest has for one type of daemon.
+    """Return the labels or annotations that the manifest has for one type of daemon.
 
-    A value for this type replaces the value for all types.
+    A value under the key `kind` overrides the value under the key `all`.
     """
     found = cluster.section(section)
     return {**(found.get("all") or {}), **(found.get(kind) or {})}

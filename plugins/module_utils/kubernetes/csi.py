@@ -42,27 +42,27 @@ _GENERATION = re.compile(r"\.\d+$")
 
 
 def secret_name(entity: str) -> str:
-    """Give the name of the Secret for a driver's user, "" for any other user."""
+    """Return the Secret name for the CSI user `entity`, or "" if it is not a CSI user."""
     base = _GENERATION.sub("", entity)
     return base.replace("client.", "rook-", 1) if base.startswith(_PREFIX) else ""
 
 
 def user(entity: str, key: str) -> dict[str, str]:
-    """Give the content of the Secret for a driver's user."""
+    """Return the Secret data for the Ceph user of a CSI driver."""
     return {"userID": entity.replace("client.", "", 1), "userKey": key}
 
 
 def is_held(held: Mapping[str, str], entity: str, key: str) -> bool:
-    """Say whether the Secret's content `held` already has this user.
+    """Whether the Secret data `held` already contains the Ceph user `entity` with `key`.
 
-    Rook may have replaced the user with a newer one. This newer user counts too.
+    Also true if Rook has rotated the user, for example from `csi-rbd-node` to `csi-rbd-node.1`.
     """
     wanted = user(entity, key)
     return held == wanted or held.get("userID", "").startswith(f"{wanted['userID']}.")
 
 
 def entries(cluster: Cluster, mons: Sequence[str]) -> str:
-    """Give the JSON text that tells the drivers how to reach the cluster.
+    """Return the JSON text that tells the CSI drivers how to reach the cluster.
 
     `mons` has the mons' addresses in the form `host:port`.
     """
@@ -79,9 +79,9 @@ def entries(cluster: Cluster, mons: Sequence[str]) -> str:
 
 
 def read_affinity(cluster: Cluster) -> Object:
-    """Give the node labels with which drivers find a copy of the data that is near to them.
+    """Return the CSI read affinity settings, or {} if the manifest does not enable them.
 
-    The result is empty if the manifest does not ask for this.
+    The settings list the node labels that the drivers use to find the nearest replica.
     """
     asked = cluster.section("csi", "readAffinity")
     labels = list(asked.get("crushLocationLabels") or _LABELS)
@@ -104,10 +104,10 @@ _LABELS = (
 
 
 def mounting(cluster: Cluster) -> dict[str, str]:
-    """Give the options with which the drivers mount filesystems.
+    """Return the CephFS mount options for the CSI driver.
 
-    If the mons speak only the new protocol, an option must choose this protocol. Without the
-    option, a kernel uses the old protocol and gets no answer.
+    If the mons accept only msgr2, the default kernel options set `ms_mode`. Without `ms_mode`, the
+    kernel client uses msgr1 and gets no answer.
     """
     asked = cluster.section("csi", "cephfs")
     kernel = str(asked.get("kernelMountOptions") or "")
@@ -122,10 +122,11 @@ def mounting(cluster: Cluster) -> dict[str, str]:
 
 
 def _with_others(cluster: Cluster, mons: Sequence[str], live: Mapping[str, Any] | None) -> str:
-    """Give the JSON text for the ConfigMap, with the entries that Rook has made for parts of pools.
+    """Return the CSI config as JSON: our entry, plus the other entries of the ConfigMap `live`.
 
-    Volumes with the clusterID of such an entry could not be mounted without it. The entries of this
-    cluster get the present mons. Those of other clusters stay as they are.
+    Rook adds entries, for example for RADOS namespaces. Volumes need the entry with their clusterID
+    to be mounted. All entries of this cluster get the addresses `mons`. Entries of other clusters
+    do not change.
     """
     own = json.loads(entries(cluster, mons))
     others = [
@@ -147,9 +148,9 @@ def _read(data: Mapping[str, str]) -> list[Object]:
 def config(
     cluster: Cluster, mons: Sequence[str], record: str = "", live: Mapping[str, Any] | None = None
 ) -> Object:
-    """Give the ConfigMap that tells the drivers' pods how to reach the cluster.
+    """Return the ConfigMap that tells the CSI drivers' pods how to reach the cluster.
 
-    `live` is the present ConfigMap.
+    `live` is the current ConfigMap.
     """
     notes = {kubernetes_cluster.RECORD: record}
     return {
@@ -167,10 +168,10 @@ def told(
     secrets: Collection[str],
     others: Sequence[str] = (),
 ) -> Object:
-    """Report the state of the drivers' objects. `live` is the ConfigMap.
+    """Report the state of the CSI ConfigMap `live` and of the CSI Secrets.
 
-    `secrets` has the names of existing Secrets. `others` lists problems of related objects:
-    EndpointSlices, and the objects for the drivers' own operator.
+    `secrets` has the names of the existing Secrets. `others` has more problems to report, from the
+    EndpointSlices, the CephConnection and the ClientProfile.
     """
     record = kubernetes_cluster.record(live)
     drifted = []

@@ -1,8 +1,8 @@
-"""Keeps the objects for the operator of Ceph's CSI drivers: the mons' addresses and mount options.
+"""Creates or updates the CephConnection and the ClientProfile for the Ceph CSI operator.
 
-As in Rook, both objects are in the namespace of our operator, and have the name of the cluster's
-namespace. The drivers know the mons only from these objects. With outdated addresses no volume can
-be mounted.
+They contain the mon addresses and the mount options. As in Rook, both are in our operator's
+namespace and are named after the cluster's namespace. The CSI drivers have no other source for the
+mon addresses, so outdated addresses make all mounts fail.
 """
 
 from __future__ import annotations
@@ -40,13 +40,14 @@ _PROVISIONERS = {"cephFs": "rook-csi-cephfs-provisioner", "rbd": "rook-csi-rbd-p
 
 
 def held(api: Api, cluster: Cluster) -> Held:
-    """Read the existing objects of the kinds CephConnection and ClientProfile.
+    """Return the existing CephConnections, ClientProfiles and CephRBDMirrors, by kind.
 
-    A kind has the value None if the server lacks it or does not let us read it.
+    The value is None for a kind that is not installed or that we may not read. If that kind is
+    CephConnection, the whole result is {}.
     """
     place = api.elsewhere(cluster.operator_namespace)
     connections = place.custom(VERSION, PLURALS[CONNECTION], "")
-    if connections is None:  # this operator is not installed
+    if connections is None:  # the Ceph CSI operator is not installed
         return {}
     return {
         CONNECTION: connections,
@@ -58,9 +59,9 @@ def held(api: Api, cluster: Cluster) -> Held:
 def write(
     api: Api, cluster: Cluster, mons: Sequence[str], *, check: bool, new: bool = True
 ) -> list[str]:
-    """Create or change the objects that differ. The result lists what was done.
+    """Create or update the CephConnection and the ClientProfile. Return the actions taken.
 
-    Without `new`, only existing objects are changed.
+    If `new` is false, only update them, and create nothing.
     """
     place, done = api.elsewhere(cluster.operator_namespace), []
     for one in differing(cluster, mons, held(api, cluster)):
@@ -74,10 +75,10 @@ def write(
 
 
 def follow(api: Api, cluster: Cluster, mons: Sequence[str]) -> list[str]:
-    """Tell the drivers at once that the mons have changed. The result lists what was done.
+    """Write changed mon addresses to the existing CephConnection. Return the actions taken.
 
-    An error here does not stop the work on the mons. The next look at the cluster finds the
-    outdated addresses.
+    API errors are ignored, so that they do not stop the work on the mons. The next fact gathering
+    detects the outdated addresses.
     """
     try:
         return write(api, cluster, mons, check=False, new=False)
@@ -86,9 +87,10 @@ def follow(api: Api, cluster: Cluster, mons: Sequence[str]) -> list[str]:
 
 
 def differing(cluster: Cluster, mons: Sequence[str], there: Held) -> list[Object]:
-    """Give the objects that must be created or changed.
+    """Return the wanted CephConnection and ClientProfile, each only if missing or outdated.
 
-    Other fields in their spec stay, such as Rook's settings for mirrors.
+    `there` has the existing resources. Spec fields that we do not set are preserved, such as Rook's
+    mirroring settings.
     """
     found = []
     for wanted in (_connection(cluster, mons, there.get(MIRROR) or ()), _profile(cluster)):
@@ -104,7 +106,7 @@ def differing(cluster: Cluster, mons: Sequence[str], there: Held) -> list[Object
 
 
 def told(cluster: Cluster, mons: Sequence[str], there: Held) -> list[str]:
-    """List the objects that are missing or differ from the wanted ones."""
+    """Return a message for each missing or outdated CephConnection or ClientProfile."""
     return [
         f"{one['kind']} {one['metadata']['name']}: {_how(one, there)}"
         for one in differing(cluster, mons, there)
@@ -121,7 +123,7 @@ def _how(wanted: Object, there: Held) -> str:
 
 
 def _over(live: Mapping[str, Any], wanted: Object) -> Object:
-    """Put our fields into the live object.
+    """Return `live` with the spec of `wanted` merged into it.
 
     All other fields stay, even a single mount option that somebody else added.
     """
@@ -140,7 +142,7 @@ def _joined(before: Any, ours: Any) -> Any:  # noqa: ANN401 - JSON
 def _connection(
     cluster: Cluster, mons: Sequence[str], mirrors: Sequence[Mapping[str, Any]]
 ) -> Object:
-    """Give the CephConnection. As in Rook, only the first CephRBDMirror counts."""
+    """Return the CephConnection. As in Rook, only the first CephRBDMirror counts."""
     affinity = kubernetes_csi.read_affinity(cluster)
     mirror = (mirrors[0].get("spec") or {}) if mirrors else {}
     spec = {

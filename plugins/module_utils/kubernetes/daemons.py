@@ -1,4 +1,4 @@
-"""Finds each node's daemons from the objects in their namespace.
+"""Reports the Ceph daemons of each node, based on their Deployments and pods.
 
 Pure: nothing is read or written here.
 """
@@ -49,7 +49,7 @@ if TYPE_CHECKING:
 kind_of, id_of = kubernetes_maintenance.kind_of, kubernetes_maintenance.id_of
 MISSING = "inactive"
 STALE = "stale"
-"""The record of an OSD ends with this word if the OSD only needs a new pod."""
+"""A suffix for a daemon's reported `record` hash. It means that the daemon only needs a new pod."""
 
 _DIGEST = re.compile(r"sha256:[0-9a-f]{64}")
 
@@ -92,25 +92,26 @@ class Known:
 
     @property
     def formed(self) -> bool:
-        """Say whether the cluster ever had a quorum.
+        """Whether the cluster ever had a quorum.
 
-        Daemons other than mons prove this, because they are made only after the first quorum.
+        Any Deployment of a non-mon daemon proves this: they are created only after the first
+        quorum.
         """
         later = any(kind_of(one) not in ("", "mon") for one in self.deployments)
         return self.mons.formed or later or bool(self.members)
 
     def has_alone(self, kind: str, name: str) -> bool:
-        """Say whether any Deployment of this daemon is marked to be left alone."""
+        """Whether any Deployment of this daemon is marked `do-not-reconcile`."""
         return (kind, name) in kubernetes_maintenance.held(self.deployments)
 
     @property
     def daemons(self) -> Sequence[Mapping[str, Any]]:
-        """Give one Deployment for each daemon."""
+        """Return one Deployment for each daemon."""
         return kubernetes_maintenance.daemons(self.deployments)
 
 
 def of_node(known: Known, node: str, *, first: bool) -> list[Object]:
-    """List the daemons of a node. The `first` node also gets the daemons that have no node."""
+    """List the daemons on `node`. If `first` is true, also list daemons that have no node."""
     found = [
         _daemon(known, kind, one)
         for one in known.daemons
@@ -123,16 +124,13 @@ def of_node(known: Known, node: str, *, first: bool) -> list[Object]:
 
 
 def stranded(known: Known, nodes: Collection[str]) -> list[Object]:
-    """List the OSDs on nodes that are not in `nodes`. `nodes` has all nodes that are reported."""
+    """List the OSDs whose node is not in `nodes`, the nodes that get a report of their own."""
     found = [one for one in known.daemons if kind_of(one) == "osd"]
     return [_daemon(known, "osd", one) for one in found if _node(known, one, "osd") not in nodes]
 
 
 def data_dirs(known: Known) -> list[str]:
-    """List the folders on nodes that contain mons' stores.
-
-    The mons' Deployments name these folders.
-    """
+    """List the dataDirHostPath folders that the mons use, based on their Deployments."""
     found = set()
     for one in known.deployments:
         end = f"/mon-{id_of(one)}/data"
@@ -143,7 +141,7 @@ def data_dirs(known: Known) -> list[str]:
 
 
 def _node(known: Known, deployment: Mapping[str, Any], kind: str) -> str:
-    """Give the daemon's node.
+    """Return the daemon's node.
 
     A mon or an OSD always stays on one node. A mgr belongs to the node where its pod runs now.
     """
@@ -157,7 +155,7 @@ def _node(known: Known, deployment: Mapping[str, Any], kind: str) -> str:
     placed = [one for one in known.pods if _matches(one, wanted) and _placed(one)]
     running = sorted(placed, key=_is_going)
     if kind in kubernetes_cluster.OF_OBJECTS:
-        # Without a node it counts for the first one. It must not seem to be missing with its node.
+        # If its node is gone, report the daemon with the first node, so it does not seem missing.
         found = _placed(running[0]) if running else ""
         return found if found in known.nodes else ""
     notes = deployment["metadata"].get("annotations") or {}
@@ -165,9 +163,9 @@ def _node(known: Known, deployment: Mapping[str, Any], kind: str) -> str:
 
 
 def _is_going(pod: Mapping[str, Any]) -> bool:
-    """Say whether Kubernetes is ending this pod.
+    """Whether the pod is terminating.
 
-    On a lost node the pod stays in this state, while another pod already replaces it.
+    On an unreachable node, a pod stays in this state even after its replacement has started.
     """
     return "deletionTimestamp" in pod["metadata"]
 
@@ -187,10 +185,10 @@ def _pod_spec(deployment: Mapping[str, Any]) -> Mapping[str, Any]:
 
 
 def _lost_mons(known: Known, node: str) -> Iterator[Object]:
-    """Report the node's mons that have no Deployment, but are still in the map of mons.
+    """Report the mons of `node` that are in the endpoints ConfigMap but have no Deployment.
 
-    Mons that were never in quorum are reported only if the cluster is being deleted, because they
-    may have left stores on the node.
+    Skip mons that were never in quorum. Exception: report them during cluster deletion, because
+    they may have left a store on the node.
     """
     made = {id_of(one) for one in known.deployments if kind_of(one) == "mon"}
     for mon in known.mons.mons.values():
@@ -200,11 +198,11 @@ def _lost_mons(known: Known, node: str) -> Iterator[Object]:
 
 
 def _has_been(known: Known, mon: str) -> bool:
-    """Say whether a mon was ever in quorum, or may have been.
+    """Whether a mon was ever in quorum, or may have been.
 
-    The map of mons alone does not show this, because all mons are in it before the first one is
-    made. If Ceph does not answer and no quorum was recorded, the answer is yes for every mon of an
-    existing cluster.
+    An entry in the endpoints ConfigMap is no proof, because mons are listed there before they are
+    created. If the cluster exists, but Ceph does not answer and no quorum was recorded, return True
+    for every mon.
     """
     if _is_member(known, mon) or letters.place(mon) <= known.mons.highest:
         return True
@@ -216,9 +214,10 @@ def _is_member(known: Known, mon: str) -> bool:
 
 
 def _unnoted(known: Known, mon: str) -> list[str]:
-    """Report a mon in Ceph's monmap whose id is higher than the highest recorded id.
+    """Return a drift message if `mon` is in Ceph's monmap but its id is above maxMonId.
 
-    This happens after an interruption. Without the report, the id could be used again.
+    This happens after an interrupted run. Unless maxMonId is corrected, a new mon could reuse the
+    id.
     """
     noted = letters.place(mon) <= known.mons.highest
     if noted or not _is_member(known, mon):
@@ -274,7 +273,7 @@ def _empty(kind: str, name: str) -> Object:
 
 
 def _restarting(found: Object, *, outdated: bool) -> Object:
-    """Mark the daemon's record as outdated if the manifest now wants other pods."""
+    """Return the daemon report `found`. If `outdated`, append `.stale` to its `record` field."""
     return {**found, "record": f"{found['record']}.{STALE}"} if outdated else found
 
 
@@ -292,7 +291,7 @@ def _mon(found: Object, known: Known) -> Object:
 
 
 def _may_have_joined(known: Known, mon: str) -> bool:
-    """Say whether the mon may ever have been in quorum.
+    """Whether the mon may ever have been in quorum.
 
     If Ceph does not answer, this is true for every mon of a cluster that had a quorum.
     """
@@ -300,14 +299,14 @@ def _may_have_joined(known: Known, mon: str) -> bool:
 
 
 def _mon_state(known: Known, name: str, *, runs: bool) -> str:
-    """Give the mon's state in Ceph's words: leader, peon or probing. It is "" if unknown."""
+    """Return the mon's state in Ceph's words: leader, peon or probing. It is "" if unknown."""
     if name in known.quorum:
         return "leader" if name == known.quorum[0] else "peon"
     return "probing" if known.quorum and runs else ""
 
 
 def _running_seconds(known: Known, kind: str, deployment: Mapping[str, Any]) -> float:
-    """Give how long the daemon's process has run, -1 if it does not run."""
+    """Return how long the daemon's process has run, or -1 if it does not run."""
     wanted = deployment["spec"]["selector"]["matchLabels"]
     pods = (one for one in known.pods if _matches(one, wanted) and not _is_going(one))
     statuses = (
@@ -324,13 +323,13 @@ def _running_seconds(known: Known, kind: str, deployment: Mapping[str, Any]) -> 
 
 
 def _made_seconds(known: Known, deployment: Mapping[str, Any]) -> float:
-    """Give the age of the Deployment in seconds, -1 if it is unknown."""
+    """Return the age of the Deployment in seconds, or -1 if it is unknown."""
     made = kubernetes_cluster.moment(deployment["metadata"].get("creationTimestamp"))
     return max(0.0, known.now - made) if made else -1.0
 
 
 def _monmap(known: Known) -> list[Object]:
-    """Give the monmap from Ceph, or else the last recorded one."""
+    """Return the mons in Ceph's monmap, or in the endpoints ConfigMap if Ceph gave no answer."""
     if known.members:
         return [
             {
@@ -352,10 +351,9 @@ def _bare(addrs: Sequence[str]) -> str:
 
 
 def _osd(found: Object, known: Known, deployment: Mapping[str, Any], *, stale: bool) -> Object:
-    """Add to the report `found` what only OSDs have.
+    """Return the daemon report `found` with the OSD-specific fields added.
 
-    If the OSD is `stale`, its record gets the ending `.stale`. This means that the OSD needs a
-    restart and nothing else.
+    If `stale` is true, the `record` field gets the suffix `.stale`: the OSD needs only a restart.
     """
     environment = environment_of(deployment)
     record = found["record"]
@@ -370,10 +368,10 @@ def _osd(found: Object, known: Known, deployment: Mapping[str, Any], *, stale: b
 
 
 def _key_digest(known: Known, deployment: Mapping[str, Any]) -> str:
-    """Give the digest of the key with which the OSD started, "" if it is unknown.
+    """Return the digest of the key with which the OSD started, or "" if it is unknown.
 
-    The activation step writes this digest as its last message. Pods that Rook or an earlier release
-    made do not have this message.
+    The digest is the termination message of the init container `activate`. Pods from Rook or from
+    an earlier release of this operator lack the message.
     """
     wanted = deployment["spec"]["selector"]["matchLabels"]
     pods = [one for one in known.pods if _matches(one, wanted) and not _is_going(one)]
@@ -398,7 +396,7 @@ def environment_of(deployment: Mapping[str, Any]) -> dict[str, str]:
 
 
 def _other_conf(known: Known, deployment: Mapping[str, Any]) -> bool:
-    """Say whether the node's own ceph.conf was added or removed since the OSD started."""
+    """Whether a node-specific ceph.conf ConfigMap was added or removed since the OSD started."""
     pod = _pod_spec(deployment)
     node, mounted = kubernetes_cluster.pinned(pod), kubernetes_pod.mounted_conf(pod)
     return bool(mounted and node) and mounted != kubernetes_pod.conf_map(node, known.overrides)
@@ -420,7 +418,7 @@ def _keyring(known: Known, kind: str, name: str) -> bool:
 
 
 def _shared(known: Known, kind: str, name: str) -> list[str]:
-    """List missing or edited objects that belong to a daemon or to all daemons of its type."""
+    """List the missing or edited Services, disruption budgets and ConfigMaps of a daemon."""
     wanted: list[str] = []
     noted = _unnoted(known, name) if kind == "mon" else []
     if kind == "mon" and not known.cluster.host_network:
@@ -439,7 +437,7 @@ def _shared(known: Known, kind: str, name: str) -> list[str]:
 
 
 def shared_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
-    """Name the ConfigMaps that the daemons of objects share."""
+    """List the ConfigMaps that the MDS and RGW Deployments name in their `beside` annotation."""
     notes = (one["metadata"].get("annotations") or {} for one in deployments)
     listed = (str(one.get(kubernetes_cluster.BESIDE) or "").split(",") for one in notes)
     pairs = (one.partition("/") for names in listed for one in names)
@@ -447,14 +445,14 @@ def shared_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
 
 
 def _beside(known: Known, listed: str) -> list[str]:
-    """List missing or edited objects that the daemons of an object share.
+    """Return a message for each Kubernetes object in `listed` that is missing or was edited.
 
-    `listed` is the daemon's annotation that names them.
+    `listed` is the value of a Deployment annotation, such as `Service/NAME,ConfigMap/NAME`.
     """
     held: dict[str, Mapping[str, Mapping[str, Any]]] = {
         "Service": known.services,
         kubernetes_cluster.BUDGET: known.budgets,
-        "ConfigMap": {name: {"metadata": {}} for name in known.maps},  # their text is the user's
+        "ConfigMap": {name: {"metadata": {}} for name in known.maps},  # users may edit the data
     }
     return [
         complaint
@@ -465,9 +463,9 @@ def _beside(known: Known, listed: str) -> list[str]:
 
 
 def _first(known: Known, kind: str) -> str:
-    """Give the id of the one daemon of this type whose report also has the shared objects.
+    """Return the lowest daemon id of type `kind`, ignoring daemons marked `do-not-reconcile`.
 
-    A daemon that must be left alone is not chosen.
+    Problems with shared budgets and ConfigMaps are reported only once, with this daemon.
     """
     there = {id_of(one) for one in known.daemons if kind_of(one) == kind}
     ids = [one for one in there if not known.has_alone(kind, one)]
@@ -477,7 +475,7 @@ def _first(known: Known, kind: str) -> str:
 def _lost(known: Known, kind: str) -> list[str]:
     """List missing ConfigMaps that all daemons need.
 
-    Only the reports of mons have them, because these ConfigMaps are made together with the mons.
+    Return [] unless `kind` is "mon", because the ConfigMaps are created together with the mons.
     """
     needed = (kubernetes_identity.ENDPOINTS, kubernetes_identity.OVERRIDE)
     lost = [name for name in needed if name not in known.maps] if kind == "mon" else []
@@ -487,7 +485,7 @@ def _lost(known: Known, kind: str) -> list[str]:
 def put_aside(known: Known) -> list[Object]:
     """List the former mons, so that their ids are not used again.
 
-    Former ids are all ids up to the highest recorded one, except for the ids of present mons.
+    These are all ids up to maxMonId that no current mon has.
     """
     ids = [letters.letter(place) for place in range(known.mons.highest + 1)]
     gone = [name for name in ids if name not in known.mons.mons]

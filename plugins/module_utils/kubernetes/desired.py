@@ -1,4 +1,4 @@
-"""Turns a role's description of a daemon into its Kubernetes objects.
+"""Builds a daemon's Kubernetes objects from the description that an Ansible role provides.
 
 Pure: nothing is read or written here.
 """
@@ -44,7 +44,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class Daemons:
-    """What the daemons of one node share.
+    """Builds the Kubernetes objects for the daemons of one node.
 
     `override` is the name of the ConfigMap that has the ceph.conf for the node's OSDs.
     """
@@ -58,7 +58,7 @@ class Daemons:
     override: str = kubernetes_pod.CONF_MAP
 
     def deployment(self, daemon: Mapping[str, Any]) -> Object:
-        """Give the Deployment for a daemon that a role describes."""
+        """Return the Deployment for a daemon that a role describes."""
         if daemon["type"] in kubernetes_cluster.OF_OBJECTS:
             built = self._of_object(self.cluster.seen_by(daemon), daemon)
             beside = [f"{one['kind']}/{one['metadata']['name']}" for one in self.beside(daemon)]
@@ -76,9 +76,9 @@ class Daemons:
         raise _unknown(daemon)
 
     def _of_object(self, cluster: kubernetes_cluster.Cluster, daemon: Mapping[str, Any]) -> Object:
-        """Give the Deployment for a daemon of an object, such as the MDS of a CephFilesystem.
+        """Return the Deployment for an MDS or for RGW gateways.
 
-        `cluster` is the result of `seen_by` for this daemon.
+        `cluster` must come from `Cluster.seen_by(daemon)`.
         """
         if daemon["type"] == "mds":
             return kubernetes_mds.deployment(cluster, daemon, self.fsid)
@@ -87,7 +87,10 @@ class Daemons:
         raise _unknown(daemon)
 
     def beside(self, daemon: Mapping[str, Any], version: str = "") -> list[Object]:
-        """Give what the daemons of an object share, such as their disruption budget."""
+        """Return the Kubernetes objects that an MDS or RGW daemon needs besides its Deployment.
+
+        Both types may need a PodDisruptionBudget. RGW also needs a Service and a ConfigMap.
+        """
         cluster = self.cluster.seen_by(daemon)
         found = kubernetes_rgw.beside(cluster, daemon) if daemon["type"] == "rgw" else []
         wanted = self.cluster.section("disruptionManagement").get("managePodBudgets")
@@ -96,9 +99,9 @@ class Daemons:
         return found
 
     def status_map(self, daemons: Sequence[Mapping[str, Any]]) -> Object | None:
-        """Give the ConfigMap that lists the node's OSDs for Rook's tools.
+        """Return the ConfigMap that lists the node's OSDs for Rook's tools.
 
-        None if there is no OSD.
+        Return None if there is no OSD.
         """
         osds = [self._told(one) for one in daemons if one["type"] == "osd"]
         return kubernetes_osd.status_map(self.cluster, self.node, osds) if osds else None
@@ -120,13 +123,13 @@ def _unknown(daemon: Mapping[str, Any]) -> HostError:
 
 
 def shared(cluster: kubernetes_cluster.Cluster, kinds: set[str], version: str) -> list[Object]:
-    """Give the objects that all daemons of these types share: Services and disruption budgets."""
+    """Return the shared Services and PodDisruptionBudgets for the daemon types in `kinds`."""
     services = kubernetes_mgr.services(cluster) if "mgr" in kinds else []
     return [*services, *budgets(cluster, kinds, version)]
 
 
 def budgets(cluster: kubernetes_cluster.Cluster, kinds: set[str], version: str) -> list[Object]:
-    """Give the disruption budgets of mons and mgrs, if the manifest wants them."""
+    """Return the disruption budgets of mons and mgrs, if the manifest wants them."""
     if not cluster.section("disruptionManagement").get("managePodBudgets"):
         return []
     found: list[Object] = []
@@ -139,12 +142,12 @@ def budgets(cluster: kubernetes_cluster.Cluster, kinds: set[str], version: str) 
 
 
 def unwanted(cluster: kubernetes_cluster.Cluster, kinds: set[str]) -> list[str]:
-    """Name the Services to remove: the dashboard's Service, if the dashboard is off."""
+    """List the Services to remove: the dashboard's Service, if the dashboard is off."""
     return kubernetes_mgr.unwanted_services(cluster) if "mgr" in kinds else []
 
 
 def rolled_out(live: Mapping[str, Any]) -> bool:
-    """Say whether a Deployment's newest pod runs and no older one is left."""
+    """Whether a Deployment's newest pod runs and no older one is left."""
     status, generation = live.get("status") or {}, live["metadata"].get("generation", 0)
     return (
         int(status.get("observedGeneration") or 0) >= int(generation or 0)
@@ -155,19 +158,16 @@ def rolled_out(live: Mapping[str, Any]) -> bool:
 
 
 def begun(pods: Sequence[Mapping[str, Any]]) -> bool:
-    """Say whether the steps that run before the daemon's start have come to an end.
-
-    This is so if all steps are done, or if one of them refused to start the daemon.
-    """
+    """Whether a pod's init containers have all finished, or one refused to start the daemon."""
     conditions = (one for pod in pods for one in (pod.get("status") or {}).get("conditions") or [])
     through = any(one["type"] == "Initialized" and one["status"] == "True" for one in conditions)
     return through or bool(refusals(pods))
 
 
 def refusals(pods: Sequence[Mapping[str, Any]]) -> list[str]:
-    """Give the messages of the steps that refused to start a daemon.
+    """Return the messages of the init containers that refused to start their daemon.
 
-    Such a step would refuse again if it were repeated.
+    A refusal is a permanent error: a retry would fail in the same way.
     """
     return [
         f"{pod['metadata']['name']}: {ended.get('message') or 'refused'}".strip()
@@ -179,6 +179,6 @@ def refusals(pods: Sequence[Mapping[str, Any]]) -> list[str]:
 
 
 def _ended(status: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Say how a container ended the last time, even if it has been started again since."""
+    """Return a container's latest `terminated` state, even if it has restarted since then."""
     now, last = (status.get(name) or {} for name in ("state", "lastState"))
     return now.get("terminated") or last.get("terminated") or {}

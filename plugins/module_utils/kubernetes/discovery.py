@@ -45,9 +45,9 @@ _CONTENT = ("ID_FS_TYPE", "ID_PART_TABLE_TYPE")
 
 
 def fingerprint() -> tuple[Any, ...]:
-    """Give a value that changes with every event of a block device.
+    """Return a value that changes with every event of a block device.
 
-    The value consists of the devices' names and the times of udev's files.
+    The value consists of the device names and the modification times of udev's database files.
     """
     try:
         notes = [
@@ -108,7 +108,7 @@ def _told(node: Mapping[str, Any], parent: str) -> Object:
 
 
 def config_map(node: str, namespace: str, found: Sequence[Mapping[str, Any]]) -> Object:
-    """Give the ConfigMap in which Rook lists a node's disks."""
+    """Return the ConfigMap in which Rook lists a node's disks."""
     return {
         "apiVersion": "v1",
         "kind": "ConfigMap",
@@ -122,7 +122,7 @@ def config_map(node: str, namespace: str, found: Sequence[Mapping[str, Any]]) ->
 
 
 def published(node: str, namespace: str, found: Sequence[Mapping[str, Any]]) -> str:
-    """Write the ConfigMap in a separate process. Give the error, "" if there was none."""
+    """Write the ConfigMap of disks in a subprocess. Return the error text, or "" on success."""
     done = subprocess.run(
         [sys.executable, "-m", MODULE, PUBLISH],
         input=json.dumps(config_map(node, namespace, found)),
@@ -150,7 +150,7 @@ def publish() -> None:
 
 
 class Discovery:
-    """Checks the disks until it is stopped, and writes the list if it has changed."""
+    """Polls a node's disks, and updates their ConfigMap when they change."""
 
     def __init__(self, node: str, namespace: str, whole: float = WHOLE_SECONDS) -> None:
         self._node, self._namespace = node, namespace
@@ -160,9 +160,9 @@ class Discovery:
         self._written: list[Object] | None = None
 
     def look(self) -> bool:
-        """Say whether all disks must be read again.
+        """Whether all disks must be read again.
 
-        This is so after a change, or if the last full reading was long ago.
+        This is true after a change, or if the last full reading was long ago.
         """
         now, self._left = fingerprint(), self._left - 1
         due = now != self._seen or self._left <= 0
@@ -170,7 +170,7 @@ class Discovery:
         return due
 
     def tell(self) -> str:
-        """Write the list of disks if it has changed. Give the error, "" if there was none."""
+        """Write the list of disks if it has changed. Return the error, or "" if there was none."""
         found = devices()
         self._left = self._whole_looks
         if found == self._written:
@@ -193,9 +193,9 @@ class Discovery:
 
 
 def main(arguments: Sequence[str]) -> None:
-    """Write the ConfigMap once if the argument is `publish`. Otherwise check disks until SIGTERM.
+    """Watch the disks until SIGTERM. An optional argument sets the seconds between full scans.
 
-    Any other argument is the number of seconds between full checks.
+    With the argument `publish`, only write the ConfigMap from standard input to the API server.
     """
     if list(arguments) == [PUBLISH]:
         publish()

@@ -26,11 +26,10 @@ quantity = kubernetes_quantities.quantity
 
 
 def marked(wanted: Object) -> Object:
-    """Add an annotation that contains the whole wanted object, as Rook does.
+    """Return `wanted` with a `last-applied` annotation that contains the whole object, as in Rook.
 
-    From this annotation, later runs see edits by hand and fields that are no longer wanted. A
-    Secret gets no such annotation, because annotations are shown in places where a Secret's data is
-    hidden.
+    Later runs use the annotation to detect manual edits and fields that are no longer wanted. A
+    Secret is returned unchanged, because the annotation would expose its data.
     """
     if wanted["kind"] == "Secret":
         return wanted
@@ -41,7 +40,7 @@ def marked(wanted: Object) -> Object:
 
 
 def _noted(wanted: Object) -> Object:
-    """Give the wanted object without clusterIP, for the annotation.
+    """Return `wanted` without clusterIP, for the `last-applied` annotation.
 
     clusterIP is only set to restore a lost address, so a later run must not compare it.
     """
@@ -50,7 +49,7 @@ def _noted(wanted: Object) -> Object:
 
 
 def applied(live: Mapping[str, Any]) -> Object | None:
-    """Give the object as we last wrote it, None if somebody else made the live object."""
+    """Return the object in our `last-applied` annotation, or None if it is missing or invalid."""
     text = (live["metadata"].get("annotations") or {}).get(APPLIED)
     try:
         found = json.loads(text or "null")
@@ -60,7 +59,7 @@ def applied(live: Mapping[str, Any]) -> Object | None:
 
 
 def edited(live: Mapping[str, Any]) -> list[str]:
-    """Name the fields that somebody has changed since we wrote them."""
+    """List the fields that somebody has changed since we wrote them."""
     wanted = applied(live)
     if wanted is None:
         return []
@@ -72,16 +71,16 @@ def edited(live: Mapping[str, Any]) -> list[str]:
 
 
 def differences(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]:
-    """Name the wanted fields that differ in the live object."""
+    """List the paths of the fields in `wanted` that have a different value in `live`."""
     return list(_differences(live, wanted, ""))
 
 
 def unlike(live: Mapping[str, Any], wanted: Object) -> list[str]:
-    """Name the fields of a live object that must change now.
+    """List the paths of the fields in `live` that need an update to match `wanted`.
 
-    Two differences do not count: a quantity that is only written in another form, and a selector,
-    which can never change. If a field is no longer wanted, only our own annotation shows this. The
-    annotation is therefore named if no other field differs.
+    Ignore the selector, which is immutable, and equal quantities such as `1Gi` and `1024Mi`. List
+    the `last-applied` annotation only if nothing else differs. That happens when a field was
+    removed from `wanted`.
     """
     found = differences(live, marked(wanted))
     note = f".metadata.annotations.{APPLIED}"
@@ -93,13 +92,13 @@ def unlike(live: Mapping[str, Any], wanted: Object) -> list[str]:
 
 
 def template_differs(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]:
-    """Name the differing fields whose change needs new pods."""
+    """List the pod template fields that differ. Updating them restarts the pods."""
     theirs, ours = (one["spec"]["template"] for one in (live, wanted))
     return [f"spec.template{path}" for path in _differences(theirs, ours, "")]
 
 
 def complaints(kind: str, names: Sequence[str], live: Mapping[str, Mapping[str, Any]]) -> list[str]:
-    """Say which of the objects `names` are missing or were edited by hand.
+    """Return a message for each Kubernetes object in `names` that is missing or was edited.
 
     `live` has the existing objects by name.
     """

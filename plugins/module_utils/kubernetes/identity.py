@@ -1,4 +1,4 @@
-"""Builds and reads a cluster's identity in Kubernetes: Rook's Secrets and its map of mons.
+"""Builds and reads Rook's Secrets with a cluster's fsid and keys, and the mon endpoints ConfigMap.
 
 Pure: nothing is read or written here.
 """
@@ -51,7 +51,7 @@ _ADMIN_CAPS = dict.fromkeys(("mds", "mgr", "mon", "osd"), "allow *")
 
 @dataclass(frozen=True)
 class Mon:
-    """A mon in the map of mons. `node` is "" if Rook lets the mon run on any node."""
+    """One mon in the mon endpoints ConfigMap. `node` is "" if the mon may run on any node."""
 
     name: str
     address: str
@@ -62,9 +62,9 @@ class Mon:
 
     @property
     def addrs(self) -> str:
-        """Give all addresses of the mon in Ceph's form.
+        """Return the mon's address vector, such as `[v2:10.0.0.1:3300,v1:10.0.0.1:6789]`.
 
-        If the mon's port is 3300, the mon speaks only the new protocol.
+        If `port` is 3300, the vector has only the v2 address.
         """
         host = f"[{self.address}]" if ":" in self.address else self.address
         new = f"v2:{host}:{kubernetes_mon.MSGR2}"
@@ -76,7 +76,7 @@ class Mon:
 class MonMap:
     """The content of the ConfigMap that lists the mons.
 
-    `highest` is the index of the highest id that was ever in quorum.
+    `highest` is maxMonId: the highest mon id that was ever in quorum, as a number (a=0, b=1).
     """
 
     mons: Mapping[str, Mon] = field(default_factory=dict)
@@ -86,7 +86,7 @@ class MonMap:
 
     @property
     def formed(self) -> bool:
-        """Say whether the cluster ever had a quorum."""
+        """Whether the cluster ever had a quorum."""
         return self.highest > letters.NO_PLACE
 
     def without(self, names: Sequence[str]) -> MonMap:
@@ -95,7 +95,7 @@ class MonMap:
 
 
 def read_map(data: Mapping[str, str] | None) -> MonMap:
-    """Read the ConfigMap's data, whether Rook or we wrote it."""
+    """Parse the data of the mon endpoints ConfigMap, written by Rook or by this operator."""
     given = data or {}
     nodes = _nodes(given.get("mapping") or "")
     mons = {}
@@ -121,9 +121,9 @@ def read_map(data: Mapping[str, str] | None) -> MonMap:
 
 
 def recovered(deployments: Sequence[Mapping[str, Any]]) -> MonMap:
-    """Rebuild the map of mons from their Deployments, after the map's ConfigMap was lost.
+    """Rebuild the content of a lost mon endpoints ConfigMap from the mons' Deployments.
 
-    The highest id that was ever used is lost too. The highest present id replaces it.
+    maxMonId cannot be recovered, so it is set to the highest id of the existing mons.
     """
     found = (_deployed(one) for one in deployments)
     mons = {mon.name: mon for mon in found if mon.name and mon.address}
@@ -165,7 +165,7 @@ def _listed(text: str | None) -> tuple[str, ...]:
 
 
 def endpoints(cluster: Cluster, found: MonMap) -> Object:
-    """Give the ConfigMap that lists the mons.
+    """Return the ConfigMap that lists the mons.
 
     The lists in it are sorted, so that the same mons always give the same text.
     """
@@ -189,7 +189,7 @@ def endpoints(cluster: Cluster, found: MonMap) -> Object:
 
 
 def mon_endpoints(found: MonMap) -> list[str]:
-    """Give the mons as `host:port`, in the order of their ids."""
+    """Return the mons as `host:port`, in the order of their ids."""
     return [f"{_bracketed(mon.address)}:{mon.port}" for mon in _ordered(found)]
 
 
@@ -219,7 +219,7 @@ def config(cluster: Cluster, found: MonMap) -> Object:
 
 
 def same_config(held: Mapping[str, str], wanted: Mapping[str, str]) -> bool:
-    """Say whether two Secrets have the same mons and addresses.
+    """Whether two Secrets have the same mons and addresses.
 
     Their order does not count, because Rook writes the lists in any order.
     """
@@ -233,7 +233,7 @@ def same_config(held: Mapping[str, str], wanted: Mapping[str, str]) -> bool:
 
 
 def override(cluster: Cluster) -> Object:
-    """Give an empty ConfigMap for the user's own ceph.conf.
+    """Return an empty ConfigMap for the user's own ceph.conf.
 
     It is created once and never changed.
     """
@@ -242,7 +242,10 @@ def override(cluster: Cluster) -> Object:
 
 
 def identity(cluster: Cluster, fsid: str, mon_key: str, admin_key: str) -> list[Object]:
-    """Give the Secrets of a new cluster. The first Secret shows that the namespace is in use."""
+    """Return the Secrets with the fsid and the keys of a new cluster.
+
+    The first is `rook-ceph-mon`. Its existence shows that the namespace has a cluster.
+    """
     admin = keyring.render(ADMIN, admin_key, _ADMIN_CAPS)
     mons = keyring.render("mon.", mon_key, {"mon": "allow *"}) + admin
     own = {
@@ -267,7 +270,7 @@ def keyring_secret(cluster: Cluster, name: str, text: str) -> Object:
 
 
 def keyring_name(entity: str) -> str:
-    """Give the name of the Secret that holds an entity's keyring."""
+    """Return the name of the Secret that holds an entity's keyring."""
     if entity == "mon.":
         return kubernetes_mon.KEYRING
     if entity == ADMIN:
@@ -331,9 +334,10 @@ def read_identity(stored: Mapping[str, Any] | None) -> Identity:
 
 
 def with_credentials(held: Identity, stored: Mapping[str, Any] | None) -> Identity:
-    """If `held` has no user's key, take the user and the key from the Secret `stored`.
+    """Return the identity `held`. If it lacks a user key, use the user and key in `stored`.
 
-    An external cluster that was imported by an older version of Rook's script has this Secret.
+    `stored` is the Secret `rook-ceph-operator-creds`. Older versions of Rook's import script create
+    it for an external cluster.
     """
     given = values(stored)
     user, key = given.get("userID", ""), given.get("userKey", "")
@@ -343,6 +347,6 @@ def with_credentials(held: Identity, stored: Mapping[str, Any] | None) -> Identi
 
 
 def conf(fsid: str, hosts: str, keyring_path: str) -> str:
-    """Give the ceph.conf with which the operator's own clients reach the cluster."""
+    """Return the ceph.conf with which the operator's own clients reach the cluster."""
     lines = [f"fsid = {fsid}", f"mon_host = {hosts}", f"keyring = {keyring_path}"]
     return "[global]\n" + "".join(f"{line}\n" for line in lines)

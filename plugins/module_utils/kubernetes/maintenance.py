@@ -1,7 +1,7 @@
-"""Finds the daemons that somebody is repairing. A label on a Deployment shows this.
+"""Finds the daemons in maintenance, by the label `do-not-reconcile` on their Deployments.
 
-`kubectl rook-ceph maintenance start` stops a daemon's Deployment and makes a second one, which uses
-the daemon's store. Only the second Deployment has the label.
+`kubectl rook-ceph maintenance start` stops a daemon's Deployment and creates a second one, which
+uses the daemon's store. Only the second Deployment has the label.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ _CANARY = "mon_canary"
 
 
 def kind_of(deployment: Object) -> str:
-    """Give the type of the daemon that a Deployment runs, "" if it runs no daemon.
+    """Return the type of the daemon that a Deployment runs, or "" if it runs no daemon.
 
     Rook's canary Deployments run no daemon. They only find a node for a mon.
     """
@@ -40,21 +40,21 @@ def id_of(deployment: Object) -> str:
 
 
 def held(deployments: Iterable[Object]) -> frozenset[tuple[str, str]]:
-    """Give the type and id of each daemon that must be left alone.
+    """Return the type and id of each daemon that has a Deployment marked `do-not-reconcile`.
 
-    A label or an annotation on one of the daemon's Deployments says so.
+    The mark can be a label or an annotation.
     """
     marked = filter(kubernetes_cluster.is_left_alone, deployments)
     return frozenset((kind_of(one), id_of(one)) for one in marked if kind_of(one))
 
 
 def told(api: Api) -> frozenset[tuple[str, str]]:
-    """Ask the API server which daemons must be left alone. Give their types and ids."""
+    """Fetch the type and id of each daemon that has a Deployment labelled `do-not-reconcile`."""
     return held(api.list("Deployment", kubernetes_cluster.LEFT_ALONE))
 
 
 def daemons(deployments: Iterable[Object]) -> list[Object]:
-    """Give one Deployment for each daemon: its own, or a second one if its own is missing."""
+    """Return one Deployment per daemon. Prefer the regular Deployment to a maintenance copy."""
     found: dict[tuple[str, str], Object] = {}
     for one in deployments:
         name = kind_of(one), id_of(one)

@@ -28,9 +28,10 @@ _DATA = "ceph-daemon-data"
 
 
 def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object:
-    """Give the Deployment of an MDS. `cluster` is the result of `seen_by` for this MDS.
+    """Return the Deployment of an MDS.
 
-    The MDS of a filesystem run on different nodes if possible, because they replace each other.
+    `cluster` must come from `Cluster.seen_by(daemon)`. The MDS daemons of a filesystem prefer
+    different nodes, so that a standby survives a node failure.
     """
     mds = str(daemon["id"])
     keyring = daemon_types.of("mds").secret(mds)

@@ -1,4 +1,4 @@
-"""Merges a wanted object into a live one, and keeps what others have added to the live object.
+"""Merges a wanted Kubernetes object into the live one, and preserves third-party additions.
 
 Pure: nothing is read or written here.
 """
@@ -18,11 +18,11 @@ if TYPE_CHECKING:
 
 
 def merged(live: Mapping[str, Any], wanted: Object, keep: Iterable[str] = ()) -> Object:
-    """Give the object to write: `wanted`, together with what others have added to `live`.
+    """Return `wanted`, plus the entries that users or other controllers have added to `live`.
 
-    Others may add labels, annotations, finalizers, and keys of ConfigMaps and Secrets. What we
-    wrote earlier and no longer want is removed. Fields of the spec that `keep` names stay as they
-    are in `live`.
+    This covers labels, annotations, finalizers, and the data of ConfigMaps and Secrets. Entries
+    that we applied earlier and no longer want are removed. The spec fields in `keep` retain their
+    values from `live`.
     """
     ours, theirs = wanted["metadata"], live["metadata"]
     before = kubernetes_drift.applied(live) or {}
@@ -49,9 +49,9 @@ def merged(live: Mapping[str, Any], wanted: Object, keep: Iterable[str] = ()) ->
 
 
 def _joined(theirs: Any, before: Any, ours: Any) -> Object:  # noqa: ANN401 - JSON
-    """Combine the entries of others with ours.
+    """Merge the mapping `ours` over the live mapping `theirs`.
 
-    Entries that we wrote `before` and no longer want are left out.
+    `before` is the mapping that we last applied. Drop its keys if `ours` no longer has them.
     """
     gone = set(before or ()) - set(ours or ())
     kept = {name: value for name, value in (theirs or {}).items() if name not in gone}

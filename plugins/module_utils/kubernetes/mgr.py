@@ -1,4 +1,4 @@
-"""Builds the Deployment of a mgr, as in Rook, and the Services that lead to the active mgr.
+"""Builds the Deployment of a mgr, as in Rook, and the Services that route to the active mgr.
 
 Pure: nothing is read or written here.
 """
@@ -40,7 +40,7 @@ def keyring(mgr: str) -> str:
 def deployment(
     cluster: Cluster, daemon: Mapping[str, Any], fsid: str, node: str, watch: str = ""
 ) -> Object:
-    """Give the Deployment of a mgr. `watch` is the program that labels the active mgr's pod.
+    """Return the Deployment of a mgr. `watch` is the program that labels the active mgr's pod.
 
     `node` is the node that was planned for the mgr. Kubernetes may move the mgr to another node,
     because the mgr stores nothing on its node.
@@ -78,7 +78,7 @@ def deployment(
         annotations={kubernetes_cluster.HOST: node},
         pod_annotations=_scraping(cluster),
     )
-    # All pods start with the label of the template. The watcher then corrects it on the active one.
+    # Each pod starts with this label. The sidecar `watch-active` corrects it on the active mgr.
     role = {"mgr_role": "standby" if several else "active"}
     built["spec"]["template"]["metadata"]["labels"].update(role)
     return built
@@ -88,7 +88,7 @@ _DATA = "ceph-daemon-data"
 
 
 def _scraping(cluster: Cluster) -> dict[str, str]:
-    """Give the annotations for Prometheus, unless the manifest has its own annotations."""
+    """Return the annotations for Prometheus, unless the manifest has its own annotations."""
     if kubernetes_cluster.given(cluster, "annotations", "mgr"):
         return {}
     return {"prometheus.io/scrape": "true", "prometheus.io/port": str(METRICS)}
@@ -126,7 +126,7 @@ def _watcher(cluster: Cluster, mgr: str, fsid: str, mounted: list[Object], progr
 
 
 def dashboard_port(cluster: Cluster) -> int:
-    """Give the port on which the dashboard listens in its pod.
+    """Return the port on which the dashboard listens in its pod.
 
     This is the manifest's port, or the default port if the manifest's port is below 1024. In that
     case only the Service uses the manifest's port.
@@ -138,7 +138,7 @@ def dashboard_port(cluster: Cluster) -> int:
 
 
 def services(cluster: Cluster) -> list[Object]:
-    """Give the Services for the mgr's metrics and, if it is enabled, for the dashboard."""
+    """Return the Services for the mgr's metrics and, if it is enabled, for the dashboard."""
     asked = cluster.section("dashboard")
     found = [_service(cluster, "rook-ceph-mgr", "http-metrics", METRICS, METRICS)]
     if asked.get("enabled"):

@@ -29,14 +29,14 @@ MSGR2, MSGR1 = 3300, 6789
 _DATA = "ceph-daemon-data"
 _FIVE = 5
 REFUSED = 77
-"""The exit code of an init step that can never succeed. Its message says what a person must do."""
+"""The exit code of an init container for a permanent error. Its message says how to fix it."""
 
-# A new store is made in another folder and then moved, because Ceph would use an incomplete one. An
-# existing store must belong to this cluster. Its key proves that, or the map in it if the key was
-# changed. The map is read from a copy, because opening a store writes to it.
+# A new store is created in a staging folder and then moved, because Ceph would use an incomplete
+# store. An existing store must belong to this cluster: its mon key or the fsid in its monmap must
+# match. The monmap is read from a copy, because opening a store writes to it.
 #
-# A new mon gets a map with the names of all mons, if their addresses are known. Mons that only know
-# addresses change their ranks during the first election, and each change causes another election.
+# A new mon gets a monmap with the names of all mons, if their addresses are known. Without the
+# names, mons change their ranks during the first election, and each change causes another election.
 _MKFS = """set -eu
 data=$1 fsid=$2 where=$3 keyring=$4 mon=$5 wait=$6; shift 6
 key() { ceph-authtool "$1" --name=mon. --print-key 2>/dev/null || true; }
@@ -75,9 +75,9 @@ rmdir "$data/.mkfs"
 
 
 def service(cluster: Cluster, mon: str, cluster_ip: str = "") -> Object:
-    """Give the Service whose ClusterIP is the mon's address.
+    """Return the Service whose ClusterIP is the mon's address.
 
-    If the Service was lost, `cluster_ip` gives the same address to the new Service.
+    Pass `cluster_ip` to recreate a lost Service with its old address.
     """
     old = [] if cluster.msgr2_only else [_port("tcp-msgr1", MSGR1)]
     labels = {**kubernetes_cluster.labels(cluster, "mon", mon), "mon_daemon": "true"}
@@ -102,7 +102,7 @@ def _port(name: str, number: int) -> Object:
 def deployment(
     cluster: Cluster, daemon: Mapping[str, Any], fsid: str, address: str, node: str
 ) -> Object:
-    """Give the Deployment of a mon. It always runs on the node that has its store."""
+    """Return the Deployment of a mon. It always runs on the node that has its store."""
     mon = str(daemon["id"])
     data = f"/var/lib/ceph/mon/ceph-{mon}"
     mounted = [*kubernetes_pod.mounts(KEYRING), {"name": _DATA, "mountPath": data}]
@@ -176,12 +176,11 @@ def _arguments(cluster: Cluster, mon: str, fsid: str, address: str) -> list[str]
 
 
 def _addresses(cluster: Cluster, daemon: Mapping[str, Any], address: str) -> list[str]:
-    """Give the command-line arguments that set the mon's addresses.
+    """Return the command-line arguments that set the mon's addresses.
 
-    On the host's network, the mon has one address. On the pod network it has two: others reach the
-    mon at the address of its Service, but the mon listens at the address of its pod. If the mon
-    speaks only the new protocol, the port of this protocol is added to the pod's address. With IPv4
-    and IPv6 together no port is added, because no form for this is known.
+    On the host network, the mon has one address. On the pod network, it advertises its Service IP
+    and binds to its pod IP. A msgr2-only mon also gets port 3300 in the bind address. Dual-stack
+    clusters get no port, because we know no syntax for that case.
     """
     own = f"--public-addr={address}"
     if cluster.host_network:
@@ -193,9 +192,9 @@ def _addresses(cluster: Cluster, daemon: Mapping[str, Any], address: str) -> lis
 
 
 def _speaks_new_alone(cluster: Cluster, daemon: Mapping[str, Any]) -> bool:
-    """Say whether the mon needs only the new protocol.
+    """Whether the mon uses only msgr2.
 
-    A mon that has both protocols in the monmap still needs both.
+    False if the monmap still has a v1 address for the mon, even if the manifest requires msgr2.
     """
     known = str((daemon.get("settings") or {}).get("public_addrv") or "")
     return cluster.msgr2_only and "v1:" not in known
@@ -212,7 +211,10 @@ def _ports(cluster: Cluster) -> list[Object]:
 
 
 def budget(cluster: Cluster, version: str, count: int) -> Object | None:
-    """Give the budget that protects the quorum during drains, if the manifest wants budgets."""
+    """Return the PodDisruptionBudget that protects the mon quorum during node drains.
+
+    Return None if managePodBudgets is off, or if there are fewer than three mons.
+    """
     managed = cluster.section("disruptionManagement").get("managePodBudgets")
     if not managed or count <= 2:  # noqa: PLR2004 - two mons can lose none
         return None

@@ -1,4 +1,4 @@
-"""Builds the objects that lead the Prometheus operator to a cluster's metrics, as in Rook.
+"""Builds the ServiceMonitors that let Prometheus scrape a cluster's metrics, as in Rook.
 
 Pure: nothing is read or written here.
 """
@@ -40,7 +40,7 @@ _MANAGED_BY = "rook.io/managedBy"
 
 
 def monitors(cluster: Cluster, record: str = "") -> list[Object]:
-    """Give one ServiceMonitor for the mgrs and one for the metrics exporters."""
+    """Return one ServiceMonitor for the mgrs and one for the metrics exporters."""
     return [_monitor(cluster, name, port, record) for name, port in PORTS.items()]
 
 
@@ -86,7 +86,7 @@ def told(cluster: Cluster, live: Sequence[Mapping[str, Any]] | None) -> Object:
 
 
 def _drifted(cluster: Cluster, held: Mapping[str, Mapping[str, Any]], record: str) -> list[str]:
-    """List the ServiceMonitors that are missing or differ from what the manifest would give now."""
+    """List the ServiceMonitors that are missing or do not match the manifest."""
     found = []
     for wanted in monitors(cluster, record):
         name = wanted["metadata"]["name"]

@@ -30,8 +30,8 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
 
-# An OSD that went down too often ends without an error. It waits here, because it would go down
-# again after an immediate restart. The pod can still be stopped during this time.
+# A flapping OSD exits with code 0. This script then sleeps, because the OSD would flap again after
+# an immediate restart. The pod can still be stopped during the sleep.
 _FLAPPING = """stopped=
 trap 'stopped=1; kill -TERM $!' TERM
 ceph-osd "$@" &
@@ -45,7 +45,7 @@ ENVIRONMENT = {"configMapRef": {"name": "rook-ceph-osd-env-override", "optional"
 """Rook's ConfigMap with variables for all OSDs. A container reads it when it starts."""
 
 ACTIVATION = "activate"
-"""The step that finds the OSD's disk. At its end it prints a digest of the OSD's key."""
+"""The init container that finds the OSD's disk. It finally reports a digest of the OSD's key."""
 
 _DATA, _DEVICES, _UDEV = "activate-osd", "devices", "run-udev"
 _ADMIN = kubernetes_identity.ADMIN_KEYRING
@@ -58,10 +58,10 @@ def deployment(
     node: str,
     programs: Mapping[str, str],
 ) -> Object:
-    """Give the Deployment of an OSD.
+    """Return the Deployment of an OSD.
 
-    `programs` maps the programs that run before the OSD's start to their code. In `daemon`, the
-    field `conf_map` names the ConfigMap that has the OSD's ceph.conf.
+    `programs` maps the path of each init container script to its source code. `daemon["conf_map"]`
+    names the ConfigMap with the OSD's ceph.conf.
     """
     osd, uuid = str(daemon["id"]), str(daemon["osd_uuid"])
     data = f"/var/lib/ceph/osd/ceph-{osd}"
@@ -107,9 +107,9 @@ def deployment(
 
 
 def _restarted_on(daemon: Mapping[str, Any]) -> dict[str, str]:
-    """Give an annotation with the settings that the OSD reads only at its start.
+    """Return an annotation with the settings that the OSD reads only at its start.
 
-    If these settings change, the annotation changes too, and Kubernetes makes a new pod.
+    If these settings change, the annotation changes too, and Kubernetes creates a new pod.
     """
     read = daemon.get("restart_on")
     return {kubernetes_cluster.RESTART_ON: str(read)} if read else {}
@@ -142,7 +142,7 @@ def _type(daemon: Mapping[str, Any]) -> str:
 
 
 def _class(daemon: Mapping[str, Any]) -> str:
-    """Give the device class. If the manifest names none, Ceph and Rook use the type of the disk."""
+    """Return the OSD's device class. The default is the disk type, as in Ceph and Rook."""
     return str(daemon.get("device_class") or _type(daemon))
 
 
@@ -164,9 +164,9 @@ def _step(  # noqa: PLR0913, PLR0917 - what an init container is made of
     programs: Mapping[str, str],
     node: str,
 ) -> Object:
-    """Give the init container for a step that runs before the OSD starts.
+    """Return the init container for `step`, an entry of `daemon["before_start"]`.
 
-    The first of these steps activates the OSD.
+    The first entry activates the OSD.
     """
     argv = [str(word) for word in step["argv"]]
     text = programs.get(argv[0])
@@ -181,9 +181,9 @@ def _step(  # noqa: PLR0913, PLR0917 - what an init container is made of
 
 
 def _admin_mount() -> Object:
-    """Mount the admin's keyring into the step that activates the OSD.
+    """Return the volume mount of the admin keyring for the init container `activate`.
 
-    This step asks Ceph for the OSD's key, which may be newer than the key on the OSD's disk.
+    That container asks Ceph for the OSD's key, which may be newer than the key on the OSD's disk.
     """
     return {"name": _ADMIN, "mountPath": "/etc/ceph/admin-keyring-store/", "readOnly": True}
 
@@ -202,9 +202,10 @@ def _privileged(cluster: Cluster, name: str, mounted: Sequence[Object]) -> Objec
 
 
 def _resources(cluster: Cluster, daemon: Mapping[str, Any], node: str) -> Object:
-    """Give the resources that the manifest has for this device class, or else for all OSDs.
+    """Return an OSD's resource requests and limits from the manifest.
 
-    If the manifest has an amount for this node, that amount replaces the general one, as in Rook.
+    Use the entry for its device class, or else the entry for all OSDs. Values for `node` override
+    that entry, as in Rook.
     """
     kind = f"osd-{daemon.get('device_class') or ''}"
     every, here = kubernetes_pod.resources(cluster, kind, "osd"), _of_node(cluster, node)
@@ -216,9 +217,9 @@ def _resources(cluster: Cluster, daemon: Mapping[str, Any], node: str) -> Object
 
 
 def _of_node(cluster: Cluster, node: str) -> Object:
-    """Give the resources that the manifest has for this node alone.
+    """Return the resource requests and limits of `node` in the manifest's `storage.nodes`.
 
-    The manifest may use the node's short or full name, with any capitals.
+    Both the short and the fully qualified node name match, ignoring case.
     """
     storage = cluster.section("storage")
     listed = [] if storage.get("useAllNodes") else storage.get("nodes") or []
@@ -273,10 +274,9 @@ def _pause(cluster: Cluster) -> list[Object]:
 
 
 def _known(daemon: Mapping[str, Any], node: str) -> list[Object]:
-    """Give the environment variables from which Rook learns about the OSD and how to activate it.
+    """Return the ROOK_* environment variables that Rook needs to identify and activate the OSD.
 
-    ROOK_PVC_BACKED_OSD must be missing. With any value, Rook would look for the OSD on a volume
-    claim.
+    Do not add ROOK_PVC_BACKED_OSD: with any value, Rook would look for the OSD on a PVC.
     """
     values = {
         "ROOK_NODE_NAME": node,
@@ -303,7 +303,7 @@ def _given(daemon: Mapping[str, Any]) -> list[Object]:
 def status_map(
     cluster: Cluster, node: str, osds: Sequence[Mapping[str, Any]], message: str = ""
 ) -> Object:
-    """Give the ConfigMap that tells Rook's tools which OSDs were prepared on a node."""
+    """Return the ConfigMap that tells Rook's tools which OSDs were prepared on a node."""
     name = kubernetes_cluster.named("rook-ceph-osd-{}-status", node)
     listed = [_told(one, node) for one in osds]
     status = {

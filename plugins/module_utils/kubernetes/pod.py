@@ -79,16 +79,17 @@ A signal would not reach a process in another container.
 
 
 def conf_map(node: str, there: Collection[str]) -> str:
-    """Give the name of the ConfigMap that has the ceph.conf for a node's OSDs.
+    """Return the name of the ConfigMap that has the ceph.conf for a node's OSDs.
 
-    This is the node's own ConfigMap if its name is in `there`, otherwise the one for all daemons.
+    `there` has the names of the existing ConfigMaps. Use the node-specific ConfigMap if it exists,
+    or else the cluster-wide `rook-config-override`.
     """
     own = kubernetes_cluster.named(CONF_MAP_OF_NODE, node)
     return own if own in there else CONF_MAP
 
 
 def mounted_conf(pod: Mapping[str, Any]) -> str:
-    """Give the name of the ConfigMap from which a pod gets its ceph.conf, "" if there is none."""
+    """Return the name of the ConfigMap with the pod's ceph.conf, or "" if there is none."""
     for volume in pod.get("volumes") or ():
         if volume.get("name") == CONF_MAP:
             sources = (volume.get("projected") or {}).get("sources") or [volume]
@@ -98,7 +99,7 @@ def mounted_conf(pod: Mapping[str, Any]) -> str:
 
 
 def volumes(cluster: Cluster, keyring: str = "", conf: str = CONF_MAP) -> list[Object]:
-    """Give a daemon's volumes, as in Rook: configuration, keyring, sockets, logs and crash reports.
+    """Return a daemon's volumes, as in Rook: ceph.conf, keyring, sockets, logs and crash reports.
 
     The ConfigMap `conf` has the text of ceph.conf.
     """
@@ -143,7 +144,7 @@ def mounts(keyring: str = "") -> list[Object]:
 
 
 def environment(cluster: Cluster) -> list[Object]:
-    """Give the variables that tell a daemon where it runs and where the mons are."""
+    """Return the variables that tell a daemon where it runs and where the mons are."""
     fields = {
         "POD_NAME": "metadata.name",
         "POD_NAMESPACE": "metadata.namespace",
@@ -170,9 +171,9 @@ def environment(cluster: Cluster) -> list[Object]:
 
 
 def arguments(cluster: Cluster) -> list[str]:
-    """Give the arguments that all daemons have.
+    """Return the arguments that all daemons have.
 
-    The daemons write log files only if the manifest wants log files to be rotated.
+    The daemons write log files only if the manifest enables logCollector.
     """
     to_file = "true" if _collected(cluster) else "false"
     return [*_ARGUMENTS, f"--default-log-to-file={to_file}"]
@@ -185,7 +186,7 @@ def _collected(cluster: Cluster) -> bool:
 def log_collector(
     cluster: Cluster, kind: str, daemon_id: str, mounted: Sequence[Object]
 ) -> list[Object]:
-    """Give the container that rotates a daemon's log.
+    """Return the container that rotates a daemon's log.
 
     The list is empty if the manifest does not want this container.
     """
@@ -203,7 +204,7 @@ def log_collector(
 
 
 def _rotated(cluster: Cluster) -> tuple[str, int, str]:
-    """Give logrotate's settings: the period, the number of old files and the largest size.
+    """Return logrotate's settings: the period, the number of old files and the largest size.
 
     For logrotate, M means 1024 * 1024 bytes.
     """
@@ -229,10 +230,10 @@ def _mon_host(key: str) -> Object:
 def chown(
     cluster: Cluster, mounted: Sequence[Object], paths: Sequence[str], amounts: Object | None = None
 ) -> Object:
-    """Give the init step that makes the user ceph the owner of the daemon's folders.
+    """Return the init container that runs `chown ceph:ceph` on the daemon's folders.
 
-    The step gets the same resources as the daemon, in `amounts`. If a namespace has a quota,
-    Kubernetes refuses a pod when one of its containers has no resources.
+    `amounts` has the daemon's requests and limits. The init container gets them too, because a
+    ResourceQuota rejects a pod if any container lacks them.
     """
     return {
         **container(cluster, "chown-container-data-dir", mounted),
@@ -251,7 +252,7 @@ def chown(
 
 
 def container(cluster: Cluster, name: str, mounted: Sequence[Object]) -> Object:
-    """Give a container with Ceph's image. The caller adds the command."""
+    """Return a container with Ceph's image. The caller adds the command."""
     policy = cluster.section("cephVersion").get("imagePullPolicy") or "IfNotPresent"
     return {
         "name": name,
@@ -264,13 +265,13 @@ def container(cluster: Cluster, name: str, mounted: Sequence[Object]) -> Object:
 
 
 def resources(cluster: Cluster, *keys: str) -> Object:
-    """Look for `keys` in the manifest's resources, and give the first entry that exists."""
+    """Look for `keys` in the manifest's resources, and return the first entry that exists."""
     found = cluster.section("resources")
     return next((dict(found[key]) for key in keys if found.get(key)), {})
 
 
 def probes(cluster: Cluster, kind: str, daemon_id: str) -> Object:
-    """Give the liveness and startup probes, unless the manifest turns them off."""
+    """Return the liveness and startup probes, unless the manifest turns them off."""
     command = "mon_status" if kind == "mon" else "status"
     socket = f"/run/ceph/ceph-{kind}.{daemon_id}.asok"
     asked = {"exec": {"command": ["python3", "-S", "-c", _ASK, socket, command]}}
@@ -293,10 +294,10 @@ def probes(cluster: Cluster, kind: str, daemon_id: str) -> Object:
 
 
 def network(cluster: Cluster, own: Any = None) -> Object:  # noqa: ANN401 - from the manifest
-    """Give the pod's settings for the host's network. They are empty if the pod does not use it.
+    """Return the pod spec fields for host networking, or {} if the pod uses the pod network.
 
-    `own` is the manifest's setting for this type of daemon. It replaces the setting for the
-    cluster.
+    `own` is the hostNetwork setting of this daemon type. If not None, it overrides the cluster-wide
+    setting.
     """
     if not (cluster.host_network if own is None else own):
         return {}
@@ -304,11 +305,11 @@ def network(cluster: Cluster, own: Any = None) -> Object:  # noqa: ANN401 - from
 
 
 def settings(cluster: Cluster, kind: str, held: str = "") -> str:
-    """Give a hash of all settings in the manifest that affect the pods of this daemon type.
+    """Return a hash of all settings in the manifest that affect the pods of this daemon type.
 
-    If a live Deployment has another hash, its pods differ from the manifest. `held` is the live
-    Deployment's hash. Earlier releases made the hash without converting quantities. If `held` is
-    such a hash and the settings are the same, the result is `held`.
+    A Deployment with a different hash is outdated. `held` is the hash on the live Deployment.
+    Return `held` if it is the old-format hash of the same settings. The old format, from earlier
+    releases, did not normalize quantities.
     """
     shape = _shape(cluster, kind)
     return held if held == _hash(shape) else _hash(kubernetes_quantities.plain(shape))
@@ -327,7 +328,7 @@ def _shape(cluster: Cluster, kind: str) -> Object:
         "network": [network(cluster), cluster.msgr2_only, network_.get("dualStack")],
         **_logged(cluster),
     }
-    if kind in kubernetes_cluster.OF_OBJECTS:  # the daemon's record has the object's own settings
+    if kind in kubernetes_cluster.OF_OBJECTS:  # MDS and RGW pod settings are in the `record` hash
         budgets = cluster.section("disruptionManagement").get("managePodBudgets")
         return {**shared, "budgets": bool(budgets)}
     return {
@@ -376,7 +377,7 @@ def deployment(  # noqa: PLR0913 - one keyword for each part of a Deployment
     annotations: Mapping[str, str] | None = None,
     pod_annotations: Mapping[str, str] | None = None,
 ) -> Object:
-    """Give the Deployment of one daemon for the given pod."""
+    """Return the Deployment of one daemon for the given pod."""
     own = {**kubernetes_cluster.labels(cluster, kind, daemon_id), **(labels or {})}
     theirs = kubernetes_cluster.given(cluster, "labels", kind)
     noted = kubernetes_cluster.given(cluster, "annotations", kind)

@@ -45,11 +45,11 @@ _USER = kubernetes_services.USERS[kubernetes_services.CRASH]
 _SECTION = kubernetes_services.SECTIONS[kubernetes_services.CRASH]
 _MIDNIGHT = "0 0 * * *"
 _LATE_SECONDS = 60
-"""If a run cannot start within this time, it is left out. The next run removes the same reports."""
+"""A job that cannot start within this time is skipped. The next job removes the same reports."""
 
 
 def job(cluster: Cluster, version: str, record: str = "") -> Object:
-    """Give the CronJob that removes old crash reports. `version` is the API version to use."""
+    """Return the CronJob that removes old crash reports. `version` is the API version to use."""
     theirs = kubernetes_cluster.given(cluster, "labels", _SECTION)
     labels = {**theirs, "app": OBJECT, "rook_cluster": cluster.namespace}
     noted = kubernetes_cluster.given(cluster, "annotations", _SECTION)
@@ -68,7 +68,7 @@ def job(cluster: Cluster, version: str, record: str = "") -> Object:
 
 
 def _pod(cluster: Cluster) -> Object:
-    """Give the CronJob's pod. It only talks to the cluster, so it mounts nothing from its node."""
+    """Return the CronJob's pod spec. The pod only talks to Ceph, so it has no hostPath volumes."""
     keyring = kubernetes_identity.keyring_name(_USER)
     volumes = [one for one in kubernetes_pod.volumes(cluster, keyring) if "hostPath" not in one]
     names = {one["name"] for one in volumes}
@@ -106,7 +106,7 @@ def told(cluster: Cluster, live: Mapping[str, Any] | None) -> Object:
 
 
 def _drifted(cluster: Cluster, live: Mapping[str, Any], record: str) -> list[str]:
-    """Say how the existing CronJob differs from what the present manifest would give."""
+    """Report how the CronJob `live` differs from the manifest. Return [] if it matches."""
     differing = kubernetes_drift.unlike(live, job(cluster, str(live["apiVersion"]), record))
     if not differing:
         return []

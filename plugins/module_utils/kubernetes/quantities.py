@@ -20,7 +20,7 @@ _AMOUNTS = ("limits", "requests")
 
 
 def quantity(value: Any) -> Decimal | None:  # noqa: ANN401 - JSON
-    """Give the number for a quantity such as 0.5 or 500m. None for any other text."""
+    """Return the number for a quantity such as 0.5 or 500m. None for any other text."""
     found = _FORM.fullmatch(str(value))
     unit = _FACTORS.get(found[3] or "") if found else None
     if found is None or unit is None:
@@ -45,7 +45,7 @@ def shortest(value: Any) -> Any:  # noqa: ANN401 - JSON
 
 
 def plain(value: Any) -> Any:  # noqa: ANN401 - JSON
-    """Give an object with all its limits and requests in their shortest form."""
+    """Return a copy of `value` with all limits and requests normalized: `4096Mi` becomes `4Gi`."""
     if hasattr(value, "items"):
         return {key: _amounts(one) if key in _AMOUNTS else plain(one) for key, one in value.items()}
     return [plain(one) for one in value] if isinstance(value, (list, tuple)) else value

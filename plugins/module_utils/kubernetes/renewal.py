@@ -1,8 +1,8 @@
-"""Decides whether a difference is worth a new pod, which restarts the daemon.
+"""Decides whether a change to a Deployment justifies restarting its daemon.
 
-A newer release of the operator may build a different pod from the same manifest. The daemon is not
-restarted for this difference alone. It gets the new form of the pod when it needs a new pod for
-another reason.
+A newer operator release may build a different pod template from the same manifest. That alone
+causes no restart. The daemon gets the new template when its pod must be replaced for another
+reason.
 
 Pure: nothing is read or written here.
 """
@@ -45,10 +45,10 @@ Arguments that begin with it are not compared, because some releases add a port 
 
 
 def noted(live: Mapping[str, Any], wanted: Object, cluster: Cluster, kind: str) -> Object:
-    """Give the Deployment `wanted`. If its settings are not new, it keeps the live hash.
+    """Return the Deployment `wanted`, with the settings hash of `live` if no setting changed.
 
-    An earlier release may have made another hash for the same settings. This difference must not
-    restart the daemon.
+    An earlier operator release may have computed a different hash for the same settings. That
+    difference must not restart the daemon.
     """
     metadata = wanted["metadata"]
     found = kubernetes_pod.settings(cluster, kind, held=_settings(live))
@@ -57,9 +57,9 @@ def noted(live: Mapping[str, Any], wanted: Object, cluster: Cluster, kind: str) 
 
 
 def is_asked(live: Mapping[str, Any], wanted: Object) -> bool:
-    """Say whether the daemon needs a new pod.
+    """Whether the daemon needs a new pod.
 
-    This is so if the manifest or the daemon's description changed, or if somebody edited the pod.
+    This is true if the manifest or the daemon's description changed, or if somebody edited the pod.
     """
     before = kubernetes_drift.applied(live)
     if before is None or any(path.startswith(_TEMPLATE) for path in kubernetes_drift.edited(live)):
@@ -71,7 +71,7 @@ def is_asked(live: Mapping[str, Any], wanted: Object) -> bool:
 
 
 def kept(live: Mapping[str, Any], wanted: Object) -> Object:
-    """Give the wanted Deployment, but with the pod that we last wrote, so that nothing restarts."""
+    """Return the Deployment `wanted` with the last applied pod template, to avoid a restart."""
     before = kubernetes_drift.applied(live) or live
     return {**wanted, "spec": {**wanted["spec"], "template": before["spec"]["template"]}}
 
@@ -82,9 +82,10 @@ def _settings(deployment: Mapping[str, Any]) -> str:
 
 
 def _essence(template: Mapping[str, Any]) -> Object:
-    """Give the parts of a pod that come from the manifest and the facts.
+    """Return the parts of a pod template that decide whether the daemon must restart.
 
-    Parts that may change with each release of the operator are left out.
+    Those parts come from the manifest and the gathered facts. Parts that depend on the operator
+    release are left out.
     """
     metadata, pod = template.get("metadata") or {}, template["spec"]
     labels = metadata.get("labels") or {}
@@ -114,22 +115,24 @@ def _container(container: Mapping[str, Any]) -> Object:
 
 
 def _lasting(named: Sequence[Mapping[str, Any]] | None) -> list[Mapping[str, Any]]:
-    """Give a pod's volumes or mounts without the admin's keyring, so that pods can be compared.
+    """Return a pod's volumes or mounts without the admin's keyring, so that pods can be compared.
 
-    With this keyring, an OSD asks Ceph for a changed key. If an older pod lacks the keyring, this
-    alone must not restart the OSD. The keyring is added when the OSD gets a new pod for another
-    reason.
+    Older OSD pods lack this keyring, and that alone must not restart them. They get it when they
+    are replaced for another reason. An OSD uses the keyring to fetch its rotated key from Ceph.
     """
     return [one for one in named or () if one["name"] != kubernetes_identity.ADMIN_KEYRING]
 
 
 def _is_rooks(variable: Mapping[str, Any]) -> bool:
-    """Say whether only Rook reads this variable. The daemon has the same facts in its arguments."""
+    """Whether this environment variable is only for Rook: a ROOK_* name with a literal value.
+
+    The daemon itself gets the same information from its arguments.
+    """
     return str(variable["name"]).startswith("ROOK_") and not variable.get("valueFrom")
 
 
 def _unscripted(value: Any) -> Any:  # noqa: ANN401 - JSON
-    """Replace the code of each program by a fixed text, so that changed code does not count."""
+    """Replace each multi-line string with a placeholder, so that comparisons ignore scripts."""
     if isinstance(value, str):
         return "(a program)" if "\n" in value else value
     if hasattr(value, "items"):

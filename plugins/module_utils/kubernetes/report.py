@@ -1,4 +1,4 @@
-"""Reports services that are objects in Kubernetes, in the same form as services of a host."""
+"""Reports helper services in Kubernetes, such as the crash collector, in the host facts format."""
 
 from __future__ import annotations
 
@@ -20,9 +20,10 @@ def service(
     installed: bool = True,
     keyring: bool = True,
 ) -> dict[str, Any]:
-    """Report one service.
+    """Return the facts about one helper service, such as the crash collector.
 
-    `live` is the object that has the service's record, None if it does not exist.
+    `live` is the service's main Kubernetes object, which carries our `record` annotation. It is
+    None if the object does not exist.
     """
     return {
         "name": name,

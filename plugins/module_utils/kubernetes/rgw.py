@@ -1,7 +1,7 @@
-"""Builds the Deployment of an object store's gateways, as in Rook, and the objects beside it.
+"""Builds the Deployment, Service and ConfigMap for an object store's RGW gateways, as in Rook.
 
 All gateways of a store are replicas of one Deployment. Kubernetes chooses their nodes, and a
-Service leads to those that are ready.
+Service routes to those that are ready.
 
 Pure: nothing is read or written here.
 """
@@ -35,13 +35,13 @@ if TYPE_CHECKING:
     Object = dict[str, Any]
 
 INSIDE = 8080
-"""In its pod, a gateway listens on this port if it needs no TLS.
+"""The plain HTTP port of a gateway on the pod network.
 
-As in Rook, clients use the port in the manifest, and the Service leads from there to this port.
+As in Rook, clients use the port in the manifest, and the Service forwards it to this port.
 """
 
 CERTIFICATE_AND_KEY = "cert"
-"""As in Rook, a Secret may have the certificate and its key together in this one value."""
+"""The Secret entry that may contain both the certificate and its private key, as in Rook."""
 
 _DATA, _MIME, _TLS = "ceph-daemon-data", "mime-types", "rook-ceph-rgw-cert"
 _CERTIFICATES = "/etc/ceph/private"
@@ -59,9 +59,9 @@ asked.sendall(("GET " + path + " HTTP/1.0\\r\\n\\r\\n").encode())
 code = asked.recv(12).decode().split()[1]
 sys.exit(not ("200" <= code < "400" or code in fine))
 """
-"""This program asks a gateway in the same pod whether it answers.
+"""The probe script: it sends an HTTP request to the gateway in the same pod.
 
-Some error codes can be allowed, because a gateway that is only too busy also answers.
+Its arguments list HTTP error codes that count as success, such as 503 from a busy gateway.
 """
 
 
@@ -74,10 +74,10 @@ def mime_types_name(store: str) -> str:
 
 
 def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object:
-    """Give the Deployment of a store's gateways. `cluster` is the result of `seen_by` for them.
+    """Return the Deployment of an object store's RGW gateways.
 
-    The daemon's `object` has an entry `gateway` with the ports, the number of replicas and the
-    certificate.
+    `cluster` must come from `Cluster.seen_by(daemon)`. `daemon["object"]["gateway"]` has the ports,
+    the number of replicas and the certificate.
     """
     gateway = daemon["object"]["gateway"]
     keyring = daemon_types.of("rgw").secret(str(daemon["id"]))
@@ -151,9 +151,9 @@ def _container(
 
 
 def _taken(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str, int]) -> Object:
-    """Name the ports that a gateway uses on its node.
+    """Return the container's `ports` field if the gateway uses the host network, else {}.
 
-    So Kubernetes puts no other pod there that needs one of them.
+    With the ports declared, the Kubernetes scheduler avoids port conflicts on the node.
     """
     if not kubernetes_pod.network(cluster, gateway.get("host_network")):
         return {}
@@ -161,7 +161,7 @@ def _taken(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str, int
 
 
 def _ports(cluster: Cluster, gateway: Mapping[str, Any]) -> dict[str, int]:
-    """Give the ports on which a gateway listens in its pod, by their names `http` and `https`."""
+    """Return the ports on which a gateway listens in its pod, by their names `http` and `https`."""
     plain, secure = int(gateway.get("port") or 0), int(gateway.get("secure_port") or 0)
     on_host = kubernetes_pod.network(cluster, gateway.get("host_network"))
     found = {"http": (plain if on_host else INSIDE) if plain else 0}
@@ -180,14 +180,15 @@ def _frontends(gateway: Mapping[str, Any], ports: Mapping[str, int]) -> str:
 
 
 def certificate(daemon: Mapping[str, Any]) -> str:
-    """Name the Secret with the certificate for these gateways. Give "" if they need none."""
+    """Return the name of the gateway's TLS Secret, or "" if the gateway does not use TLS."""
     return _secret((daemon.get("object") or {}).get("gateway") or {})
 
 
 def certified(daemon: Mapping[str, Any], secret: Mapping[str, Any] | None) -> Object:
-    """Add to the description of the gateways how the Secret stores their certificate.
+    """Return `daemon` with `certificate_type` added to its gateway settings.
 
-    Raise HostError if the Secret is missing or incomplete.
+    The type is the entry of `secret` that has the certificate: `tls.crt` or `cert`. Raise HostError
+    if the Secret is missing or incomplete.
     """
     keys = (secret or {}).get("data") or {}
     forms = (_TLS_KEYS, (CERTIFICATE_AND_KEY,))
@@ -208,7 +209,7 @@ def _secret(gateway: Mapping[str, Any]) -> str:
 
 
 def _certificates(gateway: Mapping[str, Any]) -> list[Object]:
-    """Give the volume with the certificate and its key, as one file or as two files."""
+    """Return the volume with the certificate and its key, as one file or as two files."""
     files = dict(zip(_TLS_KEYS, ("rgw-cert.pem", "rgw-key.pem")))
     if gateway.get("certificate_type") == CERTIFICATE_AND_KEY:
         files = {CERTIFICATE_AND_KEY: "rgw-cert.pem"}
@@ -218,7 +219,10 @@ def _certificates(gateway: Mapping[str, Any]) -> list[Object]:
 
 
 def _probes(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str, int]) -> Object:
-    """Give the probes. As in Rook, there is none that restarts a gateway: it may only be busy."""
+    """Return the gateway's startup and readiness probes.
+
+    As in Rook, there is no liveness probe, because it could restart a gateway that is only busy.
+    """
     path = str(gateway.get("path", "/"))
     if not path or not ports:
         return {}
@@ -242,7 +246,7 @@ def _probes(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str, in
 
 
 def beside(cluster: Cluster, daemon: Mapping[str, Any]) -> list[Object]:
-    """Give the Service that leads to the store's gateways, and the list of MIME types."""
+    """Return the Service and the MIME types ConfigMap for an object store's gateways."""
     return [service(cluster, daemon), mime_types(cluster)]
 
 
@@ -273,9 +277,9 @@ def _served(gateway: Mapping[str, Any], ports: Mapping[str, int]) -> Iterator[Ob
 
 
 def mime_types(cluster: Cluster) -> Object:
-    """Give the ConfigMap by which the gateways tell the type of an object from its name.
+    """Return the ConfigMap that maps file extensions to MIME types for the gateways.
 
-    It is written once. From then on it is the user's, as in Rook.
+    As in Rook, it is created once and never updated, so users can edit it.
     """
     endings: dict[str, list[str]] = {}
     for ending, kind in sorted(mimetypes.MimeTypes(filenames=()).types_map[1].items()):

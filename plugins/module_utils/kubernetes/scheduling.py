@@ -24,16 +24,17 @@ _UNREACHABLE = {
     "effect": "NoExecute",
     "tolerationSeconds": 5,
 }
-"""With this toleration, a pod leaves a lost node after 5 seconds, as in Rook.
+"""This toleration evicts a pod from an unreachable node after 5 seconds, as in Rook.
 
-Kubernetes would wait five minutes.
+The Kubernetes default is five minutes.
 """
 
 
 def placement(cluster: Cluster, kind: str) -> Object:
-    """Give the placement that the manifest has for this type of daemon.
+    """Return the placement that the manifest has for this type of daemon.
 
-    A term for this type replaces the same term for all types. For tolerations, both lists count.
+    A field under the key `kind` overrides the same field under `all`. Only tolerations are combined
+    from both.
     """
     found = cluster.section("placement")
     general, own = found.get("all") or {}, found.get(kind) or {}
@@ -53,10 +54,10 @@ def placement(cluster: Cluster, kind: str) -> Object:
 
 
 def leaving(placement: Object) -> Object:
-    """Let a pod leave a lost node after a few seconds, as in Rook.
+    """Return `placement` with a toleration that evicts the pod from an unreachable node in 5 s.
 
-    This is for pods that can run on any node. If the manifest has its own toleration for lost
-    nodes, nothing changes.
+    As in Rook, this is for pods that can run on any node. If `placement` already has a toleration
+    for unreachable nodes, return it unchanged.
     """
     given = placement.get("tolerations") or []
     if any(one.get("key") == _UNREACHABLE["key"] for one in given):
@@ -65,10 +66,10 @@ def leaving(placement: Object) -> Object:
 
 
 def apart(cluster: Cluster, spec: Object, kind: str, *, required: bool) -> Object:
-    """Add a rule to the pod's placement: daemons of this type run on different nodes.
+    """Return the pod `spec` with anti-affinity, so that daemons of type `kind` share no node.
 
-    Without `required` the rule is only a preference. For the daemons of an object, such as a
-    CephFilesystem, only those of the same object count.
+    If `required` is false, the rule is only a preference. For MDS and RGW, it applies only within
+    one CephFilesystem or CephObjectStore.
     """
     term = {
         "labelSelector": {

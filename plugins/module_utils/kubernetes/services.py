@@ -48,7 +48,7 @@ _PRIORITY, _PERIOD = 5, 5
 
 
 def deployment(cluster: Cluster, name: str, node: str, record: str = "") -> Object:
-    """Give the Deployment that runs a service on one node."""
+    """Return the Deployment of the crash collector or the metrics exporter on `node`."""
     section = SECTIONS[name]
     theirs = kubernetes_cluster.given(cluster, "labels", section)
     noted = kubernetes_cluster.given(cluster, "annotations", section)
@@ -94,7 +94,7 @@ def _labels(cluster: Cluster, name: str, node: str) -> dict[str, str]:
 
 
 def _scraping(cluster: Cluster, name: str) -> dict[str, str]:
-    """Give the annotations for Prometheus. Only the metrics exporter has them."""
+    """Return the annotations for Prometheus. Only the metrics exporter has them."""
     if name != EXPORTER:
         return {}
     return {"prometheus.io/scrape": "true", "prometheus.io/port": str(port(cluster))}
@@ -121,9 +121,9 @@ def _pod(cluster: Cluster, name: str, node: str) -> Object:
 
 
 def tolerations(cluster: Cluster, name: str) -> Object:
-    """Give the tolerations of all types of daemons together.
+    """Return the combined tolerations of all daemon types and of the helper service `name`.
 
-    The service needs them, because it runs on every node that has a daemon.
+    The crash collector and the metrics exporter must run on every node that has a Ceph daemon.
     """
     placement = cluster.section("placement")
     found: list[Object] = []
@@ -140,7 +140,7 @@ def _own_network(cluster: Cluster, name: str) -> Any:  # noqa: ANN401 - from the
 
 
 def _folder(cluster: Cluster, mounted: list[Object]) -> Object:
-    """Give the init step that makes the folder for crash reports that were already sent."""
+    """Return the init container that creates the folder for posted crash reports."""
     return {
         **kubernetes_pod.container(cluster, "make-container-crash-dir", mounted),
         "command": ["mkdir", "-p"],
@@ -150,7 +150,7 @@ def _folder(cluster: Cluster, mounted: list[Object]) -> Object:
 
 def _container(cluster: Cluster, name: str, mounted: list[Object]) -> Object:
     built = kubernetes_pod.container(cluster, f"ceph-{name}", mounted)
-    # It drops root by itself, because only the image knows the number of the user ceph.
+    # The program drops root privileges itself, because only the image knows the uid of `ceph`.
     arguments = f"-m $(ROOK_CEPH_MON_HOST) -k {kubernetes_pod.KEYRING}"
     if name == CRASH:
         known = [*built["env"], {"name": "CEPH_ARGS", "value": arguments}]
@@ -189,7 +189,7 @@ def port(cluster: Cluster) -> int:
 
 
 def services(cluster: Cluster, name: str) -> list[Object]:
-    """Give the Kubernetes Services that lead to the pods of the service `name`."""
+    """Return a list with the metrics exporter's Service if `name` is "exporter", else []."""
     if name != EXPORTER:
         return []
     labels = {"app": APPS[name], "rook_cluster": cluster.namespace}
@@ -217,9 +217,10 @@ def of_node(
     keyrings: frozenset[str],
     programs: Collection[str] | None = None,
 ) -> Iterator[Object]:
-    """Report the services of a node. `live` has the existing objects by kind and name.
+    """Report the state of the crash collector and the metrics exporter on `node`.
 
-    `programs` has the names of the programs in the cluster's image. It is None if they are unknown.
+    `live` has the existing Kubernetes objects by kind and name. `programs` lists the programs in
+    the Ceph image, or is None if they are unknown.
     """
     for name in NAMES:
         made = live.get(("Deployment", deployment_name(name, node)))
@@ -236,7 +237,7 @@ def of_node(
 def _drifted(
     cluster: Cluster, name: str, node: str, live: Mapping[tuple[str, str], Mapping[str, Any]]
 ) -> list[str]:
-    """List the objects that are missing or differ from what the manifest would give now."""
+    """Report a missing or outdated Deployment or Service of the helper service `name`."""
     made = live[("Deployment", deployment_name(name, node))]
     record = made["metadata"]["annotations"][kubernetes_cluster.RECORD]
     found = []

@@ -32,7 +32,7 @@ FAMILIES = {4: "IPv4", 6: "IPv6"}
 
 
 def slices(cluster: Cluster, found: MonMap, version: str) -> list[Object]:
-    """Give one EndpointSlice for the mons' IPv4 addresses and one for their IPv6 addresses.
+    """Return one EndpointSlice for the mons' IPv4 addresses and one for their IPv6 addresses.
 
     An EndpointSlice without addresses is left out. Mons out of quorum are left out too.
     """
@@ -46,9 +46,9 @@ def slices(cluster: Cluster, found: MonMap, version: str) -> list[Object]:
 
 
 def _family(address: str) -> int:
-    """Give the IP version of an address: 4 or 6.
+    """Return the IP version of an address: 4 or 6.
 
-    The result is 0 for a host name, which mons of an external cluster may have.
+    Return 0 for a host name, which mons of an external cluster may have.
     """
     try:
         return ipaddress.ip_address(address).version
@@ -78,7 +78,7 @@ def _slice(cluster: Cluster, number: int, addresses: list[str], version: str) ->
 def wrong(cluster: Cluster, found: MonMap, live: Mapping[str, Mapping[str, Any]]) -> list[str]:
     """List the EndpointSlices that are missing or differ from the wanted ones.
 
-    Another version of the API is not a difference.
+    A different apiVersion is ignored.
     """
     told = []
     for wanted in slices(cluster, found, ""):

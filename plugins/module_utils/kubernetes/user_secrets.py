@@ -1,7 +1,9 @@
-"""Builds the Secrets that give applications the key of their user, as in Rook, and reads them.
+"""Builds and reads the Secrets that provide Ceph user keys to applications, as in Rook.
 
-Each belongs to the object that describes the user, such as a CephClient. Kubernetes deletes it with
-that object. Pure: nothing is read or written here.
+The user's custom resource, such as a CephClient, owns the Secret. So Kubernetes deletes both
+together.
+
+Pure: nothing is read or written here.
 """
 
 from __future__ import annotations
@@ -30,7 +32,7 @@ _VERSION = "ceph.rook.io/v1"
 
 
 def secret(cluster: Cluster, entry: Mapping[str, Any]) -> Object:
-    """Build a Secret. An annotation has a digest of its values, which shows a later edit."""
+    """Build a user's Secret. An annotation stores a digest of the values, to detect later edits."""
     values = {**entry["texts"], **entry["keys"]}
     built = kubernetes_identity.secret(cluster, entry["name"], values)
     built["metadata"] = {
@@ -44,9 +46,10 @@ def secret(cluster: Cluster, entry: Mapping[str, Any]) -> Object:
 
 
 def over(live: Mapping[str, Any], wanted: Object) -> Object:
-    """Give the Secret that must replace `live`. Values that somebody else has added are removed.
+    """Return the Secret `wanted`, prepared as a replacement for the Secret `live`.
 
-    Labels and annotations of others stay. The type cannot change.
+    Extra data keys in `live` are dropped. Its extra labels and annotations are preserved, and so is
+    its type, which is immutable.
     """
     theirs, ours = live["metadata"], wanted["metadata"]
     parts = ("labels", "annotations")
@@ -62,9 +65,9 @@ def differs(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
 
 
 def owner(live: Mapping[str, Any]) -> str:
-    """Give the uid of the object that owns a Secret, such as a CephClient.
+    """Return the uid of the CephClient or other Ceph resource that owns the Secret `live`.
 
-    Give "" if there is none, or if it is a CephCluster.
+    Return "" if no Ceph resource owns it, or if the owner is a CephCluster.
     """
     listed = live["metadata"].get("ownerReferences") or ()
     ours = (one for one in listed if one.get("apiVersion") == _VERSION and one.get("controller"))

@@ -1,6 +1,7 @@
-"""Gives the version labels with which Rook's guides and users' scripts follow an upgrade.
+"""Builds the version labels that Rook's guides and users' scripts use to track an upgrade.
 
-Only Deployments have these labels. If pods had them, each new operator would restart all daemons.
+Only Deployments have these labels. On pods, they would restart all daemons at each operator
+upgrade.
 
 Pure: nothing is read or written here.
 """
@@ -23,9 +24,10 @@ _CEPH = re.compile(r"ceph version (\d+\.\d+\.\d+)(?:-(\d+))?")
 
 
 def labels(image: str, detected: Mapping[str, Any] | None) -> dict[str, str]:
-    """Give the label with the operator's version.
+    """Return the labels `rook-version` (the operator's version) and `ceph-version`.
 
-    Add the label with Ceph's version if `detected` has the version of this image.
+    `detected` is the ConfigMap with the output of `ceph --version`. If it has no version for
+    `image`, `ceph-version` is left out.
     """
     answer = (detected or {}).get("data") or {}
     found = _CEPH.search(str(answer.get("stdout") or "")) if answer.get("image") == image else None

@@ -1,8 +1,7 @@
-"""Reports a cluster in Kubernetes: the facts of all nodes, and Ceph's own view.
+"""Gathers facts about a cluster in Kubernetes: the state of each node and of Ceph itself.
 
-The result has the same form as that of `ceph_host_info`, so planning does not depend on where
-daemons run. If this module runs as a program, it reads one JSON object and prints another. This
-needs no run of Ansible.
+The result has the format of `ceph_host_info`, so planning is the same for hosts and Kubernetes.
+This file also runs as a program, without Ansible: it reads JSON parameters and prints JSON facts.
 """
 
 from __future__ import annotations
@@ -79,7 +78,7 @@ PROGRAMS = ["ceph", "ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume"]
 class Asked:
     """What Ceph answered. `cluster` is None if there was no answer.
 
-    `monmap_age` is the number of seconds since the monmap changed, -1 if unknown.
+    `monmap_age` is the number of seconds since the monmap changed, or -1 if unknown.
     """
 
     cluster: Object | None = None
@@ -88,7 +87,7 @@ class Asked:
 
 @dataclass(frozen=True)
 class Objects:
-    """The present objects of a namespace. Each kind is read from the server only once."""
+    """The current objects of a namespace. Each kind is read from the server only once."""
 
     cluster: kubernetes_cluster.Cluster
     api: kubernetes_api.Api = field(repr=False)
@@ -125,9 +124,9 @@ class Objects:
 
     @cached_property
     def overrides(self) -> frozenset[str]:
-        """The names of ConfigMaps in which users have a ceph.conf for a single node.
+        """The names of the ConfigMaps that override ceph.conf for a single node.
 
-        ConfigMaps with lists of disks are not read, because there may be many.
+        The query excludes the disk discovery ConfigMaps, because there may be many.
         """
         if not self.deployments:
             return frozenset()
@@ -164,7 +163,7 @@ class Objects:
 
     @cached_property
     def secrets(self) -> list[Object]:
-        """The Secrets of Rook's type. Secrets of other programs are not read."""
+        """The Secrets of type `kubernetes.io/rook`. Other Secrets are not read."""
         return self.api.list("Secret", fields=f"type={kubernetes_cluster.SECRET_TYPE}")
 
     @cached_property
@@ -205,10 +204,10 @@ def _has_keyring(secret: Mapping[str, Any]) -> bool:
 
 
 def collect(parameters: Mapping[str, Any]) -> Object:
-    """Give `hosts`, with a report for each node, and `cluster`, with Ceph's view.
+    """Gather facts. Return `hosts` (a report per node) and `cluster` (the state from Ceph).
 
-    `cluster` is None without a quorum. `parameters` may have `stored`, which contains the Secret
-    and the ConfigMap of the mons. Then only Ceph is asked, and `hosts` is empty.
+    `cluster` is None without a quorum. The caller may pass the mons' Secret and ConfigMap in
+    `parameters["stored"]`. In that case Kubernetes is not queried, and `hosts` is empty.
     """
     if "stored" in parameters:
         stored = kubernetes_client_conf.Stored(parameters["stored"])
@@ -262,7 +261,7 @@ def stranded(
 ) -> dict[str, Any]:
     """Report OSDs on nodes that are not in `nodes`, and the folders that contain mons' stores.
 
-    Only the `first` node's report has them, so that they are reported once.
+    Return {} unless `first` is true, so that only the first node's report has these facts.
     """
     if not first:
         return {}
@@ -296,8 +295,8 @@ def _config(api: kubernetes_api.Api) -> Mapping[str, str]:
 def report(
     known: kubernetes_daemons.Known, name: str, node: Mapping[str, Any], config: Mapping[str, str]
 ) -> Object:
-    """Report one node. Its devices are read elsewhere."""
-    # Kubernetes deletes the namespace's objects with their owner, so no node must clean them up.
+    """Return the facts about one node, except for its disks, which are gathered separately."""
+    # During deletion, report no config or keyring to clean up: Kubernetes garbage-collects them.
     staying = not known.cluster.deleting
     mon_host = config.get("mon_host", "") if staying else ""
     return {
@@ -329,8 +328,8 @@ def report(
 def services(known: kubernetes_daemons.Known, node: str, *, first: bool) -> list[Object]:
     """Report a node's services that are not Ceph daemons, such as the crash collector.
 
-    Services of the whole namespace are reported with the `first` node. If the cluster is being
-    deleted, the list is empty, because Kubernetes removes the services with the cluster.
+    If `first` is true, include cluster-wide services, such as the CSI config. During cluster
+    deletion, return [], because Kubernetes removes the services with the cluster.
     """
     if known.cluster.deleting:
         return []
