@@ -1,9 +1,9 @@
 """A lock for work on a cluster. Several owners may claim the lock, but only one can hold it.
 
-Ceph's store cannot compare and write in one step. An owner therefore writes its claim first and
-then reads all claims, so that it sees every rival that wrote earlier. Two rivals may both give up
-and try again, but they can never both hold the lock. The hosts' clocks decide when a claim ends.
-These clocks must agree anyway, because mons need that.
+Ceph's config-key store has no compare-and-swap. An owner therefore writes its claim first and then
+reads all claims, so it sees every earlier claim. Two competing owners may both withdraw and try
+again, but they can never both hold the lock. The hosts' clocks decide when a claim expires. The
+mons need synchronized clocks anyway.
 """
 
 from __future__ import annotations
@@ -26,9 +26,9 @@ _PAUSE_SECONDS = 0.4
 class Claim:
     """An owner's claim to the lock.
 
-    `id` identifies the owner, and `owner` describes the owner to people. The claim lasts for
-    `seconds`, until the time `expires`. `held` is false while the owner only asks for the lock, and
-    true when the owner holds the lock.
+    `id` identifies the owner, and `owner` is a description for messages. The claim lasts for
+    `seconds`, until the time `expires`. `held` is false while the owner requests the lock, and true
+    when the owner holds it.
     """
 
     owner: str
@@ -55,7 +55,7 @@ class Store(Protocol):
 
 
 def parsed(text: str) -> Claim | None:
-    """Read a claim from its text. Give None if the text is not a claim."""
+    """Parse a claim from JSON. Return None if `text` is not a valid claim."""
     try:
         found = json.loads(text)
         return Claim(
@@ -70,19 +70,18 @@ def parsed(text: str) -> Claim | None:
 
 
 def seconds_left(claim: Claim, now: float) -> float:
-    """Say for how many seconds others must still respect a claim.
+    """Return for how many more seconds `claim` blocks other owners.
 
-    Give 0 if the claim has ended, or if the clock was set back since the claim was written.
+    Return 0 if the claim has expired, or if the clock was set back after the claim was written.
     """
     left = claim.expires + SKEW_SECONDS - now
     return left if 0.0 < left <= claim.seconds + 2 * SKEW_SECONDS else 0.0
 
 
 def rival(claims: Iterable[Claim], own_id: str, now: float) -> Claim | None:
-    """Find the claim of another owner that blocks us. Give None if no claim blocks us.
+    """Return an unexpired claim of an owner other than `own_id`, or None.
 
-    If several claims block us, prefer a claim that holds the lock, and then the claim that ends
-    last.
+    If there are several, prefer a claim that holds the lock, then the claim that expires last.
     """
     others = [one for one in claims if one.id != own_id and seconds_left(one, now)]
     return max(others, key=lambda one: (one.held, one.expires), default=None)
@@ -101,8 +100,8 @@ def take(
 ) -> Claim | None:
     """Try to take the lock for `mine.seconds`.
 
-    Give None after a success, or else the claim that blocks us. If a rival asks for the lock at the
-    same time, both wait for a short random time and try again.
+    Return None on success, or else the blocking claim. If two owners request the lock at the same
+    time, both wait for a short random time and try again.
     """
     for attempt in range(1, _TRIES + 1):
         found = _attempt(store, mine, clock)
@@ -138,19 +137,19 @@ def _attempt(store: Store, mine: Claim, clock: Callable[[], float]) -> Claim | N
 def _in_the_way(
     seen: Mapping[str, Claim], own_id: str, now: float, held: Claim | None
 ) -> Claim | None:
-    """Find the claim that blocks ours.
+    """Return the claim in `seen` that blocks the owner `own_id`, or None.
 
-    While we hold the lock, claims that only ask for the lock don't count, because their owners see
-    our claim and wait.
+    `held` is the claim with which this owner got the lock. While `held` is valid, pending requests
+    of other owners are ignored, because those owners see `held` and wait.
     """
     others = [one for one in seen.values() if one.held or not _lives(held, now)]
     return rival(others, own_id, now)
 
 
 def _lives(held: Claim | None, now: float) -> bool:
-    """Say whether we still hold the lock.
+    """Return whether our own claim `held` is still valid at the time `now`.
 
-    Others respect our claim a little longer than we do, because the hosts' clocks may differ.
+    Other owners treat the claim as valid a little longer, because the hosts' clocks may differ.
     """
     return held is not None and 0.0 < held.expires - now <= held.seconds + SKEW_SECONDS
 

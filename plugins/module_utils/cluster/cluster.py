@@ -1,4 +1,4 @@
-"""Connects a module to the right cluster within a time limit, or fails with a clear error."""
+"""Connects an Ansible module to Ceph, with a timeout and a check of the cluster's fsid."""
 
 from __future__ import annotations
 
@@ -52,9 +52,9 @@ def fsid_of(client: CephClient) -> str:
 
 
 def is_unknown() -> bool:
-    """Say whether this host lacks the files that are needed to connect to a cluster.
+    """Return whether this host lacks the ceph.conf or admin keyring that a connection needs.
 
-    This is normal before the first mon is made.
+    This is normal before the first mon is created.
     """
     own = os.environ.get("CEPH_CONF")
     needed = [own] if own else [CONF, ADMIN_KEYRING]

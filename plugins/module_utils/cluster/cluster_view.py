@@ -1,4 +1,4 @@
-"""Asks Ceph about the cluster, and keeps only what planning needs.
+"""Gathers the facts about a Ceph cluster that planning needs.
 
 If a command fails, its error is added to `errors` and its section is left out. A missing section
 thus means "not known", and an empty section means "there is nothing". Keys and secrets are never
@@ -83,11 +83,11 @@ def collect(
     secrets: Collection[str] = (),
     waiting: Waiting = NONE_WAITING,
 ) -> dict[str, Any]:
-    """Describe the cluster of the mon that gave `view`. Errors are listed in the result.
+    """Gather facts about the cluster. `view` is the status of one of its mons.
 
-    `keyrings` are pairs of a user's name and its keyring file. If the cluster refuses a user, the
-    next pair is tried. `secrets` are digests of values that must not be shown, whichever option has
-    them.
+    Errors are listed in the result. `keyrings` are pairs of a user's name and its keyring file. If
+    the cluster refuses a user, the next pair is tried. `secrets` are digests of secret values.
+    These values are hidden in every config option.
     """
     errors: list[str] = []
     answers: dict[str, Any] = {}
@@ -112,10 +112,10 @@ def collect(
 def ask(
     client: ceph_client.CephClient, errors: list[str], timeout: float, *, grown: bool = False
 ) -> dict[str, Any]:
-    """Ask the cluster for everything that planning needs. Give the answers that came in time.
+    """Run the Ceph queries that planning needs, until `timeout`. Return the answers by query.
 
-    Questions that only a mgr can answer come last, because a mgr that has just failed does not
-    answer. Ceph is asked for grown OSDs only if `grown` is true.
+    Failures are appended to `errors`. Queries to the mgr come last, because a mgr that has just
+    failed does not answer. If `grown` is true, also find OSDs larger than their CRUSH weight.
     """
     answers: dict[str, Any] = {}
     until = time.monotonic() + timeout
@@ -158,9 +158,9 @@ def from_mon(view: MonView) -> dict[str, Any]:
 def shape(
     answers: Mapping[str, Any], errors: list[str], secrets: Collection[str] = ()
 ) -> dict[str, Any]:
-    """Turn Ceph's answers into the sections of the result.
+    """Convert Ceph's raw `answers` into sections of cluster facts, such as `osds` and `pools`.
 
-    If an answer cannot be read, only the sections that are made from it are missing.
+    If an answer cannot be parsed, only the sections that depend on it are left out.
     """
     answers = {**answers, SECRETS: frozenset(secrets)}
     sections = {}
@@ -180,7 +180,7 @@ def document(answer: Any) -> dict[str, Any]:  # noqa: ANN401 - JSON
 
 
 def capacity(answer: Mapping[str, Any]) -> dict[str, Any]:
-    """Give the cluster's total and used space, and the number of objects in each pool.
+    """Return the cluster's total and used space, and the number of RADOS objects in each pool.
 
     Empty pools and Ceph's own pools are left out. If the pools cannot be read, `pools` is missing.
     An empty `pools` would mean that the cluster has no data and may be deleted.
@@ -190,9 +190,9 @@ def capacity(answer: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _filled_pools(pools: Any) -> dict[str, int] | None:  # noqa: ANN401 - whatever Ceph printed
-    """Map each pool that has objects to the number of its objects.
+    """Map the name of each non-empty pool to its number of RADOS objects.
 
-    Ceph's own pools are left out: their names begin with a dot. Give None if `pools` cannot be
+    Ceph's own pools are left out: their names begin with a dot. Return None if `pools` cannot be
     read.
     """
     try:
@@ -258,9 +258,9 @@ def crush_weights(tree: Mapping[str, Any]) -> dict[str, float]:
 def _above(
     node: Mapping[str, Any], parents: Mapping[int, Mapping[str, Any]]
 ) -> Iterator[Mapping[str, Any]]:
-    """Give all buckets above a node of the CRUSH map, the nearest first.
+    """Return all buckets above a node of the CRUSH map, the nearest first.
 
-    Raise ValueError if a bucket is above itself.
+    Raise ValueError if the buckets form a cycle.
     """
     seen = {node["id"]}
     while node["id"] in parents:
@@ -304,7 +304,7 @@ def mgr(dump: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _bare(address: str) -> str:
-    """Give only the IP of an address that Ceph printed, such as 10.1.2.3:6800/7."""
+    """Return the IP of a Ceph address: 10.1.2.3 for 10.1.2.3:6800/7."""
     found = address.rpartition(":")[0].strip("[]")
     return "" if found in _NO_ADDRESS else found
 
@@ -333,7 +333,8 @@ def mutes(status: Mapping[str, Any]) -> list[dict[str, Any]]:
 def auth(listed: Mapping[str, Any]) -> list[dict[str, Any]]:
     """List the cluster's users with their caps and the types of their keys.
 
-    The keys themselves are never shown. If hosts may have copies of a key, its digest is shown too.
+    The keys themselves are left out. OSDs and clients also get a digest of their key, for
+    comparison with the copies on the hosts.
     """
     return [
         {
@@ -348,9 +349,9 @@ def auth(listed: Mapping[str, Any]) -> list[dict[str, Any]]:
 
 
 def _has_copies(one: Mapping[str, Any]) -> bool:
-    """Say whether hosts may have copies of this user's key.
+    """Return whether the Ceph user `one` is an OSD or a client, and has a key.
 
-    The digest of a copy can then be compared with the digest of the cluster's key.
+    Hosts may have copies of these keys. Digests show whether a copy matches the cluster's key.
     """
     return str(one["entity"]).startswith(("osd.", "client.")) and bool(one.get("key"))
 

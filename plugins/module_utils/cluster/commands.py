@@ -1,4 +1,4 @@
-"""Describes a command to Ceph, and makes the result of a module that has sent some commands."""
+"""Represents Ceph commands, and builds an Ansible module's result from the commands it sent."""
 
 from __future__ import annotations
 
@@ -23,13 +23,13 @@ class Command:
 
 
 def result(done: Sequence[str]) -> dict[str, Any]:
-    """Give the result of a module that has sent the commands in `done`."""
+    """Return the result of a module that has sent the commands in `done`."""
     after = "".join(f"{line}\n" for line in done)
     return {"changed": bool(done), "commands": list(done), "diff": {"before": "", "after": after}}
 
 
 def checked(module: AnsibleModule, done: Sequence[str], failures: Sequence[str]) -> dict[str, Any]:
-    """Give the result. If there are `failures`, end the module with all of them instead."""
+    """Return the module's result for the commands in `done`. Fail if there are `failures`."""
     if failures:
         module.fail_json(msg="; ".join(failures), **result(done))
     return result(done)

@@ -1,7 +1,7 @@
-"""Adds CRUSH rules that Ceph can only read from a whole CRUSH map.
+"""Adds CRUSH rules that no Ceph command can create, by editing the CRUSH map.
 
-The map is turned into text, gets the rule, and is put back. Ceph refuses it if somebody else has
-changed the map in the meantime.
+The code decompiles the map, adds the rule, compiles the map and uploads it. Ceph refuses the upload
+if somebody else has changed the map in the meantime.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ _WORDS = re.compile(r"[\w. -]+", re.ASCII)
 def with_rule(text: str, name: str, steps: Sequence[str]) -> str:
     """Add a rule to the text of a CRUSH map.
 
-    Until Ceph 16, each rule also says for how many copies it is.
+    The rule gets `min_size` and `max_size` if the existing rules have them (up to Ceph 16).
     """
     for words in (name, *steps):
         if not _WORDS.fullmatch(words):

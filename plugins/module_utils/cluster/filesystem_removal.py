@@ -15,13 +15,13 @@ if TYPE_CHECKING:
     )
 
 _OWN_GROUPS = ("_nogroup", "_index", "_legacy", "_deleting")
-"""Folders of the mgr's module `volumes`, which are no groups."""
+"""Internal folders of the mgr module `volumes`. They are not subvolume groups."""
 _NAMED = 5
 _SURE = {"yes_i_really_mean_it": True}
 
 
 def contents(client: CephClient, name: str) -> str:
-    """List the subvolumes of a filesystem with their groups. Give "" if there are none."""
+    """List the subvolumes of a filesystem with their groups. Return "" if there are none."""
     volume: dict[str, Any] = {"target": "mgr", "vol_name": name}
     listed = (str(one["name"]) for one in client.command("fs subvolumegroup ls", **volume))
     groups = [one for one in listed if one not in _OWN_GROUPS]
@@ -44,9 +44,9 @@ def commands(
     wanted: Collection[str],
     pools: Mapping[str, Mapping[str, Any]],
 ) -> Iterator[Command]:
-    """List the commands that remove a filesystem, and then the pools in `wanted`.
+    """List the commands that remove the filesystem `name`, and then the pools in `wanted`.
 
-    `there` has the names of all filesystems, and `pools` all pools by name.
+    `there` has the names of all existing filesystems. `pools` has all existing pools by name.
     """
     if name in there:
         yield Command("fs fail", {"fs_name": name, **_SURE})

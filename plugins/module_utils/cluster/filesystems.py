@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     Filesystem = Mapping[str, Any]
 
 _STANDBY_REPLAY = 1 << 5
-"""The flag of a filesystem whose standbys may follow an active MDS."""
+"""The bit of `allow_standby_replay` in a filesystem's flags."""
 _SURE = {"yes_i_really_mean_it": True}
 
 
@@ -76,7 +76,7 @@ def _settings(wanted: Filesystem, found: Filesystem) -> Iterator[tuple[str, str]
 
 
 def waiting(wanted: Filesystem, found: Filesystem | None) -> str:
-    """Say why the filesystem is not ready yet. Give "" if the wanted number of MDS is active."""
+    """Say why the filesystem is not ready yet. Return "" if the wanted number of MDS is active."""
     if found is None:
         return "it is not there"
     active, ranks, most = len(found["active"]), int(found["ranks"]), int(wanted["max_mds"])

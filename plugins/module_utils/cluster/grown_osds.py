@@ -26,9 +26,9 @@ For a smaller difference hardly any data would move, and Ceph rounds the weights
 
 
 def ask(client: CephClient, mgrs: object) -> list[dict[str, Any]] | None:
-    """List the OSDs that have grown, with their CRUSH weight and their size in TiB.
+    """List the OSDs that are larger than their CRUSH weight, with weight and size in TiB.
 
-    Give None if no mgr answers.
+    Return None if no mgr answers.
     """
     if not isinstance(mgrs, dict) or not mgrs.get("available"):
         return None
@@ -41,10 +41,10 @@ def ask(client: CephClient, mgrs: object) -> list[dict[str, Any]] | None:
 
 
 def shaped(nodes: list[object]) -> list[dict[str, Any]]:
-    """Find the OSDs that have grown. `nodes` is the list in the output of `ceph osd df`.
+    """List the OSDs that are larger than their CRUSH weight. `nodes` comes from `ceph osd df`.
 
-    An entry is skipped if it cannot be read, if the OSD has no size because it has never come up,
-    or if its weight is 0 because somebody took it out of use.
+    Skip unreadable entries, OSDs without a size (never up), and OSDs with weight 0 (taken out of
+    use).
     """
     found = (_osd(one) for one in nodes if isinstance(one, dict))
     return [one for one in found if one and 0 < one["weight"] * _GROWN < one["size"]]

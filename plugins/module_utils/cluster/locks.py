@@ -1,4 +1,4 @@
-"""Stores locks on a cluster: in a file on each host, and in the mons' store once there are mons."""
+"""Stores the cluster lock in a file on each host and, once mons exist, in the config-key store."""
 
 from __future__ import annotations
 
@@ -57,9 +57,9 @@ class HostStore:
 
 
 class CephStore:
-    """Stores claims in the mons' store. Each owner has one key there.
+    """Stores lock claims in Ceph's config-key store, with one key for each owner.
 
-    Every mon answers with the latest data.
+    Reads are consistent: every mon returns the latest data.
     """
 
     def __init__(self, client: CephClient) -> None:
@@ -83,13 +83,13 @@ def listed(answer: Any) -> dict[str, Claim]:  # noqa: ANN401 - JSON
 
 
 def on_host(now: float) -> dict[str, object] | None:
-    """Describe the lock on this host. Give None if nobody holds it."""
+    """Describe the lock on this host. Return None if nobody holds it."""
     claim = HostStore(FILE).claim()
     return claims.shown(claim, now) if claim and claims.seconds_left(claim, now) else None
 
 
 def in_cluster(answer: Any, now: float) -> list[dict[str, object]]:  # noqa: ANN401 - JSON
-    """List the locks that somebody holds in the mons' store.
+    """List the held, unexpired locks in `answer`, the output of `ceph config-key dump`.
 
     There is at most one, unless the hosts' clocks are wrong.
     """

@@ -1,7 +1,7 @@
-"""Records the objects that we made and that the mons don't know, such as users of object stores.
+"""Records resources that we created and that the mons cannot list, such as object store users.
 
-The cluster stores a short text for each object. The text shows whether the object is as the
-manifest says. Without these texts, every run would have to ask for every object.
+Each resource has a short record in the config-key store. The record shows whether the resource
+matches its manifest. Without the records, every run would have to query every resource.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ def ask(client: CephClient) -> Any:  # noqa: ANN401 - JSON
 
 
 def listed(answer: Any) -> dict[str, str]:  # noqa: ANN401 - JSON
-    """Map the kind and name of each object, joined by a slash, to its record."""
+    """Map "<kind>/<name>" to each resource's record. `answer` is from `ceph config-key dump`."""
     return {
         str(key)[len(PREFIX) :]: str(text).strip('"')
         for key, text in answer.items()

@@ -1,6 +1,6 @@
 """Removes an object store that has no buckets: its zone, zone group and realm, and its pools.
 
-`radosgw-admin` would make missing pools again. It therefore runs only while the pools are there.
+`radosgw-admin` runs only while the pools exist, because it would recreate missing pools.
 """
 
 from __future__ import annotations
@@ -23,21 +23,21 @@ if TYPE_CHECKING:
     Pools = Mapping[str, Mapping[str, Any]]
 
 ROOT = ".rgw.root"
-"""The pool that all stores share. It has their realms and zones."""
+"""The pool that holds the realms and zones of all object stores."""
 
 _APPLICATION = "rgw"
 _SECONDS = 60.0
 
 
 def observe(name: str, pools: Pools) -> object_stores.Found:
-    """List the realms, zone groups and zones. Without the pool that has them, there are none."""
+    """List the realms, zone groups and zones. The result is empty if `pools` lacks `.rgw.root`."""
     return object_stores.observe(name) if ROOT in pools else object_stores.Found()
 
 
 def buckets(name: str, pools: Pools, found: object_stores.Found) -> str:
-    """Name the first buckets of a store. Give "" if it has none.
+    """Return the first few bucket names of the object store `name`, or "" if it has no buckets.
 
-    Only one page is asked for, because a store may have very many buckets.
+    Only one page of results is requested, because a store may have very many buckets.
     """
     if f"{name}.rgw.meta" not in pools:
         return ""
@@ -50,9 +50,9 @@ def buckets(name: str, pools: Pools, found: object_stores.Found) -> str:
 
 
 def _stored(name: str) -> list[str]:
-    """Name the buckets of a store without a zone, as after an interrupted removal.
+    """List the buckets of the object store `name` from the RADOS objects in its metadata pool.
 
-    Without the zone, `radosgw-admin` cannot list them. But each has an object in the store's pool.
+    `radosgw-admin` cannot list buckets if the zone is missing, as after an interrupted removal.
     """
     place = ("--pool", f"{name}.rgw.meta", "--namespace", "root")
     listed = program.run(["rados", *place, "ls"], _SECONDS).splitlines()
@@ -60,7 +60,7 @@ def _stored(name: str) -> list[str]:
 
 
 def realm_commands(name: str, found: object_stores.Found) -> Iterator[tuple[str, ...]]:
-    """List the `radosgw-admin` commands that remove what the store has of realm and zone."""
+    """List the `radosgw-admin` commands that remove the store's zone, zone group and realm."""
     held = {"zone": found.zones, "zonegroup": found.groups, "realm": found.realms}
     for noun, there in held.items():
         if name in there:
@@ -68,14 +68,15 @@ def realm_commands(name: str, found: object_stores.Found) -> Iterator[tuple[str,
 
 
 def is_last(name: str, found: object_stores.Found) -> bool:
-    """Say whether no other store has a realm, a zone group or a zone."""
+    """Return whether all realms, zone groups and zones in `found` belong to the store `name`."""
     return found.realms | found.groups | found.zones <= {name}
 
 
 def pool_commands(wanted: Mapping[str, Any], there: Pools, *, last: bool) -> Iterator[Command]:
     """List the commands that remove the store's pools.
 
-    The pool that all stores share goes with the `last` store.
+    `last` means that no other object store remains. The shared pool `.rgw.root` is then removed
+    too, unless other RGW pools exist.
     """
     gone = list(wanted["pools"])
     others = [pool for name, pool in there.items() if name not in gone]

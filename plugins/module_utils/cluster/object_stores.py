@@ -1,8 +1,8 @@
-"""Makes the realm, zone group and zone of an object store. All three have the store's name.
+"""Creates the realm, zone group and zone of an object store. All three have the store's name.
 
-`radosgw-admin` makes missing pools by itself, with its own settings. It must therefore not run
-before the pools exist. Each command names the realm, the zone group and the zone, because
-`radosgw-admin` would otherwise use the default ones.
+`radosgw-admin` must not run before the pools exist, because it would create them with its own
+settings. Each command names the realm, the zone group and the zone, because `radosgw-admin` would
+otherwise use the default ones.
 """
 
 from __future__ import annotations
@@ -46,7 +46,10 @@ def missing_pools(wanted: Mapping[str, Any], there: Collection[str]) -> list[str
 
 
 def commands(wanted: Mapping[str, Any], found: Found) -> Iterator[tuple[str, ...]]:
-    """List the `radosgw-admin` commands that make what the store still lacks, in order."""
+    """List the `radosgw-admin` commands that create a missing realm, zone group or zone.
+
+    The last command commits the period, if that is needed.
+    """
     name = wanted["name"]
     default = ("--default",) if wanted["default"] else ()
     new = False
@@ -84,7 +87,7 @@ def ask(name: str, words: Sequence[str]) -> Any:  # noqa: ANN401 - JSON
 
 
 def send(name: str, words: Sequence[str]) -> str:
-    """Run `radosgw-admin` for one store and give its output.
+    """Run `radosgw-admin` for the object store `name` and return its output.
 
     The output may contain keys, so users must not see it.
     """
@@ -96,6 +99,6 @@ def send(name: str, words: Sequence[str]) -> str:
 
 
 def document(output: str) -> Any:  # noqa: ANN401 - JSON
-    """Give the JSON in the output of a program that may print messages first."""
+    """Parse the JSON in `output`, and skip any messages before it."""
     starts = [at for at in (output.find("{"), output.find("[")) if at >= 0]
     return json.JSONDecoder().raw_decode(output, min(starts))[0] if starts else {}

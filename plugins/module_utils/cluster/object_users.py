@@ -1,4 +1,4 @@
-"""Lists the commands that create a user of an object store, or change the user as wanted.
+"""Lists the commands that create or update an object store user.
 
 The functions are pure: they run no command.
 """
@@ -21,7 +21,7 @@ UNKNOWN = "no user info saved"
 def commands(wanted: Mapping[str, Any], found: Mapping[str, Any] | None) -> Iterator[Words]:
     """List the `radosgw-admin` commands that change the user from `found` to `wanted`, in order.
 
-    Ceph makes the user's keys, so no command contains a key.
+    Ceph generates the user's keys, so no command contains a key.
     """
     uid = f"--uid={wanted['name']}"
     plain = _plain(wanted)

@@ -1,6 +1,6 @@
-"""Deletes the images in a pool, also while clients use them.
+"""Deletes the RBD images in a pool, even while clients use them.
 
-A snapshot from which somebody has made a clone stays, and so does its image. The clone may be in
+If a snapshot has a clone, neither the snapshot nor its image is deleted. The clone may be in
 another pool, and it would lose its data.
 """
 
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 _SECONDS = 60.0
 _BLOCKED_SECONDS = 1200.0
-"""As in Rook, clients that have an image open are kept out of the cluster for so long."""
+"""How long the clients of a deleted image stay on the blocklist. Rook uses the same time."""
 
 
 def begin(client: CephClient, pool: str) -> None:
@@ -31,7 +31,11 @@ def begin(client: CephClient, pool: str) -> None:
 
 
 def begin_part(client: CephClient, place: str) -> None:
-    """Do the same in one part of a pool, such as `images/team-a`."""
+    """Delete all RBD snapshots in `place`, and let the mgr delete the images.
+
+    `place` is a pool (`images`) or a RADOS namespace (`images/team-a`). Raise HostError if it is
+    mirrored.
+    """
     if pool_removal.rbd("mirror", "pool", "info", place).get("mode", "disabled") != "disabled":
         raise HostError(
             f"{place} is mirrored, and its copies would go too: end the mirroring first"

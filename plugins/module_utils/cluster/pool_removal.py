@@ -15,14 +15,14 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
 
 NOT_EMPTY = "is not empty"
-"""The operator recognises by these words that a pool was not removed."""
+"""The operator searches messages for this text to detect that a pool was not removed."""
 OWN_RULE = "replicated_rule"
-"""Ceph's own rule, which other pools use from the beginning."""
+"""Ceph's default CRUSH rule. It is never removed, because other pools use it."""
 _SECONDS = 60.0
 NAMED = 5
 _DATA = "rbd_data."
 _KNOWN = ("rbd_", "csi.")
-"""The objects that `rbd` and CSI drivers make have names that begin so, also in an empty pool."""
+"""Name prefixes of the RADOS objects of `rbd` and CSI drivers. Even an empty pool has a few."""
 
 
 def commands(
@@ -30,7 +30,7 @@ def commands(
 ) -> Iterator[Command]:
     """List the commands that remove a pool, its erasure code profile and its CRUSH rule.
 
-    `used` are the rules of all other pools. If the pool's rule is one of these, it is kept.
+    `used` has the CRUSH rules of all other pools. A rule in `used` is not removed.
     """
     if found:
         sure = {"yes_i_really_really_mean_it": True}
@@ -43,7 +43,7 @@ def commands(
 def contents(name: str) -> str:
     """Describe the images, snapshots and trash in a pool and its namespaces.
 
-    Give "" if there are none.
+    Return "" if there are none.
     """
     inner = (("--pool", name, "--namespace", one) for one in namespaces(name))
     places = [("--pool", name), *inner]
@@ -51,7 +51,7 @@ def contents(name: str) -> str:
 
 
 def namespace_contents(pool: str, name: str) -> str:
-    """Describe the images, snapshots and trash in one namespace of a pool, "" if there are none."""
+    """Describe the images, snapshots and trash in a RADOS namespace. Return "" if it is empty."""
     return ", ".join(_left(("--pool", pool, "--namespace", name)))
 
 
@@ -60,9 +60,10 @@ def namespaces(name: str) -> list[str]:
 
 
 def data(name: str) -> str:
-    """Say how many objects in a pool contain data that `rbd` does not show there, "" if none.
+    """Describe the data that remains in a pool without RBD images. Return "" if there is none.
 
-    This may be the data of images that are listed in another pool, or of other applications.
+    The text counts RADOS objects. They belong to other applications, or to images in other pools
+    that use this pool as their data pool.
     """
     lines = program.run(["rados", "--pool", name, "ls", "--all"], _SECONDS).splitlines()
     listed = [line.split("\t")[1] for line in lines if "\t" in line]
@@ -87,11 +88,11 @@ def _left(place: tuple[str, ...]) -> Iterator[str]:
 
 
 def some(names: list[str]) -> str:
-    """Give the first names, and a mark if there are more."""
+    """Join the first `NAMED` names with spaces, and append "…" if there are more."""
     more = ["…"] if len(names) > NAMED else []
     return " ".join([*names[:NAMED], *more])
 
 
 def rbd(*words: str) -> Any:  # noqa: ANN401 - JSON
-    """Run `rbd` and give its answer."""
+    """Run `rbd` and return its parsed JSON output."""
     return json.loads(program.run(["rbd", *words, "--format", "json"], _SECONDS) or "[]")

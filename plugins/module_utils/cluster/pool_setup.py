@@ -1,4 +1,4 @@
-"""Lists the commands that create a pool, or change it as wanted.
+"""Lists the commands that create or update a pool.
 
 The functions are pure: they run no command.
 """
@@ -23,7 +23,7 @@ _AT_CREATION: dict[str, Any] = {
     "pg_num_min": int,
     "target_size_ratio": float,
 }
-"""The parameters that Ceph gets together with the command that creates a pool.
+"""The pool parameters that are passed directly to `osd pool create`.
 
 A new pool has one placement group. If a higher `pg_num_min` is set only afterwards, Ceph refuses it
 until the pool has more placement groups.
@@ -31,7 +31,7 @@ until the pool has more placement groups.
 INIT = "rbd pool init"
 """This command is run by the program `rbd`."""
 TEXT_RULE = "crush rule"
-"""This is no command: `crush_text` adds such a rule. All other commands go to the mons."""
+"""A pseudo-command: add a rule with `crush_text`. The mons get all commands but this and `INIT`."""
 
 
 def commands(wanted: Pool, found: Pool | None, rules: Collection[str]) -> Iterator[Command]:
@@ -70,10 +70,10 @@ def _creation(wanted: Pool, rules: Collection[str]) -> Iterator[Command]:
 
 
 def _new(parameters: Mapping[str, Any]) -> dict[str, Any]:
-    """Give the arguments for the command that creates a pool.
+    """Return the arguments for the command that creates a pool.
 
-    If the autoscaler is to leave the pool alone, it must know that from the start. Otherwise it may
-    change the number of placement groups before the mode is set.
+    They include the autoscale mode. If the mode were set later, the autoscaler could change the
+    number of placement groups in between.
     """
     mode = parameters.get("pg_autoscale_mode")
     return {**_at_creation(parameters), **({"autoscale_mode": str(mode)} if mode else {})}
@@ -152,9 +152,9 @@ def _application(wanted: Pool, found: Pool) -> Iterator[Command]:
 
 
 def _owner(wanted: Pool, found: Pool | None) -> Iterator[Command]:
-    """List the command that notes for which object the pool was made.
+    """Yield the command that records the owning resource in the pool's application metadata.
 
-    A pool that somebody else has made gets no note.
+    An existing pool without a recorded owner stays unmarked, because somebody else created it.
     """
     known = wanted["owner"] if found is None else found.get("owner")
     if known and (found is None or known != wanted["owner"]) and wanted["owner"]:

@@ -1,4 +1,4 @@
-"""Chooses for which pools the mgr gives statistics of single images to Prometheus."""
+"""Selects the pools for which the mgr exports per-image RBD statistics to Prometheus."""
 
 from __future__ import annotations
 
@@ -25,15 +25,16 @@ def current(client: CephClient) -> str:
     try:
         return str(client.command("config get", who="mgr", key=_OPTION))
     except CephError as error:
-        if error.errno == errno.ENOENT:  # no mgr has told its options yet
+        if error.errno == errno.ENOENT:  # no mgr has registered its options yet
             return ""
         raise
 
 
 def commands(present: str, wanted: Mapping[str, bool]) -> Iterator[Command]:
-    """List the command that changes the option. `wanted` says whether a pool is to be in it.
+    """Yield the command that updates the mgr option `rbd_stats_pools`, if it must change.
 
-    Other pools in the option stay, because somebody has added them by hand.
+    `present` is the current value. `wanted` maps pool names to True (add) or False (remove). Other
+    pools stay in the option, because somebody has added them by hand.
     """
     there = {one for one in re.split(r"[\s,;]+", present.strip('"')) if one}
     off = {name for name, on in wanted.items() if not on}

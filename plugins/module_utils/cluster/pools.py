@@ -1,4 +1,4 @@
-"""Describes a cluster's pools and its CRUSH rules in the form that planning compares."""
+"""Converts Ceph's output about pools and CRUSH rules into facts for planning."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ if TYPE_CHECKING:
 
 _ERASURE = 3
 OWNER = "ceph-orchestrator"
-"""The key in a pool's application whose value names the object for which we made the pool."""
+"""A key in a pool's application metadata. Its value names the resource that owns the pool."""
 _FLAGS = {
     "bulk": "bulk",
     "ec_optimizations": "allow_ec_optimizations",
@@ -31,13 +31,13 @@ _FIELDS = {
     "pg_num": "pg_num_target",
     "pgp_num": "pg_placement_num_target",
 }
-"""Maps other parameters to the fields of `ceph osd dump` that have their values."""
+"""Maps parameters of `ceph osd pool set` to their fields in `ceph osd dump`."""
 
 
 def pools(
     dump: Mapping[str, Any], rules: Iterable[Mapping[str, Any]], df: Mapping[str, Any]
 ) -> list[dict[str, Any]]:
-    """List all pools. `stored` is the size of the users' data in bytes, counted without copies."""
+    """List all pools. The field `stored` is the user data in bytes, before replication."""
     names = {rule["rule_id"]: str(rule["rule_name"]) for rule in rules}
     stored = _stored(df)
     return [
@@ -62,14 +62,17 @@ def pools(
 
 
 def owner(applications: Mapping[str, Any]) -> str:
-    """Give our note for which object we made a pool. Give "" if we did not make it."""
+    """Return the resource that owns a pool, from the pool's application metadata.
+
+    Return "" if we did not create the pool.
+    """
     return next((str(kept[OWNER]) for kept in applications.values() if OWNER in kept), "")
 
 
 def _stored(df: Mapping[str, Any]) -> dict[int, int]:
     """Map each pool's id to the size of its data in bytes.
 
-    The sizes are used only for estimates. If they cannot be read, the result is therefore empty.
+    Return {} if `df` cannot be parsed. That is no error, because only estimates use the sizes.
     """
     try:
         return {int(pool["id"]): int(pool["stats"]["stored"]) for pool in df["pools"]}
@@ -98,7 +101,7 @@ def text(value: Any) -> str:  # noqa: ANN401 - JSON
 def rules(dump: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
     """List the CRUSH rules, each with its root, its device class and its failure domain.
 
-    A rule that chooses more than once also has its steps, in the words of a CRUSH map as text.
+    A rule with several `choose` steps also has `steps`, in the syntax of a decompiled CRUSH map.
     """
     return [_rule(rule) for rule in dump]
 

@@ -25,7 +25,7 @@ _NEW = "new"
 
 
 def candidates(dump: Mapping[str, Any]) -> list[int]:
-    """Give the OSDs that are down and out but were up before."""
+    """Return the OSDs that are down and out but were up before."""
     return [
         int(one["osd"])
         for one in dump["osds"]
@@ -36,7 +36,7 @@ def candidates(dump: Mapping[str, Any]) -> list[int]:
 def ask(client: CephClient, dump: object, mgrs: object) -> list[int] | None:
     """List the ids of the OSDs that the cluster no longer needs.
 
-    Give None if no mgr answers. Ceph is asked only if some OSDs are down and out, which is rare.
+    Return None if no mgr answers. Ceph is asked only if some OSDs are down and out, which is rare.
     """
     if not isinstance(dump, dict):
         return None
@@ -50,9 +50,9 @@ def ask(client: CephClient, dump: object, mgrs: object) -> list[int] | None:
 
 
 def _safe(client: CephClient, osds: Sequence[int]) -> list[int] | None:
-    """Ask Ceph which of these OSDs are safe to destroy.
+    """Ask Ceph which of `osds` are safe to destroy.
 
-    If some are not safe, Ceph gives an error. The output of this error still lists the safe OSDs.
+    The command fails if any OSD is not safe, but its output still lists the safe OSDs.
     """
     try:
         found = client.command(_COMMAND, target="mgr", ids=[str(one) for one in osds])

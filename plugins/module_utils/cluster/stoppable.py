@@ -31,9 +31,9 @@ _OBJECTIONS = {
     "bad_already_inactive": "already inactive",
     "bad_become_inactive": "would become inactive",
 }
-"""When an OSD must keep running, Ceph lists the placement groups that need the OSD.
+"""Maps the lists of placement groups in a negative `ok-to-stop` answer to texts for messages.
 
-Each key is the beginning of a list's name. The value says what is wrong with its placement groups.
+Each key is a prefix of a list's name. The value says what is wrong with its placement groups.
 """
 
 
@@ -41,7 +41,7 @@ Each key is the beginning of a list's name. The value says what is wrong with it
 class Answer:
     """Ceph's answer to the question whether one OSD may be stopped.
 
-    `osds` lists all OSDs that may be stopped together, including this one.
+    `osds` lists all OSDs that may be stopped together, including `osd`.
     """
 
     osd: int
@@ -56,9 +56,9 @@ class Answer:
 def first(
     client: CephClient, waiting: Sequence[int], most: int, seconds: float
 ) -> list[dict[str, Any]]:
-    """Ask about the waiting OSDs one by one until one may be stopped. Give all answers.
+    """Run `ok-to-stop` for each OSD in `waiting` until Ceph says yes. Return all answers.
 
-    If the time is up before that, the remaining OSDs are not asked about.
+    After `seconds`, the remaining OSDs are skipped.
     """
     answers: list[dict[str, Any]] = []
     until = time.monotonic() + seconds
@@ -89,7 +89,7 @@ def _refusal(error: CephError) -> str:
 
 
 def answer(asked: Sequence[int], found: object) -> Answer:
-    """Read Ceph's answer to the question whether the OSDs `asked` may be stopped."""
+    """Parse `found`, the output of `ceph osd ok-to-stop` for the OSDs in `asked`."""
     if not isinstance(found, dict):
         return Answer(asked[0], ok=False, reason=_NOT_UNDERSTOOD)
     listed = found.get("osds")

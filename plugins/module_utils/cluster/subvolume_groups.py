@@ -1,4 +1,4 @@
-"""Lists the commands that create a group of subvolumes, or change it as wanted.
+"""Lists the commands that create or update a subvolume group.
 
 The functions are pure: they run no command.
 """
@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 
 
 def limit(found: Mapping[str, Any] | None) -> int | None:
-    """Give the number of bytes that a group may hold.
+    """Return the quota of a subvolume group in bytes.
 
     0 means that there is no limit. None means that the group does not exist.
     """
@@ -25,10 +25,10 @@ def limit(found: Mapping[str, Any] | None) -> int | None:
 
 
 def commands(group: Mapping[str, Any], most: int | None) -> Iterator[Command]:
-    """List the commands that make the group as it is wanted, in order.
+    """List the commands that create or update the subvolume group, in order.
 
-    `most` is the group's present limit, as the function `limit` gives it. The command `create` is
-    also sent if the group exists, as in Rook. Ceph then only sets the group's attributes.
+    `most` is the current quota in bytes: 0 for no limit, None if the group does not exist. As in
+    Rook, `create` is sent even for an existing group. Ceph then only sets the group's attributes.
     """
     place = {"vol_name": group["filesystem"], "group_name": group["name"]}
     size = {"size": group["size"]} if group["size"] else {}
