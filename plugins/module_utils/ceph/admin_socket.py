@@ -25,9 +25,9 @@ _REFUSED = b"ERROR:"
 
 
 def ask(path: str, command: Mapping[str, Any], timeout: float = 2.0) -> Any:  # noqa: ANN401 - JSON
-    """Send a command to a daemon and give its answer.
+    """Send `command` to the daemon's admin socket at `path` and return the answer.
 
-    JSON is parsed, and any other answer is given as text. Raise CephError if the command fails.
+    A JSON answer is parsed. Any other answer stays text. Raise CephError if the command fails.
     """
     until = time.monotonic() + timeout
     try:

@@ -1,7 +1,7 @@
 """Sends commands to a Ceph cluster over one librados connection.
 
-The program `ceph` is not started for this. librados can block for longer than its own timeouts, so
-it runs in a child process, which can be killed.
+The `ceph` command is not used. librados can block for longer than its own timeouts, so it runs in a
+child process, which can be killed.
 """
 
 from __future__ import annotations
@@ -20,13 +20,13 @@ if TYPE_CHECKING:
 
     _Order = tuple[str, str, bytes]
 
-# So many commands are sent at the same time. Together they have the time limit of one command.
+# The maximum number of concurrent commands. They share the timeout of one command.
 _AT_ONCE = 32
-# The child is killed this much later than librados should time out: its message says more.
+# Extra time before the child is killed. A timeout inside librados gives a better error message.
 _GRACE_SECONDS = 3.0
 # After one of these errors it is unknown whether the cluster ran the command.
 _OUTCOME_UNKNOWN = (errno.ETIMEDOUT, errno.EPIPE, errno.ENOTCONN, errno.EINTR, errno.EIO)
-# The lines by which a ceph.conf says where the mons are.
+# Matches the lines of ceph.conf that locate the mons.
 _MONS = re.compile(r"mon[ _-](?:host|initial[ _-]members|dns[ _-]srv[ _-]name)|\[mon\.")
 _TIMEOUTS = ("client_mount_timeout", "rados_mon_op_timeout", "rados_osd_op_timeout")
 
@@ -34,8 +34,8 @@ _TIMEOUTS = ("client_mount_timeout", "rados_mon_op_timeout", "rados_osd_op_timeo
 class CephError(Exception):
     """The cluster could not be reached, or it refused a command.
 
-    The message is in Ceph's own words. `output` is what a refused command printed in addition, such
-    as the full list of reasons.
+    `message` is Ceph's error text. `output` is any further output of a refused command, such as the
+    full list of reasons.
     """
 
     def __init__(self, number: int, message: str, output: str = "") -> None:
@@ -56,8 +56,8 @@ class CephError(Exception):
 class CephClient:
     """A connection to the cluster, for use in a `with` statement.
 
-    If `conf` is empty, the configuration file is the one that the variable CEPH_CONF names, or else
-    /etc/ceph/ceph.conf. Give `mon_host` if that file is missing or does not name the mons.
+    `conf` defaults to the environment variable CEPH_CONF, and then to /etc/ceph/ceph.conf. Pass
+    `mon_host` if that file is missing or does not name the mons.
     """
 
     def __init__(
@@ -109,9 +109,9 @@ class CephClient:
         target: str = "mon",
         **arguments: Any,  # noqa: ANN401 - each command has its own
     ) -> Any:  # noqa: ANN401 - JSON
-        """Send a command to the cluster and give its answer.
+        """Send a command to the cluster and return its answer.
 
-        JSON is parsed, and any other answer is given as text. Raise CephError if the command fails.
+        A JSON answer is parsed. Any other answer stays text. Raise CephError if the command fails.
         The command goes to a mon, or to the active mgr if `target` is "mgr".
         """
         given = {"inbuf": inbuf, "target": target, **arguments}
@@ -121,10 +121,10 @@ class CephClient:
         return answer
 
     def together(self, commands: Sequence[tuple[str, Mapping[str, Any]]]) -> list[Any]:
-        """Send commands at the same time. Give the answer of each, or its CephError.
+        """Send `commands` concurrently. Return an answer or a CephError for each command.
 
-        Each command is a pair: its prefix, and the other arguments of `command`. Mons write changes
-        of pools about once a second. So ten changes that arrive together take as long as one.
+        Each command is a pair: its prefix, and the keyword arguments for `command()`. Mons commit
+        pool changes about once a second, so ten concurrent changes take as long as one.
 
         Raise CephError if the connection is lost. Then nobody knows which commands were executed.
         """
@@ -260,7 +260,7 @@ def _why(number: int, text: str, settings: dict[str, Any]) -> str:
 
 
 def _lack(conf: str) -> str:
-    """Say what is wrong with this ceph.conf. Give "" if no fault is found."""
+    """Return "is empty" or "names no mon" if the file `conf` has that fault, otherwise ""."""
     try:
         with open(conf, encoding="utf-8", errors="replace") as file:  # noqa: PTH123
             text = file.read()

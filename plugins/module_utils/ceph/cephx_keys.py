@@ -1,8 +1,8 @@
-"""Finds the types of cephx keys, and names a new user if a key of another type is needed.
+"""Detects the types of cephx keys, and chooses a new user name when the key type must change.
 
-A user keeps the type of its key. A key of another type therefore needs a new user, as in Rook:
-first `client.x`, then `client.x.1`, then `client.x.2`. Clients that are connected continue with the
-old user.
+An existing user's key type never changes. A new key type therefore needs a new user, as in Rook:
+first `client.x`, then `client.x.1`, then `client.x.2`. Connected clients continue with the old
+user.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     )
 
 TYPES = {1: "aes", 2: "aes256k"}
-"""The number at the beginning of a key, and the name of its type."""
+"""Maps the type number in a key's first two bytes to the type's name."""
 
 _NUMBER_BYTES = 2
 _SECONDS, _PAUSE = 30.0, 0.5
@@ -34,7 +34,7 @@ _MONS = "mon."
 
 
 def type_of(key: str) -> str:
-    """Give the type of a key, "" if it is unknown."""
+    """Return the type of a cephx key, such as `aes`, or "" if it is unknown."""
     try:
         number = base64.b64decode(key, validate=True)[:_NUMBER_BYTES]
     except (binascii.Error, ValueError):
@@ -43,9 +43,9 @@ def type_of(key: str) -> str:
 
 
 def newest(entities: Iterable[str], base: str) -> str:
-    """Give the user with the highest number, such as `client.x.2` if `base` is `client.x`.
+    """Return the user with the highest number, such as `client.x.2` if `base` is `client.x`.
 
-    Give "" if `entities` has no user with this `base`.
+    Return "" if `entities` has no user with this `base`.
     """
     return max(
         (one for one in entities if _generation(one, base) >= 0),
@@ -64,10 +64,10 @@ def _generation(entity: str, base: str) -> int:
 
 
 def named(there: Mapping[str, str], user: Mapping[str, Any]) -> str:
-    """Give the present name of a user, such as `client.x.1` for `client.x`.
+    """Return the current cephx name of `user`, such as `client.x.1` for `client.x`.
 
-    If the user needs a key of another type, give the next name, such as `client.x.2`. `there` maps
-    the existing users to their keys.
+    If the user needs a key of another type, return the next name, such as `client.x.2`. `there`
+    maps the existing users to their keys.
     """
     base = str(user["entity"])
     if not user["generations"]:
@@ -79,7 +79,7 @@ def named(there: Mapping[str, str], user: Mapping[str, Any]) -> str:
 
 
 def accepted(monmap: Mapping[str, Any]) -> list[str]:
-    """Give the key types that the mons accept.
+    """Return the key types that the mons accept.
 
     The list is empty on a release of Ceph that has only one type.
     """
@@ -87,7 +87,7 @@ def accepted(monmap: Mapping[str, Any]) -> list[str]:
 
 
 def keys(client: CephClient) -> dict[str, str]:
-    """Give the keys of all users, including the mons' key."""
+    """Return the keys of all users, including the mons' key."""
     listed = [*client.command("auth ls")["auth_dump"], *client.command("auth get", entity=_MONS)]
     return {str(one["entity"]): str(one["key"]) for one in listed}
 
@@ -95,10 +95,10 @@ def keys(client: CephClient) -> dict[str, str]:
 def to_accept(
     monmap: Mapping[str, Any], wanted: Collection[str], held: Mapping[str, str]
 ) -> list[str]:
-    """Give the key types that the mons should accept: the wanted types and the types in use.
+    """Return the key types that the mons should accept: the wanted types and the types in use.
 
-    If the mons stopped accepting a type in use, users with keys of this type would be locked out at
-    once, for example the admin or an OSD.
+    `held` maps the existing users to their keys. Dropping a type in use would immediately lock out
+    its users, for example the admin or an OSD.
     """
     now = accepted(monmap)
     used = {type_of(key) for key in held.values()}
@@ -108,9 +108,9 @@ def to_accept(
 
 
 def with_retries(command: Callable[[], Any]) -> Any:  # noqa: ANN401 - Ceph's answer
-    """Run a command that makes a key. Repeat the command while the mons refuse the key's type.
+    """Run `command`, which creates a key. Retry for up to 30 s if the mons refuse the key type.
 
-    Mons refuse a type for some seconds after they were told to accept it.
+    After a key type is allowed, the mons still refuse it for a few seconds.
     """
     end = time.monotonic() + _SECONDS
     while True:
@@ -123,5 +123,8 @@ def with_retries(command: Callable[[], Any]) -> Any:  # noqa: ANN401 - Ceph's an
 
 
 def is_early(error: CephError) -> bool:
-    """Say whether the mons refused a key of a type that they will accept soon."""
+    """Return whether `error` is Ceph's "insecure key type" error.
+
+    The mons still send this error for a few seconds after the key type is allowed.
+    """
     return error.errno == errno.EINVAL and "insecure key type" in error.message

@@ -1,4 +1,4 @@
-"""Reads `ceph config dump`, and restores the names that Ceph shortens.
+"""Reads `ceph config dump`, and restores the option names that Ceph shortens.
 
 If an option is set for a single mgr, some releases of Ceph 17 and 18 leave out the mgr's name: they
 show `mgr/dashboard/b/ssl_server_port` as `mgr/dashboard/ssl_server_port`. The mons' store has the
@@ -32,7 +32,10 @@ def ask(client: CephClient) -> list[dict[str, Any]]:
 
 
 def restored(dump: list[dict[str, Any]], stored: Mapping[str, str]) -> list[dict[str, Any]]:
-    """Replace the options of mgr modules in `dump`. The options in `stored` have full names."""
+    """Return `dump` with the full names of mgr module options.
+
+    The options are taken from `stored`, the output of `ceph config-key dump`.
+    """
     modules = [
         {"section": _SECTION, "mask": "", "name": key[len(_STORED) :], "value": value}
         for key, value in sorted(stored.items())

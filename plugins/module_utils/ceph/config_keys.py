@@ -17,9 +17,9 @@ if TYPE_CHECKING:
 
 
 def get(client: CephClient, key: str) -> Any:  # noqa: ANN401 - JSON
-    """Give the document that is stored under `key`, or None if the key does not exist.
+    """Return the document that is stored under `key`, or None if the key does not exist.
 
-    JSON is parsed, and any other document is given as text.
+    A JSON document is parsed. Any other document stays text.
     """
     try:
         return client.command("config-key get", key=key)

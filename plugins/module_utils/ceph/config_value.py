@@ -13,19 +13,19 @@ _SECONDS = {"s": 1, "m": 60, "h": 3600, "d": 86400, "w": 604800}
 
 
 def text(value: Any) -> str:  # noqa: ANN401 - whatever YAML gave
-    """Give a value as Ceph writes it: true and false are in lower case."""
+    """Format `value` as Ceph does: booleans become `true` and `false`."""
     return str(value).lower() if isinstance(value, bool) else str(value)
 
 
 def same(current: str, wanted: str) -> bool:
-    """Say whether Ceph takes both texts for the same value."""
+    """Return whether `current` and `wanted` mean the same to Ceph, such as `yes` and `true`."""
     if current == wanted:
         return True
     return any(_normal(current, form) & _normal(wanted, form) for form in (1000, 1024))
 
 
 def _normal(value: str, base: int) -> set[object]:
-    """Give every meaning that Ceph may see in a value: `1` can be a number or "true".
+    """Return all possible meanings of an option value: `1` can be a number or "true".
 
     `base` is the number that K stands for: 1000 or 1024.
     """

@@ -1,4 +1,4 @@
-"""Describes a cluster's settings and its dashboard, and says which settings are ours.
+"""Gathers facts about a cluster's config options and dashboard, and about the options we set.
 
 Secrets are never shown, only their digests.
 """
@@ -47,7 +47,7 @@ def _setting(
 
 
 def record(written: object) -> dict[str, Any]:
-    """Give our record of what we set in the cluster. It is empty if nothing was recorded yet."""
+    """Return our record of the settings we applied, in normalized form. It may be empty."""
     return owned.Owned(written).document()
 
 
@@ -64,9 +64,10 @@ def dashboard(seen: Mapping[str, Any] | None) -> dict[str, Any] | None:
 
 
 def ask_dashboard(client: ceph_client.CephClient, dump: object) -> dict[str, Any] | None:
-    """Ask the mons about the dashboard, because the dashboard itself may hang.
+    """Read the dashboard's certificate status, accounts and login from the config-key store.
 
-    Give None if the dashboard is off.
+    Return None if the mgr dump `dump` shows that the dashboard is disabled. The dashboard itself is
+    not queried, because it may hang.
     """
     if not isinstance(dump, dict) or "dashboard" not in (dump.get("modules") or ()):
         return None

@@ -1,4 +1,4 @@
-"""Reads from the OSD map the ratios at which OSDs count as full."""
+"""Reads the nearfull, backfillfull and full ratios from the OSD map."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ if TYPE_CHECKING:
     from typing import Any
 
 KINDS = ("nearfull", "backfillfull", "full")
-"""The kinds of ratios, the lowest first. Ceph reports an error for any other order."""
+"""The ratio names in ascending order. Ceph reports an error if their values break this order."""
 
 _DIGITS = 6
 

@@ -1,6 +1,6 @@
-"""Makes and reads Ceph's keyrings and keys.
+"""Generates cephx keys, and renders and parses keyrings.
 
-A key is never an argument of a process, because all users of a host can see arguments.
+Keys are never passed on a command line, because all users of a host can see command lines.
 """
 
 from __future__ import annotations
@@ -18,15 +18,15 @@ _SECONDS = 20.0
 
 
 def new_key() -> str:
-    """Make a key with Ceph's own tool, which knows the type of key that its release needs."""
+    """Generate a key with `ceph-authtool`, which picks the right key type for its Ceph release."""
     return program.run(["ceph-authtool", "--gen-print-key"], _SECONDS).strip()
 
 
 def offer(mon_key: str, admin_key: str) -> dict[str, str]:
-    """Propose a new fsid and new keys for a cluster: one for the mons and one for the admin.
+    """Generate a candidate fsid, mon key and admin key for a new cluster.
 
-    If a key is given, it exists already. Then no new key is made, and its field in the result is
-    "".
+    `mon_key` and `admin_key` are the existing keys, or "". If a key already exists, its field in
+    the result is "".
     """
     return {
         "fsid": str(uuid.uuid4()),
@@ -36,7 +36,7 @@ def offer(mon_key: str, admin_key: str) -> dict[str, str]:
 
 
 def key_of(text: str, entity: str) -> str:
-    """Find the key of `entity` in the text of a keyring. Give "" if the key is not there."""
+    """Find the key of `entity` in the text of a keyring. Return "" if the key is not there."""
     return ceph_conf.parse(text).get(entity, {}).get("key", "")
 
 

@@ -1,8 +1,8 @@
-"""Our record of what we set in a cluster. The cluster itself stores this record.
+"""Records in Ceph's config-key store which settings, health mutes and users we manage.
 
-When the manifest no longer asks for a setting or a mute, we remove it only if the record says that
-it was ours. Any workstation can read the record. For each secret the record has only two digests:
-one of the value as it was given, and one of the value as the cluster stores it.
+When a setting or mute disappears from the manifest, we remove it only if this record lists it. Any
+workstation can read the record. For a secret, the record has only two digests: of the value from
+the user, and of the value as Ceph stores it.
 """
 
 from __future__ import annotations
@@ -31,11 +31,11 @@ class Owned:
     """The record of what we set in a cluster.
 
     - `settings`: the values that we set, by section and name
-    - `secrets`: the same for secret values, but with their digests
+    - `secrets`: digests of the secret values that we set, by section and name
     - `replaced`: values that somebody else had set before us
     - `mutes`: codes of the health warnings that we muted
-    - `users`: the former caps of users that are not ours, but whose caps we changed for a while
-    - `clients`: users of applications that we made
+    - `users`: the original caps of existing users whose caps we changed temporarily
+    - `clients`: the Ceph users that we created for applications
 
     A damaged record counts as empty, so that we remove only what is surely ours.
     """
@@ -82,9 +82,9 @@ class Owned:
                 del kept[section]
 
     def take_back(self, section: str, name: str, before: Owned) -> None:
-        """Undo what this record notes about one setting.
+        """Reset the entry for the setting `name` to its state in the older record `before`.
 
-        Afterwards it has the same entry for this setting as the older record `before`, or none.
+        If `before` has no entry for the setting, the entry is removed.
         """
         self.forget(section, name)
         pairs = (

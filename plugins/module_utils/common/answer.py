@@ -14,11 +14,11 @@ _BEGIN = re.compile(r"^[\[{]", re.MULTILINE)
 
 
 class AnswerError(Exception):
-    """The output has no JSON. The answer is then unknown, which is not the same as empty."""
+    """A program's output contains no JSON. Callers must not treat this as an empty result."""
 
 
 def find(text: str, kind: type) -> Any:  # noqa: ANN401 - JSON
-    """Give the first JSON value of the type `kind` (`dict` or `list`) that begins a line.
+    """Return the first JSON value of the type `kind` (`dict` or `list`) that begins a line.
 
     Raise AnswerError if the text has none.
     """

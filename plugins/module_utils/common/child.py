@@ -34,7 +34,7 @@ _ENVIRONMENT = {
 
 
 class ChildGoneError(Exception):
-    """The other process ended without an answer."""
+    """The process at the other end of a `Channel` exited without an answer."""
 
 
 class Channel:
@@ -51,7 +51,7 @@ class Channel:
             raise ChildGoneError("the worker process ended") from error
 
     def receive(self, seconds: float | None = None) -> Any:  # noqa: ANN401 - whatever was sent
-        """Wait for the next value and give it. Raise TimeoutError after `seconds`."""
+        """Wait for the next value and return it. Raise TimeoutError after `seconds`."""
         until = None if seconds is None else time.monotonic() + seconds
         (length,) = _LENGTH.unpack(self._exactly(_LENGTH.size, until))
         return pickle.loads(self._exactly(length, until))  # noqa: S301 - sent by our own fork
@@ -74,8 +74,8 @@ class Channel:
     def close_others(self) -> None:
         """Close all inherited descriptors except this channel and the standard streams.
 
-        This runs in a child process. If the child kept them open, other child processes would not
-        notice the end of the parent.
+        Call this in a child process. If the descriptors stayed open, other child processes would
+        not notice when the parent exits.
         """
         keep = {0, 1, 2, self.end.fileno()}
         for descriptor in {int(name) for name in os.listdir("/proc/self/fd")} - keep:  # noqa: PTH208
@@ -96,7 +96,7 @@ class Child:
         self.channel = Channel(ours)
 
     def stop(self) -> None:
-        """Kill the process and wait briefly for its end. If it does not end, go on without it."""
+        """Kill the child process and wait briefly. Return even if it has not exited."""
         self.channel.close()
         with contextlib.suppress(ProcessLookupError):
             os.kill(self.pid, signal.SIGKILL)
@@ -123,7 +123,7 @@ def _become(work: Callable[[Channel], None], channel: Channel) -> None:
 
 
 def call(function: Callable[[], Any], seconds: float) -> Any:  # noqa: ANN401 - what it gives
-    """Run `function` in a child process. Give its result or raise its exception.
+    """Run `function` in a child process. Return its result or raise its exception.
 
     Raise TimeoutError if the function takes longer than `seconds`.
     """
@@ -134,7 +134,7 @@ def call(function: Callable[[], Any], seconds: float) -> Any:  # noqa: ANN401 - 
 
 
 def output(command: Sequence[str], seconds: float) -> tuple[int, str, str]:
-    """Run a command that may hang. Give its exit code, its output and its error output."""
+    """Run `command` with a timeout of `seconds`. Return its exit code, stdout and stderr."""
     return call(lambda: run(command), seconds)  # type: ignore[no-any-return]
 
 

@@ -1,4 +1,4 @@
-"""Describes each type of Ceph daemon once: its names on hosts and in Kubernetes, and its ports.
+"""Defines the names (on hosts and in Kubernetes) and the ports of each type of Ceph daemon.
 
 `orchestrator/model/daemon_types.py` describes the same types for the workstation.
 """
@@ -13,10 +13,10 @@ if TYPE_CHECKING:
 
 MON_PORTS = ("3300/tcp", "6789/tcp")
 OTHER_PORTS = ("6800-7568/tcp",)
-"""The range from which Ceph's other daemons choose their ports."""
+"""The port range of all Ceph daemons except mons."""
 
 ANY = "*"
-"""Stands for a daemon's id in the names below."""
+"""The placeholder for a daemon's id in name patterns, such as `ceph-mds@*.service`."""
 
 
 @dataclass(frozen=True)
@@ -45,12 +45,12 @@ class DaemonType:
 
     @property
     def folder(self) -> str:
-        """Give the folder below /var/lib/ceph where all daemons of this type have their data."""
+        """The folder below /var/lib/ceph with the data of all daemons of this type."""
         return self.folders.partition("/")[0]
 
     @property
     def template(self) -> str:
-        """Give the name of this type's unit file, such as `ceph-mds@.service`."""
+        """Return the name of this type's unit file, such as `ceph-mds@.service`."""
         return f"{self.units.partition('@')[0]}@.service"
 
     @property
@@ -61,26 +61,26 @@ class DaemonType:
         return self.units.replace(ANY, daemon_id)
 
     def data(self, daemon_id: str) -> str:
-        """Give the name of one daemon's data folder, such as `ceph-a`."""
+        """Return the name of one daemon's data folder, such as `ceph-a`."""
         return self.folders.partition("/")[2].replace(ANY, daemon_id)
 
     def entity(self, daemon_id: str) -> str:
         return self.entities.replace(ANY, daemon_id)
 
     def deployment(self, daemon_id: str) -> str:
-        """Give the name of a daemon's Deployment. Dots in the id become dashes, as in Rook."""
+        """Return the name of a daemon's Deployment. Dots in the id become dashes, as in Rook."""
         return self.deployments.replace(ANY, daemon_id.replace(".", "-"))
 
     def secret(self, daemon_id: str) -> str:
-        """Give the name of the Secret that holds only this daemon's keyring.
+        """Return the name of the Secret that holds only this daemon's keyring.
 
-        Give "" if the daemons of this type have no separate Secrets.
+        Return "" if the daemons of this type have no separate Secrets.
         """
         return f"{self.deployment(daemon_id)}-keyring" if self.own_secret else ""
 
 
 def usual(name: str) -> DaemonType:
-    """Describe a type with the usual names, such as `ceph-mds@ID.service`."""
+    """Return a `DaemonType` with Ceph's standard naming scheme, such as `ceph-mds@ID.service`."""
     return DaemonType(
         name=name,
         program=f"ceph-{name}",
@@ -108,25 +108,25 @@ TYPES = {
 
 
 def of(name: str) -> DaemonType:
-    """Give the description of a type. An unknown type gets the usual names."""
+    """Return the `DaemonType` called `name`. An unknown type gets Ceph's standard naming scheme."""
     return TYPES.get(name) or usual(name)
 
 
 def of_unit(unit: str) -> tuple[str, str] | None:
-    """Give the type and the id of the daemon that a unit runs. Give None for any other unit."""
+    """Return the type and id of the Ceph daemon that `unit` runs, or None for other units."""
     found = ((one.name, id_in(unit, one.unit(ANY))) for one in TYPES.values())
     return next((identity for identity in found if identity[1]), None)
 
 
 def ports(types: Iterable[str]) -> list[str]:
-    """Give the ports on which daemons of these types listen."""
+    """Return the ports on which daemons of the given `types` listen."""
     return sorted({port for name in types for port in of(name).ports})
 
 
 def id_in(name: str, pattern: str) -> str:
-    """Find a daemon's id in a name. In `pattern` the id is written as `ANY`.
+    """Extract a daemon's id from `name`: `ceph-a` with the `pattern` `ceph-*` gives `a`.
 
-    Give "" if the name does not match the pattern.
+    Return "" if the name does not match the pattern.
     """
     before, _any, after = pattern.partition(ANY)
     found = name[len(before) : len(name) - len(after)]

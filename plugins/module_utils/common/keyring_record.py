@@ -1,8 +1,8 @@
 """Records which of a service's keyrings we wrote, and what these files contained before.
 
-An administrator may have made a keyring for the service before us. When the service is removed, we
-restore the file as we found it. Some services were set up before this record existed. Nobody can
-tell who made their keyrings, so they count as ours.
+An administrator may have created the service's keyring before we did. When the service is removed,
+we restore the original file. Early versions wrote no record. The origin of their keyrings is
+unknown, so we treat those keyrings as ours.
 """
 
 from __future__ import annotations
@@ -44,10 +44,10 @@ def path_of(service: str) -> Path:
 def noted(
     service: str, files: Sequence[managed_file.ManagedFile]
 ) -> managed_file.ManagedFile | None:
-    """Give the new record of a service's keyrings: what we write, and what was there before.
+    """Return the updated record file that tracks our changes to the keyrings of `service`.
 
-    Call this before `files` are written as the keyrings. Give None if there is nothing to record,
-    or if the old record cannot be read.
+    Call this before writing the keyrings `files`, because the record saves their old content.
+    Return None if there is nothing to record, or if the old record cannot be read.
     """
     entries = _read(service)
     if entries is None:
@@ -64,9 +64,9 @@ def noted(
 
 
 def without(service: str, path: str) -> str | None:
-    """Give the text that a keyring must have after the service is removed.
+    """Return the content to leave in the keyring at `path` when `service` is removed.
 
-    Give None if the file is ours and must be removed too.
+    Return None if we created the file, so that it must be deleted.
     """
     entries, text = _read(service), managed_file.read(path)
     if entries is None:
@@ -94,7 +94,7 @@ def _digest(text: str) -> str:
 
 
 def _read(service: str) -> dict[str, Entry] | None:
-    """Map the path of each keyring to its entry. Give None if the record cannot be read."""
+    """Map the path of each keyring to its entry. Return None if the record cannot be read."""
     try:
         found = json.loads(path_of(service).read_bytes())
         return {str(path): Entry(one["wrote"], one["before"]) for path, one in found.items()}

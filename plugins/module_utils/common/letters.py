@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 NO_PLACE = -1
-"""The position of a name that is not made of letters."""
+"""The result of `place()` for a name with characters other than a to z."""
 
 _LETTERS = "abcdefghijklmnopqrstuvwxyz"
 
 
 def letter(index: int) -> str:
-    """Give the name at a position: 0 is a, 25 is z, 26 is aa."""
+    """Return the name at a position: 0 is a, 25 is z, 26 is aa."""
     name = ""
     index += 1
     while index > 0:
@@ -19,7 +19,7 @@ def letter(index: int) -> str:
 
 
 def place(name: str) -> int:
-    """Give the position of a name; `NO_PLACE` if it has other characters than a to z."""
+    """Return the index of `name`: a is 0, aa is 26. Return `NO_PLACE` for an invalid name."""
     found = 0
     for one in name:
         if one not in _LETTERS:

@@ -1,6 +1,6 @@
-"""Reads, compares and writes files that a module manages as a whole.
+"""Reads, compares and writes files whose whole content comes from an Ansible module.
 
-A file is replaced in one step. Diffs hide the keys in a file.
+Files are replaced atomically. Diffs hide Ceph keys.
 """
 
 from __future__ import annotations
@@ -35,8 +35,8 @@ class HostError(Exception):
 class ManagedFile:
     """A file as it should be on the host.
 
-    If `keep` is true and the file exists, it keeps its present mode and owner. `note` is a record
-    of the file's former content. The record is written before the file itself.
+    If `keep` is true, an existing file keeps its mode and owner. `note` is a second file that
+    records the previous content. It is written first.
     """
 
     path: str
@@ -52,7 +52,7 @@ class ManagedFile:
 
 
 def read(path: str) -> str:
-    """Give the file's text, or "" if the file is missing."""
+    """Return the file's text, or "" if the file is missing."""
     try:
         return Path(path).read_text(encoding="utf-8", errors="surrogateescape")
     except FileNotFoundError:
@@ -60,15 +60,12 @@ def read(path: str) -> str:
 
 
 def difference(files: Iterable[ManagedFile]) -> list[ManagedFile]:
-    """Choose the files that must be written.
-
-    On the host they are missing, or have another text, mode or owner.
-    """
+    """Return the `files` that are missing on the host or differ in content, mode or owner."""
     return [file for file in files if not _is_same(file)]
 
 
 def write(file: ManagedFile) -> None:
-    """Replace the file in one step: after a power cut it has either the old text or the new one."""
+    """Replace `file` atomically: after a power cut it has either the old or the new content."""
     if file.note:
         write(file.note)
     target = Path(file.path)
@@ -90,7 +87,7 @@ def write(file: ManagedFile) -> None:
 
 
 def make_folder(path: str, owner: str, mode: int) -> None:
-    """Make the folder if it is missing. An existing one keeps its mode and owner."""
+    """Create the folder if it is missing. An existing folder keeps its mode and owner."""
     if Path(path).is_dir():
         return
     Path(path).mkdir(parents=True, exist_ok=True)
@@ -99,7 +96,7 @@ def make_folder(path: str, owner: str, mode: int) -> None:
 
 
 def diff(files: Iterable[ManagedFile]) -> list[dict[str, str]]:
-    """Describe how these files would change. Keys and other secrets are hidden."""
+    """Return Ansible diffs for writing `files`. Keys and other secrets are hidden."""
     return [
         {
             "before_header": file.path,
@@ -112,9 +109,9 @@ def diff(files: Iterable[ManagedFile]) -> list[dict[str, str]]:
 
 
 def ids(owner: str) -> tuple[int, int]:
-    """Give the numbers of the user `owner` and of the group with the same name.
+    """Return the uid of the user `owner` and the gid of the group with the same name.
 
-    Raise HostError if this user does not exist. Ceph's packages make the user `ceph`.
+    Raise HostError if either does not exist. Ceph's packages create the user `ceph`.
     """
     try:
         return pwd.getpwnam(owner).pw_uid, grp.getgrnam(owner).gr_gid
@@ -125,7 +122,7 @@ def ids(owner: str) -> tuple[int, int]:
 def conf_file(
     path: str, settings: Mapping[str, Any], defaults: Mapping[str, Any] | None = None
 ) -> ManagedFile:
-    """Give ceph.conf with these settings. All other lines stay as they are.
+    """Return the ceph.conf at `path` with `settings` applied. Other lines stay unchanged.
 
     A setting with an empty value changes nothing. `defaults` are written only if the file lacks
     them.

@@ -52,7 +52,7 @@ class ProgramError(HostError):
 
 
 def require(programs: Iterable[str]) -> None:
-    """Raise HostError if any of these programs is missing. It names every missing program."""
+    """Raise HostError if any of `programs` is missing. The error names all missing programs."""
     missing = [name for name in programs if not shutil.which(name, path=_PATH)]
     if missing:
         packages = sorted({_PACKAGES.get(name, name) for name in missing})
@@ -67,9 +67,9 @@ def run(
     seconds: float,
     environment: Mapping[str, str] | None = None,
 ) -> str:
-    """Run a program and give its output.
+    """Run a program and return its stdout.
 
-    If the program fails, the error has the last lines that it printed, without keys.
+    Raise HostError if it fails. The error has the last lines of output, with Ceph keys hidden.
     """
     name = argv[0]
     require([name])
@@ -92,10 +92,9 @@ def run(
 
 
 def environment_with(environment: Mapping[str, str]) -> dict[str, str]:
-    """Give the environment for a program: this process's own variables and those in `environment`.
+    """Return this process's environment variables, updated with `environment`.
 
-    PATH and the language are always the same, so that programs are found and their output can be
-    read.
+    PATH also gets the system folders. The locale is C.UTF-8, so that output can be parsed.
     """
     return {**os.environ, "PATH": _PATH, "LC_ALL": "C.UTF-8", **environment}
 

@@ -21,8 +21,8 @@ class Record:
     """What we recorded when we set up a daemon or a service.
 
     `text` is the hash of its description, or "" if we never set it up. `files` maps the files that
-    we wrote to their digests. `damage` says why the record cannot be read. `was_on` says whether a
-    packaged service was on before we set it up. None means that this is unknown.
+    we wrote to their digests. `damage` says why the record cannot be read. `was_on` says whether
+    the service's unit was already enabled or active before our setup (None: unknown).
     """
 
     text: str = ""
@@ -84,7 +84,7 @@ def _state(path: Path, digest: str) -> str:
 
 
 def _needs_timeout(content: bytes) -> bool:
-    """Say whether an OSD's drop-in file for systemd lacks a timeout that it needs.
+    """Return whether an OSD's drop-in file for systemd lacks a timeout that it needs.
 
     If the host has logical volumes, the OSD needs a longer start timeout, because opening them can
     take long.

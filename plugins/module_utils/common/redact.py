@@ -21,7 +21,7 @@ def redact(text: str) -> str:
 
 
 def is_secret(name: str) -> bool:
-    """Say whether an option's name suggests that its value is a secret."""
+    """Return whether an option's name suggests that its value is a secret."""
     return bool(_SECRET_NAME.search(name))
 
 

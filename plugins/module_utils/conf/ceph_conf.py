@@ -26,7 +26,7 @@ class Entry(NamedTuple):
 
 
 def option_name(name: str) -> str:
-    """Give the option's normal name: `mon host`, `mon-host` and `mon_host` are the same to Ceph."""
+    """Normalize an option name: `mon host` and `mon-host` both become `mon_host`."""
     return re.sub(r"[\s_-]+", "_", name.strip()).lower()
 
 
@@ -64,7 +64,7 @@ def edit(text: str, settings: Mapping[str, Mapping[str, str | None]]) -> str:
 
 
 def without(text: str, settings: Mapping[str, Iterable[str]]) -> str:
-    """Remove options from sections, and also a section's heading if nothing else is left in it."""
+    """Remove the options in `settings` from `text`. Also remove sections that become empty."""
     return with_lines(text, {name: dict.fromkeys(options) for name, options in settings.items()})
 
 
@@ -74,9 +74,9 @@ def lines(text: str) -> dict[tuple[str, str], str]:
 
 
 def with_lines(text: str, settings: Mapping[str, Mapping[str, str | None]]) -> str:
-    """Replace the lines that set these options. If the new line is None, remove the old one.
+    """Replace whole option lines in `text`. `settings` maps section → option → new line.
 
-    Sections that become empty are removed too.
+    None removes the line. Sections that become empty are removed too.
     """
     wanted = {
         (section, option_name(name)): line or ""
@@ -100,7 +100,7 @@ def with_lines(text: str, settings: Mapping[str, Mapping[str, str | None]]) -> s
 
 
 def says_something(text: str) -> bool:
-    """Say whether the text has more than headings of sections and blank lines."""
+    """Return whether `text` contains anything besides section headers and blank lines."""
     return any(_says_something(entry) for entry in _entries(text))
 
 

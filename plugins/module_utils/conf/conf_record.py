@@ -1,8 +1,8 @@
-"""Records which lines of a host's ceph.conf are ours, and what was there before.
+"""Records which lines of a host's ceph.conf we wrote, and which lines they replaced.
 
-Somebody else may own the file. When the cluster is removed or handed over, we therefore restore the
-file. Hosts that were set up by an early version have no record. On these hosts, lines count as ours
-only if the file begins like a file that we wrote.
+The file may belong to somebody else, so we restore it when the cluster is removed or handed over.
+Early versions wrote no record. Without a record, we treat lines as ours only if the file starts
+exactly like a ceph.conf that we generate.
 """
 
 from __future__ import annotations
@@ -36,7 +36,10 @@ Entries = dict[str, dict[str, dict[str, Any]]]
 
 
 def noted(before: str, after: str) -> str:
-    """Give the new record for a change of ceph.conf from the text `before` to the text `after`."""
+    """Return the updated JSON record of the lines that we wrote in ceph.conf.
+
+    `before` and `after` are the text of ceph.conf before and after our edit.
+    """
     entries = _entries(before)
     had, lines = ceph_conf.parse(before), ceph_conf.lines(before)
     for section, options in ceph_conf.parse(after).items():
@@ -51,7 +54,7 @@ def noted(before: str, after: str) -> str:
 def without(text: str) -> str:
     """Remove our lines from the text of ceph.conf, and restore the lines that they replaced.
 
-    If somebody has changed one of our lines, the line is kept. Give "" if nothing is left.
+    If somebody has changed one of our lines, the line is kept. Return "" if nothing is left.
     """
     there = ceph_conf.parse(text)
     ours = {
@@ -69,8 +72,8 @@ def without(text: str) -> str:
 def without_daemons(text: str, settings: Mapping[str, Sequence[str]]) -> str:
     """Remove the options of removed daemons from the text of ceph.conf.
 
-    Lines that others wrote are kept. If the host has no record, all these options are removed,
-    because no daemon reads them any more.
+    `settings` lists the options by section. Only lines that we wrote are removed. If the host has
+    no record of our lines, all listed options are removed, because no daemon reads them any more.
     """
     if Path(PATH).exists():
         known = _entries(text)

@@ -1,4 +1,4 @@
-"""The description that a role gives of a daemon, and the files that systemd needs for the daemon.
+"""Parses an Ansible role's description of a daemon, and renders the daemon's systemd files.
 
 The functions are pure: they read and write no file.
 """
@@ -25,10 +25,10 @@ LIMITS = {
     "memory_limit": {"type": "int", "default": 0},
     "cpu_limit": {"type": "int", "default": 0},
 }
-"""The arguments of modules that set memory and CPU limits. The function `limits` reads them."""
+"""The Ansible argument spec for memory and CPU limits. `limits()` reads these arguments."""
 
 PATIENCE = "TimeoutStartSec=10000"
-"""The longest time that a start may take. Ceph's own units for logical volumes use the same value.
+"""systemd's start timeout for a daemon. Ceph's own units for logical volumes use the same value.
 
 With many disks, systemd's default of 90 s is too short.
 """
@@ -46,11 +46,10 @@ StartLimitBurst=100
 
 @dataclass(frozen=True)
 class Step:
-    """A command that makes the path `creates`. It runs only if this path is missing.
+    """A setup command that runs only if the path `creates` is missing, like Ansible's `creates`.
 
-    If `staging` is given, the command writes into this folder. The new files are then moved to the
-    parent folder, and `creates` is moved last. If the step is interrupted, `creates` is therefore
-    still missing, and the step runs again.
+    If `staging` is set, the command writes into that folder. The new files then move to the parent
+    folder, with `creates` last. An interrupted step therefore runs again.
     """
 
     argv: tuple[str, ...]
@@ -103,7 +102,7 @@ class Daemon:
 
     @property
     def process(self) -> str:
-        """Give a hash of all settings that take effect only after a restart."""
+        """Return a hash of all settings that take effect only after a restart."""
         more = (self.restart_on,) if self.restart_on else ()
         return hashlib.sha256(repr((*self.environment, *more)).encode()).hexdigest()
 
@@ -114,13 +113,14 @@ class Daemon:
         lines = [f'Environment="{quoted(f"{name}={value}")}"' for name, value in self.environment]
         lines += limits(dict(self.resources))
         if self.before_start:
-            # The package's own check would fail, because only these commands make the data.
+            # Drop the package's own ExecStartPre check: it fails until our commands create the
+            # data.
             lines += [PATIENCE, "ExecStartPre=", *(_exec(step.argv) for step in self.before_start)]
         path = f"{_UNITS}/{self.unit}.d/orchestrator.conf"
         return ManagedFile(path, _DROP_IN + "".join(f"{line}\n" for line in lines))
 
     def record_file(self) -> ManagedFile:
-        """Give the file that records this description, so that later runs know what was set up."""
+        """Return the JSON file that records this daemon's setup for later runs."""
         content = {
             "record": self.record,
             "process": self.process,
@@ -133,7 +133,7 @@ class Daemon:
 
 
 def limits(resources: Mapping[str, str]) -> list[str]:
-    """Give systemd's settings that limit the memory and the CPU of a daemon.
+    """Return systemd's settings that limit the memory and the CPU of a daemon.
 
     `memory_limit` is in bytes, and `cpu_limit` is in thousandths of a CPU. The limits apply to the
     running process as soon as systemd has read them, without a restart.
@@ -186,7 +186,7 @@ def pairs(values: Any) -> tuple[tuple[str, str], ...]:  # noqa: ANN401 - what a 
 
 
 def _exec(argv: tuple[str, ...]) -> str:
-    # In commands systemd replaces variables after a dollar sign, in values it does not.
+    # systemd expands `$` in commands but not in Environment= values, so only commands escape it.
     return "ExecStartPre=" + " ".join('"' + quoted(word).replace("$", "$$") + '"' for word in argv)
 
 

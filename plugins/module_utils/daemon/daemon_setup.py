@@ -1,4 +1,4 @@
-"""Sets up daemons as systemd units: looks at the host, compares, and makes the changes."""
+"""Sets up daemons as systemd units: reads the host's state, computes changes, and applies them."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ class State:
 
 @dataclass
 class Changes:
-    """The changes to make on the host. They are made in the order of the fields."""
+    """The changes to apply on the host, in the order of the fields."""
 
     files: list[ManagedFile] = field(default_factory=list)
     folders: list[daemon_description.Daemon] = field(default_factory=list)
@@ -114,10 +114,10 @@ def _recorded(one: daemon_description.Daemon) -> dict[str, Any]:
 
 
 def waiting(daemons: Sequence[daemon_description.Daemon]) -> list[daemon_description.Daemon]:
-    """Give the daemons that need a restart but must not be restarted now.
+    """Return the daemons that need a restart but must not be restarted now.
 
-    These daemons are not changed at all. They keep their old record, so that later runs see that
-    they still need the restart.
+    The caller leaves these daemons and their record files unchanged. Later runs then see that the
+    restart is still pending.
     """
     doubtful = [
         one
@@ -129,11 +129,11 @@ def waiting(daemons: Sequence[daemon_description.Daemon]) -> list[daemon_descrip
 
 
 def keeping_record(one: daemon_description.Daemon) -> daemon_description.Daemon:
-    """Keep the orchestrator's settings for a daemon when a person runs the role by hand.
+    """Fill in the unset settings of the daemon `one` from its record file on the host.
 
-    Such a run gives no record. The daemon then keeps its present settings, except those for which
-    the run gives a value. If no setting changes, the daemon also keeps its record. Otherwise its
-    record becomes empty, so that the orchestrator notices the change.
+    This applies only if `one.record` is empty, which means that a person runs the role by hand. If
+    the person changes no setting, the result gets the stored `record` hash. Otherwise `record`
+    stays empty, so that the orchestrator notices the change.
     """
     found = _recorded(one)
     if one.record or not found.get("record"):
@@ -151,7 +151,7 @@ def keeping_record(one: daemon_description.Daemon) -> daemon_description.Daemon:
 def difference(
     state: State, daemons: Sequence[daemon_description.Daemon], *, enabled: bool = True
 ) -> Changes:
-    """Compare the host with the descriptions, and give the changes that are needed.
+    """Compare the host's `state` with the wanted `daemons`, and return the needed changes.
 
     If `enabled` is false, the daemons run only until the next reboot.
     """
@@ -236,10 +236,10 @@ def _supervise(changes: Changes) -> None:
 
 
 def _enable(units: Sequence[str]) -> None:
-    """Let these units start when the host starts.
+    """Enable `units`, so that they start at boot.
 
-    `systemctl enable` refuses units that have an alias. For these, `systemctl add-wants` makes the
-    same link.
+    `systemctl enable` refuses units that have an alias. They get the same symlink from `systemctl
+    add-wants`.
     """
     found = {unit: daemon_types.of_unit(unit) for unit in units}
     kinds = {unit: daemon_types.of(one[0]) for unit, one in found.items() if one}

@@ -34,9 +34,9 @@ if TYPE_CHECKING:
 
 DATA = Path("/var/lib/ceph")
 ASIDE_PREFIX = "removed-"
-"""When a daemon is removed, its data directory may be kept under a new name.
+"""The name prefix for the data directory of a removed daemon whose data is kept.
 
-The new name begins with this text. The old name, the cluster's fsid and a number follow.
+The full name is `removed-<old name>-<fsid>-<number>`.
 """
 _UNKNOWN = "unknown"
 _PUT_ASIDE = re.compile(rf"{ASIDE_PREFIX}(.+?)(?:-([0-9a-f]{{8}}(?:-[0-9a-f]{{4,12}}){{4}}))?-\d+")
@@ -82,7 +82,7 @@ class Osd(Daemon):
 
 
 _MORE: dict[str, type[Daemon]] = {"mon": Mon, "osd": Osd}
-"""Entries for these types of daemons have additional fields."""
+"""The subclasses of `Daemon` for daemon types that have additional fields."""
 
 
 def data_dir(kind: str, daemon_id: str) -> Path:
@@ -91,7 +91,7 @@ def data_dir(kind: str, daemon_id: str) -> Path:
 
 
 def collect(errors: list[str]) -> tuple[list[Daemon], dict[str, monmap.MonView]]:
-    """List all daemons of this host. Also give what each running mon says about its cluster."""
+    """Return all daemons of this host, and the status of each running mon by its id."""
     known = _with_data() | records.identities()
     names = {unit_states.name(*identity) for identity in known} | unit_states.enabled_names()
     try:
@@ -106,10 +106,10 @@ def collect(errors: list[str]) -> tuple[list[Daemon], dict[str, monmap.MonView]]
 
 
 def _show_after_start(names: set[str]) -> dict[str, unit_states.Unit]:
-    """Give the states of the units once no mon is in the middle of its start.
+    """Wait up to 20 s until no mon is starting, then return the states of the units `names`.
 
-    A mon with a damaged store fails some seconds after each start, and systemd starts it again and
-    again. Between two starts its store can be read, and the damage is found.
+    The wait helps to detect a damaged mon store. Its mon crashes a few seconds after each start,
+    and systemd restarts it. We can inspect the store only between two starts.
     """
     limit = time.monotonic() + _STARTING_SECONDS
     states = unit_states.show(names)
@@ -120,7 +120,7 @@ def _show_after_start(names: set[str]) -> dict[str, unit_states.Unit]:
 
 
 def _is_starting(found: tuple[str, unit_states.Unit]) -> bool:
-    """Say whether this unit runs a mon that has just been started and does not answer yet."""
+    """Return whether the unit in `found` is a newly started mon that does not answer yet."""
     kind, daemon_id = unit_states.identity(found[0]) or ("", "")
     if kind != "mon" or not 0 <= found[1].running_seconds() < _STARTING_SECONDS:
         return False
@@ -132,9 +132,9 @@ def _is_starting(found: tuple[str, unit_states.Unit]) -> bool:
 
 
 def _idle(daemons: Iterable[Daemon], states: Mapping[str, unit_states.Unit] | None) -> set[str]:
-    """Give the ids of the mons that have no process.
+    """Return the ids of the mons that have no process.
 
-    The store of any other mon must not be opened.
+    A mon's store may be opened only while the mon has no process.
     """
     pausing = {name for name, unit in (states or {}).items() if unit.pausing}
     return {
@@ -180,9 +180,9 @@ def _filled(folder: Path) -> bool:
 
 
 def _is_unmade(folder: Path) -> bool:
-    """Say whether a mon was only partly created, because its creation was interrupted.
+    """Return whether `folder` holds a mon whose mkfs was interrupted.
 
-    The mon's store is moved into its place last, so it is missing then.
+    In that case the staging folder `.mkfs` exists, but `store.db` does not: it is moved in last.
     """
     return (folder / ".mkfs").is_dir() and not (folder / "store.db").exists()
 
@@ -225,7 +225,7 @@ def _line(path: Path) -> str:
 
 
 def _look(mon: Mon, idle: set[str], errors: list[str]) -> monmap.MonView:
-    """Ask the mon or read its store, and write the answer into the fields of `mon`.
+    """Fill in the fields of `mon` from its admin socket or, if it is stopped, from its store.
 
     If neither is possible, the fields keep the values that mean "unknown".
     """

@@ -27,7 +27,7 @@ _FLAGS = ("noup", "noin", "pauserd")
 
 
 class Look(NamedTuple):
-    """The result of one check.
+    """The result of one readiness check.
 
     `missing` names the daemons that are not ready. `found` is the data for the module's result.
     """
@@ -37,7 +37,10 @@ class Look(NamedTuple):
 
 
 def until_ready(look: Callable[[], Look], seconds: float) -> tuple[Look, float]:
-    """Repeat the check, at growing intervals, until nothing is missing or the time is up."""
+    """Call `look` at growing intervals until all daemons are ready or `seconds` have passed.
+
+    Return the last result and the time waited.
+    """
     start, pause = time.monotonic(), _FIRST_PAUSE
     while True:
         seen = look()
@@ -68,11 +71,10 @@ def _view(mon_id: str) -> monmap.MonView | None:
 
 
 class Hastener:
-    """Starts the mons' election again if it hangs in a new cluster.
+    """Restarts a stuck mon election in a new cluster.
 
-    An election can hang because mons that have just started lose votes. This may happen twice,
-    because a new cluster needs two elections. In the second one, the mons agree on the features of
-    their release.
+    An election can get stuck because newly started mons miss vote messages. This may happen twice:
+    a new cluster holds a second election to agree on the features of its release.
     """
 
     def __init__(self) -> None:
@@ -126,7 +128,7 @@ def _name(standby: Any) -> str:  # noqa: ANN401 - an object, or in some builds i
 def osds(dump: Mapping[str, Any], wanted: Sequence[Mapping[str, Any]]) -> Look:
     """Check whether the wanted OSDs are ready.
 
-    OSDs that the cluster does not know are listed in the result, but they do not count as missing.
+    OSDs that are not in the OSD map are reported in `unknown_osds`. They do not fail the check.
     """
     known = {int(osd["osd"]): osd for osd in dump["osds"]}
     here = [one for one in wanted if _is_known(known.get(one["id"]), one)]

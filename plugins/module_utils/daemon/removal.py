@@ -1,4 +1,4 @@
-"""Removes daemons from a host: looks at the host, compares, and makes the changes.
+"""Removes daemons from a host: reads the host's state, computes changes, and applies them.
 
 A daemon's record is removed last. If the work is interrupted, the next run finds the record and
 continues.
@@ -47,13 +47,13 @@ class State:
 
     units: Mapping[str, systemctl.Unit] = field(default_factory=dict)
     paths: frozenset[str] = frozenset()  # files and folders that exist
-    temporary: frozenset[str] = frozenset()  # data directories in memory, which can be made again
+    temporary: frozenset[str] = frozenset()  # data directories on tmpfs, which can be recreated
     conf: tuple[str, str] = ("", "")  # ceph.conf as it is, and as it will be
 
 
 @dataclass
 class Changes:
-    """The changes to make on the host. They are made in the order of the fields."""
+    """The changes to apply on the host, in the order of the fields."""
 
     stop: list[str] = field(default_factory=list)
     disable: list[str] = field(default_factory=list)
@@ -114,10 +114,11 @@ def check(daemons: Sequence[daemon_description.Daemon], fsid: str) -> None:
 
 
 def _may_go(one: daemon_description.Daemon, fsid: str) -> bool:
-    """Say whether a mon's damaged data may be put aside, because it surely belongs to our cluster.
+    """Return whether we may rename the data directory of a mon whose store is unreadable.
 
-    The fsid in ceph.conf and the mons' key are compared. One of them may be unknown, but what is
-    known must match.
+    `one.data` must be `aside`, and the mon must belong to our cluster. Two checks prove that:
+    ceph.conf has `fsid`, and the mon's key equals the key in the host's mon keyring. A check with a
+    missing value is skipped. At least one check must pass, and none may fail.
     """
     conf = ceph_conf.parse(managed_file.read(cluster.CONF)).get("global", {})
     own = keyring.key_of(managed_file.read(f"{one.data_dir}/keyring"), "mon.")
@@ -207,7 +208,7 @@ def _remove(path: Path) -> None:
 
 
 def _put_aside(path: Path, fsid: str) -> None:
-    """Give a daemon's data folder a new name, so that no daemon uses the data any more.
+    """Rename a daemon's data folder, so that no daemon uses the data any more.
 
     The new name contains the cluster's fsid.
     """

@@ -1,7 +1,7 @@
 """Sets up the services that a host needs in addition to its daemons, such as log rotation.
 
-A service is either a packaged unit or a command that runs at intervals. Roles describe a service
-without details of systemd. This file adds these details.
+A service is either a unit from a package or a command that runs at intervals. Roles describe a
+service independently of systemd. This file turns the description into systemd units.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 KIND = "service"
-"""The names of the services' records begin with this word."""
+"""The file name prefix of service records, as in `service.crash.json`."""
 
 UNITS = "/etc/systemd/system"
 _HEAD = "# Written by ceph_orchestrator.ceph: what is changed here by hand is undone.\n"
@@ -41,9 +41,9 @@ _FOLDER_MODE = 0o750
 class Service:
     """A role's description of one service.
 
-    The service is the packaged unit `unit`, or else `command`, which runs every `every` seconds. If
-    `present` is false, the service is removed. If `as_found` is true, the removal does not stop a
-    unit that was on before we set it up.
+    The service is either `unit`, a systemd unit from a package, or `command`, which runs every
+    `every` seconds. If `present` is false, the service is removed. With `as_found`, removal does
+    not stop a unit that was already enabled or active before our setup.
     """
 
     name: str
@@ -103,10 +103,10 @@ class Service:
         return (*self.files, *self.units())
 
     def unwanted(self) -> tuple[str, ...]:
-        """Give the paths of our files that must be removed from the host.
+        """Return the paths of our files that must be removed from the host.
 
-        If the service stays, this can only be the file with its limits, when it has no limits any
-        more.
+        For a removed service, that is all its files. Otherwise it is only the systemd drop-in, if
+        the service no longer has resource limits.
         """
         ours = [self.drop_in] if self.unit else [file.path for file in self.units()]
         if self.present:
@@ -148,10 +148,10 @@ class State:
 
 @dataclass
 class Changes:
-    """The changes to make on the host. They are made in the order of the fields.
+    """The changes to apply on the host, in the order of the fields.
 
-    `notes` are the first records of packaged units. They say whether a unit was on before, so they
-    are written before the unit is changed.
+    `notes` are the record files for units from packages that we set up for the first time. They
+    save whether the unit was already enabled or active, so they are written before we enable it.
     """
 
     stop: list[str] = field(default_factory=list)
@@ -240,7 +240,7 @@ def _gone(changes: Changes, state: State, one: Service) -> None:
 
 
 def check(state: State, services: Sequence[Service]) -> None:
-    """Raise HostError if a packaged unit is missing.
+    """Raise HostError if the systemd unit of a wanted service is not installed.
 
     This is called before anything is changed.
     """

@@ -37,7 +37,7 @@ _COLUMNS = "NAME,TYPE,SIZE,RO,FSTYPE,PTTYPE,MOUNTPOINT"
 
 @dataclass(frozen=True)
 class Look:
-    """What was found on a device. `problem` says why it could not be examined."""
+    """The result of inspecting a block device. If the inspection failed, `problem` says why."""
 
     path: str  # as the caller gave it
     device: str = ""  # the device node, with links followed
@@ -55,12 +55,12 @@ class Look:
 
 
 def resolve(path: str) -> str:
-    """Follow links, and give the path of the device itself."""
+    """Resolve symlinks in `path` and return the device node."""
     return os.path.realpath(path)
 
 
 def called(device: str) -> str:
-    """Give the name that LVM and ceph-volume use: /dev/mapper/NAME and not /dev/dm-3."""
+    """Return the name that LVM and ceph-volume use: /dev/mapper/NAME and not /dev/dm-3."""
     mark = _SYS / Path(device).name / "dm" / "name"
     with contextlib.suppress(FileNotFoundError):
         name = _MAPPER / mark.read_text("utf-8").strip()
@@ -116,9 +116,9 @@ def _look(path: str) -> Look:
 
 
 def refusal(seen: Look, *, allow_loop: bool) -> str:
-    """Say why we must not write to a device. Give "" if the device is blank.
+    """Return the reason why we must not write to the device `seen`, or "" if it is blank.
 
-    If there are several reasons, give the most certain one.
+    If there are several reasons, return the most certain reason.
     """
     if seen.problem:
         return seen.problem
@@ -128,9 +128,9 @@ def refusal(seen: Look, *, allow_loop: bool) -> str:
 
 
 def taken(seen: Look) -> Iterator[str]:
-    """List what keeps us from writing to a device, apart from its content.
+    """Yield a message if the device is read-only, is mounted, or has partitions or holders.
 
-    The device may be read-only or mounted, or it may have partitions or holders.
+    The device's content is not checked here.
     """
     if seen.read_only:
         yield "it is read-only"
@@ -181,10 +181,10 @@ def _label_of_disk(device: str) -> bluestore_label.Label | None:
 
 
 def _around(device: str) -> tuple[str, ...]:
-    """Give the signatures on the disk to which a partition belongs, except partition tables.
+    """Return the signatures on the parent disk of the partition `device`, except partition tables.
 
-    The mark of a RAID may be only at the end of the disk. The kernel then also shows the partitions
-    inside the RAID. Such a partition may look blank, but it belongs to the RAID.
+    A partition may look blank although its disk is a RAID member. This happens if the RAID
+    superblock is at the end of the disk: the kernel then also shows the partitions inside the RAID.
     """
     disk = _disk_of(device)
     return tuple(sorted(set(_signatures(disk)) - probe.TABLES)) if disk else ()
@@ -215,8 +215,8 @@ def _content(device: str, node: Mapping[str, Any]) -> tuple[str, ...]:
 def _named(node: Mapping[str, Any]) -> Iterator[str]:
     if node.get("fstype"):
         yield str(node["fstype"])
-    # For a partition, lsblk gives the partition table of its disk, which does not matter here. But
-    # if that is an Atari table, other data was misread, and the partition does not really exist.
+    # For a partition, lsblk reports the parent disk's partition table, which we ignore. An Atari
+    # table is the exception: the kernel has misread other data, and the partition is not real.
     if node.get("pttype") and (node.get("type") != "part" or node["pttype"] == "atari"):
         yield f"a partition table ({node['pttype']})"
 
@@ -229,10 +229,10 @@ def _signatures(device: str) -> Iterator[str]:
 
 
 def _in_use(device: str) -> bool:
-    """Say whether a program uses the device.
+    """Return whether a program uses the device.
 
-    If a program has opened the device exclusively, the kernel does not allow this a second time. An
-    OSD may hold only Ceph's own lock on the device, so this lock is checked too.
+    The test is an open with O_EXCL, which fails if another program has exclusive access. An OSD may
+    hold only BlueStore's file lock, so that lock is checked too.
     """
     try:
         descriptor = os.open(device, os.O_RDONLY | os.O_EXCL | os.O_CLOEXEC)

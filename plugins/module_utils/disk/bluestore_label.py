@@ -40,21 +40,21 @@ class Label:
 
     @property
     def osd_id(self) -> int:
-        """Give the OSD's number. Give -1 if the label does not have it.
+        """The OSD's id, or -1 if the label has none.
 
-        The number is missing on a DB device, and if the OSD's mkfs was interrupted.
+        The id is missing on a DB device, and after an interrupted mkfs.
         """
         whoami = self.meta.get("whoami", "")
         return int(whoami) if whoami.isdecimal() else -1
 
     @property
     def finished(self) -> bool:
-        """Say whether the OSD's mkfs was completed. The last thing that mkfs writes is `ready`."""
+        """Whether the OSD's mkfs has completed. mkfs writes the label field `ready` last."""
         return self.meta.get("ready") == "ready"
 
 
 def read(path: str) -> Label | None:
-    """Read the label of a device or file. Give None if there is no label.
+    """Read the label of a device or file. Return None if there is no label.
 
     Raise LabelError if the label is damaged, and OSError if the device cannot be read.
     """
@@ -64,9 +64,9 @@ def read(path: str) -> Label | None:
 
 
 def uuid_of(head: bytes) -> str:
-    """Give the uuid from the text at the start of a label. The rest of the label may be damaged.
+    """Return the OSD uuid from a label's text header, even if the rest of the label is damaged.
 
-    Give "" if there is no label.
+    Return "" if there is no label.
     """
     if not head.startswith(MAGIC):
         return ""

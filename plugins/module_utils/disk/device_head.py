@@ -1,11 +1,11 @@
-"""Checks the start and the end of a device, where programs leave their marks.
+"""Checks the start and the end of a device, where programs store their signatures.
 
 The first 4 MiB must be zeros. A device without a known signature may still hold a raw database, an
 unknown file system or a container with a hidden header. ceph-volume's command `zap` clears more
 than 4 MiB, so a device passes this check after a `zap`.
 
-The last MiB must be readable. RAID, ZFS and GPT keep data there. Other tools recognise this data,
-but if they cannot read it, they report a blank device.
+The last MiB must be readable. RAID, ZFS and GPT keep metadata there. If blkid and wipefs cannot
+read it, they wrongly report a blank device.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ def forget(descriptor: int) -> None:
 
 
 def is_zero(path: str) -> bool:
-    """Say whether the first 4 MiB are all zeros. Raise OSError if they cannot be read."""
+    """Return whether the first 4 MiB are all zeros. Raise OSError if they cannot be read."""
     zeros = bytes(_CHUNK)
     with open(path, "rb", buffering=0) as stream:  # noqa: PTH123 - unbuffered
         for _turn in range(SIZE // _CHUNK):
@@ -57,7 +57,7 @@ def read_end(path: str) -> None:
 def clear(descriptor: int) -> None:
     """Write zeros over the first 4 MiB of a device.
 
-    Before that, the caller must make sure that the data there may be deleted.
+    The caller must first make sure that this data may be deleted.
     """
     end = min(SIZE, os.lseek(descriptor, 0, os.SEEK_END))
     position = 0

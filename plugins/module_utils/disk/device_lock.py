@@ -1,4 +1,4 @@
-"""Checks and takes the locks that BlueStore takes on its devices. They show whether an OSD runs.
+"""Tests and acquires BlueStore's device locks. A held lock shows that an OSD is running.
 
 It is not enough to open a device exclusively, because some releases of Ceph open their devices
 without O_EXCL. These releases take an OFD lock, and older releases take an exclusive flock. We take
@@ -17,7 +17,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
     HostError,
 )
 
-_GETLK, _SETLK = 36, 37  # F_OFD_GETLK and F_OFD_SETLK, which not every Python names
+_GETLK, _SETLK = 36, 37  # F_OFD_GETLK and F_OFD_SETLK, which some Python versions lack
 _FLOCK = struct.Struct("hhqqi4x")  # struct flock: type, whence, start, length, pid
 _HELD = frozenset({errno.EAGAIN, errno.EACCES})
 
@@ -50,7 +50,7 @@ def _lock(descriptor: int, device: str) -> None:
 
 
 def is_held(descriptor: int) -> bool:
-    """Say whether somebody else holds the locks that an OSD takes."""
+    """Return whether another process holds BlueStore's locks on the open device."""
     answer = fcntl.fcntl(descriptor, _GETLK, _whole_device())
     if _FLOCK.unpack(answer)[0] != fcntl.F_UNLCK:
         return True
@@ -63,7 +63,7 @@ def is_held(descriptor: int) -> bool:
 
 
 def is_running(device: str) -> bool:
-    """Say whether an OSD runs on this device. Give false if the device is missing."""
+    """Return whether an OSD runs on this device. Return false if the device is missing."""
     with contextlib.suppress(FileNotFoundError):
         descriptor = os.open(device, os.O_RDONLY | os.O_CLOEXEC)
         try:

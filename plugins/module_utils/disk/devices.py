@@ -1,4 +1,4 @@
-"""Lists every block device of a host, with its links from udev and with what was found on it.
+"""Lists every block device of a host, with its udev links and its detected content.
 
 Each device has its own time limit. If a disk is broken, its entry has an error, and the rest of the
 host is still listed.
@@ -32,7 +32,7 @@ _OPINION_SHARE = 0.8
 
 
 class Head(NamedTuple):
-    """What was read from a device: its BlueStore label, or else other signs of what it holds."""
+    """A device's BlueStore label or, if it has none, its signatures and backup label copies."""
 
     label: bluestore_label.Label | None = None
     content: probe.Content = probe.Content()
@@ -89,7 +89,7 @@ def _readable(device: Device, parent: Device | None) -> bool:
 
 
 def _closed(disk: Device, scheme: str) -> str:
-    """Say why the partitions of this disk must not be read. Give "" if they may be read."""
+    """Return the reason not to read the partitions of `disk`, or "" if they may be read."""
     if disk.osd or disk.filesystem == _BLUESTORE:
         return f"not looked at: {disk.path} as a whole holds an OSD"
     if disk.error:
@@ -113,7 +113,10 @@ def _read(devices: Sequence[Device], seconds: float) -> None:
 
 
 def _recognised(device: Device) -> bool:
-    """Say whether the device is already known to be in use. Then only its label is read."""
+    """Return whether lsblk already shows that `device` is in use.
+
+    For a device in use, the caller reads only the BlueStore label and does not probe signatures.
+    """
     in_use = device.children or device.mountpoints or device.multipath_member
     return bool(device.filesystem or device.partition_table or in_use)
 
@@ -129,7 +132,7 @@ def _looked(path: str, probe_it: bool, seconds: float) -> Head:  # noqa: FBT001 
 def _second_opinion(path: str, seconds: float) -> str:
     """Ask ceph-volume which OSD it finds on a device whose label we cannot read.
 
-    The answer is only shown to the user. It changes nothing else.
+    The answer is used only in an error message.
     """
     try:
         return f"ceph-volume sees {raw_list.ask(path, seconds * _OPINION_SHARE) or 'no OSD'}"

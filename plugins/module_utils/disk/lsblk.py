@@ -81,7 +81,7 @@ def collect(errors: list[str]) -> list[Device]:
 
 
 def _lsblk() -> str:
-    """Run lsblk and give its output.
+    """Run lsblk and return its output.
 
     An older util-linux does not know two of the columns. If there is no output, lsblk is therefore
     run again without these columns.
@@ -159,7 +159,7 @@ def _device(node: Mapping[str, Any], name: str, parent: str) -> Device:
         vendor=_text(node, "vendor"),
         wwn=_text(node, "wwn"),
         filesystem=_text(node, "fstype"),
-        # For a partition, lsblk gives the partition table of its disk.
+        # For a partition, lsblk reports the partition table of its parent disk.
         partition_table="" if is_partition else table,
         udev_partition_scheme=table if is_partition else "",
         mountpoints=_mountpoints(node),

@@ -1,7 +1,7 @@
-"""Finds OSDs on logical volumes by the tags that ceph-volume gave to the volumes.
+"""Finds OSDs on logical volumes by ceph-volume's LVM tags.
 
-Only these tags show encrypted OSDs, OSDs whose volumes are inactive, and the OSD to which a DB
-volume belongs. BlueStore's labels don't show them.
+BlueStore labels are not enough. Only the tags reveal encrypted OSDs, OSDs on inactive volumes, and
+the owner of a DB volume.
 """
 
 from __future__ import annotations
@@ -46,9 +46,9 @@ class LvmOsd:
 
 
 def may_hold_osds(devices: Iterable[lsblk.Device]) -> bool:
-    """Say whether one of these devices may hold an OSD on a logical volume.
+    """Return whether any of `devices` may hold an OSD on a logical volume.
 
-    A disk whose volumes are inactive counts too, because `devices` does not list these volumes.
+    An LVM physical volume without visible volumes counts too, because they may be inactive.
     """
     return any(
         (
@@ -81,10 +81,9 @@ def ask(seconds: float, errors: list[str]) -> list[LvmOsd]:
 
 
 def parse(text: str) -> tuple[list[LvmOsd], list[str]]:
-    """Read the output of `ceph-volume lvm list`. Give the OSDs, and messages about wrong entries.
+    """Parse the output of `ceph-volume lvm list`. Return the OSDs and any error messages.
 
-    The volumes of one OSD are found by its uuid and not by its number, because two clusters may
-    both have an osd.0.
+    Volumes are grouped by OSD uuid, not by OSD id, because two clusters may both have an osd.0.
     """
     try:
         document = answer.find(text, dict)
@@ -107,7 +106,7 @@ def parse(text: str) -> tuple[list[LvmOsd], list[str]]:
 
 
 def of_cluster(osds: Iterable[LvmOsd], fsid: str) -> list[LvmOsd]:
-    """Choose the OSDs of one cluster."""
+    """Return the `osds` that belong to the cluster `fsid`."""
     return [osd for osd in osds if fsid and osd.fsid == fsid]
 
 

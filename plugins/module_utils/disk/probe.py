@@ -1,7 +1,6 @@
-"""Reads the signatures on a device itself, because udev's data may be old or missing.
+"""Reads signatures directly from a device, because udev's data may be stale or missing.
 
-This is done in a child process with a time limit, and only for devices about which nothing else is
-known.
+The caller runs this in a child process with a timeout, and only for devices that look unused.
 """
 
 from __future__ import annotations
@@ -19,7 +18,7 @@ _UNKNOWN = "an unknown signature"
 
 @dataclass(frozen=True)
 class Content:
-    """What was found, with libblkid's names: ext4, LVM2_member, crypto_LUKS, gpt and so on."""
+    """The signatures on a device, with libblkid's names: ext4, LVM2_member, crypto_LUKS, gpt."""
 
     filesystem: str = ""
     partition_table: str = ""

@@ -1,6 +1,6 @@
 """Asks `ceph-volume raw list` about a device whose label we cannot read ourselves.
 
-For other devices this command would tell us nothing new, and it takes a second on each host.
+The command is skipped for readable labels: it adds no information and takes a second per host.
 """
 
 from __future__ import annotations
@@ -23,14 +23,14 @@ _UNSET = "None"
 
 
 class RawListError(Exception):
-    """ceph-volume gave no list."""
+    """`ceph-volume raw list` failed or printed no valid JSON."""
 
 
 @dataclass(frozen=True)
 class RawOsd:
     """An OSD in the list of `ceph-volume raw list`.
 
-    `db` and `wal` are the devices for its database and its log. They are "" if it has none.
+    `db` and `wal` are its separate DB and WAL devices, or "".
     """
 
     id: int
@@ -45,10 +45,10 @@ class RawOsd:
 
 
 def ask(path: str, seconds: float) -> RawOsd | None:
-    """Give the OSD that ceph-volume finds on a device. Give None if it finds no OSD.
+    """Return the OSD that ceph-volume finds on a device. Return None if it finds no OSD.
 
-    In Ceph 17.2.7 ceph-volume crashes for some devices if it is asked about only one device. It is
-    then asked about all devices.
+    If the query for `path` fails, list all devices instead. In Ceph 17.2.7, ceph-volume sometimes
+    crashes on a query for a single device.
     """
     until = time.monotonic() + seconds
     try:

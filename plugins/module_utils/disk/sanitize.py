@@ -1,9 +1,9 @@
-"""Clears a device that holds an OSD of the given cluster, as Rook's sanitizeDisks does.
+"""Wipes a device that holds an OSD of the given cluster, as Rook's sanitizeDisks does.
 
-No other device is cleared. The label at the start proves who owns the data, so it is cleared last.
-If the work is interrupted, the next run still finds the label and starts again. The device stays
-open from the check of the label to the last write. Meanwhile the kernel keeps other programs away,
-and BlueStore's lock keeps OSDs away.
+No other device is wiped. The BlueStore label at the start proves who owns the data, so it is wiped
+last. After an interruption, the next run still finds the label and starts again. The device stays
+open from the label check to the last write. During that time, O_EXCL excludes other programs, and
+BlueStore's lock excludes OSDs.
 """
 
 from __future__ import annotations
@@ -34,9 +34,9 @@ _CHUNK = 4 << 20
 
 @dataclass(frozen=True)
 class Owner:
-    """The cluster whose OSDs may be cleared.
+    """The cluster whose OSDs may be wiped.
 
-    `unfinished` has the uuids of OSDs that we began to make. Their labels don't name a cluster yet.
+    `unfinished` has the uuids of OSDs that we began to create. Their labels have no fsid yet.
     """
 
     fsid: str
@@ -50,9 +50,9 @@ class Owner:
 
 @dataclass(frozen=True)
 class Way:
-    """How to clear a device.
+    """How to wipe a device.
 
-    The method `quick` clears only labels and signatures. The method `complete` also overwrites the
+    The method `quick` wipes only labels and signatures. The method `complete` also overwrites the
     whole device, `iteration` times.
     """
 
@@ -63,10 +63,10 @@ class Way:
 
 @dataclass(frozen=True)
 class Verdict:
-    """The decision about one device.
+    """The decision whether to wipe one device.
 
-    `clear` is true if the device must be cleared. `refusal` says why the device must not be
-    cleared. If neither is set, the device is already blank.
+    `clear` is true if the device must be wiped. `refusal` says why it must not be wiped. If neither
+    is set, the device is already blank.
     """
 
     path: str
@@ -76,9 +76,9 @@ class Verdict:
 
 
 def judge(seen: blank.Look, owner: Owner) -> Verdict:
-    """Decide whether a device must be cleared.
+    """Decide whether the device `seen` must be wiped.
 
-    A device may be cleared only if its label names an OSD that belongs to `owner`.
+    A device may be wiped only if its BlueStore label names an OSD that belongs to `owner`.
     """
     if seen.problem:
         return Verdict(seen.path, seen.device, refusal=seen.problem)
@@ -128,9 +128,9 @@ def _make_sure(descriptor: int, device: str, owner: Owner) -> None:
 
 
 def _marks(size: int) -> Iterator[tuple[int, int]]:
-    """Give the start and end of each range that may contain labels or signatures.
+    """Yield the start and end of each byte range that may contain labels or signatures.
 
-    The first label is left out, because it is cleared last.
+    The label at offset 0 is left out, because it is wiped last.
     """
     for position in label_copies.POSITIONS:
         if position < size:

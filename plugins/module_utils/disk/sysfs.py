@@ -1,4 +1,4 @@
-"""Reads the kernel's list of block devices, in the format of lsblk. It is used when lsblk hangs.
+"""Lists block devices from sysfs, in lsblk's format. This is the fallback when lsblk hangs.
 
 No device is opened here, so the content of the devices stays unknown.
 """
@@ -43,7 +43,7 @@ def _names() -> list[str]:
 
 
 def _above(name: str) -> list[str]:
-    """Name the devices that are built on a device: its partitions and its holders."""
+    """List the partitions and holders of the device `name`."""
     folder = (BLOCK / name).resolve()
     partitions = [path.parent.name for path in sorted(folder.glob("*/partition"))]
     holders = [path.name for path in sorted(folder.glob("holders/*"))]

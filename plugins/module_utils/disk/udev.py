@@ -1,4 +1,4 @@
-"""Finds the links that udev made for a device, and chooses one that a reboot does not change.
+"""Finds a device's udev symlinks, and chooses a symlink that is stable across reboots.
 
 The links are read from /dev/disk and from udev's database, without starting a process. The database
 may be missing.
@@ -77,16 +77,16 @@ def _printable(link: str) -> bool:
 
 
 def contested(records: Iterable[Record]) -> frozenset[str]:
-    """Give the links that several devices claim.
+    """Return the udev symlinks that more than one device claims.
 
-    At any time udev may change such a link, so that it leads to another of these devices.
+    These symlinks are unreliable: udev may point them to a different device at any time.
     """
     claims = Counter(link for entry in records for link in set(entry.links))
     return frozenset(link for link, count in claims.items() if count > 1)
 
 
 def stable_name(path: str, links: Iterable[str], unsafe: frozenset[str] = frozenset()) -> str:
-    """Give a link that still leads to the device after a reboot, or else the device's path."""
+    """Return a link that still leads to the device after a reboot, or else the device's path."""
     safe = [link for link in links if link.startswith(BY_ID) and link not in unsafe]
     return min(safe, key=_rank, default=path)
 

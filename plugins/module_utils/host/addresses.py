@@ -71,7 +71,7 @@ def _address(message: bytes) -> Iterator[Address]:
     # On a point-to-point link IFA_ADDRESS is the address of the other end.
     raw = found.get(_IFA_LOCAL) or found.get(_IFA_ADDRESS)
     if raw:
-        # For IPv6 the same bit marks temporary addresses, which change every day.
+        # For IPv6, the _SECONDARY bit marks temporary addresses, which change every day.
         moves = bool(flags & (_SECONDARY | _DUPLICATE | _DEPRECATED))
         yield Address(f"{ipaddress.ip_address(raw)}/{prefix}", moves, interface)
 
@@ -86,10 +86,10 @@ def _attributes(data: bytes) -> Iterator[tuple[int, bytes]]:
 
 
 def reached(known: Iterable[Address]) -> str:
-    """Give the address of this host to which Ansible connected.
+    """Return the address of this host to which Ansible connected.
 
-    If Ansible did not connect over a network, give an address of the interface that the default
-    route uses. Give "" if no address is found.
+    If Ansible did not connect over a network, return an address of the default route's interface.
+    Return "" if no address is found.
     """
     own = {one.text.partition("/")[0]: one for one in known}
     server = next((_server(connection) for connection in _connections()), "")
@@ -109,7 +109,7 @@ def reached(known: Iterable[Address]) -> str:
 
 
 def boot_id() -> str:
-    """Give the id that the kernel made when it started.
+    """Return the kernel's boot id, which changes at each boot.
 
     All containers of a machine have the same id.
     """
@@ -120,9 +120,9 @@ def boot_id() -> str:
 
 
 def _connections() -> Iterator[str]:
-    """Give the variable SSH_CONNECTION of this process and of its parents.
+    """Yield the value of SSH_CONNECTION for this process and for its ancestors.
 
-    The parents are needed because sudo and su remove the variable.
+    The ancestors matter because sudo and su remove the variable.
     """
     process = os.getpid()
     for _ in range(_MOST_PARENTS):
@@ -137,9 +137,9 @@ def _connections() -> Iterator[str]:
 
 
 def _parent(process: int) -> int:
-    """Give the id of a process's parent. Give 0 if there is no parent.
+    """Return the id of a process's parent. Return 0 if there is no parent.
 
-    In the file `stat`, the id stands after the program's name, which may contain any character.
+    In /proc/PID/stat, the id follows the program's name, which may contain any character.
     """
     try:
         text = (_PROC / str(process) / "stat").read_text(errors="replace")
@@ -149,7 +149,7 @@ def _parent(process: int) -> int:
 
 
 def _server(connection: str) -> str:
-    """Give the server's address from the variable SSH_CONNECTION.
+    """Return the server's address from the variable SSH_CONNECTION.
 
     The address ::ffff:10.1.2.3 becomes 10.1.2.3, because the kernel lists it in this form.
     """
@@ -161,7 +161,7 @@ def _server(connection: str) -> str:
 
 
 def _default_interface(routes: Iterator[tuple[int, str]]) -> int:
-    """Give the number of the interface that the default route uses. Give 0 if there is none."""
+    """Return the interface index of the default route, or 0 if there is no default route."""
     with contextlib.suppress(OSError, ValueError):
         return next((socket.if_nametoindex(name) for _metric, name in sorted(routes)), 0)
     return 0
@@ -182,7 +182,7 @@ def _routes_of_ipv6() -> Iterator[tuple[int, str]]:
 
 
 def names(seconds: float) -> tuple[str, str]:
-    """Give the host's short and full name. If the resolver hangs, both are the short one."""
+    """Return the hostname and the FQDN. If the resolver hangs, return the hostname twice."""
     short = os.uname().nodename
     try:
         return short, str(child.call(socket.getfqdn, seconds))

@@ -38,10 +38,10 @@ def mgr_modules() -> list[str]:
 
 
 def version(errors: list[str]) -> str:
-    """Give the release of Ceph on this host. Give "" if Ceph is missing or its release is unknown.
+    """Return the version of Ceph on this host, or "" if Ceph is missing or the version unknown.
 
-    The script `ceph` names the release near its beginning, and reading it is fast. If that fails, a
-    daemon's program is asked, which takes a tenth of a second.
+    The fast way reads the version from the source of the `ceph` script. The fallback runs a daemon
+    binary with `--version`, which takes 0.1 s.
     """
     script = shutil.which("ceph", path=_PATH)
     if script:
@@ -66,7 +66,7 @@ def _asked() -> str:
 
 
 def conf(errors: list[str]) -> dict[str, Any]:
-    """Give what ceph.conf says about the cluster.
+    """Return facts from ceph.conf, such as `fsid` and `mon_host`.
 
     If the file exists but cannot be read, `present` is still true.
     """
@@ -81,7 +81,7 @@ def conf(errors: list[str]) -> dict[str, Any]:
 
 
 def _ours(text: str) -> str:
-    """Say how much of ceph.conf we wrote: `nothing`, `lines` or `all`."""
+    """Return how much of the ceph.conf `text` we wrote: `nothing`, some `lines`, or `all`."""
     left = conf_record.without(text)
     return "nothing" if left == text else "lines" if left else "all"
 
@@ -99,7 +99,7 @@ def _conf(sections: Mapping[str, Mapping[str, str]], *, present: bool) -> dict[s
 
 
 def _shown(options: Mapping[str, str]) -> dict[str, str]:
-    """Give all options. A secret value is replaced by its digest, which can still be compared."""
+    """Return `options` with each secret value replaced by its digest, for later comparison."""
     return {
         name: owned.digest(value)
         if redact.is_secret(name) or redact.redact(value) != value

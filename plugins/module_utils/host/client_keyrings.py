@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
 
 RECORD = Path("/var/lib/ceph-orchestrator/keyrings.json")
-"""The paths of keyrings that we wrote. They may be in any folder."""
+"""The file that lists the paths of the keyrings we wrote. The keyrings may be in any folder."""
 
 
 def noted() -> list[str]:
@@ -33,7 +33,7 @@ def noted() -> list[str]:
 
 
 def note(paths: Iterable[str]) -> None:
-    """Record that we wrote the keyrings with these paths."""
+    """Record that we wrote the keyrings at `paths`."""
     known = noted()
     wanted = sorted({*known, *paths})
     if wanted != known:

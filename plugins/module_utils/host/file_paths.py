@@ -1,4 +1,4 @@
-"""Lists what the roles leave on a host besides the daemons' data. Removal needs this list."""
+"""Lists the paths to clean up when a cluster is removed from a host, apart from daemon data."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ KEYRINGS = (cluster.ADMIN_KEYRING, cluster.MON_KEYRING)
 
 
 def crash_dumps() -> list[str]:
-    """List the reports of crashed daemons, including those that were already sent.
+    """List the crash dumps on this host, including dumps already posted to the cluster.
 
-    Sent reports are in the folder `posted`. The folder itself is not listed, because it is Ceph's.
+    Posted dumps are in the folder `posted`. That folder belongs to Ceph and is not listed itself.
     """
     found = [*CRASHES.glob("*"), *(CRASHES / POSTED).glob("*")]
     return sorted(str(path) for path in found if path != CRASHES / POSTED)

@@ -1,6 +1,6 @@
-"""Finds the ports that firewalld closes, and opens them.
+"""Finds the Ceph ports that firewalld blocks, and opens them.
 
-firewalld is active by default on Red Hat's systems and their relatives.
+firewalld is active by default on RHEL and related distributions.
 """
 
 from __future__ import annotations
@@ -45,7 +45,7 @@ def closed(errors: list[str], ports: Iterable[str] = _EVERY) -> list[str]:
 
 
 def open_ports(ports: Sequence[str]) -> None:
-    """Open ports now and permanently, in each active zone that closes them."""
+    """Open `ports` in each active zone that blocks them, both at runtime and permanently."""
     for zone, words in _zones().items():
         lacking = [f"--add-port={port}" for port in ports if not _is_open(port, words)]
         for lasting in ([], ["--permanent"]) if lacking else ():
@@ -77,7 +77,7 @@ def parse(text: str) -> dict[str, list[str]]:
 
 
 def _is_open(port: str, words: Iterable[str]) -> bool:
-    """Say whether a zone opens `port`, which may also be a range of ports.
+    """Return whether a zone opens `port`, which may also be a range of ports.
 
     `words` are the ports and services that the zone opens. One of them must cover the whole range.
     """

@@ -1,7 +1,4 @@
-"""Finds the services that we set up on a host in addition to its daemons.
-
-They collect crash reports and rotate logs.
-"""
+"""Gathers facts about a host's crash collector and log rotation services."""
 
 from __future__ import annotations
 

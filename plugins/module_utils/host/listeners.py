@@ -1,6 +1,6 @@
-"""Finds other programs that listen on the mons' ports.
+"""Finds programs that occupy the mon ports 3300 and 6789.
 
-This host's mons from the Ceph package are not listed.
+Mons that run in a systemd unit `ceph-mon@` are expected on these ports, so they are not listed.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ _WORD = 8
 
 @dataclass(frozen=True)
 class Listener:
-    """A program that listens on a mon's port, but is not the mon from the Ceph package.
+    """A process that listens on a mon port and does not belong to a `ceph-mon@` systemd unit.
 
     `program` is its name, or "" if the name is unknown.
     """
@@ -38,7 +38,7 @@ class Listener:
 
 
 def collect() -> list[dict[str, Any]]:
-    """List other programs that listen on the mons' ports.
+    """List the programs that listen on port 3300 or 6789, except `ceph-mon@` systemd units.
 
     Processes are examined only if one of these ports is in use.
     """
@@ -70,7 +70,7 @@ def readable(address: str) -> str:
 def _owners(inodes: set[str]) -> dict[str, str]:
     """Map each socket to the name of the program that has it open.
 
-    For a mon from the Ceph package, the name is `_OWN_UNIT`.
+    A process in a `ceph-mon@` systemd unit gets the marker `_OWN_UNIT` instead of a name.
     """
     wanted = {f"socket:[{inode}]": inode for inode in inodes}
     found: dict[str, str] = {}

@@ -1,4 +1,4 @@
-"""Finds out what is mounted on a folder and inside it. The kernel's list of mounts is used."""
+"""Finds the mounts on or below a folder in /proc/self/mounts."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def _plain(text: str) -> str:
 
 
 def is_tmpfs(folder: str) -> bool:
-    """Say whether the folder's content is in memory, so that a reboot removes it."""
+    """Return whether a tmpfs is mounted on `folder`, so that a reboot loses its content."""
     kinds = [mount.kind for mount in observe() if mount.folder == folder]
     return bool(kinds) and kinds[-1] == "tmpfs"
 

@@ -1,8 +1,8 @@
 """Finds Ceph clusters that other tools set up on this host.
 
-We don't manage their daemons, but they use the ports that a new cluster needs. `keeper` says who
-manages a cluster: cephadm, ceph-ansible (in containers) or Rook. It is `another name` if Ceph's
-packages run a cluster that is not called `ceph`.
+We don't manage their daemons, but they use the ports that a new cluster needs. The field `keeper`
+names the tool: cephadm, ceph-ansible (in containers) or Rook. The special value "another name"
+means a package-based cluster whose cluster name is not `ceph`.
 """
 
 from __future__ import annotations

@@ -1,7 +1,8 @@
-"""Finds the mons that a mon without a quorum cannot reach, for example because of a firewall.
+"""Checks which peers an out-of-quorum mon cannot reach, for example because of a firewall.
 
-If the mon can reach all other mons, they may be ignoring it. Then a restart of one of them helps.
-If the network is the problem, a restart does not help, and the cluster might lose its quorum.
+The result shows whether restarting a peer can help. If all peers are reachable, they may be
+ignoring the mon, and a restart helps. If the network is the problem, a restart only risks the
+quorum.
 """
 
 from __future__ import annotations
@@ -21,9 +22,9 @@ _ADDRESS = re.compile(r"^(?:v\d:|any:)?\[?([^\[\]]+?)\]?:(\d+)(?:/\d+)?$")
 
 
 def unreached(mon_id: str, view: MonView) -> list[str]:
-    """Name the other mons that accept no connection from this host.
+    """List the peers of the mon `mon_id` that accept no TCP connection from this host.
 
-    The list is empty if the mon `mon_id` is not looking for a quorum.
+    The list is empty unless the mon is `probing` or `electing`.
     """
     if view.state not in _SEARCHING:
         return []
@@ -31,9 +32,9 @@ def unreached(mon_id: str, view: MonView) -> list[str]:
 
 
 def _is_reached(addrs: Sequence[str]) -> bool:
-    """Say whether a mon accepts a connection at one of its addresses.
+    """Return whether a mon accepts a connection at one of its addresses.
 
-    If an address cannot be read, the answer is also yes.
+    Also return True if an address cannot be parsed.
     """
     found = [_ADDRESS.match(address) for address in addrs]
     return not all(found) or any(_connects(one[1], int(one[2])) for one in found if one)

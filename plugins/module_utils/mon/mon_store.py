@@ -18,8 +18,7 @@ _PREFIX = "ceph-"
 class MonStore:
     """What is known about one mon that has data on this host.
 
-    `epoch` is the version of the map of the mons. It is 0 if the mon was never in a quorum, and -1
-    if this is unknown.
+    `epoch` is the monmap epoch: 0 if the mon was never in a quorum, -1 if unknown.
     """
 
     id: str
@@ -31,12 +30,12 @@ class MonStore:
 
     @property
     def formed(self) -> bool:
-        """Say whether the mon belongs, or may belong, to an existing cluster."""
+        """Whether the mon has ever been in a quorum. Also true if that is unknown."""
         return self.epoch != 0
 
 
 def local_ids() -> list[str]:
-    """List the mons that have data here."""
+    """List the ids of the mons that have a store on this host."""
     return sorted(store.parent.name[len(_PREFIX) :] for store in DATA.glob(f"{_PREFIX}*/store.db"))
 
 
@@ -56,7 +55,7 @@ def _look(mon_id: str) -> MonStore:
 
 
 def _view(mon_id: str) -> monmap.MonView:
-    """Ask the mon if it runs; otherwise read its store."""
+    """Read the monmap from the mon's admin socket or, if that fails, from its store."""
     try:
         return monmap.running(mon_id)
     except CephError:

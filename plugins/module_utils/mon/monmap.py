@@ -1,8 +1,7 @@
 """Reads what a mon on this host knows about its cluster, whether the mon runs or not.
 
-A running mon answers over its admin socket. If the mon is stopped, Ceph's own tool extracts the map
-of the mons from its store. The tool runs as the user `ceph`, so that the store's files keep their
-owner.
+A running mon answers over its admin socket. For a stopped mon, `ceph-mon` extracts the monmap from
+the store. It runs as the user `ceph`, so that the store's files keep their owner.
 """
 
 from __future__ import annotations
@@ -48,7 +47,7 @@ class Member:
 
     @property
     def address(self) -> str:
-        """Give the IP without port."""
+        """Return the IP without port."""
         return bare(self.addrs[0]) if self.addrs else ""
 
 
@@ -56,9 +55,8 @@ class Member:
 class MonView:
     """What one mon knows about its cluster.
 
-    `epoch` is the version of the map of the mons. It is 0 if this mon was never in a quorum, and -1
-    if it is unknown. `ciphers` are the types of keys that the mons accept. It is empty on a release
-    of Ceph that has only one type.
+    `epoch` is the monmap epoch: 0 if this mon was never in a quorum, -1 if unknown. `ciphers` has
+    the cephx key types that the mons accept. It is empty if the Ceph release has only one type.
     """
 
     fsid: str = ""
@@ -78,7 +76,7 @@ class MonView:
         return self.state == "peon" and bool(self.quorum)
 
     def age(self, now: datetime) -> float:
-        """Give the seconds since the map of the mons last changed. Give -1 if this is unknown."""
+        """Return the seconds since the monmap last changed, or -1 if unknown."""
         try:
             changed = datetime.strptime(self.modified, _TIME)  # noqa: DTZ007 - _TIME has a zone
         except ValueError:
@@ -91,7 +89,7 @@ class MonView:
 
 
 def bare(address: str) -> str:
-    """Give only the IP of an address: v2:[fd00::1]:3300/0 becomes fd00::1."""
+    """Return only the IP of an address: v2:[fd00::1]:3300/0 becomes fd00::1."""
     found = _BARE_ADDRESS.match(address)
     return found.group(1) if found else address
 
@@ -101,7 +99,7 @@ def socket_of(mon_id: str) -> Path:
 
 
 def running(mon_id: str) -> MonView:
-    """Ask a running mon what it knows. Raise CephError if it does not answer."""
+    """Read `mon_status` from a mon's admin socket. Raise CephError if the mon does not answer."""
     status = admin_socket.ask(str(socket_of(mon_id)), {"prefix": "mon_status"}, _ASK_SECONDS)
     try:
         return parse_status(status)
@@ -135,7 +133,7 @@ def _member(mon: dict[str, Any]) -> Member:
 
 
 def stopped(mon_id: str) -> MonView:
-    """Read the map of the mons from a stopped mon's store. Raise CephError if this fails."""
+    """Read the monmap from a stopped mon's store. Raise CephError if this fails."""
     try:
         user, group = pwd.getpwnam(_USER), grp.getgrnam(_USER)
     except KeyError as error:

@@ -1,7 +1,7 @@
-"""Finds a way to the cluster through a mon on this host when the usual files are missing.
+"""Gets connection settings from a local mon if `mon_host` or the admin keyring is missing.
 
-ceph.conf may not name the mons, or the admin's keyring may be missing. To repair these files, we
-need a connection first, because the cluster has the lock and the keys.
+We need a connection before we can repair ceph.conf or the keyring, because the cluster stores our
+lock and the keys.
 """
 
 from __future__ import annotations
@@ -21,9 +21,9 @@ ADMIN_KEYRING = "/etc/ceph/ceph.client.admin.keyring"
 
 
 def way_in() -> dict[str, str]:
-    """Give the arguments with which CephClient can connect although files are missing.
+    """Return `CephClient` arguments that replace a missing `mon_host` or admin keyring.
 
-    If the files are complete, the result is empty.
+    The addresses and the key come from a mon on this host. Return {} if nothing is missing.
     """
     key = "" if _is_configured_elsewhere() or Path(ADMIN_KEYRING).exists() else _keyring()
     return {**mons(), **({"name": "mon.", "keyring": key} if key else {})}
@@ -39,7 +39,7 @@ def mons() -> dict[str, str]:
 
 
 def _is_configured_elsewhere() -> bool:
-    """Say whether the variable CEPH_CONF names another configuration file, as in a pod."""
+    """Return whether the environment variable CEPH_CONF is set, as it is in a pod."""
     return bool(os.environ.get("CEPH_CONF"))
 
 

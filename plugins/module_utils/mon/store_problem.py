@@ -22,15 +22,15 @@ _MEGABYTE = 1000**2
 
 
 def state(number: int) -> str:
-    """Turn an error number into `refused` or `broken`.
+    """Classify a mon store's errno as `refused` (repairable) or `broken` (needs a new store).
 
-    Give "" if the problem may end by itself.
+    Return "" for any other error, which may be temporary.
     """
     return _STATES.get(number, "")
 
 
 def explained(said: str, folder: str) -> tuple[int, str]:
-    """Read the output of a `ceph-mon` that failed. Give an error number and the cause in words."""
+    """Return an errno and an explanation for `said`, the output of a failed `ceph-mon`."""
     if _FULL.search(said):
         return REFUSED, f"no space left on {folder}{_space(folder)}"
     if _LOCKED.search(said):

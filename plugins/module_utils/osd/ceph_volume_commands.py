@@ -1,8 +1,8 @@
-"""Makes ceph-volume's command lines, and checks what ceph-volume plans before it writes.
+"""Builds ceph-volume's command lines, and checks ceph-volume's plan before it writes.
 
-As in Rook the mode is raw, unless an OSD is encrypted, shares its device, has a metadata device or
-uses a logical volume. Each command names one data device, so that ceph-volume cannot choose another
-one.
+As in Rook, the default mode is raw. LVM is used if an OSD is encrypted, shares its device, has a
+metadata device or uses a logical volume. Each command names exactly one data device, so ceph-volume
+cannot choose a different device.
 
 Pure: nothing is read or written here.
 """
@@ -21,12 +21,12 @@ _MIB = 1 << 20
 
 
 class ReportError(Exception):
-    """ceph-volume plans something else than what was ordered, so it must not run."""
+    """ceph-volume's dry-run report is unreadable or differs from our request. Do not prepare."""
 
 
 @dataclass(frozen=True)
 class Order:
-    """The OSDs to make on one data device.
+    """A request to create OSDs on one data device.
 
     `total` is how many OSDs the device should have, and `count` is how many of them are missing.
     `slots` is how many OSDs will share the metadata device in the end. `volume` names a logical
@@ -46,7 +46,7 @@ class Order:
 
 
 def mode(entry: Mapping[str, Any], kind: str) -> str:
-    """Say how a wanted device is prepared: `raw`, `batch` or `volume`."""
+    """Return how to prepare a device: `raw`, `batch` (lvm batch) or `volume` (an existing LV)."""
     if kind == "lvm":
         return "volume"
     special = (
@@ -58,7 +58,10 @@ def mode(entry: Mapping[str, Any], kind: str) -> str:
 
 
 def problem(entry: Mapping[str, Any], kind: str, size: int) -> str:
-    """Say why the device cannot be prepared as wanted, "" if it can. Rook has the same limits."""
+    """Return why a device cannot be prepared as `entry` requests, or "" if it can.
+
+    Rook has the same restrictions.
+    """
     if entry.get("size") and entry["size"] != size:
         return f"it has {size} bytes and not {entry['size']}: another device has its name now"
     if entry.get("mode") == "raw" and mode(entry, kind) != "raw":
@@ -76,7 +79,7 @@ def raw(order: Order) -> list[str]:
 
 
 def volume(order: Order) -> list[str]:
-    """Give the command that makes one OSD from the devices that `order` names.
+    """Return the `ceph-volume lvm prepare` arguments that create one OSD for `order`.
 
     This is for data on a logical volume, or metadata on a partition. The command names every
     device, so ceph-volume's plan is not checked first.
@@ -93,7 +96,7 @@ def volume(order: Order) -> list[str]:
 
 
 def batch(order: Order, *, report: bool) -> list[str]:
-    """Give the command that prepares one data device.
+    """Return the `ceph-volume lvm batch` arguments that prepare one data device.
 
     With `report`, ceph-volume only reports what it would do.
     """
@@ -118,7 +121,7 @@ def database_bytes(megabytes: int) -> int:
 
 
 def check_report(text: str, order: Order, resolve: Callable[[str], str]) -> None:
-    """Compare each row of ceph-volume's report with the order. Raise ReportError if they differ."""
+    """Raise ReportError if ceph-volume's dry-run report `text` does not match `order`."""
     rows = _rows(text)
     if len(rows) != order.count:
         raise ReportError(
@@ -155,10 +158,9 @@ def _check_device(
 
 
 def conflicts(entries: Iterable[tuple[Mapping[str, Any], str, str]]) -> dict[str, str]:
-    """Say for each data device why it cannot use its metadata device.
+    """Map each data device that cannot use its metadata device to the reason.
 
-    Devices without such a conflict are left out. Each of the `entries` has a wanted device, the
-    real path of its data device, and the real path of its metadata device.
+    Each item of `entries` is (device settings, real data path, real metadata path).
     """
     every = list(entries)
     return {

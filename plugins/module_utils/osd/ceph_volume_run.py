@@ -49,7 +49,7 @@ class CephVolumeError(HostError):
 
 
 def report(arguments: Sequence[str], environment: Mapping[str, str]) -> str:
-    """Run a command that writes nothing to devices, and give its output."""
+    """Run a ceph-volume command that does not write to devices, and return its output."""
     with _private_log() as folder:
         command = ["ceph-volume", "--log-path", str(folder), *arguments]
         return program.run(command, _REPORT_SECONDS, environment)
@@ -58,10 +58,10 @@ def report(arguments: Sequence[str], environment: Mapping[str, str]) -> str:
 def prepare(
     arguments: Sequence[str], environment: Mapping[str, str], output: Path, held: Sequence[int]
 ) -> None:
-    """Run a command that writes to devices, and write its output to the file `output`.
+    """Run a ceph-volume command that writes to devices, and log its output to the file `output`.
 
-    ceph-volume announces each action in this output before the action happens. It inherits the file
-    descriptors `held`, so a lock on one of them lasts until ceph-volume ends.
+    ceph-volume prints each action before it performs it. ceph-volume also inherits the file
+    descriptors in `held`, so their locks last until it exits.
     """
     with _private_log() as folder, _no_mount_left(), output.open("ab") as stream:
         output.chmod(0o600)
@@ -77,7 +77,7 @@ def prepare(
 
 
 def essence(said: str) -> str:
-    """Give the last command that the output `said` contains, and its error messages."""
+    """Return the last command in ceph-volume's output `said`, with its error messages."""
     lines = [line for line in said.splitlines() if line.strip()]
     commands = [at for at, line in enumerate(lines) if line.startswith("Running command: ")]
     return program.last_words("\n".join(lines[commands[-1] if commands else 0 :]))
@@ -108,9 +108,9 @@ def _run(
 
 
 def _synced(stream: int, written: int) -> int:
-    """Write new output through to the disk, and give the size of the output.
+    """Fsync the output file `stream` if its size is no longer `written`. Return its size.
 
-    After a power cut, the output then shows which OSD was being made.
+    After a power cut, the file then shows which OSD ceph-volume was creating.
     """
     size = os.fstat(stream).st_size
     if size != written:
@@ -120,7 +120,7 @@ def _synced(stream: int, written: int) -> int:
 
 @contextlib.contextmanager
 def _private_log() -> Iterator[Path]:
-    """Give a private folder for ceph-volume's log, and remove the folder at the end."""
+    """Yield a private folder for ceph-volume's log, and remove the folder at the end."""
     _PRIVATE.mkdir(mode=0o700, parents=True, exist_ok=True)
     _PRIVATE.chmod(0o700)
     folder = Path(tempfile.mkdtemp(prefix=_LOGS, dir=_PRIVATE))
@@ -131,7 +131,7 @@ def _private_log() -> Iterator[Path]:
 
 
 def sweep() -> None:
-    """Add the logs in our private folders to Ceph's log, without the secrets.
+    """Move ceph-volume's temporary logs into /var/log/ceph/ceph-volume.log, with keys hidden.
 
     Logs of interrupted runs are included.
     """
@@ -153,11 +153,11 @@ def _append(text: str) -> None:
 
 @contextlib.contextmanager
 def _no_mount_left() -> Iterator[None]:
-    """At the end, unmount each tmpfs that ceph-volume has mounted on an OSD's folder.
+    """On exit, unmount each tmpfs that ceph-volume has mounted on an OSD's folder.
 
-    A tmpfs is gone after a reboot, and then files of an older OSD with the same number may appear
-    in the folder. Without the tmpfs, the folder is the same before and after a reboot. The OSD does
-    not need the tmpfs, because each start makes the folder's content again from the device's label.
+    The folder then looks the same before and after a reboot. A tmpfs could hide files of an older
+    OSD with the same id, which would reappear after a reboot. The OSD does not need the tmpfs: each
+    start recreates the folder's content from the BlueStore label.
     """
     before = mounts()
     try:

@@ -1,4 +1,4 @@
-"""Lists a cluster's OSDs on this host, from the labels of devices and the tags of volumes."""
+"""Lists a cluster's OSDs on this host, from BlueStore labels and LVM tags."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ _SECONDS = 5.0
 def collect(parameters: Mapping[str, Any], prepared: Collection[str]) -> list[dict[str, Any]]:
     """List the cluster's OSDs on this host, with the settings that are wanted for their devices.
 
-    `prepared` has the devices on which this run made OSDs. The field `new` marks these OSDs.
+    `prepared` has the devices on which this run created OSDs. The field `new` marks these OSDs.
     """
     found = devices.collect(_SECONDS)
     on_volumes = prepare_orders.listed() if lvm_list.may_hold_osds(found) else []
@@ -47,7 +47,7 @@ def collect(parameters: Mapping[str, Any], prepared: Collection[str]) -> list[di
 
 
 def _type(devices: Iterable[str], *, rotates: bool) -> str:
-    """Give Rook's name for the type of the disk: hdd, ssd or nvme.
+    """Return Rook's name for the type of the disk: hdd, ssd or nvme.
 
     The name does not depend on the OSD's device class.
     """
@@ -56,7 +56,7 @@ def _type(devices: Iterable[str], *, rotates: bool) -> str:
 
 
 def _units(names: Sequence[str]) -> Mapping[str, systemctl.Unit]:
-    """Ask systemd for the state of these units. On a host without systemd, no unit runs."""
+    """Return the states of the units `names`. Without systemd, all are reported as inactive."""
     try:
         return systemctl.show(names)
     except managed_file.HostError:
@@ -88,9 +88,9 @@ def osds(
 
 
 def _made(osd: lvm_list.LvmOsd | None) -> dict[str, Any]:
-    """Say how an OSD is built.
+    """Return an OSD's layout: its mode, disks, DB and WAL devices, and encryption.
 
-    If `osd` is None, the OSD uses its device without logical volumes.
+    `osd` is None for an OSD in raw mode.
     """
     return {
         "below": list(osd.devices) if osd else [],
@@ -106,8 +106,8 @@ def _unit(osd: Mapping[str, Any]) -> str:
 
 
 def _folder_uuid(osd: Mapping[str, Any]) -> str:
-    """Give the uuid that is written in the folder for this OSD's number.
+    """Return the OSD uuid stored in /var/lib/ceph/osd/ceph-<id>/fsid.
 
-    It may be the uuid of another OSD, because two disks may have the same OSD number.
+    It may differ from the uuid of `osd`, because two disks may have the same OSD id.
     """
     return managed_file.read(f"/var/lib/ceph/osd/ceph-{osd['id']}/fsid").strip()

@@ -1,7 +1,7 @@
-"""Makes OSDs on blank devices with ceph-volume, one device after the other.
+"""Creates OSDs on blank devices with ceph-volume, one device at a time.
 
-Before ceph-volume gets a device, `prepare_records` writes a record about the device. If an attempt
-fails or is interrupted, `prepare_recovery` cleans up what the attempt left.
+`prepare_records` records each device before ceph-volume writes to it. `prepare_recovery` cleans up
+after a failed or interrupted attempt.
 """
 
 from __future__ import annotations
@@ -54,7 +54,7 @@ _CLIENT_SECONDS = 10.0
 
 @dataclass(frozen=True)
 class Attempt:
-    """The result for one device. `reason` says why it failed, and is "" after a success."""
+    """The result of preparing one device. `reason` is the error message, or "" on success."""
 
     path: str
     reason: str = ""
@@ -62,11 +62,10 @@ class Attempt:
 
 @contextlib.contextmanager
 def alone() -> Iterator[int]:
-    """Let only one preparation run on this machine at a time.
+    """Hold this machine's lock for OSD preparation, and yield the lock's file descriptor.
 
-    Another run may still be working, perhaps for another cluster, and would see the same blank
-    disk. The result is the file descriptor of the lock. A program that inherits this descriptor
-    keeps the lock after this process has ended.
+    Without the lock, two runs could choose the same blank disk, even for different clusters. A
+    child process that inherits the descriptor keeps the lock after this process exits.
     """
     with _LOCK.open("w", encoding="utf-8") as lock:
         until = time.monotonic() + _LOCK_SECONDS
@@ -86,7 +85,7 @@ def _locked(descriptor: int) -> bool:
 
 
 class Osds:
-    """Ceph's list of OSDs. The Ceph user of `client` may only remove OSDs that were never up."""
+    """Lists and purges OSDs. The caps of `client` allow purging only OSDs that were never up."""
 
     def __init__(self, client: CephClient) -> None:
         self._client = client
@@ -108,13 +107,13 @@ class Osds:
 
 
 def _is_new(osd: Mapping[str, Any]) -> bool:
-    """Say whether the OSD has never been up. Until its first start, an OSD has the state `new`."""
+    """Whether the OSD has never been up. Until its first start, an OSD has the state `new`."""
     return "new" in osd["state"] and not osd["up"] and not osd["up_from"]
 
 
 @contextlib.contextmanager
 def connected(parameters: Mapping[str, Any]) -> Iterator[Osds]:
-    """Connect to the cluster as the user that cleans up earlier attempts.
+    """Connect as the Ceph user that removes the OSDs of failed preparations.
 
     The user's key is written to a temporary folder, where ceph-volume does not look for keys.
     """
@@ -133,14 +132,14 @@ def connected(parameters: Mapping[str, Any]) -> Iterator[Osds]:
 def prepare_all(
     entries: Sequence[Mapping[str, Any]], parameters: Mapping[str, Any], osds: Osds, lock: int
 ) -> list[Attempt]:
-    """Prepare one device after the other. If one fails, go on with the next device."""
+    """Prepare the devices in `entries` in order. A failed device does not stop the rest."""
     orders = prepare_orders.Orders(parameters)
     with _bootstrap_keyring(parameters["bootstrap_key"]):
         return [Attempt(entry["path"], _failure(entry, orders, osds, lock)) for entry in entries]
 
 
 def _failure(entry: Mapping[str, Any], orders: prepare_orders.Orders, osds: Osds, lock: int) -> str:
-    """Prepare one device. Give the reason if this failed, otherwise "".
+    """Prepare one device. Return the reason if this failed, otherwise "".
 
     The device is checked again first, because it may have changed since it was chosen. The last
     check comes right before ceph-volume writes to the device.
@@ -173,7 +172,7 @@ def _prepare(
 
 
 def _missing(plan: prepare_orders.Plan, record: prepare_records.Record, fsid: str) -> str:
-    """Say which OSDs ceph-volume did not make, "" if all are there.
+    """Describe the planned OSDs that ceph-volume did not create. Return "" if all exist.
 
     As in Rook, an OSD that cannot be found afterwards is a failure.
     """
@@ -192,12 +191,12 @@ def _is_whole(device: str, fsid: str) -> bool:
 
 
 def is_ours(label: bluestore_label.Label | None, fsid: str) -> bool:
-    """Say whether this label belongs to a finished OSD of this cluster."""
+    """Return whether `label` belongs to a fully created OSD of the cluster `fsid`."""
     return label is not None and label.fsid == fsid != "" and label.osd_id >= 0 and label.finished
 
 
 def is_unfinished(seen: blank.Look) -> bool:
-    """Say whether the device holds an unfinished OSD that one of our own attempts left."""
+    """Return whether the device holds an OSD that we began to create but did not finish."""
     label = seen.label
     if label is None or label.finished:
         return False
@@ -206,7 +205,7 @@ def is_unfinished(seen: blank.Look) -> bool:
 
 @contextlib.contextmanager
 def _bootstrap_keyring(key: str) -> Iterator[None]:
-    """Put the key where ceph-volume looks for it, and remove it at the end."""
+    """Temporarily write `key` to the bootstrap-osd keyring, where ceph-volume reads it."""
     before = managed_file.read(_KEYRING)
     text = _OURS + keyring.render(_BOOTSTRAP, key)
     managed_file.write(managed_file.ManagedFile(_KEYRING, text, 0o600))

@@ -31,8 +31,7 @@ _LOOP = {"CEPH_VOLUME_ALLOW_LOOP_DEVICES": "1"}
 class Plan:
     """How to prepare one device. `mode` is raw, batch or volume.
 
-    `count` is the number of OSDs to make. `seen` is the state that the devices had when the plan
-    was made.
+    `count` is the number of OSDs to create. `seen` is the state of the devices at planning time.
     """
 
     mode: str
@@ -54,9 +53,9 @@ def listed() -> list[lvm_list.LvmOsd]:
 def on_device(
     osds: Sequence[lvm_list.LvmOsd], device: str, fsid: str, *, database: bool = False
 ) -> list[lvm_list.LvmOsd]:
-    """List the cluster's OSDs that have their data on this device.
+    """List the OSDs of the cluster `fsid` that have their data on `device`.
 
-    With `database`, list the OSDs that have their database on this device instead.
+    If `database` is true, list the OSDs that have their DB on `device` instead.
     """
     return [
         osd
@@ -146,11 +145,11 @@ class Orders:
     def _check_metadata(
         self, entry: Mapping[str, Any], seen: blank.Look, osds: Sequence[lvm_list.LvmOsd]
     ) -> bool:
-        """Check that the metadata device can be used, and say whether it is a partition.
+        """Check that the metadata device `seen` is usable. Return whether it is a partition.
 
-        Raise HostError if the device holds anything else than databases of our OSDs, or if several
-        OSDs would share a partition. The first call for a metadata device also counts how many OSDs
-        will share it.
+        Raise HostError if the device holds anything but DB volumes of our OSDs, or if several OSDs
+        would share a partition. The first call for a device also counts the OSDs that will share
+        it.
         """
         named = f"its metadata device {entry['metadata_device']}"
         metadata = seen.device
@@ -174,7 +173,7 @@ class Orders:
 
 
 def _metadata(entry: Mapping[str, Any]) -> str:
-    """Give the real path of the metadata device.
+    """Return the real path of the metadata device.
 
     Like Rook, accept a kernel name such as nvme0n1.
     """
@@ -192,7 +191,7 @@ def _refuse_others(seen: blank.Look, ours: int) -> None:
 
 
 def volume_name(device: str) -> str:
-    """Give a logical volume as group/name, the form that `lvm prepare` needs."""
+    """Return the name of the logical volume `device` as `vg/lv`, which `lvm prepare` needs."""
     options = ["--noheadings", "--separator", "/", "--options", "vg_name,lv_name"]
     name = program.run(["lvs", *options, blank.called(device)], _SECONDS).strip()
     if name.count("/") != 1 or name.startswith("/") or name.endswith(os.sep):

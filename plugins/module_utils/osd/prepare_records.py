@@ -1,8 +1,8 @@
-"""Writes a record before ceph-volume gets a device, to prove later what we made on the device.
+"""Records each attempt to prepare an OSD device, so that a later run can clean up safely.
 
-A record says that the device was blank. A second file has ceph-volume's output, which names the
-OSDs that ceph-volume then created in Ceph. Both files survive an interruption at any point. They
-are removed when nothing unfinished is left.
+The record is written before ceph-volume starts, and proves that the device was blank. A second file
+has ceph-volume's output, which names the OSDs that it created. Both files survive an interruption
+at any point. They are removed when the attempt is complete or cleaned up.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ _NEW_VOLUME = re.compile(r"\blvcreate .*?-n (osd-[a-z]+-[0-9a-f-]{36}) (\S+)")
 
 @dataclass(frozen=True)
 class Record:
-    """One attempt to make OSDs on one device.
+    """One attempt to create OSDs on one device.
 
     A later run recognizes the device by `by_id` and `size`.
     """
@@ -50,23 +50,23 @@ class Record:
         return FOLDER / f"{self.name}.out"
 
     def uuids(self) -> tuple[str, ...]:
-        """Give the uuids of the OSDs that ceph-volume announced in its output.
+        """Return the OSD uuids from the `osd new` commands in ceph-volume's output.
 
-        ceph-volume announces each OSD before it creates the OSD in Ceph.
+        ceph-volume prints each command before it runs it.
         """
         return tuple(dict.fromkeys(_NEW_UUID.findall(managed_file.read(str(self.output)))))
 
     def groups(self) -> tuple[str, ...]:
-        """Give the volume groups that ceph-volume announced."""
+        """Return the volume groups from the `vgcreate` commands in ceph-volume's output."""
         return tuple(dict.fromkeys(_NEW_GROUP.findall(managed_file.read(str(self.output)))))
 
     def volumes(self) -> tuple[str, ...]:
-        """Give the volumes, as group/name, that ceph-volume announced."""
+        """Return the volumes (`vg/lv`) from the `lvcreate` commands in ceph-volume's output."""
         made = _NEW_VOLUME.findall(managed_file.read(str(self.output)))
         return tuple(dict.fromkeys(f"{group}/{name}" for name, group in made))
 
     def device_now(self) -> str:
-        """Give the device's present path.
+        """Return the device's present path.
 
         The kernel may rename devices, but `by_id` stays the same.
         """
@@ -87,7 +87,7 @@ def write(by_id: str, device: str, size: int, fsid: str, mode: str) -> Record:
 
 
 def forget(record: Record) -> None:
-    """Remove a record and its output.
+    """Delete `record` and its file with ceph-volume's output.
 
     The output is removed first, because it can only be found through the record.
     """

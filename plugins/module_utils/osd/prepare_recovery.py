@@ -1,8 +1,8 @@
-"""Completes or cleans up a preparation that failed or was interrupted.
+"""Completes or cleans up an OSD preparation that failed or was interrupted.
 
-`prepare_verdict` decides what to do, and this module does it. The steps have a fixed order, so that
-they can be interrupted too: first the OSD's number is given back to Ceph, then the copies of the
-label are removed, then the label itself, and at last the record.
+`prepare_verdict` decides what to do, and this module does it. The cleanup is itself safe to
+interrupt because of its order: purge the OSD id from Ceph, wipe the backup copies of the BlueStore
+label, wipe the main label, delete the record.
 """
 
 from __future__ import annotations
@@ -48,17 +48,17 @@ _UDEV_SECONDS = 10.0
 
 
 class Map(Protocol):
-    """The part of Ceph's OSD map that is needed here."""
+    """The operations on Ceph's OSD map that the cleanup needs."""
 
     def known(self) -> dict[str, prepare_verdict.Known]:
         """Map the uuid of each OSD to what Ceph knows about the OSD."""
 
     def purge_new(self, osd_id: int) -> None:
-        """Give back an OSD's number. Ceph refuses this if the OSD has ever been up."""
+        """Remove the OSD with `osd purge-new`. Ceph refuses if the OSD has ever been up."""
 
 
 def settle(record: prepare_records.Record, osds: Map) -> str:
-    """Complete or clean up one attempt, and say in words what was found."""
+    """Complete or clean up the OSD preparation in `record`. Return a message with the outcome."""
     uuids = record.uuids()
     _wait_for_processes(uuids)
     known = _known(uuids, osds)
@@ -77,9 +77,9 @@ def settle(record: prepare_records.Record, osds: Map) -> str:
 
 
 def _known(uuids: Collection[str], osds: Map) -> dict[str, prepare_verdict.Known]:
-    """Give all OSDs that Ceph knows.
+    """Return all OSDs in the OSD map, by uuid.
 
-    If one of `uuids` is missing, ask again a second later, because Ceph's map may be late.
+    If any of `uuids` is missing, read the map again after a second, because it may be stale.
     """
     known = osds.known()
     if all(uuid in known for uuid in uuids):
@@ -91,7 +91,7 @@ def _known(uuids: Collection[str], osds: Map) -> dict[str, prepare_verdict.Known
 def look(record: prepare_records.Record) -> prepare_verdict.Found:
     """Examine the record's device.
 
-    A device of another size is not the recorded one. The recorded device then counts as missing.
+    If its size differs from `record.size`, it is a different disk, and the result is "not present".
     """
     device = record.device_now()
     try:
@@ -112,9 +112,9 @@ def _size(device: str) -> int:
 
 
 def _label(device: str) -> tuple[str, bool]:
-    """Give the uuid from the device's label or from a copy of it.
+    """Return the OSD uuid on `device`, and whether the OSD's mkfs has completed.
 
-    Also say if mkfs was completed.
+    The uuid comes from the BlueStore label or from a backup copy of the label.
     """
     with open(device, "rb", buffering=0) as stream:  # noqa: PTH123 - unbuffered
         head = stream.read(bluestore_label.BLOCK)
@@ -131,10 +131,10 @@ def _label(device: str) -> tuple[str, bool]:
 
 
 def wipe(device: str, uuids: Collection[str]) -> None:
-    """Remove the labels that have one of our `uuids`.
+    """Wipe each BlueStore label on `device` whose OSD uuid is in `uuids`.
 
-    The first label is removed last, because it proves that the device is ours. The data that mkfs
-    wrote behind this label is removed too. Otherwise the device would not count as blank.
+    The label at offset 0 is wiped last, because it proves that the device is ours. The rest of the
+    first 4 MiB is zeroed with it, so that the device counts as blank again.
     """
     descriptor = device_lock.opened(device)
     try:
@@ -156,9 +156,10 @@ def _has_uuid(descriptor: int, position: int, uuids: Collection[str]) -> bool:
 
 
 def clear_folders(uuids: Collection[str], dead: Collection[str], device: str) -> None:
-    """Remove the folders of failed attempts in /var/lib/ceph/osd, and unmount each tmpfs on them.
+    """Clean up the folders that an OSD preparation left in /var/lib/ceph/osd.
 
-    For a finished OSD only the tmpfs is unmounted, unless the OSD already runs and uses it.
+    Unmount the tmpfs of each OSD in `uuids`, unless a running OSD uses it. Delete only the folders
+    of the failed OSDs, which are in `dead`.
     """
     for folder in _folders():
         for _turn in range(ceph_volume_run.mounts()[str(folder)]):
@@ -175,10 +176,10 @@ def _folders() -> Iterator[Path]:
 
 
 def _is_of_attempt(folder: Path, uuids: Collection[str], device: str) -> bool:
-    """Say whether the attempt made this folder.
+    """Return whether the OSD folder `folder` belongs to one of the OSDs in `uuids`.
 
-    mkfs writes the OSD's uuid into the folder, and this uuid must be in `uuids`. If there is no
-    uuid yet, the folder's link `block` must lead to `device`.
+    If mkfs has not yet written a uuid into the folder, check instead whether the folder's symlink
+    `block` points to `device`.
     """
     uuid = managed_file.read(str(folder / "fsid")).strip()
     if uuid:
@@ -188,7 +189,7 @@ def _is_of_attempt(folder: Path, uuids: Collection[str], device: str) -> bool:
 
 
 def _wait_for_processes(uuids: Collection[str]) -> None:
-    """Wait until the attempt's processes end.
+    """Wait until no process has any of the OSD `uuids` on its command line.
 
     `ceph` or mkfs may still run after ceph-volume was killed.
     """
@@ -212,9 +213,9 @@ def _processes(uuids: Collection[str]) -> Iterator[str]:
 
 
 def recover(fsid: str, osds: Map, names: Sequence[prepare_records.Record]) -> list[str]:
-    """Complete or clean up all attempts for this cluster, and say what was found.
+    """Complete or clean up each recorded OSD preparation of the cluster `fsid`.
 
-    If this fails for one attempt, report the error and go on with the next attempt.
+    Return one message for each, with the outcome or the error. An error does not stop the rest.
     """
     told = []
     for record in names:

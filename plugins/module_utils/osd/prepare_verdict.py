@@ -1,8 +1,8 @@
-"""Decides what to do after a preparation was interrupted at any point.
+"""Decides how to clean up after an interrupted OSD preparation.
 
-An OSD's number is given back only if the OSD has our uuid and has never been up. A device is reset
-only if two things are true: its label has a uuid that our own attempt announced for this device,
-and mkfs was not completed. Such an OSD cannot have held data.
+An OSD is purged from Ceph only if our attempt created its uuid and it has never been up. A device
+is wiped only if its label has a uuid from our attempt on this device, and mkfs did not complete. An
+OSD without a complete mkfs cannot have held data.
 
 Pure: nothing is read or written here.
 """
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class Found:
-    """What is on the record's device now.
+    """The current content of a device after an interrupted OSD preparation.
 
     `uuid` comes from the device's label, and is "" if there is no label. `finished` says that mkfs
     was completed. `blank` says that the device is empty.
@@ -40,11 +40,11 @@ class Known:
 
 @dataclass(frozen=True)
 class Verdict:
-    """What to do after an attempt, in the order of the fields.
+    """The cleanup steps after an OSD preparation. They run in the order of the fields.
 
-    `purge` has the numbers of OSDs to remove from Ceph. `dead` has the uuids of OSDs whose folders
-    may be removed. With `wipe`, the device's labels are removed. With `keep`, the record stays for
-    a later run. `why` explains the decision to people.
+    `purge` has the ids of OSDs to remove from Ceph. `dead` has the uuids of OSDs whose folders may
+    be deleted. With `wipe`, the device's labels are wiped. With `keep`, the record of the
+    preparation stays for a later run. `why` is a message for the user.
     """
 
     purge: tuple[int, ...] = ()
@@ -55,7 +55,7 @@ class Verdict:
 
 
 def decide(uuids: Sequence[str], found: Found, known: Mapping[str, Known]) -> Verdict:
-    """Decide what to do after an attempt to make one OSD on one device."""
+    """Decide how to clean up after an attempt to create one raw-mode OSD."""
     if not uuids:
         return Verdict(why="it had made no OSD yet")
     if not found.present:
@@ -99,11 +99,13 @@ def _new_ids(uuids: Sequence[str], known: Mapping[str, Known]) -> tuple[int, ...
 def decide_volumes(
     uuids: Sequence[str], finished: Mapping[str, bool | None], known: Mapping[str, Known]
 ) -> tuple[tuple[str, ...], tuple[int, ...]]:
-    """Give the uuids of the OSDs to destroy, and the numbers of the OSDs to remove from Ceph.
+    """Decide how to clean up after an attempt to create OSDs on logical volumes.
 
-    This is for an attempt that used logical volumes. `finished` says for each OSD on this host
-    whether mkfs was completed, with None for unknown. An OSD that Ceph does not know may have run
-    before somebody removed it from Ceph. Such an OSD is destroyed only if its mkfs was interrupted.
+    Return the uuids of the OSDs to destroy, and the ids of the OSDs to purge from Ceph. `finished`
+    maps each local OSD to whether its mkfs completed (None: unknown).
+
+    An OSD that is missing from `known`, the OSD map, is destroyed only if its mkfs was interrupted.
+    Otherwise it may have held data before somebody removed it from Ceph.
     """
     open_ = [uuid for uuid in uuids if not _is_complete(uuid, finished, known)]
     destroy = tuple(

@@ -1,4 +1,4 @@
-"""Removes what an interrupted attempt with LVM made. ceph-volume's output says what that was."""
+"""Removes the LVM volumes of an interrupted OSD preparation. ceph-volume's output names them."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ _TAG = "ceph.osd_fsid="
 def settled(
     record: prepare_records.Record, known: Mapping[str, prepare_verdict.Known]
 ) -> prepare_verdict.Verdict:
-    """Destroy the volumes of unfinished OSDs, and say which OSDs must be removed from Ceph."""
+    """Destroy the volumes of unfinished OSDs. The result lists the OSDs to purge from Ceph."""
     uuids = record.uuids()
     finished = {osd.uuid: _finished(osd) for osd in prepare_orders.listed() if osd.uuid in uuids}
     destroy, purge = prepare_verdict.decide_volumes(uuids, finished, known)
@@ -43,7 +43,7 @@ def settled(
 
 
 def _finished(osd: lvm_list.LvmOsd) -> bool | None:
-    """Read from the OSD's label whether mkfs was completed. None if the label cannot be read."""
+    """Return whether the OSD's mkfs has completed, or None if its label cannot be read."""
     if osd.encrypted:
         return None
     try:
@@ -88,9 +88,10 @@ def leftovers(
     existing_volumes: Mapping[str, Sequence[str]],
     disks: Mapping[str, Sequence[str]],
 ) -> list[list[str]]:
-    """Give the commands that remove what the attempt made, except for finished OSDs.
+    """Return the LVM commands that clean up after an interrupted OSD preparation.
 
-    A volume group is removed only if the attempt made it and nothing else is in it.
+    The preparation created the volumes in `made` and the volume groups in `groups`. Volumes of the
+    OSDs in `kept` stay. A volume group is removed only if no volume remains in it.
     """
     gone = [
         name

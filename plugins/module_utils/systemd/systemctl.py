@@ -1,4 +1,4 @@
-"""Controls Ceph's packaged units. One call of systemctl covers all units."""
+"""Controls the systemd units from Ceph's packages. Each systemctl call handles many units."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ _PROPERTIES = "Id,LoadState,ActiveState,SubState,UnitFileState,NeedDaemonReload,
 _PAUSE = 0.15
 # systemd tries again after a failed start. Only a second failure counts.
 _RESTARTS = 2
-# Commands before a start may open the volumes of many disks. That takes long but is no failure.
+# ExecStartPre commands may open the volumes of many disks. That is slow, but it is not a failure.
 _PREPARING = "start-pre"
 _PREPARING_SECONDS = 1800.0
 
@@ -47,16 +47,15 @@ class Unit:
 
 
 def booted() -> bool:
-    """Say whether systemd runs here. In a container it does not."""
+    """Return whether systemd runs here. In a container it does not."""
     return _BOOTED.is_dir()
 
 
 def triggered(devices: Sequence[str], seconds: float) -> None:
     """Let udev read the devices again, and wait until it has done so.
 
-    In a container the kernel may refuse this. The error is then ignored: the host's udev has
-    already read the devices, because it notices when a program has written to a device and closes
-    it.
+    Errors are ignored in a container, where the kernel may refuse the trigger. That is safe: the
+    host's udev rereads a device whenever a program closes it after writing.
     """
     try:
         program.run(["udevadm", "trigger", "--settle", *devices], seconds)
@@ -98,10 +97,10 @@ def wait_running(
     seconds: float,
     look: Callable[[Sequence[str]], Mapping[str, Unit]] = show,
 ) -> dict[str, Unit]:
-    """Wait until every unit runs or has failed, or until the time is up.
+    """Wait up to `seconds` until each of `units` runs or has failed.
 
-    Give the units that don't run. Some units first run other commands, which may take long. The
-    time starts when these commands have ended.
+    Return the units that do not run. The timeout starts only after the units' ExecStartPre commands
+    have finished, because they can be slow.
     """
     begun, first = time.monotonic(), dict(look(units))
     until, state = begun + seconds, first
@@ -122,7 +121,7 @@ def _gave_up(unit: Unit, first: Unit) -> bool:
 
 
 def last_words(unit: str) -> str:
-    """Give the end of the unit's journal, which has the daemon's error message."""
+    """Return the end of the unit's journal, which has the daemon's error message."""
     lines = str(_JOURNAL_LINES)
     command = ["journalctl", "--unit", unit, "--lines", lines, "--no-pager", "--output", "cat"]
     try:

@@ -30,8 +30,8 @@ class UnitsError(Exception):
 class Unit:
     """The state of one systemd unit.
 
-    `started` is the time when its process started, on the kernel's monotonic clock. 0 means that
-    this is unknown. `pausing` is true while systemd waits before it starts an ended process again.
+    `started` is the start time of its process on the monotonic clock, or 0 if unknown. `pausing` is
+    true while systemd waits to restart the process (`auto-restart`).
     """
 
     active: str
@@ -41,13 +41,16 @@ class Unit:
 
     @property
     def wanted(self) -> bool:
-        """Say whether the unit is enabled or in use. systemd also lists units that are neither."""
+        """Whether the unit is enabled, or in any state other than `inactive`.
+
+        systemd also lists disabled, inactive units.
+        """
         return self.enabled or self.active not in _IDLE
 
     def running_seconds(self) -> float:
-        """Say for how many seconds the unit's process has run.
+        """Return for how many seconds the unit's process has run.
 
-        Give -1 if it does not run, or if its start time is unknown.
+        Return -1 if it does not run, or if its start time is unknown.
         """
         known = self.active == "active" and self.started > 0
         return round(time.monotonic() - self.started, 1) if known else -1.0
@@ -58,7 +61,7 @@ def name(kind: str, daemon_id: str) -> str:
 
 
 def identity(unit: str) -> tuple[str, str] | None:
-    """Give the type and the id of the daemon that a unit runs. Give None for any other unit."""
+    """Return the type and id of the Ceph daemon that `unit` runs, or None for other units."""
     return daemon_types.of_unit(unit)
 
 
@@ -69,13 +72,13 @@ def enabled_names() -> set[str]:
 
 
 def show(names: Iterable[str]) -> dict[str, Unit]:
-    """Give the states of the units `names`, and of all Ceph units that systemd has loaded."""
+    """Return the states of the units `names`, and of all Ceph units that systemd has loaded."""
     patterns = [one.unit(daemon_types.ANY) for one in daemon_types.TYPES.values()]
     return parse(_shown([*sorted(names), *patterns]))
 
 
 def active(patterns: Iterable[str]) -> list[str]:
-    """List the units that match one of these patterns and that run or are starting."""
+    """List the running or starting units that match one of `patterns`."""
     found = (_values(block) for block in _shown(patterns).split("\n\n"))
     return [one["Id"] for one in found if one.get("ActiveState") not in (None, *_IDLE, "failed")]
 
