@@ -1,8 +1,8 @@
-"""Deletes objects on hosts, where a user must name each of them.
+"""Plans `orchestrator delete`, which deletes pools and other resources of a cluster on hosts.
 
-An object that is no longer in the manifest stays in Ceph, because a line that was lost must never
-delete data. The plan names it, with the command that deletes it. Only objects that were made here
-can be deleted.
+The user must name each resource. Removing it from the manifest does not delete it, because a lost
+line must never delete data. The plan only shows a notice with the delete command. We delete only
+resources that we created.
 """
 
 from collections.abc import Iterator, Sequence
@@ -21,12 +21,12 @@ DELETABLE = tuple(kind for kind in CHILDREN if kind.made and kind.remove)
 
 
 def identity(child: Child[Any]) -> Identity:
-    """The kind of an object, and its name in Ceph."""
+    """The kind of the resource `child`, and its name in Ceph."""
     return child.key.kind, _kind(child).called(child)
 
 
 def label(child: Child[Any]) -> str:
-    """The object as `orchestrator delete` takes it, such as CephBlockPool/replicapool."""
+    """The name of `child` for `orchestrator delete`, such as `CephBlockPool/replicapool`."""
     return "/".join(identity(child))
 
 
@@ -35,12 +35,12 @@ def _kind(child: Child[Any]) -> Kind:
 
 
 def made(facts: Facts) -> Children:
-    """The objects that were made here and are still in Ceph."""
+    """The pools and other resources that we created and that still exist in Ceph."""
     return tuple(child for kind in DELETABLE if kind.made for child in kind.made(facts))
 
 
 def known(wanted: Objects, facts: Facts) -> Children:
-    """All objects that can be deleted: those in the manifest, and others that were made here."""
+    """All resources of deletable kinds that are in the manifest or that we created earlier."""
     listed = {identity(child): child for child in made(facts)}
     names = {kind.name for kind in DELETABLE}
     described = (child for child in wanted.children if child.key.kind in names)
@@ -48,9 +48,9 @@ def known(wanted: Objects, facts: Facts) -> Children:
 
 
 def with_notices(plan: Plan, wanted: Objects, facts: Facts) -> Plan:
-    """The plan, with a notice for each object that is no longer in the manifest."""
+    """Return `plan` with a notice for each resource that we created but the manifest now lacks."""
     if facts.in_kubernetes:
-        return plan  # there, users delete the objects themselves
+        return plan  # in Kubernetes, users delete resources with kubectl
     named = {identity(child) for child in wanted.children}
     left = (child for child in made(facts) if identity(child) not in named)
     return replace(plan, notices=(*plan.notices, *map(_left_behind, left)))
@@ -65,7 +65,7 @@ def _left_behind(child: Child[Any]) -> Reason:
 
 
 def deletion(chosen: Sequence[Child[Any]], wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
-    """The plan that deletes the `chosen` objects, and nothing else.
+    """The plan that deletes the `chosen` resources, and nothing else.
 
     `cluster` is the plan for the whole cluster. It says on which host `ceph` commands run.
     """
@@ -86,12 +86,12 @@ def deletion(chosen: Sequence[Child[Any]], wanted: Objects, facts: Facts, cluste
 
 
 def in_order(chosen: Sequence[Child[Any]]) -> list[Child[Any]]:
-    """The objects in an order in which they can be deleted: first those that need others."""
+    """Sort `chosen` for deletion: each resource comes before the resources that it depends on."""
     return sorted(chosen, key=lambda child: _rank(child.key.kind))
 
 
 def _rank(name: str) -> int:
-    """How many kinds stand on each other above this one: 0 if no other kind needs it."""
+    """The length of the longest chain of kinds that depend on the kind `name`. 0 if none does."""
     others = (other for kind in CHILDREN if kind.name == name for other in kind.needed_by)
     return max((1 + _rank(other) for other in others), default=0)
 
@@ -104,7 +104,7 @@ def _removed(child: Child[Any], facts: Facts) -> ObjectPlan:
 def _made_by_others(
     found: Sequence[tuple[Child[Any], ObjectPlan]], facts: Facts
 ) -> Iterator[Reason]:
-    """Refuses what somebody else has made, although the manifest describes it."""
+    """Refuse to delete resources that we did not create, even if the manifest describes them."""
     ours = {identity(child) for child in made(facts)}
     for child, plan in found:
         if plan.changes and identity(child) not in ours:
@@ -118,7 +118,7 @@ def _made_by_others(
 def _needed(
     found: Sequence[tuple[Child[Any], ObjectPlan]], wanted: Objects, facts: Facts
 ) -> Iterator[Reason]:
-    """Refuses objects that others need, unless these are deleted too."""
+    """Refuse to delete a resource that has dependents, unless the dependents are deleted too."""
     leaving = {identity(child) for child, _ in found}
     staying = [child for child in known(wanted, facts) if identity(child) not in leaving]
     for child, plan in found:

@@ -1,4 +1,4 @@
-"""Plans the work for all objects beside the CephCluster, such as pools. All of it is one run."""
+"""Plans one Ansible run for CephBlockPools and all other resources except the CephCluster."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
@@ -15,10 +15,9 @@ Name = TypeVar("Name", bound=str)
 
 
 def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
-    """The plan `cluster`, followed by a step for the objects beside the CephCluster.
+    """Return the plan `cluster` with an added step for CephBlockPools and other resources.
 
-    Without a host for `ceph` commands, there is no such step. Then the plan `cluster` already says
-    why.
+    The step is not added if no host can run `ceph` commands. `cluster` already has the reason.
     """
     found = plans(wanted, facts)
     work = step(found, cluster)
@@ -31,12 +30,12 @@ def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
 
 
 def plans(wanted: Objects, facts: Facts) -> list[ObjectPlan]:
-    """The plan of each kind that has objects, in the order of the table."""
+    """One plan for each kind that has resources in `wanted`, in the order of the table of kinds."""
     return [_planned(kind, wanted, facts) for kind in CHILDREN if wanted.of(kind.name)]
 
 
 def step(found: Sequence[ObjectPlan], cluster: Plan) -> ObjectStep | None:
-    """One step with the changes for all objects.
+    """Merge the plans in `found` into one step.
 
     None if there are no changes, or if no host for `ceph` commands is known.
     """
@@ -54,9 +53,9 @@ def step(found: Sequence[ObjectPlan], cluster: Plan) -> ObjectStep | None:
 
 
 def _joined(found: Iterable[Mapping[Name, Mapping[str, Any]]]) -> dict[Name, dict[str, Any]]:
-    """The variables of each role or host, joined from the plans of all kinds.
+    """Merge the variables of each role or host from the plans of all kinds.
 
-    If several kinds set the same list, their entries are put together.
+    If several kinds set the same list variable, the lists are concatenated.
     """
     joined: dict[Name, dict[str, Any]] = {}
     for name, given in (pair for one in found for pair in one.items()):

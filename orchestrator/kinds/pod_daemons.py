@@ -1,8 +1,7 @@
-"""Plans the daemons of an object in Kubernetes, such as the MDS of a CephFilesystem.
+"""Plans the daemons of a resource in Kubernetes, such as the MDS of a CephFilesystem.
 
-Such a daemon belongs to the object and not to a node, because Kubernetes chooses its node. But
-Ansible runs each role for a host. So one node, which `place` chooses, is this host for all such
-daemons.
+These daemons have no fixed node, because Kubernetes schedules them. But Ansible needs a host for
+each role. `place` therefore picks one node as the Ansible host for all of them.
 """
 
 from collections.abc import Iterator, Mapping
@@ -34,18 +33,18 @@ _OF_PODS = frozenset(
 
 
 def place(facts: Facts) -> HostName:
-    """The node for which Ansible runs the roles that make these daemons.
+    """The node to use as the Ansible host for the roles that create MDS and RGW pods.
 
-    This does not mean that the daemons run there: Kubernetes chooses their nodes.
+    The pods need not run on this node: Kubernetes schedules them.
     """
     return next(name for name, host in facts.hosts.items() if host.reachable)
 
 
 def owner(child: Child[Any], section: Section, staying: int) -> dict[str, Any]:
-    """The `object` in the description of a daemon, as `ceph_kubernetes_daemon` reads it.
+    """Describe `child` as the owner of a daemon, for the key `object` of `ceph_kubernetes_daemon`.
 
-    `section` is the part of the object's spec that is about the pods. `staying` says how many of
-    the object's daemons must run while nodes are drained.
+    `section` is the part of the spec that has the pod settings. `staying` is the number of daemons
+    that must keep running while nodes are drained.
     """
     given = section.model_dump(mode="json", by_alias=True, exclude_unset=True)
     return {
@@ -58,7 +57,7 @@ def owner(child: Child[Any], section: Section, staying: int) -> dict[str, Any]:
 
 
 def description(kind: DaemonType, daemon_id: str, **own: Any) -> dict[str, Any]:  # noqa: ANN401 - any JSON
-    """The description of a daemon for its role. Its `record` shows later whether it has changed."""
+    """Describe a daemon for its Ansible role. `record` in the result is used to detect changes."""
     return {"id": daemon_id, "record": record(type=str(kind), id=daemon_id, **own), **own}
 
 
@@ -70,7 +69,7 @@ def present(kind: DaemonType, facts: Facts) -> Mapping[str, tuple[Host, Daemon]]
 def change(
     kind: DaemonType, wanted: Mapping[str, Any], facts: Facts, reason: str
 ) -> Iterator[Change]:
-    """The line of the plan for a daemon with this description, if it is missing or differs.
+    """Yield a change if the daemon is missing or differs from the description `wanted`.
 
     `reason` says why the daemon is wanted.
     """

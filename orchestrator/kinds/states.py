@@ -1,7 +1,7 @@
-"""What the status of an object beside the CephCluster says: its phase and its conditions.
+"""Computes the phase and conditions in the status of CephBlockPools and other child resources.
 
-The words are Rook's, because other tools wait for them. If an object is in the same state as
-before, its status does not change, not even a time.
+Phases and conditions have the same names as in Rook, because other tools wait for these names.
+While the state of a resource is unchanged, its status and timestamps are unchanged too.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -19,7 +19,7 @@ from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import Change, Reason
 
 NOT_EMPTY = "is not empty"
-"""With these words the hosts refuse to remove what still has data."""
+"""A failure message contains this text if a role refused to remove something that has data."""
 
 READY = "Ready"
 DEPENDENTS = "DeletionIsBlocked"
@@ -27,7 +27,7 @@ LEAVING = "it is being removed from Ceph"
 
 
 class Phase(StrEnum):
-    """The phases of an object, with Rook's names."""
+    """The values of `status.phase`, the same as in Rook."""
 
     PROGRESSING = "Progressing"
     READY = "Ready"
@@ -45,11 +45,10 @@ REASONS = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class State:
-    """The state of one object.
+    """The state of one resource, such as a CephBlockPool.
 
-    `fields` has the fields of the status that only this kind has. `held` has conditions about the
-    deletion of the object. Each has a type, whether the deletion is blocked, a reason and a
-    message.
+    `fields` has the status fields that are specific to its kind. `held` has the conditions about
+    its deletion, each as (type, is blocked, reason, message).
     """
 
     phase: Phase
@@ -61,7 +60,7 @@ class State:
 def judged(
     kind: Kind, child: Child[Any], wanted: Objects, facts: Facts, failures: Sequence[Failure]
 ) -> State:
-    """The state of an object after a run with these failures. `facts` were read after the run."""
+    """The state of `child` after a run. `failures` are from the run; `facts` were read after it."""
     if kind.plan is None:
         raise AssertionError(f"{kind.name} is not made, so it has no state")
     others = (one for one in wanted.children if one.key.kind != kind.name)
@@ -80,10 +79,10 @@ def judged(
 def settled(
     kind: Kind, children: Sequence[Child[Any]], wanted: Objects, facts: Facts
 ) -> Iterator[ObjectKey]:
-    """The keys of those `children` that are as their manifests say, with nothing to tell.
+    """Yield the keys of the `children` that need no change, are not blocked and have no notices.
 
-    One plan shows it for all of them. If something is wrong, each half is planned again. So only
-    the few objects that need it are planned alone, even among thousands.
+    This uses bisection, to stay fast with thousands of resources. It plans all `children` together.
+    If that plan is not empty, it plans each half separately.
     """
     if kind.plan is None or not children:
         return
@@ -100,12 +99,12 @@ def settled(
 
 
 def ready(kind: Kind, child: Child[Any], facts: Facts) -> State:
-    """The state of an object that is settled."""
+    """The `Ready` state, for a resource that matches its manifest."""
     return State(phase=Phase.READY, fields=reported(kind, child, facts))
 
 
 def reported(kind: Kind, child: Child[Any], facts: Facts) -> Mapping[str, Any]:
-    """The fields that only this kind has, and the clusterID that StorageClasses need."""
+    """The status fields that are specific to `kind`, plus the `clusterID` for StorageClasses."""
     own = kind.reported(child, facts)
     if kind.profile is None:
         return own
@@ -116,7 +115,7 @@ def reported(kind: Kind, child: Child[Any], facts: Facts) -> Mapping[str, Any]:
 def removed(
     kind: Kind, child: Child[Any], facts: Facts, failures: Sequence[Failure]
 ) -> State | None:
-    """The state of a deleted object after a run. None if nothing of it is left in Ceph."""
+    """The state of the deleted resource `child` after a run. None if its removal is complete."""
     if kind.remove is None:
         raise AssertionError(f"{kind.name} is never removed from Ceph")
     found = kind.remove(child, facts)
@@ -129,7 +128,7 @@ def removed(
 
 
 def leaving(kind: Kind, child: Child[Any]) -> State:
-    """The state of a deleted object that nothing else needs."""
+    """The state of a deleted resource that has no dependents."""
     text = f"{_called(kind, child)} can be deleted safely"
     held = (DEPENDENTS, False, "ObjectHasNoDependents", text)
     return State(phase=Phase.DELETING, message=LEAVING, held=(held,))
@@ -140,9 +139,9 @@ def _called(kind: Kind, child: Child[Any]) -> str:
 
 
 def needed(kind: Kind, child: Child[Any], dependents: Mapping[str, Sequence[str]]) -> State:
-    """The state of a deleted object that must stay, because other objects still need it.
+    """The state of a resource whose deletion is blocked by dependent resources.
 
-    `dependents` has the names of these other objects, by the plural of their kind.
+    `dependents` maps the plural name of a kind to the names of its dependent resources.
     """
     listed = ", ".join(f"{plural}: [{' '.join(names)}]" for plural, names in dependents.items())
     text = f"{_called(kind, child)} will not be deleted until all dependents are removed: {listed}"
@@ -155,10 +154,10 @@ def _text(reasons: Iterable[Reason]) -> str:
 
 
 def _why(changes: Sequence[Change], failures: Sequence[Failure]) -> str:
-    """The messages of all failures that are about this object.
+    """A message that explains why `changes` are still not applied.
 
-    If no failure is about the object, all messages are given. If nothing has failed, the text says
-    which changes are still needed.
+    It has the `failures` that name a subject of `changes`, or all `failures` if none does. Without
+    failures, it lists the changes.
     """
     told = [part for failure in failures for part in failure.message.split("; ")]
     own = [part for part in told if _is_about(part, changes)]
@@ -174,7 +173,7 @@ def _is_about(text: str, changes: Sequence[Change]) -> bool:
 def status(
     state: State, previous: Mapping[str, Any], generation: int, now: datetime
 ) -> dict[str, Any]:
-    """The whole new status. Fields that others wrote stay."""
+    """Build the complete new status. Fields of `previous` that we do not manage are preserved."""
     before = [dict(one) for one in previous.get("conditions") or ()]
     entries = [condition_times.entry(*one) for one in _conditions(state, before)]
     types = {one["type"] for one in entries}
@@ -195,7 +194,7 @@ def _conditions(
 ) -> Iterator[tuple[str, str, str, str]]:
     """The type, status, reason and message of each condition.
 
-    If something blocked the deletion before, but not any more, a condition says so.
+    If a condition in `before` no longer blocks the deletion, it gets the status `False`.
     """
     yield READY, str(state.phase is Phase.READY), REASONS[state.phase], state.message
     held = {one[0] for one in state.held}

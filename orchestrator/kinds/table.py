@@ -1,8 +1,8 @@
 """The table of all kinds of manifests.
 
 Everything that needs a list of the kinds uses this table: the CustomResourceDefinitions, the chart,
-the operator's rights and watches, the pages of the manual, the command line, and the check for
-objects that block the deletion of a cluster.
+the operator's RBAC rules and watches, the pages of the manual, the command line, and the check for
+resources that block the deletion of a cluster.
 """
 
 from orchestrator.kinds import clients, filesystems, object_stores, pools
@@ -16,7 +16,7 @@ KINDS = (
     clients.CLIENT,
     filesystems.FILESYSTEM,
     filesystems.SUB_VOLUME_GROUP,
-    # A kind that is only a name here is not read yet. CONTRIBUTING.md says how to add one.
+    # Kinds without a `spec` are not supported yet. CONTRIBUTING.md says how to add support.
     Kind(name="CephBucketNotification"),
     Kind(name="CephBucketTopic"),
     Kind(name="CephCOSIDriver", blocks_deletion=False),
@@ -33,7 +33,7 @@ KINDS = (
 )
 
 READ = tuple(kind for kind in KINDS if kind.spec)
-"""The kinds whose objects are read and checked."""
+"""The supported kinds: we read and validate their manifests."""
 
 CHILDREN = tuple(kind for kind in READ if kind is not CEPH_CLUSTER)
-"""The same without CephCluster: objects of these kinds belong to a CephCluster."""
+"""The supported kinds except CephCluster. Their resources belong to a CephCluster."""

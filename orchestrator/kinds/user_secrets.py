@@ -1,6 +1,6 @@
 """Plans the Secrets in Kubernetes from which applications read the keys of their users.
 
-Facts have only digests of the keys, so a plan never contains a key. The role puts the keys in.
+A plan never contains a key, because facts have only digests. The Ansible role adds the real keys.
 """
 
 from collections.abc import Iterable, Mapping
@@ -15,11 +15,11 @@ from orchestrator.planning.options import option_values
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Wanted:
-    """The Secret that one user should have. It has public values and keys.
+    """The Secret that one Ceph or RGW user should have.
 
-    - `texts`: the public values, by their names in the Secret
-    - `keys`: for the name of each key in the Secret, the name by which the role finds this key
-    - `digests`: a digest of each key, by the same name; it is missing if Ceph has not told the key
+    `texts` maps a field of the Secret to its public value. `keys` maps a field of the Secret to a
+    key name, with which the Ansible role looks up the real key. `digests` maps a key name to the
+    digest of the key, if Ceph reported that key.
     """
 
     name: str
@@ -31,9 +31,9 @@ class Wanted:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Work:
-    """What must be done about Secrets.
+    """The planned changes to Secrets.
 
-    `changes` are the lines of the plan. `entries` say the same to the role `daemon`.
+    `changes` is shown in the plan. `entries` is the input for the Ansible role `daemon`.
     """
 
     changes: tuple[Change, ...] = ()
@@ -41,13 +41,13 @@ class Work:
 
 
 def held(child: Child[Any], facts: Facts) -> tuple[UserSecret, ...]:
-    """The Secrets that belong to the object `child`."""
+    """The Secrets that the resource `child` owns."""
     every = (one for host in facts.hosts.values() for one in host.user_secrets)
     return tuple(one for one in every if child.uid and one.owner == child.uid)
 
 
 def kept(child: Child[Any], wanted: Wanted, facts: Facts, *, renewed: bool = False) -> Work:
-    """The work that gives the object `child` its wanted Secret, and removes its other Secrets."""
+    """Plan to create or update the Secret `wanted`, and to remove all other Secrets of `child`."""
     there = {one.name: one for one in held(child, facts)}
     found = there.pop(wanted.name, None)
     more = _without(child, there)
@@ -69,7 +69,7 @@ def kept(child: Child[Any], wanted: Wanted, facts: Facts, *, renewed: bool = Fal
 
 
 def removed(child: Child[Any], facts: Facts) -> Work:
-    """The work that removes all Secrets of the object `child`."""
+    """Plan to remove all Secrets of the resource `child`."""
     return _without(child, [one.name for one in held(child, facts)])
 
 
@@ -91,7 +91,8 @@ def _owner(child: Child[Any]) -> dict[str, str]:
 def _is_right(found: UserSecret, wanted: Wanted) -> bool:
     """Whether the Secret has the wanted values.
 
-    If the digest of a key is not known, the Secret must be as we wrote it.
+    If the digest of a key is unknown, check instead that nobody changed the Secret since we wrote
+    it.
     """
     digests = {name: wanted.digests.get(key, "") for name, key in wanted.keys.items()}
     values = {**wanted.texts, **digests}

@@ -25,8 +25,8 @@ def of_client(child: Child[ClientSpec], wanted: Objects, facts: Facts) -> Access
 def of_pool(child: Child[Any], wanted: Objects, facts: Facts) -> Access:
     """How an application reaches a pool: with the first CephClient whose caps name this pool.
 
-    If there is none, the result only says which CephClient is missing. Keys of other users are
-    never given to the application.
+    If no CephClient names the pool, the result only says which CephClient to add. The application
+    never gets the key of an unrelated user.
     """
     del facts
     pool = child.spec.name or child.key.name

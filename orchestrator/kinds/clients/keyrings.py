@@ -1,4 +1,4 @@
-"""Plans the files with keys for applications. Annotations of a CephClient name the hosts."""
+"""Plans the keyring files for applications. An annotation of the CephClient lists the hosts."""
 
 import re
 from collections.abc import Iterator
@@ -33,7 +33,10 @@ class Files:
 
 
 def of(client: Child[ClientSpec], entity: str, found: AuthEntity | None, facts: Facts) -> Files:
-    """The keyring files that must be written for one user. `found` is the user as Ceph has it."""
+    """The keyring files that must be written for the Ceph user `entity`.
+
+    `found` is the existing user, or None if the user does not exist yet.
+    """
     path = client.annotations.get(PATH) or f"/etc/ceph/ceph.{entity}.keyring"
     words = re.split(r"[,\s]+", client.annotations.get(HOSTS, ""))
     names = [HostName(word) for word in dict.fromkeys(words) if word]

@@ -1,4 +1,4 @@
-"""Plans the work for CephClients: new users, changed caps, and the places of their keys.
+"""Plans the work for CephClients: new Ceph users, changed caps, keyring files and Secrets.
 
 Caps are set as the manifest says, even if somebody else has changed them. The key of a user never
 changes. Applications find it in files on hosts, or in a Secret in Kubernetes.
@@ -39,7 +39,7 @@ class _Client:
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
-    """The plan for all CephClients. In a new cluster, all users must be made."""
+    """The plan for all CephClients. In a new cluster, it creates all their Ceph users."""
     clients = [child for child in wanted.of(access.KIND) if not child.deleting]
     if facts.cluster is not None and not facts.cluster.auth:
         return ObjectPlan(blocked=(UNKNOWN,))
@@ -68,7 +68,7 @@ def _variables(due: list[_Client]) -> dict[str, Any]:
 
 
 def _refusal(client: Child[ClientSpec], named: Counter[str], cluster: Cluster | None) -> str:
-    """Why a CephClient is refused, so that nothing is done for it. Empty if it is valid."""
+    """The reason to refuse and skip `client`. Empty if the CephClient is valid."""
     entity, cipher = access.entity(client), client.spec.security.cephx.key_type
     if message := rules.refusal(entity.removeprefix("client.")):
         return f"its name {message}"

@@ -11,10 +11,10 @@ from orchestrator.model.plan import Action, Change, ObjectPlan
 
 
 def plan(child: Child[ClientSpec], facts: Facts) -> ObjectPlan:
-    """The plan that removes the user.
+    """The plan that removes the Ceph user of a CephClient, and its keyring files.
 
-    A refused CephClient never had a user. The user of its name may belong to the cluster itself, as
-    `client.admin` does.
+    The plan is empty if the name is invalid or reserved, such as `client.admin`. We never created
+    that user, and the cluster itself may need it.
     """
     entity = access.entity(child)
     if rules.refusal(entity.removeprefix("client.")):
@@ -36,7 +36,7 @@ def plan(child: Child[ClientSpec], facts: Facts) -> ObjectPlan:
 
 
 def made(facts: Facts) -> Iterator[Child[ClientSpec]]:
-    """The CephClients whose users we have made, if anything is left of them."""
+    """Yield a CephClient for each user that we created, if the user or its keyring still exists."""
     users = {one.entity for one in (facts.cluster.auth or ())} if facts.cluster else set()
     if facts.cluster is None or not users:
         return
@@ -50,7 +50,7 @@ def made(facts: Facts) -> Iterator[Child[ClientSpec]]:
 
 
 def _keyrings(entity: str, facts: Facts) -> Iterator[tuple[HostName, list[str]]]:
-    """The files with the key of this user that we wrote, by host."""
+    """Yield each host's name with the paths of the keyrings that we wrote there for `entity`."""
     for host in facts.hosts.values():
         if paths := [one.path for one in host.keyrings if entity in one.keys]:
             yield host.name, paths

@@ -1,4 +1,4 @@
-"""Plans the Secret of a CephClient: its name and its content are those of Rook."""
+"""Plans the Secret of a CephClient. The Secret has the same name and content as in Rook."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -13,7 +13,7 @@ from orchestrator.model.objects import Child
 from orchestrator.model.plan import Reason
 
 _KEY = re.compile(r"[-._a-zA-Z0-9]+")
-"""The characters that Kubernetes allows in the names of a Secret's values."""
+"""The characters that Kubernetes allows in the keys of a Secret's `data`."""
 
 
 def name_of(client: Child[ClientSpec]) -> str:
@@ -21,7 +21,7 @@ def name_of(client: Child[ClientSpec]) -> str:
 
 
 def work(client: Child[ClientSpec], found: AuthEntity | None, facts: Facts) -> Work:
-    """The changes of the Secret. `found` is the user as Ceph has it."""
+    """Plan the changes to the Secret of `client`. `found` is the existing Ceph user, if any."""
     if client.spec.remove_secret:
         return user_secrets.removed(client, facts)
     entity = access.entity(client)

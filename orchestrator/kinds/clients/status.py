@@ -1,6 +1,6 @@
 """The fields of a CephClient's status, as Rook defines them.
 
-The schema in the CRD is made from them.
+The status schema in the CRD is generated from these models.
 """
 
 from collections.abc import Mapping

@@ -1,4 +1,4 @@
-"""Plans the removal of a CephFilesystemSubVolumeGroup: its group in the filesystem."""
+"""Plans the removal of the subvolume group of a deleted CephFilesystemSubVolumeGroup."""
 
 from collections.abc import Iterator
 
@@ -11,10 +11,10 @@ from orchestrator.model.plan import Action, Change, ObjectPlan
 
 
 def plan(child: Child[GroupSpec], facts: Facts) -> ObjectPlan:
-    """The plan that removes the group.
+    """The plan that removes the subvolume group.
 
-    The hosts refuse to remove a group that has subvolumes. A group whose filesystem is gone is gone
-    too.
+    The Ansible role refuses to remove a group that has subvolumes. The plan is empty if the
+    filesystem no longer exists.
     """
     cluster = facts.cluster
     if cluster is None or cluster.made is None or cluster.filesystems is None:
@@ -34,12 +34,12 @@ def plan(child: Child[GroupSpec], facts: Facts) -> ObjectPlan:
 
 
 def called(child: Child[GroupSpec]) -> str:
-    """The name of the group with that of its filesystem, because others may have such a group."""
+    """Return `<filesystem>/<group>`. A group's name is unique only within its filesystem."""
     return groups.key_of(child).removeprefix(f"{groups.KIND}/")
 
 
 def made(facts: Facts) -> Iterator[Child[GroupSpec]]:
-    """The CephFilesystemSubVolumeGroups whose groups we have made."""
+    """Yield a CephFilesystemSubVolumeGroup for each subvolume group that we created."""
     for name in groups.made(facts.cluster) if facts.cluster else ():
         filesystem, _, group = name.removeprefix(f"{groups.KIND}/").partition("/")
         key = ObjectKey(groups.KIND, facts.namespace, group)

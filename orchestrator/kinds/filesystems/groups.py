@@ -1,7 +1,7 @@
-"""Plans the work for CephFilesystemSubVolumeGroups. A group is made once its filesystem exists.
+"""Plans the work for CephFilesystemSubVolumeGroups. Each group waits for its filesystem.
 
-Only a mgr can list the groups. So the mons store a record of each group that we have made, and a
-look at the cluster need not ask the mgr.
+We store a record in the mons for each group that we create. Only a mgr can list the groups, and
+with these records we can gather facts without a mgr.
 """
 
 from collections.abc import Iterator, Mapping
@@ -52,9 +52,9 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def made(cluster: Cluster) -> dict[str, str]:
-    """The records of groups that we have made.
+    """The records of the subvolume groups that we created, by `<kind>/<filesystem>/<group>`.
 
-    If a filesystem was deleted, its groups are gone, so their records are left out.
+    Groups of a deleted filesystem are left out, because they were deleted with it.
     """
     ids = {one.name: str(one.id) for one in cluster.filesystems or ()}
     found = {}
@@ -75,7 +75,7 @@ def key_of(child: Child[GroupSpec]) -> str:
 
 
 def profile(child: Child[GroupSpec]) -> ClientProfile:
-    """How CSI drivers reach the group."""
+    """The ClientProfile with which CSI drivers access the subvolume group."""
     spec = child.spec
     return client_profiles.of_subvolume_group(
         child.key.namespace,
@@ -87,7 +87,7 @@ def profile(child: Child[GroupSpec]) -> ClientProfile:
 
 
 def reported(child: Child[GroupSpec], facts: Facts) -> Mapping[str, Any]:
-    """The fields of the status that only groups have."""
+    """The status fields that are specific to a CephFilesystemSubVolumeGroup."""
     del facts
     way, value = (child.spec.pinning.chosen or SPREAD)[0]
     return {"info": {"pinning": f"{way}={value:g}"}}
@@ -115,7 +115,7 @@ def _waits(child: Child[GroupSpec], wanted: Objects) -> Reason:
 
 
 def _left_out(child: Child[GroupSpec]) -> Iterator[Reason]:
-    """Tells which fields have no effect, because only CSI drivers in Kubernetes use them."""
+    """Report the fields that have no effect on hosts. Only CSI drivers in Kubernetes use them."""
     fields = {
         "clusterID": child.spec.cluster_id,
         "csiMetadataRadosNamespace": child.spec.csi_metadata_rados_namespace,
@@ -131,7 +131,7 @@ def _size(spec: GroupSpec) -> int:
 
 
 def entry(child: Child[GroupSpec]) -> dict[str, Any]:
-    """The group as the module `ceph_subvolume_group` reads it."""
+    """The subvolume group as input for the Ansible module `ceph_subvolume_group`."""
     spec = child.spec
     way, value = (spec.pinning.chosen or SPREAD)[0]
     given = {

@@ -1,6 +1,6 @@
 """Plans the MDS daemons of a filesystem: how many there are, where they run, and their options.
 
-The name of an MDS is that of its filesystem with a letter: `files-a`, `files-b`.
+An MDS is named after its filesystem, plus a letter: `files-a`, `files-b`.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -23,17 +23,17 @@ from orchestrator.planning.placement import host_choice, host_rules, pods
 from orchestrator.planning.placement.host_rules import Rules
 
 LIMIT_SHARE, REQUEST_SHARE = 0.5, 0.8
-"""The part of its memory that an MDS uses for its cache. As in Rook, it depends on the manifest.
+"""The default fraction of its memory that an MDS uses for its cache, as in Rook.
 
-The first number is for a memory limit, and the second one for a request without a limit.
+`LIMIT_SHARE` applies to the memory limit. Without a limit, `REQUEST_SHARE` applies to the request.
 """
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Work:
-    """An MDS that must be set up or removed, with its line of the plan.
+    """A planned change to one MDS: it must be set up or removed.
 
-    `daemon` is its description, as the role `mds` reads it.
+    `daemon` describes the MDS to the Ansible role `mds`.
     """
 
     change: Change
@@ -42,14 +42,14 @@ class Work:
 
 
 def is_of(filesystem: str, daemon_id: str) -> bool:
-    """Whether an MDS with this id belongs to the filesystem of this name."""
+    """Whether the MDS `daemon_id` belongs to `filesystem`, as `files-a` belongs to `files`."""
     name, _, letter = daemon_id.rpartition("-")
     return name == filesystem and letter.isascii() and letter.isalpha() and letter.islower()
 
 
 @dataclass(frozen=True, kw_only=True)
 class Daemons:
-    """The present MDS of the filesystem `name`, and the MDS that it should have."""
+    """Compares the existing MDS daemons of the filesystem `name` with the wanted MDS daemons."""
 
     name: str
     spec: FilesystemSpec
@@ -63,7 +63,7 @@ class Daemons:
 
     @cached_property
     def present(self) -> Mapping[str, tuple[Host, Daemon]]:
-        """The MDS that are on hosts, by id. Somebody else may have set up some of them."""
+        """The filesystem's existing MDS daemons by id, including any that we did not set up."""
         return {
             one.id: (host, one)
             for host, one in self.facts.daemons(DaemonType.MDS)
@@ -72,10 +72,7 @@ class Daemons:
 
     @cached_property
     def rules(self) -> Rules:
-        """The rules that decide where these MDS may run.
-
-        They come from the filesystem's manifest.
-        """
+        """The placement rules for the MDS daemons, from the filesystem's manifest."""
         own = {**self.cluster.placement, str(DaemonType.MDS): self.spec.metadata_server.placement}
         return Rules(
             spec=self.cluster.model_copy(update={"placement": own}),
@@ -104,7 +101,10 @@ class Daemons:
 
     @cached_property
     def unseen(self) -> frozenset[str]:
-        """Ids of MDS that have a key in Ceph and may run on a host that does not answer."""
+        """The ids of MDS daemons that may be on an unreachable host.
+
+        They have a key in Ceph, but no reachable host has them.
+        """
         if all(host.reachable for host in self.facts.hosts.values()):
             return frozenset()
         users = self.facts.cluster.auth if self.facts.cluster else ()
@@ -134,16 +134,13 @@ class Daemons:
 
     @property
     def reason(self) -> str:
-        """Why these MDS are wanted."""
+        """The reason that the plan shows for a new MDS: how many the filesystem needs."""
         server = self.spec.metadata_server
         reason = f"{server.active_count} active wanted for filesystem {self.name}"
         return f"{reason}, each with a standby" if server.active_standby else reason
 
     def work(self) -> Iterator[Work]:
-        """The MDS that must be set up or repaired.
-
-        They are missing or stopped, or they differ from their description.
-        """
+        """Yield the work for each MDS that is missing, stopped, or not configured as wanted."""
         for daemon_id, host in self.new.items():
             name = f"mds.{daemon_id}"
             change = Change(action=Action.CREATE, subject=name, host=host.name, reason=self.reason)
@@ -167,10 +164,7 @@ class Daemons:
         return found.change if found else None
 
     def surplus(self) -> Iterator[Work]:
-        """The MDS that must be removed because there are too many.
-
-        MDS that somebody else has set up stay.
-        """
+        """Yield a removal for each MDS above the wanted count, but only if we set that MDS up."""
         for daemon_id, (host, daemon) in self.present.items():
             if daemon_id not in self.wanted and daemon.record and not host.skipped:
                 name = f"mds.{daemon_id}"
@@ -179,7 +173,7 @@ class Daemons:
                 yield Work(change=change, host=host.name, daemon={"id": daemon_id})
 
     def settings(self) -> Iterator[tuple[str, str, str]]:
-        """Section, name and value of each option that Ceph must have for these MDS."""
+        """Yield (section, name, value) for each Ceph option that the wanted MDS daemons need."""
         cache = self._cache()
         for daemon_id in self.wanted:
             section = DaemonType.MDS.about.entity(daemon_id)
@@ -195,7 +189,7 @@ class Daemons:
                 yield section, name, value
 
     def left_settings(self, entities: Collection[str]) -> Iterator[dict[str, str]]:
-        """The options that must be removed from Ceph together with the MDS `entities`."""
+        """The Ceph options to remove along with `entities`, which are names like `mds.files-a`."""
         for one in self.facts.cluster.config if self.facts.cluster else ():
             if one.section in entities and is_of(self.name, one.section.partition(".")[2]):
                 yield {"section": one.section, "name": one.name}
@@ -209,7 +203,7 @@ class Daemons:
         return int(given.memory_request * (REQUEST_SHARE if share is None else share))
 
     def notices(self) -> Iterator[Reason]:
-        """Why some MDS have no host, and what happens if a host or an active MDS fails."""
+        """Warn about MDS daemons that have no host, share a host, or have no standby."""
         if self.lacking:
             text = f"filesystem {self.name} wants {len(self.wanted)} MDS, and {self.lacking} of "
             text += "them have no place; add hosts, or lower metadataServer.activeCount"

@@ -1,4 +1,4 @@
-"""Plans the MDS of a filesystem in Kubernetes, which chooses their nodes."""
+"""Plans the MDS daemons of a filesystem in Kubernetes. The scheduler chooses their nodes."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -16,10 +16,10 @@ from orchestrator.planning.daemons import upgrades
 
 @dataclass(frozen=True, kw_only=True)
 class PodDaemons(Daemons):
-    """The present MDS of a CephFilesystem in Kubernetes, and the MDS that it should have.
+    """Compares the existing MDS pods of a CephFilesystem with the wanted MDS pods.
 
-    `active` names those that are active. They restart last, so that the filesystem changes over
-    only once.
+    `active` has the ids of the active MDS daemons. They restart last, so that the filesystem fails
+    over only once.
     """
 
     child: Child[FilesystemSpec]
@@ -31,12 +31,12 @@ class PodDaemons(Daemons):
 
     @cached_property
     def waits(self) -> bool:
-        """Whether these MDS must wait, because Ceph wants them to be upgraded last."""
+        """Whether the MDS daemons must wait until all mons, mgrs and OSDs are upgraded."""
         return upgrades.is_unfinished(self.facts)
 
     @cached_property
     def is_upgrade(self) -> bool:
-        """Whether MDS change to another release. As Ceph wants, one of them then works alone."""
+        """Whether the MDS daemons are being upgraded. Ceph then requires a single active MDS."""
         return upgrades.is_unfinished(self.facts, (DaemonType.MDS,))
 
     def work(self) -> Iterator[Work]:

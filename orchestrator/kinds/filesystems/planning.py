@@ -1,6 +1,6 @@
 """Plans the work for CephFilesystems.
 
-One run makes the pools, then the MDS, and then the filesystem itself.
+One run creates the pools, then the MDS daemons, and then the filesystem itself.
 """
 
 from collections.abc import Iterator, Mapping
@@ -73,10 +73,10 @@ def _mds(
 
 
 class _Judged:
-    """Compares a CephFilesystem with the filesystem of this name in Ceph, if there is one.
+    """Compares a CephFilesystem with the filesystem of the same name in Ceph, if it exists.
 
-    `held` is true if the filesystem cannot be made or changed now. Even then, the MDS of an
-    existing filesystem are repaired.
+    `held` is true if the filesystem cannot be created or changed now. The MDS daemons of an
+    existing filesystem are still repaired in that case.
     """
 
     def __init__(self, child: Child[FilesystemSpec], wanted: Objects, facts: Facts) -> None:
@@ -96,20 +96,23 @@ class _Judged:
 
     @property
     def _is_served(self) -> bool:
-        """Whether enough MDS are active. On hosts, the plan looks at the daemons instead."""
+        """Whether enough MDS daemons are active. Only checked for an existing filesystem in pods.
+
+        Otherwise the result is true. On hosts, the plan checks each daemon instead.
+        """
         wanted = self.spec.metadata_server.active_count
         return not self.in_pods or self.found is None or len(self.found.active) >= wanted
 
     @property
     def is_shaken(self) -> bool:
-        """Whether the run must wait at its end until MDS that restart are active again."""
+        """Whether MDS pods start or restart, so that the run must wait until they are active."""
         return self.in_pods and bool(self.work)
 
     @property
     def blocked(self) -> tuple[Reason, ...]:
-        """The reasons why the filesystem could not be used. Empty if there are none.
+        """The reasons not to create or change the filesystem now. Empty if there are none.
 
-        Ceph would accept such a filesystem, so it is refused here.
+        This check is needed because Ceph would accept a filesystem that nobody can use.
         """
         return tuple(self._blocked())
 
@@ -161,7 +164,7 @@ class _Judged:
 
     @property
     def entry(self) -> dict[str, Any]:
-        """The filesystem as the module `ceph_filesystem` reads it."""
+        """The filesystem as input for the Ansible module `ceph_filesystem`."""
         server = self.spec.metadata_server
         names = [pool.name for pool in self.pools]
         return {
@@ -175,10 +178,10 @@ class _Judged:
 
     @property
     def reduced(self) -> dict[str, Any]:
-        """The filesystem with a single active MDS, which an upgrade of its MDS needs.
+        """The temporary filesystem settings for an MDS upgrade: one active MDS, no standby-replay.
 
-        Empty if there is no upgrade, or if no other MDS is active or follows. The run ends with the
-        filesystem as it is wanted.
+        Empty if there is no upgrade, or if the filesystem already has these settings. The run
+        restores the wanted settings at its end.
         """
         upgraded = isinstance(self.mds, PodDaemons) and self.mds.is_upgrade and self.work
         several = self.found and (self.found.max_mds > 1 or self.found.standby_replay)
@@ -234,9 +237,9 @@ def _pool_name(name: str, spec: FilesystemSpec, pool: NamedPool, usual: str) -> 
 
 
 def _roles(due: list[_Judged]) -> dict[str, dict[str, Any]]:
-    """The roles that run, in this order, with their variables.
+    """The Ansible roles to run, in order, with their variables.
 
-    Pools and MDS come first, then the filesystem. MDS that are too many are removed at the end.
+    Pools and MDS daemons come first, then the filesystem. Surplus MDS daemons are removed last.
     """
     settings = [
         {"section": section, "name": name, "value": value}
@@ -257,7 +260,10 @@ def _roles(due: list[_Judged]) -> dict[str, dict[str, Any]]:
 
 
 def _pods(due: list[_Judged]) -> dict[str, Any]:
-    """The MDS in Kubernetes. If they do not serve their filesystem, their pods say why."""
+    """The role variable that lists the MDS pods. Empty on hosts.
+
+    If a filesystem does not become active, the role gets the cause from these pods.
+    """
     names = [name for one in due if one.in_pods for name in one.mds.wanted]
     return {"filesystems_mds": [{"type": "mds", "id": name} for name in names]} if names else {}
 
@@ -268,7 +274,7 @@ def _stored(one: _Judged) -> list[dict[str, Any]]:
 
 
 def _removals(due: list[_Judged]) -> dict[str, Any]:
-    """The users and options in Ceph that are removed together with their MDS."""
+    """The role variables that remove the Ceph users and options of surplus MDS daemons."""
     users = [work.change.subject for one in due for work in one.surplus]
     settings = [setting for one in due for setting in one.mds.left_settings(users)]
     found = {"mds_removed_users": users, "mds_removed_settings": settings}

@@ -1,6 +1,7 @@
 """Finds pools of a filesystem that were renamed or moved in the manifest.
 
-Ceph would make a new pool for the new name. It would be empty, and the data would stay where it is.
+Without this check, the new name would create an empty pool, and the data would stay in the old
+pool.
 """
 
 from collections.abc import Sequence
@@ -30,7 +31,7 @@ class Renamed:
         self._unmade = {*self.new, *(names[:1] if other_metadata else ())}
 
     def made(self, wanted: Sequence[WantedPool]) -> list[WantedPool]:
-        """The pools that may be made or changed: all but those with a doubtful new name."""
+        """The pools in `wanted` to create or update: all except pools that look renamed."""
         return [pool for pool in wanted if pool.name not in self._unmade]
 
     @property

@@ -1,6 +1,6 @@
 """Plans what must be removed after a CephFilesystem was deleted.
 
-These are the filesystem with its pools, and its MDS with their users and options.
+The plan removes the filesystem, its pools, and its MDS daemons with their users and options.
 """
 
 from collections.abc import Collection, Iterator
@@ -23,9 +23,9 @@ _POOL, _FILESYSTEM = "pool ", "filesystem "
 def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
     """The plan that removes the filesystem of a deleted CephFilesystem.
 
-    The hosts refuse to remove a filesystem that still has subvolumes. Its MDS then keep running.
-    The filesystem and its pools stay if the manifest says so, or if it never described the pools.
-    Its MDS still run as long as it has subvolumes.
+    The filesystem and its pools are preserved if the manifest asks for that, or if it describes no
+    pools. While the filesystem has subvolumes, the Ansible role removes neither the filesystem nor
+    its MDS daemons. This also applies to the MDS daemons of a preserved filesystem.
     """
     cluster = facts.cluster
     if cluster is None or cluster.filesystems is None or cluster.pools is None:
@@ -64,7 +64,7 @@ def _reason(subject: str, child: Child[FilesystemSpec], cluster: Cluster) -> str
 
 
 def made(facts: Facts) -> Iterator[Child[FilesystemSpec]]:
-    """The CephFilesystems that we have made, as their pools tell."""
+    """Yield a CephFilesystem for each filesystem that we created, based on pool owner tags."""
     for name in owners.names(planning.KIND, facts.cluster) if facts.cluster else ():
         own = owners.pools_of(planning.KIND, name, facts.cluster) if facts.cluster else ()
         if _is_of_others(name, own, facts.cluster):
@@ -84,17 +84,17 @@ def made(facts: Facts) -> Iterator[Child[FilesystemSpec]]:
 
 
 def _is_of_others(name: str, own: Collection[Pool], cluster: Cluster | None) -> bool:
-    """Whether somebody else made this filesystem, and we only added a pool to it."""
+    """Whether somebody else created the filesystem `name`, and we only added data pools to it."""
     found = cluster.filesystems or () if cluster else ()
     names = {pool.name for pool in own}
     return any(one.name == name and one.metadata_pool not in names for one in found)
 
 
 def _data(child: Child[FilesystemSpec], facts: Facts, cluster: Cluster) -> Iterator[str]:
-    """What is left of the filesystem and of its pools.
+    """Yield `filesystem <name>` and `pool <name>` for everything that must still be removed.
 
-    A pool that anything else uses is not named, so it stays. On hosts, this is also true for pools
-    that somebody else has made.
+    A pool is skipped if another filesystem or application uses it. On hosts, a pool is also skipped
+    if we did not create it.
     """
     name, spec = child.key.name, child.spec
     own = next((one for one in cluster.filesystems or () if one.name == name), None)
@@ -114,7 +114,7 @@ def _pools(found: Filesystem | None) -> tuple[str, ...]:
 
 
 def _daemons(name: str, facts: Facts, cluster: Cluster) -> dict[str, list[Any]]:
-    """What is left of the MDS: their ids, their users and their options in Ceph."""
+    """The MDS ids, Ceph users and Ceph options that still exist for the filesystem `name`."""
     prefix = DaemonType.MDS.about.entity("")
     ids = [{"id": one.id} for _, one in facts.daemons(DaemonType.MDS) if mds.is_of(name, one.id)]
     users = [one.entity for one in cluster.auth if _is_user(name, one.entity, prefix)]

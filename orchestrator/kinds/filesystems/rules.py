@@ -14,9 +14,9 @@ from orchestrator.model.spec import CephClusterSpec
 
 
 def _every(spec: FilesystemSpec) -> Iterator[tuple[Path, NamedPool]]:
-    """The pools that the manifest describes, each with its path.
+    """Yield the field path and the spec of each pool in the manifest.
 
-    There are none if `data_pools` is empty, because the filesystem must then exist already.
+    Yield nothing if `data_pools` is empty. In that case the filesystem must exist already.
     """
     if spec.data_pools:
         yield ("metadataPool",), spec.metadata_pool
@@ -35,9 +35,9 @@ def _pools(spec: FilesystemSpec) -> Iterator[Finding]:
 
 
 def _replicated(spec: FilesystemSpec) -> Iterator[Finding]:
-    """Refuses erasure coding for the pool for metadata and for the first pool for data.
+    """Refuses erasure coding for the metadata pool and for the first data pool.
 
-    Ceph stores metadata, and the inode of each file, only as whole copies.
+    Ceph stores metadata, and the inode of each file, only in replicated pools.
     """
     for path, pool in tuple(_every(spec))[:2]:
         if pool.is_erasure_coded:
@@ -62,10 +62,10 @@ def fits(spec: FilesystemSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
 
 
 def _unnamed(spec: FilesystemSpec) -> Iterator[Finding]:
-    """Warns about pools for data without a name.
+    """Warns about unnamed data pools, if there are several data pools.
 
-    Such a pool is named by its place in the list. If a pool is removed, the next pool gets its
-    name.
+    An unnamed pool is named after its list index, such as `data1`. Its name therefore changes if
+    the user removes an earlier entry.
     """
     for index, pool in enumerate(spec.data_pools if len(spec.data_pools) > 1 else ()):
         if not pool.name:

@@ -25,8 +25,8 @@ class NamedPool(PoolSpec):
 class MetadataServer(Section):
     """How many MDS there are, where they run, and how much memory they use.
 
-    With `active_standby`, each active MDS has a standby that follows it and can take over at once.
-    The two factors say which part of the memory is for the cache.
+    With `active_standby`, each active MDS has a standby-replay daemon that can take over
+    immediately. The `cache_memory_*_factor` fields set the fraction of memory for the cache.
     """
 
     active_count: Annotated[int, Field(ge=1, le=50)]

@@ -1,6 +1,6 @@
 """The fields of a CephFilesystem's status, as Rook defines them.
 
-The schema in the CRD is made from them.
+The status schema in the CRD is generated from these models.
 """
 
 from collections.abc import Mapping
@@ -12,10 +12,7 @@ from orchestrator.model.spec.base import Int64, Section
 
 
 class _Cephs(Section):
-    """Values that Ceph's own commands print.
-
-    The names of the fields have underscores, as Ceph writes them.
-    """
+    """Base class for status sections that hold Ceph's output. Field names stay in snake_case."""
 
     model_config = ConfigDict(alias_generator=None)
 

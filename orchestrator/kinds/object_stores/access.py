@@ -23,7 +23,7 @@ def of_user(child: Child[ObjectStoreUserSpec], wanted: Objects, facts: Facts) ->
 
 
 def _endpoint(store: str, spec: ObjectStoreSpec, facts: Facts) -> str:
-    """The URL of the store: from the manifest, or else of a host with a running gateway."""
+    """The store's URL: its `advertiseEndpoint`, or else the address of a running gateway."""
     if spec.hosting and spec.hosting.advertise_endpoint:
         told = spec.hosting.advertise_endpoint
         return f"http{'s' if told.use_tls else ''}://{told.dns_name}:{told.port}"

@@ -24,7 +24,7 @@ RGW = DaemonType.RGW
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Work:
-    """A gateway that must be made, repaired or removed, with its line of the plan."""
+    """A planned change to one gateway: it must be created, repaired or removed."""
 
     change: Change
     id: str
@@ -33,7 +33,7 @@ class Work:
 
 @dataclass(frozen=True, kw_only=True)
 class Gateways:
-    """The present gateways of an object store, and the gateways that it should have.
+    """Compares the existing gateways of an object store with the wanted gateways.
 
     A host has at most one gateway of each store. `busy` has the hosts where another store uses the
     same port.
@@ -45,7 +45,7 @@ class Gateways:
     facts: Facts
     busy: Collection[HostName] = field(default=())
     settings: tuple[tuple[str, str, str], ...] = ()
-    """Options in the mons' store. There are none, because hosts have them in ceph.conf."""
+    """Options for the mon config database. Always empty: on hosts, they are in ceph.conf."""
 
     @property
     def count(self) -> int:
@@ -57,7 +57,10 @@ class Gateways:
 
     @cached_property
     def _unseen(self) -> frozenset[str]:
-        """Ids of gateways that have a key in Ceph and may run on a host that does not answer."""
+        """The ids of gateways that may be on an unreachable host.
+
+        They have a key in Ceph, but no reachable host has them.
+        """
         if all(host.reachable for host in self.facts.hosts.values()):
             return frozenset()
         return self._keys - {daemon.id for _, daemon in self.present}
@@ -77,9 +80,9 @@ class Gateways:
 
     @cached_property
     def _leaving(self) -> frozenset[str]:
-        """Ids of gateways that must leave their host.
+        """The ids of gateways that the placement rules evict from their host.
 
-        They are removed once others have replaced them.
+        They are removed after their replacements exist.
         """
         return frozenset(daemon.id for host, daemon in self.present if self._rules.eviction(host))
 
@@ -116,10 +119,10 @@ class Gateways:
 
     @cached_property
     def work(self) -> tuple[Work, ...]:
-        """The gateways that must be made or repaired now.
+        """The gateways that must be created or repaired now.
 
-        New and stopped gateways come first, all of them at once. After that, running gateways
-        restart one at a time.
+        First, all new and stopped gateways start together. After that, running gateways restart one
+        at a time.
         """
         repairs = list(self._repairs())
         idle = [work for repair, work in repairs if not repair.restarts]
@@ -152,7 +155,7 @@ class Gateways:
     def surplus(self) -> tuple[Work, ...]:
         """The gateways that must be removed because there are too many.
 
-        There are none while other gateways must still be made or repaired.
+        Empty while any gateway must still be created or repaired.
         """
         extra = len(self.present) - self.count
         if extra <= 0 or self.work:
@@ -181,7 +184,7 @@ class Gateways:
         return record(type=str(RGW), id=name, settings=settings, **resources.recorded(self._limits))
 
     def entry(self, name: str) -> dict[str, Any]:
-        """A gateway as the role `rgw` reads it."""
+        """The gateway `name` as input for the Ansible role `rgw`."""
         limits = self._limits.limits
         settings = options.of(self.store, self.spec)
         own: dict[str, Any] = {"id": name, "record": self.record(name), "settings": settings}
@@ -190,9 +193,9 @@ class Gateways:
         return {**own, "resources": limits} if limits else own
 
     def removed(self, name: str) -> dict[str, Any]:
-        """A gateway that must be removed, as the role `rgw` reads it.
+        """The input with which the Ansible role `rgw` removes the gateway `name`.
 
-        Its `settings` are the options that ceph.conf has for it.
+        `settings` in the result has the gateway's options in ceph.conf.
         """
         return {"id": name, "settings": options.of(self.store, self.spec)}
 

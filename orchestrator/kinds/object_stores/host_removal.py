@@ -1,4 +1,4 @@
-"""Plans what must be removed from hosts and from Ceph after a CephObjectStore was deleted there."""
+"""Plans the removal of a CephObjectStore from a cluster on hosts, outside Kubernetes."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -16,10 +16,10 @@ RGW = DaemonType.RGW
 
 
 def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> ObjectPlan:
-    """The plan that removes the store, its gateways, and the pools that we have made for it."""
+    """The plan that removes the store, its gateways, and the pools that we created for it."""
     store, spec = child.key.name, child.spec
     own = owners.pools_of(planning.KIND, store, cluster)
-    names = [pool.name for pool in own if pool.name != planning.ROOT]  # all stores share that one
+    names = [pool.name for pool in own if pool.name != planning.ROOT]  # all stores share ROOT
     pools = [] if spec.preserve_pools_on_delete else names
     running = {daemon.id: host.name for host, daemon in gateways.present(store, facts)}
     ids = sorted({*running, *_users(store, cluster)})
@@ -56,7 +56,7 @@ def _stopped(store: str, running: dict[str, HostName]) -> Iterator[Change]:
 
 
 def made(facts: Facts) -> Iterator[Child[ObjectStoreSpec]]:
-    """The CephObjectStores that we have made. The notes in their pools say so."""
+    """Yield a CephObjectStore for each store that we created, based on the pools' owner tags."""
     if facts.cluster is None:
         return
     pool = PoolSpec(replicated=Replicated(size=1))

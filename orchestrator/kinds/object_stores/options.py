@@ -1,7 +1,8 @@
-"""The options for the gateways of a store.
+"""The Ceph options for the gateways of an object store.
 
-On hosts, all of them are in ceph.conf. In Kubernetes, as in Rook, some are arguments of the
-gateways, and the others are in the mons' store, where a change needs no restart.
+On hosts, all options are in ceph.conf. In Kubernetes, as in Rook, an option is either a
+command-line argument or an entry in the mon config database. A change in the database needs no
+restart.
 """
 
 from collections.abc import Iterator, Mapping
@@ -11,18 +12,18 @@ from orchestrator.model.names import ObjectKey
 
 FRONTENDS = "rgw_frontends"
 SERVING_CERTIFICATE = "service.beta.openshift.io/serving-cert-secret-name"
-"""With this annotation of a Service, OpenShift makes a Secret with a certificate for it."""
+"""If a Service has this annotation, OpenShift creates a Secret with a certificate for it."""
 
 _RECORDED = {
     "rgw_enable_usage_log": "true",
     "rgw_log_nonexistent_bucket": "true",
     "rgw_log_object_name_utc": "true",
 }
-"""What Rook always sets for its gateways."""
+"""The logging options that Rook always sets for its gateways."""
 
 
 def of(store: str, spec: ObjectStoreSpec) -> dict[str, str]:
-    """The options on hosts, and their values. Values from the manifest win over our own."""
+    """The ceph.conf options for gateways on hosts. The manifest overrides our defaults."""
     gateway = spec.gateway
     given = _named({**gateway.rgw_config, **gateway.rgw_command_flags})
     frontends = {FRONTENDS: f"beast port={gateway.port}"}
@@ -30,7 +31,7 @@ def of(store: str, spec: ObjectStoreSpec) -> dict[str, str]:
 
 
 def arguments(store: ObjectKey, spec: ObjectStoreSpec) -> dict[str, str]:
-    """The options that are arguments of the gateways in Kubernetes."""
+    """The options that gateways in Kubernetes get as command-line arguments."""
     names = list(_names(spec))
     if names:
         names.append(service(store))
@@ -38,12 +39,12 @@ def arguments(store: ObjectKey, spec: ObjectStoreSpec) -> dict[str, str]:
 
 
 def live(spec: ObjectStoreSpec) -> dict[str, str]:
-    """The options that are in the mons' store for the gateways in Kubernetes."""
+    """The options that gateways in Kubernetes read from the mon config database."""
     return {**_RECORDED, **dict(_swift(spec)), **_named(spec.gateway.rgw_config)}
 
 
 def service(store: ObjectKey) -> str:
-    """The name by which pods reach a store."""
+    """The DNS name of the store's Service inside Kubernetes."""
     return f"rook-ceph-rgw-{store.name}.{store.namespace}.svc"
 
 
@@ -54,7 +55,7 @@ def certificate(spec: ObjectStoreSpec) -> str:
 
 
 def probed_path(spec: ObjectStoreSpec) -> str:
-    """The path at which a gateway answers everybody. Empty if it has no such path."""
+    """The URL path for health probes, which needs no authentication. Empty if there is none."""
     served = spec.protocols.enable_apis
     if not served or "s3" in served:
         return "/"
@@ -63,7 +64,7 @@ def probed_path(spec: ObjectStoreSpec) -> str:
 
 
 def _named(given: Mapping[str, str]) -> dict[str, str]:
-    """Options with their names in Ceph's own form, such as `rgw_enable_apis`."""
+    """Normalize the option names in `given`: `rgw-enable-apis` becomes `rgw_enable_apis`."""
     return {name.replace("-", "_").replace(" ", "_"): value for name, value in given.items()}
 
 

@@ -50,7 +50,7 @@ def usable(wanted: Objects, facts: Facts) -> Mapping[str, bool]:
 def _judged(
     children: list[Child[ObjectStoreSpec]], wanted: Objects, facts: Facts
 ) -> Iterator["_Store"]:
-    """Compares each CephObjectStore with what exists of it.
+    """Compares each CephObjectStore with its current state in the cluster.
 
     Two gateways on one host need different ports. So each comparison also gets the hosts on which
     other stores use the same port.
@@ -73,18 +73,18 @@ def _judged(
 
 
 def _has_root(facts: Facts) -> bool:
-    """Whether the pool that all stores share exists.
+    """Whether the shared pool `.rgw.root` exists.
 
-    Other stores may use this pool, so it is not changed.
+    If it exists, the plan does not change it, because other stores may use it.
     """
     there = (facts.cluster.pools or ()) if facts.cluster else ()
     return any(pool.name == ROOT and APPLICATION in pool.applications for pool in there)
 
 
 class _Store:
-    """Compares a CephObjectStore with what exists of it.
+    """Compares a CephObjectStore with its current state in the cluster.
 
-    If `root` is true, the plan for this store includes the pool that all stores share.
+    If `root` is true, the plan for this store includes the shared pool `.rgw.root`.
     """
 
     def __init__(
@@ -129,7 +129,7 @@ class _Store:
             yield from self.gateways.shortfall()
 
     def _missing_pools(self) -> list[str]:
-        """The pools that the store lacks, because the manifest does not describe them."""
+        """The pools that the store needs, but that neither exist nor are in the manifest."""
         there = (
             {pool.name for pool in (self._facts.cluster.pools or ())}
             if self._facts.cluster
@@ -159,7 +159,7 @@ class _Store:
 
     @property
     def entry(self) -> dict[str, Any]:
-        """The store as the module `ceph_object_store` reads it."""
+        """The store as input for the Ansible module `ceph_object_store`."""
         entry = {"name": self.name, "pools": [ROOT, *names(self.name)]}
         return {**entry, "default": True} if self.spec.default_realm else entry
 
@@ -170,7 +170,7 @@ def names(store: str) -> list[str]:
 
 
 def described(store: str, spec: ObjectStoreSpec) -> list[str]:
-    """The names of the pools that only this store uses, and that its manifest describes."""
+    """The names of the pools that `spec` describes, without the shared pool `.rgw.root`."""
     return [pool.name for pool in _pools(store, spec, root=False)]
 
 
@@ -187,9 +187,9 @@ def _pools(store: str, spec: ObjectStoreSpec, *, root: bool) -> Iterator[WantedP
 
 
 def _roles(due: list[_Store]) -> Mapping[str, Mapping[str, Any]]:
-    """The roles that run, in this order, with their variables.
+    """The Ansible roles to run, in order, with their variables.
 
-    The pools come first, because `radosgw-admin` would make missing pools with its own settings.
+    The pools come first, because `radosgw-admin` would create missing pools with its own settings.
     """
     stored = [
         pool for one in due for pool in one.stored.roles.get(pools.ROLE, {}).get(pools.VARIABLE, ())

@@ -23,13 +23,13 @@ RGW = DaemonType.RGW
 
 
 def daemon_id(store: str) -> str:
-    """The id of a store's gateways in Ceph. As in Rook, it has dots where the name has dashes."""
+    """The Ceph id of a store's gateways, as in Rook: `my-store` becomes `my.store.a`."""
     return f"{store.replace('-', '.')}.a"
 
 
 @dataclass(frozen=True, kw_only=True)
 class PodGateways:
-    """The gateways of one store. It can be used in place of `Gateways`, which is for hosts."""
+    """Plans the gateways of one store in Kubernetes. `Gateways` is the equivalent for hosts."""
 
     child: Child[ObjectStoreSpec]
     facts: Facts
@@ -46,7 +46,7 @@ class PodGateways:
 
     @property
     def lacking(self) -> int:
-        """How many gateways are missing. This is 0 if the store can be used, because one runs."""
+        """The full gateway count while the Deployment waits for its first running pod, else 0."""
         return self.count if any(self.shortfall()) else 0
 
     @property
@@ -71,7 +71,7 @@ class PodGateways:
 
     @cached_property
     def settings(self) -> tuple[tuple[str, str, str], ...]:
-        """The options that must still be set in the mons, each with its section, name and value."""
+        """The options to set in the mon config database, each as (section, name, value)."""
         section = RGW.about.entity(self._id)
         config = self.facts.cluster.config if self.facts.cluster else ()
         known = {one.name: one.value for one in config if one.section == section and not one.mask}
@@ -82,7 +82,7 @@ class PodGateways:
         )
 
     def entry(self, name: str) -> dict[str, Any]:
-        """The gateways as the role `rgw` reads them."""
+        """The gateways as input for the Ansible role `rgw`."""
         owner = pod_daemons.owner(self.child, self.spec.gateway, self.count - 1)
         probes = self.spec.health_check.model_dump(mode="json", by_alias=True, exclude_unset=True)
         pods = {**owner, "settings": {**owner["settings"], **probes}, "gateway": self._gateway()}
@@ -107,7 +107,7 @@ class PodGateways:
         return {"id": name}
 
     def shortfall(self) -> Iterator[Reason]:
-        """Why nobody can use the store yet: its gateways are there, and none of them runs."""
+        """Yield a reason to wait if the gateways' Deployment exists but no pod runs yet."""
         if self.present and not self.work and self.present[0].running_seconds < 0:
             text = f"object store {self.child.key.name} waits for its first gateway: "
             text += f"kubectl get pods -l rgw={self.child.key.name}"

@@ -1,6 +1,6 @@
 """Plans what must be removed from Ceph after a CephObjectStore was deleted.
 
-These are the store's gateways, its realm and zone, and its pools.
+The plan removes the store's gateways, its realm and zone, and its pools.
 """
 
 from orchestrator.kinds.object_stores import host_removal, planning
@@ -16,8 +16,8 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
     """The plan that removes a deleted CephObjectStore.
 
-    The hosts refuse to remove a store that has buckets. Pools that the manifest does not describe
-    were there before, so they stay.
+    The Ansible role refuses to remove a store that has buckets. A pool is not removed if the
+    manifest does not describe it, because that pool existed before the store.
     """
     store, spec, cluster = child.key.name, child.spec, facts.cluster
     if cluster is None or cluster.pools is None:
@@ -46,7 +46,10 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
 
 
 def _elsewhere(store: str) -> Reason:
-    """Rook made this store. Its buckets are in pools or in a zone that we do not look into."""
+    """The reason not to delete a store that uses `spec.zone` or `spec.sharedPools`.
+
+    Only Rook creates stores with these fields. We cannot check whether they still have buckets.
+    """
     text = (
         f"object store {store}: spec.zone and spec.sharedPools are not built yet, so nobody knows "
         "whether it still has buckets, and it stays; delete it with Rook or with Ceph's commands"
@@ -55,7 +58,7 @@ def _elsewhere(store: str) -> Reason:
 
 
 def _left(store: str, pools: list[str], cluster: Cluster) -> bool:
-    """Whether something of the store still exists. The user of its gateways is removed last."""
+    """Whether any of `pools` or the gateways' Ceph user still exists. The user is removed last."""
     user = RGW.about.entity(daemon_id(store))
     there = {pool.name for pool in cluster.pools or ()}
     return any(one.entity == user for one in cluster.auth) or not there.isdisjoint(pools)

@@ -10,7 +10,7 @@ from orchestrator.model.objects import Child
 
 
 def fields(child: Child[ObjectStoreSpec], facts: Facts) -> Mapping[str, Any]:
-    """The endpoints, and what `kubectl scale` and autoscalers need."""
+    """The store's status fields: endpoints, and replicas and selector for the scale subresource."""
     del facts
     plain, secure = endpoints(child)
     told = {"endpoint": plain, "secureEndpoint": secure}
@@ -23,10 +23,10 @@ def fields(child: Child[ObjectStoreSpec], facts: Facts) -> Mapping[str, Any]:
 
 
 def endpoints(child: Child[ObjectStoreSpec]) -> tuple[list[str], list[str]]:
-    """The URLs of a store: first all URLs without TLS, then all URLs with TLS.
+    """Return two lists: the store's HTTP URLs and its HTTPS URLs.
 
-    If the manifest has an `advertiseEndpoint`, it is the first URL of its list. The gateways of an
-    external store are elsewhere, and its manifest names them.
+    An `advertiseEndpoint` comes first in its list. For an external store, the addresses come from
+    `externalRgwEndpoints`.
     """
     gateway = child.spec.gateway
     others = [one.hostname or one.ip for one in gateway.external_rgw_endpoints]
@@ -46,7 +46,7 @@ def _in_url(address: str) -> str:
 
 
 def is_external(spec: ObjectStoreSpec) -> bool:
-    """Whether the store is elsewhere, so that only its status has to tell how to reach it."""
+    """Whether the gateways run outside this cluster. If so, we only report their URLs."""
     return bool(spec.gateway.external_rgw_endpoints)
 
 

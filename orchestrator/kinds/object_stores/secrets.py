@@ -1,4 +1,4 @@
-"""Plans the Secret of a CephObjectStoreUser: its name and its content are those of Rook."""
+"""Plans the Secret of a CephObjectStoreUser. It has the same name and content as in Rook."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -20,7 +20,10 @@ def name_of(user: Child[ObjectStoreUserSpec]) -> str:
 def work(
     user: Child[ObjectStoreUserSpec], store: Child[ObjectStoreSpec], facts: Facts, *, renewed: bool
 ) -> Work:
-    """The changes of the Secret. `renewed` says that the user is made or changed in this run."""
+    """Plan the changes to the Secret of `user`.
+
+    `renewed` is true if this run creates or changes the user.
+    """
     if not facts.in_kubernetes:
         return Work()
     name, certificate = user.key.name, options.certificate(store.spec)
@@ -41,7 +44,7 @@ def work(
 
 
 def endpoint(store: Child[ObjectStoreSpec]) -> str:
-    """The URL for applications: the advertised one, or else one with TLS if there is one."""
+    """The store's URL for applications. Prefers `advertiseEndpoint`, then HTTPS, then HTTP."""
     plain, secure = reported.endpoints(store)
     told = store.spec.hosting and store.spec.hosting.advertise_endpoint
     ordered = (*plain, *secure) if told and not told.use_tls else (*secure, *plain)

@@ -22,7 +22,7 @@ PlacementName = Annotated[
     ),
 ]
 LONGEST_NAME = 38
-"""Rook refuses longer names, because it makes names of Kubernetes' objects from them."""
+"""Rook refuses longer store names, because they become part of the names of Kubernetes objects."""
 
 
 class SecretValue(KubeObject):

@@ -1,6 +1,6 @@
 """The fields of a CephObjectStore's status, as Rook defines them.
 
-The schema in the CRD is made from them.
+The status schema in the CRD is generated from these models.
 """
 
 from collections.abc import Mapping
@@ -33,7 +33,7 @@ class ObjectStoreStatus(Section):
 
 
 class SeenKey(Section):
-    """A Secret with a key of the user."""
+    """A reference to a Secret that holds an S3 key of the user."""
 
     name: str = ""
     namespace: str = ""

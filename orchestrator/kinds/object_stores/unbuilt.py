@@ -1,7 +1,7 @@
-"""Finds fields of a CephObjectStore that have no effect yet.
+"""Finds fields of a CephObjectStore that are not implemented yet.
 
-Some of these fields are only ignored. With others, the store is not made, because it would not do
-what the manifest says.
+`left_out` reports the fields that are ignored. `refused` reports the fields that block the store,
+because it would not work as the manifest says.
 """
 
 from collections.abc import Iterator
@@ -12,7 +12,7 @@ from orchestrator.model.plan import Reason
 
 
 def refused(store: str, spec: ObjectStoreSpec, *, pods: bool = False) -> Iterator[Reason]:
-    """Why the store is not made: it has fields that do not work yet, or its name is too long."""
+    """Yield the reasons not to create the store, such as unimplemented fields or a long name."""
     gateway, security = spec.gateway, spec.security
     fields = {
         "zone": spec.zone.name,
@@ -34,7 +34,7 @@ def refused(store: str, spec: ObjectStoreSpec, *, pods: bool = False) -> Iterato
 
 
 def shares_pools(spec: ObjectStoreSpec) -> bool:
-    """Whether the store keeps its data in pools that are not its own."""
+    """Whether the store uses `sharedPools` instead of its own pools."""
     shared = spec.shared_pools
     return bool(shared.metadata_pool_name or shared.data_pool_name or shared.pool_placements)
 
@@ -53,7 +53,7 @@ def _impossible_in_pods(store: str, spec: ObjectStoreSpec) -> Iterator[Reason]:
 
 
 def left_out(store: str, spec: ObjectStoreSpec, *, pods: bool = False) -> Iterator[Reason]:
-    """Tells which fields of the manifest are ignored when the store is made."""
+    """Report the fields of `spec` that are ignored because they are not implemented yet."""
     gateway = spec.gateway
     fields = {
         "auth.keystone": spec.auth.keystone,

@@ -1,4 +1,4 @@
-"""Plans the removal of a CephObjectStoreUser: its user in the object store."""
+"""Plans the removal of the RGW user of a deleted CephObjectStoreUser."""
 
 from collections.abc import Iterator
 
@@ -11,9 +11,10 @@ from orchestrator.model.plan import Action, Change, ObjectPlan
 
 
 def plan(child: Child[ObjectStoreUserSpec], facts: Facts) -> ObjectPlan:
-    """The plan that removes the user.
+    """The plan that removes the user from the object store.
 
-    The hosts refuse to remove a user who has buckets. A user whose store is gone is gone too.
+    The Ansible role refuses to remove a user who has buckets. The plan is empty if the store no
+    longer exists.
     """
     cluster = facts.cluster
     if cluster is None or cluster.made is None or cluster.pools is None:
@@ -31,12 +32,12 @@ def plan(child: Child[ObjectStoreUserSpec], facts: Facts) -> ObjectPlan:
 
 
 def called(child: Child[ObjectStoreUserSpec]) -> str:
-    """The name of the user with that of its store, because others may have such a user."""
+    """Return `<store>/<user>`. A user's name is unique only within its object store."""
     return users.name_of(child).removeprefix(f"{users.KIND}/")
 
 
 def made(facts: Facts) -> Iterator[Child[ObjectStoreUserSpec]]:
-    """The CephObjectStoreUsers that we have made."""
+    """Yield a CephObjectStoreUser for each RGW user that we created."""
     for name in users.made(facts.cluster) if facts.cluster else ():
         store, _, user = name.removeprefix(f"{users.KIND}/").partition("/")
         key = ObjectKey(users.KIND, facts.namespace, user)

@@ -1,4 +1,4 @@
-"""The fields of a CephObjectStoreUser: what a user of an object store may do, and how much."""
+"""The fields of a CephObjectStoreUser: the permissions and quotas of an RGW user."""
 
 from typing import Annotated, Literal
 
@@ -20,7 +20,7 @@ AccountName = Annotated[
 
 
 class Capabilities(Section):
-    """Rights to administer the store. Each field is a part of the store, such as `buckets`."""
+    """The admin caps of an RGW user. Each field is a cap type, such as `buckets`."""
 
     accounts: Right = None
     amz_cache: Right = Field(default=None, alias="amz-cache")
@@ -43,10 +43,9 @@ class Capabilities(Section):
 
 
 class UserQuotas(Section):
-    """Limits for one user.
+    """The quotas of one RGW user.
 
-    Without `max_buckets`, the user may have 1000 buckets. If another field is missing, there is no
-    limit of that kind.
+    `max_buckets` defaults to 1000. `max_objects` and `max_size` default to no limit.
     """
 
     max_buckets: int | None = None

@@ -1,4 +1,4 @@
-"""Plans the work for CephObjectStoreUsers. A user is made once its object store exists."""
+"""Plans the work for CephObjectStoreUsers. Each user waits for its object store."""
 
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -55,7 +55,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 def _variables(
     due: list[Child[ObjectStoreUserSpec]], work: list[tuple[Child[ObjectStoreUserSpec], Work]]
 ) -> dict[str, Any]:
-    """The users that are made or changed, and the Secrets that get the keys of users."""
+    """The variables for the role `object_users`: the users and the Secrets to create or update."""
     entries = [entry for _, one in work for entry in one.entries]
     shown = [{"name": user.key.name, "store": user.spec.store} for user, one in work if one.entries]
     return {
@@ -65,10 +65,9 @@ def _variables(
 
 
 def made(cluster: Cluster) -> dict[str, str]:
-    """The records of users that we have made.
+    """The records of the RGW users that we created, by `<kind>/<store>/<user>`.
 
-    Users are stored in a pool of their store. If this pool was deleted, its users are gone, so
-    their records are left out.
+    A user is left out if the pool `<store>.rgw.meta` was deleted, because that pool held the user.
     """
     pools = {pool.name: pool.id for pool in cluster.pools or ()}
     found = {}
@@ -127,7 +126,7 @@ def _is_allowed(child: Child[ObjectStoreUserSpec], store: Child[ObjectStoreSpec]
 
 
 def entry(child: Child[ObjectStoreUserSpec]) -> dict[str, Any]:
-    """The user as the module `ceph_object_user` reads it."""
+    """The user as input for the Ansible module `ceph_object_user`."""
     spec, quotas = child.spec, child.spec.quotas
     caps = spec.capabilities.model_dump(by_alias=True, exclude_none=True)
     size, objects = quotas.max_size, quotas.max_objects

@@ -33,7 +33,7 @@ def of(
 
 
 def noted(name: str, owner: str, found: Pool) -> Iterator[Change]:
-    """The change of our note about a pool, which says whether the pool outlives its object."""
+    """Yield a change if the pool's owner tag has an outdated preserve-on-delete flag."""
     if owners.differs(owner, found):
         reason = "the manifest says something else about what stays after a deletion"
         yield Change(action=Action.SET, subject=f"our note about pool {name}", reason=reason)
@@ -60,7 +60,7 @@ def _described(spec: PoolSpec) -> str:
 
 
 def _size(spec: PoolSpec, found: Pool) -> Iterator[tuple[str, str]]:
-    """The change to another number of copies, and how much data is copied or removed for it."""
+    """Yield the change of the replica count, with the amount of data that it copies or frees."""
     wanted = spec.replicated.size
     if spec.is_erasure_coded or found.erasure_coded or wanted == found.size:
         return
@@ -95,7 +95,7 @@ def _rule_of(pool: Pool, cluster: Cluster | None) -> CrushRule | None:
 def _follows(spec: PoolSpec, rule: CrushRule | None) -> bool:
     """Whether a CRUSH rule does what the manifest asks for.
 
-    This is also true if the rule is unknown, so that the pool keeps its rule.
+    Also true if `rule` is None (unknown), so that the pool's rule is not replaced.
     """
     if rule is None:
         return True
@@ -107,9 +107,9 @@ def _follows(spec: PoolSpec, rule: CrushRule | None) -> bool:
 
 
 def parameters(spec: PoolSpec) -> Mapping[str, str]:
-    """The parameters of the pool: those in the map `parameters`, and those in older fields.
+    """Merge `spec.parameters` with the older fields `targetSizeRatio` and `compressionMode`.
 
-    If both have a value, the map wins.
+    `spec.parameters` takes precedence.
     """
     ratio, mode = spec.replicated.target_size_ratio, spec.compression_mode
     older = {"target_size_ratio": f"{ratio:g}" if ratio else "", "compression_mode": mode}
@@ -131,9 +131,9 @@ def _application(application: str, found: Pool) -> Iterator[tuple[str, str]]:
 
 
 def _limits(spec: PoolSpec, found: Pool) -> Iterator[tuple[str, str]]:
-    """The changes to the limits of the pool.
+    """Yield the changes to the pool's quotas.
 
-    If the manifest has no limit, the pool keeps its present limit. The value 0 removes the limit.
+    If the manifest omits a quota, that quota is not changed. The value 0 removes the quota.
     """
     most = most_bytes(spec)
     if most is not None and most != found.max_bytes:
@@ -158,7 +158,7 @@ def _number(objects: int) -> str:
 
 
 def kept(name: str, spec: PoolSpec, found: Pool, cluster: Cluster) -> Iterator[Reason]:
-    """Tells what stays the same in an existing pool, although the manifest differs."""
+    """Report the differences between `spec` and the existing pool that will not be applied."""
     if spec.is_erasure_coded != found.erasure_coded:
         now = "chunks" if found.erasure_coded else "whole copies"
         yield _differs(name, f"it has {now}, and that of an existing pool never changes")
@@ -181,7 +181,7 @@ def _differs(name: str, why: str) -> Reason:
 
 
 def left_out(name: str, spec: PoolSpec) -> Iterator[Reason]:
-    """Tells that mirroring has no effect yet. The pool is made without it."""
+    """Yield a notice if `spec` enables mirroring, which is not implemented yet and is ignored."""
     if spec.mirroring.enabled:
         text = f"pool {name} is made without spec.mirroring, which has no effect yet"
         yield Reason(code="PoolIncomplete", message=text)

@@ -1,7 +1,8 @@
-"""The steps of CRUSH rules that Ceph cannot make from a few arguments.
+"""Builds the CRUSH rule steps for pools with `hybridStorage` or `replicasPerFailureDomain`.
 
-They are the same as Rook's, in the words of a CRUSH map as text. All other pools have a simple
-rule, which spreads copies over failure domains of one type.
+No Ceph command can generate these rules. The steps are the same as in Rook, and use the syntax of a
+decompiled CRUSH map. All other pools have a simple rule, which spreads replicas over failure
+domains of one type.
 """
 
 from orchestrator.kinds.pools.spec import PoolSpec
@@ -38,7 +39,7 @@ def of(spec: PoolSpec) -> tuple[str, ...]:
 
 
 def mark(spec: PoolSpec) -> str:
-    """A part of the name of such a rule. It is empty for a simple rule."""
+    """The name suffix of a custom CRUSH rule, such as `ssd-hdd`. Empty for a simple rule."""
     copies = spec.replicated
     if copies.hybrid_storage:
         hybrid = copies.hybrid_storage

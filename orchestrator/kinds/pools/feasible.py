@@ -1,4 +1,7 @@
-"""Finds pools that Ceph would accept, although there are too few places for their copies."""
+"""Checks that the cluster has enough failure domains and OSDs for a pool.
+
+Ceph itself accepts a pool even if there are too few failure domains for its replicas.
+"""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -22,13 +25,13 @@ Reasons = tuple[Reason, ...]
 def judged(
     name: str, spec: PoolSpec, found: Pool | None, cluster: Cluster
 ) -> tuple[Reasons, Reasons]:
-    """Two lists: why the pool cannot be used at all, and why it can be used with fewer copies."""
+    """Return two tuples of reasons: why the pool cannot work, and why it would be undersized."""
     never, late = zip(*(_judged(name, part, found, cluster) for part in _parts(spec)), strict=True)
     return tuple(dict.fromkeys(chain(*never))), tuple(dict.fromkeys(chain(*late)))
 
 
 def _parts(spec: PoolSpec) -> Iterator[PoolSpec]:
-    """The pool itself. If its copies are on disks of two classes, these are two parts."""
+    """Yield one spec per device class for a pool with `hybridStorage`. Otherwise yield `spec`."""
     hybrid, size = spec.replicated.hybrid_storage, spec.replicated.size
     if hybrid is None:
         yield spec
@@ -46,7 +49,7 @@ def _judged(
     name: str, spec: PoolSpec, found: Pool | None, cluster: Cluster
 ) -> tuple[Reasons, Reasons]:
     if not cluster.crush_hosts:
-        return (), ()  # Ceph did not tell where its OSDs are
+        return (), ()  # Ceph did not report where its OSDs are
     domains = _domains(spec, cluster)
     wanted, least = _places(spec)
     disks = f" with OSDs of the class {spec.device_class}" if spec.device_class else " with OSDs"
@@ -70,7 +73,7 @@ def _judged(
 
 
 def _places(spec: PoolSpec) -> tuple[int, int]:
-    """How many failure domains a pool needs for all copies, and how many to work at all."""
+    """Return two counts of failure domains: for full redundancy, and the minimum for I/O."""
     if spec.is_erasure_coded:
         coded = spec.erasure_coded
         each = coded.crush_osds_per_failure_domain or 1
@@ -82,9 +85,10 @@ def _places(spec: PoolSpec) -> tuple[int, int]:
 
 
 def _domains(spec: PoolSpec, cluster: Cluster) -> frozenset[str]:
-    """The failure domains that have an OSD which the pool may use.
+    """The names of the failure domains that have usable OSDs for the pool.
 
-    If each of them gets several copies, it needs as many smaller failure domains.
+    With `replicasPerFailureDomain: N`, a failure domain counts only if it has at least N sub
+    failure domains.
     """
     each = spec.replicated.replicas_per_failure_domain or 1
     below = spec.replicated.sub_failure_domain if each > 1 else OSD

@@ -48,7 +48,7 @@ class NamespaceStatus(Section):
 
 
 def _name(spec: NamespaceSpec) -> Iterator[Finding]:
-    """Refuses a name with which `rbd` could not tell pool, namespace and image apart."""
+    """Refuses a name with `/` or `@`, because `rbd` uses these characters as separators."""
     if spec.name != IMPLICIT and set(spec.name) & set("/@"):
         yield Finding(("name",), "must not have / or @", "use another name", spec.name)
 

@@ -1,7 +1,7 @@
-"""Plans the work for CephBlockPoolRadosNamespaces. A namespace is made once its pool exists.
+"""Plans the work for CephBlockPoolRadosNamespaces. Each RADOS namespace waits for its pool.
 
-Namespaces are stored in their pool, and only `rbd` can list them. So the mons store a record of
-each namespace that we have made, and a look at the cluster need not read pools.
+We store a record in the mons for each namespace that we create. With these records we can gather
+facts without `rbd`, which must read a pool to list its namespaces.
 """
 
 from collections.abc import Iterator
@@ -51,9 +51,10 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
-    """The plan that removes the namespace of a deleted object.
+    """The plan that removes the RADOS namespace of a deleted CephBlockPoolRadosNamespace.
 
-    The hosts refuse to remove a namespace that still has images or trash.
+    The Ansible role refuses to remove a namespace that still has images or trash, unless the
+    deletion is forced.
     """
     cluster = facts.cluster
     if cluster is None or None in (cluster.made, cluster.pools):
@@ -75,33 +76,33 @@ def place_of(child: Child[NamespaceSpec]) -> tuple[str, str]:
 
 
 def called(child: Child[NamespaceSpec]) -> str:
-    """The name of the namespace with that of its pool, because others may have such a namespace."""
+    """Return `<pool>/<namespace>`. A RADOS namespace's name is unique only within its pool."""
     return "/".join(place_of(child))
 
 
 def made(facts: Facts) -> Iterator[Child[NamespaceSpec]]:
-    """The CephBlockPoolRadosNamespaces whose namespaces we have made."""
+    """Yield a CephBlockPoolRadosNamespace for each RADOS namespace that we created."""
     for pool, name in sorted(_there(facts.cluster)) if facts.cluster else ():
         key = ObjectKey(KIND, facts.namespace, name)
         yield Child(key=key, spec=NamespaceSpec(block_pool_name=pool))
 
 
 def profile(child: Child[NamespaceSpec]) -> ClientProfile:
-    """How CSI drivers reach the namespace."""
+    """The ClientProfile with which CSI drivers access the RADOS namespace."""
     pool, name = place_of(child)
     own = child.key.namespace
     return client_profiles.of_rados_namespace(own, pool, name, chosen=child.spec.cluster_id)
 
 
 def _is_named(child: Child[NamespaceSpec]) -> bool:
-    """Whether Ceph must know the namespace. The unnamed part of a pool is always there."""
+    """Whether `child` is a named RADOS namespace. The unnamed default namespace always exists."""
     return child.spec.name != client_profiles.IMPLICIT
 
 
 def _there(cluster: Cluster) -> frozenset[tuple[str, str]]:
-    """The pools and names of the namespaces that we have made.
+    """The RADOS namespaces that we created, each as (pool, name).
 
-    If a pool was deleted, its namespaces are gone, so their records are left out.
+    Namespaces of a deleted pool are left out, because they were deleted with it.
     """
     ids = {pool.name: str(pool.id) for pool in cluster.pools or ()}
     places = (
@@ -131,7 +132,7 @@ def _blocked(child: Child[NamespaceSpec], wanted: Objects, facts: Facts) -> Iter
 
 
 def _is_blocked(parent: Child[BlockPoolSpec], wanted: Objects, facts: Facts) -> bool:
-    """Whether the pool cannot be made now."""
+    """Whether something blocks the creation of the pool `parent`."""
     return bool(planning.plan(replace(wanted, children=(parent,)), facts).blocked)
 
 

@@ -1,7 +1,7 @@
-"""Notes in each pool that we make for which object it was made.
+"""Owner tags of pools. A tag names the resource for which we created the pool.
 
-The note is a value in the pool's application, so it is gone together with the pool. Pools without a
-note may be somebody else's: the command line never offers to delete them.
+The tag is stored in the pool's application metadata, so it is deleted with the pool. A pool without
+a tag may belong to somebody else, so the command line never offers to delete it.
 """
 
 from collections.abc import Iterator
@@ -12,23 +12,26 @@ _STAYS = "=stays"
 
 
 def note(kind: str, name: str, *, stays: bool = False) -> str:
-    """The text of the note. With `stays`, the pool must outlive its object."""
+    """Build an owner tag, such as `CephFilesystem=files`.
+
+    With `stays`, the tag also says to preserve the pool when its owner is deleted.
+    """
     return f"{kind}={name}{_STAYS if stays else ''}"
 
 
 def pools_of(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
-    """The pools that were made for this object."""
+    """The pools that we created for the resource with this `kind` and `name`."""
     return tuple(pool for pool in cluster.pools or () if _read(pool)[:2] == (kind, name))
 
 
 def names(kind: str, cluster: Cluster) -> Iterator[str]:
-    """The objects of this kind for which there are pools."""
+    """The names of the resources of `kind` that own at least one pool."""
     found = (_read(pool) for pool in cluster.pools or ())
     yield from dict.fromkeys(name for owner, name, _ in found if owner == kind)
 
 
 def stay(pools: tuple[Pool, ...]) -> bool:
-    """Whether the pools must outlive their object."""
+    """Whether `pools` must be preserved when the resource that owns them is deleted."""
     return any(_read(pool)[2] for pool in pools)
 
 
@@ -38,9 +41,9 @@ def _read(pool: Pool) -> tuple[str, str, bool]:
 
 
 def differs(wanted: str, found: Pool) -> bool:
-    """Whether the note names the same object, and says something else about it.
+    """Whether the pool's owner tag differs from `wanted` only in the preserve-on-delete flag.
 
-    A pool without a note, or with that of another object, keeps what it has.
+    False if the pool has no tag or has another owner. We never change the tag in those cases.
     """
     same = found.owner and found.owner.removesuffix(_STAYS) == wanted.removesuffix(_STAYS)
     return bool(same) and found.owner != wanted

@@ -1,6 +1,6 @@
-"""Plans which pools must be made or changed.
+"""Plans which pools must be created or changed.
 
-A pool that could never work is refused here, because Ceph would accept it.
+The plan refuses a pool that could never work, because Ceph itself does not check this.
 """
 
 from dataclasses import dataclass
@@ -32,8 +32,8 @@ class WantedPool:
     """A pool that a manifest asks for.
 
     `name` is its name in Ceph. `application` says what uses the pool, such as `rbd`. `owner` is the
-    note for which object the pool is made. `statistics` turns those of its images on or off; None
-    leaves them as they are.
+    tag that names the owning resource. `statistics` turns per-image RBD statistics on or off; None
+    means no change.
     """
 
     name: str
@@ -68,7 +68,7 @@ def _wanted(child: Child[BlockPoolSpec], cluster: Cluster | None) -> WantedPool:
 def of(wanted: list[WantedPool], cluster: Cluster | None) -> ObjectPlan:
     """The plan for the pools in `wanted`, which may also belong to a filesystem or an object store.
 
-    If `cluster` is None, the cluster is new, and all pools must be made.
+    If `cluster` is None, the cluster is new, and all pools must be created.
     """
     if cluster is not None and cluster.pools is None:
         return ObjectPlan(blocked=(UNKNOWN,))
@@ -86,7 +86,7 @@ def of(wanted: list[WantedPool], cluster: Cluster | None) -> ObjectPlan:
 
 
 class _Judged:
-    """Compares a wanted pool with the pool of this name in Ceph, if there is one."""
+    """Compares a wanted pool with the pool of the same name in Ceph, if it exists."""
 
     def __init__(self, wanted: WantedPool, found: Pool | None, cluster: Cluster | None) -> None:
         self.wanted = wanted
@@ -108,7 +108,7 @@ class _Judged:
 
 
 def entry(wanted: WantedPool) -> dict[str, Any]:
-    """The pool as the module `ceph_pool` reads it.
+    """The pool as input for the Ansible module `ceph_pool`.
 
     Values that are the same as the module's defaults are left out.
     """

@@ -1,6 +1,6 @@
 """Plans what must be removed from Ceph after a CephBlockPool was deleted.
 
-These are its pool, its CRUSH rule and its profile.
+The plan removes the pool, its CRUSH rule and its erasure code profile.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -16,15 +16,17 @@ from orchestrator.model.plan import Action, Change, ObjectPlan
 
 VARIABLE = "pools_removed"
 FORCED = "rook.io/force-deletion"
-"""With this annotation on a deleted object, its images are deleted too, as in Rook."""
+"""If a deleted resource has this annotation, its RBD images are deleted too, as in Rook."""
 
 
 def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
     """The plan that removes the pool of a deleted CephBlockPool.
 
-    The hosts refuse to remove a pool that still has images, snapshots or trash. Ceph's own pools,
-    such as `.mgr`, always stay. Ceph and its gateways store their state there, and several
-    CephBlockPools may name the same pool.
+    The Ansible role refuses to remove a pool that still has images, snapshots or trash, unless the
+    deletion is forced.
+
+    Built-in pools such as `.mgr` are never removed. They hold the state of Ceph and its gateways,
+    and several CephBlockPools may name the same built-in pool.
     """
     if child.spec.name:
         return ObjectPlan()
@@ -41,18 +43,21 @@ def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
 
 
 def is_forced(child: Child[Any], facts: Facts) -> bool:
-    """Whether the images are deleted too. On hosts, nothing that has images is ever deleted."""
+    """Whether deleting `child` also deletes its RBD images. Always false outside Kubernetes."""
     return facts.in_kubernetes and child.annotations.get(FORCED) == "true"
 
 
 def lost(names: Collection[str], cluster: Cluster) -> str:
-    """Says how much data is lost with these pools."""
+    """A message that says how much data is lost if the pools `names` are deleted."""
     stored = sum(pool.stored for pool in cluster.pools or () if pool.name in names)
     return f"{wording.size(stored)} of data are lost" if stored else "it has no data"
 
 
 def made(facts: Facts) -> Iterator[Child[BlockPoolSpec]]:
-    """The CephBlockPools whose pools we have made. Ceph's own pools are never deleted."""
+    """Yield a CephBlockPool for each block pool that we created.
+
+    Built-in pools such as `.mgr` are skipped, because they are never deleted.
+    """
     for name in owners.names(planning.KIND, facts.cluster) if facts.cluster else ():
         if not name.startswith("."):
             key = ObjectKey(planning.KIND, facts.namespace, name)

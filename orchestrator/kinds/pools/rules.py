@@ -17,7 +17,7 @@ _STRETCH_SIZE = 4
 
 
 def _one_way(spec: PoolSpec) -> Iterator[Finding]:
-    """Refuses a pool that has both copies and chunks, and a pool that has neither."""
+    """Requires that a pool is either replicated or erasure coded, but not both."""
     chunks = spec.is_erasure_coded or spec.erasure_coded.algorithm
     copies = spec.is_replicated or spec.replicated.target_size_ratio > 0
     if chunks and copies:
@@ -78,8 +78,8 @@ def _replicas(spec: PoolSpec) -> Iterator[Finding]:
 def _domains(spec: PoolSpec) -> Iterator[Finding]:
     """Refuses a `subFailureDomain` that is the same as `failureDomain`.
 
-    If each failure domain gets several copies, the two must always differ. Otherwise they are only
-    compared if the manifest sets both, because their defaults are the same.
+    Both fields default to `host`. So the check applies only if the manifest sets both fields, or if
+    `replicasPerFailureDomain` is above 1.
     """
     copies, below = spec.replicated, spec.replicated.sub_failure_domain
     two_steps = (copies.replicas_per_failure_domain or 1) > 1
@@ -124,10 +124,7 @@ def _own_pools(spec: BlockPoolSpec) -> Iterator[Finding]:
 
 
 def fits(spec: PoolSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
-    """Finds pools that are not possible in a stretch cluster.
-
-    There, each of the two zones with data must have two copies.
-    """
+    """In a stretch cluster, refuses a pool unless it has 4 replicas: two in each data zone."""
     if cluster.mon.stretch_cluster is None:
         return
     if spec.is_erasure_coded:
@@ -140,7 +137,7 @@ def fits(spec: PoolSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
 
 
 def _outranked(spec: PoolSpec) -> Iterator[Finding]:
-    """Finds older fields without effect, because a newer field with the same meaning is set."""
+    """Warns about an old field that a newer field overrides, as `maxSize` overrides `maxBytes`."""
     for path, parameter, value in (
         (("compressionMode",), "compression_mode", spec.compression_mode),
         (("replicated", "targetSizeRatio"), "target_size_ratio", spec.replicated.target_size_ratio),

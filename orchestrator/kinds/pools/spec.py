@@ -17,9 +17,9 @@ _INTERVAL = re.compile("[0-9]+[dhm]?")
 
 
 def _empty_means(default: str) -> AfterValidator:
-    """Replaces an empty text by the default.
+    """A validator that replaces an empty string with `default`.
 
-    Rook does so too, because Go cannot distinguish an empty text from a missing one.
+    Rook does the same, because Go cannot distinguish an empty string from a missing field.
     """
     return AfterValidator(lambda value: value or default)
 
@@ -84,7 +84,7 @@ class HybridStorage(Section):
 
 
 class Replicated(Section):
-    """How many whole copies of the data there are. If `size` is 0, the section has no effect."""
+    """The settings of a replicated pool. If `size` is 0, the section has no effect."""
 
     size: Annotated[int, Field(ge=0)]
     hybrid_storage: HybridStorage | None = None
@@ -153,7 +153,7 @@ class StatusCheck(Section):
 
 
 class PoolSpec(Section):
-    """How a pool keeps its data safe, and where."""
+    """The settings of any pool: replication or erasure coding, CRUSH placement, quotas and more."""
 
     application: str = ""
     compression_mode: Literal["none", "passive", "aggressive", "force", ""] = ""

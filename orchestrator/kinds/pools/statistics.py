@@ -1,4 +1,4 @@
-"""Decides for which pools Prometheus gets statistics of single images, as Rook does."""
+"""Decides which pools export per-image RBD statistics to Prometheus, as Rook does."""
 
 from collections.abc import Iterator
 
@@ -10,9 +10,9 @@ SECTION, OPTION = "mgr", "mgr/prometheus/rbd_stats_pools"
 
 
 def wanted(name: str, spec: PoolSpec, cluster: Cluster | None) -> bool | None:
-    """Whether the statistics of a pool must be turned on or off. None if they are right.
+    """Whether to turn the pool's RBD statistics on (True) or off (False). None for no change.
 
-    If `cephConfig` of the CephCluster sets the option, it decides alone.
+    Always None if the CephCluster sets `rbd_stats_pools` in `cephConfig`.
     """
     if cluster and OPTION in cluster.owned.settings.get(SECTION, {}):
         return None
@@ -26,7 +26,7 @@ def wanted(name: str, spec: PoolSpec, cluster: Cluster | None) -> bool | None:
 
 
 def changes(name: str, turned: bool | None) -> Iterator[Change]:  # noqa: FBT001 - three values
-    """The line of the plan for an existing pool."""
+    """Yield the change that turns a pool's RBD statistics on or off, unless `turned` is None."""
     if turned is not None:
         reason = f"Prometheus gets {'those of each image' if turned else 'none'}; no data moves"
         yield Change(action=Action.SET, subject=f"statistics of pool {name}", reason=reason)
