@@ -9,10 +9,8 @@ from tests.e2e.site import Done, Site, checked, lab_of, remove, thrown_away
 
 RELEASES = ("20", "16")
 LONG_ON_16 = (
-    "test_clients.py",
+    "test_applications.py",
     "test_config.py",
-    "test_filesystems.py",
-    "test_object_stores.py",
     "test_osd_updates.py",
     "test_passwords.py",
     "test_services.py",

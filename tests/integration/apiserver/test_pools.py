@@ -67,6 +67,17 @@ def test_a_pool_is_made_and_reported_and_an_invalid_one_harms_nobody(built: Site
     assert [event[:2] for event in built.events("good")] == [("Normal", "ReconcileSucceeded")]
 
 
+def test_a_pool_does_not_wait_for_a_long_pass_over_the_cluster(built: Site) -> None:
+    runner = built.runner()
+    runner.held.set()
+    built.apply(mgr={"count": 1})
+    eventually(runner.busy.is_set)
+    apply(built, "urgent", replicated={"size": 3})
+    eventually(lambda: is_in(built, "urgent", "Ready"))
+    assert runner.busy.is_set()
+    assert built.status()["phase"] == "Progressing"
+
+
 def test_a_pool_stays_while_it_has_a_rados_namespace(built: Site) -> None:
     apply(built, "images", replicated={"size": 3})
     eventually(lambda: is_in(built, "images", "Ready"))

@@ -1,6 +1,6 @@
 """An application that keeps objects in a store, with Amazon's own library.
 
-It is a program of its own, because it runs in the network of a node, where Services can be reached:
+It is a program of its own, so that it can run in the network of a node, where Services are:
 `s3_client.py URL BUCKET write` puts objects until it gets a line, and then reads all of them.
 `s3_client.py URL BUCKET empty` deletes them with their bucket. The keys are in the environment.
 """
@@ -22,8 +22,9 @@ def write(store: boto3.client, bucket: str) -> None:
 
 
 def _put(store: boto3.client, bucket: str) -> Iterator[tuple[str, bytes]]:
-    number = 0
-    while not select.select([sys.stdin], [], [], 0)[0]:
+    number, last = 0, False
+    while not last:  # the last object is begun after the line has come
+        last = bool(select.select([sys.stdin], [], [], 0.1)[0])
         name, text = f"{number}.txt", f"picture {number}".encode()
         store.put_object(Bucket=bucket, Key=name, Body=text)
         if not number:
@@ -49,7 +50,7 @@ if __name__ == "__main__":
     retried = Config(
         connect_timeout=2,
         read_timeout=10,
-        retries={"mode": "standard", "total_max_attempts": 10},
+        retries={"mode": "standard", "total_max_attempts": 30},
         s3={"addressing_style": "path"},
     )
     client = boto3.client("s3", endpoint_url=url, region_name="us-east-1", config=retried)

@@ -1,0 +1,97 @@
+"""What applications do with the resources of `resources.yaml`, on hosts and in Kubernetes."""
+
+import json
+import subprocess
+import sys
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+from shlex import quote
+from typing import Any
+
+from tests.waiting import eventually
+
+HERE = Path(__file__).parent
+RESOURCES = HERE / "resources.yaml"
+MARK = "/tmp/writing"  # noqa: S108 - on a throw-away host
+
+Shell = Callable[[str], str]
+"""Runs a script on a machine that has Ceph's programs and the admin's key."""
+
+
+def write_and_read_an_image(shell: Shell, rbd: str) -> None:
+    """`rbd` is the command with the user's name and key."""
+    sums = shell(
+        f"""set -e; seq 200000 | sha256sum
+        seq 200000 | {rbd} import --no-progress - images/blue/disk
+        {rbd} export --no-progress images/blue/disk - | sha256sum"""
+    )
+    written, read = sums.splitlines()
+    assert read == written
+    for elsewhere in ("images", "files-data"):
+        assert "not permitted" in shell(f"{rbd} ls {elsewhere} 2>&1; true")
+
+
+def active_mds(shell: Shell) -> dict[str, Any]:
+    """The MDS that serves the filesystem now; empty if there is none."""
+    daemons = json.loads(shell("ceph fs get files --format json"))["mdsmap"]["info"].values()
+    return next((one for one in daemons if one["state"] == "up:active"), {})
+
+
+def files(shell: Shell, *words: str) -> str:
+    python = "$(sed --quiet '1s/^#! *//p' /usr/bin/ceph)"  # this one has Ceph's libraries
+    return shell(f"{python} -c {quote((HERE / 'files_client.py').read_text())} {' '.join(words)}")
+
+
+def write_files_while_the_mds_dies(shell: Shell, kill: Callable[[str], object]) -> str:
+    """Return the number of files that Ceph has acknowledged."""
+    with ThreadPoolExecutor() as pool:
+        writer = pool.submit(files, shell, "write", MARK)
+        try:
+            eventually(lambda: writer.done() or shell(f"ls {MARK} || true"), pause=1)
+            assert not writer.done(), writer.result()
+            lost = active_mds(shell)
+            kill(lost["name"])
+            eventually(lambda: active_mds(shell).get("gid") not in {None, lost["gid"]}, pause=2)
+        finally:
+            shell(f"rm -f {MARK}")
+    assert int(writer.result()) > 1
+    return writer.result()
+
+
+@dataclass(frozen=True)
+class S3:
+    """Runs `s3_client.py` for the bucket `photos`. `within` is a command that starts it."""
+
+    url: str
+    keys: Mapping[str, str]
+    within: Sequence[str] = ()
+
+    @contextmanager
+    def writing(self) -> Iterator[None]:
+        """Write objects during the block, and check all of them afterwards."""
+        pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
+        with subprocess.Popen(self._command("write"), text=True, env=self.keys, **pipes) as writer:
+            assert writer.stdout.readline() == "writing\n"
+            yield
+            written, _ = writer.communicate("stop\n")
+        assert writer.returncode == 0
+        assert int(written) > 1
+
+    def delete_bucket(self) -> None:
+        subprocess.run(self._command("empty"), env=self.keys, check=True)
+
+    def _command(self, verb: str) -> list[str]:
+        return [*self.within, sys.executable, str(HERE / "s3_client.py"), self.url, "photos", verb]
+
+
+def leftovers(shell: Shell) -> list[str]:
+    """Pools, CRUSH rules, filesystems, users and options that still tell of the resources."""
+    listed = shell(
+        """set -e; ceph osd pool ls; ceph osd crush rule ls; ceph fs ls --format json
+        ceph auth ls | grep '^[a-z]'; ceph config get mgr mgr/prometheus/rbd_stats_pools"""
+    )
+    names = ("images", "files", "objects", ".rgw.root", "client.app")
+    return [line for line in listed.splitlines() if any(name in line for name in names)]

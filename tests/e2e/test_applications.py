@@ -1,0 +1,143 @@
+"""Pools, a filesystem and an object store on hosts: created, used by applications, and deleted.
+
+The tests follow each other, and the last one deletes all resources.
+"""
+
+import json
+from functools import partial
+from pathlib import Path
+from shlex import quote
+
+import pytest
+
+from tests.applications import use
+from tests.e2e.site import Site, checked
+
+pytestmark = pytest.mark.usefixtures("built", "manifest")
+
+PAIRS = """\
+---
+apiVersion: ceph.rook.io/v1
+kind: CephBlockPool
+metadata: {name: pairs, namespace: rook-ceph}
+spec:
+  replicated: {size: 4, replicasPerFailureDomain: 2, subFailureDomain: osd}
+  parameters: {pg_num: "1", pg_autoscale_mode: "off"}
+"""
+GROUP = "CephFilesystemSubVolumeGroup/files/team-a"
+NAMES = (
+    "CephBlockPool/images",
+    "CephBlockPool/pairs",
+    "CephBlockPoolRadosNamespace/images/blue",
+    "CephClient/app",
+    "CephFilesystem/files",
+    GROUP,
+    "CephObjectStore/objects",
+    "CephObjectStoreUser/objects/alice",
+)
+GATEWAY = "rgw.objects.a"
+KEYRING = "/etc/ceph/ceph.client.app.keyring"
+PLACES = "/var/log /var/lib/ceph-orchestrator /root /tmp"
+
+
+@pytest.fixture(scope="module")
+def manifest(site: Site) -> Path:
+    """The site's cluster with all resources, after the run that creates them."""
+    path = site.folder / "applications.yaml"
+    path.write_text(site.manifest.read_text() + use.RESOURCES.read_text() + PAIRS)
+    done = site.orchestrator("run", "--output", "plain", "--timeout", "300", manifest=path)
+    checked(done)
+    path.with_suffix(".out").write_text(done.text)
+    return path
+
+
+@pytest.fixture(scope="module")
+def s3(site: Site, manifest: Path) -> use.S3:
+    found = json.loads(credentials(site, manifest, "CephObjectStoreUser/alice", "json"))
+    keys = {"AWS_ACCESS_KEY_ID": found["access_key"], "AWS_SECRET_ACCESS_KEY": found["secret_key"]}
+    return use.S3(found["endpoint"], keys)
+
+
+def credentials(site: Site, manifest: Path, name: str, form: str) -> str:
+    return checked(site.orchestrator("credentials", name, "-o", form, manifest=manifest))
+
+
+def test_ceph_has_the_settings_and_a_second_run_has_nothing_to_do(
+    site: Site, manifest: Path
+) -> None:
+    assert "choose_firstn" in site.ssh("ceph-1", "ceph osd crush rule dump pairs")
+    assert site.ssh("ceph-1", "ceph config get mgr mgr/prometheus/rbd_stats_pools") == "images\n"
+    assert site.ceph("fs", "subvolumegroup", "info", "files", "team-a")["bytes_quota"] == 1024**3
+    again = site.orchestrator("plan", manifest=manifest)
+    assert (again.code, again.out.strip()) == (0, "rook-ceph/demo: nothing to do")
+
+
+def test_a_client_stores_an_image_and_is_refused_elsewhere(site: Site) -> None:
+    assert site.ssh("ceph-2", f"stat --format %a:%U {KEYRING}").strip() == "600:root"
+    use.write_and_read_an_image(partial(site.ssh, "ceph-2"), "rbd --id app")
+
+
+def test_credentials_work_and_keys_are_left_nowhere_else(
+    site: Site, manifest: Path, s3: use.S3
+) -> None:
+    fsid = site.ssh("ceph-1", "ceph fsid")
+    text, lines = (credentials(site, manifest, "CephClient/app", form) for form in ("text", "env"))
+    conf = "/dev/shm/app.conf"  # noqa: S108 - on a host of the lab
+    ask = f"cat > {conf}; ceph --conf {conf} --id app fsid; rm {conf}"
+    assert site.ssh("ceph-3", f"printf %s {quote(text)} | {{ {ask}; }}") == fsid
+    assert site.ssh("ceph-3", f"{lines}\nexport CEPH_ARGS; ceph fsid") == fsid
+
+    stored = [path for path in site.state.rglob("*") if path.is_file()]
+    assert stored
+    of_client = site.ssh("ceph-1", "ceph auth get-key client.app").strip()
+    for key in (of_client, s3.keys["AWS_SECRET_ACCESS_KEY"]):
+        assert key not in manifest.with_suffix(".out").read_text()
+        assert not [path for path in stored if key.encode() in path.read_bytes()]
+        for host in ("ceph-1", "ceph-2"):
+            search = f"grep -rlF -- {quote(key)} {PLACES}; journalctl | grep -cF -- {quote(key)}"
+            assert site.ssh(host, f"{search}; true").split() == ["0"]
+
+
+def test_no_file_is_lost_when_the_mds_is_killed(site: Site) -> None:
+    def kill(name: str) -> None:
+        host = site.ceph("mds", "metadata", name)["hostname"]
+        site.ssh(host, f"systemctl kill --signal KILL ceph-mds@{name}")
+
+    count = use.write_files_while_the_mds_dies(partial(site.ssh, "ceph-1"), kill)
+    use.files(partial(site.ssh, "ceph-2"), "read", count)
+
+
+def test_no_object_is_lost_when_the_gateway_is_killed(site: Site, s3: use.S3) -> None:
+    with s3.writing():
+        site.ssh("ceph-1", f"systemctl kill --signal KILL ceph-radosgw@{GATEWAY}")
+
+
+def test_what_left_the_manifest_stays_and_is_not_deleted_while_it_has_data(site: Site) -> None:
+    planned = checked(site.orchestrator("plan"))
+    assert [name for name in NAMES if f"`orchestrator delete {name}`" not in planned] == []
+    needed = site.orchestrator("delete", "CephFilesystem/files", "--yes")
+    assert (needed.code, f"is needed by {GROUP}" in needed.out) == (3, True)
+
+    site.ssh("ceph-1", "rbd create pairs/disk -s 1M && ceph fs subvolume create files home team-a")
+    before = use.leftovers(partial(site.ssh, "ceph-1"))
+    blocked = site.orchestrator("delete", *NAMES, "--yes")
+    assert blocked.code == 3
+    assert "it is not empty: 1 images (disk)" in blocked.out
+    assert "1 images in namespace blue (disk)" in blocked.out
+    assert "1 subvolumes in group team-a (home)" in blocked.out
+    assert "it is not empty: buckets: [photos]" in blocked.out
+    assert use.leftovers(partial(site.ssh, "ceph-1")) == before != []
+
+
+def test_everything_is_deleted_once_it_is_empty(site: Site, s3: use.S3) -> None:
+    s3.delete_bucket()
+    site.ssh("ceph-1", "rbd rm pairs/disk && rbd rm images/blue/disk")
+    site.ssh("ceph-1", "ceph fs subvolume rm files home team-a")
+    checked(site.orchestrator("delete", *NAMES, "--yes"))
+
+    assert use.leftovers(partial(site.ssh, "ceph-1")) == []
+    files = "cat /etc/ceph/ceph.conf; ls /etc/ceph/* /var/lib/ceph/radosgw; systemctl list-units"
+    for host in ("ceph-1", "ceph-2", "ceph-3"):
+        found = site.ssh(host, files)
+        assert [name for name in (GATEWAY, KEYRING, "ceph-mds@") if name in found] == []
+    assert "orchestrator delete" not in checked(site.orchestrator("plan"))

@@ -1,0 +1,182 @@
+"""Pools, a filesystem and an object store in Kubernetes: created, used, and deleted.
+
+The tests follow each other, and the last one deletes all resources.
+"""
+
+import base64
+from functools import partial
+from typing import Any
+
+import pytest
+
+from lab import podman
+from lab.kubernetes import demo
+from lab.kubernetes.cluster import Cluster
+from tests.applications import use
+from tests.kubernetes.deletion import apply
+from tests.kubernetes.site import Site, until
+from tests.waiting import eventually
+
+pytestmark = [pytest.mark.kubernetes, pytest.mark.usefixtures("created")]
+
+FILE = ("--filename", str(use.RESOURCES))
+POOL = "cephblockpool/images"
+GATEWAY = "rook-ceph-rgw-objects"
+ENDPOINT = f"http://{GATEWAY}.rook-ceph.svc:8000"
+DAEMONS = "app in (rook-ceph-mds,rook-ceph-rgw)"
+IMPOSSIBLE = {
+    "apiVersion": "ceph.rook.io/v1",
+    "kind": "CephBlockPool",
+    "metadata": {"name": "impossible", "namespace": demo.NAMESPACE},
+    "spec": {"replicated": {"size": 9}},
+}
+
+
+@pytest.fixture(scope="module")
+def created(built: Site) -> None:
+    apply(built, IMPOSSIBLE)
+    built.kubectl("apply", *FILE)
+    until_ready(built)
+
+
+@pytest.fixture
+def shell(built: Site) -> use.Shell:
+    return partial(built.toolbox, "bash", "-c", timeout=600)
+
+
+@pytest.fixture
+def s3(built: Site, lab: Cluster) -> use.S3:
+    """A client in the network of a node, from where it reaches the Service as pods do."""
+    found = secret(built, "rook-ceph-object-user-objects-alice")
+    assert found.keys() == {"AccessKey", "SecretKey", "Endpoint"}
+    assert found["Endpoint"] == ENDPOINT
+    keys = {"AWS_ACCESS_KEY_ID": found["AccessKey"], "AWS_SECRET_ACCESS_KEY": found["SecretKey"]}
+    address = built.get(f"service/{GATEWAY}")["spec"]["clusterIP"]
+    pid = podman.run("inspect", "--format", "{{.State.Pid}}", lab.lab.container(lab.nodes[0]))
+    return use.S3(f"http://{address}:8000", keys, ("nsenter", "--target", pid.strip(), "--net"))
+
+
+def secret(site: Site, name: str) -> dict[str, str]:
+    data = site.get(f"secret/{name}")["data"]
+    return {key: base64.b64decode(value).decode() for key, value in data.items()}
+
+
+def statuses(site: Site) -> dict[str, Any]:
+    return {one["metadata"]["name"]: one.get("status", {}) for one in site.get(*FILE)["items"]}
+
+
+def until_ready(site: Site) -> None:
+    def ready(found: dict[str, Any]) -> bool:
+        return {status.get("phase") for status in found.values()} == {"Ready"}
+
+    eventually(partial(statuses, site), 600, good=ready, pause=3)
+
+
+def until_blocked(site: Site, name: str, condition: str, words: str) -> None:
+    def blocked(status: dict[str, Any]) -> bool:
+        listed = status.get("conditions", ())
+        held = {one["type"]: one.get("message", "") for one in listed if one["status"] == "True"}
+        return words in held.get(condition, "")
+
+    eventually(lambda: site.get(name)["status"], 300, good=blocked, pause=2)
+
+
+def assert_hidden(site: Site, key: str) -> None:
+    assert key not in site.kubectl("logs", demo.OPERATOR)
+    assert key not in site.kubectl("get", "events", "--output", "json")
+
+
+def test_each_resource_has_its_status_and_a_broken_one_harms_nobody(built: Site) -> None:
+    found = statuses(built)
+    pools = {one["poolname"]: one["poolnum"] for one in built.ceph("osd", "lspools")}
+    assert {status["observedGeneration"] for status in found.values()} == {1}
+    assert found["images"]["poolID"] == pools["images"]
+    assert found["objects"]["info"]["endpoint"] == ENDPOINT
+    assert built.ceph("fs", "subvolumegroup", "info", "files", "team-a")["bytes_quota"] == 1024**3
+    assert "impossible" not in pools
+    assert built.get("cephblockpool/impossible")["status"]["phase"] == "Failure"
+    built.kubectl("delete", "cephblockpool/impossible")
+    until(lambda: built.status()["phase"] == "Ready", 60, "the cluster is ready")
+
+
+def test_a_client_stores_an_image_and_is_refused_elsewhere(built: Site, shell: use.Shell) -> None:
+    values = secret(built, statuses(built)["app"]["info"]["secretName"])
+    key = values["userKey"]
+    assert values == {"userID": "app", "userKey": key, "app": key}
+    use.write_and_read_an_image(shell, f"rbd --id app --key {key}")
+    assert_hidden(built, key)
+
+
+def test_a_second_pass_changes_nothing(built: Site) -> None:
+    def written() -> dict[str, Any]:
+        deployments = built.get("deployments", "--selector", DAEMONS)["items"]
+        found = [one["metadata"] for one in (*deployments, *built.get("secrets")["items"])]
+        return {one["name"]: one.get("generation", one["resourceVersion"]) for one in found}
+
+    before = written()
+    same = '{"spec": {"failureDomain": "host"}}'  # the default, as a new generation
+    built.kubectl("patch", POOL, "--type", "merge", "--patch", same)
+    until(lambda: built.get(POOL)["status"]["observedGeneration"] == 2, 60, "a pass has ended")
+    assert written() == before
+
+
+def test_nothing_is_lost_when_the_mds_and_the_gateway_are_killed(
+    built: Site, shell: use.Shell, s3: use.S3
+) -> None:
+    def kill(mds: str) -> None:
+        for selector in (f"mds={mds}", "rgw=objects"):
+            built.kill(*built.names("pods", selector))
+
+    with s3.writing():
+        count = use.write_files_while_the_mds_dies(shell, kill)
+    use.files(shell, "read", count)
+    assert_hidden(built, s3.keys["AWS_SECRET_ACCESS_KEY"])
+
+
+def test_what_was_deleted_or_edited_by_hand_comes_back(built: Site, shell: use.Shell) -> None:
+    def replicas() -> dict[str, int]:
+        found = built.get("deployments", "--selector", DAEMONS)["items"]
+        return {one["metadata"]["name"]: one["spec"]["replicas"] for one in found}
+
+    before = replicas()
+    built.kubectl("delete", f"service/{GATEWAY}", "deployment/rook-ceph-mds-files-a")
+    built.kubectl("scale", "deployment/rook-ceph-mds-files-b", "--replicas=0")
+    until(lambda: replicas() == before, 90, "the Deployments are as before")
+    until(lambda: GATEWAY in built.names("services"), 60, "the Service is back")
+    until(lambda: use.active_mds(shell), 60, "the filesystem is served again")
+    until_ready(built)
+
+
+def test_a_deletion_waits_for_what_is_inside(built: Site, shell: use.Shell) -> None:
+    shell(
+        """set -e; rbd create --size 16M images/disk; rbd snap create images/disk@monday
+        ceph fs subvolume create files home team-a; ceph fs subvolume create files vol-1 csi"""
+    )
+    built.kubectl("delete", "--wait=false", *FILE)
+    namespace, blocked = "cephblockpoolradosnamespace/blue", "DeletionIsBlocked"
+    until_blocked(built, namespace, f"RadosNamespace{blocked}", "1 images in namespace blue (disk)")
+    until_blocked(built, POOL, blocked, "CephBlockPoolRadosNamespaces: [blue]")
+    until_blocked(built, "cephfilesystemsubvolumegroup/team-a", blocked, "team-a (home)")
+    until_blocked(built, "cephobjectstoreuser/alice", blocked, "photos")
+    until_blocked(built, "cephobjectstore/objects", blocked, "alice")
+
+    shell("rbd rm images/blue/disk && ceph fs subvolume rm files home team-a")
+    built.kubectl("annotate", POOL, "test/emptied=yes")  # the next pass starts now
+    until_blocked(built, POOL, f"Pool{blocked}", "1 images (disk)")
+    until_blocked(built, "cephfilesystem/files", blocked, "csi (vol-1)")
+    assert use.active_mds(shell)
+
+
+def test_everything_is_deleted_once_it_is_empty_or_forced(
+    built: Site, shell: use.Shell, s3: use.S3
+) -> None:
+    s3.delete_bucket()
+    shell("ceph fs subvolume rm files vol-1 csi")
+    built.kubectl("annotate", POOL, "rook.io/force-deletion=true")
+    left = partial(built.kubectl, "get", *FILE, "--ignore-not-found", "--output", "yaml")
+    eventually(left, 500, good=lambda text: not text.strip(), tell=str, pause=3)
+
+    assert use.leftovers(shell) == []
+    until(lambda: built.names("deployments,pods", DAEMONS) == [], 60, "the daemons are gone")
+    assert not [name for name in built.names("secrets") if "files" in name or "objects" in name]
+    built.healthy()
