@@ -1,3 +1,3 @@
-"""Builds and keeps Ceph clusters from one Rook-style CephCluster manifest."""
+"""Creates and manages Ceph clusters from one Rook-style CephCluster manifest."""
 
 __version__ = "0.1.0"

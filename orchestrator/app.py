@@ -1,6 +1,6 @@
-"""Builds and connects the objects that the work on bare hosts needs.
+"""Builds the Workstation, which manages a cluster on bare hosts from the command line.
 
-The module `operator` does the same for Kubernetes.
+The module `operator` builds the components for Kubernetes.
 """
 
 import signal
@@ -56,7 +56,7 @@ class Interruption:
 
 
 Secrets = Callable[[HostName, Mapping[str, Any]], tuple[Outcome, Mapping[str, Any]]]
-"""Reads secrets of applications on a host."""
+"""A function that reads the keys of an application's user on the given host."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -86,7 +86,7 @@ class Workstation:
             return self.recorder.end(converge(self.cluster.key, self.world, patience))
 
     def plan(self) -> tuple[Plan, Outcome | None]:
-        """The plan of what `run` would do now, and how the look at the hosts ended.
+        """Return the plan that `run` would apply now, and the outcome of gathering facts.
 
         Nothing is changed on the hosts.
         """
@@ -99,7 +99,7 @@ class Workstation:
         return replace(wanted, notices=notices), seen
 
     def deletable(self) -> tuple[Children, Outcome | None]:
-        """The objects that can be deleted, and how the look at the hosts ended."""
+        """Return the deletable resources (such as pools), and the outcome of gathering facts."""
         with self.interruption.noticed():
             facts, seen = reconcile.observed(self.cluster.key, self.world, self.cluster)
         objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
@@ -120,13 +120,16 @@ class Workstation:
         return planning.explain(self.cluster.spec, facts, wanted)
 
     def _take_back_deletion(self) -> None:
-        """Clear the status of an interrupted deletion, because `run` now restores the cluster."""
+        """Clear the status if it still has the phase Deleting from an interrupted deletion.
+
+        That phase is outdated, because `run` now restores the cluster.
+        """
         status = self.world.statuses.get(self.cluster.key)
         if status.get("phase") == "Deleting" and not self.cluster.deleting:
             self.world.statuses.put(self.cluster.key, {})
 
     def devices(self) -> tuple[Listing, Outcome | None]:
-        """Everything that `orchestrator devices` shows, and how the look at the hosts ended."""
+        """Return the data for `orchestrator devices`, and the outcome of gathering facts."""
         with self.interruption.noticed():
             facts, seen = reconcile.observed(self.cluster.key, self.world, self.cluster)
         survey, aside = planning.survey(self.cluster.spec, facts)
@@ -135,7 +138,10 @@ class Workstation:
         return Listing(devices=devices, aside=aside, unmatched=unmatched), seen
 
     def credentials(self, child: Child[Any], grant: Granting) -> tuple[Credentials, Outcome | None]:
-        """What an application needs to reach an object, and how the last run of Ansible ended."""
+        """Read the credentials of the resource `child`, such as a CephClient.
+
+        Returns the credentials and the outcome of the last Ansible run.
+        """
         with self.interruption.noticed():
             facts, seen = reconcile.observed(self.cluster.key, self.world, self.cluster)
             _, wanted = reconcile.planned(self.cluster, self.world, facts)
@@ -160,9 +166,9 @@ class Workstation:
         return found, seen
 
     def refresh(self, *, wait_seconds: float) -> Outcome | None:
-        """Look at the cluster and update its status. Repeats this until HEALTH_OK or a timeout.
+        """Gather facts and update the status, repeatedly until HEALTH_OK or `wait_seconds`.
 
-        Returns the outcome of the last look.
+        Returns the outcome of the last Ansible run.
         """
         deadline = time.monotonic() + wait_seconds
         with self.interruption.noticed():
@@ -180,9 +186,10 @@ class Workstation:
 
 
 def last_status(home: files.Home, key: ClusterKey) -> dict[str, Any]:
-    """The last stored status of the cluster.
+    """Return the last stored status of the cluster.
 
-    If a run was killed, the stored status still says that work goes on. This function corrects it.
+    A killed run leaves a status such as "Configuring Ceph OSDs". In that case, the returned status
+    says that no run is active.
     """
     found = files.StatusFile(home).get(key)
     if not found or files.FileLock(home).held(key):
@@ -237,7 +244,7 @@ def workstation(
 def recorder_of(
     cluster: CephCluster, home: files.Home, view: ProgressView, known: Callable[[], Facts | None]
 ) -> Recorder:
-    """The recorder that writes the notes for `orchestrator report`."""
+    """Create the Recorder that writes last-run.json for `orchestrator report`."""
 
     def write(record: Record) -> None:
         files.LastRunFile(home).put(cluster.key, document(record))

@@ -36,9 +36,10 @@ class Cause(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Condition:
-    """One of Rook's conditions, and the phase, state and message that the status gets with it.
+    """A Rook condition, with the matching values for `phase` and `state` in the status.
 
-    `lacking` says what is missing on the hosts although Rook's own message reports a success.
+    `lacking` names a problem that remains after a success, such as refused disks. It becomes the
+    message of the condition UpToDate.
     """
 
     type: str
@@ -52,7 +53,7 @@ class Condition:
 
 
 def applied(condition: Condition, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
-    """The fields of the status that the condition changes."""
+    """Return the status fields to write for `condition`: phase, state, message and conditions."""
     before = previous.get("conditions") or ()
     return {
         "phase": condition.phase,
@@ -63,7 +64,7 @@ def applied(condition: Condition, previous: Mapping[str, Any], now: datetime) ->
 
 
 def _kept(new: Condition, before: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
-    """The earlier conditions that stay in the status beside the new one."""
+    """Return the conditions of `before` that stay in the status when `new` is added."""
     return [
         dict(one)
         for one in before
@@ -85,10 +86,10 @@ def _entries(
 def with_health(
     conditions: Sequence[Mapping[str, Any]], ceph: Mapping[str, Any], now: datetime
 ) -> list[dict[str, Any]]:
-    """The conditions with a new condition Healthy, made from the section `ceph` of the status.
+    """Return `conditions` with the condition Healthy updated from `ceph` (`status.ceph`).
 
-    The message of Healthy only names the health checks. Their texts contain numbers that change at
-    every look, and each change would count as a transition.
+    The message contains only the codes of the health checks, such as OSD_DOWN. Ceph's full texts
+    contain changing numbers, and each change would reset `lastTransitionTime`.
     """
     others = [dict(one) for one in conditions if one.get("type") != "Healthy"]
     return [_stamped(_healthy(ceph), conditions, now), *others]
@@ -106,9 +107,10 @@ def _healthy(ceph: Mapping[str, Any]) -> dict[str, str]:
 
 
 def deletion_blocked(key: ClusterKey, dependents: Mapping[str, Sequence[str]]) -> Condition:
-    """The condition that a cluster cannot be deleted, because other objects still need it.
+    """Return the condition DeletionIsBlocked for a cluster that other resources depend on.
 
-    As in Rook, the message lists these objects by the plural of their kind.
+    `dependents` maps a plural kind, such as CephBlockPools, to resource names. The message lists
+    them as Rook does.
     """
     listed = ", ".join(f"{kind}: [{' '.join(names)}]" for kind, names in dependents.items())
     text = f'CephCluster "{key}" will not be deleted until all dependents are removed: {listed}'
@@ -116,7 +118,7 @@ def deletion_blocked(key: ClusterKey, dependents: Mapping[str, Sequence[str]]) -
 
 
 def deletion_free(key: ClusterKey) -> Condition:
-    """The condition that other objects no longer prevent the deletion of a cluster."""
+    """Return the condition DeletionIsBlocked=False: no resource depends on the cluster now."""
     text = f'CephCluster "{key}" has no dependent custom resources blocking deletion'
     return _deletion_is_blocked(blocked=False, reason="ObjectHasNoDependents", text=text)
 
@@ -147,7 +149,7 @@ def said(condition: Condition, status: Mapping[str, Any]) -> bool:
 
 
 def entry(kind: str, status: str, reason: str, message: str) -> dict[str, str]:
-    """One condition, without its times."""
+    """Build one item of `status.conditions`, without timestamps."""
     return {
         "type": kind,
         "status": status,
@@ -159,7 +161,10 @@ def entry(kind: str, status: str, reason: str, message: str) -> dict[str, str]:
 def _stamped(
     entry: Mapping[str, str], before: Sequence[Mapping[str, Any]], now: datetime
 ) -> dict[str, Any]:
-    """The entry with its times. A new status or a new message counts as a transition."""
+    """Return `entry` with `lastHeartbeatTime` and `lastTransitionTime` added.
+
+    The transition time changes only if the status or the message differs from `before`.
+    """
     stamp = timestamp(now)
     same = next((one for one in before if one.get("type") == entry["type"]), {})
     unchanged = bool(same) and all(same.get(name) == entry[name] for name in ("status", "message"))
@@ -170,7 +175,10 @@ def _stamped(
 def kept_or_stamped(
     entry: Mapping[str, str], before: Sequence[Mapping[str, Any]], now: datetime
 ) -> dict[str, Any]:
-    """The earlier condition if it says the same as `entry`. Otherwise `entry` with new times."""
+    """Return the condition `entry` with timestamps.
+
+    If `before` contains an equal condition, its timestamps are reused.
+    """
     for one in before:
         if all(one.get(name) == value for name, value in entry.items()):
             return dict(one)

@@ -1,4 +1,4 @@
-"""Repeats passes until nothing is left to do. `orchestrator run` uses this."""
+"""Repeats reconcile passes until nothing is left to do. `orchestrator run` uses this."""
 
 import time
 from collections.abc import Callable, Sequence
@@ -15,10 +15,9 @@ PAUSE_SECONDS = 2.0
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Patience:
-    """How long to wait for something that happens by itself, such as an election of mons.
+    """How long to wait for a temporary obstacle to end, such as a mon election.
 
-    Looks at the hosts count as waiting too, because they may take longer than the pauses between
-    them.
+    `seconds` includes the time spent gathering facts, which may be longer than the pauses.
     """
 
     seconds: float
@@ -27,10 +26,11 @@ class Patience:
 
 
 def converge(key: ClusterKey, world: World, patience: Patience) -> Result:
-    """Brings all hosts to the wanted state. If a host fails, the others continue without it.
+    """Bring all hosts to the desired state. If a host fails, continue with the other hosts.
 
-    The result has the failures of all hosts. At the end the lock is released, except if a step was
-    canceled: its work may continue on the hosts, so others must stay away until the lock expires.
+    The result has the failures of all hosts. The cluster lock is released at the end. Exception:
+    after a cancelled step the lock stays until it expires, because tasks may still be running on
+    the hosts.
     """
     with world.at_work():
         result = _converged(key, world, patience)
@@ -58,10 +58,10 @@ def _converged(key: ClusterKey, world: World, patience: Patience) -> Result:
 
 
 def _skip_failed_hosts(result: Result, world: World) -> bool:
-    """Marks hosts whose tasks failed, so that the work on other hosts can continue.
+    """Add the hosts with failed tasks to `world.failed_hosts`, so that later passes skip them.
 
-    Returns False if no host was marked: the failure has another cause, or the hosts were marked
-    before.
+    Returns False if no host was added: the failure is not specific to a host, or the hosts are
+    already listed.
     """
     outcome = result.outcome
     if result.step is None or outcome is None or outcome.canceled:
@@ -81,10 +81,10 @@ def _skip_failed_hosts(result: Result, world: World) -> bool:
 
 
 def _give_up(result: Result, world: World, known: Sequence[Failure]) -> bool:
-    """Marks the changes of a failed step, so that other steps can continue without this step.
+    """Add the changes of a failed step to `world.given_up`, so that later passes skip them.
 
-    Returns False if no change was marked, for example because the same failure came before. Then
-    the cause is something else, such as the connection to the cluster.
+    Returns False if nothing was added. For example, a repeated failure adds nothing: it points to a
+    general problem, such as the connection to the cluster.
     """
     step, outcome = result.step, result.outcome
     if step is None or outcome is None or outcome.canceled or set(outcome.failures) <= set(known):
@@ -147,7 +147,10 @@ def _same_work(next_step: Step | None, done: Step) -> bool:
 
 
 def _stuck(result: Result) -> Result:
-    """Reports a step that succeeded twice without any effect, instead of repeating it for ever."""
+    """Turn `result` into a failure, because its step succeeded twice without any effect.
+
+    This prevents an endless loop.
+    """
     changes = result.plan.first.changes if result.plan.first else ()
     failures = tuple(
         Failure(

@@ -1,4 +1,4 @@
-"""Builds all objects of the operator and connects them, as `app` does for the work on hosts."""
+"""Builds and connects the components of the Kubernetes operator, and runs the operator."""
 
 import hashlib
 import os
@@ -45,9 +45,9 @@ from orchestrator.stores.kubernetes.objects import Objects
 from orchestrator.stores.kubernetes.statuses import StatusSubresource
 
 IN_A_POD = "POD_NAME"
-"""If this variable is set, the operator runs in a pod that our Deployment has made.
+"""An environment variable that is set only if the operator runs in the pod of its Deployment.
 
-Such an operator also takes settings from a ConfigMap.
+In that case, the operator also takes settings from a ConfigMap.
 """
 
 AnsibleFor = Callable[[OneCluster, Callbacks], ClusterAnsible]
@@ -82,9 +82,10 @@ def identity(environment: Mapping[str, str]) -> str:
 
 
 def runner_for(settings: Settings, alone: Callable[[], bool] = lambda: True) -> AnsibleFor:
-    """Make the function that builds a runner of Ansible for each cluster.
+    """Return a factory that creates the Ansible runner for a CephCluster.
 
-    If `alone` returns False, somebody else may be at work. Then a look at the nodes starts no Jobs.
+    `alone` returns False if another process may be working on the cluster. The runner then gathers
+    facts without starting Jobs.
     """
 
     def made(source: OneCluster, callbacks: Callbacks) -> ClusterAnsible:
@@ -173,12 +174,12 @@ def manager_inputs(
 
 
 def client_profiles(settings: Settings, connection: Connection) -> ClientProfiles:
-    """Build the object that writes ClientProfiles. The roles use the same namespace."""
+    """Create the writer of ClientProfiles. Like the Ansible roles, it uses $POD_NAMESPACE."""
     return ClientProfiles(connection=connection, home=settings.environment.get("POD_NAMESPACE", ""))
 
 
 def object_passes(connection: Connection, profiles: ClientProfiles) -> ObjectPasses:
-    """Build the object that makes passes over pools and other objects beside a CephCluster."""
+    """Create the reconciler for CephBlockPools and the other child resources of a CephCluster."""
     return ObjectPasses(
         objects=Objects(connection=connection, now=_now, profiles=profiles),
         tell=event_writer(connection),
@@ -200,7 +201,7 @@ def event_writer(connection: Connection) -> Tell:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Listeners:
-    """Functions that are called while a pass is at work."""
+    """Callbacks that report the progress of a reconcile pass."""
 
     on_step: Callable[[Plan, Step], None]
     ended: Callable[[ClusterKey, Outcome], None]

@@ -1,8 +1,7 @@
-"""One pass: look at the hosts, plan, run the first step, and write the status.
+"""One reconcile pass: gather facts, plan, run the first step, and write the status.
 
-A pass needs nothing from earlier passes except cached facts. If the facts are lost, the pass looks
-at the hosts again. The caller decides when the next pass starts; the Result says how this pass
-ended.
+A pass needs nothing from earlier passes except cached facts. If the cache is empty, the pass
+gathers the facts again. The caller decides when the next pass starts.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -48,19 +47,18 @@ class Ansible(Protocol):
 
 @dataclass(slots=True, kw_only=True)
 class World:
-    """Everything that a pass uses: stores, Ansible, the clock, and notes from earlier passes.
+    """The dependencies of a reconcile pass (stores, Ansible, clock), and state between passes.
 
-    Unit tests replace these parts.
+    Unit tests replace the dependencies.
 
-    `at_work` surrounds a series of passes, so that what Ansible has prepared for one pass can be
-    used by the next.
-
-    - `looked`: when the hosts were last looked at
+    - `at_work`: a context manager; passes inside it share what Ansible has prepared, such as pods
+    - `looked`: when facts were last gathered
     - `failed_hosts`: hosts that are skipped in this run because a task failed there
     - `given_up`: changes that are not tried again in this run, and why
-    - `refused`: since when Ceph has refused all restarts
-    - `leaving`: objects to delete; then nothing else is planned, and the status stays as it is
-    - `locks`: the variables of the last run, if its lock must still be released
+    - `refused`: since when Ceph has refused all OSD restarts
+    - `leaving`: resources to delete, such as pools; if set, nothing else is planned and the status
+      is not written
+    - `locks`: the variables of the last playbook run, if its lock must still be released
     """
 
     specs: SpecSource
@@ -110,7 +108,7 @@ ELECTION_PAUSE_SECONDS = 1.0
 
 
 def reconcile(key: ClusterKey, world: World) -> Result:
-    """Looks at the hosts if needed, plans, runs the first step, and writes the status."""
+    """Gather facts if none are cached, plan, run the first step, and write the status."""
     cluster = world.specs.get(key)
     if cluster is None:
         return GONE
@@ -125,9 +123,9 @@ def reconcile(key: ClusterKey, world: World) -> Result:
 
 
 def look(key: ClusterKey, world: World) -> Outcome | None:
-    """Looks at the hosts and updates the status, but changes nothing on the hosts.
+    """Gather facts and update the status. Nothing is changed on the hosts.
 
-    Returns how the look ended.
+    Returns the outcome of the Ansible run, or None if the facts were cached.
     """
     cluster = world.specs.get(key)
     facts, seen = observed(key, world, cluster)
@@ -142,10 +140,10 @@ def look(key: ClusterKey, world: World) -> Outcome | None:
 def planned(
     cluster: CephCluster, world: World, facts: Facts, *, thorough: bool = False
 ) -> tuple[Facts, Plan]:
-    """The plan, and the facts that it is based on.
+    """Compute the plan. Returns the facts, which may have been refreshed, and the plan.
 
-    Only Ceph can say which OSDs may restart, so it is asked when the plan reaches that point. With
-    `thorough`, Ceph is asked even if other steps come first, so that all steps can be shown.
+    If OSDs must restart, this asks Ceph which OSDs may stop. By default it asks only when no other
+    step comes first. With `thorough` it always asks, so that the plan shows all steps.
     """
     plan = _plan(cluster, world, facts)
     if not plan.asks or (plan.first and not thorough):
@@ -170,7 +168,10 @@ def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
 
 
 def _with_children(plan: Plan, cluster: CephCluster, world: World, facts: Facts) -> Plan:
-    """The plan, extended by the plan for other objects, unless the cluster is being deleted."""
+    """Return `plan` with the steps for child resources, such as CephBlockPools.
+
+    If the cluster is being deleted, `plan` is returned unchanged.
+    """
     if cluster.deleting:
         return plan
     wanted = Objects(cluster=cluster, children=world.children(cluster))
@@ -180,9 +181,9 @@ def _with_children(plan: Plan, cluster: CephCluster, world: World, facts: Facts)
 
 
 def _note_refusal(key: ClusterKey, world: World, restarts: Restarts) -> None:
-    """Notes the time since when Ceph has refused all restarts.
+    """Record in `world.refused` when Ceph began to refuse all OSD restarts.
 
-    The note is removed when Ceph allows a restart, or when no OSD waits for one.
+    The time is cleared when Ceph allows a restart, or when no OSD needs a restart.
     """
     world.refused[key] = (world.refused.get(key) or world.now()) if restarts.refused else None
 
@@ -225,11 +226,10 @@ def asked_nobody(outcome: Outcome) -> bool:
 def observed(
     key: ClusterKey, world: World, cluster: CephCluster | None
 ) -> tuple[Facts, Outcome | None]:
-    """The cached facts, or new facts and the outcome of the look that found them.
+    """Return the facts, and the outcome of gathering them (None if they were cached).
 
-    While mons elect a leader, Ceph cannot answer. A plan without Ceph's answers would be
-    incomplete, so the look is repeated a few times. `cluster` decides which questions Ceph is
-    asked.
+    During a mon election Ceph cannot answer, and the plan would be incomplete. So this retries a
+    few times. The spec of `cluster` decides whether OSD sizes are queried too.
     """
     known = world.facts.get(key)
     if known is not None:
@@ -249,9 +249,9 @@ def _asked(key: ClusterKey, world: World, cluster: CephCluster | None) -> Restar
 
 
 def _looked(ansible: Ansible, restarts: Restarts) -> tuple[tuple[Member, ...], Outcome]:
-    """The members of the inventory and the reports of the hosts.
+    """List the inventory's hosts and gather their facts.
 
-    Both need a program of Ansible that starts slowly, so they run at the same time.
+    The two Ansible programs for this run in parallel, because each starts slowly.
     """
     with ThreadPoolExecutor(max_workers=1) as pool:
         listing = pool.submit(ansible.members)
@@ -260,9 +260,9 @@ def _looked(ansible: Ansible, restarts: Restarts) -> tuple[tuple[Member, ...], O
 
 
 def _remembered(key: ClusterKey, world: World, facts: Facts) -> Facts:
-    """Completes the facts with all that is stored about the cluster, and caches them.
+    """Add stored state, such as the cluster's identity, to `facts`, and cache the result.
 
-    If the mons have a quorum, the identity of the cluster is stored.
+    If the mons have a quorum, this also stores the fsid as established.
     """
     if facts.cluster and facts.cluster.quorum_names:
         stored = world.identities.remembered(key)
@@ -320,18 +320,18 @@ def _variables(key: ClusterKey, world: World, plan: Plan, facts: Facts) -> Varia
 
 
 def _kept(world: World, hosts: Sequence[HostName], facts: Facts) -> bool:
-    """Whether this run can use our lock from the previous run, instead of taking the lock again.
+    """Whether we still hold the lock on `hosts`, so the next playbook need not take it again.
 
-    The lock must have been seen a moment ago, and must last long enough.
+    The facts must be newer than FRESH, and half of the lock's lifetime must remain.
     """
     fresh = world.looked is not None and world.now() - world.looked < FRESH
     return fresh and planning.locks.kept(facts, hosts, world.owner.seconds / 2)
 
 
 def _note_lock(key: ClusterKey, world: World, found: Variables, outcome: Outcome) -> None:
-    """Remembers our lock if the run has left it on the hosts, so that it can be released later.
+    """Record in `world.locks` whether we still hold the lock after a playbook run.
 
-    A run that was planned to be the last one releases the lock itself.
+    `release` uses this record. The playbook of the plan's last step releases the lock itself.
     """
     before = world.locks.pop(key, None)
     done = outcome.ok and found.extra["lock_release_hosts"]
@@ -340,7 +340,7 @@ def _note_lock(key: ClusterKey, world: World, found: Variables, outcome: Outcome
 
 
 def release(key: ClusterKey, world: World) -> None:
-    """Releases our lock if a run has left it on the hosts, so that others can work at once.
+    """Release the cluster lock if we still hold it, so that other users need not wait.
 
     If the release fails, the lock expires by itself.
     """
@@ -352,10 +352,10 @@ def release(key: ClusterKey, world: World) -> None:
 def _give_way(
     cluster: CephCluster, world: World, plan: Plan, found: Variables, holder: Lock
 ) -> Result:
-    """Ends the pass, because somebody else has the lock.
+    """End the pass as blocked, because `holder` has the cluster lock.
 
-    The next pass looks again when that lock may have ended. If several hosts are locked, each side
-    may have some of the locks. We release ours, because otherwise neither side could work.
+    The next pass gathers facts again. If the lock spans several hosts, we may already hold it on
+    some hosts. We release it there to avoid a deadlock.
     """
     if len(found.extra["lock_renewal_hosts"]) > 1:
         world.ansible.release(locking.unlocked(found))
@@ -369,7 +369,7 @@ def _failed(
 ) -> Result:
     """Ends a pass in which Ansible failed, and forgets the facts.
 
-    A failed run may have changed anything, so the next pass looks at the hosts again.
+    A failed run may have changed anything, so the next pass gathers facts again.
     """
     world.facts.pop(cluster.key, None)
     plan = Plan(steps=(step,) if step else ())
@@ -386,7 +386,7 @@ def _concluded(cluster: CephCluster, world: World, result: Result) -> Result:
 
 
 def _gone(cluster: CephCluster, world: World, result: Result) -> Result:
-    """Deletes the stored identity and status, because no host has anything left of the cluster."""
+    """Delete the stored identity and status after the cluster was removed from all hosts."""
     world.identities.forget(cluster.key)
     world.statuses.forget(cluster.key)
     world.facts.pop(cluster.key, None)

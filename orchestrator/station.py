@@ -1,6 +1,6 @@
-"""A workstation for a cluster in Kubernetes. It does the operator's work once, on the command line.
+"""Reconciles a CephCluster in Kubernetes once, from the command line, without the operator.
 
-The workstation takes the operator's Lease, so that the two never work at the same time. The spec,
+The command takes the operator's Lease, so that the two never work at the same time. The spec,
 status and identity are in the API server. Only the artifacts of Ansible's runs are stored on this
 machine.
 """
@@ -46,12 +46,11 @@ from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Connection, 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Wanted:
-    """Says which CephCluster in Kubernetes is meant: the one with this `manifest` or this `key`.
+    """Selects a CephCluster in Kubernetes, by `manifest` or by `key`.
 
-    If both are missing, Kubernetes must have exactly one CephCluster. With `preview`, the spec of
-    the manifest is used, as if it were applied. Without `preview`, the manifest must have the same
-    spec as the object in Kubernetes. `children` are the other objects of the manifest, such as
-    pools.
+    If both are None, Kubernetes must have exactly one CephCluster. With `preview`, the manifest's
+    spec replaces the spec in Kubernetes, in memory only. Without `preview`, the two specs must be
+    equal. `children` are the manifest's other resources, such as CephBlockPools.
     """
 
     manifest: CephCluster | None = None
@@ -116,7 +115,7 @@ class Station(Workstation):
         """Change the cluster to match its CephCluster, as the operator does."""
         del lock_seconds  # the Lease is renewed in fixed intervals
         passes = replace(self.passes, patience_seconds=patience_seconds)
-        self.world.children = lambda _cluster: ()  # `_objects` makes them later
+        self.world.children = lambda _cluster: ()  # `_objects` reconciles them later
         token = self.managed.rights.token
         with self.interruption.noticed(), _holding(self.lease, token):
             self.recorder.begin(self.cluster)
@@ -130,9 +129,9 @@ class Station(Workstation):
             return self.recorder.end(replace(result, plan=replace(result.plan, blocked=blocked)))
 
     def _objects(self) -> tuple[Reason, ...]:
-        """Make pools and other objects.
+        """Reconcile the child resources, such as CephBlockPools.
 
-        Returns a reason for each object that is not ready afterwards.
+        Returns a Reason for each resource that is not ready afterwards.
         """
         self.object_passes.run(self.managed)
         found = self.object_passes.objects.found(self.cluster)
@@ -145,8 +144,8 @@ class Station(Workstation):
     def plan(self) -> tuple[Plan, Outcome | None]:
         """The plan of what `run` would do now.
 
-        If somebody else holds the Lease, this uses the last known state of the disks. A new look
-        would disturb the Jobs of the Lease's holder.
+        If somebody else holds the Lease, this uses the last known state of the disks. A new disk
+        scan would disturb the Jobs of the Lease's holder.
         """
         with _held_if_free(self.lease):
             return Workstation.plan(self)
@@ -214,10 +213,10 @@ def station(
 def _applied(
     stored: Callable[[CephCluster], Children], given: Children
 ) -> Callable[[CephCluster], Children]:
-    """Make a function that returns the pools and other objects that a cluster will have.
+    """Return a function that lists a cluster's child resources as after `kubectl apply`.
 
-    These are the objects in Kubernetes (`stored`) and in the manifest (`given`). If an object is in
-    both places, the manifest counts, as if it were applied.
+    It merges the resources in Kubernetes (`stored`) with the resources in the manifest (`given`).
+    If a resource is in both, the manifest's version is used.
     """
 
     def children(cluster: CephCluster) -> Children:
@@ -230,7 +229,8 @@ def _applied(
 def _result(found: Verdict, key: ClusterKey) -> Result:
     """Convert the operator's verdict on a pass to a Result.
 
-    If the pass ended before it could reconcile, the plan is blocked, with the reason for that.
+    If the pass ended before it could reconcile, the Result has a blocked plan that gives the
+    reason.
     """
     if found.result is not None:
         return found.result

@@ -1,8 +1,8 @@
 """The status of a CephCluster in Rook's schema, made from spec, facts, plan and outcome.
 
 Each value is found in Ceph's output by its own jmespath expression. So if a build of Ceph prints
-one section in an odd way, only that field is lost. Conditions follow Rook's rules: Progressing
-comes and goes, Ready stays once it is reached.
+one section in an odd way, only that field is lost. Conditions follow Rook's rules: Progressing is
+temporary, and Ready stays once it is reached.
 """
 
 import math
@@ -65,7 +65,7 @@ MESSAGES: Mapping[type[Step], str] = {
     CleanupStep: "Deleting the CephCluster",
     ObjectStep: "Configuring pools and other objects",
 }
-"""Rook's own words for the present work. Rook has none for removals."""
+"""The status message for each type of step. Rook's wording is used where Rook has a message."""
 
 DELETING = "Deleting the CephCluster"
 PROCESSING = "Processing OSD"
@@ -148,10 +148,10 @@ def ended(plan: Plan, outcome: Outcome | None, *, deleting: bool = False) -> Con
 
 
 def _without_disks(decisions: Iterable[Decision]) -> Iterator[str]:
-    """A text for each host where the manifest asks for disks, but no disk is used.
+    """Yield a message for each host on which none of the requested disks is used.
 
-    A host that uses some of its disks is left out, because a filter can also match disks with
-    another purpose.
+    A host that uses at least one disk gets no message, because a device filter may also match disks
+    that are not meant for Ceph.
     """
     by_host: dict[str, list[Decision]] = {}
     for one in decisions:
@@ -216,7 +216,7 @@ def _stopped(text: str, cause: Cause) -> Condition:
 
 
 def invalid(message: str, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
-    """The status for an invalid manifest. What is known about the running cluster stays."""
+    """Return the status for an invalid manifest. Fields such as `ceph` keep their old values."""
     return {
         **previous,
         **condition_times.applied(_stopped(message, Cause.MANIFEST_INVALID), previous, now),
@@ -224,7 +224,10 @@ def invalid(message: str, previous: Mapping[str, Any], now: datetime) -> dict[st
 
 
 def unattended(previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
-    """The status while no run is active: it must not say that something is being configured."""
+    """Return the status to show while no run is active.
+
+    A leftover message such as "Configuring Ceph OSDs" is changed to say that no run is active.
+    """
     message = str(previous.get("message", ""))
     begun = message in MESSAGES.values() or message.startswith(PROCESSING)
     if previous.get("phase") != "Progressing" or not begun:
@@ -288,7 +291,10 @@ def checked(
 
 
 def with_devices(status: Mapping[str, Any], devices: Sequence[Decision]) -> dict[str, Any]:
-    """The status with new verdicts on devices. If there are none, the earlier verdicts stay."""
+    """Return `status` with `devices` in `storage.devices`: which disks are used, and why.
+
+    If `devices` is empty, the status is unchanged.
+    """
     if not devices:
         return dict(status)
     storage = status.get("storage") or {}
@@ -343,7 +349,10 @@ def _no_answer(previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
 
 
 def _failed_check(text: str, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
-    """A failed health check in Rook's form. Capacity, versions and fsid stay."""
+    """Return `status.ceph` after a failed health check: HEALTH_ERR with `text`, as in Rook.
+
+    Capacity, versions and fsid keep their previous values.
+    """
     details = {"error": {"severity": "Urgent", "message": text}}
     return {**previous, **_health("HEALTH_ERR", previous, now), "details": details}
 
@@ -368,9 +377,9 @@ def _text(summary: object) -> str:
 def _capacity(
     found: Mapping[str, Any], previous: Mapping[str, Any], now: datetime
 ) -> dict[str, Any]:
-    """The capacity of the cluster.
+    """Return the capacity of the cluster.
 
-    While Ceph reports none, for example before OSDs are up, the last known capacity stays.
+    Returns `previous` if Ceph reports no capacity, for example before the OSDs are up.
     """
     names = ("bytesTotal", "bytesUsed", "bytesAvailable")
     values = {name: _bytes(found[name]) for name in names if _bytes(found[name]) is not None}
@@ -401,7 +410,7 @@ def _versions(raw: object) -> dict[str, dict[str, int]]:
 def _counted(found: Mapping[str, object]) -> dict[str, int]:
     """The number of daemons for each version.
 
-    Only the first versions are kept, because odd output of Ceph may contain too many.
+    The result has at most MOST_NAMES versions, in case Ceph's output is malformed.
     """
     counts = {str(key)[:LONGEST_NAME]: value for key, value in list(found.items())[:MOST_NAMES]}
     return {key: value for key, value in counts.items() if type(value) is int}

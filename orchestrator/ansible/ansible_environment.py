@@ -54,7 +54,7 @@ OURS = {
     "ANSIBLE_ASK_PASS": "False",
     "ANSIBLE_BECOME_ASK_PASS": "False",
     "ANSIBLE_ASK_VAULT_PASS": "False",
-    # If Ansible skipped a broken file, the plan would take its hosts for removed ones.
+    # If Ansible skipped a broken inventory file, the plan would treat its hosts as removed.
     "ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED": "True",
     "MAX_EVENT_RES": str(LARGEST_RESULT),
     "PYTHONUNBUFFERED": "1",
@@ -64,11 +64,11 @@ LISTING = {
     "ANSIBLE_INVENTORY_EXPORT": "False",
     "ANSIBLE_VERBOSITY": "0",
 }
-"""With these, `ansible-inventory` prints only JSON, and each host has its groups' variables."""
+"""Settings that make `ansible-inventory` print only JSON, with group variables in each host."""
 
 PLAYS = {
     "ANSIBLE_ANY_ERRORS_FATAL": "False",
-    # It prints what modules answer, with keys, even for tasks with `no_log`.
+    # Debug mode prints module results, including keys, even for tasks with `no_log`.
     "ANSIBLE_DEBUG": "False",
     "ANSIBLE_ERROR_ON_UNDEFINED_VARS": "True",
     "ANSIBLE_NO_LOG": "False",
@@ -148,7 +148,7 @@ class AnsibleEnvironment:
 
 
 def found(environment: Mapping[str, str]) -> AnsibleEnvironment:
-    """Read the ansible.cfg that counts for this process. Raises ConfigError if it is broken."""
+    """Read the ansible.cfg that applies to this process. Raises ConfigError if it is broken."""
     here = Path.cwd()
     return AnsibleEnvironment(config_file.find(environment, here), here)
 

@@ -1,7 +1,7 @@
 """The files that a run leaves on the workstation: its events, Ansible's output and its result.
 
 People and the report read these files. The run itself doesn't need them, so it goes on when the
-disk is full. The files of a run that is still at work are never removed.
+disk is full. The files of an active run are never removed.
 """
 
 import json
@@ -16,7 +16,7 @@ from orchestrator.ansible import processes
 
 KEPT_RUNS = 20
 MOST_REPORTED = 200
-"""The report covers the last `orchestrator run`. At most this many of its Ansible runs are kept."""
+"""The maximum number of playbook runs whose artifacts are kept for the HTML report."""
 
 _KEPT_LINES = 50
 
@@ -83,8 +83,8 @@ def _private(path: str, flags: int) -> int:
 def rotate(folder: Path, at_work: Iterable[str]) -> None:
     """Remove the folders of old runs.
 
-    The newest runs, the runs `at_work` and the runs in the last report are kept. Several processes
-    may do this at the same time, so a folder may be gone already.
+    The newest runs, the active runs (`at_work`) and the runs in the last report are kept. Several
+    processes may do this at the same time, so a folder may be gone already.
     """
     kept = {*at_work, *_reported(folder.with_name("last-run.json"))}
     try:

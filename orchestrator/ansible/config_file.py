@@ -44,10 +44,10 @@ class Config:
         return int(text) if text.isdecimal() else 0
 
     def start(self, variable: str, here: Path) -> Path:
-        """Return the folder from which a relative path in the setting `variable` starts.
+        """Return the base directory for relative paths in the setting `variable`.
 
-        A path in ansible.cfg starts from the folder of that file. A path in an environment variable
-        starts from `here`.
+        This is the directory of ansible.cfg. If the setting comes from the environment, it is
+        `here`.
         """
         return self.path.parent if self.path and variable not in self.environment else here
 

@@ -29,7 +29,7 @@ _REMEDIES = {
     "--become-password-file",
     "no vault secrets found": _REMEDY,
 }
-"""The remedy for each error text of Ansible that doesn't name one."""
+"""Maps parts of Ansible's error messages to the advice that we append."""
 
 _KEPT_LINES = 3
 
@@ -90,10 +90,10 @@ def _unparsed(path: str, said: str, lines_of: Lines) -> str:
 
 
 def _reason(path: str, said: str) -> str:
-    """Return the error of the inventory plugin that fits the file `path`.
+    """Return the error of the inventory plugin that is responsible for the file `path`.
 
-    This is the plugin that the file names. If the file names none, its ending decides between the
-    plugins for YAML and INI.
+    `said` is Ansible's stderr. The file's `plugin` key selects the plugin. Without that key, the
+    file extension selects the YAML or the INI plugin.
     """
     reasons = dict(_reasons(said))
     named = reasons.pop("auto", "")

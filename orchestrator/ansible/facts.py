@@ -43,7 +43,7 @@ class Member:
 
 
 def gathered(members: Iterable[Member], outcome: Outcome) -> Facts:
-    """Make the first facts about the cluster. They include every host of the inventory.
+    """Build the Facts for all inventory hosts (`members`) from the `outcome` of a facts run.
 
     A host that didn't answer is marked as unreachable.
     """
@@ -145,11 +145,11 @@ def parse_host(name: HostName, raw: Mapping[str, Any]) -> Host:
 
 
 def speaker(outcome: Outcome) -> HostName | None:
-    """Choose a host that can report the state of the Ceph cluster if nobody has reported it.
+    """Choose a fallback host to ask for the Ceph cluster's state, if `outcome` lacks it.
 
-    Usually the host of the leading mon reports the state. That host may not answer, or may no
-    longer be in the inventory. Then any host whose mon is in the quorum can do it. Returns None if
-    the state is known already, or if no host can report it.
+    Usually the host of the leader mon reports the state. But that host may be unreachable or
+    missing from the inventory. The fallback is any host with a mon in quorum. Returns None if the
+    state is already known, or if there is no fallback host.
     """
     if not outcome.ok and not outcome.unreachable:
         return None

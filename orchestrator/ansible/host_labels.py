@@ -23,7 +23,7 @@ _FIELDS = frozenset({"key", "value", "effect"})
 class LabelError(ValueError):
     """A label or a taint cannot be read.
 
-    The text names the variable, its value and a right form.
+    The text names the variable, its value and the correct syntax.
     """
 
 

@@ -26,7 +26,7 @@ from orchestrator.model.plan import (
 )
 
 REMOVING = frozenset({DaemonType.MON, DaemonType.MGR, DaemonType.OSD})
-"""Types of daemons that have their own role for the removal. The role `daemon` removes others."""
+"""Daemon types that are removed by their own role. The role `daemon` removes all other types."""
 
 
 def of(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:  # noqa: PLR0911 - one for each kind of step
@@ -106,7 +106,7 @@ def _removals(step: AbsentStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
 
 
 def _removal(one: RemovedDaemon) -> tuple[str, dict[str, str]]:
-    """Return the variable that lists the daemons that a role must remove, and the entry for one."""
+    """Return the variable name (such as `mon_removed`) and the list item to remove daemon `one`."""
     entry = {"id": one.id, "data": str(one.data)}
     if one.type in REMOVING:
         return f"{one.type}_removed", entry
@@ -115,9 +115,9 @@ def _removal(one: RemovedDaemon) -> tuple[str, dict[str, str]]:
 
 
 def _forgets(name: HostName, removed: Sequence[RemovedDaemon], facts: Facts) -> bool:
-    """Whether the host loses its last mon and the data of that mon.
+    """Whether the keys must be removed from the host `name`.
 
-    In this case the keys are removed from the host too.
+    This is the case if `removed` includes all mons of the host, with their data.
     """
     gone = {
         one.id

@@ -81,7 +81,7 @@ def _groups_of(
     """Return the groups of a host.
 
     ceph-ansible lets users rename its groups, for example with `mon_group_name`. A renamed group is
-    listed a second time, with the name of that variable.
+    listed a second time, as in `monitors (ceph-ansible's mon_group_name)`.
     """
     own = sorted(group for group, hosts in groups.items() if name in hosts)
     renamed = {f"{kind}_group_name": usual for kind, usual in GROUPS.items()}

@@ -7,7 +7,10 @@ from contextlib import contextmanager
 from orchestrator.ansible.variables import Variables
 
 PARTS = 3
-"""A lock is renewed after a third of its time. So one attempt may fail while a mon restarts."""
+"""The lock is renewed after a third of its lifetime.
+
+So the lock survives one failed renewal, for example during a mon restart.
+"""
 
 Renew = Callable[[Variables, Callable[[], bool]], None]
 
@@ -16,7 +19,7 @@ Renew = Callable[[Variables, Callable[[], bool]], None]
 def while_running(renew: Renew, variables: Variables, *, check: bool) -> Iterator[None]:
     """While the block runs, call `renew(variables, ended)` at intervals.
 
-    When the block has ended, `ended()` returns true. A call of `renew` that is still at work must
+    When the block has ended, `ended()` returns true. A call of `renew` that is still running must
     then return soon.
     """
     if check or not variables.extra.get("lock_renewal_hosts"):

@@ -34,10 +34,10 @@ def places(found: Variables, facts: Facts) -> tuple[HostName, ...]:
 def locked(
     found: Variables, facts: Facts, owner: Owner, *, last: bool, kept: bool = False
 ) -> Variables:
-    """Return `found` with the variables that make the run take the lock first.
+    """Return the variables `found`, extended so that the playbook first takes the cluster lock.
 
-    The `last` run of a pass also releases the lock. If the lock was `kept` from the run before,
-    this run doesn't take it again, but still renews it if the run is long.
+    With `last`, the playbook also releases the lock at its end. With `kept`, we already hold the
+    lock: it is not taken again, but is still renewed during a long run.
     """
     holding = places(found, facts)
     ours = (name for name, host in facts.hosts.items() if host.lock and host.lock.id == owner.id)
@@ -59,9 +59,9 @@ def locked(
 
 
 def held(found: Variables, before: Variables | None) -> Variables:
-    """Add to `found` the hosts on which the earlier run `before` has taken the lock.
+    """Return `found` with the locked hosts of the earlier playbook run `before` added.
 
-    So the lock can be released on the hosts of both runs.
+    One release then unlocks the hosts of both runs.
     """
     if before is None:
         return found

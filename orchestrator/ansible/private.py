@@ -21,10 +21,9 @@ def directory() -> Iterator[Path]:
 
 
 def home(whose: object, processes: Processes) -> Path:
-    """Make a private folder for many runs. It is removed when the object `whose` is deleted.
+    """Create a private directory that exists until the object `whose` is garbage-collected.
 
-    First this cleans up after processes that were killed: it ends their runs and removes their
-    folders.
+    First this ends the Ansible runs of killed orchestrators and removes their directories.
     """
     processes.end_leftovers()
     made = Path(tempfile.mkdtemp(prefix=PRIVATE, dir=parent()))

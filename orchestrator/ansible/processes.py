@@ -2,8 +2,8 @@
 
 A process group isn't enough to find them: Ansible's main process ignores SIGHUP, and each of its
 workers has its own session. So each process gets a token in its environment. The main process also
-writes down its pid and its start time before it becomes Ansible. A pid alone may belong to another
-process later.
+records its pid and start time before it execs Ansible. The start time is needed because pids are
+reused.
 """
 
 import json
@@ -38,19 +38,18 @@ class Process:
 
 
 class Processes:
-    """Keeps notes about the runs that are at work. Each run has its own directory in `folder`."""
+    """Tracks the active Ansible runs on disk. Each run has its own directory in `folder`."""
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
 
     @contextmanager
     def noted(self, run: str, private: Path | None = None) -> Iterator["Run"]:
-        """Keep a note about a run while the block lasts.
+        """Register the Ansible run `run` and its `private` directory on disk during the block.
 
-        The note names the `private` directory of the run. If this process is killed, the next
-        orchestrator finds the note, ends the run and removes the directory. If the block raises an
-        exception, the processes of the run are ended at once. If the block ends well, the run's ssh
-        connections stay open for the next run.
+        If this process is killed, the next orchestrator ends the run and removes the directory. If
+        the block raises an exception, the run's processes are killed immediately. After a normal
+        exit, the ssh connections stay open for the next run.
         """
         found = self._begin(run, private)
         try:
@@ -61,14 +60,14 @@ class Processes:
         found.forget()
 
     def keep(self, private: Path) -> "Run":
-        """Write a note about a private directory that many runs use.
+        """Register the long-lived directory `private`, so that it is removed after a crash.
 
-        Whoever removes the directory must also call `forget` on the result.
+        When you remove the directory yourself, call `forget` on the result.
         """
         return self._begin("home", private)
 
     def _begin(self, run: str, private: Path | None = None) -> "Run":
-        """Write the note about a run. If the disk is full, the run goes on without a note."""
+        """Register a run on disk. If the disk is full, the run continues unregistered."""
         found = Run(self._folder / f"{run}-{uuid.uuid4().hex[:8]}")
         mine = of(os.getpid())
         note = {"boot": _boot(), "parent": asdict(mine) if mine else None}
@@ -79,7 +78,7 @@ class Processes:
         return found
 
     def at_work(self) -> tuple[str, ...]:
-        """The names of all runs that are at work, also those of other processes."""
+        """Return the names of all active runs, including the runs of other processes."""
         runs = [Run(path) for path in self._folder.glob("*") if path.is_dir()]
         return tuple(run.name for run in runs if not run.abandoned())
 
@@ -91,7 +90,7 @@ class Processes:
 
 @dataclass(frozen=True, slots=True)
 class Run:
-    """The note about one run. `folder` is the directory that holds the note."""
+    """The on-disk record of one Ansible run, used to find its processes. It is in `folder`."""
 
     folder: Path
 
@@ -105,7 +104,7 @@ class Run:
         return self.folder.name.rpartition("-")[0]
 
     def command(self, command: list[str]) -> list[str]:
-        """Return a command line that writes down its own pid and then becomes `command`."""
+        """Wrap `command` in a shell that records its pid and then execs `command`."""
         return ["/bin/sh", "-c", _NOTE_AND_BECOME, str(self.folder / "main"), *command]
 
     def abandoned(self) -> bool:
@@ -115,7 +114,7 @@ class Run:
         return found is None or note.get("boot") != _boot() or asdict(found) != parent
 
     def end(self, *, private: bool = False) -> int:
-        """End all processes of the run and remove its note. Returns how many were ended.
+        """Kill the run's processes and delete its record. Returns the number of processes.
 
         If `private` is true, the private directory of the run is removed too.
         """
@@ -132,9 +131,9 @@ class Run:
         return len(ended)
 
     def _clear(self) -> None:
-        """Remove the private directory that the note names.
+        """Remove the run's private directory, whose path is stored in parent.json.
 
-        The name is checked first, because somebody may have edited the note.
+        The directory name must start with PRIVATE, in case somebody has edited that file.
         """
         path = Path(str(_note(self.folder / "parent.json").get("private", "")))
         if path.name.startswith(PRIVATE):
@@ -157,7 +156,7 @@ class Run:
                 yield pid
 
     def _main(self) -> Process | None:
-        """Return the main process of the run, from the file that this process wrote.
+        """Return the run's main process, as recorded in the file `main`.
 
         Returns None if the machine was booted since then.
         """

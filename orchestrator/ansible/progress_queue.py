@@ -50,5 +50,5 @@ def _end(waiting: "queue.Queue[Progress | None]") -> None:
 
 def _tell_all(waiting: "queue.Queue[Progress | None]", tell: Tell) -> None:
     while (progress := waiting.get()) is not None:
-        with suppress(OSError):  # a full disk or a closed pipe; the next one may work again
+        with suppress(OSError):  # a full disk or a closed pipe; the next write may work
             tell(progress)

@@ -1,9 +1,8 @@
-"""Makes sure that our roles don't use variables of the user's inventory as their arguments.
+"""Prevents variables in the user's inventory from overriding the arguments of our roles.
 
-The inventory may have variables with the same names, for example from another project. But only the
-plan decides what is done. If the plan gives no value, the role's default is used, not the value in
-the inventory. The user's values are still used for timeouts, for `daemon_supervisor`, and for all
-names that begin with `ceph_`.
+The inventory may use the same variable names, for example for another project. A role argument gets
+its value from the plan, or else from the role's defaults. Exceptions: the inventory may set
+timeouts, `daemon_supervisor`, and all `ceph_*` variables.
 """
 
 from collections.abc import Mapping

@@ -74,7 +74,7 @@ def silent(canceled: Callable[[], bool]) -> Callbacks:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Order:
-    """Says what a run has to do. Without `limit`, it runs on every host of its inventory."""
+    """The parameters of one playbook run. Without `limit`, it runs on all inventory hosts."""
 
     playbook: str
     extra: Mapping[str, Any]
@@ -137,7 +137,7 @@ class Runner:
         self._neutral = {name: role_defaults.neutral(own) for name, own in variables.items()}
         try:
             return _meant(listing, done.stderr)
-        except InventoryError as error:  # Ansible reads all files at once and names none of them
+        except InventoryError as error:  # Ansible merges all files and does not say which is wrong
             raise InventoryError(f"{', '.join(self._inventories)}: {error}") from error
 
     def _listing(self, folder: Path) -> "subprocess.CompletedProcess[str]":
@@ -158,7 +158,7 @@ class Runner:
             capture_output=True,
             text=True,
             check=False,
-            start_new_session=True,  # only we get Ctrl-C, and end in order
+            start_new_session=True,  # only we get Ctrl-C, so we can exit cleanly
         )
 
     def _usable(self, variables: Mapping[str, Mapping[str, Any]]) -> dict[str, str]:
@@ -169,7 +169,7 @@ class Runner:
             raise InventoryError(str(error)) from error
 
     def observe(self, restarts: Restarts = NO_RESTARTS) -> Outcome:
-        """Read the facts of every host, and ask Ceph which waiting OSDs may restart.
+        """Gather facts from every host, and ask Ceph which OSDs in `restarts` may restart.
 
         This changes nothing on the hosts.
         """
@@ -214,7 +214,7 @@ class Runner:
         return outcome if check else self._spoken(outcome, variables.extra)
 
     def release(self, variables: Variables) -> Outcome:
-        """Release the lock. A cancelled run does this too, because it takes only a moment."""
+        """Release the cluster lock. This takes only a moment and cannot be cancelled."""
         callbacks = Callbacks(on_progress=self._callbacks.on_progress, canceled=lambda: False)
         return self._on_its_hosts(variables, callbacks)
 
@@ -244,9 +244,9 @@ class Runner:
         return self.run(order, callbacks)
 
     def _renewed(self, variables: Variables, ended: Callable[[], bool]) -> tuple[Lock, ...]:
-        """Renew the lock while a step runs. The renewal is cancelled when the step has `ended`.
+        """Renew the cluster lock once. The renewal is cancelled when `ended()` returns True.
 
-        If somebody else has taken the lock, this returns the lock of that other owner.
+        Returns an empty tuple, or the Lock of another owner who has taken it.
         """
         hosts = variables.extra["lock_renewal_hosts"]
         order = Order(
@@ -295,7 +295,7 @@ class Runner:
                 cancel_callback=callbacks.canceled,
                 quiet=True,
             )
-            result.config.cwd = str(self._around.here)  # relative paths of the user start there
+            result.config.cwd = str(self._around.here)  # base of the user's relative paths
             artifacts.rotate(self._artifacts, self._processes.at_work())
             kept.begin(result.config.command)
             result.config.command = noted.command(result.config.command)
@@ -383,7 +383,7 @@ def _ident(playbook: str) -> str:
 def _tool(name: str) -> str:
     """Return the path of one of Ansible's programs.
 
-    The program beside our own Python is used, even if PATH has another program of this name first.
+    The directory of the running Python interpreter takes precedence over PATH.
     """
     own = Path(sys.executable).parent / name
     return str(own) if own.exists() else name

@@ -15,8 +15,7 @@ from orchestrator.planning.options import option_values
 def of_new_cluster(step: MonStep) -> dict[str, Any]:
     """Return the variables with the settings for a new cluster.
 
-    Settings that the orchestrator doesn't own are set only once, at the start. Users may change
-    them later.
+    Settings with `owned=False` are only initial values. Users may change them later.
     """
     return {
         "mon_initial_settings": [_plain(one) for one in step.settings if not one.owned],

@@ -37,7 +37,7 @@ TARGETS_OF: Mapping[type[Step], str] = {
 
 
 LEADER = "leader"
-"""What the mon that leads the quorum says of its state."""
+"""The `mon_state` of the quorum leader."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -56,7 +56,7 @@ class Variables:
 def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
     """Return all that the playbook of `step` needs.
 
-    Keys aren't included, because the hosts make and keep them.
+    CephX keys are not included, because they are generated and stored on the hosts.
     """
     if isinstance(step, CreationStep):
         return _together(step, facts, fsid)
@@ -156,10 +156,11 @@ def _targets(step: PlainStep) -> tuple[HostName, ...]:
 
 
 def _speaker(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
-    """Return the host that reports the state of the Ceph cluster after a step for objects.
+    """Choose the leader mon's host to report Ceph's state after an ObjectStep.
 
-    Such a step changes no mon. So the mon that leads now will still be in the quorum, and the hosts
-    of the other mons need not be looked at again. Returns nothing if no mon leads.
+    Returns `{host: {"facts_speaks": True}}`. An ObjectStep changes no mon, so facts from the other
+    mon hosts are not needed. The result is empty for other steps, in Kubernetes, or without a
+    reachable leader.
     """
     if not isinstance(step, ObjectStep):
         return {}
@@ -168,9 +169,9 @@ def _speaker(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
 
 
 def _mon_hosts(step: PlainStep, facts: Facts) -> tuple[HostName, ...]:
-    """Return the reachable hosts that have a mon or get one.
+    """Return the reachable hosts that have a mon or will get a mon in `step`.
 
-    The state of the Ceph cluster is read on them: the host whose mon leads the quorum reports it.
+    Facts are gathered from all of them, because the leader mon's host reports Ceph's state.
     """
     placed = {mon.host for mon in step.mons if mon.host}
     holders = {host.name for host, _ in facts.daemons(DaemonType.MON)}
@@ -231,7 +232,7 @@ def _consent(step: OsdStep) -> dict[str, Any]:
 
 
 def asking(restarts: Restarts) -> dict[str, Any]:
-    """Return the variables that tell the role `facts` what else to ask Ceph about OSDs.
+    """Return the variables that enable extra OSD queries in the role `facts`.
 
     For example, the role asks which of the waiting OSDs may restart now.
     """

@@ -15,7 +15,7 @@ from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.objects import Child, Children
 
 GRANTING = tuple((kind, kind.access) for kind in CHILDREN if kind.access)
-"""The kinds whose objects have credentials, with the function that knows these."""
+"""The kinds that have credentials, each with the function that describes its credentials."""
 
 
 @click.command()
@@ -66,10 +66,10 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
 
 
 def _chosen(wanted: str) -> tuple[Kind, Granting, str]:
-    """Find the kind and the name of the object that the user `wanted`, such as CephClient/app.
+    """Parse an argument such as `CephClient/app` into (kind, access function, name).
 
-    The kind may have any name that kubectl accepts. The second value is the function that knows
-    which credentials this kind has.
+    The kind may have any name that kubectl accepts. The access function describes the credentials
+    of this kind.
     """
     word, _, name = wanted.partition("/")
     for kind, grant in GRANTING:

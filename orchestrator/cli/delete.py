@@ -1,4 +1,4 @@
-"""`orchestrator delete`: removes a cluster or single objects, after the user has confirmed it."""
+"""`orchestrator delete`: removes a cluster, or resources such as pools, after confirmation."""
 
 import sys
 from dataclasses import replace

@@ -9,7 +9,7 @@ from orchestrator.cli import ending, options, reading, stations
 from orchestrator.console import devices as device_lists
 from orchestrator.console import documents
 
-WIDE = 240  # columns, where no terminal sets the width
+WIDE = 240  # the width in columns if the output is no terminal
 
 
 @click.command()

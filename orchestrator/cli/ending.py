@@ -46,7 +46,7 @@ def clear_errors(command: Callable[P, R]) -> Callable[P, R]:
         except (SpecError, InventoryError, AccessError) as error:
             complain(f"Error: {error}")
             sys.exit(USAGE)
-        except click.FileError as error:  # click itself ends with 1, as a failed run does
+        except click.FileError as error:  # click would exit with 1, which means a failed run
             complain(f"Error: {error.format_message()}")
             sys.exit(USAGE)
         except StoreError as error:
@@ -64,13 +64,11 @@ def clear_errors(command: Callable[P, R]) -> Callable[P, R]:
 
 
 CONSEQUENCES = ("OsdNotBack", "MgrNotBack")
-"""After a failed run, only these reasons for blocked work are printed, because the failure caused
-them.
-"""
+"""Codes of blocking reasons that a failed run can cause. After a failure, no others are shown."""
 
 
 def leave_if_unseen(station: app.Workstation, seen: Outcome | None) -> None:
-    """Exit if the request to the hosts was cancelled, or if no host answered."""
+    """Exit if gathering facts (`seen`) was cancelled, or if Ansible itself failed."""
     if seen and seen.canceled:
         sys.exit(INTERRUPTED + station.interruption.number)
     if seen and asked_nobody(seen):

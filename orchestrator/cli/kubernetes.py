@@ -74,10 +74,10 @@ def status(target: Target) -> tuple[ClusterKey, dict[str, Any]]:
 def _manifest(
     target: Target, kinds: Collection[Kind] = (), *, warn: bool = True
 ) -> Manifest | None:
-    """Read the manifest that `target` names. Returns None if it names none.
+    """Read the manifest file of `target`. Returns None if no file was given.
 
-    `kinds` says which other objects are read from the same file. Only a preview needs them. All
-    other commands use the objects that are in Kubernetes.
+    `kinds` are the kinds to read besides the CephCluster. Only a preview needs them. Other commands
+    read these resources from Kubernetes.
     """
     if target.manifest is None:
         return None

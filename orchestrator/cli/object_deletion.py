@@ -1,4 +1,4 @@
-"""The part of `orchestrator delete` that deletes single objects, such as a pool."""
+"""The part of `orchestrator delete` that deletes single resources, such as a CephBlockPool."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -17,10 +17,10 @@ LOST = "\nWhat is removed is lost. There is no way back."
 
 
 def plan(station: app.Workstation, wanted: Mapping[str, Kind]) -> Plan:
-    """The plan that deletes the `wanted` objects, which the user has named.
+    """Return the plan that deletes the `wanted` resources, such as `CephBlockPool/replicapool`.
 
-    It is blocked if something is still inside an object. Only Ceph can tell what that is, so it is
-    asked in a run that changes nothing.
+    The plan is blocked if a resource is not empty, such as a pool with images. A run in check mode
+    asks Ceph about this.
     """
     known, seen = station.deletable()
     ending.leave_if_unseen(station, seen)
@@ -37,7 +37,7 @@ def plan(station: app.Workstation, wanted: Mapping[str, Kind]) -> Plan:
 
 
 def kind(name: str) -> Kind:
-    """The kind of an object that the user has named, such as CephBlockPool/replicapool."""
+    """Return the Kind for an argument such as `CephBlockPool/replicapool`."""
     word, _, called = name.partition("/")
     found = next((one for one in leaving.DELETABLE if one.answers_to(word)), None)
     if found is None or not called:

@@ -1,4 +1,4 @@
-"""The options for passwords, named as in Ansible, and the questions at the terminal.
+"""The password options, named as in Ansible, and the password prompts.
 
 Passwords are asked for when a command begins. Ansible can't ask for them later, because it has no
 terminal.

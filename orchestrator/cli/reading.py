@@ -21,7 +21,7 @@ from orchestrator.model.names import ClusterKey
 from orchestrator.stores import files
 
 TO_BE_DELETED = "metadata.deletionTimestamp is set; `orchestrator delete` removes the cluster"
-"""`run` refuses such a manifest, because it wouldn't ask the user before it deletes anything."""
+"""The error of `run` for a manifest with a deletionTimestamp: `run` asks for no confirmation."""
 
 
 def key(home: files.Home, path: Path | None, name: str, *, warn: bool = True) -> ClusterKey:
@@ -78,5 +78,5 @@ def progress_view(output: str) -> progress.ProgressView:
 
 
 def silent() -> progress.ProgressView:
-    """Return a view that only names slow hosts. Commands that print just a result use it."""
+    """Return a progress view that prints only the names of slow hosts, as for `plan`."""
     return Waiting(ending.complain)

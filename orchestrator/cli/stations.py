@@ -13,7 +13,7 @@ def of(
 ) -> app.Workstation:
     """Make the Workstation for `target`. It works on hosts or on a cluster in Kubernetes.
 
-    With `preview`, the manifest may be one that isn't applied in Kubernetes yet.
+    With `preview`, the manifest may differ from the CephCluster in Kubernetes.
     """
     if target.kubeconfig:
         if target.inventories:

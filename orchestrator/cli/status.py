@@ -1,4 +1,4 @@
-"""`orchestrator status`: shows the last known status, or looks at the hosts first."""
+"""`orchestrator status`: shows the stored status, optionally after gathering new facts."""
 
 import sys
 import time
@@ -14,7 +14,7 @@ from orchestrator.model.names import ClusterKey
 
 HEALTHY = "HEALTH_OK"
 Seen = tuple[ClusterKey, dict[str, Any], bool]
-"""The cluster's name, its status, and whether the exit code is that of a healthy cluster.
+"""A tuple: the cluster's key, its status, and whether to exit with code 0.
 
 Without --wait, the last value is always true.
 """

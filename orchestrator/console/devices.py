@@ -34,9 +34,8 @@ def devices_table(listing: Listing) -> RenderableType:
 def devices_document(listing: Listing) -> dict[str, Any]:
     """Return the document `{devices, hosts, unmatched}`. Sizes are in bytes.
 
-    `hosts` lists the hosts about which nothing is known. `unmatched` lists the names in the
-    manifest that fit no host or device. If such a name isn't about a single host, its `host` is
-    null.
+    `hosts` lists the hosts without facts. `unmatched` lists the names in the manifest that match no
+    host or device. In `unmatched`, `host` is null if the name applies to no specific host.
     """
     return {
         "devices": [entry(one) for one in listing.devices],

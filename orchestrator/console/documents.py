@@ -27,7 +27,7 @@ def plan_document(plan: Plan) -> dict[str, Any]:
 
 
 def result_document(result: Result) -> dict[str, Any]:
-    """Return a document that says how a run ended, with its failures and the plan for the rest."""
+    """Return a run's result as a document: success, failures and the remaining plan."""
     outcome = result.outcome
     return {
         "ok": not result.failed and result.plan.converged,

@@ -31,10 +31,10 @@ def help_lines(reasons: Iterable[Reason]) -> list[str]:
 
 
 def _address() -> str:
-    """Return the address of the page that explains all reason codes.
+    """Return the URL or path of the troubleshooting page.
 
-    This is the page on the site, or else the file on this machine. The path of the file is relative
-    if it is below the working directory.
+    If ORCHESTRATOR_DOCS is set, this is a URL on that site. Otherwise it is the local file, as a
+    relative path if the file is below the working directory.
     """
     site = os.environ.get(SITE)
     if site:

@@ -34,7 +34,7 @@ IMPORTED: tuple[tuple[Kind, str], ...] = (
     (SECRET, "rook-csi-cephfs-node"),
     (SECRET, "rook-ceph-config"),
 )
-"""Objects with addresses and keys. As in Rook, they are deleted with an external CephCluster."""
+"""The imported Secrets and ConfigMaps. As in Rook, they are deleted with the CephCluster."""
 
 Say = Callable[[Condition], None]
 

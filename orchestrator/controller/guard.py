@@ -1,4 +1,4 @@
-"""Checks before each playbook whether the pass may still go on."""
+"""Checks before each playbook that the pass is not cancelled and the Lease is still held."""
 
 from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager
@@ -84,10 +84,10 @@ class Guarded:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Beside:
-    """Runs playbooks for the objects of a cluster, such as its pools.
+    """Runs playbooks for a cluster's child resources, such as CephBlockPools.
 
-    They may run while a pass over the CephCluster is at work. They have their own `rights`, so an
-    edited CephCluster doesn't cancel them.
+    These playbooks may run while the CephCluster is being reconciled. They have a separate
+    cancellation token (`rights`), so an edit of the CephCluster does not cancel them.
     """
 
     inner: ClusterAnsible

@@ -42,7 +42,7 @@ RESYNC_SECONDS = 600
 LATE_SECONDS = 30
 FIRST_PAUSE, LONGEST_PAUSE = 0.5, 10.0
 QUIET_SECONDS = 60.0
-"""If the server refuses no version for this long, the count of refusals starts again."""
+"""The count of 410 Gone errors is reset after this long without such an error."""
 
 TRIED_BEFORE_LISTING = 3
 
@@ -57,12 +57,12 @@ Failed = Callable[[Kind, Exception], None]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Subject:
-    """The objects that an informer watches. `view` returns the part of an object that matters.
+    """Describes which Kubernetes objects an informer watches.
 
-    With `metadata_only` the server sends no content, so the data of Secrets never gets here. With
-    `announced` the objects that exist at the start are reported as added. An `optional` kind may be
-    missing on the server, or we may have no permission to read it. The informer then sees no
-    objects.
+    - `view`: returns the fields of an object that are compared to detect a change
+    - `metadata_only`: request only metadata, so that the data of Secrets is never received
+    - `announced`: report the objects of the initial list as added
+    - `optional`: if the kind is not installed or access is forbidden, act as if it had no objects
     """
 
     kind: Kind
@@ -84,7 +84,7 @@ class Listing:
 
 @dataclass(slots=True)
 class Version:
-    """The version of a list, in the form that the informer needs."""
+    """The resourceVersion of a list, in the form that the client's informer expects."""
 
     resource_version: str
 
@@ -192,10 +192,10 @@ class Informer:
         return found
 
     def _nothing(self, *, watching: bool) -> Listing:
-        """Return an empty list, because the server lacks the kind.
+        """Simulate an empty list for an optional kind that is not installed or is forbidden.
 
-        If the informer asks for a watch, wait until the next resync and then make it ask for a new
-        list.
+        With `watching`, wait until the next resync and raise 410 Gone, so that the informer lists
+        again.
         """
         if watching:
             self._stopped.wait(self.resync_seconds)
@@ -205,7 +205,7 @@ class Informer:
     def _wait_a_moment(self) -> None:
         """Wait until at least FIRST_PAUSE seconds have passed since the last watch began.
 
-        Otherwise we would send too many requests if the server closes each watch at once.
+        Otherwise we would send too many requests if the server closes each watch immediately.
         """
         early = self._connected + FIRST_PAUSE - time.monotonic()
         if early > 0:
@@ -223,10 +223,10 @@ class Informer:
             self._tell(News.DELETED, raw)
 
     def _tell(self, news: News, raw: dict[str, Any]) -> None:
-        """Report a change. If this fails, forget the object, so that it is reported again.
+        """Pass a change to the callback `told`.
 
-        The next event or the next full list then shows the object as new. The client's informer
-        would silently ignore the error.
+        If the callback raises, log the error, because the client's informer would hide it. Also
+        forget the object, so that the next event or list reports it again as added.
         """
         try:
             self.told(news, raw)
@@ -246,10 +246,9 @@ class Informer:
         self._stopped.wait(_grown(self._source.failures))
 
     def _expired_again(self) -> int:
-        """Count how often the server has refused the version of our list in a short time.
+        """Count one more 410 Gone error (resourceVersion expired). Returns the recent total.
 
-        A single refusal is normal, and a new list helps. But if the server refuses every version,
-        we must wait before we ask for another full list.
+        A single error is normal, and a new list fixes it. Repeated errors need a backoff.
         """
         now = time.monotonic()
         self._expiries = self._expiries + 1 if now - self._expired < QUIET_SECONDS else 1

@@ -37,7 +37,7 @@ def intervals(checks: HealthCheck, environment: Mapping[str, str]) -> Intervals:
 
 
 def _seconds(texts: tuple[str, ...], default: float) -> float:
-    """Return the first of `texts` that is a duration above 0, else the default, as in Rook."""
+    """Return the first positive duration in `texts` in seconds, or else `default`, as in Rook."""
     for text in texts:
         found = float(durations.seconds(text))
         if found > 0:

@@ -1,4 +1,4 @@
-"""Waits for the Lease, runs a manager while it holds the Lease, and gives the Lease back."""
+"""Leader election: acquires the Lease, runs a Manager while it is held, and releases it."""
 
 import threading
 from collections.abc import Callable

@@ -29,14 +29,14 @@ from orchestrator.stores.kubernetes.connection import LEASE, Connection
 
 NAME = "ceph-orchestrator"
 DURATION_SECONDS, DEADLINE_SECONDS, RETRY_SECONDS = 30, 20, 3
-"""The usual values of `Times`, where their meaning is explained.
+"""The defaults for the Lease's duration, renew deadline and retry period (see `Times`).
 
 They are twice as long as in client-go, so that a restart of the API server doesn't interrupt a run
 that prepares disks.
 """
 
 LEAST_SECONDS = 5.0
-"""No request has a shorter time limit than this, because a busy server may need so much time."""
+"""The minimum timeout of a Lease request. A busy API server may need this long."""
 
 NO_ANSWER = (ApiException, HTTPError, OSError)
 NO_LEASE = (AttributeError, KeyError, TypeError, ValueError)
@@ -111,7 +111,7 @@ class Lease:
             return self.held
 
     def release(self) -> None:
-        """Give the Lease back, so that a waiting operator can take it at once."""
+        """Release the Lease, so that a waiting operator need not wait until it expires."""
         with self._lock:
             if not self.held:
                 return
@@ -155,7 +155,7 @@ class Lease:
 def _prompt(api: client.CoordinationV1Api, times: Times) -> SimpleNamespace:
     """Return the client's methods for Leases, with a shorter timeout.
 
-    With this timeout, two attempts fit into the deadline.
+    With this timeout, two renewal attempts fit into `times.deadline`.
     """
     seconds = max(LEAST_SECONDS, times.deadline / 2)
     asked = ("read_namespaced_lease", "create_namespaced_lease", "replace_namespaced_lease")

@@ -17,7 +17,7 @@ LEVELS = {
 """The levels of ROOK_LOG_LEVEL. Rook's CRITICAL and TRACE don't exist here."""
 
 TOLD_BY_US = ("kubernetes.informer.informer", "leaderelection")
-"""These loggers are off: they write a traceback where we log one line."""
+"""Library loggers that are silenced. They print tracebacks for errors that we already log."""
 
 
 def set_up(level: str) -> None:

@@ -16,10 +16,10 @@ from orchestrator.stores.kubernetes.statuses import StatusSubresource
 
 @dataclass(slots=True, kw_only=True)
 class ManagedCluster:
-    """What the operator keeps in memory for one CephCluster, which is identified by its uid.
+    """The operator's in-memory state for one CephCluster, identified by its uid.
 
-    If the CephCluster is deleted and made again, it counts as another one. `children_changed` is
-    true if its pools or other objects have changed since the last warning about them.
+    A re-created CephCluster gets a new ManagedCluster. `children_changed` is true if child
+    resources have changed since the last warning about unsupported kinds.
     """
 
     source: OneCluster
@@ -40,9 +40,9 @@ class ManagedCluster:
         return self.source.uid
 
     def edited(self, raw: Raw) -> bool:
-        """Cancel the run if the edited object `raw` asks for something else.
+        """Cancel the current pass if the edited CephCluster `raw` makes it outdated.
 
-        Returns whether the run was cancelled.
+        For example, a changed spec does this. Returns whether the pass was cancelled.
         """
         read = self.source.latest
         outdated = bool(read) and stops_run(cluster_view(read), cluster_view(raw))
@@ -51,7 +51,7 @@ class ManagedCluster:
         return outdated
 
     def stop(self, reason: str) -> None:
-        """End all passes and checks, because the object is gone or the operator ends."""
+        """End all passes and health checks, when the CephCluster is gone or the operator stops."""
         self.stopped.set()
         self.rights.end(reason)
         self.beside.rights.end(reason)

@@ -46,8 +46,7 @@ SETTINGS = "rook-ceph-operator-config"
 
 OWNED = (DEPLOYMENT, SECRET, CONFIG_MAP, SERVICE, DISRUPTION_BUDGET, CRON_JOB, ENDPOINT_SLICE)
 NOT_EVERYWHERE = (SERVICE_MONITOR,)
-"""The operator also makes and watches objects of these kinds, but not every server has the kinds.
-"""
+"""Owned kinds that are optional: their CustomResourceDefinition may not be installed."""
 
 _CHILD_KINDS = frozenset(kind.name for kind in CHILDREN if kind.is_kept_in_kubernetes)
 
@@ -58,9 +57,7 @@ A node changes several times while it starts or stops. One pass for all these ch
 """
 
 LANE_SECONDS = 5.0
-"""At its end, the manager waits at most this long for a cancelled pass over pools and other
-objects.
-"""
+"""How long `Manager.stop` waits for a cancelled pass over child resources, such as pools."""
 
 MakeManagedCluster = Callable[[Raw], ManagedCluster]
 
@@ -140,7 +137,7 @@ class Manager:
         return "" if self.worker.alive else "the dispatcher of passes has ended"
 
     def behind(self) -> str:
-        """Return the kinds of objects that still have to be listed. Empty if there are none."""
+        """Return a message that names the kinds whose informers have not synced yet, or ""."""
         names = [str(one.subject.kind) for one in self.informers if not one.synced.is_set()]
         return f"not listed yet: {', '.join(names)}" if names else ""
 
@@ -176,7 +173,7 @@ class Manager:
                 view=object_changes.cluster_view,
                 namespace=self.inputs.namespace,
                 metadata_only=True,
-                announced=kind.is_kept_in_kubernetes,  # one may have been deleted meanwhile
+                announced=kind.is_kept_in_kubernetes,  # it may have been deleted while we were down
                 optional=True,
             )
             for kind in CHILDREN
@@ -255,9 +252,9 @@ class Manager:
         self.inputs.metrics.forget(key)
 
     def _wake_neighbours(self, key: ClusterKey) -> None:
-        """Start a pass for the other clusters of the namespace.
+        """Queue a pass for the other CephClusters in the namespace of `key`.
 
-        They may be waiting for this cluster.
+        A namespace allows only one CephCluster, so `key` may have blocked them.
         """
         for other in tuple(self.managed_clusters):
             if other.namespace == key.namespace and other != key:
@@ -269,10 +266,10 @@ class Manager:
             self.queue.wake(key, NODE_SECONDS)
 
     def _on_discovery(self, news: News, raw: Raw) -> None:
-        """Start a pass for all clusters, because the disks of a node have changed.
+        """Queue a pass for all clusters, because the disks of a node have changed.
 
-        A failed pass may have changed the disks itself. So the pause after a failure isn't
-        shortened.
+        This does not shorten the backoff after a failure, because the failed pass itself may have
+        changed the disks.
         """
         del news, raw
         for key in tuple(self.managed_clusters):
@@ -283,9 +280,9 @@ class Manager:
             self.inputs.settings_changed()
 
     def _on_owned(self, news: News, raw: Raw) -> None:
-        """Start a pass if an object that we made was changed or deleted.
+        """Queue a pass if an owned object, such as a Deployment, was changed or deleted.
 
-        A new object needs no pass, because a pass has just made it.
+        Added objects are ignored, because the operator has just created them itself.
         """
         if news is News.ADDED:
             return
@@ -301,11 +298,12 @@ class Manager:
                 lane.wake()
 
     def _on_child(self, kind: kinds.Kind, news: News, raw: Raw) -> None:
-        """Start a pass over the objects of the namespace, because one of them has changed.
+        """Reconcile the namespace's child resources after `raw` (such as a pool) has changed.
 
-        In two cases, a pass over the CephCluster is needed too. If the CephCluster is being
-        deleted, it may be waiting for this object. If we don't manage this kind of object, that
-        pass writes a warning about it.
+        The CephCluster is queued too in two cases:
+
+        - It is being deleted, and may be waiting for the deletion of `raw`.
+        - The operator does not support `kind`. The CephCluster's pass then writes a warning.
         """
         del news
         for key, managed in tuple(self.managed_clusters.items()):
@@ -319,7 +317,7 @@ class Manager:
             self._release_orphans(key_of(raw).namespace)
 
     def _release_orphans(self, namespace: str) -> None:
-        """Remove the finalizers of deleted objects if the namespace has no CephCluster."""
+        """Remove the finalizers of deleted child resources if the namespace has no CephCluster."""
         if not any(key.namespace == namespace for key in tuple(self.managed_clusters)):
             self.inputs.release_orphans(namespace)
 

@@ -60,11 +60,11 @@ class Metrics:
         return generate_latest(self.registry)
 
     def healthy(self, key: ClusterKey, health: str) -> None:
-        """Store the health that Ceph reports for a cluster. An unknown word is ignored."""
+        """Set the cluster's health gauge from a value such as HEALTH_OK. Ignore unknown values."""
         if health in HEALTH:
             self.health.labels(key.namespace, key.name).set(HEALTH[health])
 
     def forget(self, key: ClusterKey) -> None:
-        """Remove the health of a deleted cluster. Its counters stay."""
+        """Remove the gauges of a deleted cluster. Its counters stay."""
         for gauge in (self.health, self.ready):
             gauge.remove_by_labels({"namespace": key.namespace, "name": key.name})

@@ -1,4 +1,4 @@
-"""Checks the health of each cluster in its own thread, also while a pass is at work.
+"""Checks the health of each cluster in its own thread, even during a reconcile pass.
 
 A check writes only `status.ceph`, never the phase. If mons or OSDs are missing, the check starts a
 pass, and the plan decides what to do about them.
@@ -24,9 +24,9 @@ from orchestrator.stores import StoreError
 
 Raw = Mapping[str, Any]
 SLACK = 0.25
-"""All health checks that are due at about the same time share one request to Ceph.
+"""A health check may run early by this fraction of its interval.
 
-A check may be early for that, but only by this part of its interval.
+So checks that are due at about the same time can share one request to Ceph.
 """
 
 UNREADABLE = "the mons' answer is not understood"
@@ -42,7 +42,7 @@ class DataState(NamedTuple):
 
 @dataclass(slots=True, kw_only=True)
 class Monitor:
-    """Makes the health checks of one cluster until its object is gone or the operator ends."""
+    """Runs the health checks of one CephCluster until it is deleted or the operator stops."""
 
     managed: ManagedCluster
     intervals: Callable[[], Intervals]
@@ -77,7 +77,7 @@ class Monitor:
                 self.managed.stopped.wait(pause)
 
     def check(self) -> float:
-        """Make the checks that are due. Returns the seconds until the next one."""
+        """Run the health checks that are due. Returns the seconds until the next check."""
         wanted = self.intervals()
         periods = {"status": wanted.status, "mon": wanted.mon, "osd": wanted.osd}
         now = self.clock()

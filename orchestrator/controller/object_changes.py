@@ -1,8 +1,8 @@
-"""Decides which changes of objects in the API server matter (pure).
+"""Decides which changes of Kubernetes objects need a reconcile pass (pure).
 
-A watch repeats events and also reports our own writes. After a gap, it may show a new object under
-the name of a deleted one. So only the fields that matter are compared. For each kind of object, a
-function returns these fields as a view.
+A watch repeats events and also reports our own writes. After a reconnect, it may show a re-created
+object under the old name. So only the uid and selected fields are compared. The `*_view` functions
+select these fields for each kind.
 """
 
 from collections.abc import Callable, Collection, Hashable, Mapping
@@ -14,7 +14,7 @@ from orchestrator.model.names import ClusterKey
 
 SKIP_LABEL = "ceph.rook.io/do-not-reconcile"
 OLDER_SKIP_LABEL = "do_not_reconcile"
-"""With the value `true`, Rook leaves an object alone too."""
+"""An older form of SKIP_LABEL. Rook skips an object if this label has the value `true`."""
 
 CLUSTER_LABEL = "rook_cluster"
 MON_ADDRESS = "network.rook.io/mon-ip"
@@ -41,7 +41,7 @@ class SeenObjects:
     known: dict[tuple[str, str, str], Hashable] = field(default_factory=dict)
 
     def seen(self, raw: Raw) -> News:
-        """Note an object that exists. Returns whether it is new or has changed."""
+        """Remember the Kubernetes object `raw`. Returns ADDED, CHANGED or NONE."""
         name, view = identity(raw), self.view(raw)
         before = self.known.get(name)
         self.known[name] = view
@@ -50,7 +50,7 @@ class SeenObjects:
         return News.NONE if before == view else News.CHANGED
 
     def gone(self, raw: Raw) -> News:
-        """Note that an object is gone. Returns DELETED only the first time."""
+        """Forget the deleted object `raw`. Returns DELETED, or NONE if it was not known."""
         return News.NONE if self.known.pop(identity(raw), None) is None else News.DELETED
 
 
@@ -80,7 +80,7 @@ class ClusterView:
 
 
 def cluster_view(raw: Raw) -> ClusterView:
-    """Return the view of a CephCluster.
+    """Return the fields of a CephCluster that are compared to detect a user's edit.
 
     Missing fields and fields of a wrong type count as empty.
     """
@@ -106,7 +106,7 @@ def stops_run(before: ClusterView, now: ClusterView) -> bool:
 
 
 def node_view(raw: Raw) -> Hashable:
-    """Return the fields of a node that decide about its daemons, without the node's heartbeats."""
+    """Return the fields of a Node that affect daemon placement. Heartbeats are left out."""
     meta, spec, status = (_mapping(raw, name) for name in ("metadata", "spec", "status"))
     ready = [
         (_text(one, "type"), _text(one, "status"))
@@ -129,7 +129,7 @@ def node_view(raw: Raw) -> Hashable:
 
 
 def owned_view(raw: Raw) -> Hashable:
-    """Return the fields that show whether somebody has changed an object that we made.
+    """Return the fields that are compared to detect an edit of an object the operator owns.
 
     Only the metadata is needed. A Deployment or a PodDisruptionBudget has a generation, which
     changes with its spec but not with its status. Secrets, ConfigMaps and Services have no
@@ -151,7 +151,7 @@ def owner_of(raw: Raw) -> ClusterKey | None:
 
 
 def is_owned_by(raw: Raw, kinds: Collection[str]) -> bool:
-    """Whether an object of one of these kinds owns this object, such as a CephFilesystem."""
+    """Whether `raw` has an ownerReference whose kind is in `kinds`, such as CephFilesystem."""
     owners = _items(_mapping(raw, "metadata"), "ownerReferences")
     return any(one.get("kind") in kinds for one in owners)
 

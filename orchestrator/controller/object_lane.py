@@ -1,4 +1,4 @@
-"""Makes the passes over the objects of one CephCluster, such as its pools, in its own thread."""
+"""Reconciles the child resources of one CephCluster, such as its pools, in a separate thread."""
 
 import threading
 from collections.abc import Callable
@@ -14,15 +14,15 @@ from orchestrator.stores import StoreError
 FIRST_PAUSE, LONGEST_PAUSE = 2.0, 60.0
 
 ObjectPass = Callable[[ManagedCluster], float | None]
-"""Makes a pass. Returns the seconds until the next one; None if something failed."""
+"""A function that runs one pass. Returns the seconds until the next pass, or None on failure."""
 
 
 @dataclass(slots=True, kw_only=True)
 class ObjectLane:
-    """Makes passes over the objects of one CephCluster, such as its pools.
+    """A thread that reconciles the child resources of one CephCluster, such as its pools.
 
-    It ends when the CephCluster is gone or the operator ends. The pause after a failure doubles
-    each time. If an object changes, the next pass starts at once.
+    The thread ends when the CephCluster is gone or the operator stops. Failed passes are retried
+    with exponential backoff. If a resource changes, the next pass starts immediately.
     """
 
     managed: ManagedCluster
@@ -44,7 +44,7 @@ class ObjectLane:
     def ended(self, seconds: float) -> bool:
         """Wait up to `seconds` for the end of the present pass. Returns whether it has ended.
 
-        The cluster must have been stopped before, so that no new pass starts.
+        Call `managed.stop` first, so that no new pass starts.
         """
         self._wanted.set()
         if self._thread:
@@ -58,7 +58,7 @@ class ObjectLane:
                 self._wanted.wait(self.once())
 
     def once(self) -> float:
-        """Make a pass. Returns the seconds until the next one."""
+        """Run one reconcile pass. Returns the seconds until the next pass."""
         again = None
         try:
             again = self.make_pass(self.managed)

@@ -1,7 +1,7 @@
-"""Makes one pass over the objects of a CephCluster, such as its CephBlockPools.
+"""Runs one reconcile pass over the child resources of a CephCluster, such as CephBlockPools.
 
 This pass never waits for the pass over the CephCluster itself, which may take hours while OSDs
-restart. If something goes wrong with an object, only the status of that object says so.
+restart. An error of a resource is reported only in the status of that resource.
 """
 
 from collections.abc import Mapping, Sequence
@@ -33,8 +33,7 @@ from orchestrator.stores.kubernetes.events import NORMAL, WARNING
 from orchestrator.stores.kubernetes.objects import Found
 
 WAITING_SECONDS = 10.0
-"""While the CephCluster is not ready, its objects are looked at again after this time, as in Rook.
-"""
+"""The retry interval for child resources while the CephCluster is not ready, as in Rook."""
 
 USABLE = frozenset({"HEALTH_OK", "HEALTH_WARN"})
 HARMLESS = frozenset(
@@ -46,7 +45,7 @@ HARMLESS = frozenset(
         "AUTH_INSECURE_SERVICE_TICKETS",
     }
 )
-"""If Ceph's health is an error only because of these checks, objects are still made, as in Rook."""
+"""Health checks that do not block child resources even if they cause HEALTH_ERR, as in Rook."""
 
 Profiles = Mapping[str, Object] | None
 """All ClientProfiles by their names. None if the server doesn't have this kind."""
@@ -57,13 +56,13 @@ BEGUN = State(phase=Phase.PROGRESSING, message="it is being configured")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ObjectPasses:
-    """Makes passes over the objects of CephClusters. It keeps no state between passes."""
+    """Reconciles child resources, such as CephBlockPools. It has no state between passes."""
 
     objects: objects.Objects
     tell: Tell
 
     def run(self, managed: ManagedCluster) -> float | None:
-        """Make one pass. Returns the seconds until the next one; None after a failure.
+        """Run one pass. Returns the seconds until the next pass, or None after a failure.
 
         Raises CanceledError, StoreError or OSError; any other exception is a bug.
         """
@@ -73,17 +72,18 @@ class ObjectPasses:
         try:
             source = f"CephCluster {managed.key}"
             cluster = parse_object(managed.source.counts_as(raw), source=source).cluster
-        except SpecError:  # the pass over the CephCluster tells it
+        except SpecError:  # the pass over the CephCluster reports this error
             return WAITING_SECONDS
         if cluster.spec.external.enable:
             return self._assumed(cluster)
         return self._listed(managed, cluster, usable=is_usable(raw.get("status") or {}))
 
     def _assumed(self, cluster: CephCluster) -> float:
-        """Tell CSI drivers about parts of pools and filesystems of an external cluster.
+        """Reconcile the child resources of an external cluster, without changing that cluster.
 
-        The status of its object stores tells where they are. Nothing is made or removed in that
-        cluster: all of this must exist already.
+        RADOS namespaces and subvolume groups get a ClientProfile for the CSI drivers. Object stores
+        get their endpoints in their status. All of them must already exist in Ceph. Returns the
+        seconds until the next pass.
         """
         unknown, found = Facts(hosts={}), self.objects.found(cluster)
         profiles = self._profiles(found)
@@ -101,10 +101,10 @@ class ObjectPasses:
     def _listed(
         self, managed: ManagedCluster, cluster: CephCluster, *, usable: bool
     ) -> float | None:
-        """Make and remove objects in Ceph. Returns the seconds until the next pass.
+        """List the child resources of `cluster`, such as pools, and reconcile them.
 
-        If the cluster is being deleted, objects are only removed. If Ceph isn't `usable`, the
-        objects must wait.
+        During cluster deletion, only removals are done. If `usable` is False, Ceph is not ready and
+        the resources wait. Returns the seconds until the next pass, or None after a failure.
         """
         every = self.objects.found(cluster)
         found = [one for one in every if not cluster_view(one.raw).skipped]
@@ -130,10 +130,10 @@ class ObjectPasses:
         staying: Sequence[Found],
         leaving: Sequence[Found],
     ) -> float | None:
-        """Make the `staying` objects in Ceph and remove the `leaving` ones, in one run.
+        """Apply the `staying` resources to Ceph and remove the `leaving` resources from Ceph.
 
-        Then write the status of each object. Returns the seconds until the next pass; None after a
-        failure.
+        One playbook run does both. Then the status of each resource is written. Returns the seconds
+        until the next pass, or None after a failure.
         """
         free = [one for one in leaving if not self._is_needed(one)]
         valid = [one for one in staying if self._is_valid(one) and self._is_held(one)]
@@ -164,14 +164,15 @@ class ObjectPasses:
             for one in valid
         }
         gone = [self._removed(one, facts, failures) for one in free]
-        if Phase.PROGRESSING in phases:  # such as for the first OSD
+        if Phase.PROGRESSING in phases:  # for example, a pool waits for the first OSD
             return WAITING_SECONDS
         return RESYNC_SECONDS if phases <= {Phase.READY} and gone == [True] * len(leaving) else None
 
     def _is_shared(self, one: Found, every: Sequence[Found]) -> bool:
-        """Whether another object describes the same thing in Ceph.
+        """Whether another resource has the same kind and Ceph name as the deleted resource `one`.
 
-        This thing then stays, and the deleted object can go at once.
+        For example, two CephBlockPools may name the same pool. If so, this removes the finalizer of
+        `one`, and the pool stays in Ceph.
         """
         name = one.kind.called(one.child)
         shared = any(
@@ -183,22 +184,22 @@ class ObjectPasses:
         return shared
 
     def _is_needed(self, one: Found) -> bool:
-        """Whether other objects need this object. If so, its status names them."""
+        """Whether other resources depend on `one`. If so, write their names to its status."""
         dependents = self.objects.dependents(one)
         if dependents:
             self._put(one, states.needed(one.kind, one.child, dependents))
         return bool(dependents)
 
     def _is_valid(self, one: Found) -> bool:
-        """Whether the object's manifest is valid. If it isn't, the object's status says why."""
+        """Whether the resource `one` is valid. If not, write the problems to its status."""
         if one.problems:
             self._put(one, State(phase=Phase.FAILURE, message=one.problems))
         return not one.problems
 
     def _is_held(self, one: Found) -> bool:
-        """Set the finalizer of an object before anything is made for it in Ceph.
+        """Add the finalizer to the resource `one`, before anything is created for it in Ceph.
 
-        Returns False if the object was deleted or edited in the meantime. This change starts
+        Returns False if the resource was deleted or edited in the meantime. That change triggers
         another pass.
         """
         held = self.objects.hold(one) if one.kind.remove else True
@@ -212,17 +213,17 @@ class ObjectPasses:
         return state.phase
 
     def _profiles(self, found: Sequence[Found]) -> Profiles:
-        """Read all ClientProfiles at once, if objects need some."""
+        """List all ClientProfiles, but only if a resource in `found` needs a ClientProfile."""
         namespaces = [one.child.key.namespace for one in found if one.kind.profile]
         try:
             return self.objects.profiles.held(namespaces[0]) if namespaces else {}
         except StoreError:
-            return {}  # each object then says why it has none
+            return {}  # each resource then reports the error in its own status
 
     def _reachable(self, one: Found, profiles: Profiles, state: State) -> State:
-        """Write the object's ClientProfile, if it has one.
+        """Create or update the ClientProfile of the resource `one`, if its kind needs a profile.
 
-        Returns the state, with a message if CSI drivers can't use the object.
+        Returns `state`, with a message added if CSI drivers cannot use the resource.
         """
         if one.kind.profile is None or state.phase is not Phase.READY:
             return state
@@ -239,7 +240,7 @@ class ObjectPasses:
         return replace(state, phase=phase, message=text)
 
     def _removed(self, one: Found, facts: Facts, failures: Sequence[Failure]) -> bool:
-        """Remove the finalizer of a deleted object if nothing of the object is left in Ceph.
+        """Remove the finalizer of the deleted resource `one` if its removal from Ceph is done.
 
         Returns whether the finalizer was removed.
         """
@@ -251,7 +252,7 @@ class ObjectPasses:
         return state is None
 
     def _put(self, one: Found, state: State) -> None:
-        """Write the state into the object's status.
+        """Write `state` to the status of the resource `one`.
 
         If the status has changed, write an Event too.
         """
@@ -296,7 +297,10 @@ def _step(wanted: Objects, leaving: Sequence[Found], facts: Facts) -> ObjectStep
 
 
 def is_usable(status: Mapping[str, Any]) -> bool:
-    """Whether Ceph is healthy enough to make objects. `status` is the CephCluster's status."""
+    """Whether Ceph is healthy enough to create pools and other child resources.
+
+    `status` is the status of the CephCluster.
+    """
     ceph = status.get("ceph") or {}
     checks = set(ceph.get("details") or ())
     return ceph.get("health") in USABLE or (

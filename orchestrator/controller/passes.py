@@ -1,8 +1,8 @@
-"""Makes one pass over one CephCluster.
+"""Runs one reconcile pass over one CephCluster.
 
-The reconcile itself is done by `converge`, as on the command line. This module makes the checks
-before the reconcile: the label do-not-reconcile, two clusters in one namespace, objects that block
-a deletion, and finalizers. Afterwards it reports the result.
+First this module checks for the label do-not-reconcile, for a second cluster in the namespace, and
+for resources that block a deletion. It also manages the finalizer. Then it calls `converge`, as the
+command line does, and reports the result.
 """
 
 from collections.abc import Callable
@@ -55,15 +55,15 @@ ANNOUNCED = frozenset(
         "ReadAffinityUnsafe",
     }
 )
-"""Notices that get an Event. They stop nothing, but users in Kubernetes must see them."""
+"""Codes of plan notices that become Warning Events. They block nothing, but users must know."""
 
 Tell = Callable[[Raw, str, str, str], None]
-"""Write an Event of a CephCluster: its kind, reason and message."""
+"""A function that writes an Event. Its arguments are the object, type, reason and message."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Passes:
-    """Makes passes over CephClusters. What is known about each cluster is in its ManagedCluster."""
+    """Reconciles CephClusters. The state of each cluster is in its ManagedCluster."""
 
     connection: Connection
     tell: Tell
@@ -72,7 +72,7 @@ class Passes:
     _told_of_children: set[tuple[str, int]] = field(init=False, default_factory=set)
 
     def run(self, managed: ManagedCluster, token: Token) -> Verdict:
-        """Make one pass. Raises CanceledError or StoreError; any other exception is a bug."""
+        """Run one pass. Raises CanceledError or StoreError; any other exception is a bug."""
         raw = managed.source.read()
         if raw is None:
             return Verdict(ending=Ending.GONE)
@@ -118,7 +118,7 @@ class Passes:
         return found
 
     def _metrics(self, cluster: CephCluster, raw: Object, seen: Cluster) -> None:
-        """Write the objects with which Prometheus finds the mgrs of an external cluster.
+        """Write the Service, Endpoints and ServiceMonitor for an external cluster's metrics.
 
         If this fails, an Event says so and the pass goes on.
         """
@@ -131,7 +131,7 @@ class Passes:
             self.tell(raw, WARNING, UNSERVED.code, UNSERVED.message)
 
     def _drivers(self, cluster: CephCluster, raw: Object, seen: Cluster) -> None:
-        """Tell CSI drivers how to reach an external cluster.
+        """Write the CephConnection and ClientProfile of an external cluster for CSI drivers.
 
         If this fails, an Event says so and the pass goes on.
         """
@@ -147,8 +147,8 @@ class Passes:
     def _rivals(self, managed: ManagedCluster) -> tuple[str, ...]:
         """Return the names of the other CephClusters in the namespace.
 
-        Only one CephCluster can work there, because the Secrets and mons of two would have the same
-        names.
+        A namespace allows only one CephCluster, because the names of Secrets and mons would
+        collide.
         """
         found = self.connection.list(CEPH_CLUSTER, managed.key.namespace)
         return tuple(sorted(key_of(one).name for one in found if uid_of(one) != managed.uid))
@@ -181,7 +181,7 @@ class Passes:
     def _deleted(
         self, managed: ManagedCluster, cluster: CephCluster, raw: Object, token: Token
     ) -> Verdict:
-        """Delete the cluster, but wait while other objects or volumes still use it."""
+        """Delete the cluster, but wait while child resources or PersistentVolumes depend on it."""
         held = self._dependents(cluster)
         if held:
             blocked = condition_times.deletion_blocked(managed.key, held)
@@ -199,9 +199,9 @@ class Passes:
         return self._released(managed) if found.ending is Ending.CONVERGED else found
 
     def _released(self, managed: ManagedCluster) -> Verdict:
-        """Let Kubernetes delete the CephCluster, after CSI drivers have forgotten its cluster.
+        """Delete the cluster's ClientProfile and CephConnection, then remove its finalizer.
 
-        An error with the drivers' objects does not stop the deletion.
+        If these two cannot be deleted, the error is logged and the finalizer is still removed.
         """
         try:
             gone = self.profiles.forgotten(managed.key.namespace, managed.world.now())
@@ -243,7 +243,7 @@ class Passes:
             self._tell_of_children(managed, raw)
 
     def _tell_of_children(self, managed: ManagedCluster, raw: Raw) -> None:
-        """Write an Event about objects of kinds that this operator doesn't manage."""
+        """Write a Warning Event that lists the namespace's resources of unsupported kinds."""
         this = (managed.uid, cluster_view(raw).generation)
         changed, managed.children_changed = managed.children_changed, False
         if this in self._told_of_children and not changed:

@@ -1,14 +1,13 @@
-"""The queue of clusters that wait for a pass.
+"""The queue of clusters that wait for a reconcile pass.
 
-A cluster is in the queue only once, and has only one pass at a time.
+A cluster is in the queue only once, and has only one pass at a time. There are three ways to
+request a pass:
 
-There are three ways to ask for a pass:
-- `add`: somebody edited the spec. The pass starts at once, or right after the present one.
-- `nudge`: an object changed, perhaps by our own write. The pass starts soon, but not before the end
-  of the pause after a failure. Otherwise a pass that writes something and then fails would start
-  itself again and again.
-- `wake`: something changed that we never write, such as a node. The pass starts soon, even during
-  the pause after a failure: the new node may be what was missing.
+- `add`: the spec was edited. The pass starts immediately, or right after the current pass.
+- `nudge`: a Kubernetes object changed, perhaps by our own write. The pass starts soon, but waits
+  for the failure backoff. Otherwise a pass that writes and then fails would loop without a pause.
+- `wake`: an object that we never write changed, such as a Node. The pass starts soon and ignores
+  the failure backoff, because a new node may fix the failure.
 """
 
 import heapq
@@ -48,7 +47,7 @@ class WorkQueue:
                 self._schedule(key, self.clock())
 
     def nudge(self, key: ClusterKey, seconds: float = NUDGE_SECONDS) -> None:
-        """Ask for a pass after `seconds`, but not before the pause after a failure ends."""
+        """Request a pass after `seconds`. This does not shorten a failure backoff."""
         with self._changed:
             if key in self._at_work:
                 self._nudged.add(key)
@@ -56,7 +55,7 @@ class WorkQueue:
                 self._schedule(key, self.clock() + seconds)
 
     def wake(self, key: ClusterKey, seconds: float) -> None:
-        """Ask for a pass after `seconds`, even during the pause after a failure."""
+        """Request a pass after `seconds`, even during a failure backoff."""
         with self._changed:
             if key in self._at_work:
                 self._added.add(key)
@@ -82,10 +81,10 @@ class WorkQueue:
             return None
 
     def done(self, key: ClusterKey, again: float | None = None, *, hold: bool = False) -> None:
-        """Tell the queue that the pass of a cluster has ended.
+        """Mark the pass of the cluster `key` as finished.
 
-        The next pass starts after `again` seconds, or earlier if somebody asks for one. With
-        `hold`, these seconds are the pause after a failure, which `nudge` doesn't shorten.
+        The next pass starts after `again` seconds, or earlier on request. With `hold`, this delay
+        is a failure backoff, which `nudge` does not shorten.
         """
         with self._changed:
             added, nudged = key in self._added, key in self._nudged

@@ -1,4 +1,4 @@
-"""Cancels the pass of one cluster. The passes of other clusters go on."""
+"""Cancellation tokens. They cancel the pass of one cluster without affecting other clusters."""
 
 import threading
 from dataclasses import dataclass, field
@@ -37,9 +37,9 @@ class Token:
 
 @dataclass(slots=True)
 class Rights:
-    """Makes the tokens for the passes of one cluster.
+    """Creates a cancellation token for each reconcile pass of one cluster.
 
-    `token` belongs to the present pass, or to the last one if no pass is at work.
+    `token` belongs to the most recent pass.
     """
 
     token: Token = field(default_factory=Token)

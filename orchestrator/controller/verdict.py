@@ -11,7 +11,7 @@ RESYNC_SECONDS = 600.0
 TRANSIENT_SECONDS = 5.0
 BLOCKED_SECONDS = 60.0
 DEPENDENTS_SECONDS = 10.0
-"""While other objects block a deletion, they are checked this often, as in Rook."""
+"""The retry interval while dependent resources block a cluster's deletion, as in Rook."""
 
 
 class Ending(StrEnum):

@@ -1,4 +1,4 @@
-"""Takes clusters from the queue and makes their passes, each in its own thread.
+"""Takes clusters from the queue and reconciles each cluster in its own thread.
 
 This is the only place that catches unexpected exceptions. They are logged with their traceback and
 count as a failed pass, so that a bug in one pass doesn't affect other clusters.
@@ -36,7 +36,7 @@ class Turns:
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
     def taken(self, key: ClusterKey) -> bool:
-        """Start the turn of a cluster. Returns False if the cluster already has a pass at work."""
+        """Try to reserve the cluster `key` for a pass. Returns False if a pass is running."""
         with self._lock:
             free = key not in self._at_work
             self._at_work.add(key)
@@ -49,7 +49,7 @@ class Turns:
 
 @dataclass(slots=True, kw_only=True)
 class Worker:
-    """Makes passes until the queue is closed."""
+    """Runs reconcile passes until the queue is closed."""
 
     queue: WorkQueue
     managed_cluster_of: Callable[[ClusterKey], ManagedCluster | None]

@@ -1,1 +1,1 @@
-"""Makes the HTML page about the last run from notes that the run has left."""
+"""Builds the HTML report of the last run from its stored record and Ansible's artifacts."""

@@ -1,4 +1,4 @@
-"""Hides keys in texts for the page, and makes invisible characters visible.
+"""Redacts secret keys in the HTML report, and escapes invisible characters.
 
 HTML is escaped by the template, not here. The rule that finds keys is in the Ansible collection,
 because its modules need the rule too.
@@ -20,7 +20,7 @@ KEPT = frozenset("\n\t")
 
 
 def clean(value: object) -> object:
-    """Hide keys in a text, and make its invisible characters visible.
+    """Redact secret keys in a string, and replace invisible characters with escape sequences.
 
     Values that aren't text are returned unchanged.
     """

@@ -1,4 +1,4 @@
-"""Makes the page from the record, the artifacts and the status of the last run."""
+"""Builds the HTML report from the record, the artifacts and the status of the last run."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -12,7 +12,7 @@ from orchestrator.stores import StoreError, files
 
 
 def last_run(home: files.Home, key: ClusterKey, status: Mapping[str, Any], made: datetime) -> str:
-    """Return the page about the cluster's last run. Empty if no run is known here."""
+    """Return the HTML report of the cluster's last run, or "" if `home` has no recorded run."""
     noted = files.LastRunFile(home).get(key)
     if not noted:
         return ""

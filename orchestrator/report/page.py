@@ -1,4 +1,4 @@
-"""Fills the template of the page. The result is one HTML file that needs no other files."""
+"""Renders the report's template into one self-contained HTML file."""
 
 from collections.abc import Iterable, Mapping
 from datetime import datetime
@@ -39,7 +39,7 @@ def page(
     *,
     running: bool = False,
 ) -> str:
-    """Return the page about a run.
+    """Return the HTML report of the run `record`.
 
     `tasks` has the task results of each playbook run. `made` is the present time. `running` tells
     whether an orchestrator is working on the cluster now.
@@ -78,7 +78,7 @@ def _reasons(record: Record) -> tuple[tuple[str, Reason], ...]:
 def _meanings(
     reasons: Iterable[tuple[str, Reason]], cards: Iterable[sections.HostCard]
 ) -> dict[str, tuple[str, ...]]:
-    """Return the explanation of each code that is on the page.
+    """Return the explanation of each reason code that appears in the HTML report.
 
     The page includes them, because its reader may not have the documentation.
     """
@@ -88,7 +88,7 @@ def _meanings(
 
 
 def _template() -> jinja2.Template:
-    """Load the template. It hides keys in every value, and escapes HTML."""
+    """Load the template. It redacts secret keys in every value, and escapes HTML."""
     environment = jinja2.Environment(
         loader=jinja2.FileSystemLoader(HERE),
         autoescape=True,
@@ -114,5 +114,8 @@ def _instant(stamp: str) -> str:
 
 
 def _mark(word: str) -> str:
-    """Return the CSS class with the colour for a word. The word itself is always shown too."""
+    """Return the CSS class that colours a state such as `failed` or `HEALTH_OK`.
+
+    The report always shows the word too, never the colour alone.
+    """
     return HEALTHS.get(word) or MARKS.get(word, "plain")

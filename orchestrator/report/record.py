@@ -1,4 +1,4 @@
-"""The notes about a run that its report needs (pure).
+"""The record of one `orchestrator run`, which is stored for the HTML report (pure).
 
 Ansible's artifacts have only the tasks, their times and hosts. The record adds the reasons for the
 changes, the end of the run, and the state of the hosts. It holds only what `plan`, `run` and
@@ -18,7 +18,7 @@ from orchestrator.reconcile import Result
 
 
 class Ending(StrEnum):
-    """How a run ended. OPEN means that the run is still at work or was killed."""
+    """How a run ended. OPEN means that the run is still active or was killed."""
 
     OPEN = "open"
     CONVERGED = "converged"
@@ -29,7 +29,7 @@ class Ending(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlaybookRun:
-    """One run of a playbook, with its planned changes. `run` is the name of its artifacts."""
+    """One playbook run with its planned changes. `run` names its artifacts directory."""
 
     run: str
     playbook: str
@@ -89,7 +89,7 @@ def document(record: Record) -> dict[str, Any]:
 
 
 def parse(document: dict[str, Any]) -> Record | None:
-    """Read the record back. None if another version of the program wrote it in another form."""
+    """Parse a stored record. Returns None for an unknown format, as from another version."""
     try:
         return _RECORD.validate_python(document)
     except ValidationError:

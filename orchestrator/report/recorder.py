@@ -1,4 +1,4 @@
-"""Writes the record of a run while the run is at work, and passes its progress to the view.
+"""Records a run for the HTML report, and forwards its progress to the progress view.
 
 The record is written when a playbook begins and when the run ends. If the run is killed, its record
 has no end.

@@ -1,4 +1,4 @@
-"""Computes the numbers and rows of the page (pure)."""
+"""Computes the numbers and table rows of the HTML report (pure)."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -111,7 +111,7 @@ def slowest(rows: Sequence[RunRow]) -> tuple[TaskRow, ...]:
 def spans(record: Record, tasks: Tasks) -> tuple[Span, ...]:
     """Return the time of each playbook run, from its start to the end of its last task.
 
-    The name of a run tells when it started.
+    The start time is parsed from the timestamp in the run's name.
     """
     return tuple(_span(run, tasks.get(run.run, ())) for run in record.runs)
 
@@ -133,7 +133,7 @@ def _started(run: str) -> float:
 
 
 def host_cards(record: Record, status: Mapping[str, Any]) -> tuple[HostCard, ...]:
-    """Return a card for each host in the record, and for each host that only the status knows."""
+    """Return a HostCard for each host in `record` or in the device list of `status`."""
     disks: dict[str, list[Mapping[str, Any]]] = {}
     for one in (status.get("storage") or {}).get("devices") or ():
         disks.setdefault(str(one.get("host", "")), []).append(one)

@@ -16,7 +16,7 @@ class StoreError(Exception):
 
 
 class AccessError(StoreError):
-    """The user's access to a store doesn't work, for example the kubeconfig."""
+    """The configuration for access to a store is unusable, such as an invalid kubeconfig."""
 
 
 class SilentError(StoreError):
@@ -53,7 +53,7 @@ class IdentityStore(Protocol):
         """The stored identity. None if the cluster's creation has never begun."""
 
     def begin(self, key: ClusterKey, fsid: Fsid | None) -> Fsid:
-        """Choose the fsid for a new cluster: the given one, else the stored one, else a new one."""
+        """Return the fsid for a new cluster: `fsid`, else the stored fsid, else a new UUID."""
 
     def establish(self, key: ClusterKey, fsid: Fsid) -> None:
         """Store the fact that the mons of this cluster were in quorum."""

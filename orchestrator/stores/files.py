@@ -107,7 +107,7 @@ class StatusFile:
 
 @dataclass(frozen=True, slots=True)
 class LastRunFile:
-    """The file last-run.json, with notes about the last run for its report."""
+    """The file last-run.json, with the record of the last run for the HTML report."""
 
     home: Home
 
@@ -145,8 +145,8 @@ class IdentityFile:
     def begin(self, key: ClusterKey, fsid: Fsid | None) -> Fsid:
         """Choose the fsid for a new cluster and store it.
 
-        This is the given fsid, else the stored one, else a new one. The stored fsid isn't used
-        again if its mons were once in quorum, because it belongs to an earlier cluster.
+        The order of preference is `fsid`, the stored fsid, a new UUID. A stored fsid is skipped if
+        its mons ever had a quorum, because it then belongs to an earlier cluster.
         """
         stored = self.remembered(key)
         begun = stored.fsid if stored and not stored.established else None
@@ -171,19 +171,19 @@ class IdentityFile:
 
 
 def owner(home: Home, key: ClusterKey) -> Owner:
-    """Return the owner that is written into the locks of this user.
+    """Return this user's identity as the owner of cluster locks.
 
     The owner's id is empty until `own` was called for this cluster.
     """
     stored = str(_read(_owner_path(home, key)).get("id", ""))
     name = f"{_user()}@{socket.gethostname()}"
-    # A copy of this directory must be another owner. Else two runs could share one lock.
+    # Include the path, so that a copy of this directory cannot share a lock with the original.
     text = f"{stored} {name} {home.of(key).resolve()}"
     return Owner(name=name, id=hashlib.sha256(text.encode()).hexdigest()[:16] if stored else "")
 
 
 def own(home: Home, key: ClusterKey) -> Owner:
-    """Return the owner that is written into the locks of this user.
+    """Return this user's identity as the owner of cluster locks.
 
     The first call creates the owner's id and stores it.
     """
@@ -224,7 +224,7 @@ class FileLock:
             yield
 
     def held(self, key: ClusterKey) -> bool:
-        """Whether a run of this cluster is at work on this workstation."""
+        """Whether a run for this cluster is active on this workstation."""
         path = self.home.of(key) / "lock"
         if not path.exists():
             return False

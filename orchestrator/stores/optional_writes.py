@@ -44,8 +44,8 @@ class Statuses:
 class Identities:
     """An IdentityStore that keeps the identity in memory if `establish` can't write it.
 
-    Later runs can ask the mons themselves whether they were in quorum. But `begin` must write a new
-    fsid, and fails if it can't.
+    Later runs can ask the mons themselves whether they were in quorum. `begin` still raises on a
+    write error, because a new fsid must be stored.
     """
 
     inner: IdentityStore

@@ -1,4 +1,4 @@
-"""Runs one cluster again and again. If its files change during a run, that run is cancelled."""
+"""Reconciles one cluster in a loop. A change of its manifest or inventory cancels the run."""
 
 import random
 import threading
@@ -21,10 +21,10 @@ from orchestrator.watching.signals import Signals
 from orchestrator.watching.systemd import Notifier
 
 LOOK_SECONDS = 1.0
-"""The pause between two looks at the files.
+"""The interval at which the watched files are polled.
 
-A changed file counts only if two looks in a row find the same content. Until then, somebody may
-still be writing it.
+A change counts only if two polls in a row find the same content, because the file may still be
+incomplete.
 """
 
 
@@ -56,7 +56,7 @@ class Ways:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Work:
-    """The present run and the cluster that it was started with."""
+    """The current run: its Workstation, and the CephCluster as it was when the run began."""
 
     station: Workstation
     cluster: CephCluster
@@ -91,7 +91,7 @@ class Watch:
             self.notifier.ready()
             while not self.signals.ended:
                 if self.signals.again or self._changed:
-                    self._complaint = ""  # somebody acted, so say again what is still wrong
+                    self._complaint = ""  # after an edit or SIGHUP, print the same error again
                 self.signals.again = self._changed = False
                 self._once()
                 self._rest()
@@ -183,7 +183,7 @@ class Watch:
             self._work.station.interruption.event.set()
 
     def _cut_off(self, *, inventory: bool) -> None:
-        """Cancel the run if the files now ask for something else.
+        """Cancel the current run if the inventory or the manifest's CephCluster has changed.
 
         If the manifest is broken, the run goes on.
         """

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 FIRST_RETRY_SECONDS = 10.0
 JITTER = 0.1
-"""The interval varies by this part, so that runs of many clusters don't start together."""
+"""The interval varies randomly by this fraction, so that many clusters do not run together."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

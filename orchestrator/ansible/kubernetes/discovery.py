@@ -1,7 +1,7 @@
-"""Decides from a discovery daemon's report whether a node's disks need a new look (pure).
+"""Decides from a discovery daemon's report whether to rescan a node's disks (pure).
 
-A new look is needed if a disk was added or emptied, but not if a disk was removed or put to use. As
-in Rook, the report can only cause a new look. It never decides which disks are used.
+An added or wiped disk triggers a scan. A removed or newly used disk does not. As in Rook, the
+report only triggers scans. It never decides which disks are used.
 """
 
 import json

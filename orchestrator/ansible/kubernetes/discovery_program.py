@@ -1,6 +1,6 @@
-"""Says how to start the program that reports a node's disks.
+"""Builds the command line of the discovery daemon, which reports a node's disks.
 
-The program is part of the Ansible collection.
+The daemon is part of the Ansible collection.
 """
 
 import os

@@ -1,8 +1,7 @@
-"""Decides which nodes need a new look at their disks (pure).
+"""Decides which nodes need a new disk scan (pure).
 
-For each node a note is stored. It has the disks that the last look found. It also has the `Basis`:
-what was known about the node before that look. If something else is known now, the note is
-outdated.
+A `Note` caches the result of a node's last scan. It includes a `Basis`: the node's state before
+that scan. The cached result is outdated when this state changes.
 """
 
 from collections.abc import Mapping, Sequence
@@ -25,24 +24,24 @@ Raw = Mapping[str, Any]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Basis:
-    """What was known about a node before its disks were looked at.
+    """The state of a node before a disk scan. It shows later whether the scan is outdated.
 
-    `signature` is a hash of the node and of the manifest's fields about its disks. `discovered` is
-    the discovery daemon's report. Both are read before the look. So a disk that is added during the
-    look causes another look.
+    `signature` is a hash of the node and of its disk selection in the manifest. `discovered` is the
+    discovery daemon's report. Both are read before the scan, so a disk that is added during the
+    scan triggers another scan.
     """
 
     signature: str = ""
     discovered: Discovered = field(default_factory=Discovered)
 
     def stale(self, now: "Basis") -> bool:
-        """Whether the disks need a new look, because something else is known `now`."""
+        """Whether the disks must be scanned again, given the node's current state `now`."""
         return self.signature != now.signature or now.discovered.news(self.discovered)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Note:
-    """The disks that the last look at a node found, and what was known about the node before it."""
+    """A cached disk scan of one node: its result (`report`) and the node's state (`basis`)."""
 
     basis: Basis
     report: Raw
@@ -54,7 +53,7 @@ NO_NOTE = Note(basis=Basis(), report={})
 def bases(
     found: Sequence[nodes.Node], spec: Raw, discovered: Mapping[str, Discovered]
 ) -> dict[HostName, Basis]:
-    """Return for each node what is known about it now, without a look at its disks.
+    """Return the current `Basis` of each node, to compare with its cached disk scan.
 
     The keys of `discovered` are names of Node objects.
     """
@@ -72,11 +71,11 @@ def possible_osd_nodes(
 ) -> list[Host]:
     """Return the nodes that may have OSDs on their disks, now or later.
 
-    `asked` is true if Ceph has answered. Without an answer there is no quorum, so no node can get
-    OSDs yet, and the result is empty.
+    `asked` says whether Ceph has answered. If not, the result is empty, because OSDs need a mon
+    quorum.
 
-    If the cluster is being deleted, the result is all nodes if their disks must be wiped, and
-    otherwise none.
+    During cluster deletion, only the cleanup policy matters. If it wipes the disks, all nodes are
+    returned. Otherwise the result is empty.
     """
     deleting = "deletionTimestamp" in raw["metadata"]
     spec = _spec(raw)
@@ -99,7 +98,7 @@ def first_mons(raw: Raw, found: Sequence[nodes.Node], outcome: Outcome) -> tuple
         return ()
     seen = answers.gathered(tuple(node.member for node in found), outcome)
     if seen.cluster or any(mon.data for _, mon in seen.daemons(DaemonType.MON)):
-        return ()  # each further mon looks at its own folder
+        return ()  # each later mon checks its own data directory
     return planning.first_mons(_spec(raw), seen)
 
 
@@ -111,10 +110,7 @@ def _spec(raw: Raw) -> CephClusterSpec:
 def outdated(
     hosts: Sequence[Host], now: Mapping[HostName, Basis], notes: Mapping[HostName, Note]
 ) -> list[HostName]:
-    """Return the hosts whose disks need a new look.
-
-    Such a host has no note yet, or something has changed since its note was written.
-    """
+    """Return the reachable hosts whose cached disk scan in `notes` is missing or outdated."""
     return [
         host.name
         for host in hosts

@@ -1,7 +1,7 @@
-"""Reads the part of the manifest that selects a node's disks (pure).
+"""Extracts the manifest fields that select a node's disks (pure).
 
-If this part changes, the disks are looked at again. Other fields aren't included. For example, the
-class or weight of an OSD is changed in Ceph, without a look at its disk.
+A change of these fields triggers a new disk scan. Fields such as an OSD's device class or weight
+are left out, because changing them needs no access to the disk.
 """
 
 from collections.abc import Mapping
@@ -10,7 +10,7 @@ from typing import Any
 from orchestrator.model.names import HostName
 
 SELECTION = ("useAllDevices", "deviceFilter", "devicePathFilter")
-"""Fields of `storage` and of its nodes that select disks. `devices` and `config` do so too."""
+"""The fields of `storage` and `storage.nodes` that select disks, besides `devices`, `config`."""
 
 OF_CEPH = frozenset({"crushRoot", "deviceClass", "initialWeight", "primaryAffinity"})
 """Keys of `config` that are settings in Ceph and have nothing to do with the disk."""

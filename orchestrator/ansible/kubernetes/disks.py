@@ -1,4 +1,4 @@
-"""Gives access to the disks of nodes through Jobs, and stores what was found on the disks."""
+"""Gives access to the disks of nodes through Jobs, and caches disk scans in ConfigMaps."""
 
 import json
 import time
@@ -30,7 +30,7 @@ Raw = Mapping[str, Any]
 
 
 def noted(report: Raw) -> dict[str, Any]:
-    """Return the part of a node's report that is stored in its note.
+    """Return the disk-related fields of a node's `report`, which are cached in a ConfigMap.
 
     If the node's OSDs couldn't be listed, this includes the error.
     """
@@ -40,7 +40,7 @@ def noted(report: Raw) -> dict[str, Any]:
 
 
 class Disks:
-    """Gives access to the disks of one cluster's nodes, and stores notes about these disks.
+    """Starts Jobs that access the disks of a cluster's nodes, and caches the disk scans.
 
     `discovery` returns the API for the discovery daemon's reports.
     """
@@ -61,26 +61,24 @@ class Disks:
 
     @contextmanager
     def staying(self) -> Iterator[None]:
-        """Within this block, keep the pods that were started to look at disks.
-
-        So the next step can use these pods.
-        """
+        """Keep the disk scan pods running until the block ends, so that steps can reuse them."""
         self._staying = True
         try:
             yield
         finally:
             self._staying = False
             if self._stayed:
-                with suppress(OSError):  # the next look tries again
+                with suppress(OSError):  # the next pass retries the cleanup
                     self.sweep()
 
     @contextmanager
     def looked_into(
         self, wanted: Iterable[HostName], purpose: Purpose = jobs.PREPARE
     ) -> Iterator[dict[HostName, str]]:
-        """Yield pods that give access to the disks of the `wanted` nodes, to look at these disks.
+        """Start pods for a disk scan on the `wanted` nodes, and yield the pod name for each node.
 
-        The pods are removed afterwards. But within `staying`, they are kept for the next step.
+        The pods are deleted afterwards. Exception: inside a `staying()` block, they keep running
+        for the next step.
         """
         pods = dict[HostName, str]()
         try:
@@ -96,9 +94,10 @@ class Disks:
     def reached(
         self, wanted: Iterable[HostName], purpose: Purpose = jobs.PREPARE
     ) -> Iterator[dict[HostName, str]]:
-        """Yield pods that give access to the disks of the `wanted` nodes. Remove them afterwards.
+        """Yield the name of a pod with disk access for each `wanted` node.
 
-        A node is missing in the result if the node was lost, or if its pod didn't start in time.
+        The pods are deleted afterwards. A node is left out if it is no longer ready, or if its pod
+        did not start in time.
         """
         names = list(dict.fromkeys(wanted))
         if not names:
@@ -110,7 +109,7 @@ class Disks:
             self.sweep()
 
     def mons(self, pods: Mapping[HostName, str]) -> dict[HostName, tuple[mon_folders.Folder, ...]]:
-        """Return the data of mons that the pods found on each node.
+        """Return the mon data directories that `pods` found on each node.
 
         A node is left out if its pod hasn't finished the search.
         """
@@ -119,7 +118,7 @@ class Disks:
         return {name: folders for name, folders in found if folders is not None}
 
     def _joined(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
-        """Return running pods for these nodes. Pods from the last look are used again."""
+        """Return a running pod for each node in `names`. Pods of the last disk scan are reused."""
         known = [name for name in names if name in self._stayed]
         left = self._still_there(known, purpose) if known else {}
         if not left:
@@ -128,9 +127,9 @@ class Disks:
         return {**left, **(self._come(self._made(rest, purpose), purpose) if rest else {})}
 
     def _still_there(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
-        """Return the pods that the last look left on these nodes, if all of them still run.
+        """Return the pods of the last disk scan on the nodes `names`, for reuse.
 
-        If one of them does not, return none.
+        The result is empty unless every node still has a running pod and `purpose` is PREPARE.
         """
         left = {name: self._stayed[name] for name in names if name in self._stayed}
         if purpose is not jobs.PREPARE or len(left) < len(names):
@@ -139,7 +138,7 @@ class Disks:
         return left if alive.issuperset(left.values()) else {}
 
     def sweep(self) -> None:
-        """Remove all Jobs and pods of this cluster, also those that a killed operator left."""
+        """Delete the cluster's disk access Jobs and pods, even if a killed operator left them."""
         api = self._api()
         for job in api.jobs(self._selector):
             api.delete_job(job["metadata"]["name"])
@@ -173,9 +172,9 @@ class Disks:
         return {name: str(job["metadata"]["uid"]) for name, job in made.items()}
 
     def _come(self, uids: Mapping[HostName, str], purpose: Purpose) -> dict[HostName, str]:
-        """Wait until the pods of these Jobs run. Returns the pods that run.
+        """Wait for the pods of the Jobs `uids`. Returns the running pod's name for each node.
 
-        The wait ends early if none of the missing nodes is ready.
+        The wait ends early if all nodes that still lack a pod are NotReady.
         """
         began = time.monotonic()
         while True:
@@ -190,13 +189,13 @@ class Disks:
             time.sleep(PAUSE_SECONDS)
 
     def _awaited(self, names: set[HostName]) -> bool:
-        """Whether at least one of these nodes is ready, so that its pod may still start."""
+        """Whether at least one node in `names` is Ready, so that its pod may still start."""
         found = nodes.read(self._api().nodes(), self._settings)
         ready = {one.member.name for one in found if not one.trouble}
         return not ready.isdisjoint(names)
 
     def notes(self) -> dict[HostName, Note]:
-        """Return the stored note about the disks of each node."""
+        """Read the cached disk scan of each node from its ConfigMap."""
         found = {}
         for one in self._api().config_maps(f"app={_APP},cluster={self._namespace}"):
             data = one.get("data") or {}
@@ -212,7 +211,7 @@ class Disks:
         return found
 
     def note(self, node: HostName, basis: Basis, report: Raw) -> None:
-        """Store the result of a look at a node's disks."""
+        """Cache the result of a node's disk scan in a ConfigMap."""
         metadata = self._cluster()["metadata"]
         kept = noted(report)
         self._api().put_config_map(
@@ -235,7 +234,7 @@ class Disks:
         )
 
     def forget(self, names: Iterable[HostName]) -> None:
-        """Delete the notes of these nodes, so that their disks are looked at again."""
+        """Delete the cached disk scans of the nodes `names`, to force a new scan."""
         for node in names:
             self._api().delete_config_map(kube_names.object_name(NOTES, node))
 

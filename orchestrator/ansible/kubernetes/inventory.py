@@ -74,7 +74,7 @@ def told(variables: Variables, facts_hosts: list[str]) -> dict[str, Any]:
     """Return the extra variables for a run: the variables of its step, and a few fixed ones.
 
     The admin host is always the operator itself. Locks on hosts are always off, because the
-    operator's Lease already keeps others away.
+    operator's Lease already prevents concurrent runs.
     """
     return {
         **variables.extra,

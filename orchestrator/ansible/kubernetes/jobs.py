@@ -38,9 +38,9 @@ PREPARE = Purpose(
     beside=("all", "osd"),
 )
 BEGIN = replace(PREPARE, beside=("all", "mon", "osd"), looks_for_mons=True)
-"""The Job on a node that will get one of the first mons. It also searches for data of other mons.
+"""The Job for a node that will get an initial mon. It searches for mon data of other clusters.
 
-Its pod stays, and is used again when the node's disks are looked at.
+Its pod keeps running and is reused for the node's disk scan.
 """
 
 CLEANUP = Purpose(
@@ -58,9 +58,9 @@ WAITING = (
     "chown ceph:ceph /var/log/ceph /var/lib/ceph/crash; "
     "trap 'exit 0' TERM; sleep {} & wait"
 )
-"""What the pod runs: it makes the folders that Ceph's programs need, and then waits.
+"""The pod's shell script: it creates the directories that Ceph needs, and then sleeps.
 
-On a host, the Ceph packages make these folders.
+On a bare host, the Ceph packages create these directories.
 """
 
 OSD_ENVIRONMENT = {"configMapRef": {"name": "rook-ceph-osd-env-override", "optional": True}}
@@ -176,7 +176,7 @@ def _resources(spec: Mapping[str, Any], purpose: Purpose) -> Object:
 
 
 def _looking_for_mons(spec: Mapping[str, Any], purpose: Purpose) -> Object:
-    """Make the container that searches the node for data of mons. It can only read this data."""
+    """Build the init container that searches the node for mon data, on a read-only mount."""
     return {
         "name": mon_folders.STEP,
         **_image(spec),

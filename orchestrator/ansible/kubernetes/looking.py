@@ -21,7 +21,7 @@ GRACE_SECONDS = 45.0
 """Time for the API server and for the start of the process, on top of Ceph's time limits."""
 
 PAUSE_SECONDS = 0.3
-"""How often we check whether the look was cancelled."""
+"""How often to check for cancellation while the subprocess runs."""
 
 
 class LookError(OSError):

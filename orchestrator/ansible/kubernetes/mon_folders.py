@@ -1,8 +1,8 @@
-"""Finds data of mons on a node before a new cluster begins there (pure).
+"""Finds existing mon data on a node before a new cluster is created there (pure).
 
-A container in the node's Job searches for this data. The result is the container's termination
-message, so one request for all pods is enough. The container opens copies of the data, because
-opening a mon's store writes to it.
+An init container of the node's Job searches for the data. It writes the result to its termination
+message, so one request that lists the pods returns all results. The container works on a copy of
+each mon store, because opening a store modifies it.
 """
 
 import base64
@@ -59,7 +59,7 @@ class Folder:
 
 
 def told(pod: Raw) -> tuple[Folder, ...] | None:
-    """Return the data that the pod's container found, or None if the search did not finish."""
+    """Return the mon data directories that `pod` found, or None if its search did not finish."""
     statuses = (pod.get("status") or {}).get("initContainerStatuses") or ()
     words = [_last_word(one) for one in statuses if one.get("name") == STEP]
     *lines, end = (words[0] if words else "").split("\n")

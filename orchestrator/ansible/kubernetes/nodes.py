@@ -1,8 +1,8 @@
 """Turns the nodes of a Kubernetes cluster into hosts of an inventory (pure).
 
-As in Rook, a node's name is the value of its label kubernetes.io/hostname, or of the label that
-Rook's setting names. If a node isn't ready, its daemons are unknown, so it doesn't count as empty.
-A cordoned node has a taint, so it gets no new daemons.
+As in Rook, the host name comes from the label kubernetes.io/hostname, unless
+ROOK_CUSTOM_HOSTNAME_LABEL names another label. A NotReady node counts as unreachable, not as a node
+without daemons. A cordoned node has a taint, so it gets no new daemons.
 """
 
 import hashlib
@@ -98,7 +98,7 @@ def _bytes(quantity: str) -> int:
 
 
 def failures(nodes: Iterable[Node]) -> tuple[Failure, ...]:
-    """Make a failure for each node that isn't ready. It takes the place of the node's report."""
+    """Return an "unreachable" Failure for each NotReady node."""
     return tuple(
         Failure(host=node.member.name, task="", message=node.trouble, unreachable=True)
         for node in nodes
@@ -107,7 +107,7 @@ def failures(nodes: Iterable[Node]) -> tuple[Failure, ...]:
 
 
 def signature(node: Node, asked: Mapping[str, Any]) -> str:
-    """Return a hash that changes when the node's disks need a new look.
+    """Return a hash that changes when the node's disks must be scanned again.
 
     It depends on the manifest's fields for these disks (`asked`), on the node's device class and on
     its last boot.

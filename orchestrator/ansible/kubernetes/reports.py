@@ -1,4 +1,4 @@
-"""Turns what was read about nodes into reports and failures of hosts (pure)."""
+"""Converts the state of Kubernetes nodes into an Outcome, as if Ansible had gathered it (pure)."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
@@ -11,7 +11,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Failure, Outcome
 
 LOOK = "facts.yml"
-"""The reports are named after this playbook, even if they were made without Ansible."""
+"""The playbook name in the Outcome of gathering facts, even if Ansible did not run."""
 
 REACHING = "Reach the disks of the node"
 """Failures before the first task get this text in place of the task's name."""
@@ -24,7 +24,7 @@ def ready(found: Sequence[nodes.Node]) -> list[nodes.Node]:
 
 
 def told(found: Sequence[nodes.Node], answer: Raw, notes: Mapping[HostName, Note]) -> Outcome:
-    """Make the reports of all nodes. The state of the disks comes from `notes`.
+    """Build an Outcome with a report for each node. `notes` has the cached disk scans.
 
     The report of the first ready node also has the state of the Ceph cluster.
     """
@@ -65,9 +65,10 @@ def unseen(names: Sequence[HostName], outcome: Outcome) -> tuple[Failure, ...]:
 def with_mons(
     outcome: Outcome, names: Iterable[HostName], others: Mapping[HostName, list[dict[str, str]]]
 ) -> Outcome:
-    """Add the data of other clusters' mons to the reports.
+    """Return `outcome` with the mon data of other clusters (`others`) added to its reports.
 
-    A node in `names` is marked as unreachable if it couldn't be searched for such data.
+    A node that is in `names` but not in `others` could not be searched. It is marked as
+    unreachable.
     """
     told = {
         name: {**report, "host": {**report["host"], "other_mons": others[name]}}
@@ -83,7 +84,7 @@ def with_mons(
 
 
 def with_doubts(outcome: Outcome, failures: Sequence[Failure]) -> Outcome:
-    """Mark the hosts in `failures` as unreachable, because their disks couldn't be looked at.
+    """Mark the hosts in `failures` as unreachable, because their disk scan failed.
 
     Otherwise the plan would treat these disks as empty.
     """

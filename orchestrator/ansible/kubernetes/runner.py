@@ -45,23 +45,23 @@ from orchestrator.planning.services import read_affinity
 Raw = Mapping[str, Any]
 
 LASTING_SECONDS = 20.0
-"""If a look at disks takes longer than this, the state of the pods and of Ceph is read again."""
+"""If a disk scan takes longer than this, the state of the pods and of Ceph is read again."""
 
 NEED_DISKS: Mapping[str, Purpose] = {"osd.yml": jobs.PREPARE, "cleanup.yml": jobs.CLEANUP}
 """Playbooks that need the disks of nodes, and the kind of Job for each."""
 
 FORM = "mon.yml"
-"""The playbook that creates the first mons. The disks are looked at while it runs, to save time."""
+"""The playbook that creates the first mons. The disk scan runs in parallel, to save time."""
 
 IN_PROCESS = "CEPH_ORCHESTRATOR_IN_PROCESS"
-"""This variable lets modules that don't run on a node run in Ansible's own process: it's faster."""
+"""This environment variable makes local modules run inside Ansible's process, which is faster."""
 
 SECONDS = "CEPH_ORCHESTRATOR_COMMAND_SECONDS"
 """This variable tells the modules how long a command of Ceph may take."""
 
 
 class ClusterRunner:
-    """Runs playbooks for one CephCluster. `cluster` returns the present object.
+    """Runs playbooks for one CephCluster. `cluster` returns the current CephCluster object.
 
     `alone` returns False if another process may be using the Jobs of this cluster. Then `observe`
     works without Jobs.
@@ -114,7 +114,7 @@ class ClusterRunner:
     def observe(self, restarts: Restarts = NO_RESTARTS) -> Outcome:
         """Read the state of the nodes, their daemons and Ceph.
 
-        Disks are looked at only if their notes are outdated.
+        A node's disks are scanned only if its cached scan is outdated.
         """
         started = time.monotonic()
         try:
@@ -159,7 +159,7 @@ class ClusterRunner:
     def glance(self, canceled: Callable[[], bool]) -> Outcome:
         """Read the state of the nodes, their daemons and Ceph.
 
-        The state of the disks comes from the stored notes, even if these are outdated.
+        The state of the disks comes from the cached scans, even if they are outdated.
         """
         found = self._nodes()
         answer = self._answer(found, NO_RESTARTS, canceled)
@@ -191,9 +191,9 @@ class ClusterRunner:
     def health(self) -> Raw | None:
         """Ask Ceph for its state, without a Job. Returns None if there is no cluster yet.
 
-        The mons' addresses and the key are read here and passed to the process that asks Ceph. That
-        process would need longer to read them. Raises OSError if the cluster once had a quorum and
-        doesn't answer now.
+        Raises OSError if the cluster once had a quorum and does not answer now. A subprocess
+        queries Ceph. This method passes it the mon addresses and the key, because the subprocess
+        would read them more slowly.
         """
         secret = self._api.secret(mon_objects.SECRET)
         endpoints = self._api.config_map(mon_objects.ENDPOINTS)
@@ -216,9 +216,9 @@ class ClusterRunner:
 
     @contextmanager
     def _looking_into(self, names: list[HostName]) -> Iterator[None]:
-        """Look at the disks of these nodes in the background, while the block runs.
+        """Scan the disks of the nodes `names` in the background while the block runs.
 
-        Errors are ignored, because a later look tries again.
+        Errors are ignored, because a failed scan is repeated later.
         """
         if not names:
             yield
@@ -256,7 +256,7 @@ class ClusterRunner:
     def _reported(
         self, outcome: Outcome, variables: Variables, made_on: Mapping[HostName, Basis]
     ) -> Outcome:
-        """Store notes about the disks, and add the cluster's new state to the outcome."""
+        """Cache the disk reports of `outcome`, and return it with the cluster's new state."""
         self._note(outcome, made_on)
         restarts = Restarts(
             waiting=tuple(variables.extra.get("facts_restarting_osds") or ()),
@@ -269,10 +269,7 @@ class ClusterRunner:
         return replace(outcome, reports=seen.reports)
 
     def _complete(self, restarts: Restarts) -> Outcome:
-        """Read the state of the whole cluster.
-
-        If our notes about a node's disks are old, these disks are looked at as well.
-        """
+        """Read the state of the whole cluster, and repeat each disk scan that is outdated."""
         found = self._nodes()
         answer, began = self._answer(found, restarts), time.monotonic()
         outcome = reports.told(found, answer, self._disks.notes())
@@ -349,14 +346,14 @@ class ClusterRunner:
     def _outdated(
         self, found: Sequence[nodes.Node], outcome: Outcome, *, asked: bool
     ) -> list[HostName]:
-        """Return the nodes that may hold OSDs and whose disks need a new look."""
+        """Return the nodes that may hold OSDs and need a new disk scan."""
         hosts = disk_notes.possible_osd_nodes(self._object(), found, outcome, asked=asked)
         return disk_notes.outdated(hosts, self._bases(found), self._disks.notes()) if hosts else []
 
     def _look_into(
         self, names: list[HostName], callbacks: Callbacks | None = None
     ) -> tuple[Failure, ...]:
-        """Look at the disks of these nodes with Ansible, and store notes about the disks.
+        """Scan the disks of the nodes `names` with Ansible, and cache the results.
 
         Returns a failure for each node that gave no report.
         """

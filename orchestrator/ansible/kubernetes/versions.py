@@ -137,7 +137,7 @@ def _network(cluster: Raw) -> Object:
 def _placement(spec: Raw) -> Object:
     """Return the Job's placement: the node affinity and the tolerations of the mons.
 
-    The mons' rules about other pods are left out.
+    The mons' pod affinity and anti-affinity are left out.
     """
     placement = spec.get("placement") or {}
     every, mon = placement.get("all") or {}, placement.get("mon") or {}
@@ -192,7 +192,7 @@ class Detector:
         return (self._cluster().get("spec") or {}).get("cephVersion") or {}
 
     def _remembered(self, image: str) -> Raw:
-        """Return what is stored about this image. Empty if the ConfigMap is about another image."""
+        """Return the cached detection result for `image`. Empty if another image is cached."""
         known = (self._api().config_map(NAME) or {}).get("data") or {}
         return known if known.get("image") == image else {}
 

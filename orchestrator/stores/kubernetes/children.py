@@ -30,7 +30,7 @@ def _objects(connection: Connection, namespace: str) -> Iterator[Object]:
         try:
             found = connection.list(asked, namespace)
         except StoreError as error:
-            # An account without this right can still work on the cluster, if the kind isn't made.
+            # Ignore a missing permission for a kind that the operator does not manage.
             if kind.is_kept_in_kubernetes or isinstance(error, SilentError):
                 raise
             continue

@@ -1,7 +1,7 @@
-"""Keeps the ClientProfiles with which CSI drivers reach parts of pools and filesystems.
+"""Manages the CSI ClientProfiles of RADOS namespaces and subvolume groups.
 
-As in Rook, they are in the operator's namespace. The roles make the ClientProfile of the whole
-cluster, which has the name of the cluster's namespace.
+As in Rook, ClientProfiles are in the operator's namespace. The Ansible roles create the
+cluster-wide ClientProfile, which is named after the cluster's namespace.
 """
 
 from collections.abc import Mapping
@@ -21,7 +21,7 @@ CEPH_CONNECTION = Kind("csi.ceph.io/v1", "CephConnection")
 
 SECRETS = {"rbd": "rook-csi-rbd-provisioner", "cephFs": "rook-csi-cephfs-provisioner"}
 PARTS = {"rbd": "radosNamespace", "cephFs": "subVolumeGroup"}
-"""For each section of a ClientProfile, the field that names the part of the pool or filesystem."""
+"""For each ClientProfile section, the field that names the RADOS namespace or subvolume group."""
 
 MOUNTING = ("kernelMountOptions", "fuseMountOptions")
 """A new ClientProfile gets these fields from the ClientProfile of the whole cluster."""
@@ -33,7 +33,7 @@ UNSERVED = (
 LEAVING = "it waits until the operator of the CSI drivers has removed its old ClientProfile"
 
 PATIENCE = timedelta(minutes=1)
-"""The operator of the CSI drivers removes a deleted ClientProfile within this time, if it runs."""
+"""How long to wait for the CSI operator to finalize a deleted ClientProfile."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -47,10 +47,10 @@ class ClientProfiles:
     home: str = ""
 
     def keep(self, namespace: str, wanted: ClientProfile) -> str:
-        """Create or change the ClientProfile of one object in `namespace`.
+        """Create or update the ClientProfile `wanted` for the cluster in `namespace`.
 
-        Returns UNSERVED or LEAVING if drivers can't use it yet, and "" if they can. Raises
-        StoreError if its clusterID can't be used at all.
+        Returns "" on success, or the message UNSERVED or LEAVING if CSI drivers cannot use it yet.
+        Raises StoreError if its clusterID is invalid or already taken.
         """
         if not self._is_served:
             return UNSERVED
@@ -72,7 +72,7 @@ class ClientProfiles:
         return {str(metadata(one).get("name")): one for one in found}
 
     def connect(self, namespace: str, specs: Mapping[Kind, Mapping[str, Any]]) -> None:
-        """Create or change the objects that describe the whole cluster of `namespace`."""
+        """Create or update the CephConnection and ClientProfile of the cluster in `namespace`."""
         for kind, spec in specs.items() if self._is_served else ():
             retried(partial(self._put, kind, self.home or namespace, namespace, spec))
 
@@ -88,7 +88,7 @@ class ClientProfiles:
         return self._put(CLIENT_PROFILE, home, wanted.cluster_id, spec)
 
     def _put(self, kind: Kind, home: str, name: str, spec: Mapping[str, Any]) -> Object:
-        """Create the object, or put our fields into it. A field with the value None is removed."""
+        """Create the Kubernetes object, or merge `spec` into it. A None value removes a field."""
         live = self.connection.get(kind, home, name)
         if live is None:
             head = {"apiVersion": kind.api_version, "kind": kind.name}
@@ -102,9 +102,9 @@ class ClientProfiles:
         return self.connection.replace(kind, {**live, "spec": whole})
 
     def drop(self, namespace: str, cluster_id: str) -> None:
-        """Delete the ClientProfile of a deleted object.
+        """Delete the ClientProfile named `cluster_id`, after its resource was deleted.
 
-        The ClientProfile of the whole cluster and those of other clusters stay.
+        This never deletes the cluster-wide ClientProfile or a ClientProfile of another cluster.
         """
         home = self.home or namespace
         if not cluster_id or cluster_id == namespace or not self._is_served:
@@ -114,11 +114,11 @@ class ClientProfiles:
             self.connection.delete(CLIENT_PROFILE, home, cluster_id, uid=uid_of(live))
 
     def forgotten(self, namespace: str, now: datetime) -> bool:
-        """Delete what CSI drivers know about the deleted cluster of `namespace`.
+        """Delete the ClientProfile and CephConnection of the deleted cluster in `namespace`.
 
-        Returns False if this must be called again. The CephConnection goes last, because the
-        operator of the CSI drivers needs it to clean up after a ClientProfile. The CephConnection
-        stays if somebody else's ClientProfile uses it.
+        Returns False if this must be called again. The CephConnection is deleted last, because the
+        CSI operator needs it to finalize a ClientProfile. It stays if another ClientProfile still
+        uses it.
         """
         home = self.home or namespace
         if not self._is_served:
@@ -136,9 +136,9 @@ class ClientProfiles:
 
 
 def is_kept(held: Mapping[str, Object], namespace: str, wanted: ClientProfile) -> bool:
-    """Whether an object's ClientProfile is there and says what it should.
+    """Whether the ClientProfile `wanted` exists and is up to date.
 
-    `held` has all ClientProfiles. With thousands of objects, this saves a request for each.
+    `held` maps names to all existing ClientProfiles. This avoids one API request per resource.
     """
     live, whole = held.get(wanted.cluster_id), held.get(namespace) or {}
     if live is None or live is whole or deleting(live):
@@ -161,7 +161,7 @@ def built(namespace: str, wanted: ClientProfile, whole: Mapping[str, Any]) -> di
 
 
 def secrets(namespace: str, section: str) -> dict[str, Any]:
-    """Say which Secret drivers use, in the form of one section of a ClientProfile."""
+    """Return the field `cephCsiSecrets` for a ClientProfile's `section` (`rbd` or `cephFs`)."""
     secret = {"name": SECRETS[section], "namespace": namespace}
     return {"cephCsiSecrets": {"controllerPublishSecret": secret}}
 
@@ -174,9 +174,11 @@ def _taken(wanted: ClientProfile) -> StoreError:
 
 
 def _is_of(held: Mapping[str, Any], namespace: str, wanted: ClientProfile) -> bool:
-    """Whether the existing ClientProfile with the spec `held` belongs to the same object.
+    """Whether the existing ClientProfile spec `held` can be used for `wanted`.
 
-    One ClientProfile may have both sections: one for a pool, and one for a filesystem.
+    It must refer to the cluster in `namespace`, and must not name a different RADOS namespace or
+    subvolume group. Only `wanted.section` is compared, because one ClientProfile may have both
+    `rbd` and `cephFs`.
     """
     part, section = PARTS[wanted.section], held.get(wanted.section)
     same = section is None or (section.get(part) or "") == wanted.fields[part]
@@ -189,13 +191,13 @@ def _cluster_of(live: Mapping[str, Any]) -> str:
 
 
 def _is_leaving(live: Mapping[str, Any], now: datetime) -> bool:
-    """Whether the ClientProfile was deleted so recently that it will soon be gone."""
+    """Whether the deletion of the ClientProfile `live` began less than PATIENCE ago."""
     since = metadata(live).get("deletionTimestamp")
     return bool(since) and now - datetime.fromisoformat(str(since)) < PATIENCE
 
 
 def _joined(held: Any, ours: Any) -> Any:  # noqa: ANN401 - JSON
-    """Put our fields into those of the existing object. All other fields stay."""
+    """Merge `ours` into `held` recursively, and return the result. None removes a field."""
     if not isinstance(held, Mapping) or not isinstance(ours, Mapping):
         return ours
     joined = {**held, **{name: _joined(held.get(name), value) for name, value in ours.items()}}

@@ -40,7 +40,7 @@ def deleting(raw: Mapping[str, Any]) -> bool:
 
 
 def reference(raw: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the reference with which an Event names the object `raw`."""
+    """Return the `involvedObject` of an Event about the object `raw`."""
     key = key_of(raw)
     return {
         "apiVersion": str(raw.get("apiVersion") or CEPH_CLUSTER.api_version),

@@ -36,9 +36,9 @@ MOST_CONNECTIONS = 64
 
 NOT_FOUND, CONFLICT, GONE, BROKEN = 404, 409, 410, 500
 NO_CACHE = "/dev/null/none"
-"""The client stores the kinds of the server in a cache file. This path makes it impossible.
+"""An unusable path, which disables the discovery cache file of the dynamic client.
 
-The usual path is easy to guess, so another user could put a false file there.
+The default path is easy to guess, so another user could put a forged file there.
 """
 
 IN_A_POD = "KUBERNETES_SERVICE_HOST"
@@ -55,7 +55,7 @@ class NotServedError(StoreError):
 
 @dataclass(frozen=True, slots=True)
 class Kind:
-    """A kind of object and its API version. Old servers have the API version `older` instead."""
+    """A Kubernetes kind and its API version. `older` is the fallback version for old servers."""
 
     api_version: str
     name: str
@@ -276,9 +276,9 @@ def _kind(error: Any) -> type[StoreError]:  # noqa: ANN401 - two classes without
 
 
 def retried(change: Callable[[], Object | None], *, times: int = 10) -> Object | None:
-    """Call `change`. Call it again if somebody else has changed the object in the meantime.
+    """Call `change`, and retry on ConflictError, for at most `times` calls in total.
 
-    So `change` must read the object anew in each call.
+    `change` must read the Kubernetes object again in each call.
     """
     for _ in range(times - 1):
         try:

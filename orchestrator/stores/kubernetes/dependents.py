@@ -19,10 +19,10 @@ CSI_DRIVERS = ("rbd.csi.ceph.com", "cephfs.csi.ceph.com")
 
 
 def children(connection: Connection, namespace: str) -> Iterator[tuple[str, tuple[str, ...]]]:
-    """Yield each kind that has objects in the namespace: its plural and the objects' names.
+    """Yield the resources in `namespace` that block a cluster's deletion, grouped by kind.
 
-    Raises StoreError if a kind can't be listed. The cluster isn't deleted then, because such
-    objects may exist.
+    An item looks like `("CephBlockPools", ("a", "b"))`. Raises StoreError if a kind cannot be
+    listed. That error stops the deletion, because blocking resources may exist.
     """
     versions = {kind.api_version for kind in BLOCKING}
     served = {one for version in versions for one in connection.served(version)}
@@ -42,10 +42,10 @@ def volumes(connection: Connection, namespace: str) -> tuple[str, ...]:
 
 
 def _stands_on(volume: Mapping[str, Any], namespace: str) -> bool:
-    """Whether the data of a volume is in the Ceph cluster of `namespace`.
+    """Whether the PersistentVolume `volume` is stored in the Ceph cluster of `namespace`.
 
-    A volume in a part of a pool or filesystem has another clusterID. Its keys are still in the
-    namespace of the cluster.
+    Usually the volume's clusterID equals `namespace`. A volume in a RADOS namespace or subvolume
+    group has a different clusterID, so the namespace of its Secret is checked too.
     """
     csi = (volume.get("spec") or {}).get("csi") or {}
     attributes = csi.get("volumeAttributes") or {}

@@ -57,7 +57,7 @@ class Events:
 
 
 def component(kind: str) -> str:
-    """Return the name that stands as the source in Events about this kind.
+    """Return the `source.component` for Events about resources of this `kind`.
 
     For a CephCluster, this is rook-ceph-cluster-controller. The names are the same as in Rook,
     because people filter Events by them.

@@ -1,7 +1,7 @@
-"""Describes an external cluster for CSI drivers (pure).
+"""Builds the CephConnection and ClientProfile of an external cluster for CSI drivers (pure).
 
-The operator runs no roles for such a cluster. For all others, the role `csi` makes the same two
-objects.
+The operator runs no Ansible roles for an external cluster. For a managed cluster, the role `csi`
+creates these two objects.
 """
 
 from collections.abc import Iterator
@@ -36,7 +36,7 @@ def _mons(seen: Cluster, *, new: bool) -> Iterator[str]:
 
 
 def _is_new_alone(spec: CephClusterSpec, seen: Cluster) -> bool:
-    """Whether clients must use the newer protocol of Ceph."""
+    """Whether clients must use the protocol msgr2."""
     asked = spec.network.connections
     wanted = asked.require_msgr2 or asked.encryption.enabled or asked.compression.enabled
     return wanted or not any(endpoints.read(mon.addrs)[1].v1 for mon in seen.mons)

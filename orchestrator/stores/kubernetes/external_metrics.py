@@ -30,16 +30,16 @@ MANAGED_BY = "rook.io/managedBy"
 
 @dataclass(frozen=True, slots=True)
 class Metrics:
-    """Writes the objects with which Prometheus finds the mgrs of one external cluster."""
+    """Manages the Service, Endpoints and ServiceMonitor for an external cluster's metrics."""
 
     connection: Connection
     raw: Mapping[str, Any]
 
     def keep(self, cluster: CephCluster, seen: Cluster) -> bool:
-        """Write the objects, or delete them if the manifest doesn't ask for metrics.
+        """Create or update the Service, Endpoints and ServiceMonitor for the mgrs' metrics.
 
-        Returns False if the manifest asks for metrics, but the server lacks the kind
-        ServiceMonitor.
+        They are deleted if the manifest disables metrics. Returns False if metrics are enabled but
+        the ServiceMonitor CRD is not installed.
         """
         served = SERVICE_MONITOR in self.connection.served(SERVICE_MONITOR.api_version)
         asked = cluster.spec.monitoring
@@ -52,7 +52,10 @@ class Metrics:
         return served or not wanted
 
     def _kept(self, kind: Kind, body: Object, *, present: bool) -> None:
-        """Create, change or delete one object. An object with another owner is never deleted."""
+        """Create or update the Kubernetes object `body`, or delete it if `present` is False.
+
+        It is deleted only if this CephCluster owns it.
+        """
         meta = metadata(self.raw)
         namespace, name = str(meta["namespace"]), body["metadata"]["name"]
         body["metadata"]["ownerReferences"] = [ownership.reference(meta)]
@@ -117,7 +120,7 @@ def endpoints(cluster: CephCluster, active: str) -> Object:
 
 
 def monitor(cluster: CephCluster) -> Object:
-    """Make the ServiceMonitor. Its name is the same as for a cluster that isn't external."""
+    """Build the ServiceMonitor. It is named rook-ceph-mgr, as for a managed cluster."""
     theirs = dict(cluster.spec.labels.get("monitoring") or {})
     managed = theirs.get(MANAGED_BY)
     told = {"cluster": cluster.key.namespace, **({"managedBy": managed} if managed else {})}

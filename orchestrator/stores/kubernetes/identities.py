@@ -1,6 +1,6 @@
 """Reads the identity of a Ceph cluster from Rook's Secret and ConfigMap.
 
-The role `mon` makes both objects. The Secret exists before the first mon, so an interrupted
+The role `mon` creates both objects. The Secret exists before the first mon, so an interrupted
 creation continues with the same fsid. If the ConfigMap has a highest mon id (`maxMonId`), the mons
 were once in quorum, as in Rook. If the Secret is lost, the fsid in the status of the CephCluster
 still shows that there was a cluster.
@@ -48,7 +48,7 @@ class IdentityObjects:
         return StoredIdentity(fsid=lost, established=True) if lost else None
 
     def begin(self, key: ClusterKey, fsid: Fsid | None) -> Fsid:
-        """Choose the fsid for a new cluster: the given one, else the stored one, else a new one.
+        """Return the fsid for a new cluster: `fsid`, else the stored fsid, else a new UUID.
 
         The role `mon` stores the fsid.
         """
@@ -58,7 +58,10 @@ class IdentityObjects:
         """Do nothing: the role `mon` has already stored the fact that the mons were in quorum."""
 
     def forget(self, key: ClusterKey) -> None:
-        """Remove the finalizers, so that Kubernetes deletes the identity with the CephCluster."""
+        """Remove the finalizers from the mons' Secret and ConfigMap.
+
+        Kubernetes then deletes both together with the CephCluster.
+        """
         for kind, name in ((SECRET, mon_objects.SECRET), (CONFIG_MAP, mon_objects.ENDPOINTS)):
             self._unprotect(kind, key.namespace, name)
 

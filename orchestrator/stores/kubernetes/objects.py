@@ -1,4 +1,4 @@
-"""Reads the objects that belong to a CephCluster, and changes their finalizers and status."""
+"""Reads a CephCluster's child resources, such as pools, and writes their finalizers and status."""
 
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
@@ -53,10 +53,7 @@ class Found:
 
     @property
     def held(self) -> bool:
-        """Whether the object has our finalizer.
-
-        The finalizer keeps a deleted object until nothing of the object is left in Ceph.
-        """
+        """Whether the resource has our finalizer, which stays until the cleanup in Ceph is done."""
         return self.kind.finalizer in (metadata(self.raw).get("finalizers") or ())
 
     @property
@@ -87,7 +84,7 @@ class Objects:
     profiles: ClientProfiles
 
     def found(self, cluster: CephCluster) -> tuple[Found, ...]:
-        """Return all objects that belong to `cluster`, also the invalid ones. Raises StoreError."""
+        """Return all child resources of `cluster`, including invalid ones. Raises StoreError."""
         made = [kind for kind in CHILDREN if kind.is_kept_in_kubernetes]
         return tuple(
             _read(kind, raw, cluster)
@@ -101,7 +98,7 @@ class Objects:
         return self.connection.list(asked, namespace) if served else []
 
     def dependents(self, found: Found) -> Mapping[str, tuple[str, ...]]:
-        """Return the names of the objects that need the object `found`.
+        """Return the names of the resources that depend on the resource `found`.
 
         The keys are the plurals of their kinds, such as `CephFilesystems`.
         """
@@ -151,9 +148,9 @@ class Objects:
         self._released(found.kind, found.raw)
 
     def release_orphans(self, namespace: str) -> None:
-        """Remove the finalizers of deleted objects if the namespace has no CephCluster.
+        """Remove the finalizers of deleted child resources if the namespace has no CephCluster.
 
-        There is then no Ceph cluster from which anything must be removed.
+        Without a Ceph cluster, there is nothing to clean up.
         """
         if self.connection.list(CEPH_CLUSTER, namespace):
             return
@@ -174,7 +171,10 @@ class Objects:
         )
 
     def _is_shared(self, raw: Object) -> bool:
-        """Whether another object has the same clusterID, because it names the same part."""
+        """Whether another resource has the same clusterID as `raw`, and so shares its profile.
+
+        For example, two resources may name the same RADOS namespace.
+        """
         kinds = (kind for kind in CHILDREN if kind.profile)
         others = (one for kind in kinds for one in self._listed(kind, key_of(raw).namespace))
         return any(
@@ -191,7 +191,7 @@ class Objects:
         """
         read = found.raw.get("status") or {}
         if states.status(state, read, found.generation, self.now()) == read:
-            return False  # thousands of objects without news cost no request
+            return False  # an unchanged status costs no API request
         written = False
 
         def changed() -> Object | None:
@@ -227,9 +227,10 @@ class Objects:
 
 
 def _named(value: Any) -> Iterator[str]:  # noqa: ANN401 - JSON
-    """The names of other objects in a field.
+    """Yield the resource names that the spec field `value` refers to.
 
-    The field may also be a section: then these are the names of all pools in it.
+    A string is itself the name. In a mapping or a list, the names are the values of the `*PoolName`
+    fields.
     """
     if isinstance(value, str):
         yield value

@@ -1,4 +1,4 @@
-"""Reads a long list from the API server in pieces."""
+"""Reads a long list from the API server with pagination."""
 
 from collections.abc import Callable
 from typing import Any
@@ -13,10 +13,10 @@ Answer = dict[str, Any]
 
 
 def whole(ask: Callable[..., Answer]) -> Answer:
-    """Read a list in pieces, and return it with the items of all pieces.
+    """Read all pages of a list from the API server, and return one list with all items.
 
-    `ask` sends one request. `limit` is the size of a piece. `_continue` is the mark at the end of
-    the piece before. Without these two arguments, `ask` must return the whole list.
+    `ask` sends one request. It takes the page size `limit` and the token `_continue`. Without these
+    arguments, it must return the whole list.
     """
     found = ask(limit=PIECE)
     items = list(found.get("items") or ())
@@ -26,6 +26,6 @@ def whole(ask: Callable[..., Answer]) -> Answer:
         except (ApiException, DynamicApiError) as error:
             if error.status != EXPIRED:
                 raise
-            return ask()  # the server has forgotten the position in the list: read all at once
+            return ask()  # the continue token has expired: list again without pagination
         items += found.get("items") or ()
     return {**found, "items": items}
