@@ -1,1 +1,1 @@
-"""Values that the whole package uses. They are parsed once, and never change after that."""
+"""The immutable data types that the whole package uses. Input is parsed into them once."""

@@ -1,6 +1,6 @@
-"""How an application reaches an object of the manifest, such as a pool.
+"""The connection details that an application needs to use a pool or another resource.
 
-The command `credentials` shows this.
+`orchestrator credentials` prints them.
 """
 
 from collections.abc import Callable, Mapping
@@ -14,7 +14,7 @@ from orchestrator.model.objects import Child, Objects
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Access:
-    """What an application needs to reach one object, except secrets.
+    """What an application needs to use one resource, such as a pool, without the secrets.
 
     Secrets are read later, when everything else is known.
 
@@ -22,8 +22,8 @@ class Access:
     - `store`: the object store, if `user` is a user of an object store; empty for a user of Ceph
     - `values`: other values that the application needs, such as the name of a `pool`
     - `example`: a command that works with these credentials
-    - `problem`: why the object cannot be reached yet, and what helps; then all other fields are
-      empty
+    - `problem`: why the resource is not usable yet, and how to fix that; if set, all other fields
+      are empty
     """
 
     user: str = ""
@@ -34,7 +34,7 @@ class Access:
 
     @property
     def asked(self) -> dict[str, Any]:
-        """The variable for the playbook `credentials.yml` that says whose secrets it must read."""
+        """The variable that tells the playbook `credentials.yml` which user's keys to read."""
         if self.store:
             return {"credentials_object_users": [{"name": self.user, "store": self.store}]}
         return {"credentials_users": [self.user]}
@@ -42,9 +42,9 @@ class Access:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Credentials:
-    """Everything that an application needs to reach an object.
+    """Everything that an application needs to use a resource, such as a pool.
 
-    `secrets` has the keys of its user.
+    `secrets` has the keys of the application's user.
     """
 
     access: Access
@@ -54,13 +54,13 @@ class Credentials:
 
 
 Granting = Callable[[Child[Any], Objects, Facts], Access]
-"""Says how an application reaches an object of a kind."""
+"""A function that returns the `Access` for one resource of a kind."""
 
 
 def granted(access: Access, cluster: Cluster) -> Access:
-    """The given `access`. If its user does not exist in the cluster, it is replaced by a `problem`.
+    """Return `access`, or an `Access` with only a `problem` if its Ceph user does not exist.
 
-    The problem says that `orchestrator run` makes the user.
+    The problem says that `orchestrator run` creates the user.
     """
     if access.problem or access.store or access.user in {one.entity for one in cluster.auth}:
         return access

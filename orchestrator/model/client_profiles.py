@@ -1,7 +1,7 @@
-"""Gives each part of a pool or filesystem its own clusterID, through which CSI drivers reach it.
+"""The CSI ClientProfile and clusterID of each RADOS namespace and subvolume group.
 
-StorageClasses and volumes contain this clusterID, so it must never change. It is exactly the same
-as Rook's, and volumes that were made with Rook stay usable.
+A clusterID must never change, because StorageClasses and volumes contain it. We compute it exactly
+as Rook does, so volumes that were created with Rook stay usable.
 """
 
 from collections.abc import Mapping
@@ -11,12 +11,12 @@ from typing import Any
 from orchestrator.model import kube_names
 
 IMPLICIT = "<implicit>"
-"""With this name, a CephBlockPoolRadosNamespace means the part of a pool that has no name."""
+"""As `spec.name` of a CephBlockPoolRadosNamespace, this selects the pool's default namespace."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClientProfile:
-    """What the ClientProfile of one object says.
+    """The content of the CSI ClientProfile for one RADOS namespace or subvolume group.
 
     `cluster_id` is also the name of the ClientProfile. `section` is the part of its spec for one
     type of driver, `rbd` or `cephFs`. `fields` are the fields of this section.
@@ -32,8 +32,8 @@ def of_rados_namespace(
 ) -> ClientProfile:
     """The profile of a CephBlockPoolRadosNamespace.
 
-    `namespace` is that of the object. `pool` is its `blockPoolName`, and `name` is the name in
-    Ceph. `chosen` is the `clusterID` that the user has set.
+    `namespace` is the Kubernetes namespace. `pool` is the `blockPoolName`, and `name` is the RADOS
+    namespace. `chosen` is the `clusterID` from the manifest, if any.
     """
     inner = "" if name == IMPLICIT else name
     return ClientProfile(
@@ -48,9 +48,9 @@ def of_subvolume_group(
 ) -> ClientProfile:
     """The profile of a CephFilesystemSubVolumeGroup.
 
-    `namespace` is that of the object. `filesystem` is its `filesystemName`, and `name` is the name
-    in Ceph. `chosen` is the `clusterID` that the user has set. `notes` is the namespace in RADOS
-    where the drivers keep their notes about volumes; if it is empty, they choose it.
+    `namespace` is the Kubernetes namespace. `filesystem` is the `filesystemName`, and `name` is the
+    group's name in Ceph. `chosen` is the `clusterID` from the manifest, if any. `notes` is the
+    RADOS namespace for CSI metadata; if it is empty, the drivers use their default.
     """
     return ClientProfile(
         cluster_id=chosen or kube_names.hashed(f"{namespace}-{filesystem}-file-{name}"),

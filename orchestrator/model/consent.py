@@ -1,4 +1,4 @@
-"""The annotation that allows a new cluster although parts of another cluster are on the hosts."""
+"""The annotation that allows a new cluster on hosts with data or daemons of another cluster."""
 
 import re
 import uuid
@@ -11,15 +11,15 @@ DESPITE = "ceph-orchestrator/new-cluster-despite"
 
 
 def despite(annotations: Mapping[str, str]) -> frozenset[Fsid]:
-    """The fsids of other clusters whose parts on the hosts must not prevent a new cluster.
+    """The fsids in the annotation `new-cluster-despite`.
 
-    Users name these clusters in the annotation `DESPITE`.
+    Data or daemons of these clusters on the hosts do not block the creation of a new cluster.
     """
     return frozenset(Fsid(str(uuid.UUID(word))) for word in _words(annotations) if _is_fsid(word))
 
 
 def misspelt(annotations: Mapping[str, str]) -> Iterator[str]:
-    """The words in the annotation `DESPITE` that are not the fsid of a cluster."""
+    """The words in the annotation `new-cluster-despite` that are not valid fsids."""
     return (word for word in _words(annotations) if not _is_fsid(word))
 
 

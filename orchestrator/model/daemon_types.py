@@ -33,18 +33,19 @@ class DaemonType(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Description:
-    """What the workstation knows about a type of daemon. In names, `*` stands for the daemon's id.
+    """The fixed properties of a daemon type. In names, `*` stands for the daemon's id.
 
     - `singular` is what messages call one daemon.
     - `units` are the systemd units, `folders` the folders of the data, `entities` the Ceph users.
-    - `group` is the inventory group whose hosts may have such daemons.
+    - `group` is the inventory group whose hosts may run daemons of this type.
     - `ports` must be open in a firewall.
-    - `caps` are the rights of the users. Users with other rights get these rights again.
-    - `placement` and `resources` are the keys in these sections of the manifest.
-    - A manifest that allows less MiB than `least_memory` is refused, and `enough_memory` is
-      proposed. Less than `usual_memory` gives a warning.
-    - `kept` means that this release sets such daemons up and upgrades them. Other daemons are only
-      found, named, and removed together with their cluster.
+    - `caps` are the caps of the Ceph users. Changed caps are reset to these values.
+    - `placement` and `resources` are this type's keys in `spec.placement` and `spec.resources`.
+    - Memory is in MiB. A limit below `least_memory` is refused, and the message suggests
+      `enough_memory`. A limit below `usual_memory` causes a warning.
+    - `kept` means that this release sets up and upgrades these daemons as part of the CephCluster.
+      For other types, the CephCluster's plan only detects and lists the daemons, and removes them
+      with the cluster.
     """
 
     singular: str
@@ -73,7 +74,7 @@ class Description:
 
 
 def usual(name: str) -> Description:
-    """Describe a type with the usual names, such as `ceph-mds@ID`."""
+    """The default `Description` of the daemon type `name`, with units such as `ceph-mds@ID`."""
     return Description(
         singular=f"a {name}",
         program=f"ceph-{name}",
@@ -114,7 +115,7 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
         usual_memory=2048,
         kept=True,
     ),
-    # A CephFilesystem says where its MDS run and with which resources, not the CephCluster.
+    # Placement and resources of MDS daemons come from the CephFilesystem.
     DaemonType.MDS: replace(
         usual("mds"),
         singular="an MDS",
@@ -122,7 +123,7 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
         placement=(),
         resources=(),
     ),
-    # A CephObjectStore says where its gateways run and with which resources, not the CephCluster.
+    # Placement and resources of gateways come from the CephObjectStore.
     DaemonType.RGW: replace(
         usual("rgw"),
         singular="a gateway",
@@ -138,7 +139,7 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
 
 
 def with_resources(key: str) -> Description | None:
-    """The description of the daemons that a key in the manifest's `resources` is about.
+    """The description of the daemon type for a `key` of `spec.resources`, or None.
 
     OSDs also have a key for each device class, such as `osd-ssd`.
     """

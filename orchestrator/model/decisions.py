@@ -1,7 +1,7 @@
-"""The verdict on every device of a host: how the cluster uses it, and why.
+"""The decision about each device of a host: whether the cluster uses it, and why.
 
-The verdicts are part of a plan and can also be listed alone. They tell a user why a disk is not
-used, with a code and a sentence.
+The decisions are part of a plan and can also be listed separately. For an unused disk, they give
+the reason as a code and as a sentence.
 """
 
 from dataclasses import dataclass
@@ -32,8 +32,8 @@ class WantedDevice:
 
     If `database_size_mb` is 0, ceph-volume decides the size. `initial_weight` and
     `primary_affinity` are numbers as the manifest writes them; if they are empty, Ceph's defaults
-    apply. `size` is in bytes. It is only set for a device without a permanent name, to notice if
-    another device has this name later.
+    apply. `size` is in bytes. It is only set if the device has no persistent path. It is used to
+    detect that `path` now points to a different device.
     """
 
     path: str
@@ -50,13 +50,13 @@ class WantedDevice:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Decision:
-    """The verdict on one device. `code` never changes its meaning, `reason` is for people.
+    """The decision about one device. `code` is a stable identifier; `reason` is readable text.
 
     - `osds`: the OSDs on the device
-    - `wanted`: what a selected device will become
+    - `wanted`: the OSD settings for a selected device
     - `asked_by`: the field of the manifest that asks for the device
     - `device_class`: the class that the field `asked_by` gives to its OSDs, or empty
-    - `missed`: a user who reads the manifest would expect that the device is used
+    - `missed`: the device is skipped, although the manifest seems to select it
     - `mistaken`: the manifest asks for something that is impossible
     """
 
@@ -74,5 +74,5 @@ class Decision:
 
     @property
     def standing(self) -> str:
-        """The state for people: `osd.3`, `selected` or `skipped`."""
+        """The state for display: `osd.3`, `selected` or `skipped`."""
         return ", ".join(f"osd.{osd}" for osd in self.osds) or str(self.state)

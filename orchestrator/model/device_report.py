@@ -1,4 +1,4 @@
-"""The verdicts on devices as plain values, for `orchestrator devices` and for the status.
+"""Formats the decisions about devices for `orchestrator devices` and for the status.
 
 The status must stay small: Kubernetes stores at most 1.5 MB for an object, and a large cluster has
 tens of thousands of devices. So the most important devices are listed, and the others are only
@@ -32,10 +32,9 @@ class Listing:
 
 
 def told_once(decisions: Sequence[Decision]) -> tuple[Decision, ...]:
-    """The verdicts, with one line for each OSD instead of three.
+    """Return `decisions` without redundant entries for LVM and dm-crypt volumes.
 
-    A disk and the volumes on it have separate verdicts. If the disk's verdict already shows the
-    OSD, the verdicts on the volumes are left out.
+    A volume is left out if the entry of its parent device already shows the same OSD.
     """
     known = {(one.host, one.disk.name): one for one in decisions}
     return tuple(
@@ -52,7 +51,7 @@ def _is_told(volume: Decision, below: Decision | None) -> bool:
 
 
 def entry(decision: Decision) -> dict[str, Any]:
-    """The verdict on one device as plain values. `device` is a name that stays after a reboot."""
+    """Convert `decision` to a dict. Its key `device` is the path that survives a reboot."""
     return {
         "host": str(decision.host),
         "device": decision.disk.stable_path,
@@ -66,7 +65,7 @@ def entry(decision: Decision) -> dict[str, Any]:
 
 
 def bounded(decisions: Sequence[Decision]) -> dict[str, Any]:
-    """The number of devices in each state, and the most important devices."""
+    """The status fields about devices: a count for each state, and a list of limited length."""
     decisions = told_once(decisions)
     shown = _chosen(decisions)
     omitted = len(decisions) - len(shown)
@@ -80,7 +79,7 @@ def bounded(decisions: Sequence[Decision]) -> dict[str, Any]:
 
 
 def _chosen(decisions: Sequence[Decision]) -> list[Decision]:
-    """The most important devices, in their original order."""
+    """The devices to list in the status, chosen by `_rank`. They keep their original order."""
     ranked = sorted(range(len(decisions)), key=lambda index: (_rank(decisions[index]), index))
     taken: dict[str, int] = {}
     kept = []
@@ -95,7 +94,8 @@ def _chosen(decisions: Sequence[Decision]) -> list[Decision]:
 def _rank(decision: Decision) -> int:
     """How important a device is for the list. A lower number is more important.
 
-    Selected devices come first, then devices that a user would miss, then OSDs, then all others.
+    Selected devices come first, then devices that were skipped unexpectedly, then OSDs, then all
+    others.
     """
     if decision.state is State.SELECTED:
         return 0

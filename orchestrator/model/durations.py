@@ -19,7 +19,7 @@ _PART = re.compile(r"([0-9]+(?:\.[0-9]*)?|\.[0-9]+)(ns|us|µs|μs|ms|s|m|h)")
 def seconds(text: str) -> Decimal:
     """The duration in seconds.
 
-    An empty text and `0` are 0. The schema has checked the text before.
+    An empty string gives 0. The schema must already have validated `text`.
     """
     total = sum((Decimal(number) * _UNITS[unit] for number, unit in _PART.findall(text)), Decimal())
     return -total if text.startswith("-") else total

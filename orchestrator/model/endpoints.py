@@ -25,12 +25,12 @@ class Ports:
 
 
 BOTH = Ports()
-"""Ceph's own ports of both messengers."""
+"""The default mon ports for msgr2 and msgr1."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Endpoint:
-    """A mon as Rook stores it: `a=[2001:db8::10]:6789`. The port tells which messengers it uses."""
+    """A mon as Rook stores it: `a=[2001:db8::10]:6789`. Port 3300 means msgr2 only."""
 
     name: str
     address: str
@@ -62,7 +62,7 @@ def bracketed(address: str) -> str:
 
 
 def parts(text: str) -> tuple[tuple[str, str, int], ...]:
-    """Messenger, IP and port of every address in the text, such as a vector or a `mon_host`."""
+    """Parse an address vector or a `mon_host` value into (messenger, IP, port) tuples."""
     found = _PARTS.findall(text)
     return tuple((kind or "any", host.strip("[]"), int(port)) for kind, host, port in found)
 
@@ -78,7 +78,7 @@ def read(addrs: Sequence[str]) -> tuple[str, Ports]:
 
 
 def parse(text: str) -> tuple[tuple[Endpoint, ...], tuple[str, ...]]:
-    """The mons in Rook's list of endpoints, and a warning for each element that names no mon."""
+    """Parse Rook's list of mon endpoints. Return the mons, and a warning for each invalid entry."""
     mons: list[Endpoint] = []
     warnings: list[str] = []
     for element in text.split(","):
@@ -99,9 +99,8 @@ def mon_host(mons: Iterable[Endpoint], out_of_quorum: Collection[str] = ()) -> s
 def bind_address(address: str, *, require_msgr2: bool, dual_stack: bool = False) -> str:
     """The value of `--public-bind-addr`.
 
-    It has a port only if the mon may only use the messenger v2. An IPv6 address then gets brackets,
-    because the port would look like a part of the address. With both IPv4 and IPv6, Ceph only
-    accepts an address without a port.
+    With `require_msgr2`, the value includes port 3300, and an IPv6 address gets brackets. With
+    `dual_stack`, it never includes a port, because Ceph would refuse that.
     """
     if dual_stack or not require_msgr2:
         return address
@@ -109,7 +108,7 @@ def bind_address(address: str, *, require_msgr2: bool, dual_stack: bool = False)
 
 
 def with_msgr2(endpoint: str) -> str:
-    """The endpoint with port 3300 of the messenger v2, instead of port 6789 of v1."""
+    """Replace the msgr1 port 6789 in `endpoint` with the msgr2 port 3300."""
     return re.sub(rf":{MSGR1_PORT}$", f":{MSGR2_PORT}", endpoint)
 
 

@@ -1,8 +1,8 @@
 """What is known about the hosts and about Ceph. It is parsed once, and then never changed.
 
 Every field comes from the module `ceph_host_info`; a contract test checks that the example in its
-RETURN section fits these types. A host that did not answer has `reachable` false: it is unknown,
-not empty.
+RETURN section fits these types. A host that did not answer has `reachable` false. Its empty fields
+then mean "unknown".
 """
 
 from collections.abc import Mapping
@@ -25,8 +25,8 @@ NO_FSID = Fsid("")
 class Store(StrEnum):
     """The state of a mon's data.
 
-    `REFUSED` means that Ceph does not open the data until somebody helps. `BROKEN` means that parts
-    of the data are missing or damaged.
+    `REFUSED` means that Ceph refuses to open the store until an administrator intervenes. `BROKEN`
+    means that parts of the data are missing or damaged.
     """
 
     USUAL = ""
@@ -126,8 +126,9 @@ class MonmapEntry:
 class Daemon:
     """A Ceph daemon on a host: its data, its unit, and what we have set up for it.
 
-    - `record`: the hash of the description that we applied last; empty if we have not set it up
-    - `drifted`: files of that description that are missing or were changed
+    - `record`: a hash of the configuration that we applied last; empty if we did not set up the
+      daemon
+    - `drifted`: files of that configuration that are missing or were changed
     - `monmap_epoch`: 0 if the mon never had a quorum, -1 if it cannot be read
     - `running_seconds`: how long the process has run; -1 if unknown
     - `monmap_age`: seconds since the last change of the monmap; -1 if unknown
@@ -135,7 +136,8 @@ class Daemon:
     - `left_alone`: the daemon has Rook's label that forbids changes
     - `made_seconds`: the age of its Deployment; -1 if unknown
     - `key_digest`: the digest of an OSD's key, to compare it with the one in Ceph
-    - `problem`: why the data of a mon cannot be read; `store` says whether this may end by itself
+    - `problem`: why the data of a mon cannot be read; `store` says whether the problem may be
+      temporary
     """
 
     type: DaemonType
@@ -183,7 +185,7 @@ class PutAside:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OtherCluster:
-    """Daemons of a cluster that another tool runs. `keeper` is this tool, such as cephadm.
+    """Daemons of a Ceph cluster that another tool manages. `keeper` names the tool, like cephadm.
 
     `fsid` is empty if it is not found on the host.
     """
@@ -206,9 +208,10 @@ class OtherMon:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Listener:
-    """A program that listens on a mon's port, but is not the mon from the Ceph package.
+    """A program that occupies a mon port on the host.
 
-    `program` is empty if its name is unknown.
+    The host's own `ceph-mon` from the Ceph package does not count. `program` is empty if its name
+    is unknown.
     """
 
     address: str
@@ -218,11 +221,11 @@ class Listener:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Service:
-    """A service on a host beside the Ceph daemons, such as `crash` or `logrotate`.
+    """An auxiliary service on a host, such as `crash` or `logrotate`.
 
-    Fields with the same name as in Daemon mean the same. `notes` has what the service had stored at
-    the last look (see planning.osds.drains). `stays` names what others had on the host before we
-    set up the service. It is kept when the service is removed.
+    See `Daemon` for the fields that both classes have. `notes` is the service's saved state when
+    facts were last gathered (see planning.osds.drains). `stays` lists things that existed on the
+    host before we set up the service. We do not remove them with the service.
     """
 
     name: str
@@ -238,7 +241,7 @@ class Service:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Keyring:
-    """A file that we wrote for an application, with a digest of each user's key.
+    """A keyring file that we wrote for an application. `keys` has a digest of each user's key.
 
     `keys` is empty if the file is gone.
     """
@@ -264,12 +267,13 @@ class UserSecret:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Conf:
-    """The content of /etc/ceph/ceph.conf: the cluster of the host, and the place of its OSDs.
+    """The content of /etc/ceph/ceph.conf: the host's cluster, and its CRUSH location.
 
     - `crush_location`: None if unknown, empty if it is not in the file
-    - `sections`: all options in the file, which win over those in the mons; secrets are digests
-    - `ours`: what must be removed with the cluster: "all", some "lines" or "nothing"; empty if
-      unknown
+    - `sections`: all options in the file, which override the mon config database; secrets are
+      digests
+    - `ours`: how much of the file to remove when the cluster is deleted: "all", some "lines" or
+      "nothing"; empty if unknown
     """
 
     present: bool = False
@@ -296,10 +300,10 @@ class Taint:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Lock:
-    """A lock, which says who works on the cluster.
+    """A lock that stops two orchestrators from changing the cluster at the same time.
 
-    `id` identifies the owner, and `owner` is a name for people. The lock ends after `seconds_left`
-    unless it is renewed. The clock of the host with the lock decides.
+    `id` identifies the holder, and `owner` is its display name. The lock expires after
+    `seconds_left` unless it is renewed. The host that stores the lock measures this time.
     """
 
     owner: str
@@ -320,10 +324,11 @@ class Host:
     - `secrets`: digests of secrets in the inventory, by name and key
     - `crash_dumps`: the number of dumps that crashed daemons have written
     - `stranded`: daemons on nodes that do not answer; this host reports them instead
-    - `user_secrets`: those of the whole namespace; the first node reports them
-    - `data_dirs`: the folders in which mons of the cluster have their data, as their pods say
-    - `other_mons`: mons of other clusters whose data is on this node; only looked for before the
-      first mons are made
+    - `user_secrets`: the Secrets with users' keys in the whole namespace; the first node reports
+      them
+    - `data_dirs`: the folders in which mons of the cluster have their data, read from their pods
+    - `other_mons`: mons of other clusters whose data is on this node; only gathered before the
+      first mons are created
     - `pods`: the daemons run in pods and have their own addresses
     - `volumes_error`: why its logical volumes could not be listed; then `osds_lvm` is incomplete
     """
@@ -377,9 +382,9 @@ class Host:
 
     @property
     def skipped(self) -> bool:
-        """Whether the host is left out for the rest of this run.
+        """Whether the rest of this run skips the host, because a task failed there.
 
-        If its daemons are pods, the work is done in Kubernetes, so the host is not left out.
+        A Kubernetes node is never skipped, because its tasks use the Kubernetes API.
         """
         return self.failed_in_run and not self.pods
 
@@ -417,8 +422,8 @@ class Osd:
 class CrushRule:
     """A CRUSH rule, which decides where the copies of data are.
 
-    The copies are below `root`, on disks of the `device_class`, and each in another
-    `failure_domain`. If the rule is not that simple, `steps` has all of its steps.
+    A simple rule puts each replica in a different `failure_domain` below `root`, on OSDs of
+    `device_class`. For a more complex rule, `steps` lists all steps.
     """
 
     name: str
@@ -434,8 +439,8 @@ class Pool:
 
     `size` is the number of copies, or the number of chunks if the pool is `erasure_coded`.
     `max_bytes` and `max_objects` are 0 if there is no limit. `parameters` has the values that were
-    set with `ceph osd pool set`. `stored` is how many bytes users have written. `owner` is our note
-    for which object we made the pool; it is empty if somebody else has made it.
+    set with `ceph osd pool set`. `stored` is how many bytes users have written. `owner` is our tag
+    that names the owning resource; it is empty if we did not create the pool.
     """
 
     id: int
@@ -458,10 +463,9 @@ class Pool:
 class Filesystem:
     """A filesystem as Ceph describes it.
 
-    A filesystem that is deleted and made again gets another `id`. `max_mds` says how many MDS
-    should be active, and `active` names those that are active. `ranks` is the number of parts into
-    which the filesystem is divided at present. Ceph warns if there are fewer standby MDS than
-    `standbys_wanted`.
+    A recreated filesystem gets a new `id`. `max_mds` is the wanted number of active MDS daemons,
+    and `active` names the active daemons. `ranks` is the current number of MDS ranks. Ceph warns if
+    there are fewer standbys than `standbys_wanted`.
     """
 
     name: str
@@ -533,7 +537,7 @@ class Setting:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OwnedSecret:
-    """Two digests of a secret: of the value as it was given, and of the value as Ceph stores it."""
+    """The digests of a secret option's value: as we set it, and as Ceph stores it."""
 
     given: str
     stored: str
@@ -543,9 +547,9 @@ class OwnedSecret:
 class Owned:
     """Everything that we have set in this cluster. The cluster stores this record.
 
-    `settings` and `secrets` are grouped by section and name. `replaced` has the values that others
-    had set before. `users` has the original caps of users whose caps we have changed for a short
-    time. `clients` are users of applications that we have made.
+    `settings` and `secrets` are grouped by section and name. `replaced` has the values that we
+    overwrote. `users` has the original caps of users that we changed temporarily. `clients` lists
+    the application users that we created.
     """
 
     settings: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
@@ -593,13 +597,13 @@ class AuthEntity:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Cluster:
-    """Ceph's own answers, from the host of the leading mon.
+    """The state of the cluster, gathered from Ceph on the host of the leader mon.
 
     Without a leader, `Facts.cluster` is None.
 
-    - `status`, `versions`, `df`: as Ceph printed them; orchestrator.status reads each field by
-      itself, so an odd value only costs that field
-    - `unanswered`: sections that Ceph did not answer: they are unknown, not empty
+    - `status`, `versions`, `df`: as Ceph printed them; orchestrator.status reads each field
+      separately, so an invalid value affects only that field
+    - `unanswered`: sections that Ceph did not answer; their empty fields mean "unknown"
     - `crush_hosts`: for each host of the CRUSH map, the buckets above it by type
     - `crush_weights`: the weight of each OSD in the CRUSH map
     - `failure_domains`: the types of buckets over which pools spread their copies, such as `host`
@@ -612,8 +616,8 @@ class Cluster:
     - `ok_to_stop`: None if Ceph was not asked which OSDs may be stopped
     - `ciphers`: types of keys that the mons accept; empty if Ceph only has one type
     - `pools`, `filesystems`: None if unknown
-    - `made`: objects that we have made and that the mons do not know, by kind and name, with the
-      hash of their description; None if unknown
+    - `made`: our records of RGW users and other created resources that the mons cannot list; maps
+      kind and name to a hash of the settings; None if unknown
     """
 
     fsid: Fsid
@@ -650,9 +654,9 @@ class Cluster:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Restarts:
-    """OSDs that must restart, at most `at_once` together.
+    """The progress of a rolling restart of OSDs. At most `at_once` OSDs restart together.
 
-    - `waiting`: the order in which Ceph is asked about them
+    - `waiting`: the OSDs that must still restart, in the order of the `ok-to-stop` checks
     - `begun`: all OSDs that had to restart at first, to show the progress
     - `refused`: whether Ceph refuses all these restarts; it has done so for `refused_seconds`
     - `sizes`: whether Ceph is also asked which OSDs have grown
@@ -677,8 +681,8 @@ NO_RESTARTS = Restarts()
 class StoredIdentity:
     """What the workstation or the operator stores about a cluster's identity, without keys.
 
-    `established` is true once the mons had a quorum. After that, empty hosts mean that the cluster
-    was lost, not that a new one may be created.
+    `established` is true once the mons had a quorum. If the hosts are empty after that, the cluster
+    counts as lost, and we do not create a new cluster.
     """
 
     fsid: Fsid
@@ -687,7 +691,7 @@ class StoredIdentity:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Outage:
-    """How long a member of the monmap has been out of quorum. The real time may be longer."""
+    """How long a mon has been out of quorum. This is a lower bound."""
 
     since: datetime
     seconds: float
@@ -695,7 +699,7 @@ class Outage:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Facts:
-    """Everything that one pass knows. `hosts` has every host, in the order of the inventory.
+    """All facts for one reconcile pass. `hosts` has every host, in inventory order.
 
     - `owner`: our own id; locks with this id do not stop us
     - `restarts`: the progress of restarts in this run; a plan is also possible without it
@@ -712,10 +716,7 @@ class Facts:
     namespace: str = "rook-ceph"
 
     def merged(self, seen: Mapping[HostName, Host], cluster: Cluster | None) -> "Facts":
-        """The facts with the new answers of the hosts in `seen`.
-
-        `cluster` replaces Ceph's old answers.
-        """
+        """Return a copy with updated facts for the hosts in `seen`, and with `cluster` replaced."""
         return replace(self, hosts=MappingProxyType({**self.hosts, **seen}), cluster=cluster)
 
     @property

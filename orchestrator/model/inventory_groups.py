@@ -1,7 +1,7 @@
-"""Inventory groups that decide on which hosts new daemons run, even if their names are unusual.
+"""Finds the inventory groups whose hosts may get new daemons, such as `osds`.
 
-Inventories that also list other machines may use names such as ceph_osd, ceph-mons or cephOSDs,
-because `osds` alone would be unclear. Such a group must not be ignored.
+Similar names such as `ceph_osd`, `ceph-mons` or `cephOSDs` count too. Inventories that also list
+other machines often use these names, because `osds` alone would be unclear.
 """
 
 import re
@@ -60,9 +60,9 @@ def _are_cephs(words: Collection[str], groups: Collection[str]) -> bool:
 
 
 def outside(host: Host, groups: Collection[str]) -> str:
-    """Why a host gets no daemons: it is in none of `groups`.
+    """A message that `host` is in none of `groups`.
 
-    Empty if it is in one of these groups.
+    Empty if `host` is in one of `groups`, or if `groups` is empty.
     """
     if not groups or set(groups) & set(host.groups):
         return ""

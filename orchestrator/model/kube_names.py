@@ -1,9 +1,8 @@
-"""Names of Kubernetes objects that contain the name of a node, exactly as Rook makes them.
+"""Builds names of Kubernetes objects that include a node name, exactly as Rook does.
 
-The API server refuses names that are too long. If they were cut, two nodes could get the same name.
-So the node's part is replaced by a hash, as Rook's `k8sutil.TruncateNodeName` does. The same is
-done if the node's name has characters that are not allowed: a node may be known by a label with
-capitals and underscores.
+If the result is too long, a hash replaces the node name, as in Rook's `k8sutil.TruncateNodeName`.
+Truncation could give two nodes the same name. A hash is also used if the node name has invalid
+characters: it may come from a label, which allows capitals and underscores.
 """
 
 import hashlib
@@ -11,8 +10,7 @@ import re
 
 OBJECT_LIMIT = 63
 JOB_LIMIT = 53
-"""The names of Jobs must be shorter than other names, because Kubernetes adds to them for the pods.
-"""
+"""Job names have a lower limit, because Kubernetes appends a suffix to name the pods."""
 
 PART = "[a-z0-9]([-a-z0-9]*[a-z0-9])?"
 VALID = re.compile(rf"{PART}(\.{PART})*")
@@ -45,5 +43,5 @@ def hashed(node: str) -> str:
 
 
 def label_value(text: str) -> str:
-    """The text, cut to the length of a label. It must end in a letter or digit."""
+    """Truncate `text` to the length of a label value, and strip trailing punctuation."""
     return re.sub(r"[^A-Za-z0-9]+$", "", text[:LABEL_LIMIT])

@@ -1,7 +1,7 @@
 """Options that the OSDs' scheduler mClock controls since Ceph 17: the limits of recovery."""
 
 OVERRIDE = "osd_mclock_override_recovery_settings"
-"""If this option is on, OSDs keep the limits that people set."""
+"""If this option is on, mClock does not override the recovery limits that users set."""
 
 LIMITS = frozenset(
     {
@@ -11,4 +11,4 @@ LIMITS = frozenset(
         "osd_recovery_max_active_ssd",
     }
 )
-"""OSDs remove these options from the mons' store, unless OVERRIDE is on."""
+"""OSDs remove these options from the mon config database, unless `OVERRIDE` is on."""

@@ -1,8 +1,8 @@
 """`status.mgr`: the active mgr, its host, and the URLs of its modules.
 
 In Kubernetes, a Service always leads to the active mgr. Hosts have no such Service, so other tools
-use these URLs. While no mgr is active, the last URLs stay and are marked as not available, because
-an empty target would not help.
+use these URLs. While no mgr is active, the status keeps the last URLs with `available: false`, so
+that those tools still have a target.
 """
 
 from collections.abc import Mapping
@@ -12,7 +12,7 @@ from orchestrator.model.facts import Cluster, DaemonType, Facts
 
 
 def report(facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
-    """The section `mgr` of the status. It does not change if Ceph tells nothing about its mgrs."""
+    """Build `status.mgr`. Return `previous` if Ceph did not report the state of its mgrs."""
     cluster = facts.cluster
     if cluster is None or "mgr" in cluster.unanswered:
         return dict(previous)

@@ -1,10 +1,10 @@
 """How long each mon has been out of quorum.
 
-Ceph only tells the age of the present quorum. A mon that is not in it has been out for at least
-that long. But a new quorum begins whenever a mon joins or leaves. So the status also has a note of
-the time when each mon was first missed. The note is ignored if the mon may have been back in the
-meantime. It is valid if the present quorum is older than the last look, or if the last look was
-less than a minute ago.
+Ceph reports only the age of the current quorum. That is a lower bound, because a new quorum begins
+whenever a mon joins or leaves. So `status.mon` also stores when each mon was first seen missing.
+
+We use the stored time only if the quorum has not changed since the last check, or if that check was
+within the last minute. Otherwise the mon may have rejoined in between.
 """
 
 from collections.abc import Mapping
@@ -14,9 +14,9 @@ from typing import Any
 from orchestrator.model.facts import Cluster, Outage
 
 MOMENT = timedelta(seconds=60)
-"""If two looks in a row miss a mon, and less than this time is between them, it is one outage.
+"""If a mon is missing in two consecutive checks within this time, it counts as one outage.
 
-Rook looks every 45 seconds.
+Rook checks every 45 seconds.
 """
 
 
@@ -50,7 +50,7 @@ def _outage(since: datetime, now: datetime) -> Outage:
 def _quorum_began(cluster: Cluster, now: datetime) -> datetime:
     """The time when the quorum began.
 
-    If the age in Ceph's answer is missing or not valid, such as 1e999, this is the present time.
+    Return `now` if Ceph's `quorum_age` is missing or invalid, such as 1e999.
     """
     age = cluster.status.get("quorum_age")
     if isinstance(age, bool) or not isinstance(age, int | float) or not age > 0:
@@ -67,7 +67,7 @@ def _unbroken(begun: datetime, noted: Mapping[str, Any], now: datetime) -> bool:
 
 
 def _beginnings(noted: Mapping[str, Any]) -> dict[str, datetime]:
-    """For each mon in the note, the time when its outage began.
+    """The start time of each mon's outage, as stored in `status.mon` (`noted`).
 
     Entries that cannot be read are ignored, for example after a manual change.
     """

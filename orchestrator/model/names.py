@@ -1,4 +1,4 @@
-"""Types for names, so that a host's name cannot be used as a daemon's."""
+"""Distinct types for names, so that the type checker catches a host name used as a daemon name."""
 
 from dataclasses import dataclass
 from typing import NewType
@@ -13,7 +13,7 @@ _LETTERS = "abcdefghijklmnopqrstuvwxyz"
 
 @dataclass(frozen=True, slots=True, order=True)
 class ClusterKey:
-    """The namespace and name of a cluster. A pass gets no other input at its start."""
+    """The namespace and name of a CephCluster. It is the only input of a reconcile pass."""
 
     namespace: str
     name: str
@@ -24,9 +24,9 @@ class ClusterKey:
 
 @dataclass(frozen=True, slots=True, order=True)
 class ObjectKey:
-    """The kind, namespace and name of one object.
+    """The kind, namespace and name of one resource, such as a CephBlockPool.
 
-    A pass for a single object starts with this key.
+    It is the input of a reconcile pass for that resource.
     """
 
     kind: str
@@ -38,7 +38,7 @@ class ObjectKey:
 
 
 def is_localhost(name: str) -> bool:
-    """Whether the name always means the machine on which it is used."""
+    """Whether `name` is a loopback name or address, such as `localhost` or `::1`."""
     return name.lower().split(".", 1)[0] == "localhost" or name in {"127.0.0.1", "::1"}
 
 

@@ -1,4 +1,4 @@
-"""The wanted state of a cluster: its CephCluster, and the other objects that belong to it."""
+"""The desired state of a cluster: its CephCluster, and its CephBlockPools and other resources."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -12,7 +12,7 @@ Spec = TypeVar("Spec")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Child(Generic[Spec]):
-    """One valid object beside the CephCluster.
+    """A validated resource that belongs to a CephCluster, such as a CephBlockPool.
 
     `source` is the file or server from which it was read. `deleting` says that it must be deleted.
     """
@@ -32,9 +32,10 @@ Children = tuple[Child[Any], ...]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Objects:
-    """All objects that the planning of a kind may need, because an object may refer to others.
+    """The input for planning: the CephCluster and its resources, which may refer to each other.
 
-    `peers` are further objects that are not planned now. Their names in Ceph are taken.
+    `peers` are resources that are not planned now. They are only used to detect name conflicts in
+    Ceph.
     """
 
     cluster: CephCluster
@@ -42,5 +43,5 @@ class Objects:
     peers: Children = ()
 
     def of(self, kind: str) -> Children:
-        """All objects of this kind, in the order of the manifest."""
+        """All resources of `kind`, in the order of the manifest."""
         return tuple(child for child in self.children if child.key.kind == kind)

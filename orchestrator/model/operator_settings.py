@@ -44,10 +44,7 @@ class OperatorSettings:
     hostname_label: str = HOSTNAME
 
     def applied(self, raw: Raw) -> dict[str, Any]:
-        """The CephCluster after these settings were applied to it.
-
-        If `on_host_network` is true, all its pods use the network of their node.
-        """
+        """Return the CephCluster `raw`. With `on_host_network`, switch it to the host network."""
         if not self.on_host_network:
             return dict(raw)
         spec = raw.get("spec") or {}

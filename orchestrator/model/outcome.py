@@ -10,7 +10,7 @@ from orchestrator.model.names import HostName
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Failure:
-    """A failed task of a host, in the words of Ceph or Ansible. Secrets are removed."""
+    """A failed task on a host, with the error message from Ceph or Ansible. Secrets are removed."""
 
     host: HostName
     task: str
@@ -38,8 +38,8 @@ class Outcome:
     """How a run of a playbook ended.
 
     - `reports`: the raw answers of `ceph_host_info`, by host
-    - `holder`: the lock of somebody else, if it kept the run from doing anything. If somebody took
-      over our lock during the run, the run was stopped, and `canceled` is true too
+    - `holder`: another orchestrator's lock, if that lock blocked the run. If somebody took over our
+      lock during the run, the run was stopped, and `canceled` is true too
     - `differences`: what a check mode run would change; empty for a real run
     """
 

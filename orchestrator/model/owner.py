@@ -1,4 +1,4 @@
-"""Who works on a cluster, as others see it."""
+"""The identity with which an orchestrator holds the lock on a cluster."""
 
 from dataclasses import dataclass
 
@@ -9,8 +9,8 @@ LOCK_SECONDS = 300.0
 class Owner:
     """The owner of a lock on a cluster.
 
-    `name` is for people. `id` belongs to one state directory; it is empty before the first run.
-    Others respect a lock for `seconds` after it was created or renewed.
+    `name` is the display name. `id` identifies one state directory; it is empty before the first
+    run. A lock is valid for `seconds` after it was created or renewed.
     """
 
     name: str

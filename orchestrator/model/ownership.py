@@ -5,7 +5,7 @@ from typing import Any
 
 
 def reference(metadata: Mapping[str, Any]) -> dict[str, Any]:
-    """The entry for `ownerReferences`. `metadata` is that of the CephCluster."""
+    """The `ownerReferences` entry that points to the CephCluster with this `metadata`."""
     return {
         "apiVersion": "ceph.rook.io/v1",
         "kind": "CephCluster",

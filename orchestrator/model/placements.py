@@ -1,4 +1,4 @@
-"""Why each host has, gets or does not get daemons of a kind, as `plan --explain` shows it."""
+"""The placement decision for each host and daemon type, as `plan --explain` shows it."""
 
 from dataclasses import dataclass
 from enum import StrEnum
@@ -8,10 +8,10 @@ from orchestrator.model.names import HostName
 
 
 class Standing(StrEnum):
-    """The relation of a host to a kind of daemon.
+    """The placement result of one host for one daemon type.
 
-    `FITS` means that the host could have such a daemon but is not needed. `UNKNOWN` means that it
-    did not answer.
+    `FITS` means that the host is eligible but not needed. `UNKNOWN` means that the host is
+    unreachable.
     """
 
     HOLDS = "holds"
@@ -24,7 +24,7 @@ class Standing(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HostVerdict:
-    """The verdict on one host for one kind of daemon, with the reason in words."""
+    """The placement decision for one host and one daemon type, with a readable reason."""
 
     daemon: DaemonType
     host: HostName

@@ -50,9 +50,9 @@ class Change:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reason:
-    """Something that the user must know.
+    """A message for the user: a notice, or the reason why work is blocked.
 
-    `code` never changes its meaning; `message` also says what helps.
+    `code` is a stable identifier. `message` also says how to fix the problem.
     """
 
     code: str
@@ -65,8 +65,8 @@ class Reason:
 class PlacedMon:
     """A mon with its IP and its host. The host is None if no known host has the mon.
 
-    A `served` mon gets its own address from its supervisor; until then `address` is empty. If a mon
-    will get other ports, `heard` has its present ports.
+    If `served` is true, the mon gets its address from a Kubernetes Service, and `address` is empty
+    until then. If the mon's ports will change, `heard` has its current ports.
     """
 
     name: str
@@ -86,7 +86,7 @@ class PlacedMon:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlacedDaemon:
-    """A daemon that a step sets up on a host. `record` is the hash of its description."""
+    """A daemon that a step sets up on a host. `record` is a hash of its configuration."""
 
     id: str
     host: HostName
@@ -117,7 +117,7 @@ class RemovedDaemon:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SecretKey:
-    """The place of a secret value in `ceph_secrets` of the inventory.
+    """A reference to a secret value in the inventory variable `ceph_secrets`.
 
     Only the host sees the value.
     """
@@ -173,8 +173,8 @@ class Service:
 class ModuleSetting:
     """A mgr module that must be on or off.
 
-    `serves` is only set if the module is on and listens at a wrong address. It is the right
-    address, and the module is restarted to use it.
+    `serves` is the address at which the module must listen. It is only set if the module is on and
+    listens elsewhere. The module is then restarted.
     """
 
     name: str
@@ -195,7 +195,7 @@ class DashboardSetup:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OsdClass:
-    """The resources of OSDs of one device class, with the hash of their description."""
+    """The CPU and memory for OSDs of one device class. `record` is a hash of their settings."""
 
     record: str
     resources: DaemonResources
@@ -207,13 +207,12 @@ class OsdHost:
     """The work on one host in a step for OSDs.
 
     - `osds`: OSDs to activate or start
-    - `crush_location`: empty if Ceph or somebody else decides the place
-    - `first_place`: if `crush_location` is empty, the place for new OSDs that have an initial
-      weight; they are put there before they start
+    - `crush_location`: empty if Ceph or somebody else decides the CRUSH location
+    - `first_place`: if `crush_location` is empty, the CRUSH location for new OSDs that have an
+      initial weight; they are put there before they start
     - `ignored`: uuids of OSDs that must not run here, although their disks are here
-    - `restarts`: running OSDs that restart because `restart_on`, which they read at their start,
-      has changed
-    - `rekeyed`: OSDs with another key in Ceph, and whether each must restart for it
+    - `restarts`: running OSDs that restart because their startup settings (`restart_on`) changed
+    - `rekeyed`: OSDs whose key changed in Ceph, and whether each OSD must restart
     - `renewed`: OSDs that restart because they read their new key only when they start
     - `classes`: resources by device class, if there are any; an empty name stands for all other
       classes
@@ -237,11 +236,10 @@ class OsdHost:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WantedService:
-    """A service that a host must have or must not have beside its daemons.
+    """An auxiliary service, such as `crash`, that must be present or absent on a host.
 
-    `name` is the name of a role. `settings` are variables of this role, but the role's name at
-    their beginning is left out. `reason` says why the settings have changed, if the manifest alone
-    does not explain it.
+    `name` is the name of an Ansible role. `settings` has the role's variables, without the prefix
+    `<name>_`. `reason` says why the settings changed, if the manifest alone does not explain it.
     """
 
     name: str
@@ -298,10 +296,10 @@ class ConfigStep(Base):
     """Changes what is stored in the mons: options, muted health checks, caps, and values for OSDs.
 
     - `removed`: options that are unset
-    - `released`: options that stay but are no longer ours
+    - `released`: options that keep their value, but that we no longer manage
     - `osd_release`: the oldest release that OSDs may have from now on
     - `device_classes`, `weights`: the new classes and CRUSH weights of OSDs
-    - `restarts`: mgr modules that only read their options when they start
+    - `restarts`: mgr modules to restart, because they only read their options when they start
     """
 
     settings: tuple[ConfigSetting, ...] = ()
@@ -329,10 +327,10 @@ class MgrStep(Base):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OsdStep(Base):
-    """Prepares blank devices and activates OSDs, on all `hosts` at once.
+    """Prepares blank devices and activates OSDs, on all `hosts` in parallel.
 
-    With `need_consent`, Ceph must allow the restarts. `next` names the OSDs about which Ceph is
-    asked afterwards.
+    With `need_consent`, OSDs restart only if `ceph osd ok-to-stop` allows it. `next` has the OSDs
+    to check with that command after this step.
     """
 
     hosts: tuple[OsdHost, ...]
@@ -357,9 +355,9 @@ class CreationStep(Base):
 class AbsentStep(Base):
     """Removes daemons.
 
-    Ceph is told first: mons in `unmapped` leave the monmap, even if their host is unknown, and
-    `users` lose their keys. Only then `daemons` are stopped, because a stopped mon that is still in
-    the monmap counts against the majority.
+    First, the step removes the mons in `unmapped` from the monmap, even if their host is unknown,
+    and deletes the keys of `users`. Then it stops `daemons`. In the opposite order, a stopped mon
+    would still be in the monmap and could break the quorum.
     """
 
     daemons: tuple[RemovedDaemon, ...] = ()
@@ -369,14 +367,14 @@ class AbsentStep(Base):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HostStep(Base):
-    """Only sets up services that hosts have beside their daemons."""
+    """A step that only sets up auxiliary services on hosts, such as `crash` or `logrotate`."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CleanHost:
     """What is left of a cluster on one host after its daemons were removed.
 
-    `services` names the services beside the daemons. The other fields name data that must be
+    `services` names auxiliary services, such as `crash`. The other fields name data that must be
     deleted: the data of `daemons`, the data on `devices` (permanent paths), and `osds` in logical
     volumes (uuids).
     """
@@ -410,10 +408,10 @@ class CleanupStep(Base):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ObjectStep(Base):
-    """Makes or changes objects beside the CephCluster, such as pools. All of them are in one run.
+    """Creates or updates CephBlockPools and other child resources in one Ansible run.
 
-    `roles` has the roles that run, in this order, with their variables. `hosts` has the hosts that
-    get daemons for these objects, with the variables for each host.
+    `roles` has the roles to run, in order, with their variables. `hosts` has the variables of each
+    host that gets daemons for these resources.
     """
 
     roles: Mapping[str, Mapping[str, Any]]
@@ -428,7 +426,10 @@ Step = PlainStep | CreationStep
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ObjectPlan:
-    """The plan for all objects of one kind. `roles` and `hosts` mean the same as in ObjectStep."""
+    """The plan for all resources of one kind, such as all CephBlockPools.
+
+    `roles` has the Ansible variables for each role, and `hosts` has the variables for each host.
+    """
 
     changes: tuple[Change, ...] = ()
     roles: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
@@ -441,11 +442,10 @@ class ObjectPlan:
 class Plan:
     """All steps in their order. `blocked` lists what prevents work, `notices` only inform.
 
-    - `devices`: the verdict on every device of hosts that answered; empty if there is none yet
+    - `devices`: the decision about each device of the reachable hosts; empty if not decided yet
     - `restarts`: OSDs that must restart; None while OSDs are not planned
     - `asks`: whether Ceph must be asked which OSDs may be stopped
-    - `again`: seconds after which a new plan may be needed although nobody has changed anything;
-      None if that is not known
+    - `again`: plan again after this many seconds, even if nothing changes; None if unknown
     - `mons`, `admin_host`: the mons and the host for `ceph` commands; steps for pools and other
       objects use them too; empty if they are not known
     """

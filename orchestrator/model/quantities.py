@@ -6,13 +6,13 @@ from decimal import ROUND_CEILING, Decimal
 _DECIMAL = {"n": -9, "u": -6, "m": -3, "": 0, "k": 3, "M": 6, "G": 9, "T": 12, "P": 15, "E": 18}
 _BINARY = {"Ki": 1, "Mi": 2, "Gi": 3, "Ti": 4, "Pi": 5, "Ei": 6}
 _LARGEST = Decimal(30)
-"""Larger exponents are treated as this one. Kubernetes only allows values up to 2^63."""
+"""Exponents are capped at this value. Kubernetes only allows values up to 2^63."""
 
 _FORM = re.compile(r"([+-]?[0-9.]+)(?:([eE][+-]?[0-9.]+)|([A-Za-z]*))")
 
 
 def exact(quantity: int | str) -> Decimal:
-    """The number that the quantity means. Its format was checked before."""
+    """The exact value of a validated `quantity`: `500m` gives 0.5."""
     found = _FORM.fullmatch(str(quantity))
     if found is None:
         raise ValueError(f"{quantity!r} is no quantity")
@@ -30,5 +30,5 @@ def whole(quantity: int | str) -> int:
 
 
 def thousandths(quantity: int | str) -> int:
-    """The quantity in thousandths, such as those of a CPU, rounded up."""
+    """The quantity in thousandths, rounded up: `1.5` CPUs gives 1500."""
     return int((exact(quantity) * 1000).to_integral_value(ROUND_CEILING))

@@ -1,6 +1,7 @@
-"""The note in the status that says since when Ceph has refused all restarts of OSDs.
+"""Reads and writes `status.storage.restartsRefusedSince`.
 
-A later run reads this note to know how long the OSDs have been waiting for their restart.
+This is the time when Ceph began to refuse all OSD restarts. A later run uses it to know how long
+the OSDs have waited.
 """
 
 from collections.abc import Mapping
@@ -8,11 +9,11 @@ from datetime import datetime
 from typing import Any
 
 FIELD = "restartsRefusedSince"
-"""The name of the note in the section `storage` of the status."""
+"""The name of the field in `status.storage`."""
 
 
 def noted(status: Mapping[str, Any]) -> datetime | None:
-    """The time in the note. None if there is no note, or if it cannot be read."""
+    """The time in `status.storage.restartsRefusedSince`. None if it is missing or invalid."""
     storage = status.get("storage")
     text = storage.get(FIELD) if isinstance(storage, Mapping) else None
     try:
@@ -23,7 +24,7 @@ def noted(status: Mapping[str, Any]) -> datetime | None:
 
 
 def with_note(status: Mapping[str, Any], since: datetime | None) -> dict[str, Any]:
-    """The status with `since` in the note, or without a note if `since` is None."""
+    """Return `status` with `storage.restartsRefusedSince` set to `since`, or removed if None."""
     storage = status.get("storage")
     before = dict(storage) if isinstance(storage, Mapping) else {}
     others = {name: value for name, value in before.items() if name != FIELD}

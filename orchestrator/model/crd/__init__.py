@@ -1,7 +1,7 @@
-"""The CustomResourceDefinition of a kind, made from the models that read its objects.
+"""Generates the CustomResourceDefinition of a kind from its pydantic models.
 
-So the API server accepts exactly what the parser understands. deploy/crds has a file for each kind
-that is read.
+The API server therefore accepts exactly what the parser understands. deploy/crds has a file for
+each supported kind.
 """
 
 from typing import Any
@@ -25,7 +25,7 @@ Without a schema, the API server would drop every field of the status.
 
 
 class _Plain(yaml.SafeDumper):
-    """YAML as people write it: a value that occurs twice is written twice, without aliases."""
+    """A YAML dumper that indents lists, and repeats values instead of using aliases."""
 
     def ignore_aliases(self, _data: object) -> bool:
         return True
@@ -73,7 +73,7 @@ def _version(kind: Kind) -> dict[str, Any]:
 
 
 def _scale(kind: Kind) -> dict[str, Any]:
-    """What `kubectl scale` and autoscalers need to know about a kind."""
+    """The CRD's `scale` subresource. Empty if `kind` cannot be scaled."""
     if not kind.replicas:
         return {}
     paths = {

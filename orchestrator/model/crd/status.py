@@ -1,6 +1,6 @@
 """The fields of a CephCluster's status: Rook's own, and those that this product adds.
 
-These models are only used for the schema of the CRD. `orchestrator.status` makes the values.
+These models are only used for the schema of the CRD. `orchestrator.status` computes the values.
 """
 
 from collections.abc import Mapping
@@ -92,7 +92,7 @@ class Osd(Section):
 
 
 class Device(Section):
-    """The verdict on one device and its reason."""
+    """Whether the cluster uses one device, and why."""
 
     code: str = ""
     device: str = ""

@@ -68,10 +68,7 @@ class _Writer:
         return {**({"required": required} if required else {}), "properties": fields}
 
     def _resolved(self, raw: Mapping[str, Any]) -> Mapping[str, Any]:
-        """Replace a reference by the schema that it names.
-
-        A choice between null and one schema is replaced by that schema.
-        """
+        """Resolve a `$ref` in `raw`, and simplify `anyOf: [X, null]` to `X`."""
         choices = [one for one in raw.get("anyOf", ()) if one.get("type") != "null"]
         if len(choices) == 1:
             return self._resolved({**raw, **choices[0], "anyOf": ()})
@@ -92,7 +89,7 @@ def _values(raw: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
 
 
 def _bounded(written: dict[str, Any]) -> dict[str, Any]:
-    """Replace the limits of an integer by a format such as `int32`, if this means the same.
+    """Use `format: int32` or `int64` instead of a `minimum` and `maximum` that mean the same.
 
     Narrower limits stay as they are.
     """
@@ -113,6 +110,6 @@ def _bounded(written: dict[str, Any]) -> dict[str, Any]:
 def _nullable(written: dict[str, Any]) -> dict[str, Any]:
     """Allow null for an optional field, with the same meaning as a missing field.
 
-    The values of an enum do not get null, because kubectl refuses a CRD with such an enum.
+    Null is not added to an `enum` list, because kubectl would refuse the CRD.
     """
     return {**written, "nullable": True}

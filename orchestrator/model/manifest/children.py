@@ -1,8 +1,8 @@
-"""Reads the objects beside the CephCluster, by the rules of their kinds.
+"""Parses and validates CephBlockPools and all other resources except the CephCluster.
 
-If a kind has an effect, a manifest with a mistake in its objects is refused. If the kind has no
-effect yet, the mistake does no harm and only causes a warning. So files that were written for Rook
-can be used as they are.
+A mistake in a resource makes the whole manifest invalid. If the resource's kind is not implemented
+yet, the mistake is harmless and only causes a warning. Files written for Rook therefore work
+unchanged.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -22,7 +22,7 @@ from orchestrator.model.spec.base import Section
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Object:
-    """One object that must be read. Messages about its mistakes name its `place`."""
+    """One resource before validation. `place` is its location, for error messages."""
 
     kind: Kind
     raw: Mapping[str, object]
@@ -31,7 +31,7 @@ class Object:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reading:
-    """The valid objects, the mistakes for which the manifest is refused, and the warnings."""
+    """The parse result: valid resources (`children`), errors (`refused`) and warnings (`told`)."""
 
     children: Children = ()
     refused: tuple[Problem, ...] = ()
@@ -39,9 +39,9 @@ class Reading:
 
 
 def kind_of(document: Document, kinds: Iterable[Kind]) -> Kind | None:
-    """The entry in `kinds` that belongs to an object of the text.
+    """The entry in `kinds` that matches the kind and API group of `document`.
 
-    None if objects of this kind are not read, or if the kind belongs to another API group.
+    None if no entry matches, or if the kind is not supported.
     """
     group = document.api_version.partition("/")[0]
     for kind in kinds:
@@ -51,14 +51,14 @@ def kind_of(document: Document, kinds: Iterable[Kind]) -> Kind | None:
 
 
 def in_text(document: Document, kind: Kind, source: str) -> Object:
-    """Prepare an object of a YAML text for reading."""
+    """Wrap a YAML document as input for `read`."""
     return Object(kind=kind, raw=document.raw, place=place.of_text(document.node, source))
 
 
 def in_kubernetes(raw: Mapping[str, object], kind: Kind) -> Object:
-    """Prepare an object of the API server for reading.
+    """Wrap a resource from the API server as input for `read`.
 
-    Such an object has no line numbers, so messages contain its name instead.
+    The resource has no line numbers, so messages contain its name instead.
     """
     cleaned = nodes.without_nulls(raw)
     meta = cleaned.get("metadata")
@@ -68,7 +68,7 @@ def in_kubernetes(raw: Mapping[str, object], kind: Kind) -> Object:
 
 
 def read(objects: Iterable[Object], cluster: CephCluster) -> Reading:
-    """Read and check the objects that belong to the cluster."""
+    """Parse and validate `objects`: the CephBlockPools and other resources of `cluster`."""
     children: dict[names.ObjectKey, Child[Section]] = {}
     refused: list[Problem] = []
     told: list[Problem] = []
@@ -84,10 +84,7 @@ def read(objects: Iterable[Object], cluster: CephCluster) -> Reading:
 
 
 def single(one: Object, cluster: CephCluster) -> tuple[Child[Any], tuple[Problem, ...]]:
-    """Read one object.
-
-    Returns it without its invalid values, and the mistakes for which it is refused.
-    """
+    """Parse one resource. Return it with invalid values removed, and its errors."""
     child, errors, _ = _read(one, cluster)
     return child, tuple(one.place.problems(_weighed(errors, one.kind)))
 
@@ -95,7 +92,7 @@ def single(one: Object, cluster: CephCluster) -> tuple[Child[Any], tuple[Problem
 def astray(
     documents: Iterable[Document], clusters: Collection[Document], chosen: Document, source: str
 ) -> Iterator[Problem]:
-    """Warnings about objects in a namespace without a CephCluster."""
+    """Warn about each resource whose namespace has no CephCluster."""
     namespaces = {one.key.namespace for one in clusters}
     for one in documents:
         if one.key.namespace not in namespaces:
@@ -111,10 +108,7 @@ def astray(
 def _read(
     one: Object, cluster: CephCluster
 ) -> tuple[Child[Section], tuple[Finding, ...], tuple[Finding, ...]]:
-    """Read one object.
-
-    Returns the object without its invalid values, then the mistakes and the warnings.
-    """
+    """Parse one resource. Return (resource with invalid values removed, errors, warnings)."""
     kind, raw = one.kind, one.raw
     if kind.spec is None:
         raise AssertionError(f"{kind.name} has no model to read it with")
@@ -140,9 +134,9 @@ def _read(
 def _judged(
     kind: Kind, spec: validation.Checked[Section], cluster: CephCluster
 ) -> Iterator[Finding]:
-    """Mistakes that concern several fields.
+    """Yield the errors from the rules that compare several fields.
 
-    The spec is compared with that of the cluster only if it has no other mistakes.
+    If `spec` has no errors of its own, also check that it is compatible with `cluster`.
     """
     found = rule.apply(kind.refusals, spec.model, _broken(spec))
     yield from _below(found)
@@ -164,7 +158,7 @@ def _again(key: names.ObjectKey) -> Finding:
 
 
 def _weighed(errors: Iterable[Finding], kind: Kind) -> Iterator[Finding]:
-    """The mistakes, with a note in each message if the kind has no effect yet."""
+    """Yield `errors`. If `kind` is not implemented yet, add "only a warning" to each message."""
     for error in errors:
         note = "" if kind.plan else f": only a warning, because {kind.plural} are not made yet"
         yield replace(error, message=f"{error.message}{note}")

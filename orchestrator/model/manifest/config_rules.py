@@ -1,4 +1,4 @@
-"""Finds options in cephConfig that the mons would refuse, or that Ceph would not keep."""
+"""Finds options in `cephConfig` that the mons would refuse, or that OSDs would remove again."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -54,10 +54,10 @@ def _repaired(section: str) -> str:
 
 
 def _mask(mask: str) -> str:
-    """The mask, corrected to the form `host:store-1`: first the kind of place, then its name.
+    """Correct a reversed or misspelt config mask: `store-1:host` becomes `host:store-1`.
 
-    Users can add other kinds to the CRUSH map, so an unknown kind is kept unless it looks like a
-    spelling mistake.
+    Users can define their own CRUSH bucket types. So an unknown type is changed only if it looks
+    like a spelling mistake.
     """
     kind, colon, value = mask.partition(":")
     if kind in _LEVELS or not colon:
@@ -84,7 +84,7 @@ def _not_stored(field: str, section: str, options: Mapping[str, object]) -> Iter
 
 
 def taken_back(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Finds options that do not last, because the scheduler of the OSDs removes them again.
+    """Finds recovery options that the OSDs' mClock scheduler removes from the config database.
 
     Every run would set these options once more. This was seen with Ceph 20.
     """

@@ -1,7 +1,6 @@
-"""Finds misspelt keys in maps whose keys are kinds of daemons.
+"""Finds misspelt daemon types in the keys of `spec.placement`, `spec.resources` and similar maps.
 
-Rook accepts any key there and ignores unknown keys. A misspelt kind would have no effect, so it
-causes a warning.
+Rook silently ignores unknown keys there. We warn, because the entry has no effect.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -10,7 +9,7 @@ from orchestrator.model.manifest import fields
 from orchestrator.model.manifest.problems import Finding
 from orchestrator.model.spec import CephClusterSpec
 
-# Rook's own, in pkg/apis/ceph.rook.io/v1/keys.go and resources.go.
+# The keys that Rook defines in pkg/apis/ceph.rook.io/v1/keys.go and resources.go.
 _KINDS = (
     "all",
     "arbiter",
@@ -48,7 +47,7 @@ _OF_A_CLASS = "osd-"
 
 
 def unknown(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Finds keys that name no kind of daemon.
+    """Finds keys that are not a known daemon type, in `spec.placement` and similar maps.
 
     In `resources`, a key may also be `osd-` with the name of a device class.
     """

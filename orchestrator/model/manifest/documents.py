@@ -1,4 +1,4 @@
-"""Finds the CephCluster in a text. Files often contain pools and volumes too."""
+"""Finds the CephCluster among the documents of a YAML file, which often has other kinds too."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
@@ -16,7 +16,7 @@ _NO_OBJECT = (
 
 @dataclass(frozen=True, slots=True)
 class Document:
-    """One Kubernetes object of the text."""
+    """One Kubernetes object in a YAML file."""
 
     node: nodes.Node
     raw: Mapping[str, object]
@@ -89,7 +89,7 @@ def choose(documents: tuple[Document, ...], *, source: str, name: str) -> Docume
 
 
 def others(documents: Iterable[Document], source: str) -> Iterator[Problem]:
-    """One warning that names all objects of other kinds."""
+    """Yield one warning that lists all `documents` except CephClusters as ignored."""
     ignored = [document for document in documents if not document.is_cluster]
     if ignored:
         kinds = ", ".join(
@@ -105,7 +105,7 @@ def others(documents: Iterable[Document], source: str) -> Iterator[Problem]:
 
 
 def _members(document: Document) -> Iterator[Document]:
-    """The objects in a List, as `kubectl get -o yaml` writes it."""
+    """Yield the items of `document` if it is a Kubernetes List. Otherwise yield `document`."""
     items = document.raw.get("items")
     node = document.node
     if not document.kind.endswith("List") or not isinstance(items, tuple):

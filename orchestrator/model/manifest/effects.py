@@ -13,9 +13,10 @@ from orchestrator.model.spec import CephClusterSpec
 
 WITHOUT = ": it has no effect on hosts"
 _ALWAYS = frozenset({"external.enable"})
-"""A mistake in these fields matters on hosts too, although they have no effect there.
+"""Fields whose invalid values are always errors, even though hosts do not support the fields.
 
-An external cluster is refused on hosts. If this field were ignored, a new cluster would be created.
+If an invalid `external.enable` were ignored, we would create a new cluster instead of refusing the
+external cluster.
 """
 _SETTINGS = "config"
 """The name of the maps with settings of OSDs.
@@ -25,7 +26,7 @@ A mistake in such a map always matters: an unknown key may be a misplaced field 
 
 
 def matters(finding: Finding, platform: Platform) -> bool:
-    """Whether the mistake could change anything on this platform."""
+    """Whether `finding` is about a field that can have an effect on `platform`."""
     if platform is Platform.KUBERNETES or finding.path[:1] != ("spec",):
         return True
     return _acted_on(finding.path[1:], support.EFFECTS[platform] | _ALWAYS)
@@ -36,9 +37,10 @@ def told(finding: Finding) -> Finding:
 
 
 def _acted_on(path: Path, table: frozenset[str]) -> bool:
-    """Whether the field at the path has an effect. `table` lists the fields with an effect.
+    """Whether the field at `path` can have an effect.
 
-    This is also true if a field above or below it is in the table, or if the field is unknown.
+    True if `table` lists the field, a parent of it or a child of it. Also true for an unknown
+    field.
     """
     pattern = ""
     for depth, part in enumerate(path):
@@ -54,10 +56,9 @@ def _acted_on(path: Path, table: frozenset[str]) -> bool:
 
 
 def _next(pattern: str, part: str | int, table: frozenset[str]) -> str:
-    """The path `pattern` with `part` added, in the form that `table` uses.
+    """Append `part` to the field path `pattern`, in the notation of `table`.
 
-    In the table, `[]` stands for every index. A key is written as it is, or as `*` where the table
-    has the same entry for every key.
+    A list index becomes `[]`. A key becomes `*` if `table` has a wildcard at this position.
     """
     if isinstance(part, int):
         return f"{pattern}[]"

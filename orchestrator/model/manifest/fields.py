@@ -1,4 +1,4 @@
-"""The fields that the spec has at a path, so that a message can suggest the right one."""
+"""Looks up the valid field names at a path of the spec, for "did you mean" suggestions."""
 
 import difflib
 from collections.abc import Collection, Iterable, Mapping
@@ -25,7 +25,7 @@ def names_at(model: type[BaseModel], path: Path) -> tuple[str, ...]:
 
 
 def closest(name: str, candidates: Collection[str]) -> str:
-    """The candidate that was probably meant. Empty if none is similar."""
+    """The candidate that is most similar to `name`. Empty if none is similar enough."""
     by_lower = {candidate.lower(): candidate for candidate in candidates}
     found = difflib.get_close_matches(name.lower().replace("_", ""), by_lower, 1, _ALIKE)
     return by_lower[found[0]] if found else ""

@@ -1,4 +1,4 @@
-"""The fields of every object besides its spec: apiVersion, kind and metadata."""
+"""Validates the top-level fields of a Kubernetes object: apiVersion, kind and metadata."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
@@ -22,7 +22,7 @@ def header(raw: Mapping[str, object], api_version: str, kind: str) -> Iterable[F
 
 
 def strange(raw: Mapping[str, object], kind: str, spec: type[BaseModel]) -> Iterable[Finding]:
-    """Fields beside `spec` that no Kubernetes object has."""
+    """Yield a finding for each unknown top-level field in `raw`."""
     for key, value in raw.items():
         if key not in _TOP:
             near = fields.closest(key, _TOP)

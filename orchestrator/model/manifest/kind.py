@@ -1,4 +1,4 @@
-"""One entry in the table of kinds. Everything else that concerns a kind is made from its entry."""
+"""Defines `Kind`, which holds the schema, rules and planner of one resource kind."""
 
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
@@ -15,19 +15,19 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.base import Section
 
 Planning = Callable[[Objects, Facts], ObjectPlan]
-"""Plans the work for all objects of a kind."""
+"""A function that plans the work for all resources of a kind."""
 
 Removing = Callable[[Child[Any], Facts], ObjectPlan]
-"""Plans what must be removed from Ceph after an object was deleted.
+"""A function that plans what to remove from Ceph after a resource was deleted.
 
-If the plan has no changes, nothing of the object is left in Ceph.
+A plan without changes means that nothing is left to remove.
 """
 
 Made = Callable[[Facts], Iterator[Child[Any]]]
-"""The objects that we have made and that are still in Ceph, with what Ceph tells of them."""
+"""A function that rebuilds, from the facts, the resources that we created and that still exist."""
 
 Reported = Callable[[Child[Any], Facts], Mapping[str, Any]]
-"""Gives the fields of an object's status that only this kind has."""
+"""A function that returns the status fields that are specific to a kind."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -43,9 +43,9 @@ class Column:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Kind:
-    """A kind of manifest.
+    """A resource kind, such as CephBlockPool. "Objects" below are the resources of this kind.
 
-    - `spec`: the model that reads its objects; without it, they are not read
+    - `spec`: the model that parses the spec; without it, the kind is not supported
     - `opened`, `opened_status`: paths below spec and status where the API server keeps unknown
       fields
     - `fits`: compares the spec of an object with the spec of its CephCluster
@@ -54,16 +54,15 @@ class Kind:
     - `access`: how an application reaches an object, for `orchestrator credentials`
     - `remove`: plans what must be removed from Ceph when an object is deleted; without it, nothing
       is removed, and objects get no finalizer
-    - `made`: lists objects that we have made; on hosts, only these can be deleted
-    - `called`: the name of an object in Ceph; what several objects describe is removed with the
-      last of them
-    - `needed_by`: other kinds whose objects need an object of this kind, and the field that names
-      it, or the section that names pools
-    - `contents`: the start of a condition's name; `Pool` gives `PoolDeletionIsBlocked`, which says
+    - `made`: lists objects that we created; on hosts, only these can be deleted
+    - `called`: the name of an object in Ceph; if several objects share this name, only deleting the
+      last object removes anything from Ceph
+    - `needed_by`: maps each dependent kind to its field or section that refers to this kind
+    - `contents`: the prefix of a condition type; `Pool` gives `PoolDeletionIsBlocked`, which says
       that data prevents the deletion
     - `replicas`: the field that `kubectl scale` changes, such as `.spec.gateway.instances`
-    - `reported`: gives the fields of the status that only this kind has
-    - `is_external`: whether an object of an external cluster only tells where something is
+    - `reported`: returns the status fields that are specific to this kind
+    - `is_external`: whether an object only points to a service in an external cluster
     - `profile`: how CSI drivers reach an object; its clusterID is written into `status.info`
     """
 

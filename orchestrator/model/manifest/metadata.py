@@ -1,4 +1,4 @@
-"""The part of an object's metadata that a pass needs. Other fields are ignored."""
+"""The fields of Kubernetes `metadata` that a reconcile pass needs. Other fields are ignored."""
 
 import re
 from typing import Annotated
@@ -9,7 +9,7 @@ from orchestrator.model import consent
 from orchestrator.model.manifest.problems import ABSENT, Finding
 from orchestrator.model.spec.base import Int64, Section, StringMap
 
-# kubectl uses it if a manifest names none.
+# As in kubectl, for a manifest without a namespace.
 DEFAULT_NAMESPACE = "default"
 
 _LABEL = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?"
@@ -31,12 +31,12 @@ class Metadata(Section):
 
 
 def names(metadata: Metadata) -> tuple[Finding, ...]:
-    """Checks the names as Kubernetes does (DNS-1123), because they become parts of other names."""
+    """Checks that name and namespace are valid DNS-1123 names. Other names are built from them."""
     return (*_name(metadata.name), *_namespace(metadata.namespace))
 
 
 def words(metadata: Metadata) -> tuple[Finding, ...]:
-    """Checks the annotation that names other clusters: each word must be an fsid."""
+    """Checks that each word in the annotation `new-cluster-despite` is an fsid."""
     path = ("metadata", "annotations", consent.DESPITE)
     remedy = "write its fsid; the message that refuses the new cluster shows it"
     return tuple(

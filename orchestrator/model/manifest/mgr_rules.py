@@ -10,7 +10,10 @@ _OTHER_FIELDS = {"dashboard": "spec.dashboard", "prometheus": "spec.monitoring"}
 
 
 def well_known_modules(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Finds modules that another field turns on and off. Their entry in the list has no effect."""
+    """Warns about `dashboard` and `prometheus` in `mgr.modules`, where they have no effect.
+
+    `spec.dashboard` and `spec.monitoring` control these modules.
+    """
     for index, module in enumerate(spec.mgr.modules):
         field = _OTHER_FIELDS.get(module.name)
         if field:
@@ -19,7 +22,7 @@ def well_known_modules(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def shared_ports(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Finds a setting with which several mgrs on one host would need the port of the dashboard."""
+    """Warns if several mgrs may share a host, because only one can bind the dashboard port."""
     mgr = spec.mgr
     if mgr.allow_multiple_per_node and mgr.count > 1 and spec.dashboard.enabled:
         yield Finding(
@@ -31,7 +34,7 @@ def shared_ports(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def low_port(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Finds a port of the dashboard that a mgr cannot use, because it runs as the user ceph.
+    """Warns about a dashboard port below 1024. A mgr cannot bind it, because it is not root.
 
     Like Rook, we use the default port instead.
     """

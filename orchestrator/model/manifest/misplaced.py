@@ -1,7 +1,7 @@
-"""Unknown fields: which field was probably meant, and whether the mistake endangers disks.
+"""Suggests corrections for unknown fields, and decides which unknown fields are dangerous.
 
-Usually such a mistake only means that a default applies, so there is a warning. But a field that
-should limit the choice of disks or hosts is refused: without it, too many disks would be used.
+An unknown field usually causes only a warning, because a default applies. It is an error if it
+looks like a restriction on disks or hosts. Ignoring that field would use too many disks.
 """
 
 from collections.abc import Iterator, Mapping
@@ -31,7 +31,7 @@ _PLACEMENT = "placement"
 
 
 def remedy(model: type[BaseModel], loc: Path, value: object) -> str:
-    """Suggests a field: one with this name at another place, or one with a similar name."""
+    """Suggest a fix for the unknown field at `loc`: different indentation, or a similar name."""
     name, above = str(loc[-1]), loc[:-1]
     if found := _further_up(model, loc) or _below(model, above, name, value):
         return found
@@ -40,7 +40,7 @@ def remedy(model: type[BaseModel], loc: Path, value: object) -> str:
 
 
 def _further_up(model: type[BaseModel], loc: Path) -> str:
-    """The suggestion for a field that is indented too much: an object further up has the field."""
+    """Suggest less indentation if an outer section has a field of this name. Otherwise empty."""
     for depth in range(len(loc) - 2, -1, -1):
         if loc[-1] in fields.names_at(model, loc[:depth]):
             return wording.belongs_under(str(loc[-1]), loc[:depth])
@@ -48,7 +48,7 @@ def _further_up(model: type[BaseModel], loc: Path) -> str:
 
 
 def _below(model: type[BaseModel], above: Path, name: str, value: object) -> str:
-    """The suggestion for a field that is indented too little: an object beside it has the field."""
+    """Suggest more indentation if a sibling section has the field `name`. Otherwise empty."""
     found = tuple(_sections(model, above, name, value))
     return wording.belongs_under(name, *found) if 0 < len(found) <= len(_PLACED) else ""
 
@@ -62,7 +62,7 @@ def _sections(model: type[BaseModel], above: Path, name: str, value: object) -> 
 
 
 def of_the_top(key: str, value: object, kind: str, spec: type[BaseModel]) -> Finding:
-    """The mistake for an unknown field beside `spec`. It suggests what was probably meant."""
+    """The finding for the unknown top-level field `key`, with a suggested fix."""
     found = Finding((key,), f"is not a field of {kind}", "", value)
     if key in fields.names_at(spec, ()):
         return replace(found, remedy=wording.belongs_under(key, ()))
@@ -70,7 +70,7 @@ def of_the_top(key: str, value: object, kind: str, spec: type[BaseModel]) -> Fin
 
 
 def narrows(finding: Finding) -> bool:
-    """Whether an unknown field was perhaps meant to limit the choice of disks or of their hosts."""
+    """Whether the unknown field in `finding` looks like a restriction on OSD disks or hosts."""
     path = finding.path[1:] if finding.path[0] == "spec" else finding.path
     if path[0] == _STORAGE:
         return True
@@ -84,12 +84,12 @@ def narrows(finding: Finding) -> bool:
 
 
 def _affine(path: Path) -> bool:
-    """Whether a path below a daemon's placement was probably meant to choose nodes."""
+    """Whether an element of `path` is `nodeAffinity` or a misspelling of it."""
     return any(fields.closest(str(part), (_HOSTS, "podAffinity")) == _HOSTS for part in path)
 
 
 def _places(name: str, value: object) -> bool:
-    """Whether the value is a placement of OSDs, or the whole section `placement`."""
+    """Whether the field `name` sets a `nodeAffinity` for OSDs, directly or inside `placement`."""
     if not isinstance(value, Mapping):
         return False
     if fields.closest(name, (_PLACEMENT,)):

@@ -1,4 +1,4 @@
-"""The message for a text without a CephCluster. It is about the object that was probably meant."""
+"""Builds the error message for a YAML file that contains no CephCluster."""
 
 from collections.abc import Iterator, Mapping, Sequence
 
@@ -19,15 +19,15 @@ _TOOLS: Mapping[str, str] = {
     "HelmRelease": "`helm template`",
     "Kustomization": "`kustomize build`",
 }
-"""Kinds of objects from which tools make a CephCluster, and the command that prints it."""
+"""Maps each kind that can generate a CephCluster to the command that renders it."""
 
 Object = tuple[nodes.Node, Mapping[str, object]]
 
 
 def problem(objects: Sequence[Object], source: str) -> Problem:
-    """What is wrong with a text that has no CephCluster.
+    """The error for a YAML file that contains no CephCluster.
 
-    The message is about the object that was probably meant as the CephCluster.
+    It points to the most likely cause in `objects`, such as a misspelt `kind` or Helm values.
     """
     for judge in (_old, _mistyped, _values, _made_of):
         for node, raw in objects:
@@ -51,9 +51,9 @@ def _mistyped(node: nodes.Node, raw: Mapping[str, object], source: str) -> Probl
 
 
 def _values(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem | None:
-    """The problem that the text has values of Rook's Helm chart, not a CephCluster.
+    """Return an error if `raw` has values for Rook's Helm chart instead of a CephCluster.
 
-    The values may stand alone, or in an object that installs the chart.
+    `raw` may be a values file, or an object that installs the chart.
     """
     path = next(_places(raw, ()), None)
     if path is None:
@@ -64,7 +64,7 @@ def _values(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem
 
 
 def _places(value: object, path: Path) -> Iterator[Path]:
-    """The paths of all values of Rook's chart, also if they are inside a longer text."""
+    """Yield the path of each `cephClusterSpec` key in `value`, even inside a YAML string."""
     match value:
         case Mapping():
             if _VALUES in value:

@@ -34,7 +34,7 @@ def network(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def families(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Finds lists of address ranges that lack IPv4 or IPv6, although the manifest asks for it."""
+    """Finds `addressRanges` that lack an IP version which `ipFamily` or `dualStack` requires."""
     network = spec.network
     wanted = {4, 6} if network.dual_stack else {4 if network.ip_family == "IPv4" else 6}
     if not network.dual_stack and network.ip_family is None:
@@ -51,7 +51,7 @@ def families(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def mons_share_a_host(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Finds settings with which several mons on one host would need the same ports."""
+    """Refuses `allowMultiplePerNode` on the host network, where the mons' ports would conflict."""
     on_host = spec.network.provider == "host" or spec.network.host_network
     if on_host and spec.mon.allow_multiple_per_node and spec.mon.count > 1:
         yield Finding(

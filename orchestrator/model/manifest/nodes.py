@@ -1,4 +1,4 @@
-"""The values of a manifest with their places in the text, so that messages can name a line."""
+"""YAML nodes with their line and column, so that error messages can name a line."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -9,7 +9,7 @@ from orchestrator.model.manifest.scalars import Value
 
 @dataclass(slots=True, kw_only=True)
 class Node:
-    """One value of the text.
+    """One YAML value with its line and column.
 
     `size` counts this value and all values inside it. The values of aliases count too.
     """
@@ -33,7 +33,7 @@ class Items(Node):
 
 @dataclass(slots=True, kw_only=True)
 class Fields(Node):
-    """A mapping. `keys` has the place of each key."""
+    """A YAML mapping. `keys` has the line and column of each key."""
 
     values: dict[str, Node] = field(default_factory=dict)
     keys: dict[str, tuple[int, int]] = field(default_factory=dict)
@@ -41,7 +41,7 @@ class Fields(Node):
 
 
 def plain(node: Node) -> object:
-    """The value without its places. Keys with the value null are left out."""
+    """Convert `node` to plain Python values. Keys with the value null are left out."""
     match node:
         case Fields(values=values):
             pairs = ((key, plain(value)) for key, value in values.items())
@@ -56,7 +56,7 @@ def plain(node: Node) -> object:
 def place(node: Node, path: Path) -> tuple[int, int]:
     """Line and column of the field at a path.
 
-    If the text has no such field, the place is that of the nearest object above it.
+    If the field does not exist, return the position of its nearest existing parent.
     """
     line, column = node.line, node.column
     for part in path:
@@ -73,7 +73,7 @@ def place(node: Node, path: Path) -> tuple[int, int]:
 
 
 def written(node: Node, path: Path) -> str:
-    """The value at a path exactly as the text writes it. Empty if there is none."""
+    """The source text of the scalar at `path`, such as `0123`. Empty if there is no scalar."""
     for part in path:
         match node:
             case Fields(values=values) if part in values:
@@ -86,10 +86,7 @@ def written(node: Node, path: Path) -> str:
 
 
 def without_nulls(value: object) -> dict[str, object]:
-    """An object of the Kubernetes API without the fields that are null.
-
-    `plain` does so for YAML.
-    """
+    """A copy of the Kubernetes object `value` without its null fields, at any depth."""
     cleaned = _cleaned(value)
     return cleaned if isinstance(cleaned, dict) else {}
 

@@ -1,9 +1,9 @@
-"""Checks the `config` maps of storage. Their values are texts, but many must be numbers.
+"""Checks the `config` maps of storage. All values are strings, but many must hold numbers.
 
 Rook reads an invalid number as 0, and any `encryptedDevice` except "true" as false. So a mistake
-would create an OSD of a wrong size or without encryption. Here such values are refused. The maps
-may also have selectors of devices with cephadm's names. Rook ignores unknown keys, so it still
-accepts these manifests.
+would create an OSD of a wrong size or without encryption. We refuse these values. The maps may also
+have cephadm's device filters, such as `size`. Rook ignores unknown keys, so it still accepts these
+manifests.
 """
 
 import math
@@ -29,7 +29,7 @@ def refusals(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def unknown_keys(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Finds unknown keys, for which there is only a warning.
+    """Warns about unknown keys in the `config` maps of `spec.storage`.
 
     Old manifests have keys that Rook no longer knows, such as storeType.
     """
@@ -48,9 +48,10 @@ def _unknown(path: Path, key: str) -> tuple[str, str]:
 
 
 def _known(path: Path) -> Mapping[str, Callable[[str], str]]:
-    """The keys that are allowed in the map at this path, each with the check of its value.
+    """Map each key that the `config` at `path` may have to the function that checks its value.
 
-    Selectors are only allowed where many devices are selected, not for one named device.
+    Device filters such as `size` are allowed for the cluster and for a node, but not for one
+    device.
     """
     narrows = path == ("storage", "config") or (path[1] == "nodes" and "devices" not in path)
     return {**_CHECKS, **_SELECTORS} if narrows else _CHECKS
@@ -101,7 +102,7 @@ def _anything(_: str) -> str:
 
 
 def _number(text: str) -> float:
-    """The number in the text. If there is none, NaN, for which every comparison is false."""
+    """Parse `text` as a finite number. Return NaN if it is invalid, so that range checks fail."""
     try:
         number = float(text)
     except ValueError:

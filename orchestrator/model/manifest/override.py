@@ -1,8 +1,7 @@
 """Warns about options in Rook's ConfigMap `rook-config-override`, because hosts do not use it.
 
 In Kubernetes, the daemons read the ConfigMap as a part of ceph.conf. Hosts have their own
-ceph.conf. So the warning names each option without an effect, and the field where it would have an
-effect.
+ceph.conf. The warning lists the ignored options and says where to put them in `cephConfig`.
 """
 
 import configparser
@@ -18,7 +17,7 @@ _TEXT: Path = ("data", "config")
 
 
 def is_one(document: Document, cluster: Document) -> bool:
-    """Whether the object is the ConfigMap `rook-config-override` of this cluster or of one node."""
+    """Whether `document` is the cluster's `rook-config-override`, or a per-node variant of it."""
     name = document.key.name
     named = name == _NAME or name.startswith(f"{_NAME}-")
     return (
@@ -27,7 +26,7 @@ def is_one(document: Document, cluster: Document) -> bool:
 
 
 def lost(document: Document, spec: CephClusterSpec, source: str) -> Iterator[Problem]:
-    """Warnings about options in the ConfigMap that `cephConfig` in the manifest lacks.
+    """Warn about options that are in the ConfigMap `document` but not in `spec.cephConfig`.
 
     There is one warning for each section.
     """
@@ -49,9 +48,9 @@ def lost(document: Document, spec: CephClusterSpec, source: str) -> Iterator[Pro
 
 
 def _target(name: str, section: str) -> str:
-    """The section of `cephConfig` to which the options in a section of the ConfigMap belong.
+    """The `cephConfig` section that corresponds to `section` of the ConfigMap `name`.
 
-    If the ConfigMap is for a single node, this is the section for the OSDs on that node.
+    For a per-node ConfigMap, this is `osd/host:<node>`.
     """
     node = name.removeprefix(_NAME).removeprefix("-")
     return f"osd/host:{node}" if node else section
@@ -78,5 +77,5 @@ def _sections(document: Document) -> Mapping[str, Mapping[str, str]]:
 
 
 def _plain(name: str) -> str:
-    """The name in its usual form. Options may also be written with spaces or dashes."""
+    """Normalize the name of a Ceph option: `osd max-backfills` becomes `osd_max_backfills`."""
     return name.strip().lower().replace(" ", "_").replace("-", "_")

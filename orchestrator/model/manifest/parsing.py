@@ -1,4 +1,4 @@
-"""Makes a CephCluster from a text or from a Kubernetes object.
+"""Parses a CephCluster from YAML text or from a Kubernetes object.
 
 Each manifest is parsed only once.
 """
@@ -34,7 +34,7 @@ from orchestrator.model.spec import API_VERSION, KIND, CephCluster, CephClusterS
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Manifest:
-    """A valid manifest: the cluster, the objects that belong to it, and warnings for the author."""
+    """A valid manifest: the CephCluster, its pools and other resources, and any warnings."""
 
     cluster: CephCluster
     children: Children = ()
@@ -101,7 +101,7 @@ def parse_object(raw: Mapping[str, object], *, source: str) -> Manifest:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Reader:
-    """Reads one object from one source."""
+    """Parses and validates one CephCluster."""
 
     place: Place
     platform: Platform
@@ -133,8 +133,7 @@ class _Reader:
     def _unsupported(self, spec: CephClusterSpec, told: tuple[Path, ...]) -> tuple[Problem, ...]:
         """Warnings about fields that have no effect.
 
-        `told` has the fields about which there is a warning already. Fields below them are left
-        out.
+        The paths in `told` and their children are skipped, because they already have a warning.
         """
         found = [("spec", *path) for path in support.unsupported(spec, self.platform)]
         below = [path for path in found if not any(path[: len(one)] == one for one in told)]
@@ -159,8 +158,7 @@ def _warnings(
 ) -> Iterable[Finding]:
     """The findings that only cause a warning.
 
-    Unknown fields that were perhaps meant to limit the choice of disks are left out, because they
-    are handled as errors.
+    An unknown field is skipped if it looks like a restriction on disks, because that is an error.
     """
     for finding in strange:
         if not misplaced.narrows(finding):

@@ -1,4 +1,4 @@
-"""Converts findings to problems: adds the file, and the line with the value."""
+"""Converts a `Finding` to a `Problem` by adding the file name and line number."""
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
@@ -9,7 +9,7 @@ from orchestrator.model.manifest.problems import Finding, Path, Problem
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Place:
-    """The place of an object. An object from the Kubernetes API has a source, but no lines."""
+    """Where a resource was read from. A resource from the Kubernetes API has no line numbers."""
 
     source: str
     locate: Callable[[Path], tuple[int, int]] = lambda _: (0, 0)
@@ -27,7 +27,7 @@ class Place:
 
 
 def of_text(node: nodes.Node, source: str) -> Place:
-    """The place of an object in a YAML text."""
+    """The `Place` of the YAML document `node` in the file `source`."""
     return Place(
         source=source,
         locate=lambda path: nodes.place(node, path),

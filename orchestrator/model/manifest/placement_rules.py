@@ -1,7 +1,8 @@
 """Mistakes in `spec.placement` that Kubernetes would refuse when the pods are created.
 
 Rook's schema accepts any text for an operator or an effect. In Kubernetes, such a mistake would
-leave pods pending. On hosts, daemons would go anywhere or nowhere. So the manifest is refused.
+leave pods pending. On hosts, the rule would match every host or no host. So the manifest is
+refused.
 """
 
 import re
@@ -34,7 +35,7 @@ _INTEGER = re.compile(r"[+-]?[0-9]{1,18}")
 
 
 def refusals(spec: CephClusterSpec) -> Iterator[Finding]:
-    """The mistakes for every kind of daemon, also for kinds that this release does not place."""
+    """Check every entry of `spec.placement`, even for daemon types that we do not deploy."""
     for kind, placement in spec.placement.items():
         yield from _placement(("placement", kind), placement)
 

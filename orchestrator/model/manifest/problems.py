@@ -1,7 +1,7 @@
 """Mistakes in a manifest, described so that a person can correct them.
 
-A rule returns a `Finding` for a path. The reader knows the text and makes a `Problem` of it, with
-file, line, field, value, message and remedy.
+A rule returns a `Finding` for a path. The parser converts it to a `Problem`, with file, line,
+field, value, message and remedy.
 """
 
 import json
@@ -13,15 +13,16 @@ Path = tuple[str | int, ...]
 
 _SHOWN = 60
 _PLAIN_KEY = re.compile(r"[A-Za-z0-9_-]+|\*")
-# Their values may be secrets, and messages appear in logs and in the status.
+# Messages never show values below these paths. They may be secrets, and messages appear in logs and
+# in the status.
 _HIDDEN = ("spec.security.kms",)
 
 IN_QUOTES = "write it in quotes"
-"""The remedy if a number or true/false is given where text is needed. The text is appended."""
+"""The remedy for a number or boolean where a string is required. The quoted value is appended."""
 
 
 class _Absent:
-    """Stands for a value that is missing, or that the message does not need."""
+    """The sentinel for a `Finding` that has no value to show."""
 
 
 ABSENT = _Absent()
@@ -29,7 +30,7 @@ ABSENT = _Absent()
 
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """What a rule says about the value at a path."""
+    """An error or warning from a validation rule, about the field at `path`."""
 
     path: Path
     message: str
@@ -39,7 +40,7 @@ class Finding:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Problem:
-    """One sentence about one place in a manifest. Line 0 means that there is no line to name."""
+    """An error or warning with its position in a manifest. `line` is 0 if it is unknown."""
 
     source: str
     line: int = 0
@@ -57,7 +58,7 @@ class Problem:
 
 
 class SpecError(Exception):
-    """The manifest is invalid. The error has all problems at once, and a retry does not help."""
+    """The manifest is invalid, so a retry does not help. `problems` lists all errors."""
 
     def __init__(self, problems: Iterable[Problem]) -> None:
         self.problems = in_order(problems)
@@ -72,9 +73,9 @@ def in_order(problems: Iterable[Problem]) -> tuple[Problem, ...]:
 def problem(
     finding: Finding, *, source: str, line: int = 0, column: int = 0, written: str = ""
 ) -> Problem:
-    """The finding as a problem.
+    """Convert `finding` to a `Problem` at the given position.
 
-    `written` is the value as the text writes it, such as 0123 and not 83.
+    `written` is the value's source text, such as `0123`, which YAML parses as 83.
     """
     path = path_text(finding.path)
     hidden = path.startswith(_HIDDEN)

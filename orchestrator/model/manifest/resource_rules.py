@@ -2,7 +2,7 @@
 
 An OSD uses 0.8 of its limit as `osd_memory_target` (`osd_memory_target_cgroup_limit_ratio`). The
 OSD aborts if its target is less than 896 MiB, the minimum of the option. Mons and mgrs have no such
-target. For them, a limit is refused if even the smallest cluster needs more, and the message
+target. Their limit is refused if it is too low even for the smallest cluster. The message then
 suggests Rook's minimum.
 """
 
@@ -44,7 +44,7 @@ def _deadly(path: Path, kind: str, limits: Amounts) -> Iterator[Finding]:
 def _below_requests(path: Path, own: Resources, common: Resources) -> Iterator[Finding]:
     """Finds limits that are lower than the request. Kubernetes refuses pods with such limits.
 
-    `common` has the resources that apply where `own` has none.
+    `common` provides the values that `own` does not set.
     """
     limits = {**common.limits, **own.limits}
     requests = {**common.requests, **own.requests}

@@ -38,7 +38,7 @@ def apply(
 
 
 def _read(pattern: str, path: Path) -> bool:
-    """Whether a rule that reads the field `pattern` would use the value at the path."""
+    """Whether `path` is the field `pattern` or a parent of it. With `**`, children match too."""
     parts = pattern.split(".")
     below = parts[-1] == "**"
     parts = parts[:-1] if below else parts

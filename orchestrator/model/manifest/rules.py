@@ -1,7 +1,7 @@
-"""Rules that compare several fields, which the schema cannot do. They run before any host is used.
+"""Validation rules that compare several fields of a CephCluster, which a schema cannot do.
 
-A manifest is refused if Rook refuses it too, or if Rook would accept it with an effect that nobody
-wants. Warnings are for manifests that work, but perhaps not as intended.
+They run before we contact any host. We refuse everything that Rook refuses, and also settings that
+are harmful in Rook. Warnings are for manifests that work, but perhaps not as intended.
 """
 
 import posixpath
@@ -173,7 +173,7 @@ _EVERYWHERE = (
     Rule(resource_rules.refusals, ("resources.**", "storage.nodes.*.resources.**")),
     Rule(config_rules.refusals, ("cephConfig", "cephConfigFromSecret")),
 )
-# For fields without an effect on bare hosts. There, only a warning says so.
+# Rules for fields that only Kubernetes uses. On hosts, these fields only cause a warning.
 _IN_PODS = (
     Rule(mon_rules.zones, ("mon.zones", "mon.count")),
     Rule(_stretch, ("mon.stretchCluster.**", "mon.count")),

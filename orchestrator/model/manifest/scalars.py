@@ -1,4 +1,4 @@
-"""The meaning of a plain word in YAML: null, true, a number, or the text itself.
+"""Converts an unquoted YAML scalar to null, a boolean, a number or a string.
 
 The rules are those of kubectl, so a manifest means the same everywhere: dates and numbers such as
 `12:30` stay text.
@@ -15,7 +15,7 @@ _INTEGER = re.compile(r"[-+]?(0|[1-9][0-9_]*)")
 _BASED = re.compile(r"[-+]?0(b[01_]+|o?[0-7_]+|x[0-9a-fA-F_]+)")
 _FLOAT = re.compile(r"[-+]?(\.[0-9]+|[0-9][0-9_]*(\.[0-9_]*)?)([eE][-+]?[0-9]+)?")
 _SPECIAL = re.compile(r"([-+]?\.(?:inf|Inf|INF)|\.(?:nan|NaN|NAN))")
-# Nobody means a longer number, and Python refuses to convert very long ones.
+# Longer numbers stay strings. No field needs them, and Python refuses very long numbers.
 _MAX_DIGITS = 64
 
 

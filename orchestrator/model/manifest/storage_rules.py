@@ -16,9 +16,9 @@ If a node does not set a field, it gets the value of the whole cluster.
 
 
 def full_ratios(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Finds ratios of full OSDs that are in the wrong order.
+    """Checks that `nearFullRatio` <= `backfillFullRatio` <= `fullRatio`.
 
-    Ceph reports such ratios as an error and does not use them as written.
+    With any other order, Ceph reports an error and does not use the ratios as written.
     """
     named = {name: getattr(spec.storage, name) for name in FULL_RATIOS.values()}
     given = [(name, value) for name, value in named.items() if value is not None]
@@ -35,7 +35,7 @@ def full_ratios(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def outranked(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Finds fields that select disks but have no effect, because another field wins."""
+    """Warns if one disk selector overrides another, as `devices` overrides `deviceFilter`."""
     for path, own in selections(spec):
         given = [one for one in _CHOICES if getattr(own, one) or getattr(spec.storage, one)]
         for name in given[1:]:

@@ -1,7 +1,7 @@
 """Tables of the fields that have an effect. The warnings and the documentation use these tables.
 
-If a field of Rook's schema is set to another value than the default and has no effect here, a
-warning names it. For a new feature, add its fields to `ACTED_ON`, or to the table of one platform.
+We warn if a manifest gives a non-default value to a field that is not in these tables. For a new
+feature, add its fields to `ACTED_ON`, or to the table of one platform.
 """
 
 import re
@@ -53,7 +53,7 @@ ACTED_ON = frozenset(
         "dashboard.urlPrefix",
         "disruptionManagement.pgHealthyRegex",
         "healthCheck.muteHealthWarning.*.policy",
-        *(f"labels.{kind}.*" for kind in _PODS),  # affinities between daemons use them
+        *(f"labels.{kind}.*" for kind in _PODS),  # pod affinity rules match these labels
         "logCollector.enabled",
         "logCollector.maxLogSize",
         "logCollector.periodicity",
@@ -177,7 +177,7 @@ EFFECTS: Mapping[Platform, frozenset[str]] = {
 }
 """The fields that have an effect on each platform."""
 
-# Values that only ask for what is always true on bare hosts.
+# Settings that bare hosts always satisfy.
 SATISFIED: Mapping[str, object] = {
     "dataDirHostPath": "/var/lib/rook",
     "mgr.hostNetwork": True,
@@ -189,10 +189,7 @@ GIVEN: Mapping[Platform, Mapping[str, object]] = {
     Platform.HOSTS: SATISFIED,
     Platform.KUBERNETES: {},
 }
-"""Fields without an effect cause no warning if they have these values.
-
-They only ask for what is always true on the platform.
-"""
+"""Unsupported fields cause no warning with these values, which the platform always satisfies."""
 
 
 def unsupported(spec: CephClusterSpec, platform: Platform = Platform.HOSTS) -> tuple[Path, ...]:
@@ -204,7 +201,7 @@ def unsupported(spec: CephClusterSpec, platform: Platform = Platform.HOSTS) -> t
 class _Search:
     """Searches for fields that are set but have no effect.
 
-    A field is left out if it only asks for what happens anyway.
+    A field is not reported if it has its value from `given`, which the platform always satisfies.
     """
 
     acted_on: frozenset[str]
@@ -235,7 +232,7 @@ class _Search:
                 yield path
 
     def _key_pattern(self, pattern: str, key: str) -> str:
-        """The key in the form of the table: the key itself, or `*` for any key."""
+        """Return `<pattern>.<key>` if `acted_on` lists that path, otherwise `<pattern>.*`."""
         exact = f"{pattern}.{key}"
         known = any(one == exact or one.startswith(f"{exact}.") for one in self.acted_on)
         return exact if known else f"{pattern}.*"
@@ -267,7 +264,7 @@ def _set_fields(section: Section) -> Iterator[str]:
 
 
 def sentence(paths: tuple[Path, ...]) -> str:
-    """The text of the warning.
+    """The warning that the fields in `paths` have no effect.
 
     It names each field once, even if several entries of a list have it.
     """

@@ -13,7 +13,7 @@ _TAB = ("is indented with a tab, which YAML does not allow", "indent with spaces
 
 
 def unprintable(text: str, source: str) -> Problem | None:
-    """The problem with the first character that YAML does not allow. None if all are allowed."""
+    """Return an error for the first character that YAML does not allow, or None."""
     found = _UNPRINTABLE.search(text)
     if found is None:
         return None
@@ -28,9 +28,9 @@ def unprintable(text: str, source: str) -> Problem | None:
 
 
 def unrendered(text: str, source: str) -> Problem | None:
-    """The problem that the whole text is a template, for example of Helm.
+    """Return an error if `text` is an unrendered template, such as a Helm template.
 
-    This is the only problem that is reported, because all other errors follow from it.
+    The caller then reports only this error, because it causes all other errors.
     """
     place = unfilled.template(text)
     if place is None:
@@ -51,10 +51,7 @@ def problem(error: yaml.YAMLError, text: str, source: str) -> Problem:
 
 
 def _cause(lines: list[str], line: int) -> tuple[int, str, str] | None:
-    """Line, message and remedy if a common mistake has caused an error on this line.
-
-    Otherwise None.
-    """
+    """Return (line, message, remedy) if a common mistake explains the YAML error on `line`."""
     if not 0 < line <= len(lines):
         return None
     if _TAB_INDENT.match(lines[line - 1]):

@@ -1,7 +1,6 @@
-"""Mistakes in any text of an object, for example a variable that no tool has replaced.
+"""Checks all strings in a resource for unreplaced variables and copy-and-paste characters.
 
-These mistakes are searched first. Otherwise the rules for single fields would report the same value
-with a misleading message.
+These findings take precedence over other errors for the same field, which would be misleading.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -30,12 +29,12 @@ _OPTIONS = ("spec", "cephConfig")
 
 
 def findings(raw: Mapping[str, object]) -> tuple[Finding, ...]:
-    """The mistakes in all texts of an object. There is at most one for each text."""
+    """Check all strings in the resource `raw`. Return at most one finding for each string."""
     return tuple(_in(raw, ()))
 
 
 def besides(errors: Iterable[Finding], found: tuple[Finding, ...]) -> Iterator[Finding]:
-    """All findings in `found`, and each of the `errors` that is about another field."""
+    """Merge `found` and `errors`. If both report the same field, use only the entry in `found`."""
     places = {one.path for one in found}
     yield from found
     yield from (error for error in errors if error.path not in places)

@@ -1,6 +1,6 @@
-"""Characters that come from copying a text out of a web page or program. Most editors hide them.
+"""Finds copy-and-paste characters, such as no-break spaces and typographic quotes.
 
-They cause misleading errors in YAML, or become part of a name that no disk has.
+Most editors hide them. They cause misleading YAML errors, or device names that match no disk.
 """
 
 import re
@@ -31,7 +31,10 @@ def in_text(text: str) -> tuple[str, str] | None:
 
 
 def behind(lines: list[str], line: int) -> tuple[int, str, str] | None:
-    """The line with the cause of a YAML error on `line`, and the message and remedy for it."""
+    """Search for a pasted character or code fence that explains the YAML error on `line`.
+
+    Return (line, message, remedy), or None.
+    """
     for number in range(min(line, len(lines)), max(0, line - _BEFORE - 1), -1):
         code = _COMMENT.sub("", lines[number - 1])
         fence = _FENCE.match(code)

@@ -1,4 +1,4 @@
-"""Converts YAML text to nodes that know their line.
+"""Parses YAML text into nodes with line numbers.
 
 PyYAML's own constructors are not used, because a manifest needs more: the line of every field,
 errors for duplicate keys, the types of Kubernetes (dates and `1:30` stay text), and limits for
@@ -63,9 +63,9 @@ class _Frame:
 
 
 class _Builder:
-    """Builds nodes from YAML's events.
+    """Builds nodes from the events of the YAML parser.
 
-    It has its own stack, so deep nesting is an error in the manifest and not a crash.
+    It uses no recursion, so too deep nesting gives an error message instead of a crash.
     """
 
     def __init__(self, source: str) -> None:

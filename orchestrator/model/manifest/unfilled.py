@@ -1,7 +1,7 @@
 """Placeholders that a tool should have replaced, such as `${NAME}` (Flux) or `{{ name }}` (Helm).
 
-If such a text were used, no device would match it, and the cluster would get no OSDs; or it would
-be refused with a misleading message.
+Without this check, a placeholder would cause a misleading error. In a device filter, it would match
+no device, and the cluster would get no OSDs.
 """
 
 import re
@@ -41,7 +41,7 @@ def _told(text: str, variable: re.Pattern[str]) -> Words | None:
 
 
 def template(text: str) -> tuple[int, int] | None:
-    """Line and column where a template begins, in a text that is not valid YAML."""
+    """The line and column of the first unquoted `{{` in `text`, or None."""
     found = _UNQUOTED_TEMPLATE.search(text)
     if not found:
         return None

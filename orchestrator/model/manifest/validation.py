@@ -1,8 +1,7 @@
-"""Converts plain values to models, and reports every mistake at once.
+"""Converts plain values to pydantic models, and reports all mistakes together.
 
-Some rules compare several fields (`rules`). They can only run on a valid model. So wrong values are
-removed, and the rest is checked again until it is valid. Then these rules run even for a manifest
-with mistakes.
+Invalid values are removed until the rest is valid. The rules that compare fields (`rules`) need a
+valid model. This way they can also run for a manifest with mistakes.
 """
 
 from collections.abc import Iterable, Mapping
@@ -21,7 +20,7 @@ Model = TypeVar("Model", bound=BaseModel)
 
 @dataclass(frozen=True, slots=True)
 class Checked(Generic[Model]):
-    """The model without the invalid values, and the mistakes."""
+    """A validation result: the model without invalid values, the errors, and unknown fields."""
 
     model: Model
     refused: tuple[Finding, ...]
@@ -29,7 +28,7 @@ class Checked(Generic[Model]):
 
 
 def check(model: type[Model], raw: object, root: Path, kind: str = KIND) -> Checked[Model]:
-    """Checks the values at the path `root` of a document."""
+    """Validate `raw` against `model`. `root` is the path of `raw` in its document."""
     refused: list[Finding] = []
     unknown: list[Finding] = []
     while True:
@@ -48,10 +47,9 @@ def check(model: type[Model], raw: object, root: Path, kind: str = KIND) -> Chec
 
 
 def _new(findings: Iterable[Finding], earlier: Iterable[Finding]) -> list[Finding]:
-    """The findings, but each mistake only once.
+    """Return `findings` without duplicates of `earlier` and without follow-up errors.
 
-    For example, if a value inside an object is wrong, there is also an error about the whole
-    object. This second error is left out.
+    A follow-up error is about a whole section in which a field is already reported.
     """
     found = tuple(findings)
     before = {finding.path for finding in earlier}
@@ -78,8 +76,8 @@ def _unknown(model: type[BaseModel], details: ErrorDetails, root: Path, kind: st
 def _removable(details: ErrorDetails) -> Path:
     """The path of the value that must be removed, so that the rest can be checked.
 
-    If the value is an entry of a list, the whole list is removed. Otherwise the indexes of the
-    other entries would change.
+    If the value is an entry of a list, the whole list is removed. If only the entry were removed,
+    the indexes of the other entries would change.
     """
     loc = wording.field_loc(details)
     if details["type"] == "missing":

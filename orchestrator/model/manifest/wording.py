@@ -42,15 +42,15 @@ def finding(details: ErrorDetails, root: Path) -> Finding:
 
 
 def field_loc(details: ErrorDetails) -> Path:
-    """The path without pydantic's mark for a wrong key."""
+    """The path of the error, without the suffix `[key]` that pydantic adds for an invalid key."""
     loc = details["loc"]
     return loc[:-1] if loc and loc[-1] == _KEY else loc
 
 
 def belongs_under(name: str, *parents: Path) -> str:
-    """The remedy for a field at a wrong place.
+    """The advice to move the misplaced field `name` under one of the sections in `parents`.
 
-    `parents` are the objects below spec that have this field.
+    The paths in `parents` are relative to `spec`.
     """
     places = " or ".join(".".join(("spec", *(str(part) for part in one))) for one in parents)
     return f"{name} belongs under {places}: correct the indentation"
@@ -82,12 +82,12 @@ def _remedy(details: ErrorDetails, loc: Path) -> str:
 
 
 def _is_named(loc: Path) -> bool:
-    """Whether the path is an entry of a list whose entries have names."""
+    """Whether `loc` is an entry of the list `devices`, `modules` or `nodes`."""
     return len(loc) > 1 and isinstance(loc[-1], int) and loc[-2] in _NAMED
 
 
 def _context(details: ErrorDetails) -> dict[str, object]:
-    """The numbers for a message as people write them: 1, not 1.0."""
+    """The context values of a pydantic error, with whole floats as integers: 1.0 becomes 1."""
     context = details.get("ctx", {})
     return {
         name: int(value) if isinstance(value, float) and value.is_integer() else value

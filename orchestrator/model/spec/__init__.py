@@ -1,4 +1,4 @@
-"""Rook's CephCluster as values that never change. All other code uses manifests in this form."""
+"""Immutable models of Rook's CephCluster. All other code uses manifests in this form."""
 
 from orchestrator.model.spec.cluster import API_VERSION, KIND, CephCluster, CephClusterSpec
 from orchestrator.model.spec.storage import Device, Node, Selection, Storage

@@ -34,10 +34,10 @@ _RE2_LACKS = "write it without look-around, back-references and possessive repet
 
 
 class Section(BaseModel):
-    """One object of the spec.
+    """The base class for all sections of a spec.
 
-    Unknown fields are errors here. The reader of manifests decides which of them only cause a
-    warning.
+    Pydantic reports every unknown field as an error. The manifest parser then decides whether to
+    show only a warning.
     """
 
     model_config = ConfigDict(
@@ -57,11 +57,11 @@ def refuse(message: str, remedy: str) -> PydanticCustomError:
 
 
 def judged_bare(check: Callable[[str], object]) -> Callable[[object], object]:
-    """Makes a check for texts that users often write without quotes, such as `yes`.
+    """Return a validator that also runs the string `check` on unquoted booleans and numbers.
 
-    YAML reads `confirmation: yes` as true. This check treats true like the text "true", which is no
-    valid confirmation, and its message says what is valid. Otherwise the message would only ask for
-    quotes, and the text in quotes would be refused as well.
+    This gives a better message. For example, YAML reads `confirmation: yes` as true. The user then
+    sees which values are valid. Pydantic's type error would only ask for quotes, although "yes" is
+    invalid too.
     """
 
     def judged(value: object) -> object:
@@ -113,7 +113,7 @@ def matching(pattern: str, message: str, remedy: str) -> Matching:
 
 
 def confirming(word: str) -> Matching:
-    """Makes the check of a confirmation: the text must be exactly `word`, or empty."""
+    """Return a validator for a confirmation field: the value must be exactly `word`, or empty."""
     remedy = f"write {word} to confirm, or remove the field"
     return matching(f"({word})?", f"must be empty or {word}", remedy)
 
@@ -149,7 +149,7 @@ def _duration(value: str) -> str:
 
 
 def unique(what: str) -> Callable[[tuple[str, ...]], tuple[str, ...]]:
-    """Makes a check that every element of a list occurs only once."""
+    """Return a validator that refuses duplicates in a list. `what` is the noun for an entry."""
 
     def check(values: tuple[str, ...]) -> tuple[str, ...]:
         if len(set(values)) != len(values):

@@ -1,4 +1,4 @@
-"""The whole CephCluster: the spec of Rook's `ceph.rook.io/v1`, and metadata that a pass needs."""
+"""The CephCluster model: the spec of Rook's `ceph.rook.io/v1`, and the metadata that we need."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -79,7 +79,7 @@ class CephClusterSpec(Section):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CephCluster:
-    """One valid manifest.
+    """A validated CephCluster resource.
 
     `deleting` says that the cluster must be deleted. The plan then has the steps for that.
     """

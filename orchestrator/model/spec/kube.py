@@ -18,9 +18,9 @@ from orchestrator.model.spec.base import (
 
 
 class KubeObject(Section):
-    """A Kubernetes object.
+    """The base class for standard Kubernetes types in a spec, such as a Toleration.
 
-    If it has no effect, the warning names the whole object, not its fields.
+    If the value is unsupported, the warning names it as a whole instead of listing its fields.
     """
 
 

@@ -19,7 +19,7 @@ class _Compiled(Protocol):
 
 
 class PatternError(ValueError):
-    """RE2 refuses the pattern. The text is RE2's own reason."""
+    """The pattern is not valid in RE2. The error message comes from RE2."""
 
 
 def check(pattern: str) -> None:
@@ -33,7 +33,7 @@ def search(pattern: str, text: str) -> bool:
 
 
 def resembles(text: str) -> bool:
-    """Whether a text that is taken literally was probably meant as a pattern."""
+    """Whether `text` looks like a regular expression, such as `^sd[a-c]`."""
     return _SIGNS.search(text) is not None
 
 

@@ -14,7 +14,7 @@ FULL_RATIOS = {
     "backfillfull": "backfill_full_ratio",
     "full": "full_ratio",
 }
-"""Ceph's names for the ratios at which an OSD counts as full, lowest first, and our fields."""
+"""Maps Ceph's name of each OSD full ratio to its field in `Storage`, lowest ratio first."""
 
 
 class Device(Section):
