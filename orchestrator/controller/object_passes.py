@@ -38,7 +38,6 @@ WAITING_SECONDS = 10.0
 USABLE = frozenset({"HEALTH_OK", "HEALTH_WARN"})
 HARMLESS = frozenset(
     {
-        "MDS_ALL_DOWN",
         "MGR_MODULE_ERROR",
         "AUTH_INSECURE_SERVICE_KEY_TYPE",
         "AUTH_INSECURE_ROTATING_SERVICE_KEY_TYPE",
@@ -46,6 +45,9 @@ HARMLESS = frozenset(
     }
 )
 """Health checks that do not block child resources even if they cause HEALTH_ERR, as in Rook."""
+
+OF_FILESYSTEMS = ("MDS_", "FS_")
+"""Prefixes of health checks about single filesystems, such as MDS_ALL_DOWN. They stop nothing."""
 
 Profiles = Mapping[str, Object] | None
 """All ClientProfiles by their names. None if the server doesn't have this kind."""
@@ -302,7 +304,9 @@ def is_usable(status: Mapping[str, Any]) -> bool:
     `status` is the status of the CephCluster.
     """
     ceph = status.get("ceph") or {}
-    checks = set(ceph.get("details") or ())
+    checks = (ceph.get("details") or {}).items()
+    errors = {code for code, check in checks if check.get("severity") != "HEALTH_WARN"}
+    harmless = all(code in HARMLESS or code.startswith(OF_FILESYSTEMS) for code in errors)
     return ceph.get("health") in USABLE or (
-        ceph.get("health") == "HEALTH_ERR" and bool(checks) and checks <= HARMLESS
+        ceph.get("health") == "HEALTH_ERR" and bool(errors) and harmless
     )

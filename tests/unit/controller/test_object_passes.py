@@ -59,3 +59,19 @@ def test_each_new_state_has_its_event(state, expected):
     passes._put(found, state)
     passes._put(found, state)  # the status is the same as before
     assert told == expected
+
+
+@pytest.mark.parametrize(
+    ("checks", "expected"),
+    [
+        ({"MDS_ALL_DOWN": "HEALTH_ERR", "FS_DEGRADED": "HEALTH_WARN"}, True),
+        ({"MDS_DAMAGE": "HEALTH_ERR", "OSD_DOWN": "HEALTH_WARN"}, True),
+        ({"MDS_ALL_DOWN": "HEALTH_ERR", "OSD_FULL": "HEALTH_ERR"}, False),
+        ({"error": "Urgent"}, False),
+        ({}, False),
+    ],
+)
+def test_only_errors_of_the_whole_cluster_stop_all_objects(checks, expected):
+    details = {code: {"severity": severity} for code, severity in checks.items()}
+    status = {"ceph": {"health": "HEALTH_ERR", "details": details}}
+    assert object_passes.is_usable(status) is expected
