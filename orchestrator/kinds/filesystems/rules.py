@@ -8,6 +8,8 @@ from collections.abc import Iterator
 
 from orchestrator.kinds.filesystems.spec import FilesystemSpec, NamedPool
 from orchestrator.kinds.pools import rules as pools
+from orchestrator.model.daemon_types import DaemonType
+from orchestrator.model.manifest import resource_rules
 from orchestrator.model.manifest.problems import Finding, Path
 from orchestrator.model.manifest.rule import Rule
 from orchestrator.model.spec import CephClusterSpec
@@ -56,6 +58,11 @@ def _names(spec: FilesystemSpec) -> Iterator[Finding]:
             yield Finding((*path, "name"), message, "add the pool's name")
 
 
+def _resources(spec: FilesystemSpec) -> Iterator[Finding]:
+    path = ("metadataServer", "resources")
+    return resource_rules.of_daemon(path, DaemonType.MDS, spec.metadata_server.resources)
+
+
 def fits(spec: FilesystemSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
     for path, pool in _every(spec):
         yield from (_below(path, found) for found in pools.fits(pool, cluster))
@@ -78,6 +85,7 @@ _POOLS = ("metadataPool.**", "dataPools.**")
 REFUSALS: tuple[Rule[FilesystemSpec], ...] = (
     Rule(_pools, _POOLS),
     Rule(_replicated, _POOLS),
+    Rule(_resources, ("metadataServer.resources.**",)),
     Rule(_names, (*_POOLS, "preservePoolNames")),
 )
 WARNINGS: tuple[Rule[FilesystemSpec], ...] = (Rule(_unnamed),)

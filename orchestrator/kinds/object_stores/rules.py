@@ -8,6 +8,8 @@ from collections.abc import Iterator
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.pools import rules as pools
 from orchestrator.kinds.pools.spec import PoolSpec
+from orchestrator.model.daemon_types import DaemonType
+from orchestrator.model.manifest import resource_rules
 from orchestrator.model.manifest.problems import Finding
 from orchestrator.model.manifest.rule import Rule
 from orchestrator.model.spec import CephClusterSpec
@@ -66,6 +68,11 @@ def _realm(spec: ObjectStoreSpec) -> Iterator[Finding]:
         yield Finding(("defaultRealm",), "cannot stand beside zone", "keep one of them")
 
 
+def _resources(spec: ObjectStoreSpec) -> Iterator[Finding]:
+    path = ("gateway", "resources")
+    return resource_rules.of_daemon(path, DaemonType.RGW, spec.gateway.resources)
+
+
 def fits(spec: ObjectStoreSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
     for name, pool in own_pools(spec):
         yield from (_below(name, found) for found in pools.fits(pool, cluster))
@@ -76,5 +83,6 @@ REFUSALS: tuple[Rule[ObjectStoreSpec], ...] = (
     Rule(_metadata, ("metadataPool.**",)),
     Rule(_ports, ("gateway.**",)),
     Rule(_instances, ("gateway.**",)),
+    Rule(_resources, ("gateway.resources.**",)),
     Rule(_realm, ("defaultRealm", "zone.**")),
 )

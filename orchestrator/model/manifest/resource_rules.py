@@ -9,6 +9,7 @@ suggests Rook's minimum.
 from collections.abc import Iterator, Mapping
 
 from orchestrator.model import daemon_types, quantities
+from orchestrator.model.daemon_types import DaemonType, Description
 from orchestrator.model.manifest.problems import Finding, Path
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import Resources
@@ -21,17 +22,23 @@ MIB = 1024**2
 def refusals(spec: CephClusterSpec) -> Iterator[Finding]:
     for kind, given in spec.resources.items():
         path = ("resources", kind)
-        yield from _deadly(path, kind, given.limits)
+        yield from _deadly(path, daemon_types.with_resources(kind), given.limits)
         yield from _below_requests(path, given, Resources())
     common = spec.resources.get("osd", Resources())
     for index, node in enumerate(spec.storage.nodes):
         place: Path = ("storage", "nodes", index, "resources")
-        yield from _deadly(place, "osd", node.resources.limits)
+        yield from _deadly(place, DaemonType.OSD.about, node.resources.limits)
         yield from _below_requests(place, node.resources, common)
 
 
-def _deadly(path: Path, kind: str, limits: Amounts) -> Iterator[Finding]:
-    daemon, limit = daemon_types.with_resources(kind), limits.get("memory", 0)
+def of_daemon(path: Path, daemon: DaemonType, given: Resources) -> Iterator[Finding]:
+    """Check the `resources` at `path` of another kind, such as the MDS of a CephFilesystem."""
+    yield from _deadly(path, daemon.about, given.limits)
+    yield from _below_requests(path, given, Resources())
+
+
+def _deadly(path: Path, daemon: Description | None, limits: Amounts) -> Iterator[Finding]:
+    limit = limits.get("memory", 0)
     if daemon and 0 < quantities.whole(limit) < daemon.least_memory * MIB:
         yield Finding(
             (*path, "limits", "memory"),

@@ -6,9 +6,9 @@ valid model. This way they can also run for a manifest with mistakes.
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from typing import Generic, TypeVar
+from typing import Any, Generic, TypeVar, get_origin
 
-from pydantic import BaseModel, ValidationError
+from pydantic import BaseModel, ValidationError, create_model
 from pydantic_core import ErrorDetails
 
 from orchestrator.model.manifest import misplaced, wording
@@ -39,11 +39,36 @@ def check(model: type[Model], raw: object, root: Path, kind: str = KIND) -> Chec
             round_ = error.errors(include_url=False)
             strange = [one for one in round_ if one["type"] == "extra_forbidden"]
             known = [one for one in round_ if one["type"] != "extra_forbidden"]
-            unknown.extend(_unknown(model, details, root, kind) for details in strange)
+            found = [_unknown(model, details, root, kind) for details in strange]
+            unknown.extend(one for one in found if one not in unknown)
             refused.extend(_new((wording.finding(details, root) for details in known), refused))
-            raw = _stripped(raw, round_)
+            if any(one["type"] == "missing" and len(one["loc"]) == 1 for one in round_):
+                model = _lenient(model)  # there is no enclosing section that could be removed
+            else:
+                raw = _stripped(raw, round_)
         else:
             return Checked(valid, tuple(refused), tuple(unknown))
+
+
+def _lenient(model: type[Model]) -> type[Model]:
+    """A subclass of `model` in which each required field has an empty default.
+
+    With it, an invalid object keeps its valid fields, which its deletion may depend on.
+    """
+    fields: dict[str, Any] = {
+        name: (info.rebuild_annotation(), _blank(info.annotation))
+        for name, info in model.model_fields.items()
+        if info.is_required()
+    }
+    return create_model(model.__name__, __base__=model, **fields)
+
+
+def _blank(annotation: Any) -> Any:  # noqa: ANN401 - any type of field
+    """The empty value of a type, such as "" or 0. It is not validated."""
+    base = get_origin(annotation) or annotation
+    if issubclass(base, BaseModel):
+        return _lenient(base)()
+    return {} if issubclass(base, Mapping) else base()
 
 
 def _new(findings: Iterable[Finding], earlier: Iterable[Finding]) -> list[Finding]:

@@ -1,0 +1,84 @@
+"""Missing fields and impossible resources give clear errors, for every kind."""
+
+import json
+
+import pytest
+
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.manifest import SpecError, children, parse_manifest
+from orchestrator.model.manifest.support import Platform
+from tests.fakes.clusters import cluster
+from tests.unit.kinds.filesystems.test_filesystem_planning import SPEC, served, server
+
+KINDS = {kind.name: kind for kind in CHILDREN}
+REQUIRED = {
+    "CephBlockPool": "says neither how many copies",
+    "CephBlockPoolRadosNamespace": "spec.blockPoolName",
+    "CephClient": "spec.caps",
+    "CephFilesystem": "spec.metadataServer",
+    "CephFilesystemSubVolumeGroup": "spec.filesystemName",
+    "CephObjectStore": "spec.gateway.port",
+}
+
+
+def document(kind, **rest):
+    meta = {"name": "x", "namespace": "rook-ceph", "generation": 1}
+    return {"apiVersion": "ceph.rook.io/v1", "kind": kind, "metadata": meta, **rest}
+
+
+def parsed(kind, platform=Platform.HOSTS, **rest):
+    pods = {"cephVersion": {"image": "ceph:v20"}, "dataDirHostPath": "/var/lib/rook"}
+    first = document("CephCluster", spec=pods if platform is Platform.KUBERNETES else {})
+    text = f"{json.dumps(first)}\n---\n{json.dumps(document(kind, **rest))}"
+    return parse_manifest(text, source="f", platform=platform, kinds=CHILDREN)
+
+
+def errors(kind, **rest):
+    try:
+        parsed(kind, **rest)
+    except SpecError as error:
+        return [str(one) for one in error.problems]
+    return []
+
+
+@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("rest", [{}, {"spec": None}, {"spec": []}, {"spec": "text"}])
+def test_an_object_without_a_spec_is_refused(kind, rest):
+    assert "spec" in errors(kind, **rest)[0]
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_an_empty_spec_names_what_is_required(kind):
+    assert REQUIRED.get(kind, "") in "".join(errors(kind, spec={}))
+
+
+@pytest.mark.parametrize("kind", KINDS.values(), ids=list(KINDS))
+def test_deleting_an_object_with_an_empty_spec_removes_nothing_else(kind):
+    raw = document(kind.name, spec={})
+    child = children.single(children.in_kubernetes(raw, kind), cluster())[0]
+    assert "x" in kind.called(child)
+    assert kind.remove(child, served()).changes == ()
+
+
+def test_a_wrong_required_field_is_one_error_and_the_valid_fields_stay():
+    spec = {**SPEC, **server(activeCount=0), "preserveFilesystemOnDelete": True}
+    found = children.in_kubernetes(document("CephFilesystem", spec=spec), KINDS["CephFilesystem"])
+    child, (problem,), *_ = children.single(found, cluster())
+    assert "spec.metadataServer.activeCount" in str(problem)
+    assert child.spec.preserve_filesystem_on_delete
+
+
+@pytest.mark.parametrize(
+    ("given", "texts"),
+    [
+        ({"limits": {"memory": "1Mi"}}, ["is less than"]),
+        ({"limits": {"cpu": "1"}, "requests": {"cpu": "2"}}, ["is below the request"]),
+        ({"limits": {"memory": "1024Mi"}, "requests": {"memory": "1Gi"}}, []),
+    ],
+)
+def test_resources_with_which_a_daemon_cannot_run_are_refused(given, texts):
+    for found in (
+        errors("CephFilesystem", spec={**SPEC, **server(resources=given)}),
+        errors("CephObjectStore", spec={"gateway": {"port": 80, "resources": given}}),
+    ):
+        assert all(text in one for text, one in zip(texts, found, strict=True))
