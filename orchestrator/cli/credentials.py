@@ -1,6 +1,8 @@
 """`orchestrator credentials`: prints what an application needs to reach the cluster."""
 
+import os
 import sys
+import tempfile
 from pathlib import Path
 from typing import Any, NoReturn
 
@@ -31,6 +33,12 @@ GRANTING = tuple((kind, kind.access) for kind in CHILDREN if kind.access)
     show_default=True,
     help="text: a ceph.conf with a keyring; env: lines for a shell.",
 )
+@click.option(
+    "--file",
+    "target",
+    type=click.Path(dir_okay=False, path_type=Path),
+    help="Write the credentials to this file, with mode 0600, instead of printing them.",
+)
 @passwords.password_options
 @ending.clear_errors
 def credentials(  # noqa: PLR0913, PLR0917 - one for each option
@@ -39,16 +47,19 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
     name: str,
     inventories: tuple[Path, ...],
     output: str,
+    target: Path | None,
     asked: passwords.Asked,
 ) -> NoReturn:
     """Print what an application needs to reach an object of the manifest, with its key.
 
     For example: orchestrator credentials CephClient/app -f cluster.yaml -i hosts.yml
 
-    The key is only printed. It is in no file, log or report of this program. In Kubernetes an
-    application reads the Secret of the object instead.
+    The key is only printed, or written to --file. It is in no log or report of this program. In
+    Kubernetes an application reads the Secret of the object instead.
     """
     kind, grant, called = _chosen(wanted)
+    if target:
+        _check(target, (manifest, *inventories))
     found = reading.manifest(manifest, name, warn=False)
     child = _named(found.children, kind, called)
     given = passwords.passwords(asked)
@@ -61,8 +72,40 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
     if not shown.secrets:
         ending.complain(ending.failure_text(seen) if seen else "Error: nothing was read")
         sys.exit(ending.FAILED)
-    click.echo(printed.FORMS[output](shown))
+    text = printed.FORMS[output](shown)
+    if target:
+        _write(target, f"{text}\n")
+    else:
+        click.echo(text)
     sys.exit(ending.CONVERGED)
+
+
+def _check(target: Path, inputs: tuple[Path, ...]) -> None:
+    """Refuse to replace a link, a device, or a file that this command reads."""
+    try:
+        special = target.is_symlink() or (target.exists() and not target.is_file())
+    except OSError as error:
+        raise click.FileError(str(target), error.strerror) from error
+    if special:
+        raise click.UsageError(f"--file {target} is not a regular file")
+    if target.resolve() in {one.resolve() for one in inputs}:
+        raise click.UsageError(f"--file {target} is the manifest or an inventory")
+
+
+def _write(target: Path, text: str) -> None:
+    """Replace `target` atomically with a file that only its owner can read."""
+    try:
+        handle, name = tempfile.mkstemp(dir=target.parent, prefix=f".{target.name}.")
+        try:
+            with os.fdopen(handle, "w", encoding="utf-8") as file:
+                file.write(text)
+                file.flush()
+                os.fsync(handle)
+            Path(name).replace(target)
+        finally:
+            Path(name).unlink(missing_ok=True)
+    except OSError as error:
+        raise click.FileError(str(target), error.strerror) from error
 
 
 def _chosen(wanted: str) -> tuple[Kind, Granting, str]:

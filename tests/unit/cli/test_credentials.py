@@ -101,3 +101,29 @@ def test_a_cluster_that_does_not_answer_is_told_with_the_reason(shown, fake):
     result = shown("CephClient/glance")
     assert (result.exit_code, result.stdout) == (3, "")
     assert "CephClient rook-ceph/glance: the cluster does not answer: " in result.stderr
+
+
+def test_a_file_gets_the_key_and_only_its_owner_can_read_it(shown, tmp_path):
+    path = tmp_path / "glance.conf"
+    path.write_text("old")
+    path.chmod(0o644)
+    result = shown("CephClient/glance", "--file", str(path))
+    assert (result.exit_code, result.output) == (0, "")
+    assert path.read_text() == shown("CephClient/glance").stdout
+    assert oct(path.stat().st_mode) == "0o100600"
+    assert not list(tmp_path.glob(".glance*"))
+
+
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [
+        ("cluster.yaml", "is the manifest or an inventory"),
+        ("link", "is not a regular file"),
+        ("missing/key", "No such file or directory"),
+    ],
+)
+def test_a_wrong_file_is_refused(shown, tmp_path, name, text):
+    (tmp_path / "link").symlink_to(tmp_path / "elsewhere")
+    result = shown("CephClient/glance", "--file", str(tmp_path / name))
+    assert (result.exit_code, result.stdout) == (2, "")
+    assert text in result.stderr
