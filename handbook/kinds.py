@@ -3,6 +3,7 @@
 from handbook.fields import Field, fields
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.manifest.kind import Kind
+from orchestrator.model.manifest.support import Platform
 
 FOLDER = "kinds"
 MADE = "The orchestrator makes what such an object describes."
@@ -21,10 +22,11 @@ is in the same file.{blocks}
 
 Paths are below `spec`. `[]` stands for any element of a list, `*` for any key of a map. `null`
 means the same as no field. A required field is needed only if the section above it is there.
+If you set a field that has no effect, a warning or the plan names it.
 `make reference` makes this page.
 
-| field | type | default |
-|---|---|---|
+| field | type | default | has an effect |
+|---|---|---|---|
 {rows}"""
 ON_HOSTS = (
     "On hosts the orchestrator makes what such an object describes. In Kubernetes it has no effect "
@@ -43,7 +45,7 @@ def _page(kind: Kind) -> str:
         kind=kind,
         made=_made(kind),
         blocks=BLOCKS if kind.blocks_deletion else "",
-        rows="".join(_row(one) for one in fields(kind.spec)) if kind.spec else "",
+        rows="".join(_row(kind, one) for one in fields(kind.spec)) if kind.spec else "",
     )
 
 
@@ -53,6 +55,12 @@ def _made(kind: Kind) -> str:
     return MADE if kind.plan else NOT_MADE
 
 
-def _row(one: Field) -> str:
+def _row(kind: Kind, one: Field) -> str:
     default = one.default if one.default in {"", "required"} else f"`{one.default}`"
-    return f"| `{one.path}` | {one.type} | {default} |\n"
+    return f"| `{one.path}` | {one.type} | {default} | {_effect(kind, one)} |\n"
+
+
+def _effect(kind: Kind, one: Field) -> str:
+    if kind.effects.acts_on(one.path, Platform.HOSTS):
+        return "yes"
+    return "in Kubernetes" if kind.effects.acts_on(one.path, Platform.KUBERNETES) else "no"

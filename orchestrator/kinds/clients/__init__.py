@@ -3,6 +3,7 @@
 A CephClient is a Ceph user for an application.
 """
 
+from orchestrator.kinds import field_effects
 from orchestrator.kinds.clients import access, planning, removal, rules, secrets
 from orchestrator.kinds.clients.spec import ClientSpec
 from orchestrator.kinds.clients.status import ClientStatus
@@ -20,6 +21,7 @@ CLIENT = Kind(
     ),
     opened=frozenset({"caps"}),
     refusals=rules.REFUSALS,
+    effects=field_effects.CLIENT,
     plan=planning.plan,
     access=access.of_client,
     remove=removal.plan,

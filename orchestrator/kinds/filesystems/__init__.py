@@ -1,5 +1,6 @@
 """The entries for CephFilesystem and CephFilesystemSubVolumeGroup in the table of kinds."""
 
+from orchestrator.kinds import field_effects
 from orchestrator.kinds.filesystems import (
     group_removal,
     group_spec,
@@ -32,6 +33,7 @@ FILESYSTEM = Kind(
     refusals=rules.REFUSALS,
     warnings=rules.WARNINGS,
     fits=rules.fits,
+    effects=field_effects.FILESYSTEM,
     plan=planning.plan,
     remove=removal.plan,
     made=removal.made,
@@ -58,6 +60,7 @@ SUB_VOLUME_GROUP = Kind(
         Column(name="Age", type="date", path=".metadata.creationTimestamp"),
     ),
     refusals=group_spec.REFUSALS,
+    effects=field_effects.SUB_VOLUME_GROUP,
     plan=groups.plan,
     remove=group_removal.plan,
     made=group_removal.made,

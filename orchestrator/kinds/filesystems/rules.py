@@ -81,6 +81,14 @@ def _unnamed(spec: FilesystemSpec) -> Iterator[Finding]:
             yield Finding(("dataPools", index, "name"), message, remedy)
 
 
+def _pool_warnings(spec: FilesystemSpec) -> Iterator[Finding]:
+    if not spec.data_pools and spec.metadata_pool.model_fields_set:
+        yield Finding(("metadataPool",), "has no effect without dataPools", "add dataPools")
+    for path, pool in _every(spec):
+        for rule in pools.WARNINGS:
+            yield from (_below(path, found) for found in rule.check(pool))
+
+
 _POOLS = ("metadataPool.**", "dataPools.**")
 REFUSALS: tuple[Rule[FilesystemSpec], ...] = (
     Rule(_pools, _POOLS),
@@ -88,4 +96,4 @@ REFUSALS: tuple[Rule[FilesystemSpec], ...] = (
     Rule(_resources, ("metadataServer.resources.**",)),
     Rule(_names, (*_POOLS, "preservePoolNames")),
 )
-WARNINGS: tuple[Rule[FilesystemSpec], ...] = (Rule(_unnamed),)
+WARNINGS: tuple[Rule[FilesystemSpec], ...] = (Rule(_unnamed), Rule(_pool_warnings, _POOLS))

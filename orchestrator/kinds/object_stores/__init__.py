@@ -1,5 +1,6 @@
 """The entries for CephObjectStore and CephObjectStoreUser in the table of kinds."""
 
+from orchestrator.kinds import field_effects
 from orchestrator.kinds.object_stores import (
     access,
     host_removal,
@@ -48,7 +49,9 @@ OBJECT_STORE = Kind(
         }
     ),
     refusals=rules.REFUSALS,
+    warnings=rules.WARNINGS,
     fits=rules.fits,
+    effects=field_effects.OBJECT_STORE,
     plan=planning.plan,
     remove=removal.plan,
     made=host_removal.made,
@@ -68,6 +71,7 @@ OBJECT_STORE_USER = Kind(
         Column(name="Phase", type="string", path=".status.phase"),
         Column(name="Age", type="date", path=".metadata.creationTimestamp"),
     ),
+    effects=field_effects.OBJECT_STORE_USER,
     plan=users.plan,
     remove=user_removal.plan,
     made=user_removal.made,

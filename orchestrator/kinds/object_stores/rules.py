@@ -78,6 +78,19 @@ def fits(spec: ObjectStoreSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
         yield from (_below(name, found) for found in pools.fits(pool, cluster))
 
 
+def _pool_warnings(spec: ObjectStoreSpec) -> Iterator[Finding]:
+    for name, pool in own_pools(spec):
+        for rule in pools.WARNINGS:
+            yield from (_below(name, found) for found in rule.check(pool))
+
+
+def _dashboard(spec: ObjectStoreSpec) -> Iterator[Finding]:
+    """Warn about `dashboardEnabled`, even if it has its default value."""
+    if "dashboard_enabled" in spec.gateway.model_fields_set:
+        message = "has no effect: this release creates no RGW user for the dashboard"
+        yield Finding(("gateway", "dashboardEnabled"), message, "remove it")
+
+
 REFUSALS: tuple[Rule[ObjectStoreSpec], ...] = (
     Rule(_pools, ("metadataPool.**", "dataPool.**")),
     Rule(_metadata, ("metadataPool.**",)),
@@ -86,3 +99,4 @@ REFUSALS: tuple[Rule[ObjectStoreSpec], ...] = (
     Rule(_resources, ("gateway.resources.**",)),
     Rule(_realm, ("defaultRealm", "zone.**")),
 )
+WARNINGS: tuple[Rule[ObjectStoreSpec], ...] = (Rule(_pool_warnings), Rule(_dashboard))

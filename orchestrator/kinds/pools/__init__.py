@@ -1,5 +1,6 @@
 """The entries for CephBlockPool and CephBlockPoolRadosNamespace in the table of kinds."""
 
+from orchestrator.kinds import field_effects
 from orchestrator.kinds.clients import access
 from orchestrator.kinds.pools import namespace_spec, namespaces, planning, removal, rules
 from orchestrator.kinds.pools.spec import BlockPoolSpec
@@ -33,6 +34,7 @@ BLOCK_POOL = Kind(
     refusals=rules.REFUSALS,
     warnings=rules.WARNINGS,
     fits=rules.fits,
+    effects=field_effects.BLOCK_POOL,
     plan=planning.plan,
     access=access.of_pool,
     remove=removal.plan,
@@ -64,6 +66,7 @@ RADOS_NAMESPACE = Kind(
         Column(name="Age", type="date", path=".metadata.creationTimestamp"),
     ),
     refusals=namespace_spec.REFUSALS,
+    effects=field_effects.RADOS_NAMESPACE,
     plan=namespaces.plan,
     remove=namespaces.removal,
     made=namespaces.made,

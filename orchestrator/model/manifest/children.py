@@ -10,11 +10,21 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from orchestrator.model import names
-from orchestrator.model.manifest import frame, metadata, nodes, place, rule, texts, validation
+from orchestrator.model.manifest import (
+    frame,
+    metadata,
+    nodes,
+    place,
+    rule,
+    support,
+    texts,
+    validation,
+)
 from orchestrator.model.manifest.documents import Document
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.manifest.place import Place
 from orchestrator.model.manifest.problems import Finding, Problem
+from orchestrator.model.manifest.support import Platform
 from orchestrator.model.objects import Child, Children
 from orchestrator.model.spec import CephCluster
 from orchestrator.model.spec.base import Section
@@ -27,6 +37,7 @@ class Object:
     kind: Kind
     raw: Mapping[str, object]
     place: Place
+    platform: Platform = Platform.KUBERNETES
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -50,9 +61,10 @@ def kind_of(document: Document, kinds: Iterable[Kind]) -> Kind | None:
     return None
 
 
-def in_text(document: Document, kind: Kind, source: str) -> Object:
+def in_text(document: Document, kind: Kind, source: str, platform: Platform) -> Object:
     """Wrap a YAML document as input for `read`."""
-    return Object(kind=kind, raw=document.raw, place=place.of_text(document.node, source))
+    where = place.of_text(document.node, source)
+    return Object(kind=kind, raw=document.raw, place=where, platform=platform)
 
 
 def in_kubernetes(raw: Mapping[str, object], kind: Kind) -> Object:
@@ -79,14 +91,29 @@ def read(objects: Iterable[Object], cluster: CephCluster) -> Reading:
         if not errors:
             children[child.key] = child
         (refused if one.kind.plan else told).extend(one.place.problems(_weighed(errors, one.kind)))
-        told.extend(one.place.problems(warnings))
+        told.extend(_warned(one, child, warnings))
     return Reading(children=tuple(children.values()), refused=tuple(refused), told=tuple(told))
 
 
-def single(one: Object, cluster: CephCluster) -> tuple[Child[Any], tuple[Problem, ...]]:
-    """Parse one resource. Return it with invalid values removed, and its errors."""
-    child, errors, _ = _read(one, cluster)
-    return child, tuple(one.place.problems(_weighed(errors, one.kind)))
+def single(
+    one: Object, cluster: CephCluster
+) -> tuple[Child[Any], tuple[Problem, ...], tuple[Problem, ...]]:
+    """Parse one object. Return it without its invalid values, then its errors and its warnings."""
+    child, errors, warnings = _read(one, cluster)
+    refused = tuple(one.place.problems(_weighed(errors, one.kind)))
+    return child, refused, tuple(_warned(one, child, warnings))
+
+
+def _warned(one: Object, child: Child[Any], warnings: Collection[Finding]) -> Iterator[Problem]:
+    """Yield `warnings`, and one more that names the remaining fields without an effect."""
+    yield from one.place.problems(warnings)
+    found = one.kind.effects.unsupported(child.spec, one.platform) if one.kind.plan else ()
+    told = [warning.path[1:] for warning in warnings if warning.path[1:]]
+    paths = tuple(path for path in found if not any(path[: len(at)] == at for at in told))
+    if paths:
+        line, column = min(one.place.locate(("spec", *path)) for path in paths)
+        message = support.sentence(paths)
+        yield Problem(source=one.place.source, line=line, column=column, message=message)
 
 
 def astray(

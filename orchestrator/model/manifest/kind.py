@@ -9,6 +9,7 @@ from orchestrator.model.client_profiles import ClientProfile
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest.problems import Finding
 from orchestrator.model.manifest.rule import Rule
+from orchestrator.model.manifest.support import FieldEffects
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan
 from orchestrator.model.spec import CephClusterSpec
@@ -48,6 +49,7 @@ class Kind:
     - `spec`: the model that parses the spec; without it, the kind is not supported
     - `opened`, `opened_status`: paths below spec and status where the API server keeps unknown
       fields
+    - `effects`: the fields that have an effect; a warning names all others that are set
     - `fits`: compares the spec of an object with the spec of its CephCluster
     - `plan`: plans what the objects need; without it, they are read and checked, but have no effect
     - `on_hosts_alone`: objects have an effect on hosts, but not yet in Kubernetes
@@ -80,6 +82,7 @@ class Kind:
     opened_status: frozenset[str] = frozenset({""})
     refusals: tuple[Rule[Any], ...] = ()
     warnings: tuple[Rule[Any], ...] = ()
+    effects: FieldEffects = field(default_factory=FieldEffects)
     fits: Callable[[Any, CephClusterSpec], Iterator[Finding]] = lambda _spec, _cluster: iter(())
     plan: Planning | None = None
     on_hosts_alone: bool = False

@@ -68,7 +68,7 @@ def parse_manifest(
     known = [(one, kind) for one in found if (kind := children.kind_of(one, kinds))]
     here = [pair for pair in known if pair[0].key.namespace == chosen.key.namespace]
     beside = children.read(
-        (children.in_text(one, kind, source) for one, kind in here), manifest.cluster
+        (children.in_text(one, kind, source, platform) for one, kind in here), manifest.cluster
     )
     if beside.refused:
         raise SpecError(beside.refused)

@@ -6,7 +6,7 @@ feature, add its fields to `ACTED_ON`, or to the table of one platform.
 
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import StrEnum
 
 from orchestrator.model.daemon_types import DaemonType
@@ -195,6 +195,33 @@ GIVEN: Mapping[Platform, Mapping[str, object]] = {
 def unsupported(spec: CephClusterSpec, platform: Platform = Platform.HOSTS) -> tuple[Path, ...]:
     """The fields below spec that are set but have no effect, in the order of the schema."""
     return tuple(_Search(EFFECTS[platform], GIVEN[platform]).section((), "", spec))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FieldEffects:
+    """Which fields of a kind other than CephCluster have an effect. A warning names all others.
+
+    - `everywhere`, `in_pods`: fields with an effect on both platforms, or only in Kubernetes
+    - `in_plan`: fields or sections that need no warning, because the plan names them where they
+      have no effect
+    - `given`: values that need no warning, because they only ask for what happens anyway
+    """
+
+    everywhere: tuple[str, ...] = ()
+    in_pods: tuple[str, ...] = ()
+    in_plan: tuple[str, ...] = ()
+    given: Mapping[str, object] = field(default_factory=dict)
+
+    def acts_on(self, path: str, platform: Platform) -> bool:
+        return path in self._acted_on(platform)
+
+    def unsupported(self, spec: Section, platform: Platform) -> tuple[Path, ...]:
+        """The fields that are set in `spec` and need a warning."""
+        silent = frozenset((*self._acted_on(platform), *self.in_plan))
+        return tuple(_Search(silent, self.given).section((), "", spec))
+
+    def _acted_on(self, platform: Platform) -> tuple[str, ...]:
+        return (*self.everywhere, *(self.in_pods if platform is Platform.KUBERNETES else ()))
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,13 +1,13 @@
 """Reads a CephCluster's child resources, such as pools, and writes their finalizers and status."""
 
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
 
 from orchestrator import condition_times
 from orchestrator.kinds import states
-from orchestrator.kinds.states import State
+from orchestrator.kinds.states import Phase, State
 from orchestrator.kinds.table import CHILDREN, KINDS
 from orchestrator.model.manifest import children
 from orchestrator.model.manifest.kind import Kind as TableKind
@@ -42,6 +42,7 @@ class Found:
     raw: Object
     child: Child[Any]
     problems: str = ""
+    warnings: str = ""
 
     @property
     def deleting(self) -> bool:
@@ -190,7 +191,7 @@ class Objects:
         the old spec.
         """
         read = found.raw.get("status") or {}
-        if states.status(state, read, found.generation, self.now()) == read:
+        if self._status(found, state, read) == read:
             return False  # an unchanged status costs no API request
         written = False
 
@@ -200,7 +201,7 @@ class Objects:
             if current is None:
                 return None
             before = current.get("status") or {}
-            after = states.status(state, before, found.generation, self.now())
+            after = self._status(found, state, before)
             if after == before:
                 return current
             written = True
@@ -209,6 +210,12 @@ class Objects:
 
         retried(changed)
         return written
+
+    def _status(self, found: Found, state: State, before: Mapping[str, Any]) -> dict[str, Any]:
+        """The object's new status. If the object is ready, the message includes its warnings."""
+        if state.phase is Phase.READY:
+            state = replace(state, message="; ".join(filter(None, (state.message, found.warnings))))
+        return states.status(state, before, found.generation, self.now())
 
     def _again(self, found: Found) -> Object | None:
         """Read the object again. Returns None if it is gone or was edited."""
@@ -247,5 +254,7 @@ def _cluster_id(raw: Object) -> str:
 
 
 def _read(kind: TableKind, raw: Object, cluster: CephCluster) -> Found:
-    child, problems = children.single(children.in_kubernetes(raw, kind), cluster)
-    return Found(kind=kind, raw=raw, child=child, problems="; ".join(map(str, problems)))
+    child, problems, warnings = children.single(children.in_kubernetes(raw, kind), cluster)
+    refused = "; ".join(map(str, problems))
+    told = "; ".join(map(str, warnings))
+    return Found(kind=kind, raw=raw, child=child, problems=refused, warnings=told)

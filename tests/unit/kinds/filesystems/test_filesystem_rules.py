@@ -50,7 +50,7 @@ def test_a_probe_may_run_any_command():
         "spec": {**SPEC, "metadataServer": server},
     }
     found = children.in_kubernetes(raw, filesystems.FILESYSTEM)
-    child, problems = children.single(found, cluster())
+    child, problems, _ = children.single(found, cluster())
     assert problems == ()
     assert child.spec.metadata_server.liveness_probe.probe.exec.command[2].startswith("ask ${NAME}")
 

@@ -1,0 +1,100 @@
+"""Every field of every kind has an effect, or a warning names it."""
+
+import pytest
+
+from handbook.fields import fields
+from orchestrator.model.manifest.support import Platform
+from tests.unit.kinds.filesystems.test_filesystem_planning import SPEC, server
+from tests.unit.kinds.test_invalid_specs import KINDS, parsed
+
+STORE, FILES = "CephObjectStore", "CephFilesystem"
+POOL = {"replicated": {"size": 3}}
+OUTRANKED = {**POOL, "compressionMode": "none", "parameters": {"compression_mode": "force"}}
+VALID = {
+    STORE: {"gateway": {"port": 80}},
+    FILES: SPEC,
+    "CephClient": {"caps": {"mon": "allow r"}},
+    "CephBlockPool": POOL,
+    "CephBlockPoolRadosNamespace": {"blockPoolName": "a"},
+    "CephFilesystemSubVolumeGroup": {"filesystemName": "a"},
+    "CephObjectStoreUser": {"store": "a"},
+}
+
+
+def warnings(kind, spec, platform):
+    return "\n".join(map(str, parsed(kind, platform, spec={**VALID[kind], **spec}).warnings))
+
+
+def gateway(**values):
+    return {"gateway": {"port": 80, **values}}
+
+
+@pytest.mark.parametrize("platform", Platform)
+@pytest.mark.parametrize(
+    ("kind", "spec", "path"),
+    [
+        (STORE, {"protocols": {"s3": {"enabled": False}}}, "protocols.s3.enabled"),
+        (STORE, {"protocols": {"s3": {"authUseKeystone": True}}}, "protocols.s3.authUseKeystone"),
+        (STORE, {"security": {"sslOptions": {"sslv3": False}}}, "security.sslOptions.sslv3"),
+        (STORE, gateway(dashboardEnabled=True), "gateway.dashboardEnabled"),
+        (STORE, gateway(dashboardEnabled=False), "gateway.dashboardEnabled"),
+        (STORE, {"dataPool": OUTRANKED}, "dataPool.compressionMode"),
+        (STORE, {"allowUsersInNamespaces": ["*"]}, "allowUsersInNamespaces"),
+        (FILES, {"dataPools": [{**POOL, "enableRBDStats": True}]}, "dataPools[].enableRBDStats"),
+        (FILES, {"metadataPool": OUTRANKED}, "metadataPool.compressionMode"),
+        (FILES, {"dataPools": []}, "metadataPool"),
+        (FILES, {"statusCheck": {"mirror": {"disabled": True}}}, "statusCheck"),
+        ("CephClient", {"security": {"cephx": {"keyType": "aes"}}}, "security.cephx.keyType"),
+        ("CephObjectStoreUser", {"clusterNamespace": "other"}, "clusterNamespace"),
+    ],
+)
+def test_a_field_without_effect_is_named_once(kind, spec, path, platform):
+    assert warnings(kind, spec, platform).count(f"spec.{path}") == 1
+
+
+@pytest.mark.parametrize(
+    ("kind", "spec"),
+    [(FILES, server(priorityClassName="high")), (STORE, gateway(priorityClassName="high"))],
+)
+def test_a_field_for_pods_is_named_only_on_hosts(kind, spec):
+    assert "priorityClassName" in warnings(kind, spec, Platform.HOSTS)
+    assert "priorityClassName" not in warnings(kind, spec, Platform.KUBERNETES)
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_a_plain_object_gets_no_warning(kind):
+    assert "does not act on" not in warnings(kind, {}, Platform.HOSTS)
+
+
+def sections(annotation):
+    if hasattr(annotation, "model_fields"):
+        yield annotation
+    for one in getattr(annotation, "__args__", ()):
+        yield from sections(one)
+
+
+def having(model, path):
+    """An unvalidated `model` in which only the field at `path` is set."""
+    head, _, rest = path.partition(".")
+    known = model.model_fields
+    name = next(one for one in known if known[one].alias == head.removesuffix("[]"))
+    value = having(next(sections(known[name].annotation)), rest) if rest else "set"
+    required = {one: "" for one in known if known[one].is_required()}
+    return model.model_construct(**{**required, name: (value,) if "[]" in head else value})
+
+
+@pytest.mark.parametrize("platform", Platform)
+@pytest.mark.parametrize("kind", KINDS.values(), ids=list(KINDS))
+def test_every_field_is_either_in_the_table_or_named(kind, platform):
+    table = kind.effects
+    for field in fields(kind.spec):
+        path = field.path.replace("[]", "")
+        planned = any(f"{path}.".startswith(f"{one}.".replace("[]", "")) for one in table.in_plan)
+        named = table.unsupported(having(kind.spec, field.path), platform)
+        assert bool(named) != (planned or table.acts_on(field.path, platform)), field.path
+
+
+@pytest.mark.parametrize("kind", KINDS.values(), ids=list(KINDS))
+def test_the_table_lists_single_fields_so_that_a_new_field_gets_a_warning(kind):
+    table = kind.effects
+    assert {*table.everywhere, *table.in_pods} <= {one.path for one in fields(kind.spec)}
