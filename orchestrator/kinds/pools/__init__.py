@@ -67,6 +67,7 @@ RADOS_NAMESPACE = Kind(
     ),
     refusals=namespace_spec.REFUSALS,
     effects=field_effects.RADOS_NAMESPACE,
+    immutable=("blockPoolName", "clusterID", "name"),
     plan=namespaces.plan,
     remove=namespaces.removal,
     made=namespaces.made,

@@ -50,6 +50,9 @@ class Kind:
     - `opened`, `opened_status`: paths below spec and status where the API server keeps unknown
       fields
     - `effects`: the fields that have an effect; a warning names all others that are set
+    - `immutable`: top-level string fields of the spec whose change the operator refuses
+    - `phases`: this kind's own names for values of `status.phase`
+    - `first_status`: status fields that a ready object gets unless it already has them
     - `fits`: compares the spec of an object with the spec of its CephCluster
     - `plan`: plans what the objects need; without it, they are read and checked, but have no effect
     - `on_hosts_alone`: objects have an effect on hosts, but not yet in Kubernetes
@@ -83,6 +86,9 @@ class Kind:
     refusals: tuple[Rule[Any], ...] = ()
     warnings: tuple[Rule[Any], ...] = ()
     effects: FieldEffects = field(default_factory=FieldEffects)
+    immutable: tuple[str, ...] = ()
+    phases: Mapping[str, str] = field(default_factory=dict)
+    first_status: Mapping[str, Any] = field(default_factory=dict)
     fits: Callable[[Any, CephClusterSpec], Iterator[Finding]] = lambda _spec, _cluster: iter(())
     plan: Planning | None = None
     on_hosts_alone: bool = False

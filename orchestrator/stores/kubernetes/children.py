@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from orchestrator.kinds import immutable
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.manifest import children
 from orchestrator.model.manifest.children import Object
@@ -34,4 +35,4 @@ def _objects(connection: Connection, namespace: str) -> Iterator[Object]:
             if kind.is_kept_in_kubernetes or isinstance(error, SilentError):
                 raise
             continue
-        yield from (children.in_kubernetes(raw, kind) for raw in found)
+        yield from (children.in_kubernetes(immutable.restored(kind, raw), kind) for raw in found)

@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any
 
 from orchestrator import condition_times
-from orchestrator.kinds import states
+from orchestrator.kinds import immutable, states
 from orchestrator.kinds.states import Phase, State
 from orchestrator.kinds.table import CHILDREN, KINDS
 from orchestrator.model.manifest import children
@@ -115,7 +115,7 @@ class Objects:
             names = [
                 str(metadata(one).get("name"))
                 for one in listed
-                if name in _named((one.get("spec") or {}).get(field))
+                if name in _named((immutable.restored(other, one).get("spec") or {}).get(field))
             ]
             if names:
                 yield other.plural, tuple(sorted(names))
@@ -215,7 +215,13 @@ class Objects:
         """The object's new status. If the object is ready, the message includes its warnings."""
         if state.phase is Phase.READY:
             state = replace(state, message="; ".join(filter(None, (state.message, found.warnings))))
-        return states.status(state, before, found.generation, self.now())
+            if not found.kind.is_external(found.child.spec):
+                before = {**found.kind.first_status, **before}
+        status = states.status(state, before, found.generation, self.now())
+        status["phase"] = found.kind.phases.get(status["phase"], status["phase"])
+        if recorded := immutable.record(found.kind, found.raw, valid=not found.problems):
+            status["info"] = {**(status.get("info") or {}), **recorded}
+        return status
 
     def _again(self, found: Found) -> Object | None:
         """Read the object again. Returns None if it is gone or was edited."""
@@ -254,7 +260,8 @@ def _cluster_id(raw: Object) -> str:
 
 
 def _read(kind: TableKind, raw: Object, cluster: CephCluster) -> Found:
-    child, problems, warnings = children.single(children.in_kubernetes(raw, kind), cluster)
-    refused = "; ".join(map(str, problems))
+    original = children.in_kubernetes(immutable.restored(kind, raw), kind)
+    child, problems, warnings = children.single(original, cluster)
+    refused = "; ".join((*immutable.refusals(kind, raw), *map(str, problems)))
     told = "; ".join(map(str, warnings))
     return Found(kind=kind, raw=raw, child=child, problems=refused, warnings=told)

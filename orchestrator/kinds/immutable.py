@@ -1,0 +1,51 @@
+"""Detects edits of immutable fields in Kubernetes, such as the pool of a RADOS namespace.
+
+Rook's CRDs refuse such edits with CEL rules, which Kubernetes 1.20 does not support. So the
+operator records the first valid values in `status.info`, under keys such as `spec.blockPoolName`,
+and compares the spec with them. `raw` is always the object as the API server returns it.
+"""
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from orchestrator.model.manifest.kind import Kind
+
+Raw = Mapping[str, Any]
+
+
+def record(kind: Kind, raw: Raw, *, valid: bool) -> dict[str, str]:
+    """The entries for `status.info`. Existing entries stay; only a `valid` spec adds new ones."""
+    values = {**(_current(kind, raw) if valid else {}), **_recorded(kind, raw)}
+    return {f"spec.{name}": value for name, value in values.items()}
+
+
+def refusals(kind: Kind, raw: Raw) -> Iterator[str]:
+    """Yield an error message for each immutable field that was edited."""
+    for name, value in _edited(kind, raw).items():
+        undo = f'set it back to "{value}"' if value else "remove it"
+        yield f"spec.{name} is immutable: {undo}, or create another {kind.name}"
+
+
+def restored(kind: Kind, raw: Raw) -> Raw:
+    """The object with the original values of its immutable fields.
+
+    Deleting an edited object must remove what was created for it, not what the new values name.
+    """
+    original = {name: value or None for name, value in _edited(kind, raw).items()}
+    return {**raw, "spec": {**(raw.get("spec") or {}), **original}} if original else raw
+
+
+def _edited(kind: Kind, raw: Raw) -> dict[str, str]:
+    """The original values of the fields that were edited."""
+    current = _current(kind, raw)
+    return {name: value for name, value in _recorded(kind, raw).items() if value != current[name]}
+
+
+def _recorded(kind: Kind, raw: Raw) -> dict[str, str]:
+    info = (raw.get("status") or {}).get("info") or {}
+    return {name: info[f"spec.{name}"] for name in kind.immutable if f"spec.{name}" in info}
+
+
+def _current(kind: Kind, raw: Raw) -> dict[str, str]:
+    spec, defaults = raw.get("spec") or {}, {"name": raw["metadata"]["name"]}
+    return {name: spec.get(name) or defaults.get(name, "") for name in kind.immutable}

@@ -1,0 +1,120 @@
+"""What the operator writes into the status of objects, and how it refuses forbidden edits."""
+
+from types import SimpleNamespace
+
+import pytest
+
+from orchestrator.kinds.pools import BLOCK_POOL
+from orchestrator.kinds.states import Phase, State
+from orchestrator.stores.kubernetes import children
+from orchestrator.stores.kubernetes.connection import Kind
+from orchestrator.stores.kubernetes.objects import Found, Objects
+from tests.fakes.clusters import cluster
+from tests.unit.kinds.test_field_effects import VALID
+from tests.unit.kinds.test_invalid_specs import document
+from tests.unit.kinds.test_states import NOON, child
+
+TENANT, GROUP = "CephBlockPoolRadosNamespace", "CephFilesystemSubVolumeGroup"
+
+
+def holding(kind, **spec):
+    """A store with one object, and this object."""
+    raw = document(kind, spec={**VALID[kind], **spec})
+    connection = SimpleNamespace(
+        served=lambda version: (Kind(version, kind),),
+        list=lambda *_: [raw],
+        get=lambda *_: raw,
+        replace=lambda _kind, whole, **_: raw.update(whole) or raw,
+    )
+    return Objects(connection=connection, now=lambda: NOON, profiles=None), raw
+
+
+def found(store):
+    return store.found(cluster())[0]
+
+
+def put(store, phase=Phase.READY):
+    return store.put(found(store), State(phase=phase, fields={"info": {}}))
+
+
+@pytest.mark.parametrize(
+    ("kind", "field"),
+    [
+        *((TENANT, one) for one in ("name", "blockPoolName", "clusterID")),
+        *((GROUP, one) for one in ("name", "filesystemName", "clusterID")),
+        (GROUP, "csiMetadataRadosNamespace"),
+        ("CephClient", "secretName"),
+    ],
+)
+def test_an_edit_of_an_immutable_field_is_refused_until_it_is_undone(kind, field):
+    store, raw = holding(kind)
+    assert [put(store), put(store)] == [True, False]
+    before = found(store)
+
+    raw["spec"][field] = "edited"
+    put(store, Phase.FAILURE)
+    assert f"spec.{field} is immutable" in found(store).problems
+    assert before.kind.called(found(store).child) == before.kind.called(before.child)
+    assert "edited" not in str(children.stored(store.connection, cluster()))
+
+    raw["spec"] = VALID[kind]
+    assert found(store).problems == ""
+
+
+def test_writing_out_the_default_name_is_no_edit():
+    store, raw = holding(TENANT)
+    put(store)
+    raw["spec"]["name"] = "x"
+    assert found(store).problems == ""
+
+
+def test_an_invalid_value_can_be_corrected():
+    store, raw = holding(TENANT, name="a/b")
+    put(store, Phase.FAILURE)
+    raw["spec"]["name"] = "b"
+    assert found(store).problems == ""
+
+
+def test_an_edited_namespace_still_needs_its_pool():
+    store, raw = holding(TENANT)
+    put(store)
+    raw["spec"]["blockPoolName"] = "edited"
+    pool = {"metadata": {"namespace": "rook-ceph", "name": "a"}}
+    needing = store.dependents(Found(kind=BLOCK_POOL, raw=pool, child=child("a")))
+    assert needing == {"CephBlockPoolRadosNamespaces": ("x",)}
+
+
+def test_the_ready_condition_names_fields_without_effect():
+    store, _ = holding("CephObjectStore", allowUsersInNamespaces=["*"])
+    put(store)
+    assert "does not act on: spec.allowUsersInNamespaces" in found(store).message
+
+
+@pytest.mark.parametrize(
+    ("phase", "expected"),
+    [
+        (Phase.PROGRESSING, "Reconciling"),
+        (Phase.FAILURE, "ReconcileFailed"),
+        (Phase.READY, "Ready"),
+    ],
+)
+def test_an_object_user_has_rooks_phases(phase, expected):
+    store, _ = holding("CephObjectStoreUser")
+    put(store, phase)
+    assert found(store).phase == expected
+
+
+@pytest.mark.parametrize(
+    ("kind", "before", "expected"),
+    [
+        ("CephClient", {}, {"keyGeneration": 1}),
+        ("CephClient", {"cephx": {"keyGeneration": 4}}, {"keyGeneration": 4}),
+        ("CephFilesystem", {}, {"daemon": {"keyGeneration": 1}}),
+        ("CephObjectStore", {}, {"daemon": {"keyGeneration": 1}}),
+    ],
+)
+def test_a_key_has_the_first_generation_unless_rook_has_rotated_it(kind, before, expected):
+    store, raw = holding(kind)
+    raw["status"] = before
+    put(store)
+    assert raw["status"]["cephx"] == expected
