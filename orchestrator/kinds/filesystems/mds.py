@@ -4,7 +4,7 @@ An MDS is named after its filesystem, plus a letter: `files-a`, `files-b`.
 """
 
 from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
 
@@ -15,7 +15,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action, Change, PlacedDaemon, Reason
 from orchestrator.model.resources import DaemonResources
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning.daemons.daemon_repair import needed_repair
+from orchestrator.planning.daemons.daemon_repair import Repair, did_not_come_back, needed_repair
 from orchestrator.planning.mons import mon_members
 from orchestrator.planning.options import option_values, resources
 from orchestrator.planning.options.records import record
@@ -39,6 +39,11 @@ class Work:
     change: Change
     host: HostName
     daemon: Mapping[str, Any]
+
+
+def subjects(work: Collection[Work]) -> str:
+    """The names of the daemons in `work`, for a message."""
+    return ", ".join(one.change.subject for one in work)
 
 
 def is_of(filesystem: str, daemon_id: str) -> bool:
@@ -140,28 +145,67 @@ class Daemons:
         return f"{reason}, each with a standby" if server.active_standby else reason
 
     def work(self) -> Iterator[Work]:
-        """Yield the work for each MDS that is missing, stopped, or not configured as wanted."""
+        """The MDS daemons to create or repair in the next step.
+
+        New and stopped daemons come first, all at once. After that, each step restarts one running
+        daemon. No daemon restarts while another one is down after its own restart.
+        """
+        if not self.restarts_one:
+            yield from self._without_restart
+            return
+        first, *later = self._restarts
+        more = f"; next to restart: {subjects(later)}" if later else ""
+        yield replace(first, change=replace(first.change, reason=first.change.reason + more))
+
+    @property
+    def restarts_one(self) -> bool:
+        """Whether the next step restarts a running MDS on a host."""
+        return bool(self._restarts) and not self._without_restart and not self._not_back
+
+    @cached_property
+    def _without_restart(self) -> tuple[Work, ...]:
+        repairs = (work for repair, work in self._repairs() if not repair.restarts)
+        return (*self._creations(), *repairs)
+
+    @cached_property
+    def _restarts(self) -> tuple[Work, ...]:
+        """All pending restarts. Standbys come first, so that each rank fails over only once."""
+        there = self.facts.cluster.filesystems or () if self.facts.cluster else ()
+        active = next((one.active for one in there if one.name == self.name), ())
+        found = (work for repair, work in self._repairs() if repair.restarts)
+        return tuple(sorted(found, key=lambda work: work.daemon["id"] in active))
+
+    @cached_property
+    def _not_back(self) -> tuple[tuple[Host, Daemon], ...]:
+        """The daemons that have their new configuration, but are not running."""
+        return tuple(
+            (host, one)
+            for host, one in self.present.values()
+            if one.id in self.wanted
+            and did_not_come_back(one, self._target(one.id, host.name).record)
+        )
+
+    def _creations(self) -> Iterator[Work]:
         for daemon_id, host in self.new.items():
             name = f"mds.{daemon_id}"
             change = Change(action=Action.CREATE, subject=name, host=host.name, reason=self.reason)
             yield self._work(change, self._target(daemon_id, host.name))
-        for daemon_id, (host, daemon) in self.present.items():
-            target = self._target(daemon_id, host.name)
-            found = None
-            if daemon_id in self.wanted and host.reachable and not host.skipped:
-                found = self._repair(host, daemon, target.record)
-            if found:
-                yield self._work(found, target)
 
-    def _repair(self, host: Host, daemon: Daemon, text: str) -> Change | None:
-        found = needed_repair(
+    def _repairs(self) -> Iterator[tuple[Repair, Work]]:
+        for daemon_id, (host, daemon) in self.present.items():
+            if daemon_id in self.wanted and host.reachable and not host.skipped:
+                target = self._target(daemon_id, host.name)
+                if found := self._repair(host, daemon, target.record):
+                    yield found, self._work(found.change, target)
+
+    def _repair(self, host: Host, daemon: Daemon, text: str) -> Repair | None:
+        return needed_repair(
             host,
             daemon,
             record=text,
             fsid=self.facts.cluster.fsid if self.facts.cluster else None,
             mons=mon_members.members(self.facts),
         )
-        return found.change if found else None
 
     def surplus(self) -> Iterator[Work]:
         """Yield a removal for each MDS above the wanted count, but only if we set that MDS up."""
@@ -217,6 +261,13 @@ class Daemons:
             text += "together with their host. Add hosts for MDS"
             yield Reason(code="MdsTogether", message=text)
         yield from self.without_standby()
+        yield from self._delayed_restarts()
+
+    def _delayed_restarts(self) -> Iterator[Reason]:
+        for host, daemon in self._not_back if self._restarts else ():
+            text = f"{daemon.name} is not running with its new configuration; the restart of "
+            text += f"{subjects(self._restarts)} waits until it is"
+            yield Reason(code="MdsNotBack", host=host.name, message=text)
 
     def without_standby(self) -> Iterator[Reason]:
         if not self.spec.metadata_server.active_standby:

@@ -6,7 +6,7 @@ from functools import cached_property
 from typing import Any
 
 from orchestrator.kinds import pod_daemons
-from orchestrator.kinds.filesystems.mds import Daemons, Work
+from orchestrator.kinds.filesystems.mds import Daemons, Work, subjects
 from orchestrator.kinds.filesystems.spec import FilesystemSpec
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.objects import Child
@@ -37,13 +37,41 @@ class PodDaemons(Daemons):
     @cached_property
     def is_upgrade(self) -> bool:
         """Whether the MDS daemons are being upgraded. Ceph then requires a single active MDS."""
-        return upgrades.is_unfinished(self.facts, (DaemonType.MDS,))
+        return upgrades.is_unfinished(self.facts, (DaemonType.MDS,)) and not self._delayed
 
     def work(self) -> Iterator[Work]:
+        """The Deployments to write. `ceph_kubernetes_daemon` rolls them out one at a time.
+
+        Running daemons do not restart while a daemon that an earlier pass updated is still down.
+        """
         if self.waits:
             return
+        yield from (one for one in self._differing() if one not in self._delayed)
+        reason = f"its pod is not running; the restart of {subjects(self._delayed)} waits for it"
+        for name in self._down if self._delayed else ():
+            change = Change(action=Action.START, subject=f"mds.{name}", reason=reason)
+            yield Work(change=change, host=self._delayed[0].host, daemon=self._described(name))
+
+    @cached_property
+    def _down(self) -> tuple[str, ...]:
+        """The ids of daemons whose Deployment is up to date, but whose pod is not running."""
+        current = set(self.wanted) - {one.daemon["id"] for one in self._differing()}
+        kept = (name for name, (_, one) in self.present.items() if not one.left_alone)
+        return tuple(name for name in kept if name in current and not self._runs(name))
+
+    @cached_property
+    def _delayed(self) -> tuple[Work, ...]:
+        """The changes to running daemons that must wait, because another daemon is down."""
+        running = (one for one in self._differing() if self._runs(one.daemon["id"]))
+        return tuple(running) if self._down else ()
+
+    def _runs(self, daemon_id: str) -> bool:
+        return daemon_id in self.present and self.present[daemon_id][1].running_seconds >= 0
+
+    def _differing(self) -> Iterator[Work]:
+        """Missing and outdated Deployments: stopped daemons first, then standbys, then actives."""
         place = pod_daemons.place(self.facts)
-        for daemon_id in sorted(self.wanted, key=lambda one: (one in self.active, one)):
+        for daemon_id in sorted(self.wanted, key=lambda one: (self._runs(one), one in self.active)):
             daemon = self._described(daemon_id)
             for change in pod_daemons.change(DaemonType.MDS, daemon, self.facts, self.reason):
                 yield Work(change=change, host=place, daemon=daemon)

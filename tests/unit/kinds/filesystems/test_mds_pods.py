@@ -96,3 +96,17 @@ def test_for_an_upgrade_a_single_mds_works_alone_and_then_all_are_active_again(r
     assert (alone["name"], alone["max_mds"], alone["standby_replay"]) == ("files", 1, False)
     (after,) = plan.roles["filesystems"]["filesystems_wanted"]
     assert after["standby_replay"]
+
+
+@pytest.mark.parametrize(
+    ("running", "expected"),
+    [({"files-a"}, ["start mds.files-b"]), ({"files-a", "files-b"}, ["update mds.files-a"])],
+)
+def test_a_later_pass_restarts_the_active_mds_only_if_the_standby_is_back(
+    records, running, expected
+):
+    found = pods("old", records["b"])
+    first, *others = found.hosts.values()
+    own = (replace(one, running_seconds=9.0) if one.id in running else one for one in first.daemons)
+    hosts = facts.hosts(replace(first, daemons=tuple(own)), *others)
+    assert lines(planned(replace(found, hosts=hosts))) == expected
