@@ -25,12 +25,14 @@ _POOL = (
     *_below("replicated", "replicasPerFailureDomain", "subFailureDomain"),
     *_below("replicated.hybridStorage", "primaryDeviceClass", "secondaryDeviceClass"),
 )
+_MIRRORING = ("mirroring.enabled", "mirroring.mode")
+"""The mode only matters if mirroring is enabled, and then the plan names the whole section."""
 _POD = ("annotations", "labels", "priorityClassName")
 _PROBE = ("disabled", "probe")
 
 BLOCK_POOL = FieldEffects(
     everywhere=(*_POOL, "application", "enableRBDStats", "name"),
-    in_plan=("mirroring.enabled",),
+    in_plan=_MIRRORING,
 )
 RADOS_NAMESPACE = FieldEffects(
     everywhere=("blockPoolName", "name"),
@@ -58,8 +60,8 @@ FILESYSTEM = FieldEffects(
         *_below("metadataServer.startupProbe", *_PROBE),
     ),
     in_plan=(
-        "dataPools[].mirroring.enabled",
-        "metadataPool.mirroring.enabled",
+        *_below("dataPools[]", *_MIRRORING),
+        *_below("metadataPool", *_MIRRORING),
         "mirroring.enabled",
     ),
     given={"dataPools[].application": "cephfs", "metadataPool.application": "cephfs"},
@@ -101,8 +103,8 @@ OBJECT_STORE = FieldEffects(
         *_below("security", "kms.connectionDetails", "s3.connectionDetails"),
         *_below("sharedPools", "dataPoolName", "metadataPoolName", "poolPlacements"),
         "auth.keystone",
-        "dataPool.mirroring.enabled",
-        "metadataPool.mirroring.enabled",
+        *_below("dataPool", *_MIRRORING),
+        *_below("metadataPool", *_MIRRORING),
         "zone",
     ),
     given={
