@@ -59,6 +59,10 @@ options:
             tells such users from those of somebody else.
         type: bool
         default: false
+      taken_over:
+        description: Whether to record in the cluster that an existing user was taken over.
+        type: bool
+        default: false
       generations:
         description:
           - Whether newer users may replace this one. Rook names them C(client.x.1), C(client.x.2)
@@ -130,7 +134,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
     CephClient,
     CephError,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    made_objects,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
@@ -200,21 +207,19 @@ def lending(
 
 
 def returned(
-    record: owned.Owned, users: Sequence[Mapping[str, Any]], new: Collection[str] = ()
+    record: owned.Owned, users: Sequence[Mapping[str, Any]], refused: Collection[str] = ()
 ) -> owned.Owned:
     """Return a copy of the ownership record, updated after the changes to `users`.
 
-    Drop the users with `state: absent`: they were removed or got their original caps back. Add the
-    newly created users (`new`) that have the option `noted`.
+    Drop the users with `state: absent`: they were removed or got their original caps back. Also
+    drop the users that Ceph `refused` to create.
     """
     left = owned.Owned(record.document())
+    left.clients.difference_update(refused)
     for user in users:
-        entity = user["entity"]
         if user["state"] == "absent":
-            left.users.pop(entity, None)
-            left.clients.discard(entity)
-        elif user["noted"] and entity in new:
-            left.clients.add(entity)
+            left.users.pop(user["entity"], None)
+            left.clients.discard(user["entity"])
     return left
 
 
@@ -303,13 +308,16 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
         if not module.check_mode:
             _accept(client, ciphers)
             noted = lending(record, current, users)
+            # New users are recorded first, so that an interrupted creation counts as ours.
+            new = {one.entity for one in changes if one.verb == "add"}
+            noted.clients.update(new & {user["entity"] for user in users if user["noted"]})
             owned.write(client, record, noted)
             if changes:
                 refused = apply(client, changes)
                 current = observe(client, entities)
             done = [user for user in users if user["entity"] not in refused]
-            new = {one.entity for one in changes if one.verb == "add"}
-            owned.write(client, noted, returned(noted, done, new))
+            owned.write(client, noted, returned(noted, done, new & refused.keys()))
+            _take_over(client, done, current)
         fsid = cluster.fsid_of(client)
     keys = {entity: user.key for entity, user in current.items()}
     result = {"changed": bool(changes or ciphers), "fsid": fsid, "keys": keys, "diff": shown}
@@ -318,6 +326,15 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
         text = "; ".join(error.message for error in errors)
         module.fail_json(msg=text, errno=errors[0].errno, **result)
     return result
+
+
+def _take_over(
+    client: CephClient, users: Sequence[Mapping[str, Any]], current: Mapping[str, User]
+) -> None:
+    """Record the users with `taken_over`. The key's digest ties each record to the present user."""
+    for entity in (user["entity"] for user in users if user["taken_over"]):
+        text = f"{made_objects.TAKEN}{owned.digest(current[entity].key)}"
+        made_objects.keep(client, "CephClient", entity, text)
 
 
 def _accept(client: CephClient, ciphers: Sequence[str]) -> None:
@@ -344,6 +361,7 @@ def main() -> None:
         "keep_caps": {"type": "bool", "default": False},
         "key_type": {"type": "str", "choices": ["aes", "aes256k", ""], "default": ""},
         "noted": {"type": "bool", "default": False},
+        "taken_over": {"type": "bool", "default": False},
         "generations": {"type": "bool", "default": False},
         "renewed": {"type": "bool", "default": False},
     }

@@ -48,6 +48,10 @@ options:
         description: Ceph warns if there are fewer standbys.
         type: int
         default: 1
+      taken_over:
+        description: Whether to record in the cluster that an existing filesystem was taken over.
+        type: bool
+        default: false
   removed:
     description: Filesystems to delete with all their files. One with subvolumes is refused.
     type: list
@@ -109,6 +113,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     commands,
     filesystem_removal,
     filesystems,
+    made_objects,
     pool_removal,
     pools,
 )
@@ -130,6 +135,7 @@ _FILESYSTEM: dict[str, dict[str, Any]] = {
     "max_mds": {"type": "int", "default": 1},
     "standby_replay": {"type": "bool", "default": False},
     "standbys_wanted": {"type": "int", "default": 1},
+    "taken_over": {"type": "bool", "default": False},
 }
 
 
@@ -173,6 +179,11 @@ def _kept(
     active. None means check mode: no command is sent.
     """
     try:
+        if wanted["taken_over"] and wanted["name"] in found:
+            text = f"{made_objects.TAKEN}{found[wanted['name']]['id']}"
+            if until is not None:
+                made_objects.keep(client, "CephFilesystem", wanted["name"], text)
+            done.append(f"take over filesystem {wanted['name']}")
         for command in filesystems.commands(wanted, found.get(wanted["name"])):
             if until is not None:
                 client.command(command.prefix, **command.arguments)

@@ -54,6 +54,12 @@ options:
         description: A text that is stored in the cluster. Later runs compare it to notice changes.
         type: str
         default: ""
+      take_over:
+        description:
+          - Whether to change a user that somebody else created. Otherwise it is refused if its
+            settings differ. This is checked only if I(record) is given.
+        type: bool
+        default: false
   removed:
     description: Users that are deleted. A user who has buckets stays, and the module fails.
     type: list
@@ -89,6 +95,12 @@ commands:
   type: list
   elements: str
   sample: ["objects: user create --uid=alice --display-name=alice"]
+foreign:
+  description: The users that somebody else created and that were not taken over.
+  returned: failure
+  type: list
+  elements: dict
+  sample: [{name: alice, store: objects}]
 """
 
 
@@ -128,6 +140,7 @@ _USER: dict[str, dict[str, Any]] = {
     "max_size": {"type": "int", "default": -1},
     "max_objects": {"type": "int", "default": -1},
     "record": {"type": "str", "default": "", "no_log": False},
+    "take_over": {"type": "bool", "default": False},
 }
 _REMOVED = {name: _USER[name] for name in ("name", "store")}
 
@@ -138,21 +151,25 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
         new = (_shown(one, words) for one in wanted for words in object_users.commands(one, None))
         return commands.result(list(new))
     done: list[str] = []
+    failures: list[str] = []
+    foreign: list[dict[str, str]] = []
     with cluster.connected(module.params) as client:
         pools = {
             str(pool["pool_name"]): pool["pool"] for pool in client.command("osd dump")["pools"]
         }
-        failures = [
-            failure
-            for user in wanted
-            for failure in _kept(client, user, pools, done, check=module.check_mode)
-        ]
+        for user in wanted:
+            try:
+                failures += _kept(client, user, pools, done, check=module.check_mode)
+            except (CephError, HostError) as error:  # noqa: PERF203 - the others go on
+                failures.append(f"user {user['name']} of object store {user['store']}: {error}")
+                if isinstance(error, made_objects.ForeignError):
+                    foreign.append({"name": user["name"], "store": user["store"]})
         failures += [
             failure
             for user in module.params["removed"]
             for failure in _removed(client, user, pools, done, check=module.check_mode)
         ]
-    return commands.checked(module, done, failures)
+    return commands.checked(module, done, failures, foreign=foreign)
 
 
 def _kept(
@@ -163,25 +180,26 @@ def _kept(
     *,
     check: bool,
 ) -> Iterator[str]:
-    """Create or update one user, and add each command to `done`.
+    """Create, take over or update one user, and add each command to `done`.
 
-    Stop at the first failure and yield its message.
+    Yield a message if its object store is missing. Other failures raise an error.
     """
     name, store = user["name"], user["store"]
     there = pools.get(f"{store}.rgw.meta")
     if there is None and not check:
         yield f"user {name}: there is no object store {store}"
         return
-    try:
-        for words in object_users.commands(user, None if there is None else _found(user)):
-            if not check:
-                object_stores.send(store, words)
-            done.append(_shown(user, words))
-        if not check and user["record"]:
-            # Include the id of the users' pool, so that recreating the pool invalidates the record.
-            made_objects.keep(client, KIND, f"{store}/{name}", f"{user['record']}-{there}")
-    except (CephError, HostError) as error:
-        yield f"user {name} of object store {store}: {error}"
+    found = None if there is None else _found(user)
+    record = made_objects.Record(client, KIND, f"{store}/{name}", there or 0, check=check)
+    if user["record"]:
+        differing = object_users.differences(user, found) if found and not user["take_over"] else []
+        record.claim(exists=found is not None, differences=differing)
+    for words in object_users.commands(user, found):
+        if not check:
+            object_stores.send(store, words)
+        done.append(_shown(user, words))
+    if user["record"]:
+        record.write(user["record"])
 
 
 def _removed(
@@ -200,8 +218,8 @@ def _removed(
     name, store = user["name"], user["store"]
     try:
         if f"{store}.rgw.meta" in pools and _found(user) is not None:
-            if buckets := object_stores.ask(store, ("bucket", "list", f"--uid={name}")):
-                left = f"buckets: {pool_removal.some([str(one) for one in buckets])}"
+            if buckets := _buckets(store, name):
+                left = f"buckets: {pool_removal.some(buckets)}"
                 yield f"user {name} of object store {store}: it {pool_removal.NOT_EMPTY}: {left}"
                 return
             words = ("user", "rm", f"--uid={name}")
@@ -212,6 +230,14 @@ def _removed(
             made_objects.forget(client, KIND, f"{store}/{name}")
     except (CephError, HostError) as error:
         yield f"user {name} of object store {store}: {error}"
+
+
+def _buckets(store: str, name: str) -> list[str]:
+    """List the first few buckets of a user. Older Ceph releases ignore the limit and list all."""
+    asked = ("bucket", "list", f"--max-entries={pool_removal.NAMED + 1}", f"--uid={name}")
+    answer = object_stores.ask(store, asked)
+    listed = answer.get("buckets", answer) if isinstance(answer, dict) else answer
+    return [str(one) for one in listed]
 
 
 def _found(user: Mapping[str, Any]) -> Mapping[str, Any] | None:

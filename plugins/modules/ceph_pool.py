@@ -102,7 +102,7 @@ options:
         description:
           - The object for which the pool is made, such as C(CephBlockPool=replicapool). It is noted
             in the pool's I(application).
-          - A pool that somebody else has made gets no note.
+          - A pool that somebody else has made gets the note only if it ends with C(=taken).
         type: str
         default: ""
       parameters:
@@ -155,6 +155,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     cluster,
     commands,
     crush_text,
+    made_objects,
     pool_emptying,
     pool_removal,
     pool_setup,
@@ -239,8 +240,10 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
     done: list[str] = []
     with cluster.connected(module.params) as client:
         found, rules = observe(client)
+        owned = any(pool["owner"] for pool in wanted)
+        begun = client.command("config-key dump", key=made_objects.NEW_POOL) if owned else ()
         due = {
-            pool["name"]: list(pool_setup.commands(pool, found.get(pool["name"]), rules))
+            pool["name"]: list(pool_setup.commands(pool, found.get(pool["name"]), rules, begun))
             for pool in wanted
         }
         failures = list(_ruled(client, due, done, check=module.check_mode))

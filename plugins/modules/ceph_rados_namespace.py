@@ -122,10 +122,12 @@ class Namespaces:
                 raise HostError("there is no such pool")
             self._run("create", pool, name)
             return
-        if name not in _names(pool):
+        key, exists = f"{pool}/{name}", name in _names(pool)
+        record = made_objects.Record(self._client, KIND, key, self._pools[pool], check=self._check)
+        record.claim(exists=exists)
+        if not exists:
             self._run("create", pool, name)
-        if not self._check:
-            made_objects.keep(self._client, KIND, f"{pool}/{name}", str(self._pools[pool]))
+        record.write()
 
     def empty(self, pool: str, name: str) -> None:
         """Start deleting the RBD images in a RADOS namespace."""

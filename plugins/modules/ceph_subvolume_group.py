@@ -47,6 +47,16 @@ options:
         description: A text that the cluster stores for the group. Later runs compare it.
         type: str
         default: ""
+      take_over:
+        description:
+          - Whether to change a group that somebody else created. Otherwise it is refused if its
+            settings differ. This is checked only if I(record) is given.
+        type: bool
+        default: false
+      ours:
+        description: Whether the group counts as created here even if it exists, as C(csi) does.
+        type: bool
+        default: false
   removed:
     description: Groups that are deleted. One that has subvolumes stays, and the module fails.
     type: list
@@ -61,6 +71,10 @@ options:
         description: The name of its filesystem.
         type: str
         required: true
+      hint:
+        description: A text that is added to the message if the group has subvolumes.
+        type: str
+        default: ""
 attributes:
   diff_mode:
     description: It shows the commands.
@@ -120,8 +134,14 @@ _GROUP: dict[str, dict[str, Any]] = {
     },
     "pinned": {"type": "str", "default": "1"},
     "record": {"type": "str", "default": "", "no_log": False},
+    "take_over": {"type": "bool", "default": False},
+    "ours": {"type": "bool", "default": False},
 }
-_REMOVED = {name: _GROUP[name] for name in ("name", "filesystem")}
+_REMOVED = {
+    "name": _GROUP["name"],
+    "filesystem": _GROUP["filesystem"],
+    "hint": {"type": "str", "default": ""},
+}
 
 
 def observe(client: CephClient, group: Mapping[str, Any]) -> Mapping[str, Any] | None:
@@ -171,16 +191,23 @@ def _kept(
     try:
         # In check mode the filesystem may not be there yet.
         found = None if check else observe(client, group)
-        for command in subvolume_groups.commands(group, subvolume_groups.limit(found)):
+        name, parent = f"{group['filesystem']}/{group['name']}", ids.get(group["filesystem"], 0)
+        record = made_objects.Record(client, KIND, name, parent, check=check)
+        if group["record"] and not group["ours"]:
+            differing = list(subvolume_groups.differences(group, found)) if found else []
+            record.claim(
+                exists=found is not None, differences=[] if group["take_over"] else differing
+            )
+        create = not record.taken or subvolume_groups.changes_pool(group, found or {})
+        for command in subvolume_groups.commands(
+            group, subvolume_groups.limit(found), create=create
+        ):
             if not check:
                 client.command(command.prefix, target="mgr", **command.arguments)
             done.append(command.shown)
-        if group["record"] and not check:
-            name = f"{group['filesystem']}/{group['name']}"
-            # Include the filesystem id, so that recreating the filesystem invalidates the record.
-            text = f"{group['record']}-{ids[group['filesystem']]}"
-            made_objects.keep(client, KIND, name, text)
-    except CephError as error:
+        if group["record"]:
+            record.write(group["record"])
+    except (CephError, made_objects.ForeignError) as error:
         yield f"group {group['name']} of filesystem {group['filesystem']}: {error}"
 
 
@@ -199,7 +226,7 @@ def _removed(
         if filesystem in filesystems and observe(client, group) is not None:
             if held := client.command("fs subvolume ls", target="mgr", **place):
                 names = pool_removal.some([str(one["name"]) for one in held])
-                why = f"it {pool_removal.NOT_EMPTY}: subvolumes: {names}"
+                why = f"it {pool_removal.NOT_EMPTY}: subvolumes: {names}{group['hint']}"
                 yield f"group {name} of filesystem {filesystem}: {why}"
                 return
             removal = commands.Command("fs subvolumegroup rm", place)

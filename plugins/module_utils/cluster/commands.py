@@ -28,8 +28,10 @@ def result(done: Sequence[str]) -> dict[str, Any]:
     return {"changed": bool(done), "commands": list(done), "diff": {"before": "", "after": after}}
 
 
-def checked(module: AnsibleModule, done: Sequence[str], failures: Sequence[str]) -> dict[str, Any]:
+def checked(
+    module: AnsibleModule, done: Sequence[str], failures: Sequence[str], **details: object
+) -> dict[str, Any]:
     """Return the module's result for the commands in `done`. Fail if there are `failures`."""
     if failures:
-        module.fail_json(msg="; ".join(failures), **result(done))
+        module.fail_json(msg="; ".join(failures), **result(done), **details)
     return result(done)

@@ -9,13 +9,67 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
+
     from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
         CephClient,
     )
 
 PREFIX = "ceph-orchestrator/made/"
+NEW_POOL = f"{PREFIX}NewPool/"
+"""While a pool is being created, this prefix and its name form the key of its owner tag."""
+TAKEN = "taken-"
+"""The prefix of a record if somebody else created the resource."""
+NEW = "new"
+"""A record has this word in place of the settings' hash until the creation is complete."""
+
+
+class ForeignError(HostError):
+    """A resource that somebody else created differs from its manifest."""
+
+
+class Record:
+    """The record of one resource inside a pool or a filesystem, whose id is `parent`.
+
+    The record ends with that id, so recreating the pool or filesystem invalidates it.
+    """
+
+    def __init__(
+        self, client: CephClient, kind: str, name: str, parent: int, *, check: bool
+    ) -> None:
+        self._place, self._parent, self._check = (client, kind, name), str(parent), check
+        self.taken = False
+
+    def claim(self, *, exists: bool, differences: Sequence[str] = ()) -> None:
+        """Find out who created the resource. Call this before changing anything.
+
+        A missing resource is recorded at once, so that an interrupted creation counts as ours.
+        Raise ForeignError if the resource exists without a record and there are `differences`.
+        """
+        if not exists:
+            self.write(NEW)
+            return
+        client, kind, name = self._place
+        text = str(config_keys.get(client, f"{PREFIX}{kind}/{name}") or "").strip('"')
+        known = text.rpartition("-")[2] == self._parent
+        if differences and not known:
+            raise ForeignError(
+                "it exists already and was not created here, and the manifest would change it "
+                f"({', '.join(differences)}). Make the manifest agree, or add the annotation "
+                "`ceph-orchestrator/take-over: yes-change-its-settings`"
+            )
+        self.taken = not known or text.startswith(TAKEN)
+
+    def write(self, settings: str = "") -> None:
+        """Store the record, except in check mode. `settings` is the hash of the settings."""
+        text = f"{settings}-{self._parent}" if settings else self._parent
+        if not self._check:
+            keep(*self._place, f"{TAKEN}{text}" if self.taken else text)
 
 
 def keep(client: CephClient, kind: str, name: str, record: str) -> None:

@@ -34,6 +34,23 @@ def commands(wanted: Mapping[str, Any], found: Mapping[str, Any] | None) -> Iter
     yield from _quota(uid, wanted, (found or {}).get("user_quota") or {})
 
 
+def differences(wanted: Mapping[str, Any], found: Mapping[str, Any]) -> list[str]:
+    """Describe what `commands` would change in an existing user. The texts contain no keys."""
+    plain = _plain(wanted).items()
+    told = [
+        f"{name} {value} instead of {_now(found, name)}"
+        for name, value in plain
+        if _now(found, name) != value
+    ]
+    told += [" ".join(filter(None, words)) for words in _caps("", wanted["caps"], found)]
+    quota = found.get("user_quota") or {}
+    for name in ("max_size", "max_objects"):
+        present = max(-1, quota.get(name, -1)) if quota.get("enabled") else -1
+        if present != max(-1, wanted[name]):
+            told.append(f"quota {name} {wanted[name]} instead of {present}")
+    return told
+
+
 def _plain(wanted: Mapping[str, Any]) -> dict[str, str]:
     return {
         "display-name": wanted["display_name"] or wanted["name"],

@@ -9,6 +9,9 @@ import json
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.made_objects import (
+    NEW_POOL,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
 
 if TYPE_CHECKING:
@@ -35,6 +38,8 @@ def commands(
     if found:
         sure = {"yes_i_really_really_mean_it": True}
         yield Command("osd pool delete", {"pool": name, "pool2": name, **sure})
+        if not found.get("owner"):  # its creation may never have been finished
+            yield Command("config-key rm", {"key": f"{NEW_POOL}{name}"})
     yield Command("osd erasure-code-profile rm", {"name": f"{name}_ecprofile"})
     if name not in {*used, OWN_RULE}:
         yield Command("osd crush rule rm", {"name": name})

@@ -9,6 +9,9 @@ from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_value
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.commands import Command
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.made_objects import (
+    NEW_POOL,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.pools import OWNER
 
 if TYPE_CHECKING:
@@ -34,21 +37,43 @@ TEXT_RULE = "crush rule"
 """A pseudo-command: add a rule with `crush_text`. The mons get all commands but this and `INIT`."""
 
 
-def commands(wanted: Pool, found: Pool | None, rules: Collection[str]) -> Iterator[Command]:
+def commands(
+    wanted: Pool, found: Pool | None, rules: Collection[str], begun: Collection[str] = ()
+) -> Iterator[Command]:
     """List the commands that change the pool from `found` to `wanted`, in order.
 
     If an earlier run stopped in the middle, `found` may be incomplete. `rules` has the names of all
-    CRUSH rules that exist.
+    CRUSH rules that exist. `begun` has the config keys of the creations that are not finished.
     """
+    key = f"{NEW_POOL}{wanted['name']}"
+    new = found is None or (key in begun and _is_as_created(found))
     if found is None:
-        yield from _creation(wanted, rules)
+        *preparation, creation = _creation(wanted, rules)
+        yield from preparation
+        if wanted["owner"]:
+            yield Command("config-key set", {"key": key, "val": wanted["owner"]})
+        yield creation
+    if new and (found["erasure_coded"] if found else wanted["data_chunks"]):
+        yield _set(wanted["name"], "allow_ec_overwrites", "true")
     yield from _size(wanted, found)
     yield from _rule(wanted, found, rules)
     set_before = {} if found else _at_creation(wanted["parameters"])
     yield from _parameters(wanted, found or {"parameters": set_before})
     yield from _application(wanted, found or {})
     yield from _quotas(wanted, found or {})
-    yield from _owner(wanted, found)
+    yield from _owner(wanted, found or {}, new=new)
+    if key in begun or (new and wanted["owner"]):
+        yield Command("config-key rm", {"key": key})
+
+
+def _is_as_created(found: Pool) -> bool:
+    """Return whether the pool has the CRUSH rule or erasure code profile that we give a new pool.
+
+    If not, our creation failed, and somebody else has used the name since then.
+    """
+    if found["erasure_coded"]:
+        return bool(found["profile"] == f"{found['name']}_ecprofile")
+    return bool(found["rule"] == found["name"])
 
 
 def _creation(wanted: Pool, rules: Collection[str]) -> Iterator[Command]:
@@ -61,7 +86,6 @@ def _creation(wanted: Pool, rules: Collection[str]) -> Iterator[Command]:
         yield Command("osd erasure-code-profile set", values)
         kind = {"pool_type": "erasure", "erasure_code_profile": profile}
         yield Command("osd pool create", {"pool": name, **kind, **given, **sure})
-        yield _set(name, "allow_ec_overwrites", "true")
         return
     if name not in rules:
         yield _new_rule(name, wanted)
@@ -115,7 +139,11 @@ def _set(pool: str, name: str, value: str, **sure: bool) -> Command:
 
 
 def _size(wanted: Pool, found: Pool | None) -> Iterator[Command]:
-    if found and not wanted["data_chunks"] and found["size"] != wanted["size"]:
+    if (
+        found
+        and not (wanted["data_chunks"] or found["erasure_coded"])
+        and found["size"] != wanted["size"]
+    ):
         sure = {"yes_i_really_mean_it": True} if wanted["size"] == 1 else {}
         yield _set(wanted["name"], "size", str(wanted["size"]), **sure)
 
@@ -151,15 +179,18 @@ def _application(wanted: Pool, found: Pool) -> Iterator[Command]:
         yield Command("osd pool application enable", {"pool": pool, "app": application, **sure})
 
 
-def _owner(wanted: Pool, found: Pool | None) -> Iterator[Command]:
-    """Yield the command that records the owning resource in the pool's application metadata.
+def _owner(wanted: Pool, found: Pool, *, new: bool) -> Iterator[Command]:
+    """Yield the command that stores the owner tag in the pool's application metadata.
 
-    An existing pool without a recorded owner stays unmarked, because somebody else created it.
+    A pool that somebody else created only gets a tag that says it was taken over.
     """
-    known = wanted["owner"] if found is None else found.get("owner")
-    if known and (found is None or known != wanted["owner"]) and wanted["owner"]:
+    tag, present = wanted["owner"], found.get("owner")
+    taken = "taken" in tag.split("=")[2:]
+    if new and taken:  # planning could not read the record of the creation
+        tag = tag.removesuffix("=taken")
+    if tag and tag != present and (new or present or taken):
         place = {"pool": wanted["name"], "app": wanted["application"]}
-        yield Command("osd pool application set", {**place, "key": OWNER, "value": wanted["owner"]})
+        yield Command("osd pool application set", {**place, "key": OWNER, "value": tag})
 
 
 def _quotas(wanted: Pool, found: Pool) -> Iterator[Command]:

@@ -24,11 +24,27 @@ def limit(found: Mapping[str, Any] | None) -> int | None:
     return most if isinstance(most, int) else 0
 
 
-def commands(group: Mapping[str, Any], most: int | None) -> Iterator[Command]:
+def differences(group: Mapping[str, Any], found: Mapping[str, Any]) -> Iterator[str]:
+    """Describe how an existing group differs. Ceph does not report pinning, so that is left out."""
+    if group["size"] not in (0, limit(found)):
+        yield f"a quota of {group['size']} bytes instead of {limit(found) or 'none'}"
+    if changes_pool(group, found):
+        yield f"the pool {group['pool']} instead of {found.get('data_pool')}"
+
+
+def changes_pool(group: Mapping[str, Any], found: Mapping[str, Any]) -> bool:
+    """Return whether an existing group must get another data pool."""
+    return group["pool"] not in ("", found.get("data_pool"))
+
+
+def commands(
+    group: Mapping[str, Any], most: int | None, *, create: bool = True
+) -> Iterator[Command]:
     """List the commands that create or update the subvolume group, in order.
 
     `most` is the current quota in bytes: 0 for no limit, None if the group does not exist. As in
     Rook, `create` is sent even for an existing group. Ceph then only sets the group's attributes.
+    If `create` is false, that command is left out, so the attributes stay as they are.
     """
     place = {"vol_name": group["filesystem"], "group_name": group["name"]}
     size = {"size": group["size"]} if group["size"] else {}
@@ -38,6 +54,7 @@ def commands(group: Mapping[str, Any], most: int | None) -> Iterator[Command]:
             {**place, "new_size": str(group["size"]), "no_shrink": True},
         )
     pool = {"pool_layout": group["pool"]} if group["pool"] else {}
-    yield Command("fs subvolumegroup create", {**place, **size, **pool})
+    if create:
+        yield Command("fs subvolumegroup create", {**place, **size, **pool})
     pin = {"pin_type": group["pinning"], "pin_setting": group["pinned"]}
     yield Command("fs subvolumegroup pin", {**place, **pin})

@@ -2,7 +2,8 @@
 - name: Read the keys of the users
   ceph_orchestrator.ceph.ceph_credentials_info:
     fsid: "{{ ceph_fsid | default('') }}"
-    object_users: "{{ object_users_shown }}"
+    # A user of somebody else that was not taken over gets no Secret.
+    object_users: "{{ object_users_shown | reject('in', _object_users_made.foreign | default([])) | list }}"
     lenient: true
   register: _object_users_keys
   delegate_to: "{{ ceph_admin_host | default((groups['mons'] | default([inventory_hostname]))[0]) }}"

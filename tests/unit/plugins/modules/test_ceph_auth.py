@@ -272,3 +272,18 @@ def test_an_older_ceph_gets_no_types(run, ceph, held) -> None:
     run(ceph_auth, users=[{**CSI, "key_type": "aes", "renewed": True}], ciphers=["aes"])
     made = {"entity": "client.csi-rbd-node", "caps": ["mon", "allow r"]}
     assert writes(ceph) == [("auth get-or-create", made)]
+
+
+def test_a_user_is_noted_before_it_is_created(run, ceph) -> None:
+    there = ClusterWithRecord(ceph)
+    ceph.answers["auth get-or-create"] = CephError(errno.ETIMEDOUT, "no answer")
+    run(ceph_auth, users=[{"entity": "client.new", "caps": WANTED, "noted": True}])
+    assert there.note["clients"] == ["client.new"]
+
+
+def test_a_takeover_is_recorded_without_the_key(run, ceph) -> None:
+    ceph.answers["auth get"] = known({"client.old": WANTED})
+    run(ceph_auth, users=[{"entity": "client.old", "caps": WANTED, "taken_over": True}])
+    ((_, given),) = ceph.changes()
+    assert given["key"] == "ceph-orchestrator/made/CephClient/client.old"
+    assert given["inbuf"].startswith(b'"taken-sha256:')

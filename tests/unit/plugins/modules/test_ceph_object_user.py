@@ -36,7 +36,8 @@ def sent(ceph, there, monkeypatch) -> list[str]:
     def run(argv, _seconds):
         words = " ".join(argv[1:-3])
         if words.startswith("bucket list"):
-            return json.dumps(there[words.partition("=")[2]].get("buckets", []))
+            assert "--max-entries=6" in words
+            return json.dumps(there[words.rpartition("=")[2]].get("buckets", []))
         if words.startswith("user info --uid="):
             name = words.partition("=")[2]
             if name not in there:
@@ -73,7 +74,8 @@ def test_a_user_as_described_is_left_alone(run, there, sent):
     assert sent == []
 
 
-def test_only_what_differs_is_changed(run, there, sent):
+def test_only_what_differs_is_changed(run, ceph, there, sent):
+    ceph.answers["config-key get"] = "4d-3"
     there["alice"] = {**FOUND, "user_quota": {"enabled": True, "max_size": 5, "max_objects": -1}}
     run(ceph_object_user, users=[{**ALICE, "max_buckets": 5, "caps": {"usage": "read"}}])
     assert sent == [
@@ -124,3 +126,20 @@ def test_a_user_with_buckets_stays_and_they_are_named(run, there, sent):
 def test_a_user_who_is_gone_needs_no_command(run, sent, store):
     assert run(ceph_object_user, removed=[{"name": "alice", "store": store}])["changed"] is False
     assert sent == []
+
+
+def test_a_user_of_others_is_changed_only_with_consent(run, ceph, there, sent):
+    there["alice"] = FOUND
+    result = run(ceph_object_user, users=[ALICE])
+    assert "caps rm --caps=users=*" in result["msg"]
+    assert (sent, result["foreign"]) == ([], [{"name": "alice", "store": "objects"}])
+    run(ceph_object_user, users=[{**ALICE, "take_over": True}])
+    assert (len(sent), ceph.changes()[-1][1]["inbuf"]) == (1, b'"taken-5e-3"')
+
+
+def test_an_interrupted_creation_is_ours(run, ceph, there):
+    run(ceph_object_user, users=[{**ALICE, "name": "bad"}])
+    assert ceph.changes()[-1][1]["inbuf"] == b'"new-3"'
+    there["alice"], ceph.answers["config-key get"] = FOUND, "new-3"
+    run(ceph_object_user, users=[ALICE])
+    assert ceph.changes()[-1][1]["inbuf"] == b'"5e-3"'

@@ -16,7 +16,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_pool
 from tests.unit.plugins.module_utils.cluster.test_cluster_view import ANSWERS, REPLICATED
 
 IMAGES = {"name": "images", "size": 3, "application": "rbd"}
-READS = ("osd crush rule dump",)
+READS = ("osd crush rule dump", "config-key dump")
 
 
 @pytest.fixture(autouse=True)
@@ -137,7 +137,7 @@ def test_a_new_pool_is_noted_as_ours_and_an_existing_one_never(run, ceph):
     note = {"owner": "CephBlockPool=new"}
     run(ceph_pool, pools=[{**IMAGES, **note, "name": "new"}])
     place = {"pool": "new", "app": "rbd", "key": "ceph-orchestrator", "value": note["owner"]}
-    assert sent(ceph)[-1] == ("osd pool application set", place)
+    assert sent(ceph)[-2] == ("osd pool application set", place)
     ceph.answers["osd dump"]["pools"] = [{**REPLICATED, "application_metadata": {"rbd": {}}}]
     assert run(ceph_pool, pools=[{**IMAGES, **note}])["changed"] is False
 
@@ -159,3 +159,23 @@ def test_statistics_are_turned_on(run, ceph):
     run(ceph_pool, pools=[{**IMAGES, "statistics": True}])
     option = {"who": "mgr", "name": "mgr/prometheus/rbd_stats_pools", "value": "images"}
     assert sent(ceph)[-1] == ("config set", option)
+
+
+def test_a_creation_is_recorded_first_and_finished_by_the_next_run(run, ceph):
+    key, owner = "ceph-orchestrator/made/NewPool/new", "CephBlockPool=new"
+    new = {**IMAGES, "name": "new", "data_chunks": 2, "coding_chunks": 1, "owner": owner}
+    run(ceph_pool, pools=[new])
+    _, record, creation, *rest = sent(ceph)
+    assert record == ("config-key set", {"key": key, "val": owner})
+    assert (creation[0], rest[-1]) == ("osd pool create", ("config-key rm", {"key": key}))
+    bare = {"pool_name": "new", "type": 3, "erasure_code_profile": "new_ecprofile"}
+    ceph.answers["osd dump"] = {"pools": [{**REPLICATED, **bare, "application_metadata": {}}]}
+    ceph.answers["config-key dump"] = {key: owner}
+    before = len(sent(ceph))
+    run(ceph_pool, pools=[new])
+    assert sent(ceph)[before:] == rest
+
+
+def test_a_pool_of_others_is_only_ever_noted_as_taken_over(run, ceph):
+    assert not run(ceph_pool, pools=[{**IMAGES, "owner": "CephBlockPool=images"}])["changed"]
+    assert run(ceph_pool, pools=[{**IMAGES, "owner": "CephBlockPool=images=taken"}])["changed"]

@@ -92,3 +92,9 @@ def test_images_are_deleted_first_if_that_is_wanted(run, rbd, monkeypatch):
     for check, expected in ((True, []), (False, ["images/team-a"])):
         run(ceph_rados_namespace, check=check, removed=gone)
         assert begun == expected
+
+
+def test_a_namespace_of_others_is_noted_as_taken_over(run, rbd, kept):
+    rbd.names = ["team-a"]
+    run(ceph_rados_namespace, namespaces=[TEAM])
+    assert kept == {"images/team-a": "taken-7"}

@@ -35,7 +35,7 @@ def test_a_new_group_is_made_and_spread(run, ceph, kept):
         ("fs subvolumegroup create", {**PLACE, "size": 5, "pool_layout": "files-wide"}),
         ("fs subvolumegroup pin", {**PLACE, "pin_type": "distributed", "pin_setting": "1"}),
     ]
-    assert kept == ["r-3"]
+    assert kept == ["new-3", "r-3"]
 
 
 @pytest.mark.parametrize(
@@ -50,11 +50,11 @@ def test_a_quota_that_differs_is_set_and_never_below_the_data(run, ceph, present
     assert (resize in sent(ceph)) is resized
 
 
-def test_a_group_that_ceph_refuses_is_named_and_not_noted(run, ceph, kept):
+def test_a_group_that_ceph_refuses_is_named_and_not_noted_as_complete(run, ceph, kept):
     ceph.answers["fs subvolumegroup create"] = CephError(errno.EINVAL, "no such pool")
     result = run(ceph_subvolume_group, groups=[{**TEAM, "record": "r"}])
     assert result["msg"] == "group team-a of filesystem files: no such pool"
-    assert kept == []
+    assert kept == ["new-3"]
 
 
 def test_check_mode_changes_nothing(run, ceph, kept):
@@ -83,3 +83,12 @@ def test_a_group_with_subvolumes_stays_and_they_are_named(run, ceph):
 def test_a_group_that_is_gone_needs_no_command(run, ceph, filesystem):
     result = run(ceph_subvolume_group, removed=[{**TEAM, "filesystem": filesystem}])
     assert result["changed"] is False
+
+
+def test_a_group_of_others_is_taken_over_only_if_it_agrees(run, ceph, kept):
+    ceph.answers[INFO] = {"bytes_quota": 5}
+    result = run(ceph_subvolume_group, groups=[{**TEAM, "size": 7, "record": "r"}])
+    assert "a quota of 7 bytes instead of 5" in result["msg"]
+    assert (sent(ceph), kept) == ([], [])
+    run(ceph_subvolume_group, groups=[{**TEAM, "size": 5, "record": "r"}])
+    assert ([one for one, _ in sent(ceph)], kept) == (["fs subvolumegroup pin"], ["taken-r-3"])
