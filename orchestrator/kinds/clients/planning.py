@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from orchestrator.kinds import takeover
 from orchestrator.kinds.clients import access, keyrings, rules, secrets
 from orchestrator.kinds.clients.keyrings import Files
 from orchestrator.kinds.clients.spec import ClientSpec
@@ -36,6 +37,7 @@ class _Client:
     files: Files = NO_FILES
     secrets: tuple[dict[str, Any], ...] = ()
     notices: tuple[Reason, ...] = ()
+    blocked: tuple[Reason, ...] = ()
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
@@ -55,10 +57,19 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         hosts={host: {"clients_keyrings": entries} for host, entries in files.items()},
         blocked=(
             *(_refused(client, refused[client.key]) for client in clients if refused[client.key]),
-            *(reason for one in found for reason in one.files.blocked),
+            *(reason for one in found for reason in (*one.blocked, *one.files.blocked)),
         ),
         notices=tuple(reason for one in found for reason in one.notices),
     )
+
+
+def is_managed(user: AuthEntity, cluster: Cluster) -> bool:
+    """Whether we created the user or took it over.
+
+    The record of a takeover has the key's digest, so it does not cover a later user of that name.
+    """
+    record = takeover.record(f"{access.KIND}/{user.entity}", cluster)
+    return user.entity in cluster.owned.clients or record == f"{takeover.TAKEN}{user.key_digest}"
 
 
 def _variables(due: list[_Client]) -> dict[str, Any]:
@@ -89,9 +100,13 @@ def _refused(client: Child[ClientSpec], why: str) -> Reason:
 def _planned(client: Child[ClientSpec], users: Mapping[str, AuthEntity], facts: Facts) -> _Client:
     entity, spec = access.entity(client), client.spec
     found = users.get(entity)
-    ours = facts.cluster is not None and entity in facts.cluster.owned.clients
-    own = tuple(_changes(spec, entity, found, ours=ours))
-    entry = {"entity": entity, "caps": dict(spec.caps)}
+    own = tuple(_changes(spec, entity, found))
+    entry: dict[str, Any] = {"entity": entity, "caps": dict(spec.caps)}
+    if found and facts.cluster and not is_managed(found, facts.cluster):
+        if own and not takeover.is_allowed(client):
+            return _Client(entry=entry, changes=(), blocked=takeover.refusal(f"user {entity}", own))
+        own = (takeover.change(f"user {entity}"), *own)
+        entry["taken_over"] = True
     if key_type := spec.security.cephx.key_type:
         entry["key_type"] = key_type
     notices = tuple(_left_out(spec, entity))
@@ -105,9 +120,7 @@ def _planned(client: Child[ClientSpec], users: Mapping[str, AuthEntity], facts: 
     return _Client(entry=entry, changes=(*own, *files.changes), files=files, notices=notices)
 
 
-def _changes(
-    spec: ClientSpec, entity: str, found: AuthEntity | None, *, ours: bool
-) -> Iterator[Change]:
+def _changes(spec: ClientSpec, entity: str, found: AuthEntity | None) -> Iterator[Change]:
     if found is None:
         caps = ", ".join(f"{service} {cap}" for service, cap in sorted(spec.caps.items()))
         yield Change(action=Action.CREATE, subject=f"user {entity}", reason=f"caps: {caps}")
@@ -119,8 +132,7 @@ def _changes(
         if spec.caps.get(service, "") != found.caps.get(service, "")
     ]
     if differing:
-        taken = "" if ours else "; somebody else made this user, and now the manifest keeps it"
-        reason = f"{', '.join(differing)}; its key stays{taken}"
+        reason = f"{', '.join(differing)}; its key stays"
         yield Change(action=Action.SET, subject=f"caps of user {entity}", reason=reason)
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from orchestrator.kinds import takeover
 from orchestrator.kinds.clients import access, planning, rules
 from orchestrator.kinds.clients.spec import ClientSpec
 from orchestrator.model.facts import Facts
@@ -22,7 +23,9 @@ def plan(child: Child[ClientSpec], facts: Facts) -> ObjectPlan:
     if facts.cluster is None or not facts.cluster.auth:
         return ObjectPlan(blocked=(planning.UNKNOWN,))
     keyrings = dict(_keyrings(entity, facts))
-    there = any(one.entity == entity for one in facts.cluster.auth)
+    there = next((one for one in facts.cluster.auth if one.entity == entity), None)
+    if facts.in_kubernetes and there and not planning.is_managed(there, facts.cluster):
+        return takeover.left_alone(facts.cluster, planning.UNKNOWN)
     if not there and not keyrings:
         return ObjectPlan()
     return ObjectPlan(

@@ -2,8 +2,10 @@
 
 from collections.abc import Iterator
 
+from orchestrator.kinds import takeover
 from orchestrator.kinds.filesystems import groups
 from orchestrator.kinds.filesystems.group_spec import GroupSpec
+from orchestrator.kinds.pools.removal import FORCED
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
@@ -22,12 +24,13 @@ def plan(child: Child[GroupSpec], facts: Facts) -> ObjectPlan:
     if groups.key_of(child) not in groups.made(cluster):
         return ObjectPlan()
     name, filesystem = groups.name_of(child), child.spec.filesystem_name
+    hint = f" ({FORCED} has no effect on groups)" if child.annotations.get(FORCED) == "true" else ""
     change = Change(
         action=Action.REMOVE,
         subject=f"group {name} of filesystem {filesystem}",
-        reason="it goes with its quota; a group with subvolumes stays",
+        reason=f"it goes with its quota; a group with subvolumes stays{hint}",
     )
-    entry = {"name": name, "filesystem": filesystem}
+    entry = {"name": name, "filesystem": filesystem, **({"hint": hint} if hint else {})}
     return ObjectPlan(
         changes=(change,), roles={"subvolume_groups": {"subvolume_groups_removed": [entry]}}
     )
@@ -43,4 +46,5 @@ def made(facts: Facts) -> Iterator[Child[GroupSpec]]:
     for name in groups.made(facts.cluster) if facts.cluster else ():
         filesystem, _, group = name.removeprefix(f"{groups.KIND}/").partition("/")
         key = ObjectKey(groups.KIND, facts.namespace, group)
-        yield Child(key=key, spec=GroupSpec(filesystem_name=filesystem))
+        if not takeover.was_taken(name, facts.cluster):
+            yield Child(key=key, spec=GroupSpec(filesystem_name=filesystem))

@@ -7,6 +7,7 @@ with these records we can gather facts without a mgr.
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from orchestrator.kinds import takeover
 from orchestrator.kinds.filesystems import planning
 from orchestrator.kinds.filesystems.group_spec import GroupSpec
 from orchestrator.model import client_profiles, quantities, wording
@@ -17,6 +18,8 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.planning.options.records import record
 
 KIND = "CephFilesystemSubVolumeGroup"
+CSI = "csi"
+"""The group that is created together with each filesystem."""
 SPREAD = (("distributed", 1),)
 """Without `pinning`, Rook spreads the directories evenly over the active MDS."""
 UNKNOWN = Reason(
@@ -41,7 +44,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     ]
     return ObjectPlan(
         changes=tuple(_change(child, known) for child in due),
-        roles={"subvolume_groups": {"subvolume_groups_wanted": [entry(one) for one in due]}}
+        roles={"subvolume_groups": {"subvolume_groups_wanted": [_order(one, facts) for one in due]}}
         if due
         else {},
         blocked=tuple(_waits(child, wanted) for child in waiting),
@@ -62,7 +65,7 @@ def made(cluster: Cluster) -> dict[str, str]:
         kind, _, name = key.partition("/")
         known, _, filesystem = text.rpartition("-")
         if kind == KIND and filesystem == ids.get(name.partition("/")[0]):
-            found[key] = known
+            found[key] = known.removeprefix(takeover.TAKEN)
     return found
 
 
@@ -94,12 +97,17 @@ def reported(child: Child[GroupSpec], facts: Facts) -> Mapping[str, Any]:
 
 
 def _change(child: Child[GroupSpec], made_before: Mapping[str, str]) -> Change:
-    known, size = key_of(child) in made_before, _size(child.spec)
+    known, size = made_before.get(key_of(child), takeover.NEW) != takeover.NEW, _size(child.spec)
     limit = f"at most {wording.size(size)}" if size else "no limit"
+    outlook = (
+        ""
+        if key_of(child) in made_before or name_of(child) == CSI
+        else f"; {takeover.outlook(child)}"
+    )
     return Change(
         action=Action.UPDATE if known else Action.CREATE,
         subject=f"group {name_of(child)} of filesystem {child.spec.filesystem_name}",
-        reason=f"{'its description changed' if known else 'for subvolumes'}; {limit}",
+        reason=f"{'its description changed' if known else 'for subvolumes'}; {limit}{outlook}",
     )
 
 
@@ -128,6 +136,14 @@ def _left_out(child: Child[GroupSpec]) -> Iterator[Reason]:
 
 def _size(spec: GroupSpec) -> int:
     return quantities.whole(str(spec.quota)) if spec.quota is not None else 0
+
+
+def _order(child: Child[GroupSpec], facts: Facts) -> dict[str, Any]:
+    """The group's entry, with the options that say what happens if the group exists already."""
+    ours = name_of(child) == CSI and not planning.is_of_others(
+        child.spec.filesystem_name, facts.cluster
+    )
+    return {**entry(child), **takeover.option(child), **({"ours": True} if ours else {})}
 
 
 def entry(child: Child[GroupSpec]) -> dict[str, Any]:

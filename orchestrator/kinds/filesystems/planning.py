@@ -6,14 +6,15 @@ One run creates the pools, then the MDS daemons, and then the filesystem itself.
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from orchestrator.kinds import takeover
 from orchestrator.kinds.filesystems.mds import Daemons, Work
 from orchestrator.kinds.filesystems.mds_pods import PodDaemons
-from orchestrator.kinds.filesystems.pool_names import Renamed
+from orchestrator.kinds.filesystems.pool_names import Renamed, reordered
 from orchestrator.kinds.filesystems.spec import FilesystemSpec, NamedPool
 from orchestrator.kinds.pools import owners
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
-from orchestrator.model.facts import Facts, Filesystem
+from orchestrator.model.facts import Cluster, Facts, Filesystem
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
@@ -33,7 +34,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     if facts.cluster is not None and facts.cluster.filesystems is None:
         return ObjectPlan(blocked=(UNKNOWN,))
     found = [_Judged(child, wanted, facts) for child in children]
-    due = [one for one in found if one.found or not one.held]
+    due = [one for one in found if one.is_ours or not one.held]
     return ObjectPlan(
         changes=(
             *(change for one in due for change in one.stored.changes),
@@ -54,6 +55,23 @@ def usable(wanted: Objects, facts: Facts) -> frozenset[str]:
     found = (_Judged(child, wanted, facts) for child in wanted.of(KIND) if not child.deleting)
     new = (one.name for one in found if not one.held)
     return frozenset((*(one.name for one in there), *new))
+
+
+def is_managed(found: Filesystem, cluster: Cluster) -> bool:
+    """Whether we created the filesystem or took it over, as its metadata pool or a record shows."""
+    tagged = {pool.name for pool in owners.managed(KIND, found.name, cluster)}
+    record = takeover.record(f"{KIND}/{found.name}", cluster)
+    return found.metadata_pool in tagged or record == f"{takeover.TAKEN}{found.id}"
+
+
+def is_of_others(name: str, cluster: Cluster | None) -> bool:
+    """Whether the filesystem `name` exists, and somebody else created its metadata pool."""
+    if cluster is None:
+        return False
+    own = {pool.name for pool in owners.pools_of(KIND, name, cluster)}
+    return any(
+        one.name == name and one.metadata_pool not in own for one in cluster.filesystems or ()
+    )
 
 
 def _mds(
@@ -81,11 +99,13 @@ class _Judged:
 
     def __init__(self, child: Child[FilesystemSpec], wanted: Objects, facts: Facts) -> None:
         self.name, self.spec = child.key.name, child.spec
-        self.pools = wanted_pools(self.name, self.spec)
+        self.pools = wanted_pools(self.name, self.spec, take_over=takeover.is_allowed(child))
         there = facts.cluster.filesystems or () if facts.cluster else ()
         self.found = next((one for one in there if one.name == self.name), None)
-        self.renamed = Renamed(self.name, self.pools, self.found)
-        self.stored = pools.of(self.renamed.made(self.pools), facts.cluster)
+        self.is_ours = bool(self.found and facts.cluster and is_managed(self.found, facts.cluster))
+        self.renamed = Renamed(self.name, self.pools, self.found, facts.cluster)
+        self.stored = self._pool_plan(facts.cluster)
+        self._refused = () if takeover.is_allowed(child) else self._refusal()
         self.mds = _mds(child, wanted, facts, self.found)
         self.in_pods = facts.in_kubernetes
         self.work = tuple(self.mds.work())
@@ -93,6 +113,23 @@ class _Judged:
         self.surplus = () if self.held else tuple(self.mds.surplus())
         self.settings = tuple(self.mds.differing())
         self.differences = () if self.held else tuple(self._differences())
+
+    def _pool_plan(self, cluster: Cluster | None) -> ObjectPlan:
+        moved = reordered(self.pools[1:], self.found, cluster) if self.found and cluster else ()
+        if moved:
+            return ObjectPlan(blocked=self.renamed.blocked or moved)
+        return pools.of(self.renamed.made(self.pools), cluster)
+
+    def _refusal(self) -> tuple[Reason, ...]:
+        """Why a filesystem that somebody else created is not taken over.
+
+        `standbys_wanted` may differ: it only controls a health warning, and no field sets it.
+        """
+        if self.found is None or self.is_ours:
+            return ()
+        changed = self._changed(self.found, "max_mds", "standby_replay")
+        kept = _kept(self.name, self.pools, self.found)
+        return takeover.refusal(f"filesystem {self.name}", changed, kept)
 
     @property
     def _is_served(self) -> bool:
@@ -117,6 +154,7 @@ class _Judged:
         return tuple(self._blocked())
 
     def _blocked(self) -> Iterator[Reason]:
+        yield from self._refused
         yield from self.renamed.blocked
         active = self.spec.metadata_server.active_count
         placed = len(self.mds.wanted) - self.mds.lacking
@@ -145,22 +183,28 @@ class _Judged:
         yield from (one.change for one in self.surplus)
 
     def _differences(self) -> Iterator[Change]:
-        subject, found, entry = f"filesystem {self.name}", self.found, self.entry
+        subject, found = f"filesystem {self.name}", self.found
         if found is None:
             reason = f"on the pools {', '.join(pool.name for pool in self.pools)}"
             yield Change(action=Action.CREATE, subject=subject, reason=reason)
             return
+        if not self.is_ours:
+            yield takeover.change(subject)
+        yield from self._changed(found, "max_mds", "standby_replay", "standbys_wanted")
+        if not self._is_served:
+            reason = f"{len(found.active)} of {self.entry['max_mds']} MDS are active"
+            yield Change(action=Action.START, subject=subject, reason=reason)
+
+    def _changed(self, found: Filesystem, *settings: str) -> Iterator[Change]:
+        subject, entry = f"filesystem {self.name}", self.entry
         for pool in entry["data_pools"]:
             if pool not in found.data_pools:
                 reason = "it is one of its dataPools"
                 yield Change(action=Action.SET, subject=f"pool {pool} of {subject}", reason=reason)
-        for name in ("max_mds", "standby_replay", "standbys_wanted"):
+        for name in settings:
             if entry[name] != getattr(found, name):
                 reason = f"{entry[name]} instead of {getattr(found, name)}"
                 yield Change(action=Action.SET, subject=f"{name} of {subject}", reason=reason)
-        if not self._is_served:
-            reason = f"{len(found.active)} of {entry['max_mds']} MDS are active"
-            yield Change(action=Action.START, subject=subject, reason=reason)
 
     @property
     def entry(self) -> dict[str, Any]:
@@ -174,6 +218,7 @@ class _Judged:
             "max_mds": server.active_count,
             "standby_replay": server.active_standby,
             "standbys_wanted": server.active_count if server.active_standby else 0,
+            **({"taken_over": True} if self.found and not self.is_ours else {}),
         }
 
     @property
@@ -208,7 +253,7 @@ def _kept(name: str, wanted: list[WantedPool], found: Filesystem | None) -> Iter
         yield Reason(code="FilesystemDiffers", message=text)
 
 
-def wanted_pools(name: str, spec: FilesystemSpec) -> list[WantedPool]:
+def wanted_pools(name: str, spec: FilesystemSpec, *, take_over: bool = False) -> list[WantedPool]:
     """The pool for metadata, and the pools for data.
 
     The list is empty if the manifest describes no pools. Then the filesystem must exist already.
@@ -225,7 +270,7 @@ def wanted_pools(name: str, spec: FilesystemSpec) -> list[WantedPool]:
     stays = spec.preserve_filesystem_on_delete or spec.preserve_pools_on_delete
     note = owners.note(KIND, name, stays=stays)
     return [
-        WantedPool(name=full, application=APPLICATION, spec=pool, owner=note)
+        WantedPool(name=full, application=APPLICATION, spec=pool, owner=note, take_over=take_over)
         for full, pool in named
     ]
 

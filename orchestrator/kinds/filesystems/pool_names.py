@@ -4,10 +4,13 @@ Without this check, the new name would create an empty pool, and the data would 
 pool.
 """
 
+import re
 from collections.abc import Sequence
 
-from orchestrator.kinds.pools.planning import WantedPool
-from orchestrator.model.facts import Filesystem
+from orchestrator.kinds.filesystems.spec import NamedPool
+from orchestrator.kinds.pools import owners
+from orchestrator.kinds.pools.planning import WantedPool, differences
+from orchestrator.model.facts import Cluster, Filesystem
 from orchestrator.model.plan import Reason
 
 
@@ -20,11 +23,20 @@ class Renamed:
     If there are both, the user has perhaps only renamed a pool.
     """
 
-    def __init__(self, name: str, wanted: Sequence[WantedPool], found: Filesystem | None) -> None:
+    def __init__(
+        self,
+        name: str,
+        wanted: Sequence[WantedPool],
+        found: Filesystem | None,
+        cluster: Cluster | None,
+    ) -> None:
         self._name = name
         names = [pool.name for pool in wanted]
         there = found.data_pools if found else ()
-        own = [pool for pool in there if pool.startswith(f"{name}-")]
+        tagged = (
+            {one.name for one in owners.managed("CephFilesystem", name, cluster)} if cluster else ()
+        )
+        own = [pool for pool in there if pool in tagged or pool.startswith(f"{name}-")]
         self.left = [pool for pool in own if pool not in names]
         self.new = [pool for pool in names[1:] if pool not in there] if found and self.left else []
         other_metadata = bool(found and names and found.metadata_pool != names[0])
@@ -46,3 +58,34 @@ class Renamed:
             "both in dataPools"
         )
         return (Reason(code="FilesystemPoolRenamed", message=text),)
+
+
+def reordered(
+    wanted: Sequence[WantedPool], found: Filesystem, cluster: Cluster
+) -> tuple[Reason, ...]:
+    """The reason to block data pools without a name that seem to have changed places in the list.
+
+    An entry has moved if it does not describe its own pool, but describes another pool that has
+    lost its matching entry.
+    """
+    numbered = re.compile(rf"{re.escape(found.name)}-data\d+")
+    there = [
+        one
+        for one in cluster.pools or ()
+        if one.name in found.data_pools and numbered.fullmatch(one.name)
+    ]
+    fitting = {
+        one.name: {pool.name for pool in there if not any(differences(one, pool, cluster))}
+        for one in wanted
+    }
+    named = {one.name for one in wanted if isinstance(one.spec, NamedPool) and one.spec.name}
+    settled = named | {name for name, pools in fitting.items() if name in pools}
+    for name, pools in fitting.items():
+        if name not in settled and pools - settled:
+            text = (
+                f"filesystem {found.name}: the entry of dataPools for {name} describes the pool "
+                f"{min(pools - settled)}. A pool without a name is known by its position. Restore "
+                "the order, or give each entry the name of the pool that it means"
+            )
+            return (Reason(code="FilesystemPoolsReordered", message=text),)
+    return ()

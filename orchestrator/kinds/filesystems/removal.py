@@ -3,15 +3,16 @@
 The plan removes the filesystem, its pools, and its MDS daemons with their users and options.
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 from typing import Any
 
+from orchestrator.kinds import takeover
 from orchestrator.kinds.filesystems import mds, planning
 from orchestrator.kinds.filesystems.spec import FilesystemSpec, MetadataServer, NamedPool
 from orchestrator.kinds.pools import owners
 from orchestrator.kinds.pools.removal import lost
 from orchestrator.kinds.pools.spec import Replicated
-from orchestrator.model.facts import Cluster, DaemonType, Facts, Filesystem, Pool
+from orchestrator.model.facts import Cluster, DaemonType, Facts, Filesystem
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan
@@ -34,7 +35,9 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
     asked = spec.preserve_filesystem_on_delete or spec.preserve_pools_on_delete
     stays = asked or not spec.data_pools
     data = () if stays else tuple(_data(child, facts, cluster))
-    there = any(one.name == name for one in cluster.filesystems)
+    there = next((one for one in cluster.filesystems if one.name == name), None)
+    if facts.in_kubernetes and there and not planning.is_managed(there, cluster):
+        return takeover.left_alone(cluster, planning.UNKNOWN)
     entry: dict[str, Any] = {
         "name": name if data or there else "",
         "preserve": stays,
@@ -67,7 +70,7 @@ def made(facts: Facts) -> Iterator[Child[FilesystemSpec]]:
     """Yield a CephFilesystem for each filesystem that we created, based on pool owner tags."""
     for name in owners.names(planning.KIND, facts.cluster) if facts.cluster else ():
         own = owners.pools_of(planning.KIND, name, facts.cluster) if facts.cluster else ()
-        if _is_of_others(name, own, facts.cluster):
+        if planning.is_of_others(name, facts.cluster):
             continue
         copies = Replicated(size=1)
         pools = tuple(NamedPool(name=pool.name, replicated=copies) for pool in own)
@@ -83,18 +86,12 @@ def made(facts: Facts) -> Iterator[Child[FilesystemSpec]]:
             yield child
 
 
-def _is_of_others(name: str, own: Collection[Pool], cluster: Cluster | None) -> bool:
-    """Whether somebody else created the filesystem `name`, and we only added data pools to it."""
-    found = cluster.filesystems or () if cluster else ()
-    names = {pool.name for pool in own}
-    return any(one.name == name and one.metadata_pool not in names for one in found)
-
-
 def _data(child: Child[FilesystemSpec], facts: Facts, cluster: Cluster) -> Iterator[str]:
-    """Yield `filesystem <name>` and `pool <name>` for everything that must still be removed.
+    """The filesystem, if it still exists, and the pools that are deleted with it.
 
-    A pool is skipped if another filesystem or application uses it. On hosts, a pool is also skipped
-    if we did not create it.
+    Only its own pools are deleted, and only if nothing else uses them. A pool that was taken over
+    stays on hosts. In Kubernetes it must be empty or part of the filesystem, because the check for
+    subvolumes covers no other pool.
     """
     name, spec = child.key.name, child.spec
     own = next((one for one in cluster.filesystems or () if one.name == name), None)
@@ -102,10 +99,14 @@ def _data(child: Child[FilesystemSpec], facts: Facts, cluster: Cluster) -> Itera
         yield f"{_FILESYSTEM}{name}"
     others = {pool for one in cluster.filesystems or () if one != own for pool in _pools(one)}
     named = {*(one.name for one in planning.wanted_pools(name, spec)), *_pools(own)}
-    if not facts.in_kubernetes:
-        named &= {one.name for one in owners.pools_of(planning.KIND, name, cluster)}
-    for pool in cluster.pools or ():
-        if pool.name in named - others and pool.applications == (planning.APPLICATION,):
+    owned = owners.managed if facts.in_kubernetes else owners.pools_of
+    for pool in owned(planning.KIND, name, cluster):
+        safe = pool.name in _pools(own) or owners.is_disposable(pool, cluster)
+        if (
+            safe
+            and pool.name in named - others
+            and set(pool.applications) <= {planning.APPLICATION}
+        ):
             yield f"{_POOL}{pool.name}"
 
 

@@ -61,6 +61,8 @@ def made(facts: Facts) -> Iterator[Child[ObjectStoreSpec]]:
         return
     pool = PoolSpec(replicated=Replicated(size=1))
     for name in owners.names(planning.KIND, facts.cluster):
+        if any(map(owners.was_taken, owners.managed(planning.KIND, name, facts.cluster))):
+            continue
         stay = owners.stay(owners.pools_of(planning.KIND, name, facts.cluster))
         spec = ObjectStoreSpec(metadata_pool=pool, data_pool=pool, preserve_pools_on_delete=stay)
         child = Child(key=ObjectKey(planning.KIND, facts.namespace, name), spec=spec)

@@ -1,9 +1,11 @@
 """Plans the work for CephObjectStores: first the pools, then realm and zone, then the gateways."""
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
+from orchestrator.kinds import takeover
 from orchestrator.kinds.object_stores import unbuilt
 from orchestrator.kinds.object_stores.gateways import Gateways, present
 from orchestrator.kinds.object_stores.pod_gateways import PodGateways
@@ -77,8 +79,13 @@ def _has_root(facts: Facts) -> bool:
 
     If it exists, the plan does not change it, because other stores may use it.
     """
-    there = (facts.cluster.pools or ()) if facts.cluster else ()
-    return any(pool.name == ROOT and APPLICATION in pool.applications for pool in there)
+    cluster = facts.cluster
+    return cluster is not None and any(
+        pool.name == ROOT
+        and APPLICATION in pool.applications
+        and not owners.unfinished(pool, cluster)
+        for pool in cluster.pools or ()
+    )
 
 
 class _Store:
@@ -97,7 +104,10 @@ class _Store:
         root: bool,
     ) -> None:
         self.name, self.spec, self._facts = child.key.name, child.spec, facts
-        self.wanted_pools = list(_pools(self.name, self.spec, root=root))
+        self.wanted_pools = [
+            replace(pool, take_over=takeover.is_allowed(child))
+            for pool in _pools(self.name, self.spec, root=root)
+        ]
         self.stored = pools.of(self.wanted_pools, facts.cluster)
         self._pods = facts.in_kubernetes
         self.gateways: Gateways | PodGateways = (

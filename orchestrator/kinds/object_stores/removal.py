@@ -3,10 +3,12 @@
 The plan removes the store's gateways, its realm and zone, and its pools.
 """
 
+from orchestrator.kinds import takeover
 from orchestrator.kinds.object_stores import host_removal, planning
 from orchestrator.kinds.object_stores.pod_gateways import RGW, daemon_id
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.unbuilt import shares_pools
+from orchestrator.kinds.pools import owners
 from orchestrator.kinds.pools.planning import UNKNOWN
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.objects import Child
@@ -24,7 +26,11 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
         return ObjectPlan(blocked=(UNKNOWN,))
     if not facts.in_kubernetes:
         return host_removal.plan(child, facts, cluster)
-    pools = [] if spec.preserve_pools_on_delete else planning.described(store, spec)
+    described = planning.described(store, spec)
+    there = any(pool.name in described for pool in cluster.pools)
+    if there and not owners.managed(planning.KIND, store, cluster):
+        return takeover.left_alone(cluster, UNKNOWN)
+    pools = [] if spec.preserve_pools_on_delete else _deletable(store, described, cluster)
     if not _left(store, pools, cluster):
         return ObjectPlan()
     if spec.zone.name or shares_pools(spec):
@@ -43,6 +49,21 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
         ],
     }
     return ObjectPlan(changes=(change,), roles={planning.ROLE: {"object_stores_removed": [entry]}})
+
+
+def _deletable(store: str, described: list[str], cluster: Cluster) -> list[str]:
+    """The `described` pools to delete. Missing pools count, as their CRUSH rule may remain.
+
+    Pools of others stay. Without the pool that lists the buckets, nothing shows whether the store
+    is empty. A pool that was taken over then stays too, unless it has no objects.
+    """
+    there = {pool.name for pool in cluster.pools or ()}
+    own = {
+        pool.name
+        for pool in owners.managed(planning.KIND, store, cluster)
+        if f"{store}.rgw.meta" in there or owners.is_disposable(pool, cluster)
+    }
+    return [name for name in described if name in own or name not in there]
 
 
 def _elsewhere(store: str) -> Reason:

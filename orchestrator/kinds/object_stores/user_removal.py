@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from orchestrator.kinds import takeover
 from orchestrator.kinds.object_stores import users
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.model.facts import Facts
@@ -41,4 +42,5 @@ def made(facts: Facts) -> Iterator[Child[ObjectStoreUserSpec]]:
     for name in users.made(facts.cluster) if facts.cluster else ():
         store, _, user = name.removeprefix(f"{users.KIND}/").partition("/")
         key = ObjectKey(users.KIND, facts.namespace, user)
-        yield Child(key=key, spec=ObjectStoreUserSpec(store=store))
+        if not takeover.was_taken(name, facts.cluster):
+            yield Child(key=key, spec=ObjectStoreUserSpec(store=store))

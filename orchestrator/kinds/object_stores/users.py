@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from orchestrator.kinds import takeover
 from orchestrator.kinds.object_stores import planning, secrets
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
@@ -18,6 +19,8 @@ ANY_NAMESPACE = "*"
 MOST_BUCKETS = 1000
 """How many buckets a user may have by default, in Ceph and in Rook."""
 NO_LIMIT = -1
+CAP_NAMES = {"bucket": "buckets", "userInfoWithoutKeys": "user-info-without-keys"}
+"""Ceph's names for the fields of `capabilities` that Ceph would refuse as they are."""
 UNKNOWN = Reason(
     code="ObjectUsersUnknown",
     message="Ceph did not tell which users of object stores there are, so none is made or changed",
@@ -59,7 +62,11 @@ def _variables(
     entries = [entry for _, one in work for entry in one.entries]
     shown = [{"name": user.key.name, "store": user.spec.store} for user, one in work if one.entries]
     return {
-        **({"object_users_wanted": [entry(one) for one in due]} if due else {}),
+        **(
+            {"object_users_wanted": [entry(one) | takeover.option(one) for one in due]}
+            if due
+            else {}
+        ),
         **({"object_users_secrets": entries, "object_users_shown": shown} if entries else {}),
     }
 
@@ -75,7 +82,7 @@ def made(cluster: Cluster) -> dict[str, str]:
         kind, _, user = name.partition("/")
         known, _, pool = text.rpartition("-")
         if kind == KIND and pool == str(pools.get(f"{user.partition('/')[0]}.rgw.meta")):
-            found[name] = known
+            found[name] = known.removeprefix(takeover.TAKEN)
     return found
 
 
@@ -84,11 +91,13 @@ def name_of(child: Child[ObjectStoreUserSpec]) -> str:
 
 
 def _change(child: Child[ObjectStoreUserSpec], made_before: Mapping[str, str]) -> Change:
-    known = name_of(child) in made_before
+    known = made_before.get(name_of(child), takeover.NEW) != takeover.NEW
     return Change(
         action=Action.UPDATE if known else Action.CREATE,
         subject=f"user {child.key.name} of object store {child.spec.store}",
-        reason="its description changed" if known else "it was not made by this manifest yet",
+        reason="its description changed"
+        if known
+        else f"it was not made by this manifest yet; {takeover.outlook(child)}",
     )
 
 
@@ -134,7 +143,7 @@ def entry(child: Child[ObjectStoreUserSpec]) -> dict[str, Any]:
         "name": child.key.name,
         "store": spec.store,
         "display_name": spec.display_name or child.key.name,
-        "caps": caps,
+        "caps": {CAP_NAMES.get(name, name): right for name, right in caps.items()},
         "operations": ", ".join(
             one
             for one in ("read", "write", "delete")

@@ -4,15 +4,15 @@ For each change, the plan says why it is needed and how much data moves.
 """
 
 from collections.abc import Iterator, Mapping
+from itertools import count
 
-from orchestrator.kinds.pools import crush_steps, owners
+from orchestrator.kinds import takeover
+from orchestrator.kinds.pools import crush_steps, owners, placement_groups
 from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model import quantities, wording
 from orchestrator.model.facts import Cluster, CrushRule, Pool
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.planning.options import option_values
-
-MOVES_DATA = ("pg_num", "pgp_num", "crush_rule")
 
 
 def of(
@@ -24,7 +24,7 @@ def of(
         return
     for what, reason in (
         *_size(spec, found),
-        *_rule(name, spec, found, cluster),
+        *_rule(spec, found, cluster),
         *_parameters(spec, found),
         *_application(application, found),
         *_limits(spec, found),
@@ -32,11 +32,16 @@ def of(
         yield Change(action=Action.SET, subject=f"{what} of {subject}", reason=reason)
 
 
-def noted(name: str, owner: str, found: Pool) -> Iterator[Change]:
-    """Yield a change if the pool's owner tag has an outdated preserve-on-delete flag."""
-    if owners.differs(owner, found):
+def noted(owner: str, found: Pool, cluster: Cluster) -> Iterator[Change]:
+    """The change that gives an existing pool the owner tag `owner`, if one is needed."""
+    subject, present = f"pool {found.name}", owners.tag(found, cluster)
+    if owners.unfinished(found, cluster):
+        yield Change(action=Action.UPDATE, subject=subject, reason="its creation is not finished")
+    elif owner and not present:
+        yield takeover.change(subject)
+    elif owner != present:
         reason = "the manifest says something else about what stays after a deletion"
-        yield Change(action=Action.SET, subject=f"our note about pool {name}", reason=reason)
+        yield Change(action=Action.SET, subject=f"our note about {subject}", reason=reason)
 
 
 def _described(spec: PoolSpec) -> str:
@@ -69,22 +74,26 @@ def _size(spec: PoolSpec, found: Pool) -> Iterator[tuple[str, str]]:
     yield "size", f"{wanted} copies instead of {found.size}; about {effect}"
 
 
-def _rule(
-    name: str, spec: PoolSpec, found: Pool, cluster: Cluster | None
-) -> Iterator[tuple[str, str]]:
-    wanted = rule_name(name, spec)
-    if not spec.enable_crush_updates or found.erasure_coded or found.rule == wanted:
-        return
-    if _follows(spec, _rule_of(found, cluster)):
-        return
-    data = wording.size(found.size * found.stored)
-    yield "CRUSH rule", f"{wanted} instead of {found.rule}; up to {data} move"
+def _rule(spec: PoolSpec, found: Pool, cluster: Cluster | None) -> Iterator[tuple[str, str]]:
+    if cluster and (wanted := next_rule(spec, found, cluster)):
+        data = wording.size(found.size * found.stored)
+        yield "CRUSH rule", f"{wanted} instead of {found.rule}; up to {data} move"
 
 
-def rule_name(name: str, spec: PoolSpec) -> str:
-    """The name of the new CRUSH rule that an existing pool gets. Rook uses the same name."""
-    parts = (name, spec.failure_domain, spec.device_class, crush_steps.mark(spec))
-    return "_".join(part for part in parts if part)
+def next_rule(spec: PoolSpec, found: Pool, cluster: Cluster) -> str:
+    """The name of the CRUSH rule to which an existing pool moves. Empty if it keeps its rule.
+
+    The name is Rook's. A number is added if a different rule has that name, as after a change of
+    `crushRoot`.
+    """
+    can_move = spec.enable_crush_updates and not (found.erasure_coded or spec.is_erasure_coded)
+    if not can_move or _follows(spec, _rule_of(found, cluster)):
+        return ""
+    parts = (found.name, spec.failure_domain, spec.device_class, crush_steps.mark(spec))
+    usual = "_".join(part for part in parts if part)
+    others = {rule.name for rule in cluster.crush_rules if not _follows(spec, rule)}
+    names = (f"{usual}_{number}" if number > 1 else usual for number in count(1))
+    return next(name for name in names if name not in others)
 
 
 def _rule_of(pool: Pool, cluster: Cluster | None) -> CrushRule | None:
@@ -120,12 +129,19 @@ def _parameters(spec: PoolSpec, found: Pool) -> Iterator[tuple[str, str]]:
     for name, value in sorted(parameters(spec).items()):
         current = found.parameters.get(name, "0")
         if not option_values.same(current, value):
-            moved = "; data moves" if name in MOVES_DATA else ""
+            moved = _moved(found, name, value)
             yield name, f"{value} instead of {found.parameters.get(name) or 'nothing'}{moved}"
 
 
+def _moved(found: Pool, parameter: str, value: str) -> str:
+    if parameter in {"pg_num", "pgp_num"}:
+        return f"; about {wording.size(placement_groups.moved(found, parameter, value))} move"
+    everything = wording.size(found.size * found.stored)
+    return f"; up to {everything} move" if parameter == "crush_rule" else ""
+
+
 def _application(application: str, found: Pool) -> Iterator[tuple[str, str]]:
-    if application not in found.applications:
+    if application and application not in found.applications:
         others = f" beside {', '.join(found.applications)}" if found.applications else ""
         yield "application", f"{application}{others}"
 

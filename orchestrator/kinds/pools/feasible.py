@@ -9,24 +9,17 @@ from itertools import chain
 
 from orchestrator.kinds.pools.spec import PoolSpec, Replicated
 from orchestrator.model import wording
-from orchestrator.model.facts import Cluster, Osd, Pool
+from orchestrator.model.facts import Cluster, Osd
 from orchestrator.model.plan import Reason
 
 OSD, HOST, ROOT = "osd", "host", "root"
-FIRST_PGS = 32
-"""How many placement groups a new pool has by Ceph's default. Ceph may change the number later."""
-MOST_PGS = 250
-"""How many placement groups an OSD may have by Ceph's default (`mon_max_pg_per_osd`)."""
-
 
 Reasons = tuple[Reason, ...]
 
 
-def judged(
-    name: str, spec: PoolSpec, found: Pool | None, cluster: Cluster
-) -> tuple[Reasons, Reasons]:
+def judged(name: str, spec: PoolSpec, cluster: Cluster) -> tuple[Reasons, Reasons]:
     """Return two tuples of reasons: why the pool cannot work, and why it would be undersized."""
-    never, late = zip(*(_judged(name, part, found, cluster) for part in _parts(spec)), strict=True)
+    never, late = zip(*(_judged(name, part, cluster) for part in _parts(spec)), strict=True)
     return tuple(dict.fromkeys(chain(*never))), tuple(dict.fromkeys(chain(*late)))
 
 
@@ -45,9 +38,7 @@ def _parts(spec: PoolSpec) -> Iterator[PoolSpec]:
             yield spec.model_copy(update=part)
 
 
-def _judged(
-    name: str, spec: PoolSpec, found: Pool | None, cluster: Cluster
-) -> tuple[Reasons, Reasons]:
+def _judged(name: str, spec: PoolSpec, cluster: Cluster) -> tuple[Reasons, Reasons]:
     if not cluster.crush_hosts:
         return (), ()  # Ceph did not report where its OSDs are
     domains = _domains(spec, cluster)
@@ -62,14 +53,13 @@ def _judged(
             "narrower failureDomain"
         )
         return (Reason(code="PoolImpossible", message=text),), ()
-    crowded = () if found else tuple(_crowded(name, wanted, cluster))
     if len(domains) < wanted:
         text = (
             f"pool {name} lacks copies until there are {wanted} failure domains of the type "
             f"{spec.failure_domain}; there are {there}"
         )
-        return crowded, (Reason(code="PoolUndersized", message=text),)
-    return crowded, ()
+        return (), (Reason(code="PoolUndersized", message=text),)
+    return (), ()
 
 
 def _places(spec: PoolSpec) -> tuple[int, int]:
@@ -107,18 +97,3 @@ def _domain(osd: Osd, level: str, cluster: Cluster) -> str:
     if level == OSD:
         return str(osd.id)
     return osd.host if level == HOST else cluster.crush_hosts[osd.host].get(level, "")
-
-
-def _crowded(name: str, size: int, cluster: Cluster) -> Iterator[Reason]:
-    """Why Ceph would refuse a new pool: its OSDs would have too many placement groups."""
-    osds = sum(1 for osd in cluster.osds if osd.in_)
-    limit = next(
-        (int(one.value) for one in cluster.config if one.name == "mon_max_pg_per_osd"), MOST_PGS
-    )
-    there = sum(pool.pg_num * pool.size for pool in cluster.pools or ())
-    if osds and (there + FIRST_PGS * size) / osds > limit:
-        text = (
-            f"with pool {name} each of the {osds} OSDs would have more than {limit} placement "
-            "groups, which Ceph refuses. Add disks, or delete pools that nobody uses"
-        )
-        yield Reason(code="TooManyPlacementGroups", message=text)

@@ -7,6 +7,7 @@ facts without `rbd`, which must read a pool to list its namespaces.
 from collections.abc import Iterator
 from dataclasses import replace
 
+from orchestrator.kinds import takeover
 from orchestrator.kinds.pools import planning
 from orchestrator.kinds.pools.namespace_spec import NamespaceSpec
 from orchestrator.kinds.pools.removal import is_forced
@@ -60,7 +61,7 @@ def removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
     if cluster is None or None in (cluster.made, cluster.pools):
         return ObjectPlan(blocked=(UNKNOWN,))
     pool, name = place = place_of(child)
-    if not _is_named(child) or place not in _there(cluster):
+    if not _is_named(child) or place not in _there(cluster, unfinished=True):
         return ObjectPlan()
     subject, reason = _subject(pool, name), "one with images stays"
     emptied = {"emptied": True} if is_forced(child, facts) else {}
@@ -82,9 +83,10 @@ def called(child: Child[NamespaceSpec]) -> str:
 
 def made(facts: Facts) -> Iterator[Child[NamespaceSpec]]:
     """Yield a CephBlockPoolRadosNamespace for each RADOS namespace that we created."""
-    for pool, name in sorted(_there(facts.cluster)) if facts.cluster else ():
+    for pool, name in sorted(_there(facts.cluster, unfinished=True)) if facts.cluster else ():
         key = ObjectKey(KIND, facts.namespace, name)
-        yield Child(key=key, spec=NamespaceSpec(block_pool_name=pool))
+        if not takeover.was_taken(f"{KIND}/{pool}/{name}", facts.cluster):
+            yield Child(key=key, spec=NamespaceSpec(block_pool_name=pool))
 
 
 def profile(child: Child[NamespaceSpec]) -> ClientProfile:
@@ -99,18 +101,24 @@ def _is_named(child: Child[NamespaceSpec]) -> bool:
     return child.spec.name != client_profiles.IMPLICIT
 
 
-def _there(cluster: Cluster) -> frozenset[tuple[str, str]]:
-    """The RADOS namespaces that we created, each as (pool, name).
+def _there(cluster: Cluster, *, unfinished: bool = False) -> frozenset[tuple[str, str]]:
+    """The RADOS namespaces that we created or took over, each as (pool, name).
 
+    With `unfinished`, those whose creation was interrupted are included.
     Namespaces of a deleted pool are left out, because they were deleted with it.
     """
     ids = {pool.name: str(pool.id) for pool in cluster.pools or ()}
+    prefixes = ("", f"{takeover.NEW}-") if unfinished else ("",)
     places = (
         (key.split("/", 2), text)
         for key, text in (cluster.made or {}).items()
         if key.startswith(f"{KIND}/")
     )
-    return frozenset((pool, name) for (_, pool, name), text in places if text == ids.get(pool))
+    return frozenset(
+        (pool, name)
+        for (_, pool, name), text in places
+        if text.removeprefix(takeover.TAKEN) in {f"{one}{ids.get(pool)}" for one in prefixes}
+    )
 
 
 def _blocked(child: Child[NamespaceSpec], wanted: Objects, facts: Facts) -> Iterator[Reason]:

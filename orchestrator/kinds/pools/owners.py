@@ -1,14 +1,15 @@
-"""Owner tags of pools. A tag names the resource for which we created the pool.
+"""Owner tags of pools. A tag names the resource that created the pool or took it over.
 
-The tag is stored in the pool's application metadata, so it is deleted with the pool. A pool without
-a tag may belong to somebody else, so the command line never offers to delete it.
+The tag is stored in the pool's application metadata, so it is deleted with the pool. A new pool has
+no such metadata yet. Until its creation is complete, the tag is in a record of the mons instead.
 """
 
 from collections.abc import Iterator
 
+from orchestrator.kinds import takeover
 from orchestrator.model.facts import Cluster, Pool
 
-_STAYS = "=stays"
+_STAYS, _TAKEN = "stays", "taken"
 
 
 def note(kind: str, name: str, *, stays: bool = False) -> str:
@@ -16,34 +17,78 @@ def note(kind: str, name: str, *, stays: bool = False) -> str:
 
     With `stays`, the tag also says to preserve the pool when its owner is deleted.
     """
-    return f"{kind}={name}{_STAYS if stays else ''}"
+    return f"{kind}={name}={_STAYS}" if stays else f"{kind}={name}"
+
+
+def unfinished(pool: Pool, cluster: Cluster) -> str:
+    """The owner tag of a pool whose creation was interrupted. Empty for all other pools.
+
+    The record may remain from a creation that failed. So it only counts for a pool with the CRUSH
+    rule or erasure code profile that we would have given it.
+    """
+    own = pool.profile == f"{pool.name}_ecprofile" if pool.erasure_coded else pool.rule == pool.name
+    return takeover.record(f"NewPool/{pool.name}", cluster) if own else ""
+
+
+def tag(pool: Pool, cluster: Cluster) -> str:
+    """The pool's owner tag, or "". A pool that was renamed by hand has left its CephBlockPool."""
+    found = pool.owner or unfinished(pool, cluster)
+    kind, name = _owner(found)
+    return "" if kind == "CephBlockPool" and name != pool.name else found
+
+
+def is_foreign(wanted: str, pool: Pool, cluster: Cluster) -> bool:
+    """Whether the pool does not belong to the resource in the tag `wanted`.
+
+    Ceph's own pools, such as `.mgr`, are never foreign: any resource may configure them.
+    """
+    return not pool.name.startswith(".") and _owner(tag(pool, cluster)) != _owner(wanted)
+
+
+def next_tag(wanted: str, pool: Pool, cluster: Cluster) -> str:
+    """The tag that an existing pool gets from the resource in `wanted`. Another owner's stays."""
+    found, taken = tag(pool, cluster), f"{wanted}={_TAKEN}"
+    if _owner(found) == _owner(wanted):
+        return taken if _has(found, _TAKEN) else wanted
+    return taken if not found and is_foreign(wanted, pool, cluster) else found
+
+
+def managed(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
+    """The pools that the resource with this `kind` and `name` created or took over."""
+    return tuple(one for one in cluster.pools or () if _owner(tag(one, cluster)) == (kind, name))
 
 
 def pools_of(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
     """The pools that we created for the resource with this `kind` and `name`."""
-    return tuple(pool for pool in cluster.pools or () if _read(pool)[:2] == (kind, name))
+    return tuple(pool for pool in managed(kind, name, cluster) if not was_taken(pool))
+
+
+def was_taken(pool: Pool) -> bool:
+    """Whether somebody else created the pool, and a resource took it over."""
+    return _has(pool.owner, _TAKEN)
+
+
+def is_disposable(pool: Pool, cluster: Cluster) -> bool:
+    """Whether a managed pool may be deleted unchecked: we created it, or it has no objects."""
+    filled = cluster.df.get("pools")
+    return not was_taken(pool) or (filled is not None and pool.name not in filled)
 
 
 def names(kind: str, cluster: Cluster) -> Iterator[str]:
-    """The names of the resources of `kind` that own at least one pool."""
-    found = (_read(pool) for pool in cluster.pools or ())
-    yield from dict.fromkeys(name for owner, name, _ in found if owner == kind)
+    """The names of the resources of `kind` for which we created at least one pool."""
+    found = (_owner(tag(pool, cluster)) for pool in cluster.pools or () if not was_taken(pool))
+    yield from dict.fromkeys(name for owner, name in found if owner == kind)
 
 
 def stay(pools: tuple[Pool, ...]) -> bool:
     """Whether `pools` must be preserved when the resource that owns them is deleted."""
-    return any(_read(pool)[2] for pool in pools)
+    return any(_has(pool.owner, _STAYS) for pool in pools)
 
 
-def _read(pool: Pool) -> tuple[str, str, bool]:
-    kind, _, name = pool.owner.removesuffix(_STAYS).partition("=")
-    return kind, name, pool.owner.endswith(_STAYS)
+def _owner(text: str) -> tuple[str, str]:
+    kind, _, rest = text.partition("=")
+    return kind, rest.partition("=")[0]
 
 
-def differs(wanted: str, found: Pool) -> bool:
-    """Whether the pool's owner tag differs from `wanted` only in the preserve-on-delete flag.
-
-    False if the pool has no tag or has another owner. We never change the tag in those cases.
-    """
-    same = found.owner and found.owner.removesuffix(_STAYS) == wanted.removesuffix(_STAYS)
-    return bool(same) and found.owner != wanted
+def _has(text: str, flag: str) -> bool:
+    return flag in text.split("=")[2:]

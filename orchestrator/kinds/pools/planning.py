@@ -3,10 +3,12 @@
 The plan refuses a pool that could never work, because Ceph itself does not check this.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
+from orchestrator.kinds import takeover
 from orchestrator.kinds.pools import changes, crush_steps, feasible, owners, statistics
+from orchestrator.kinds.pools.placement_groups import Budget
 from orchestrator.kinds.pools.spec import BlockPoolSpec, PoolSpec
 from orchestrator.model import quantities
 from orchestrator.model.facts import Cluster, Facts, Pool
@@ -41,6 +43,8 @@ class WantedPool:
     spec: PoolSpec
     owner: str = ""
     statistics: bool | None = None
+    take_over: bool = False
+    """Whether the settings of a pool that somebody else created may be changed."""
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
@@ -61,6 +65,7 @@ def _wanted(child: Child[BlockPoolSpec], cluster: Cluster | None) -> WantedPool:
         application=child.spec.application or own,
         spec=child.spec,
         owner=owners.note(KIND, name),
+        take_over=takeover.is_allowed(child),
         statistics=statistics.wanted(name, child.spec, cluster),
     )
 
@@ -76,46 +81,72 @@ def of(wanted: list[WantedPool], cluster: Cluster | None) -> ObjectPlan:
         return ObjectPlan(blocked=(NO_OSDS,))
     pools = {pool.name: pool for pool in (cluster.pools or () if cluster else ())}
     found = [_Judged(one, pools.get(one.name), cluster) for one in wanted]
+    if cluster:
+        budget = Budget(cluster)
+        for one in found:
+            name = one.wanted.name
+            one.blocked = one.blocked or budget.reserve(name, one.wanted.spec, pools.get(name))
     due = [one for one in found if one.changes and not one.blocked]
     return ObjectPlan(
         changes=tuple(change for one in due for change in one.changes),
-        roles={ROLE: {VARIABLE: [entry(one.wanted) for one in due]}} if due else {},
+        roles={ROLE: {VARIABLE: [entry(one.wanted, one.rule) for one in due]}} if due else {},
         blocked=tuple(reason for one in found for reason in one.blocked),
         notices=tuple(reason for one in found for reason in one.notices),
     )
 
 
 class _Judged:
-    """Compares a wanted pool with the pool of the same name in Ceph, if it exists."""
+    """Compares a wanted pool with the pool of this name in Ceph, if there is one."""
 
     def __init__(self, wanted: WantedPool, found: Pool | None, cluster: Cluster | None) -> None:
-        self.wanted = wanted
-        self.changes: tuple[Change, ...] = (
-            *changes.of(wanted.name, wanted.application, wanted.spec, found, cluster),
-            *(changes.noted(wanted.name, wanted.owner, found) if found else ()),
-            *(statistics.changes(wanted.name, wanted.statistics) if found else ()),
+        name, spec = wanted.name, wanted.spec
+        self.wanted, self.rule = wanted, ""
+        self.changes = tuple(changes.of(name, wanted.application, spec, found, cluster))
+        self.blocked, late = feasible.judged(name, spec, cluster) if cluster else ((), ())
+        self.notices = (*late, *changes.left_out(name, spec))
+        if found and cluster:
+            self._compare(found, cluster)
+
+    def _compare(self, found: Pool, cluster: Cluster) -> None:
+        """Judge an existing pool. A lack of OSDs blocks it only if its data would move."""
+        wanted, owner = self.wanted, owners.next_tag(self.wanted.owner, found, cluster)
+        self.wanted = replace(wanted, owner=owner)
+        self.rule = changes.next_rule(wanted.spec, found, cluster)
+        self.changes += (
+            *changes.noted(owner, found, cluster),
+            *statistics.changes(wanted.name, wanted.statistics),
         )
-        never, late = (
-            feasible.judged(wanted.name, wanted.spec, found, cluster) if cluster else ((), ())
-        )
-        self.blocked: tuple[Reason, ...] = () if found else never
-        self.notices: tuple[Reason, ...] = (
-            *late,
-            *(never if found else ()),
-            *changes.left_out(wanted.name, wanted.spec),
-            *(changes.kept(wanted.name, wanted.spec, found, cluster) if found and cluster else ()),
-        )
+        if not self.rule:
+            self.notices, self.blocked = (*self.blocked, *self.notices), ()
+        self.notices += tuple(changes.kept(wanted.name, wanted.spec, found, cluster))
+        if owners.is_foreign(wanted.owner, found, cluster) and not wanted.take_over:
+            differing = differences(wanted, found, cluster)
+            self.blocked += takeover.refusal(f"pool {wanted.name}", *differing)
 
 
-def entry(wanted: WantedPool) -> dict[str, Any]:
+def differences(
+    wanted: WantedPool, found: Pool, cluster: Cluster
+) -> tuple[list[Change], list[Reason]]:
+    """How `found` differs from `wanted`: what a run would change, and what it would leave.
+
+    A pool without an application agrees with any application.
+    """
+    application = wanted.application if found.applications else ""
+    changed = [
+        *changes.of(found.name, application, wanted.spec, found, cluster),
+        *statistics.changes(found.name, wanted.statistics),
+    ]
+    return changed, list(changes.kept(found.name, wanted.spec, found, cluster))
+
+
+def entry(wanted: WantedPool, rule: str = "") -> dict[str, Any]:
     """The pool as input for the Ansible module `ceph_pool`.
 
     Values that are the same as the module's defaults are left out.
+    `rule` names the CRUSH rule to which an existing pool moves.
     """
     spec, coded = wanted.spec, wanted.spec.erasure_coded
     unit = str(quantities.whole(coded.stripe_unit)) if coded.stripe_unit else ""
-    moves = spec.enable_crush_updates and not spec.is_erasure_coded
-    rule = changes.rule_name(wanted.name, spec) if moves else ""
     values = {
         "name": wanted.name,
         "size": spec.replicated.size,

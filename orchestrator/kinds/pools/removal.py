@@ -6,6 +6,7 @@ The plan removes the pool, its CRUSH rule and its erasure code profile.
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
+from orchestrator.kinds import takeover
 from orchestrator.kinds.pools import owners, planning
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.model import wording
@@ -35,6 +36,9 @@ def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
         return ObjectPlan(blocked=(planning.UNKNOWN,))
     if not _left(name, facts.cluster):
         return ObjectPlan()
+    there = any(pool.name == name for pool in facts.cluster.pools)
+    if facts.in_kubernetes and there and not owners.managed(planning.KIND, name, facts.cluster):
+        return takeover.left_alone(facts.cluster, planning.UNKNOWN)
     change = Change(
         action=Action.REMOVE, subject=f"pool {name}", reason=lost([name], facts.cluster)
     )

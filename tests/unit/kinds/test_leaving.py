@@ -30,11 +30,13 @@ def test_only_what_was_made_here_is_told_to_be_deletable():
     assert names(leaving.made(room(OURS, replace(IMAGES, id=2, name="theirs")))) == [
         "CephBlockPool/images"
     ]
-    assert names(leaving.made(served(made=MADE))) == ["CephFilesystemSubVolumeGroup/files/team-a"]
+    assert names(leaving.made(served(made=MADE, pools=()))) == [
+        "CephFilesystemSubVolumeGroup/files/team-a"
+    ]
 
 
 def test_an_object_of_the_manifest_gets_no_notice():
-    found = served(made=MADE)
+    found = served(made=MADE, pools=())
     assert leaving.with_notices(Plan(), wanted(group()), found).notices == ()
     (notice,) = leaving.with_notices(Plan(), wanted(), found).notices
     assert notice.code == "NotInManifest"
@@ -62,7 +64,7 @@ def test_the_plan_says_how_much_data_is_lost(size):
 
 
 def test_a_group_is_deleted_alone():
-    found = served(made=MADE)
+    found = served(made=MADE, pools=())
     plan = leaving.deletion([group()], wanted(FILES, group()), found, KNOWN)
     assert [one.subject for one in plan.changes] == ["group team-a of filesystem files"]
 

@@ -33,7 +33,9 @@ def judged(name, found, failures=()):
 
 
 def test_an_object_is_ready_although_another_one_failed():
-    pool = Pool(id=7, name="images", rule="images", applications=("rbd",))
+    pool = Pool(
+        id=7, name="images", rule="images", applications=("rbd",), owner="CephBlockPool=images"
+    )
     failures = failed("pool other: no such rule")
     ready = judged("images", room(pool), failures)
     assert (ready.phase, ready.fields["poolID"]) == (Phase.READY, 7)
@@ -91,7 +93,7 @@ def test_a_removed_pool_is_gone_and_one_with_images_is_named():
 
 
 def test_a_forced_deletion_deletes_the_images_too():
-    found = room(Pool(id=7, name="images", rule="images"))
+    found = room(Pool(id=7, name="images", rule="images", owner="CephBlockPool=images"))
     pods = {name: replace(host, pods=True) for name, host in found.hosts.items()}
     forced = replace(child("images"), annotations={"rook.io/force-deletion": "true"})
     for one, emptied in ((forced, ["images"]), (child("images"), [])):
@@ -116,7 +118,10 @@ def test_dependents_are_named_by_kind():
 
 def test_only_objects_that_need_it_are_planned_alone():
     names = [f"pool-{number}" for number in range(64)]
-    pools = [Pool(id=1, name=name, rule=name, applications=("rbd",)) for name in names]
+    pools = [
+        Pool(id=1, name=name, rule=name, applications=("rbd",), owner=f"CephBlockPool={name}")
+        for name in names
+    ]
     sizes = []
 
     def plan(wanted, found):

@@ -19,7 +19,7 @@ HOSTS, PATH = "ceph-orchestrator/keyring-hosts", "ceph-orchestrator/keyring-path
 PLACE = "/etc/ceph/ceph.client.glance.keyring"
 
 
-def room(*users, owned=(), **view):
+def room(*users, owned=("client.glance",), **view):
     """The healthy cluster with these users beside the admin."""
     found = facts.view(auth=(ADMIN, *users), owned=Owned(clients=owned), **view)
     return replace(facts.healthy(), cluster=found)
@@ -60,19 +60,12 @@ def test_a_user_as_described_needs_nothing():
     assert (plan.changes, plan.roles, plan.blocked, plan.notices) == ((), {}, (), ())
 
 
-@pytest.mark.parametrize(
-    ("owned", "taken"),
-    [
-        (("client.glance",), ""),
-        ((), "; somebody else made this user, and now the manifest keeps it"),
-    ],
-)
-def test_other_caps_are_named_with_the_old_ones_and_who_made_the_user(owned, taken):
+def test_other_caps_are_named_with_the_old_ones():
     others = replace(GLANCE, caps={"mon": "profile rbd", "osd": "allow r", "mgr": "allow r"})
-    assert lines(planned(room(others, owned=owned))) == [
+    assert lines(planned(room(others))) == [
         (
             "set caps of user client.glance: mgr nothing instead of allow r, osd profile rbd "
-            f"pool=images instead of allow r; its key stays{taken}"
+            "pool=images instead of allow r; its key stays"
         )
     ]
 

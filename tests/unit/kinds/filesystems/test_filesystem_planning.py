@@ -27,7 +27,7 @@ SPEC = {
     "metadataServer": {"activeCount": 1, "activeStandby": True},
 }
 POOLS = tuple(
-    Pool(id=number, name=name, rule=name, applications=("cephfs",))
+    Pool(id=number, name=name, rule=name, applications=("cephfs",), owner="CephFilesystem=files")
     for number, name in enumerate(("files-metadata", "files-data0"), 1)
 )
 FILES = Filesystem(

@@ -41,6 +41,7 @@ def test_a_group_is_made_in_the_same_run_as_its_filesystem():
         "pinning": "distributed",
         "pinned": "1",
         "record": entry["record"],
+        "ours": True,
     }
 
 

@@ -1,5 +1,7 @@
 """What goes with a deleted CephFilesystemSubVolumeGroup."""
 
+from dataclasses import replace
+
 from orchestrator.kinds.filesystems import group_removal
 from tests.unit.kinds.filesystems.test_filesystem_planning import room, served
 from tests.unit.kinds.filesystems.test_group_planning import group
@@ -22,3 +24,9 @@ def test_without_the_group_or_its_filesystem_nothing_is_left():
 def test_an_unknown_group_is_not_taken_for_gone():
     plan = group_removal.plan(group(), served(made=None))
     assert [one.code for one in plan.blocked] == ["SubVolumeGroupsUnknown"]
+
+
+def test_force_deletion_is_named_as_having_no_effect():
+    forced = replace(group(), annotations={"rook.io/force-deletion": "true"})
+    (change,) = group_removal.plan(forced, served(made=MADE)).changes
+    assert "rook.io/force-deletion has no effect" in change.reason

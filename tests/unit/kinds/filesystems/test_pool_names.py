@@ -16,7 +16,13 @@ from tests.unit.kinds.filesystems.test_filesystem_planning import (
 )
 
 COPIES = {"replicated": {"size": 3}}
-WIDE = Pool(id=3, name="files-wide", rule="files-wide", applications=("cephfs",))
+WIDE = Pool(
+    id=3,
+    name="files-wide",
+    rule="files-wide",
+    applications=("cephfs",),
+    owner="CephFilesystem=files",
+)
 TWO = replace(FILES, data_pools=("files-data0", "files-wide"))
 
 
@@ -50,3 +56,22 @@ def test_a_renamed_pool_for_metadata_is_not_made_and_told():
     plan = planned(served(*BOTH), metadataPool={"name": "meta", **COPIES})
     assert lines(plan) == []
     assert "FilesystemDiffers" in codes(plan.notices)
+
+
+def test_a_rename_is_found_with_preserved_pool_names():
+    there = (POOLS[0], replace(POOLS[1], name="fast"))
+    found = served(*BOTH, pools=there, filesystems=(replace(FILES, data_pools=("fast",)),))
+    plan = planned(found, preservePoolNames=True, dataPools=[{"name": "quick", **COPIES}])
+    assert (lines(plan), codes(plan.blocked)) == ([], ["FilesystemPoolRenamed"])
+
+
+def test_unnamed_pools_do_not_get_the_settings_of_each_other():
+    two = {"replicated": {"size": 2}}
+    there = (*POOLS, replace(POOLS[1], id=3, name="files-data1", size=2))
+    both = replace(FILES, data_pools=("files-data0", "files-data1"))
+    found = served(*BOTH, pools=there, filesystems=(both,))
+    for moved in ([two, COPIES], [two]):
+        plan = planned(found, dataPools=moved)
+        assert (lines(plan), codes(plan.blocked)) == ([], ["FilesystemPoolsReordered"])
+    for meant in ([two, two], [{"name": "data0", **two}, {"name": "data1", **COPIES}]):
+        assert planned(found, dataPools=meant).blocked == ()

@@ -6,6 +6,7 @@ from orchestrator.kinds.object_stores import host_removal, planning, removal
 from orchestrator.model.facts import AuthEntity
 from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, SMALLEST, child, room
 
+THEIRS = tuple(replace(one, owner="") for one in POOLS)
 OURS = tuple(replace(pool, owner="CephObjectStore=objects") for pool in POOLS)
 USER = AuthEntity(entity="client.rgw.objects.a", caps={})
 
@@ -25,7 +26,7 @@ def test_a_store_goes_with_its_own_pools_and_its_gateways():
 
 
 def test_pools_stay_if_somebody_else_made_them_or_the_manifest_says_so():
-    for plan in (removed(*POOLS), removed(*OURS, preservePoolsOnDelete=True)):
+    for plan in (removed(*THEIRS), removed(*OURS, preservePoolsOnDelete=True)):
         (entry,) = plan.roles["object_stores"]["object_stores_removed"]
         assert entry["pools"] == []
         assert plan.changes[0].reason == "its pools stay with their data"
@@ -33,4 +34,4 @@ def test_pools_stay_if_somebody_else_made_them_or_the_manifest_says_so():
 
 def test_a_store_that_was_made_here_is_known_by_its_pools():
     assert [one.key.name for one in host_removal.made(room(*OURS))] == ["objects"]
-    assert list(host_removal.made(room(*POOLS))) == []
+    assert list(host_removal.made(room(*THEIRS))) == []

@@ -22,6 +22,7 @@ POOLS = tuple(
         name=name,
         rule=name,
         applications=("rgw",),
+        owner="CephObjectStore=objects",
         parameters={} if name.endswith("data") else {"pg_num_min": "8"},
     )
     for number, name in enumerate((planning.ROOT, *planning.names("objects")), start=1)

@@ -95,3 +95,8 @@ def test_the_stores_are_looked_at_once_for_all_users(monkeypatch):
         users.plan(Objects(cluster=cluster(), children=children), room(*POOLS))
         counts.append(len(asked))
     assert counts[0] == counts[1]
+
+
+def test_caps_have_the_names_that_ceph_knows():
+    user = alice(capabilities={"userInfoWithoutKeys": "read", "bucket": "*"})
+    assert users.entry(user)["caps"] == {"user-info-without-keys": "read", "buckets": "*"}

@@ -23,6 +23,7 @@ POOLS = tuple(
         name=name,
         rule=name,
         applications=("rgw",),
+        owner=f"CephObjectStore={STORE}",
         parameters={} if name.endswith("data") else {"pg_num_min": "8"},
     )
     for number, name in enumerate((planning.ROOT, *planning.names(STORE)), start=1)

@@ -14,7 +14,14 @@ from tests.fakes.clusters import cluster
 
 GIB = 1024**3
 RULE = CrushRule(name="images", root="default", failure_domain="host")
-IMAGES = Pool(id=1, name="images", rule="images", applications=("rbd",), stored=10 * GIB)
+IMAGES = Pool(
+    id=1,
+    name="images",
+    rule="images",
+    applications=("rbd",),
+    stored=10 * GIB,
+    owner="CephBlockPool=images",
+)
 
 
 def room(*pools, hosts="abc", classes=("hdd",), **view):
@@ -88,7 +95,7 @@ def test_a_pool_as_described_needs_nothing():
         ),
         (
             {"parameters": {"pg_num": "64"}},
-            "set pg_num of pool images: 64 instead of nothing; data moves",
+            "set pg_num of pool images: 64 instead of nothing; about 29.5 GiB move",
         ),
         ({"application": "mine"}, "set application of pool images: mine beside rbd"),
         ({"quotas": {"maxObjects": 5}}, "set quota of pool images: 5 objects instead of no limit"),
@@ -137,7 +144,7 @@ def test_a_pool_that_will_lack_copies_is_made_and_told():
 
 
 def test_a_pool_beyond_the_limit_of_placement_groups_is_not_made():
-    limit = Setting(section="global", name="mon_max_pg_per_osd", value="40")
+    limit = Setting(section="global", name="mon_max_pg_per_osd", value="32")
     full = replace(IMAGES, name="other", pg_num=32)
     plan = planned({}, room(full, config=(limit,)))
     assert [one.code for one in plan.blocked] == ["TooManyPlacementGroups"]
@@ -241,6 +248,45 @@ def test_statistics_of_images_are_turned_on_and_off(listed, wanted, line):
 def test_a_note_follows_the_manifest_and_only_in_our_own_pools():
     stays = owners.note("CephFilesystem", "files", stays=True)
     ours = replace(IMAGES, owner=owners.note("CephFilesystem", "files"))
-    assert owners.differs(stays, ours)
-    assert not owners.differs(stays, IMAGES)
-    assert not owners.differs(owners.note("CephBlockPool", "files"), ours)
+    assert owners.next_tag(stays, ours, room().cluster) == "CephFilesystem=files=stays"
+    assert owners.next_tag(stays, IMAGES, room().cluster) == "CephBlockPool=images"
+
+
+def test_the_rule_never_changes_without_a_line_in_the_plan():
+    plan = planned({"enableCrushUpdates": True, "quotas": {"maxObjects": 5}}, room(IMAGES))
+    assert "rule" not in plan.roles["pools"]["pools_wanted"][0]
+
+
+def test_another_root_gets_another_rule():
+    rule = replace(RULE, name="images_host", root="old")
+    found = room(replace(IMAGES, rule=rule.name), crush_rules=(rule,))
+    (entry,) = planned({"enableCrushUpdates": True}, found).roles["pools"]["pools_wanted"]
+    assert (entry["rule"], entry["root"]) == ("images_host_2", "default")
+
+
+def test_a_pool_does_not_move_to_a_class_without_osds():
+    plan = planned({"enableCrushUpdates": True, "deviceClass": "nvme"}, room(IMAGES))
+    assert (plan.changes, [one.code for one in plan.blocked]) == ((), ["PoolImpossible"])
+
+
+@pytest.mark.parametrize(
+    ("spec", "there", "refused"),
+    [
+        ({"parameters": {"pg_num": "256"}}, (), True),
+        ({"parameters": {"pg_num": "256"}}, (IMAGES,), True),
+        ({}, (replace(IMAGES, size=2, pg_num=256),), True),
+        ({"failureDomain": "osd"}, (replace(IMAGES, name="other", pg_num=249),), False),
+        ({"parameters": {"pg_num": "256"}}, (replace(IMAGES, pg_num=512),), False),
+    ],
+    ids=["new", "more", "copies", "autoscaled", "fewer"],
+)
+def test_placement_groups_are_counted_with_their_copies(spec, there, refused):
+    codes = [one.code for one in planned(spec, room(*there)).blocked]
+    assert codes == (["TooManyPlacementGroups"] if refused else [])
+
+
+@pytest.mark.parametrize(("each", "made"), [("1", 50), ("64", 3)])
+def test_new_pools_count_together(each, made):
+    spec = BlockPoolSpec.model_validate({"replicated": {"size": 3}, "parameters": {"pg_num": each}})
+    wanted = [planning.WantedPool(name=f"p{at}", application="rbd", spec=spec) for at in range(50)]
+    assert len(planning.of(wanted, room().cluster).changes) == made

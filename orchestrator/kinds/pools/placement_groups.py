@@ -1,0 +1,72 @@
+"""Checks pools against `mon_max_pg_per_osd`, and estimates the data that a new `pg_num` moves."""
+
+from orchestrator.kinds.pools.spec import PoolSpec
+from orchestrator.model.facts import Cluster, Pool
+from orchestrator.model.plan import Reason
+
+DEFAULT_PGS = 32
+"""Ceph's default for `osd_pool_default_pg_num`."""
+MOST_PGS = 250
+"""Ceph's default for `mon_max_pg_per_osd`."""
+LEAST_OSDS = 3
+"""Ceph calculates as if a smaller cluster had this many OSDs."""
+
+
+class Budget:
+    """Counts the copies of placement groups in a cluster, including those of planned pools."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        self._options = {
+            one.name: one.value
+            for section in ("global", "mon")
+            for one in cluster.config
+            if one.section == section
+        }
+        self._osds = max(LEAST_OSDS, sum(osd.in_ for osd in cluster.osds))
+        self._used = sum(pool.pg_num * pool.size for pool in cluster.pools or ())
+
+    def reserve(self, name: str, spec: PoolSpec, found: Pool | None) -> tuple[Reason, ...]:
+        """Count what the pool adds. If that exceeds the limit, return the reason instead.
+
+        A decrease frees nothing for other pools, because merging placement groups takes time.
+        """
+        pgs = _number(spec.parameters.get("pg_num"), found.pg_num if found else self._first(spec))
+        more = max(0, pgs * _copies(spec, found) - (found.pg_num * found.size if found else 0))
+        each = (self._used + more) // self._osds
+        limit = _number(self._options.get("mon_max_pg_per_osd"), MOST_PGS)
+        if more and each > limit:
+            text = (
+                f"with pool {name} (pg_num {pgs}) each OSD would have {each} placement groups, and "
+                f"Ceph refuses more than {limit}. Lower pg_num, add disks, or delete unused pools"
+            )
+            return (Reason(code="TooManyPlacementGroups", message=text),)
+        self._used += more
+        return ()
+
+    def _first(self, spec: PoolSpec) -> int:
+        """The `pg_num` that Ceph gives a new pool. With the autoscaler, a pool starts with 1."""
+        usual = self._options.get("osd_pool_default_pg_autoscale_mode", "on")
+        if spec.parameters.get("pg_autoscale_mode", usual) == "on":
+            return 1
+        return _number(self._options.get("osd_pool_default_pg_num"), DEFAULT_PGS)
+
+
+def moved(found: Pool, parameter: str, value: str) -> int:
+    """Estimate how many bytes move if `pg_num` or `pgp_num` gets `value`.
+
+    Doubling or halving the number moves half of the data. Coding chunks are not counted.
+    """
+    now = _number(found.parameters.get(parameter), found.pg_num)
+    fewer, more = sorted((now, _number(value, now)))
+    data = found.stored * (1 if found.erasure_coded else found.size)
+    return data * (more - fewer) // max(more, 1)
+
+
+def _copies(spec: PoolSpec, found: Pool | None) -> int:
+    if found and (found.erasure_coded or spec.is_erasure_coded):
+        return found.size
+    return spec.erasure_coded.data_chunks + spec.erasure_coded.coding_chunks or spec.replicated.size
+
+
+def _number(text: str | None, default: int) -> int:
+    return int(text) if text and text.isdecimal() else default

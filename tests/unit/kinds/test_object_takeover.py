@@ -1,0 +1,147 @@
+"""What exists already is taken over only if it agrees with its manifest, or with consent."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds import leaving
+from orchestrator.kinds.object_stores import users
+from orchestrator.kinds.pools.spec import BlockPoolSpec
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child, Objects
+from tests.fakes.clusters import cluster
+from tests.unit.kinds.clients import test_client_planning as clients
+from tests.unit.kinds.filesystems import test_filesystem_planning as files
+from tests.unit.kinds.filesystems.test_group_planning import group
+from tests.unit.kinds.object_stores import test_object_store_planning as stores
+from tests.unit.kinds.object_stores.test_object_users import META, alice
+from tests.unit.kinds.pools import test_pool_planning as pools
+
+KINDS = {kind.name: kind for kind in CHILDREN}
+CONSENT = {"ceph-orchestrator/take-over": "yes-change-its-settings"}
+TWO = {"replicated": {"size": 2}}
+
+
+def pool(**spec):
+    read = BlockPoolSpec.model_validate({"replicated": {"size": 3}, **spec})
+    return Child(key=ObjectKey("CephBlockPool", "rook-ceph", "images"), spec=read)
+
+
+def seen(found, **view):
+    return replace(found, cluster=replace(found.cluster, **view))
+
+
+def noted(found, owner=""):
+    there = tuple(replace(one, owner=owner) for one in found.cluster.pools or ())
+    return seen(found, pools=there, made={})
+
+
+def planned(child, found, *others):
+    return KINDS[child.key.kind].plan(Objects(cluster=cluster(), children=(*others, child)), found)
+
+
+def deleted(child, found):
+    pods = {name: replace(host, pods=True) for name, host in found.hosts.items()}
+    return KINDS[child.key.kind].remove(child, replace(found, hosts=pods))
+
+
+POOL = noted(pools.room(pools.IMAGES))
+FILES = noted(files.served(*files.BOTH))
+STORE = noted(stores.room(*stores.POOLS))
+CLIENT = noted(clients.room(clients.GLANCE, owned=()))
+DIFFERING = {
+    "2 copies instead of 3": (pool(**TWO), POOL),
+    "failure domain host": (pool(failureDomain="osd"), POOL),
+    "max_mds": (files.child(metadataServer={"activeCount": 2}), FILES),
+    "size of pool files-data0": (files.child(dataPools=[TWO]), FILES),
+    "buckets.data": (stores.child("objects", {**stores.SMALLEST, "dataPool": TWO}), STORE),
+    "mon allow r instead of profile rbd": (clients.client(caps={"mon": "allow r"}), CLIENT),
+}
+
+
+@pytest.mark.parametrize("difference", DIFFERING)
+def test_a_difference_blocks_until_the_annotation_allows_it(difference):
+    child, found = DIFFERING[difference]
+    plan = planned(child, found)
+    assert (plan.changes, plan.roles, files.codes(plan.blocked)) == ((), {}, ["TakeoverRefused"])
+    assert difference in plan.blocked[0].message
+    plan = planned(replace(child, annotations=CONSENT), found)
+    assert (bool(plan.changes), plan.blocked) == (True, ())
+
+
+@pytest.mark.parametrize("difference", DIFFERING)
+def test_deleting_a_blocked_object_deletes_nothing(difference):
+    plan = deleted(*DIFFERING[difference])
+    assert (plan.changes, plan.blocked) == ((), ())
+
+
+def test_a_pool_that_agrees_is_taken_over_and_later_edits_apply():
+    (entry,) = planned(pool(), POOL).roles["pools"]["pools_wanted"]
+    assert entry["owner"] == "CephBlockPool=images=taken"
+    taken = noted(POOL, entry["owner"])
+    assert (planned(pool(), taken).changes, leaving.made(taken)) == ((), ())
+    (edit,) = planned(pool(**TWO), taken).roles["pools"]["pools_wanted"]
+    assert (edit["size"], edit["owner"]) == (2, entry["owner"])
+
+
+def test_the_pools_of_ceph_itself_need_no_takeover():
+    found = noted(pools.room(replace(pools.IMAGES, name=".mgr", applications=("mgr",))))
+    assert files.lines(planned(pool(name=".mgr", **TWO), found)) == ["set size of pool .mgr"]
+
+
+def test_an_interrupted_creation_is_ours_and_is_finished():
+    found = seen(POOL, made={"NewPool/images": "CephBlockPool=images"})
+    for child in (pool(), pool(**TWO)):
+        (entry,) = planned(child, found).roles["pools"]["pools_wanted"]
+        assert entry["owner"] == "CephBlockPool=images"
+    assert len(leaving.made(found)) == 1
+
+
+def test_a_filesystem_without_described_pools_is_recorded():
+    child = files.child(dataPools=[])
+    (entry,) = planned(child, FILES).roles["filesystems"]["filesystems_wanted"]
+    assert entry["taken_over"] is True
+    assert planned(child, seen(FILES, made={"CephFilesystem/files": "taken-0"})).changes == ()
+
+
+def test_a_client_that_agrees_is_recorded():
+    (entry,) = planned(clients.client(), CLIENT).roles["clients"]["clients_wanted"]
+    assert entry["taken_over"] is True
+    taken = seen(CLIENT, made={"CephClient/client.glance": "taken-sha256:1"})
+    assert (planned(clients.client(), taken).changes, leaving.made(taken)) == ((), ())
+    assert planned(clients.client(caps={"mon": "allow r"}), taken).changes
+
+
+def test_a_user_that_was_taken_over_was_not_made_here():
+    text = f"taken-{users.entry(alice())['record']}-{META.id}"
+    found = seen(STORE, made={"CephObjectStoreUser/objects/alice": text})
+    assert leaving.made(found) == ()
+    store = stores.child("objects", stores.SMALLEST)
+    assert planned(alice(), found, store).changes == ()
+
+
+def test_the_group_csi_comes_with_our_filesystem():
+    child = replace(group(), spec=group().spec.model_copy(update={"name": "csi"}))
+    for owner, ours in (("CephFilesystem=files", True), ("", False)):
+        roles = planned(child, noted(FILES, owner)).roles
+        assert roles["subvolume_groups"]["subvolume_groups_wanted"][0].get("ours", False) is ours
+
+
+def test_without_its_filesystem_a_pool_goes_only_if_it_is_empty_or_ours():
+    found = seen(FILES, filesystems=(), df={"pools": {"files-data0": 7}})
+    for owner, gone in (
+        ("", []),
+        ("CephFilesystem=files=taken", ["files-metadata"]),
+        ("CephFilesystem=files", ["files-metadata", "files-data0"]),
+    ):
+        roles = deleted(files.child(), noted(found, owner)).roles
+        assert roles["filesystems"]["filesystems_removed"][0]["pools"] == gone
+
+
+def test_without_its_list_of_buckets_a_store_keeps_the_data_of_others():
+    data = "objects.rgw.buckets.data"
+    found = noted(stores.room(*stores.POOLS[-2:]), "CephObjectStore=objects=taken")
+    plan = deleted(stores.child("objects", stores.SMALLEST), seen(found, df={"pools": {data: 7}}))
+    gone = plan.roles["object_stores"]["object_stores_removed"][0]["pools"]
+    assert (data in gone, "objects.rgw.otp" in gone) == (False, True)
