@@ -34,8 +34,7 @@ def of(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:  # noqa
         case MonStep():
             return _grouped("mon_daemons", _mons(step))
         case MgrStep():
-            mgrs = [(target.host, _daemon(target)) for target in step.targets]
-            return _grouped("mgr_daemons", mgrs)
+            return _mgrs(step)
         case OsdStep():
             return {host.host: _osds(host) for host in step.hosts}
         case ConfigStep() | HostStep():
@@ -64,6 +63,14 @@ def _mons(step: MonStep) -> list[tuple[HostName, dict[str, Any]]]:
         )
         for target in step.targets
     ]
+
+
+def _mgrs(step: MgrStep) -> dict[HostName, dict[str, Any]]:
+    found = _grouped("mgr_daemons", [(target.host, _daemon(target)) for target in step.targets])
+    for target in step.targets:
+        if target.closed_ports:
+            found[target.host].setdefault("mgr_ports", []).extend(target.closed_ports)
+    return found
 
 
 def _osds(host: OsdHost) -> dict[str, Any]:

@@ -329,6 +329,8 @@ class Host:
     - `data_dirs`: the folders in which mons of the cluster have their data, read from their pods
     - `other_mons`: mons of other clusters whose data is on this node; only gathered before the
       first mons are created
+    - `closed_ports`: all TCP ports that firewalld closes, as ranges such as `1-3299/tcp`
+    - `firewall_managed`: the inventory allows the roles to open ports
     - `pods`: the daemons run in pods and have their own addresses
     - `volumes_error`: why its logical volumes could not be listed; then `osds_lvm` is incomplete
     """
@@ -358,6 +360,7 @@ class Host:
     other_mons: tuple[OtherMon, ...] = ()
     mon_ports: tuple[Listener, ...] = ()
     closed_ports: tuple[str, ...] = ()
+    firewall_managed: bool = False
     data_dirs: tuple[str, ...] = ()
     devices: tuple[Device, ...] = ()
     osds_lvm: tuple[LvmOsd, ...] = ()

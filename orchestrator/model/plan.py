@@ -86,12 +86,16 @@ class PlacedMon:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlacedDaemon:
-    """A daemon that a step sets up on a host. `record` is a hash of its configuration."""
+    """A daemon that a step sets up on a host. `record` is a hash of its configuration.
+
+    `closed_ports` are the ports of a mgr's dashboard and metrics that the host's firewall closes.
+    """
 
     id: str
     host: HostName
     record: str
     resources: DaemonResources = UNLIMITED
+    closed_ports: tuple[str, ...] = ()
 
 
 class Remains(StrEnum):

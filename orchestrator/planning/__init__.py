@@ -238,7 +238,12 @@ def _completed(begun: Plan, context: Context, facts: Facts) -> Plan:
             *dashboard.starting(context),
             *disks.blocked,
         ),
-        notices=(*begun.notices, *_notices(context, later, facts), *disks.notices),
+        notices=(
+            *begun.notices,
+            *firewall.notices(later, steps),
+            *_notices(context, later, facts),
+            *disks.notices,
+        ),
         fsid=begun.fsid,
         mons=begun.mons,
         admin_host=begun.admin_host,
@@ -250,7 +255,6 @@ def _completed(begun: Plan, context: Context, facts: Facts) -> Plan:
 
 
 def _notices(context: Context, later: Context, facts: Facts) -> Iterator[Reason]:
-    yield from firewall.notices(later)
     yield from takeover.notices(context, facts)
     yield from mgrs.notices(context)
     yield from config.notices(context)

@@ -17,6 +17,11 @@ options:
     type: list
     elements: str
     required: true
+  ports:
+    description: Further ports, such as C(8443/tcp) for the dashboard.
+    type: list
+    elements: str
+    default: []
 attributes:
   diff_mode:
     description: Shows the closed ports that will be opened.
@@ -52,7 +57,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import
 
 def _reconciled(module: AnsibleModule) -> dict[str, Any]:
     errors: list[str] = []
-    closed = firewall.closed(errors, daemon_types.ports(module.params["daemons"]))
+    ports = [*daemon_types.ports(module.params["daemons"]), *module.params["ports"]]
+    closed = firewall.closed(errors, dict.fromkeys(ports))
     if errors:
         raise managed_file.HostError(errors[0])
     if closed and not module.check_mode:
@@ -63,7 +69,10 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
 
 def main() -> None:
     daemons = {"type": "list", "elements": "str", "required": True}
-    module = AnsibleModule(argument_spec={"daemons": daemons}, supports_check_mode=True)
+    ports = {"type": "list", "elements": "str", "default": []}
+    module = AnsibleModule(
+        argument_spec={"daemons": daemons, "ports": ports}, supports_check_mode=True
+    )
     managed_file.finish(module, _reconciled)
 
 

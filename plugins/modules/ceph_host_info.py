@@ -231,10 +231,10 @@ host:
       elements: dict
       sample: [{address: 10.1.2.3, port: 3300, program: ceph-mon}]
     closed_ports:
-      description: Ports of Ceph's daemons that firewalld closes.
+      description: The ranges of TCP ports that firewalld closes in at least one active zone.
       type: list
       elements: str
-      sample: [3300/tcp]
+      sample: [1-3299/tcp, 3301-65535/tcp]
     devices:
       description:
         - Every block device except RAM disks.
@@ -513,7 +513,7 @@ def observe(
         "daemons": [daemon.result() for daemon in found],
         "other_clusters": other_clusters.collect(errors),
         "mon_ports": [] if _has_mon(found) else listeners.collect(),
-        "closed_ports": firewall.closed(errors),
+        "closed_ports": firewall.closed_ranges(errors),
         "devices": [device.result() for device in disks],
         "osds_lvm": [osd.result() for osd in on_volumes],
         "volumes_error": "; ".join(unlisted) if unknown else "",

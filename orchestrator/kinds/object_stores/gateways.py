@@ -18,6 +18,7 @@ from orchestrator.planning.options import resources
 from orchestrator.planning.options.records import record
 from orchestrator.planning.placement import host_choice, host_rules
 from orchestrator.planning.placement.host_rules import Rules
+from orchestrator.planning.services import firewall
 
 RGW = DaemonType.RGW
 
@@ -128,7 +129,21 @@ class Gateways:
         idle = [work for repair, work in repairs if not repair.restarts]
         running = [work for repair, work in repairs if repair.restarts]
         found = (*self._new(), *idle)
-        return found or tuple(running[:1])
+        return found or tuple(running[:1]) or tuple(self._openings())
+
+    def _openings(self) -> Iterator[Work]:
+        for host, daemon in self.present:
+            if change := firewall.opening(host, daemon.name, self._closed(host)):
+                yield Work(change=change, id=daemon.id, host=host.name)
+
+    @property
+    def _port(self) -> int | None:
+        """The gateways' port. None if the manifest has its own `rgw_frontends`."""
+        gateway = self.spec.gateway
+        return None if options.FRONTENDS in gateway.rgw_config else gateway.port
+
+    def _closed(self, host: Host) -> tuple[str, ...]:
+        return firewall.closed(host, [f"{self._port}/tcp"] if self._port else [])
 
     def _new(self) -> Iterator[Work]:
         used = {daemon.id for _, daemon in self.present} | self._keys
@@ -188,8 +203,8 @@ class Gateways:
         limits = self._limits.limits
         settings = options.of(self.store, self.spec)
         own: dict[str, Any] = {"id": name, "record": self.record(name), "settings": settings}
-        if options.FRONTENDS not in self.spec.gateway.rgw_config:
-            own["port"] = self.spec.gateway.port
+        if self._port:
+            own["port"] = self._port
         return {**own, "resources": limits} if limits else own
 
     def removed(self, name: str) -> dict[str, Any]:
@@ -200,7 +215,13 @@ class Gateways:
         return {"id": name, "settings": options.of(self.store, self.spec)}
 
     def shortfall(self) -> Iterator[Reason]:
-        """Why there are fewer gateways than wanted."""
+        """Why clients reach fewer gateways than wanted: too few hosts, or a closed port."""
+        yield from self._unplaced()
+        for host in (*(host for host, _ in self.present), *self._places):
+            if not host.firewall_managed and (ports := self._closed(host)):
+                yield firewall.notice(host, ports, f"object store {self.store} is served")
+
+    def _unplaced(self) -> Iterator[Reason]:
         if not self.lacking:
             return
         for host in self._candidates:

@@ -25,6 +25,7 @@ from orchestrator.planning.options import resources
 from orchestrator.planning.options.records import record
 from orchestrator.planning.placement import host_choice, host_rules
 from orchestrator.planning.placement.host_rules import Rules
+from orchestrator.planning.services import firewall
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -115,7 +116,13 @@ def mgr_record(name: str, limits: DaemonResources = UNLIMITED) -> str:
 
 def _target(context: Context, name: str, host: HostName) -> PlacedDaemon:
     limits = resources.of(context.spec, DaemonType.MGR)
-    return PlacedDaemon(id=name, host=host, record=mgr_record(name, limits), resources=limits)
+    return PlacedDaemon(
+        id=name,
+        host=host,
+        record=mgr_record(name, limits),
+        resources=limits,
+        closed_ports=firewall.closed_for_mgr(context, name, host),
+    )
 
 
 def _existing(facts: Facts) -> tuple[tuple[Host, Daemon], ...]:
@@ -276,6 +283,8 @@ def _repairs(context: Context) -> Iterator[Work]:
         need = needed_repair(host, mgr, record=target.record, fsid=context.fsid, mons=context.mons)
         if need:
             yield Work(change=need.change, target=target, alone=need.restarts)
+        elif change := firewall.opening(host, mgr.name, target.closed_ports):
+            yield Work(change=change, target=target)
 
 
 def notices(context: Context) -> Iterator[Reason]:

@@ -1,33 +1,111 @@
-"""Reports ports that Ceph needs and that the firewall of a host closes.
+"""Finds the ports that Ceph needs and that the firewall of a host closes.
 
-Without this message, mons would wait for each other and nobody would know why.
+With `ceph_firewall: managed`, the roles open a daemon's ports when they set it up. The plan names
+all other closed ports. Without this, mons would wait for each other and nobody would know why.
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from orchestrator.model.facts import DaemonType, Host
 from orchestrator.model.names import HostName
-from orchestrator.model.plan import Reason
+from orchestrator.model.plan import Action, Change, MgrStep, MonStep, OsdStep, Reason, Step
+from orchestrator.planning.config import config
 from orchestrator.planning.context import Context
+from orchestrator.planning.options import module_options
+
+_WITH_RANGE = (DaemonType.MGR, DaemonType.OSD, DaemonType.MDS)
+"""The daemons that choose their ports from Ceph's range."""
 
 
-def notices(context: Context) -> Iterator[Reason]:
-    mons = {mon.host for mon in context.mons}
+def closed(host: Host, ports: Iterable[str]) -> tuple[str, ...]:
+    """Those of `ports` that `host` closes. A range counts as closed if any port in it is closed."""
+    ranges = [_range(one) for one in host.closed_ports]
+    return tuple(
+        port
+        for (first, last), port in sorted({(_range(one), one) for one in ports})
+        if any(low <= last and first <= high for low, high in ranges)
+    )
+
+
+def _range(port: str) -> tuple[int, int]:
+    first, _, last = port.removesuffix("/tcp").partition("-")
+    return int(first), int(last or first)
+
+
+def closed_for_mgr(context: Context, mgr: str, name: HostName) -> tuple[str, ...]:
+    """The ports of this mgr's dashboard and metrics that the host `name` closes."""
+    host = context.facts.hosts[name]
+    return closed(host, _web_ports(context, mgr)) if host.closed_ports else ()
+
+
+def _web_ports(context: Context, mgr: str) -> Iterator[str]:
+    wanted = config.wanted(context.spec, context.mons, context.mgrs)
+    options = {one.name: one.value for one in wanted if one.section == module_options.SECTION}
+    for module, (option, usual) in module_options.ports(context.spec).items():
+        common = options.get(f"mgr/{module}/{option}", str(usual))
+        port = options.get(f"mgr/{module}/{mgr}/{option}", common)
+        if port.isdecimal():
+            yield f"{int(port)}/tcp"
+
+
+def opening(host: Host, daemon: str, ports: Sequence[str]) -> Change | None:
+    """The line of the plan that opens the closed `ports` of an existing daemon, if that is allowed.
+
+    The daemon's role runs with an unchanged description, so the daemon does not restart.
+    """
+    if not (ports and host.firewall_managed and host.reachable):
+        return None
+    reason = f"open {', '.join(ports)} for {daemon}"
+    return Change(action=Action.UPDATE, subject="firewalld", host=host.name, reason=reason)
+
+
+def notices(context: Context, steps: Sequence[Step]) -> Iterator[Reason]:
+    """Reports the needed ports that are still closed after `steps`."""
     for host in context.facts.hosts.values():
-        closed = [port for port in host.closed_ports if _concerns(port, host, context, mons)]
-        if closed:
-            add = " ".join(f"--add-port={port}" for port in closed)
-            text = (
-                f"firewalld keeps {', '.join(closed)} closed, where Ceph's daemons listen; set "
-                "ceph_firewall: managed in the inventory, and the roles open what they need, or "
-                f"run `firewall-cmd {add}`, and the same with --permanent"
-            )
-            yield Reason(code="PortsClosed", host=host.name, message=text)
+        if host.closed_ports:
+            opened = set(_opened(context, host, steps)) if host.firewall_managed else set()
+            if ports := closed(host, set(_needed(context, host)) - opened):
+                yield notice(host, ports, "Ceph's daemons listen")
 
 
-def _concerns(port: str, host: Host, context: Context, mons: Collection[HostName | None]) -> bool:
-    """Whether a daemon that the host has or will get listens on this port."""
-    if port in DaemonType.MON.about.ports:
-        return host.name in mons
-    here = any(port in daemon.type.about.ports for daemon in host.daemons)
-    return here or any(one.wanted for one in context.survey.decisions.get(host.name, ()))
+def notice(host: Host, ports: Sequence[str], use: str) -> Reason:
+    """Says how to open `ports`. `use` says who listens on them."""
+    add = " ".join(f"--add-port={port}" for port in ports)
+    allow = "set ceph_firewall: managed in the inventory, and the roles open what they need, or "
+    text = (
+        f"firewalld keeps {', '.join(ports)} closed, where {use}; "
+        f"{'' if host.firewall_managed else allow}"
+        f"run `firewall-cmd {add}`, and the same with --permanent"
+    )
+    return Reason(code="PortsClosed", host=host.name, message=text)
+
+
+def _needed(context: Context, host: Host) -> Iterator[str]:
+    """The ports of the daemons that the host has or will get, except for gateways."""
+    yield from _mon_ports(context, host)
+    for daemon in host.daemons:
+        if daemon.type in _WITH_RANGE:
+            yield from daemon.type.about.ports
+    for mgr, place in context.mgrs.items():
+        if place == host.name:
+            yield from _web_ports(context, mgr)
+    if any(one.wanted for one in context.survey.decisions.get(host.name, ())):
+        yield from DaemonType.OSD.about.ports
+
+
+def _mon_ports(context: Context, host: Host) -> Iterator[str]:
+    for mon in context.mons:
+        if mon.host == host.name:
+            yield from (f"{port}/tcp" for port in (mon.ports.v2, mon.ports.v1) if port)
+
+
+def _opened(context: Context, host: Host, steps: Sequence[Step]) -> Iterator[str]:
+    """The ports that `steps` open on a host with a managed firewall."""
+    for step in steps:
+        if isinstance(step, MonStep) and any(one.host == host.name for one in step.targets):
+            yield from _mon_ports(context, host)
+        elif isinstance(step, OsdStep) and any(one.host == host.name for one in step.hosts):
+            yield from DaemonType.OSD.about.ports
+        elif isinstance(step, MgrStep):
+            for mgr in (one for one in step.targets if one.host == host.name):
+                yield from (*DaemonType.MGR.about.ports, *mgr.closed_ports)

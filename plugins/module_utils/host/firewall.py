@@ -16,13 +16,18 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common impo
 )
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
+    from collections.abc import Iterable, Iterator, Sequence
 
 _RUNS = Path("/run/systemd/units/invocation:firewalld.service")
-_SERVICES = {"ceph-mon": daemon_types.MON_PORTS, "ceph": daemon_types.OTHER_PORTS}
-"""Maps firewalld's services for Ceph to the ports that they open."""
+_SERVICES = {
+    "ceph-mon": daemon_types.MON_PORTS,
+    "ceph": daemon_types.OTHER_PORTS,
+    "http": ("80/tcp",),
+    "https": ("443/tcp",),
+}
+"""Maps firewalld's services for Ceph and for web servers to the ports that they open."""
 
-_EVERY = tuple(daemon_types.ports(daemon_types.TYPES))
+_HIGHEST = 65535
 _SECONDS = 20.0
 _HEAD = re.compile(r"(\S+) \(([^)]*)\)")
 _PORTS = re.compile(r"(\d+)(?:-(\d+))?/tcp")
@@ -32,16 +37,25 @@ def runs() -> bool:
     return _RUNS.is_symlink()
 
 
-def closed(errors: list[str], ports: Iterable[str] = _EVERY) -> list[str]:
-    """List the ports that are closed in at least one active zone of firewalld."""
-    if not runs():
-        return []
+def closed(errors: list[str], ports: Iterable[str]) -> list[str]:
+    """List those of `ports` that are closed in at least one active zone of firewalld."""
+    zones = _active(errors)
+    return [port for port in ports if any(not _is_open(port, words) for words in zones)]
+
+
+def closed_ranges(errors: list[str]) -> list[str]:
+    """List all TCP ports that are closed in at least one active zone, as ranges."""
+    everywhere_open = _gaps(gap for words in _active(errors) for gap in _gaps(_allowed(words)))
+    return [f"{first}-{last}/tcp" for first, last in _gaps(everywhere_open)]
+
+
+def _active(errors: list[str]) -> list[list[str]]:
+    """List the ports and services of each active zone. Without firewalld there is no zone."""
     try:
-        zones = _zones()
+        return list(_zones().values()) if runs() else []
     except managed_file.HostError as error:
         errors.append(f"firewalld: {error}")
         return []
-    return [port for port in ports if any(not _is_open(port, words) for words in zones.values())]
 
 
 def open_ports(ports: Sequence[str]) -> None:
@@ -79,16 +93,30 @@ def parse(text: str) -> dict[str, list[str]]:
 def _is_open(port: str, words: Iterable[str]) -> bool:
     """Return whether a zone opens `port`, which may also be a range of ports.
 
-    `words` are the ports and services that the zone opens. One of them must cover the whole range.
+    `words` are the ports and services that the zone opens.
     """
     first, last = _range(port)
-    allowed = (one for word in words for one in (word, *_SERVICES.get(word, ())))
-    ranges = (_range(one) for one in allowed if _PORTS.fullmatch(one))
-    return any(low <= first and last <= high for low, high in ranges)
+    return not any(low <= last and first <= high for low, high in _gaps(_allowed(words)))
+
+
+def _allowed(words: Iterable[str]) -> list[tuple[int, int]]:
+    ports = (one for word in words for one in (word, *_SERVICES.get(word, ())))
+    return [_range(one) for one in ports if _PORTS.fullmatch(one)]
+
+
+def _gaps(ranges: Iterable[tuple[int, int]]) -> Iterator[tuple[int, int]]:
+    """Yield the ranges of all ports that are in none of `ranges`."""
+    first = 1
+    for low, high in sorted(ranges):
+        if first < low:
+            yield first, low - 1
+        first = max(first, high + 1)
+    if first <= _HIGHEST:
+        yield first, _HIGHEST
 
 
 def _range(port: str) -> tuple[int, int]:
     found = _PORTS.fullmatch(port)
     if not found:
-        raise ValueError(port)
+        raise managed_file.HostError(f"{port} is not a port such as 80/tcp or 6800-7568/tcp")
     return int(found[1]), int(found[2] or found[1])

@@ -47,3 +47,6 @@ daemon_secrets: []
 
 # In Kubernetes: the CephCluster that the daemons belong to, with its metadata and spec.
 daemon_cluster: {}
+
+# Ports to open besides the usual ones of the daemons' types, with `ceph_firewall: managed`.
+daemon_ports: []

@@ -21,6 +21,13 @@ argument_specs:
         description: Whether to open the daemons' ports if firewalld runs.
         type: str
         choices: [managed, unmanaged]
+      daemon_ports:
+        description:
+          - Ports to open besides the usual ones of the daemons' types, such as C(9283/tcp).
+          - They are opened only if C(ceph_firewall) is C(managed).
+        type: list
+        elements: str
+        default: []
       daemon_conf:
         description: Settings for ceph.conf by section. Its other lines stay as they are.
         type: dict

@@ -2,6 +2,7 @@
 - name: Open the ports of the daemons
   ceph_orchestrator.ceph.ceph_firewall:
     daemons: "{{ daemon_instances | map(attribute='type') | unique }}"
+    ports: "{{ daemon_ports }}"
   when: ceph_firewall | default('') == 'managed'
 
 - name: Run the daemons under systemd

@@ -14,3 +14,6 @@ mgr_removed_users: []
 # `key` of an entry in `ceph_secrets`). Without a password the admin keeps the present one, or gets a random one. An
 # empty value changes nothing.
 mgr_dashboard: {}
+
+# Ports of the dashboard and the metrics to open, with `ceph_firewall: managed`.
+mgr_ports: []

@@ -72,6 +72,13 @@ argument_specs:
             description:
               - The address that it must have (I(port), I(scheme), I(path)). A module with another address is restarted.
             type: dict
+      mgr_ports:
+        description:
+          - Ports of the dashboard and the metrics to open, such as C(9283/tcp).
+          - They are opened only if C(ceph_firewall) is C(managed).
+        type: list
+        elements: str
+        default: []
       mgr_active_timeout:
         description: Seconds to wait for the mgrs of these hosts. With 0 the role does not wait.
         type: int

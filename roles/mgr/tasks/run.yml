@@ -16,6 +16,7 @@
   vars:
     daemon_conf: "{{ _mgr_conf }}"
     daemon_instances: "{{ _mgr_instances }}"
+    daemon_ports: "{{ mgr_ports }}"
 
 - name: Wait for the mgrs
   ceph_orchestrator.ceph.ceph_ready_info:

@@ -7,6 +7,7 @@
   vars:
     daemon_conf: "{{ _mon_conf }}"
     daemon_instances: "{{ _mon_instances }}"
+    daemon_ports: "{{ _mon_ports }}"
     daemon_enabled: "{{ not _mon_new }}"
 
 - name: Change the mons' addresses in the monmap

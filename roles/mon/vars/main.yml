@@ -129,6 +129,10 @@ _mon_instances: >-
   {{ _mon_daemons | ceph_orchestrator.ceph.with_addrs
      | ceph_orchestrator.ceph.addressed(daemon_addresses.mons | default({}))
      | ceph_orchestrator.ceph.daemon_descriptions(_mon_description) }}
+# The ports in the mons' addresses. A second mon on a host does not have the usual ones.
+_mon_ports: >-
+  {{ _mon_daemons | map(attribute='addrs', default='') | join(',')
+     | regex_findall('v[12]:[^,]+:([0-9]+)') | product(['/tcp']) | map('join') | list }}
 
 _mon_absent:
   type: mon

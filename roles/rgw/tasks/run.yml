@@ -6,6 +6,7 @@
   vars:
     daemon_conf: "{{ _rgw_conf }}"
     daemon_instances: "{{ _rgw_instances }}"
+    daemon_ports: "{{ _rgw_ports }}"
 
 - name: Wait until the gateways serve
   ansible.builtin.wait_for:

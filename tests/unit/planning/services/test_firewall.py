@@ -2,14 +2,17 @@
 
 from dataclasses import replace
 
+import pytest
+
 from orchestrator import planning
+from orchestrator.ansible import host_variables
 from tests.fakes import facts
 
 ALL = ("3300/tcp", "6789/tcp", "6800-7568/tcp")
 
 
-def named(found):
-    plan = planning.plan(facts.spec(mgr={"count": 2}), found)
+def named(found, **spec):
+    plan = planning.plan(facts.spec(**{"mgr": {"count": 2}, **spec}), found)
     return {one.host: one.message for one in plan.notices if one.code == "PortsClosed"}
 
 
@@ -28,3 +31,48 @@ def test_a_host_with_a_mon_and_osds_needs_all_ports():
 def test_a_host_without_daemons_needs_no_port():
     found = facts.changed(facts.healthy(), facts.host("store-x", closed_ports=ALL))
     assert named(found) == {}
+
+
+def closing(*ports, **values):
+    found = facts.healthy()
+    return facts.changed(found, replace(found.hosts["store-a"], closed_ports=ports, **values))
+
+
+@pytest.mark.parametrize(
+    ("spec", "ports"),
+    [
+        ({}, "9283/tcp"),
+        ({"dashboard": {"enabled": True, "ssl": True}}, "8443/tcp, 9283/tcp"),
+        ({"monitoring": {"port": 9000}}, "9000/tcp"),
+        ({"cephConfig": {"mgr": {"mgr/prometheus/server_port": "9001"}}}, "9001/tcp"),
+        ({"mgr": {"count": 5, "allowMultiplePerNode": True}}, "9283/tcp, 9284/tcp"),
+    ],
+)
+def test_the_ports_of_dashboard_and_metrics_are_named(spec, ports):
+    assert f"keeps {ports} closed" in named(closing("7569-65535/tcp"), **spec)["store-a"]
+
+
+def test_ports_that_the_manifest_turns_off_are_not_named():
+    assert named(closing("9283/tcp"), monitoring={"metricsDisabled": True}) == {}
+    assert named(closing("6789/tcp"), network={"connections": {"requireMsgr2": True}}) == {}
+
+
+def test_an_unmanaged_firewall_causes_no_step():
+    assert planning.plan(facts.spec(mgr={"count": 2}), closing("9283/tcp")).steps == ()
+
+
+def test_a_managed_firewall_is_opened_for_a_running_mgr_without_a_new_description():
+    found = closing("7569-65535/tcp", firewall_managed=True)
+    (step,) = planning.plan(facts.spec(mgr={"count": 2}), found).steps
+    (mgr,) = (one for one in found.hosts["store-a"].daemons if one.name == "mgr.a")
+    assert [one.reason for one in step.changes] == ["open 9283/tcp for mgr.a"]
+    assert host_variables.of(step, found) == {
+        "store-a": {"mgr_daemons": [{"id": "a", "record": mgr.record}], "mgr_ports": ["9283/tcp"]}
+    }
+    assert named(found) == {}
+
+
+def test_a_managed_firewall_is_reported_if_no_step_opens_it():
+    told = named(closing("3300/tcp", firewall_managed=True))["store-a"]
+    assert "--add-port=3300/tcp" in told
+    assert "ceph_firewall" not in told

@@ -32,3 +32,8 @@ def test_check_mode_only_shows_the_ports(run, opened):
     found = run(ceph_firewall, daemons=["osd"], check=True)
     assert found["diff"]["after"] == "open 6800-7568/tcp\n"
     assert opened == []
+
+
+def test_further_ports_are_opened_once(run, opened):
+    run(ceph_firewall, daemons=["mon"], ports=["3300/tcp", "3301/tcp"])
+    assert opened == ["3300/tcp", "6789/tcp", "3301/tcp"]
