@@ -130,10 +130,9 @@ def _present_first(buckets: Buckets) -> list[tuple[Host, dict[str, str] | None]]
 def _conflicts(
     buckets: Mapping[str, str], types: Mapping[str, str], above: Mapping[str, Mapping[str, str]]
 ) -> Iterator[str]:
-    names = list(buckets.values())
     for level, name in buckets.items():
-        if types.get(name, level) != level or names.count(name) > 1:
-            other = types.get(name) or next(one for one in buckets if one != level)
+        users = (types.get(name, level), *(one for one in buckets if buckets[one] == name))
+        if other := next((one for one in users if one != level), ""):
             yield f"its labels call a {level} {name}, and that is the name of a {other} already"
         for wider, parent in _wider(buckets, level).items():
             known = above.get(name, {}).get(wider, parent)

@@ -98,3 +98,14 @@ def test_a_host_in_conflict_gets_no_osd():
     why = "its labels call a rack default, and that is the name of a root already"
     assert survey.exclusion(given) == why
     assert survey.decisions["store-d"][0].code == "HostNotSelected"
+
+
+def test_the_message_names_the_two_levels_that_share_a_name():
+    given = host("a", zone="x", rack="x")
+    labels = {**given.labels, "topology.kubernetes.io/region": "r"}
+    assert conflicts(replace(given, labels=labels)) == {
+        "store-a": "its labels call a zone x, and that is the name of a rack already"
+    }
+    assert conflicts(host("a", zone="x"), host("b", zone="x", rack="x")) == {
+        "store-b": "its labels call a zone x, and that is the name of a rack already"
+    }
