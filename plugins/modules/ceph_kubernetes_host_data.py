@@ -14,6 +14,7 @@ description:
     name begins with the cluster's fsid. Everything else stays.
   - Logs, crash reports and records don't name their cluster. They stay if another cluster has a mon
     or an OSD below the same root.
+  - Fails if files of a mon's store or of an OSD's folder cannot be removed.
 options:
   root:
     description: The path where C(dataDirHostPath) is mounted.
@@ -56,7 +57,9 @@ removed:
   elements: str
   sample: [/rook-data/mon-a, /rook-data/rook-ceph/log]
 kept:
-  description: Stores of mons with another key, and folders of other clusters' OSDs.
+  description:
+    - Stores of mons with another key, and folders of other clusters' OSDs.
+    - Also mount points that are empty now, and logs or reports that could not be removed.
   returned: always
   type: list
   elements: str
@@ -121,12 +124,40 @@ def _removed(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
         for path in going:
             _remove(path)
         _tidied(home)
+        kept += [path for path in going if path.exists()]
+        going = [path for path in going if path not in kept]
     told = {"removed": [str(path) for path in going], "kept": [str(path) for path in kept]}
     return {"changed": bool(going), **told}
 
 
 def _remove(path: Path) -> None:
-    shutil.rmtree(path, ignore_errors=True)
+    """Remove a folder. Only logs, reports and empty mount points may stay without an error."""
+    if path.name in _SHARED:
+        shutil.rmtree(path, ignore_errors=True)
+        return
+    if path.is_symlink():
+        raise OSError(f"{path} is a symbolic link: remove it and its data by hand")
+    try:
+        _remove_tree(path)
+    except OSError as error:
+        raise OSError(f"{path} could not be removed: {error}") from error
+
+
+def _remove_tree(path: Path) -> None:
+    """Remove a file or a folder, without following links.
+
+    A keyring goes last, so that after a failure the next run still knows whose store this is.
+    """
+    if path.is_symlink() or not path.is_dir():
+        path.unlink(missing_ok=True)
+        return
+    for entry in sorted(path.iterdir(), key=lambda one: one.name == "keyring"):
+        _remove_tree(entry)
+    try:
+        path.rmdir()
+    except OSError:
+        if not all(one.is_dir() for one in path.rglob("*")):
+            raise
 
 
 def _tidied(home: Path) -> None:

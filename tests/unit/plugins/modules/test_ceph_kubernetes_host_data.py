@@ -1,5 +1,7 @@
 """Removing one cluster's data from a node's folder. Everything else stays."""
 
+import errno
+import os
 from pathlib import Path
 
 import pytest
@@ -71,3 +73,40 @@ def test_shared_folders_stay_beside_data_of_another_cluster(root: Path, other: s
     shared = {"rook-ceph/log", "rook-ceph/crash", "elsewhere/log"}
     data = kept / "data" if other == "mon" else kept
     assert left(root) == {*shared, str(data.relative_to(root))}
+
+
+def refuse(monkeypatch, call: str, name: str, number: int) -> None:
+    """Let the function `call` of `os` fail for files of this name."""
+    real = getattr(os, call)
+
+    def refusing(path, **named):
+        if Path(path).name == name:
+            raise OSError(number, os.strerror(number), str(path))
+        real(path, **named)
+
+    monkeypatch.setattr(os, call, refusing)
+
+
+def test_a_store_that_stays_is_an_error_and_the_next_run_removes_it(root, monkeypatch) -> None:
+    (root / "mon-a/data/kv_backend").touch()
+    with monkeypatch.context() as patch:
+        refuse(patch, "unlink", "kv_backend", errno.EPERM)
+        with pytest.raises(OSError, match=r"mon-a.*Operation not permitted"):
+            removed(root)
+    assert str(root / "mon-a") in removed(root)["removed"]
+    assert left(root) == {"elsewhere/log"}
+
+
+def test_a_mount_point_is_emptied(root, monkeypatch) -> None:
+    refuse(monkeypatch, "rmdir", "mon-a", errno.EBUSY)
+    assert removed(root)["kept"] == [str(root / "mon-a")]
+    assert left(root) == {"elsewhere/log"}
+
+
+def test_links_are_never_followed(root) -> None:
+    (root / "mon-a/data/link").symlink_to(root / "elsewhere")
+    removed(root)
+    (root / "mon-b").symlink_to(root / "elsewhere")
+    with pytest.raises(OSError, match="mon-b is a symbolic link"):
+        removed(root)
+    assert left(root) == {"elsewhere/log"}
