@@ -202,8 +202,7 @@ class Keeper:
         for body in kubernetes_desired.shared(self._cluster, kinds, version):
             self._shared(body)
         for name in kubernetes_desired.unwanted(self._cluster, kinds):
-            if not self._check and self._api.delete("Service", name):
-                self.run.actions.append(f"delete Service {name}")
+            self._delete("Service", name)
         if "mgr" in kinds and self._cluster.section("dashboard").get("enabled"):
             self._dashboard_password()
         self._beside(daemons)
@@ -252,29 +251,31 @@ class Keeper:
                     self._shared(body)
             budget = f"{kubernetes_cluster.app(kind)}-{name}"
             there = any(one["kind"] == kubernetes_cluster.BUDGET for one in wanted)
-            if (
-                not there
-                and not self._check
-                and self._api.delete(kubernetes_cluster.BUDGET, budget)
-            ):
-                self.run.actions.append(f"delete {kubernetes_cluster.BUDGET} {budget}")
+            if not there:
+                self._delete(kubernetes_cluster.BUDGET, budget)
+
+    def _delete(self, kind: str, name: str) -> None:
+        existed = self._api.get(kind, name) if self._check else self._api.delete(kind, name)
+        if existed:
+            self.run.actions.append(f"delete {kind} {name}")
 
     def _is_there(self, body: Mapping[str, Any]) -> bool:
         return self._api.get(body["kind"], body["metadata"]["name"]) is not None
 
     def _dashboard_password(self) -> None:
         """Generate a random password for the dashboard, unless its Secret already exists."""
-        if self._check or self._api.get("Secret", _DASHBOARD):
+        if self._api.get("Secret", _DASHBOARD):
             return
         letters = string.ascii_letters + string.digits + "!#$%()*+,-./:;<=>?@[]^_|~"
         password = "".join(secrets.choice(letters) for _turn in range(_PASSWORD_LENGTH))
         values = {"password": password}
-        self._api.create(kubernetes_identity.secret(self._cluster, _DASHBOARD, values))
+        if not self._check:
+            self._api.create(kubernetes_identity.secret(self._cluster, _DASHBOARD, values))
         self.run.actions.append(f"create Secret {_DASHBOARD}")
 
     def _shared(self, body: dict[str, Any]) -> None:
         keep = kubernetes_api.SERVICE_KEEPS if body["kind"] == "Service" else ()
-        did = "" if self._check else self._api.ensure(body, keep=keep)
+        did = self._api.ensure(body, keep=keep, check=self._check)
         if did:
             self.run.actions.append(f"{_VERBS[did]} {body['kind']} {body['metadata']['name']}")
 

@@ -147,9 +147,7 @@ class Writer:
             self._api.ensure({**body, "data": {**body["data"], **held}})
 
     def kept(self, body: dict[str, Any], keep: Sequence[str] = ()) -> None:
-        if self._check:
-            return
-        if self._api.ensure(body, keep=keep):
+        if self._api.ensure(body, keep=keep, check=self._check):
             self._note(body)
 
     def config(self, body: dict[str, Any]) -> None:

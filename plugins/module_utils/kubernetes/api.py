@@ -155,31 +155,35 @@ class Api:
             raise _failed(f"delete {kind} {name}", error) from error
         return True
 
-    def ensure(self, wanted: Object, *, keep: Iterable[str] = ()) -> str:
+    def ensure(self, wanted: Object, *, keep: Iterable[str] = (), check: bool = False) -> str:
         """Create or update a Kubernetes object so that it matches `wanted`.
 
         Return "created", "changed", or "" for no change. `keep` names the spec fields that keep
-        their live values, such as immutable fields.
+        their live values, such as immutable fields. With `check`, nothing is written.
         """
         marked = kubernetes_drift.marked(wanted)
         for attempt in range(_TRIES):
             live = self.get(wanted["kind"], wanted["metadata"]["name"])
             try:
-                return self._ensured(live, marked, keep)
+                return self._ensured(live, marked, keep, check=check)
             except KubernetesError as error:
                 conflict = _status(error.__cause__) == _CONFLICT
                 if not conflict or attempt == _TRIES - 1:
                     raise
         raise AssertionError("the last attempt returns or raises")
 
-    def _ensured(self, live: Object | None, marked: Object, keep: Iterable[str]) -> str:
+    def _ensured(
+        self, live: Object | None, marked: Object, keep: Iterable[str], *, check: bool
+    ) -> str:
         if live is None:
-            self.create(marked)
+            if not check:
+                self.create(marked)
             return "created"
         body = merged(live, marked, keep)
         if not kubernetes_drift.differences(live, body):
             return ""
-        self.replace(body)
+        if not check:
+            self.replace(body)
         return "changed"
 
     def log(self, pod: str, container: str, lines: int) -> str:
@@ -187,7 +191,8 @@ class Api:
         path = f"/api/v1/namespaces/{self._namespace}/pods/{pod}/log"
         query = [("container", container), ("tailLines", lines), ("limitBytes", _LOG_BYTES)]
         try:
-            return str(self._client.request("get", path, query_params=query, serialize=False).data)
+            answer = self._client.request("get", path, query_params=query, serialize=False)
+            return str(answer.data, "utf-8", "replace")
         except Exception:  # noqa: BLE001 - the log only explains another error
             return ""
 

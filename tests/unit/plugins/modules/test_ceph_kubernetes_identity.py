@@ -27,8 +27,10 @@ def written(run, monkeypatch):
     monkeypatch.delenv("CEPH_CONF", raising=False)
     keys = {"mon_key": "bW9u", "admin_key": "YWRtaW4="}
 
-    def call(mons=MONS):
-        return run(ceph_kubernetes_identity, cluster=RAW, fsid=FSID, mons=mons, **keys)["written"]
+    def call(mons=MONS, **more):
+        return run(ceph_kubernetes_identity, cluster=RAW, fsid=FSID, mons=mons, **keys, **more)[
+            "written"
+        ]
 
     return call
 
@@ -104,3 +106,31 @@ def test_a_server_that_refuses_the_drivers_news_does_not_stop_the_mons(written, 
 
     monkeypatch.setattr(kubernetes_api.Api, "replace", refuse)
     assert f"ConfigMap {kubernetes_identity.ENDPOINTS}" in written()
+
+
+def test_check_mode_names_what_a_real_run_writes(written, monkeypatch):
+    server = api_server.connect(monkeypatch)
+    for mons in (MONS, [*MONS, {"name": "b", "host": "node-2", "address": "192.0.2.2"}]):
+        before = repr(server.objects)
+        foreseen = written(mons, check=True)
+        assert repr(server.objects) == before
+        assert foreseen == written(mons)
+        assert written(mons, check=True) == []
+
+
+def test_check_mode_names_the_objects_beside_a_daemon(run, monkeypatch):
+    server = api_server.connect(monkeypatch)
+    for enabled, action in ((True, "create"), (False, "delete")):
+        cluster = {**RAW, "spec": {"dashboard": {"enabled": enabled}}}
+        given = {
+            "cluster": cluster,
+            "node": "node-1",
+            "fsid": FSID,
+            "wait": 0,
+            "daemons": [{"type": "mgr", "id": "a"}],
+        }
+        before = repr(server.objects)
+        foreseen = run(ceph_kubernetes_daemon, check=True, **given)["actions"]
+        assert repr(server.objects) == before
+        assert f"{action} Service rook-ceph-mgr-dashboard" in foreseen
+        assert foreseen == run(ceph_kubernetes_daemon, **given)["actions"]

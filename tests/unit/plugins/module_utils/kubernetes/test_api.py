@@ -2,6 +2,7 @@
 
 import socket
 import time
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -101,3 +102,11 @@ def test_managed_fields_name_the_writer(monkeypatch):
     api.ensure(config_map(data={"ours": "2"}))
     writes = [one for one in server.questions if one.verb in ("create", "replace")]
     assert [one.given["field_manager"] for one in writes] == ["ceph-orchestrator"] * 2
+
+
+def test_a_log_is_text_even_if_it_is_cut_inside_a_character(monkeypatch):
+    answer = SimpleNamespace(data=b"one\ntwo \xc3")
+    client = SimpleNamespace(request=lambda *_words, **_named: answer)
+    monkeypatch.setattr(kubernetes_api, "_client", lambda: client)
+
+    assert kubernetes_api.Api("ns").log("pod", "mon", 2) == "one\ntwo \ufffd"
