@@ -4,6 +4,7 @@ Each allowed difference is listed here with its reason. Everything else must be 
 """
 
 import json
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -33,9 +34,13 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
     services as kubernetes_services,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    slices as kubernetes_slices,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     versions as kubernetes_versions,
 )
 
+from orchestrator.ansible.kubernetes import jobs
 from tests.fakes import released
 
 ROOKS: dict[str, Any] = json.loads(
@@ -59,6 +64,7 @@ GATEWAYS = {
         "gateway": {"instances": 1, "port": 80, "secure_port": 0},
     },
 }
+MDS = {"type": "mds", "id": "myfs-a", "object": {"kind": "CephFilesystem", "name": "myfs"}}
 MON, OSD = (ROOKS["deployments"][f"rook-ceph-{name}"] for name in ("mon-a", "osd-0"))
 DETECTED = {"data": {"image": IMAGE, "stdout": "ceph version 20.2.4 (7f79) tentacle (stable)"}}
 
@@ -86,7 +92,7 @@ def ours(name: str) -> dict[str, Any]:
     kind, daemon_id = name.removeprefix("rook-ceph-").split("-", 1)
     steps = [{"argv": ["activate"]}]
     daemon = {"type": kind, "id": daemon_id, "before_start": steps, "about": about}
-    built = known.deployment(GATEWAYS if kind == "rgw" else daemon)
+    built = known.deployment({"rgw": GATEWAYS, "mds": MDS}.get(kind, daemon))
     labels = kubernetes_versions.labels(IMAGE, DETECTED)
     built["metadata"]["labels"].update(labels)
     return built
@@ -179,3 +185,51 @@ def test_secrets_and_maps_have_the_same_keys() -> None:
         kubernetes_csi.config(CLUSTER, []),
     ]
     assert {one["metadata"]["name"]: sorted(one["data"]) for one in maps} == ROOKS["config_maps"]
+
+
+@pytest.mark.parametrize("entity", list(ROOKS["keyrings"]))
+def test_a_daemons_keyring_is_in_the_same_secret(entity: str) -> None:
+    name = kubernetes_identity.keyring_name(entity)
+    built = kubernetes_identity.keyring_secret(CLUSTER, name, "text")
+    found = {"name": built["metadata"]["name"], "type": built["type"], "keys": list(built["data"])}
+    assert found == ROOKS["keyrings"][entity]
+
+
+def test_the_mgrs_budget_protects_the_same_pods() -> None:
+    spec = {"mgr": {"count": 2}, "disruptionManagement": {"managePodBudgets": True}}
+    (built,) = kubernetes_desired.budgets(replace(CLUSTER, spec=spec), {"mgr"}, "policy/v1")
+    # Our selector has one more label, which Rook's pods have too.
+    extra = built["spec"]["selector"]["matchLabels"].pop("rook_cluster")
+    assert extra == ROOKS["deployments"]["rook-ceph-mgr-a"]["pod_labels"]["rook_cluster"]
+    assert {built["metadata"]["name"]: built["spec"]} == ROOKS["budgets"]
+
+
+def test_the_endpoint_slice_lists_the_same_mons() -> None:
+    ((name, rooks),) = ROOKS["slices"].items()
+    mons = {
+        mon: kubernetes_identity.Mon(name=mon, address=address, port=6789)
+        for mon, address in zip("abc", rooks["addresses"], strict=True)
+    }
+    (built,) = kubernetes_slices.slices(CLUSTER, kubernetes_identity.MonMap(mons=mons), "v1")
+    assert (built["metadata"]["name"], built["addressType"]) == (name, rooks["family"])
+    assert built["metadata"]["labels"] == {**rooks["labels"], "rook_cluster": "rook-ceph"}
+    assert {one["name"]: one["port"] for one in built["ports"]} == rooks["ports"]
+    # Rook has one endpoint for all mons, but readers may use only an endpoint's first address.
+    assert [one["addresses"][0] for one in built["endpoints"]] == rooks["addresses"]
+
+
+def test_tools_find_the_job_that_prepares_osds() -> None:
+    metadata = {"name": "rook-ceph", "namespace": "rook-ceph", "uid": "u-1"}
+    built = jobs.job({"metadata": metadata}, "node-1")
+    rooks, pod = ROOKS["jobs"][built["metadata"]["name"]], built["spec"]["template"]
+    # Our Job is deleted after its work, so it has no versions to show during an upgrade.
+    labels = {key: value for key, value in rooks["labels"].items() if not key.endswith("-version")}
+    assert built["metadata"]["labels"] == pod["metadata"]["labels"] == labels
+    assert pod["spec"]["serviceAccountName"] == rooks["account"]
+    assert pod["spec"]["nodeSelector"] == rooks["node"]
+    (container,) = pod["spec"]["containers"]
+    assert container["name"] == rooks["container"]
+    assert container["envFrom"] == rooks["variables_from"]
+    folders = {one["name"]: one["hostPath"]["path"] for one in pod["spec"]["volumes"]}
+    del folders["records"]  # our own notes on preparations that were cut off
+    assert folders.items() <= rooks["folders"].items()
