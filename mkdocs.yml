@@ -58,6 +58,7 @@ nav:
       - Hosts and placement: placement.md
       - Disks: storage.md
       - Filesystems: filesystems.md
+      - Existing pools and users: takeover.md
       - Options, secrets, mgr modules: configuration.md
       - Services and limits: services.md
       - Object stores: object-stores.md

@@ -20,7 +20,7 @@ from orchestrator.model.outcome import Failure, Outcome
 PLANNED_FROM = ("osds", "mgr", "mgr_modules", "config", "mutes")
 """Planning needs these parts of Ceph's answers. If one is missing, some steps cannot be planned."""
 
-SAID = ("groups", "address", "allow_loop_devices", "labels", "taints", "pods")
+SAID = ("groups", "address", "allow_loop_devices", "firewall_managed", "labels", "taints", "pods")
 """These fields of a host come from the inventory. The host itself doesn't report them."""
 
 ESSENTIAL = frozenset({"fsid", "quorum_names", "mons"})
@@ -37,6 +37,7 @@ class Member:
     groups: tuple[str, ...] = ()
     address: str = ""
     allow_loop_devices: bool = False
+    firewall_managed: bool = False
     pods: bool = False
     labels: Mapping[str, str] = field(default_factory=dict)
     taints: tuple[Taint, ...] = ()

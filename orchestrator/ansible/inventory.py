@@ -52,6 +52,7 @@ def members(listing: Mapping[str, Any]) -> tuple[Member, ...]:
             groups=_groups_of(name, groups, variables.get(name, {})),
             address=_address(name, variables.get(name, {})),
             allow_loop_devices=_truth(variables.get(name, {}).get("ceph_allow_loop_devices")),
+            firewall_managed=variables.get(name, {}).get("ceph_firewall") == "managed",
             labels=_placing(name, variables, labels),
             taints=_placing(name, variables, taints),
         )

@@ -142,8 +142,8 @@ class _Judged:
 
     @property
     def is_shaken(self) -> bool:
-        """Whether MDS pods start or restart, so that the run must wait until they are active."""
-        return self.in_pods and bool(self.work)
+        """Whether the run must wait for active MDS daemons, because pods start or one restarts."""
+        return bool(self.work) and (self.in_pods or (self.mds.restarts_one and not self.held))
 
     @property
     def blocked(self) -> tuple[Reason, ...]:

@@ -84,6 +84,13 @@ def test_only_the_inventory_allows_loop_devices(value, expected):
     assert found.allow_loop_devices is expected
 
 
+@pytest.mark.parametrize(("value", "expected"), [("managed", True), ("unmanaged", False)])
+def test_only_the_inventory_allows_opening_ports(value, expected):
+    (found,) = inventory.members(listing(hostvars={"ceph-1": {"ceph_firewall": value}}))
+
+    assert found.firewall_managed is expected
+
+
 def test_no_other_variable_is_kept():
     hostvars = {"ceph-1": {"ansible_password": "hunter2", "ansible_host": "192.0.2.7"}}
 

@@ -18,6 +18,10 @@ def test_the_active_mds_restarts_when_the_standby_is_back():
     assert lines(planned(served(ACTIVE, mds("b", "files-b")))) == ["update mds.files-a store-a"]
 
 
+def test_a_restart_ends_when_the_filesystem_is_served_again():
+    assert list(planned(served(ACTIVE, mds("b", "files-b"))).roles) == ["mds", "filesystems"]
+
+
 def test_a_new_mds_starts_before_any_restart():
     assert lines(planned(served(ACTIVE))) == ["create mds.files-b store-b"]
 
