@@ -32,7 +32,7 @@ POOL = {
     "apiVersion": "ceph.rook.io/v1",
     "kind": "CephBlockPool",
     "metadata": {"name": "replicapool", "namespace": demo.NAMESPACE},
-    "spec": {"replicated": {"size": 3}},
+    "spec": {"replicated": {"size": 3}, "parameters": {"pg_num": "8", "pg_autoscale_mode": "off"}},
 }
 IDENTITY = ("secret/rook-ceph-mon", "configmap/rook-ceph-mon-endpoints")
 STALE = "nodes hold mons of another Ceph cluster"
@@ -61,11 +61,12 @@ def test_dependents_block_a_deletion_and_nothing_is_touched(
     built.healthy()
     kept["spec"] = built.get("cephcluster/rook-ceph")["spec"]
     kept["fsid"] = built.ceph("status")["fsid"]
-    built.toolbox("ceph", "osd", "pool", "create", "kept", "8")
-    built.toolbox("ceph", "osd", "pool", "application", "enable", "kept", "rados")
-    built.toolbox("sh", "-c", f"printf '{LETTER}' | rados --pool kept put letter -")
-    before = pods(built)
     apply(built, POOL)
+    # The next test stops the operator and deletes this object, so nobody could finish the pool.
+    ready = ("--for=jsonpath={.status.phase}=Ready", "--timeout=300s")
+    built.kubectl("wait", "cephblockpool/replicapool", *ready, timeout=330)
+    built.toolbox("sh", "-c", f"printf '{LETTER}' | rados --pool replicapool put letter -")
+    before = pods(built)
     delete(built)
     until(lambda: condition(built, "DeletionIsBlocked") != {}, 60, "the deletion is blocked")
     said = condition(built, "DeletionIsBlocked")
@@ -76,7 +77,7 @@ def test_dependents_block_a_deletion_and_nothing_is_touched(
     )
     assert built.status()["phase"] == "Deleting"
     assert pods(built) == before
-    assert built.ceph("status")["health"]["status"] == "HEALTH_OK"
+    until(lambda: built.ceph("health")["status"] == "HEALTH_OK", 60, "Ceph is healthy")
 
 
 def test_without_confirmation_objects_go_and_no_byte_of_the_nodes_changes(
@@ -140,7 +141,7 @@ def test_with_its_secret_and_its_map_the_old_cluster_comes_back(
     built.healthy()
     built.renew_toolbox()
     assert built.ceph("status")["fsid"] == kept["fsid"]
-    assert built.toolbox("rados", "--pool", "kept", "get", "letter", "-") == LETTER
+    assert built.toolbox("rados", "--pool", "replicapool", "get", "letter", "-") == LETTER
     uid = built.get("cephcluster/rook-ceph")["metadata"]["uid"]
     for name in IDENTITY:
         (owner,) = built.get(name)["metadata"]["ownerReferences"]
