@@ -14,7 +14,8 @@ RADOS = f"""\
 import json
 
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
-ANSWERS = {{"fsid": {{"fsid": FSID}}, "auth get": [{{"key": "{START}" + "{END}", "caps": {{}}}}]}}
+KEY = bytes.fromhex("{(START + END).encode().hex()}").decode()  # so it is in no file of this fake
+ANSWERS = {{"fsid": {{"fsid": FSID}}, "auth get": [{{"key": KEY, "caps": {{}}}}]}}
 
 
 class Rados:
@@ -70,7 +71,7 @@ def test_a_key_is_read_and_is_in_no_file_afterwards(
 
     assert outcome.ok, outcome.failures
     assert found == {"client.app": {"key": START + END}}
-    written = [path for path in place.rglob("*") if path.is_file() and path.suffix != ".py"]
+    written = [path for path in place.rglob("*") if path.is_file()]
     assert {"ansible.log", "stdout", "command"} <= {path.name for path in written}
     assert not [path for path in written if END.encode() in path.read_bytes()]
     assert END not in str(said)
