@@ -26,6 +26,7 @@ from orchestrator.ansible import (
     content,
     error_messages,
     inventory,
+    launcher,
     lock_renewal,
     private,
     role_defaults,
@@ -144,7 +145,7 @@ class Runner:
         sources = [part for path in self._inventories for part in ("-i", path)]
         return subprocess.run(
             [
-                _tool("ansible-inventory"),
+                *self._program("ansible-inventory"),
                 "--list",
                 *sources,
                 *self._passwords.for_inventory(folder),
@@ -160,6 +161,17 @@ class Runner:
             check=False,
             start_new_session=True,  # only we get Ctrl-C, so we can exit cleanly
         )
+
+    def _program(self, name: str) -> list[str]:
+        """Return the command that starts a program of Ansible.
+
+        The launcher can start only an Ansible that is installed for our own Python.
+        """
+        path = _tool(name)
+        if Path(path).parent != Path(sys.executable).parent:
+            return [path]
+        cache, sources = self._artifacts.absolute().with_name("modules"), content.root() / "plugins"
+        return [sys.executable, "-P", launcher.__file__, str(cache), str(sources), path]
 
     def _usable(self, variables: Mapping[str, Mapping[str, Any]]) -> dict[str, str]:
         path = Path(self._inventories[0])
@@ -298,7 +310,8 @@ class Runner:
             result.config.cwd = str(self._around.here)  # base of the user's relative paths
             artifacts.rotate(self._artifacts, self._processes.at_work())
             kept.begin(result.config.command)
-            result.config.command = noted.command(result.config.command)
+            program, *arguments = result.config.command
+            result.config.command = noted.command([*self._program(program), *arguments])
             result.run()
             canceled = result.status == "canceled"
             if canceled:
