@@ -323,6 +323,17 @@ def command_line(path: Path) -> str:
         return ""  # it ended meanwhile
 
 
+def test_the_second_run_uses_the_module_that_the_first_one_packed(
+    inventory: Path, tmp_path: Path
+) -> None:
+    one = runner(inventory, tmp_path, [], threading.Event())
+    order = Order(playbook="facts.yml", extra={}, limit=["127.0.0.1"], forks=1)
+    assert one.run(order).ok
+    (packed,) = (tmp_path / "modules").glob("*/*ceph_host_info*")
+    packed.write_text("no module")
+    assert not one.run(order).ok
+
+
 def test_old_runs_are_rotated_away(
     inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
