@@ -150,7 +150,9 @@ def stopped(mon_id: str) -> MonView:
 def _extract(mon_id: str, target: Path) -> None:
     who = ["--id", mon_id, "--setuser", _USER, "--setgroup", _USER]
     quiet = ["--log-to-file=false", "--log-to-stderr=false", "--mon-cluster-log-to-file=false"]
-    command = ["ceph-mon", *who, *quiet, "--extract-monmap", str(target)]
+    # Without this option, ceph-mon may exit on a busy host before it has printed its error.
+    flush = "--log-flush-on-exit=true"
+    command = ["ceph-mon", *who, *quiet, flush, "--extract-monmap", str(target)]
     code, out, errors = _ran(command, mon_id)
     if code:
         number, cause = store_problem.explained(

@@ -168,4 +168,5 @@ def test_the_store_is_opened_as_cephs_own_user(monkeypatch: pytest.MonkeyPatch) 
     assert monmap.stopped("a") == monmap.MonView()
     extract, show = ran
     assert extract[:7] == ["ceph-mon", "--id", "a", "--setuser", "ceph", "--setgroup", "ceph"]
+    assert "--log-flush-on-exit=true" in extract
     assert show[0] == "monmaptool"
