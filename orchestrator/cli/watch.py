@@ -9,6 +9,7 @@ from typing import NoReturn
 import click
 
 from orchestrator import app
+from orchestrator.ansible.passwords import Passwords
 from orchestrator.cli import ending, passwords, reading, texts
 from orchestrator.cli.options import Target
 from orchestrator.console import documents
@@ -51,6 +52,19 @@ class Manifest:
         self.children = found.children
         return found.cluster
 
+    def station(
+        self, cluster: CephCluster, view: ProgressView, given: Passwords
+    ) -> app.Workstation:
+        """Build the workstation for one run. Each step uses the newest pools and other resources.
+
+        So a new pool neither cancels a long run nor waits for its end.
+        """
+        found = app.workstation(
+            manifest.Manifest(cluster=cluster), self.target.inventories, reading.home(), view, given
+        )
+        found.world.children = lambda _cluster: self.children
+        return found
+
 
 def watch(
     target: Target,
@@ -79,13 +93,7 @@ def watch(
         notifier=Notifier.of(os.environ),
         ways=Ways(
             read=reader.read,
-            station=lambda cluster: app.workstation(
-                manifest.Manifest(cluster=cluster, children=reader.children),
-                target.inventories,
-                reading.home(),
-                view,
-                given,
-            ),
+            station=lambda cluster: reader.station(cluster, view, given),
             run=run,
             conclude=_conclude,
             tell=_teller(output),

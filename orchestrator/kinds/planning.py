@@ -9,7 +9,7 @@ from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.objects import Objects
-from orchestrator.model.plan import ObjectPlan, ObjectStep, Plan, Reason
+from orchestrator.model.plan import ObjectPlan, ObjectStep, OsdStep, Plan, Reason, Step
 
 Name = TypeVar("Name", bound=str)
 
@@ -23,10 +23,25 @@ def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
     work = step(found, cluster)
     return replace(
         cluster,
-        steps=(*cluster.steps, *((work,) if work else ())),
+        steps=_inserted(work, cluster.steps) if work else cluster.steps,
         blocked=(*cluster.blocked, *chain.from_iterable(one.blocked for one in found)),
         notices=(*cluster.notices, *chain.from_iterable(one.notices for one in found)),
     )
+
+
+def _inserted(work: ObjectStep, steps: tuple[Step, ...]) -> tuple[Step, ...]:
+    """Put `work` before the restarts of OSDs, which may take hours. Otherwise put it last.
+
+    `work` always comes after new OSDs, because a pool may need them.
+    """
+    place = len(steps)
+    for index, one in reversed(list(enumerate(steps))):
+        hosts = one.hosts if isinstance(one, OsdStep) else ()
+        if any(host.devices for host in hosts):
+            break
+        if any(host.restarts for host in hosts):
+            place = index
+    return (*steps[:place], work, *steps[place:])
 
 
 def plans(wanted: Objects, facts: Facts) -> list[ObjectPlan]:

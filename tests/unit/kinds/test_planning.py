@@ -8,7 +8,16 @@ from orchestrator.kinds import planning, pools, table
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Action, Change, HostStep, ObjectPlan, Plan, Reason
+from orchestrator.model.plan import (
+    Action,
+    Change,
+    HostStep,
+    ObjectPlan,
+    OsdHost,
+    OsdStep,
+    Plan,
+    Reason,
+)
 from tests.fakes import facts
 from tests.fakes.clusters import cluster
 
@@ -92,3 +101,22 @@ def test_nothing_is_made_while_nobody_knows_where_to_ask_ceph(monkeypatch):
 def test_no_kind_stands_in_the_table_twice(what):
     names = [getattr(one, what) for one in table.KINDS]
     assert len(names) == len(set(names))
+
+
+def osd_step(**work):
+    host = OsdHost(host=ADMIN, crush_location="", record="", **work)
+    return OsdStep(changes=(), fsid=facts.OURS, mons=facts.MONS, admin_host=ADMIN, hosts=(host,))
+
+
+NEW, RESTART = osd_step(devices=("/dev/sdb",)), osd_step(restarts=(0,))
+
+
+@pytest.mark.parametrize(
+    ("steps", "place"),
+    [((BEFORE, RESTART, RESTART), 1), ((NEW, RESTART, BEFORE), 1), ((RESTART, NEW, BEFORE), 3)],
+)
+def test_a_pool_waits_for_new_osds_but_not_for_restarts(monkeypatch, steps, place):
+    monkeypatch.setattr(planning, "CHILDREN", [kind("pools", "Pool")])
+    found = list(planning.plan(wanted("a", kind="Pool"), FACTS, replace(PLAN, steps=steps)).steps)
+    assert found.pop(place).roles == {"pools": {"pools_wanted": ["a"]}}
+    assert tuple(found) == steps
