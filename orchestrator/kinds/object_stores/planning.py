@@ -69,7 +69,8 @@ def _judged(
         busy = [host for host, used in ports.items() if port in used]
         store = _Store(child, wanted, facts, busy=busy, root=ROOT not in named)
         yield store
-        named.add(ROOT)
+        if not store.blocked:
+            named.add(ROOT)
         for name in store.gateways.hosts:
             ports.setdefault(name, set()).add(port)
 

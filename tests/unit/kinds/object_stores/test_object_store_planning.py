@@ -208,3 +208,10 @@ def test_fields_without_effect_are_named():
     assert notice.message == (
         "object store objects is made without spec.gateway.securePort: no effect yet"
     )
+
+
+def test_the_shared_pool_is_made_although_the_first_store_is_refused():
+    impossible = {**SMALLEST, "dataPool": {"replicated": {"size": 9}}}
+    second = child("second", {**SMALLEST, "gateway": {"port": 81, "instances": 1}})
+    plan = planned(room(), impossible, others=(second,))
+    assert "pool .rgw.root" in [change.subject for change in plan.changes]
