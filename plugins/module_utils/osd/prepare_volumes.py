@@ -38,7 +38,8 @@ def settled(
     kept = [uuid for uuid in uuids if uuid not in destroy]
     for argv in leftovers(record.volumes(), record.groups(), kept, volumes(), members()):
         program.run(argv, _SECONDS)
-    words = f"{len(kept)} of {len(uuids)} OSDs are complete" if uuids else "it had made no OSD yet"
+    whole = len(finished.keys() & kept)
+    words = f"{whole} of {len(uuids)} OSDs are complete" if uuids else "it had made no OSD yet"
     return prepare_verdict.Verdict(purge=purge, dead=destroy, why=words)
 
 
