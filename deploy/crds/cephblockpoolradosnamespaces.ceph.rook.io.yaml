@@ -47,10 +47,7 @@ spec:
             metadata:
               type: object
             spec:
-              description: 'A part of a pool. `block_pool_name` is the name of the pool''s CephBlockPool.
-
-
-                `name` is its name in Ceph. If `name` is missing, the name of the object is used.'
+              description: A RADOS namespace in a pool. Its name in Ceph is `name`, or by default `metadata.name`.
               type: object
               required:
                 - blockPoolName

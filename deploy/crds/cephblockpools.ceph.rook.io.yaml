@@ -61,12 +61,8 @@ spec:
             metadata:
               type: object
             spec:
-              description: 'A pool.
-
-
-                `name` is only needed for Ceph''s own pools, such as `.mgr`.
-
-                No Kubernetes object can have the name of such a pool.'
+              description: 'A pool. `name` is only for Ceph''s own pools: Kubernetes refuses a name such
+                as `.mgr`.'
               type: object
               properties:
                 application:

@@ -55,8 +55,7 @@ spec:
             metadata:
               type: object
             spec:
-              description: A group. `name` is its name in Ceph. If `name` is missing, the name of the
-                object is used.
+              description: A subvolume group. Its name in Ceph is `name`, or by default `metadata.name`.
               type: object
               required:
                 - filesystemName

@@ -32,7 +32,7 @@ class Pinning(Section):
 
 
 class GroupSpec(Section):
-    """A group. `name` is its name in Ceph. If `name` is missing, the name of the object is used."""
+    """A subvolume group. Its name in Ceph is `name`, or by default `metadata.name`."""
 
     filesystem_name: Annotated[str, Field(min_length=1)]
     cluster_id: Annotated[str, _CLUSTER_ID] | None = Field(default=None, alias="clusterID")

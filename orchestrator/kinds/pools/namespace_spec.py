@@ -27,10 +27,7 @@ class Mirroring(Section):
 
 
 class NamespaceSpec(Section):
-    """A part of a pool. `block_pool_name` is the name of the pool's CephBlockPool.
-
-    `name` is its name in Ceph. If `name` is missing, the name of the object is used.
-    """
+    """A RADOS namespace in a pool. Its name in Ceph is `name`, or by default `metadata.name`."""
 
     block_pool_name: Annotated[str, Field(min_length=1)]
     cluster_id: Annotated[str, _CLUSTER_ID] | None = Field(default=None, alias="clusterID")

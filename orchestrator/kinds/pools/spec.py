@@ -179,10 +179,6 @@ class PoolSpec(Section):
 
 
 class BlockPoolSpec(PoolSpec):
-    """A pool.
-
-    `name` is only needed for Ceph's own pools, such as `.mgr`.
-    No Kubernetes object can have the name of such a pool.
-    """
+    """A pool. `name` is only for Ceph's own pools: Kubernetes refuses a name such as `.mgr`."""
 
     name: Literal[".rgw.root", ".nfs", ".mgr"] | None = None
