@@ -21,6 +21,9 @@ from pathlib import Path
 ALLOCATIONS_BETWEEN_COLLECTIONS = 100_000
 """With Python's default of 700, a short run spends much of its time on garbage collection."""
 
+POLL_SECONDS = 0.005
+"""How often Ansible checks whether a task has ended. Its default of 1 ms keeps a processor busy."""
+
 _OUR_MODULES = ("ansible_collections.ceph_orchestrator.", "ansible.modules.")
 _NO_MODULES = (".lock", "-part")
 
@@ -76,6 +79,7 @@ def main() -> None:
     # `cli` must be imported first: it prepares the locale and reports mistakes in ansible.cfg.
     from ansible import cli, constants  # noqa: PLC0415
 
+    constants.DEFAULT_INTERNAL_POLL_INTERVAL = POLL_SECONDS  # it has no environment variable
     gc.freeze()  # so that the forked workers share these objects and do not copy them
     packed = Path(constants.DEFAULT_LOCAL_TMP) / "ansiballz_cache"
     saved = None
