@@ -19,9 +19,13 @@ spec:
       mon_data_avail_warn: "1"
     osd:
       osd_memory_target: "939524096"
+      # Without this, each new OSD first writes 400 MB to measure its disk.
+      osd_mclock_skip_benchmark: "true"
       # Ceph warns of a slow disk for one minute, not for one day.
       bluestore_slow_ops_warn_lifetime: "60"
   healthCheck:
+    daemonHealth:
+      status: {interval: 20s}
     muteHealthWarning:
       # Debian's mgr of Ceph 20 reports modules as crashed at each start, although they run.
       RECENT_MGR_MODULE_CRASH: {policy: mute}

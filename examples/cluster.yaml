@@ -17,6 +17,8 @@ spec:
       mon_data_avail_warn: "1"
     osd:
       osd_memory_target: "939524096"
+      # Without this, each new OSD first writes 400 MB to measure its disk.
+      osd_mclock_skip_benchmark: "true"
   healthCheck:
     muteHealthWarning:
       # Debian's mgr of Ceph 20 reports modules as crashed at each start, although they run.

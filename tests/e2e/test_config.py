@@ -42,7 +42,11 @@ def spec(site: Site) -> dict[str, Any]:
     return {
         "cephConfig": {
             "global": {"mon_data_avail_warn": "1"},
-            "osd": {"osd_memory_target": "939524096", "osd_max_scrubs": "2"},
+            "osd": {
+                "osd_memory_target": "939524096",
+                "osd_mclock_skip_benchmark": "true",
+                "osd_max_scrubs": "2",
+            },
         },
         "cephConfigFromSecret": {
             "client": {
