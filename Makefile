@@ -30,10 +30,11 @@ COLLECTION := .venv/collections/ansible_collections/ceph_orchestrator/ceph
 READY := .venv/ready-$(firstword $(shell sha256sum pyproject.toml))
 CLUSTER := -f examples/demo.yaml -i .lab/inventory.yml
 SCENARIOS := default mon mgr osd kubernetes
+IMAGES := image-20 image-16 image-node image-plain image-older
 LINTERS := ruff format mypy mypy-plugins imports yaml ansible docs
 
 .PHONY: help demo demo-kubernetes demo-down test test-fast test-hosts test-kubernetes test-long lint bench molecule \
-  format crds docs reference picture clean clean-cache packages venv kubernetes $(LINTERS:%=lint-%)
+  test-oldest format crds docs reference picture clean clean-cache packages venv kubernetes $(LINTERS:%=lint-%)
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
@@ -57,9 +58,9 @@ demo-down: venv ## remove the demo: its hosts, disks, network and state
 	rm -rf "$${XDG_STATE_HOME:-$$HOME/.local/state}/orchestrator/rook-ceph/demo"
 
 test: ## run all checks except test-long: linters, unit tests and real clusters
-	@$(MAKE) lint
-	@$(MAKE) packages PACKAGES='$(TEST_PACKAGES)'
-	@$(TOGETHER) image-20 image-16
+	@$(MAKE) packages PACKAGES='$(PACKAGES) $(TEST_PACKAGES) $(KUBERNETES_PACKAGES)'
+	@# Downloads wait for the network, so more jobs than processors are of use.
+	@$(MAKE) --jobs=4 --output-sync=target venv $(IMAGES) $(LINTERS:%=lint-%) kubernetes
 	@# Hosts and nodes mostly wait, so both can be tested at the same time.
 	@$(MAKE) --jobs=2 --output-sync=none test-hosts test-kubernetes
 
@@ -73,13 +74,17 @@ test-hosts:
 	pytest -m 'not e2e and not kubernetes and not long' --numprocesses auto --ignore tests/e2e --ignore tests/kubernetes
 	pytest -m 'not long' --numprocesses $(LABS) --dist loadgroup tests/e2e
 
-test-long: venv ## run slow tests with more cases and old versions
-	@$(TOGETHER) image-20 image-16 image-node kubernetes
-	pytest -m 'long' --numprocesses $(LABS) --dist loadgroup
-	@# The operator with the oldest Kubernetes that we support.
+# Many long tests go on with the cluster that a short one has left, so the short ones run too.
+test-long: venv ## run all tests, also the slow ones with more cases and old versions
+	@$(MAKE) packages PACKAGES='$(TEST_PACKAGES) $(KUBERNETES_PACKAGES)'
+	@$(TOGETHER) $(IMAGES) kubernetes
+	pytest -m '' --numprocesses $(LABS) --dist loadgroup
+	@$(MAKE) test-oldest
+
+test-oldest: venv ## test the operator with the oldest Kubernetes that we support
 	export LAB_KUBERNETES=$$(python -c 'from lab.kubernetes import binaries; print(binaries.OLDEST)'); \
 	  $(MAKE) kubernetes; \
-	  pytest -m 'kubernetes and not long' tests/integration/apiserver tests/kubernetes/test_control_plane.py
+	  pytest -m kubernetes tests/integration/apiserver tests/kubernetes/test_control_plane.py
 
 test-kubernetes: kubernetes
 	pytest -m 'kubernetes and not long' tests/kubernetes tests/integration/apiserver

@@ -13,9 +13,9 @@ def folder(name: str) -> Path:
 
 
 @contextmanager
-def one_at_a_time(path: Path) -> Iterator[None]:
-    """Let only one process at a time fill the folder."""
+def one_at_a_time(path: Path, part: str = "") -> Iterator[None]:
+    """Let only one process at a time fill the folder, or one named part of it."""
     path.mkdir(parents=True, exist_ok=True)
-    with (path / ".lock").open("w") as lock:
+    with (path / f"{part}.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         yield

@@ -77,6 +77,7 @@ class Recipe:
             "--format=tar",
             '--aptopt=Acquire::Check-Valid-Until "false"',
             '--aptopt=APT::Install-Recommends "false"',
+            "--dpkgopt=force-unsafe-io",  # no fsync after each file
             "--dpkgopt=path-exclude=/usr/share/doc/*",
             "--dpkgopt=path-exclude=/usr/share/man/*",
             "--dpkgopt=path-exclude=/usr/share/locale/*",
@@ -129,7 +130,7 @@ def ensure_recipe(wanted: Recipe) -> str:
     """Return the name of the recipe's podman image. Make it if it is missing."""
     if podman.attempt("image", "exists", wanted.image).returncode == 0:
         return wanted.image
-    with cache.one_at_a_time(cache_dir()):
+    with cache.one_at_a_time(cache_dir(), f"{wanted.suite}{wanted.kind}"):
         if podman.attempt("image", "exists", wanted.image).returncode != 0:
             _import(wanted, _tarball(wanted))
     return wanted.image
@@ -184,5 +185,6 @@ def _import(wanted: Recipe, tarball: Path) -> None:
 
 
 if __name__ == "__main__":  # needs only the standard library: make runs it while pip installs
-    for release in sys.argv[1:]:
-        ensure_recipe(node_recipe() if release == "node" else recipe(settings.SUITES[int(release)]))
+    NAMED = {"node": node_recipe, "plain": plain_recipe, "older": older_recipe}
+    for word in sys.argv[1:]:
+        ensure_recipe(NAMED[word]() if word in NAMED else recipe(settings.SUITES[int(word)]))

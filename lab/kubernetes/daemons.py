@@ -42,8 +42,9 @@ class Daemon:
             return
         self.folder.mkdir(parents=True, exist_ok=True)
         words = [*(("setpriv", "--pdeathsig", "KILL") if bound else ()), *map(str, command)]
+        values = {"GOGC": "400", **os.environ}  # Go then uses more memory and less processor time
         # Not subprocess: Popen warns if its object is deleted while the program is still running.
-        pid = os.posix_spawnp(words[0], words, os.environ, file_actions=self._files(), setsid=True)
+        pid = os.posix_spawnp(words[0], words, values, file_actions=self._files(), setsid=True)
         self._file.write_text(f"{pid} {_started(pid)}\n")
 
     def pid(self) -> int | None:
