@@ -52,7 +52,7 @@ class Site:
         self.kubectl("rollout", "status", TOOLBOX, "--timeout=360s", timeout=400)
 
     def healthy(self) -> dict[str, Any]:
-        return demo.wait_healthy(self.kubeconfig)
+        return demo.wait_healthy(self.kubeconfig, seconds=LONGEST)
 
     def patch(self, spec: dict[str, Any]) -> int:
         """Edit the CephCluster; return the new generation."""
@@ -117,9 +117,9 @@ class Site:
 
 
 SCRAPE = (
-    "/opt/ceph-orchestrator/bin/python",
+    "bash",
     "-c",
-    "import urllib.request as r; print(r.urlopen('http://127.0.0.1:8080/metrics').read().decode())",
+    r"exec <>/dev/tcp/127.0.0.1/8080; printf 'GET /metrics HTTP/1.0\r\n\r\n' >&0; sed '1,/^\r$/d'",
 )
 
 

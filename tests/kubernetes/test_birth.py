@@ -72,6 +72,7 @@ def test_an_operator_that_is_killed_twice_in_a_creation_leaves_nothing_half_made
     identity = fsid(begun)
     (pod,) = begun.operators()
     begun.kill_process(pod)
+    until(lambda: exists(begun, "deployment/rook-ceph-mgr-a"), 400, "the OSDs come next")
     until(lambda: osds(begun) > 0, 400, "Ceph has given a number to an OSD", 0.2)
     assert begun.names("deployments", "app=rook-ceph-osd") == []
     (pod,) = begun.operators()

@@ -79,7 +79,8 @@ def prepare_pods(site: Site) -> list[Any]:
 def test_a_client_needs_only_rooks_secrets_to_write_and_read(built: Site):
     built.toolbox("ceph", "osd", "pool", "create", "bench", "8")
     built.toolbox("ceph", "osd", "pool", "application", "enable", "bench", "rados")
-    said = built.toolbox("rados", "bench", "--pool", "bench", "5", "write", "--no-cleanup")
+    small = ("-b", "4096", "--max-objects", "100", "--no-cleanup")
+    said = built.toolbox("rados", "bench", "--pool", "bench", "5", "write", *small)
     assert figure(said, "Total writes made") > 0
     assert figure(built.toolbox("rados", "bench", "--pool", "bench", "5", "seq"), "Total reads") > 0
     destroy = ("ceph", "osd", "pool", "rm", "bench", "bench", "--yes-i-really-really-mean-it")
