@@ -112,6 +112,59 @@ def test_no_object_is_lost_when_the_gateway_is_killed(site: Site, s3: use.S3) ->
         site.ssh("ceph-1", f"systemctl kill --signal KILL ceph-radosgw@{GATEWAY}")
 
 
+THEIRS = """\
+---
+apiVersion: ceph.rook.io/v1
+kind: CephBlockPool
+metadata: {name: theirs, namespace: rook-ceph, annotations: {}}
+spec:
+  replicated: {size: 2}
+---
+apiVersion: ceph.rook.io/v1
+kind: CephClient
+metadata: {name: theirs, namespace: rook-ceph, annotations: {}}
+spec:
+  caps: {mon: allow r}
+---
+apiVersion: ceph.rook.io/v1
+kind: CephObjectStoreUser
+metadata: {name: theirs, namespace: rook-ceph, annotations: {}}
+spec: {store: objects, displayName: New}
+"""
+ADMIN = "radosgw-admin --rgw-realm=objects --rgw-zonegroup=objects --rgw-zone=objects --uid=theirs"
+
+
+def test_what_others_made_is_changed_only_with_consent(site: Site, manifest: Path) -> None:
+    def settings() -> tuple[int, str, str]:
+        return (
+            site.ceph("osd", "pool", "get", "theirs", "size")["size"],
+            site.ceph("auth", "get", "client.theirs")[0]["caps"]["mon"],
+            json.loads(site.ssh("ceph-1", f"{ADMIN} user info"))["display_name"],
+        )
+
+    site.ssh(
+        "ceph-1",
+        f"""set -e; ceph osd pool create theirs 1 --autoscale-mode=off; rbd pool init theirs
+        ceph auth add client.theirs mon 'allow rw'; {ADMIN} user create --display-name=Old""",
+    )
+    path = site.folder / "theirs.yaml"
+    path.write_text(manifest.read_text() + THEIRS)
+    refused = site.orchestrator("run", "--output", "plain", manifest=path)
+    assert refused.code != 0
+    assert "TakeoverRefused: pool theirs" in refused.text
+    assert settings() == (3, "allow rw", "Old")
+
+    consent = "{ceph-orchestrator/take-over: yes-change-its-settings}"
+    path.write_text(manifest.read_text() + THEIRS.replace("{}", consent))
+    checked(site.orchestrator("run", manifest=path))
+    assert settings() == (2, "allow r", "New")
+    site.ssh(
+        "ceph-1",
+        f"""set -e; ceph osd pool rm theirs theirs --yes-i-really-really-mean-it
+        ceph auth rm client.theirs; {ADMIN} user rm""",
+    )
+
+
 def test_what_left_the_manifest_stays_and_is_not_deleted_while_it_has_data(site: Site) -> None:
     planned = checked(site.orchestrator("plan"))
     assert [name for name in NAMES if f"`orchestrator delete {name}`" not in planned] == []
