@@ -81,7 +81,7 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
 
 
 def _check(target: Path, inputs: tuple[Path, ...]) -> None:
-    """Refuse to replace a link, a device, or a file that this command reads."""
+    """Refuse an output path that is a symlink, a special file, the manifest or an inventory."""
     try:
         special = target.is_symlink() or (target.exists() and not target.is_file())
     except OSError as error:
@@ -93,7 +93,7 @@ def _check(target: Path, inputs: tuple[Path, ...]) -> None:
 
 
 def _write(target: Path, text: str) -> None:
-    """Replace `target` atomically with a file that only its owner can read."""
+    """Write the file atomically. Only its owner can read it."""
     try:
         handle, name = tempfile.mkstemp(dir=target.parent, prefix=f".{target.name}.")
         try:

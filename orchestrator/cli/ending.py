@@ -34,7 +34,7 @@ Exit codes: 0 converged (plan: nothing to do), 1 a run failed,
 
 
 def clear_errors(command: Callable[P, R]) -> Callable[P, R]:
-    """Make a command print one message for an error that the user can correct.
+    """A decorator that prints a short message for errors that the user can correct.
 
     Only a bug shows a traceback.
     """
@@ -68,7 +68,7 @@ CONSEQUENCES = ("OsdNotBack", "MgrNotBack")
 
 
 def leave_if_unseen(station: app.Workstation, seen: Outcome | None) -> None:
-    """Exit if gathering facts (`seen`) was cancelled, or if Ansible itself failed."""
+    """Exit if the gathering of facts was cancelled, or if Ansible itself failed."""
     if seen and seen.canceled:
         sys.exit(INTERRUPTED + station.interruption.number)
     if seen and asked_nobody(seen):
@@ -84,7 +84,7 @@ def plan_code(wanted: Plan) -> int:
 
 
 def finish(station: app.Workstation, result: Result) -> NoReturn:
-    """Print how a run ended, and exit with its code."""
+    """Print the result of a run, and exit with the matching exit code."""
     code, words = last_words(station, result)
     for line in words:
         complain(line)

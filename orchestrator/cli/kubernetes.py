@@ -74,10 +74,10 @@ def status(target: Target) -> tuple[ClusterKey, dict[str, Any]]:
 def _manifest(
     target: Target, kinds: Collection[Kind] = (), *, warn: bool = True
 ) -> Manifest | None:
-    """Read the manifest file of `target`. Returns None if no file was given.
+    """Read the manifest file from the command line. Returns None if no file was given.
 
-    `kinds` are the kinds to read besides the CephCluster. Only a preview needs them. Other commands
-    read these resources from Kubernetes.
+    `kinds` lists the kinds to read besides the CephCluster. Only commands that preview a manifest,
+    such as `plan`, need them. Other commands read these resources from Kubernetes.
     """
     if target.manifest is None:
         return None

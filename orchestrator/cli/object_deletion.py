@@ -17,7 +17,7 @@ LOST = "\nWhat is removed is lost. There is no way back."
 
 
 def plan(station: app.Workstation, wanted: Mapping[str, Kind]) -> Plan:
-    """Return the plan that deletes the `wanted` resources, such as `CephBlockPool/replicapool`.
+    """Return the plan that deletes the given resources, such as `CephBlockPool/replicapool`.
 
     The plan is blocked if a resource is not empty, such as a pool with images. A run in check mode
     asks Ceph about this.

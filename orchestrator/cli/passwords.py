@@ -81,7 +81,7 @@ OPTIONS = (
 
 
 def taken(given: dict[str, Any]) -> Asked:
-    """Take the password options out of the arguments of a command."""
+    """Remove the password options from a command's arguments, and return their values."""
     return Asked(**{name: given.pop(name) for name in Asked.__dataclass_fields__})
 
 
@@ -89,8 +89,8 @@ def taken(given: dict[str, Any]) -> Asked:
 class _Kind:
     """A kind of password, such as the password of SSH.
 
-    `asks` are the settings that make a command ask for this password. `file` are the settings that
-    name a file with it.
+    `asks` is the Ansible setting that turns on the password prompt. `file` is the Ansible setting
+    that names a password file.
     """
 
     prompt: str
@@ -171,7 +171,7 @@ def _reason(kind: _Kind, asked: Asked, config: Config) -> str:
 
 
 def _is_attended() -> bool:
-    """Whether somebody can type: there is a terminal, and this command is in its foreground."""
+    """Whether the user can answer a prompt: this command runs in the foreground of a terminal."""
     try:
         terminal = os.open("/dev/tty", os.O_RDWR | os.O_NOCTTY)
     except OSError:

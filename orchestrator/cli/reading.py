@@ -25,9 +25,9 @@ TO_BE_DELETED = "metadata.deletionTimestamp is set; `orchestrator delete` remove
 
 
 def key(home: files.Home, path: Path | None, name: str, *, warn: bool = True) -> ClusterKey:
-    """Return the name of the cluster in the manifest `path`.
+    """Return the namespace and name of the cluster in the manifest file.
 
-    Without `path`, return the only cluster whose status is stored on this workstation.
+    If no file is given, return the only cluster whose status is stored on this workstation.
     """
     return manifest(path, name, warn=warn).cluster.key if path else _only_cluster(home)
 
@@ -78,5 +78,8 @@ def progress_view(output: str) -> progress.ProgressView:
 
 
 def silent() -> progress.ProgressView:
-    """Return a progress view that prints only the names of slow hosts, as for `plan`."""
+    """Return a progress view that prints only the names of slow hosts.
+
+    Commands such as `orchestrator plan` use it.
+    """
     return Waiting(ending.complain)

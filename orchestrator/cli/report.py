@@ -39,7 +39,7 @@ def report(manifest: Path | None, name: str, output: Path) -> None:
 
 
 def _write(output: Path, page: str) -> None:
-    """Write the page to `output`. If the disk is full, the old page stays."""
+    """Write the HTML page to a file or to stdout. If the disk is full, the old file is kept."""
     if str(output) == "-":
         click.echo(page, nl=False)
         return

@@ -11,9 +11,9 @@ from orchestrator.console.progress import ProgressView
 def of(
     target: Target, view: ProgressView, *, preview: bool = False, warn: bool = True
 ) -> app.Workstation:
-    """Make the Workstation for `target`. It works on hosts or on a cluster in Kubernetes.
+    """Build the Workstation for the command's options, either for hosts or for Kubernetes.
 
-    With `preview`, the manifest may differ from the CephCluster in Kubernetes.
+    If `preview` is true, the manifest may differ from the CephCluster in Kubernetes.
     """
     if target.kubeconfig:
         if target.inventories:

@@ -53,7 +53,7 @@ def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn
 
 
 def _of_kubernetes(target: options.Target, wait_seconds: float) -> Seen:
-    """Read the status in Kubernetes until the cluster is healthy or `wait_seconds` are over.
+    """Poll the status in Kubernetes until the cluster is healthy or the timeout expires.
 
     The operator updates this status.
     """

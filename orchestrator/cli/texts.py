@@ -21,7 +21,7 @@ def source(path: Path) -> str:
 
 
 def passes_by(path: Path) -> bool:
-    """Whether the text can be read only once, for example because it comes from a pipe."""
+    """Whether the manifest can be read only once, for example because it comes from a pipe."""
     return path == STANDARD_INPUT or (path.exists() and not path.is_file())
 
 

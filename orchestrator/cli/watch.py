@@ -33,7 +33,10 @@ class Manifest:
     _warned: tuple[str, ...] = field(default=())
 
     def read(self) -> CephCluster:
-        """Read the manifest. Raises UnusableError with the same message as `run`."""
+        """Read the manifest. If it is invalid, raise UnusableError.
+
+        The error has the same message that `orchestrator run` prints without `--watch`.
+        """
         if self.target.manifest is None:
             raise UnusableError("Error: there is no manifest to watch")
         try:
@@ -55,9 +58,11 @@ class Manifest:
     def station(
         self, cluster: CephCluster, view: ProgressView, given: Passwords
     ) -> app.Workstation:
-        """Build the workstation for one run. Each step uses the newest pools and other resources.
+        """Build the Workstation for one run.
 
-        So a new pool neither cancels a long run nor waits for its end.
+        Each step of the run takes the pools and other resources from the latest version of the
+        manifest. So a pool that is added during a long run is created in that same run, without
+        cancelling it.
         """
         found = app.workstation(
             manifest.Manifest(cluster=cluster), self.target.inventories, reading.home(), view, given
@@ -74,7 +79,7 @@ def watch(
     output: str,
     interval: float,
 ) -> NoReturn:
-    """Run again and again until a signal comes, then exit.
+    """Reconcile the cluster in a loop until SIGINT or SIGTERM arrives, then exit.
 
     The exit code is the same as for an interrupted `run`.
     """

@@ -14,7 +14,10 @@ Raw = Mapping[str, Any]
 
 
 def record(kind: Kind, raw: Raw, *, valid: bool) -> dict[str, str]:
-    """The entries for `status.info`. Existing entries stay; only a `valid` spec adds new ones."""
+    """Return the original values of the immutable fields, to be stored in `status.info`.
+
+    A stored value never changes. New values are added only if the spec is valid.
+    """
     values = {**(_current(kind, raw) if valid else {}), **_recorded(kind, raw)}
     return {f"spec.{name}": value for name, value in values.items()}
 
@@ -29,7 +32,8 @@ def refusals(kind: Kind, raw: Raw) -> Iterator[str]:
 def restored(kind: Kind, raw: Raw) -> Raw:
     """The object with the original values of its immutable fields.
 
-    Deleting an edited object must remove what was created for it, not what the new values name.
+    A deletion needs these values. The edited values could refer to something else in Ceph, which
+    must not be removed.
     """
     original = {name: value or None for name, value in _edited(kind, raw).items()}
     return {**raw, "spec": {**(raw.get("spec") or {}), **original}} if original else raw

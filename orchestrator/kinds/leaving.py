@@ -21,12 +21,12 @@ DELETABLE = tuple(kind for kind in CHILDREN if kind.made and kind.remove)
 
 
 def identity(child: Child[Any]) -> Identity:
-    """The kind of the resource `child`, and its name in Ceph."""
+    """The resource's kind and its name in Ceph."""
     return child.key.kind, _kind(child).called(child)
 
 
 def label(child: Child[Any]) -> str:
-    """The name of `child` for `orchestrator delete`, such as `CephBlockPool/replicapool`."""
+    """The resource's name for `orchestrator delete`, such as `CephBlockPool/replicapool`."""
     return "/".join(identity(child))
 
 
@@ -40,7 +40,11 @@ def made(facts: Facts) -> Children:
 
 
 def known(wanted: Objects, facts: Facts) -> Children:
-    """All resources of deletable kinds that are in the manifest or that we created earlier."""
+    """The resources that a user can name in `orchestrator delete`.
+
+    These are the resources in the manifest and those that we created earlier. Kinds that cannot be
+    deleted are left out.
+    """
     listed = {identity(child): child for child in made(facts)}
     names = {kind.name for kind in DELETABLE}
     described = (child for child in wanted.children if child.key.kind in names)
@@ -48,7 +52,10 @@ def known(wanted: Objects, facts: Facts) -> Children:
 
 
 def with_notices(plan: Plan, wanted: Objects, facts: Facts) -> Plan:
-    """Return `plan` with a notice for each resource that we created but the manifest now lacks."""
+    """Return the plan with a notice for each resource that was removed from the manifest.
+
+    This covers only resources that we created and that still exist in Ceph.
+    """
     if facts.in_kubernetes:
         return plan  # in Kubernetes, users delete resources with kubectl
     named = {identity(child) for child in wanted.children}
@@ -65,7 +72,7 @@ def _left_behind(child: Child[Any]) -> Reason:
 
 
 def deletion(chosen: Sequence[Child[Any]], wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
-    """The plan that deletes the `chosen` resources, and nothing else.
+    """The plan that deletes the given resources, and nothing else.
 
     `cluster` is the plan for the whole cluster. It says on which host `ceph` commands run.
     """
@@ -86,12 +93,16 @@ def deletion(chosen: Sequence[Child[Any]], wanted: Objects, facts: Facts, cluste
 
 
 def in_order(chosen: Sequence[Child[Any]]) -> list[Child[Any]]:
-    """Sort `chosen` for deletion: each resource comes before the resources that it depends on."""
+    """Sort resources for deletion: each one comes before the resources that it depends on."""
     return sorted(chosen, key=lambda child: _rank(child.key.kind))
 
 
 def _rank(name: str) -> int:
-    """The length of the longest chain of kinds that depend on the kind `name`. 0 if none does."""
+    """A kind's position in the deletion order. Lower numbers are deleted first.
+
+    It is 0 if no other kind depends on this kind. Otherwise it is one more than the highest
+    position of the dependent kinds.
+    """
     others = (other for kind in CHILDREN if kind.name == name for other in kind.needed_by)
     return max((1 + _rank(other) for other in others), default=0)
 

@@ -15,9 +15,10 @@ Name = TypeVar("Name", bound=str)
 
 
 def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
-    """Return the plan `cluster` with an added step for CephBlockPools and other resources.
+    """Return the cluster's plan with an added step for CephBlockPools and other resources.
 
-    The step is not added if no host can run `ceph` commands. `cluster` already has the reason.
+    The step is not added if no host can run `ceph` commands. The cluster's plan already reports
+    that problem.
     """
     found = plans(wanted, facts)
     work = step(found, cluster)
@@ -30,9 +31,10 @@ def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
 
 
 def _inserted(work: ObjectStep, steps: tuple[Step, ...]) -> tuple[Step, ...]:
-    """Put `work` before the restarts of OSDs, which may take hours. Otherwise put it last.
+    """Insert the step for pools and other resources into the steps of the cluster's plan.
 
-    `work` always comes after new OSDs, because a pool may need them.
+    It comes after the creation of OSDs, because a pool may need them. It comes before any later OSD
+    restarts, because these may take hours. Without such restarts, it comes last.
     """
     place = len(steps)
     for index, one in reversed(list(enumerate(steps))):
@@ -45,12 +47,12 @@ def _inserted(work: ObjectStep, steps: tuple[Step, ...]) -> tuple[Step, ...]:
 
 
 def plans(wanted: Objects, facts: Facts) -> list[ObjectPlan]:
-    """One plan for each kind that has resources in `wanted`, in the order of the table of kinds."""
+    """One plan for each kind that occurs in the manifests, ordered as in the table of kinds."""
     return [_planned(kind, wanted, facts) for kind in CHILDREN if wanted.of(kind.name)]
 
 
 def step(found: Sequence[ObjectPlan], cluster: Plan) -> ObjectStep | None:
-    """Merge the plans in `found` into one step.
+    """Merge the plans of several kinds into one step.
 
     None if there are no changes, or if no host for `ceph` commands is known.
     """

@@ -41,7 +41,9 @@ def place(facts: Facts) -> HostName:
 
 
 def owner(child: Child[Any], section: Section, staying: int) -> dict[str, Any]:
-    """Describe `child` as the owner of a daemon, for the key `object` of `ceph_kubernetes_daemon`.
+    """Describe the resource that owns a daemon, such as the CephFilesystem of an MDS.
+
+    The module `ceph_kubernetes_daemon` gets the result under the key `object`.
 
     `section` is the part of the spec that has the pod settings. `staying` is the number of daemons
     that must keep running while nodes are drained.
@@ -57,7 +59,11 @@ def owner(child: Child[Any], section: Section, staying: int) -> dict[str, Any]:
 
 
 def description(kind: DaemonType, daemon_id: str, **own: Any) -> dict[str, Any]:  # noqa: ANN401 - any JSON
-    """Describe a daemon for its Ansible role. `record` in the result is used to detect changes."""
+    """Describe a daemon as input for its Ansible role.
+
+    The key `record` in the result identifies the daemon's settings, so that a later plan can detect
+    changes.
+    """
     return {"id": daemon_id, "record": record(type=str(kind), id=daemon_id, **own), **own}
 
 
@@ -69,9 +75,9 @@ def present(kind: DaemonType, facts: Facts) -> Mapping[str, tuple[Host, Daemon]]
 def change(
     kind: DaemonType, wanted: Mapping[str, Any], facts: Facts, reason: str
 ) -> Iterator[Change]:
-    """Yield a change if the daemon is missing or differs from the description `wanted`.
+    """Yield a change if the daemon is missing or differs from its desired configuration.
 
-    `reason` says why the daemon is wanted.
+    `reason` is the text that the plan shows for a new daemon.
     """
     found = present(kind, facts).get(wanted["id"])
     if found is None:

@@ -60,7 +60,10 @@ class State:
 def judged(
     kind: Kind, child: Child[Any], wanted: Objects, facts: Facts, failures: Sequence[Failure]
 ) -> State:
-    """The state of `child` after a run. `failures` are from the run; `facts` were read after it."""
+    """Compute the state of a resource after a run.
+
+    The state is based on the run's failures, and on facts that were gathered after the run.
+    """
     if kind.plan is None:
         raise AssertionError(f"{kind.name} is not made, so it has no state")
     others = (one for one in wanted.children if one.key.kind != kind.name)
@@ -79,10 +82,10 @@ def judged(
 def settled(
     kind: Kind, children: Sequence[Child[Any]], wanted: Objects, facts: Facts
 ) -> Iterator[ObjectKey]:
-    """Yield the keys of the `children` that need no change, are not blocked and have no notices.
+    """Yield the keys of the resources that need no change, are not blocked and have no notices.
 
-    This uses bisection, to stay fast with thousands of resources. It plans all `children` together.
-    If that plan is not empty, it plans each half separately.
+    This uses bisection, to stay fast with thousands of resources. It plans all given resources
+    together. If that plan is not empty, it plans each half separately.
     """
     if kind.plan is None or not children:
         return
@@ -104,7 +107,7 @@ def ready(kind: Kind, child: Child[Any], facts: Facts) -> State:
 
 
 def reported(kind: Kind, child: Child[Any], facts: Facts) -> Mapping[str, Any]:
-    """The status fields that are specific to `kind`, plus the `clusterID` for StorageClasses."""
+    """The kind-specific status fields of a resource, plus the `clusterID` for StorageClasses."""
     own = kind.reported(child, facts)
     if kind.profile is None:
         return own
@@ -115,7 +118,7 @@ def reported(kind: Kind, child: Child[Any], facts: Facts) -> Mapping[str, Any]:
 def removed(
     kind: Kind, child: Child[Any], facts: Facts, failures: Sequence[Failure]
 ) -> State | None:
-    """The state of the deleted resource `child` after a run. None if its removal is complete."""
+    """The state of a deleted resource after a run. None if its removal is complete."""
     if kind.remove is None:
         raise AssertionError(f"{kind.name} is never removed from Ceph")
     found = kind.remove(child, facts)
@@ -154,10 +157,10 @@ def _text(reasons: Iterable[Reason]) -> str:
 
 
 def _why(changes: Sequence[Change], failures: Sequence[Failure]) -> str:
-    """A message that explains why `changes` are still not applied.
+    """A message that explains why planned changes are still not applied after a run.
 
-    It has the `failures` that name a subject of `changes`, or all `failures` if none does. Without
-    failures, it lists the changes.
+    The message lists the failures that are about these changes. If there are none, it lists all
+    failures of the run. If nothing failed, it lists the changes themselves.
     """
     told = [part for failure in failures for part in failure.message.split("; ")]
     own = [part for part in told if _is_about(part, changes)]
@@ -173,7 +176,7 @@ def _is_about(text: str, changes: Sequence[Change]) -> bool:
 def status(
     state: State, previous: Mapping[str, Any], generation: int, now: datetime
 ) -> dict[str, Any]:
-    """Build the complete new status. Fields of `previous` that we do not manage are preserved."""
+    """Build the complete new status. Existing fields that we do not manage are preserved."""
     before = [dict(one) for one in previous.get("conditions") or ()]
     entries = [condition_times.entry(*one) for one in _conditions(state, before)]
     types = {one["type"] for one in entries}
@@ -194,7 +197,7 @@ def _conditions(
 ) -> Iterator[tuple[str, str, str, str]]:
     """The type, status, reason and message of each condition.
 
-    If a condition in `before` no longer blocks the deletion, it gets the status `False`.
+    If an earlier condition no longer blocks the deletion, it gets the status `False`.
     """
     yield READY, str(state.phase is Phase.READY), REASONS[state.phase], state.message
     held = {one[0] for one in state.held}

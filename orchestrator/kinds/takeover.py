@@ -1,7 +1,7 @@
-"""Rules for taking over what exists in Ceph already and was not created here.
+"""Rules for taking over pools and other Ceph resources that somebody else created.
 
-It is taken over if its settings agree with the manifest, or if an annotation allows changing them.
-The takeover is recorded, so later edits of the manifest apply as usual.
+A resource is taken over if its settings match the manifest, or if an annotation allows changing
+them. The takeover is recorded, so later edits of the manifest apply as usual.
 """
 
 from collections.abc import Iterable
@@ -24,23 +24,33 @@ def is_allowed(child: Child[Any]) -> bool:
 
 
 def option(child: Child[Any]) -> dict[str, bool]:
-    """The option that passes the annotation to a module that compares the settings itself."""
+    """Return the Ansible module option `take_over`, if the resource's annotation allows it.
+
+    This is for modules that compare the existing settings with the manifest themselves.
+    """
     return {"take_over": True} if is_allowed(child) else {}
 
 
 def outlook(child: Child[Any]) -> str:
-    """What a plan says about a resource whose existence only the module can check."""
+    """A text for the plan that says what happens if the resource already exists in Ceph.
+
+    It is used when the plan cannot know this, because only the Ansible module can check it.
+    """
     how = "and changed" if is_allowed(child) else "only if its settings agree"
     return f"if it exists already, it is taken over {how}"
 
 
 def record(key: str, cluster: Cluster | None) -> str:
-    """The record under `key`, such as `CephClient/client.app`. Empty if there is none."""
+    """The record that we stored in the mons when we created or took over a resource.
+
+    `key` names the resource, such as `CephClient/client.app`. The result is empty if there is no
+    record.
+    """
     return (cluster.made or {}).get(key, "") if cluster else ""
 
 
 def was_taken(key: str, cluster: Cluster | None) -> bool:
-    """Whether the record under `key` says that somebody else created the resource."""
+    """Whether somebody else created the resource and we took it over."""
     return record(key, cluster).startswith(TAKEN)
 
 
@@ -53,9 +63,10 @@ def change(subject: str) -> Change:
 def refusal(
     subject: str, changes: Iterable[Change], others: Iterable[Reason] = ()
 ) -> tuple[Reason, ...]:
-    """The reason that blocks a takeover, or nothing if there are no differences.
+    """The reason to refuse a takeover. Empty if the existing resource matches the manifest.
 
-    `changes` are the differences that a run would remove. `others` are those that would remain.
+    `changes` has the differences that a run would fix. `others` has the differences that would
+    remain.
     """
     found = [*(f"{one.subject}: {one.reason}" for one in changes), *(one.message for one in others)]
     text = (
@@ -67,8 +78,9 @@ def refusal(
 
 
 def left_alone(cluster: Cluster, unknown: Reason) -> ObjectPlan:
-    """The plan for a deleted resource that never took over what it describes: delete nothing.
+    """A plan that deletes nothing, for a Ceph resource that we neither created nor took over.
 
-    If the records could not be read, that is not certain, so the deletion waits with `unknown`.
+    If our ownership records could not be read from the mons, the resource may still be ours. The
+    plan is then blocked, and `unknown` is the reason that it shows.
     """
     return ObjectPlan(blocked=(unknown,) if cluster.made is None else ())

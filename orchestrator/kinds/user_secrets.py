@@ -41,13 +41,13 @@ class Work:
 
 
 def held(child: Child[Any], facts: Facts) -> tuple[UserSecret, ...]:
-    """The Secrets that the resource `child` owns."""
+    """The Secrets that the resource owns."""
     every = (one for host in facts.hosts.values() for one in host.user_secrets)
     return tuple(one for one in every if child.uid and one.owner == child.uid)
 
 
 def kept(child: Child[Any], wanted: Wanted, facts: Facts, *, renewed: bool = False) -> Work:
-    """Plan to create or update the Secret `wanted`, and to remove all other Secrets of `child`."""
+    """Plan to create or update one Secret of a resource, and to remove its other Secrets."""
     there = {one.name: one for one in held(child, facts)}
     found = there.pop(wanted.name, None)
     more = _without(child, there)
@@ -69,7 +69,7 @@ def kept(child: Child[Any], wanted: Wanted, facts: Facts, *, renewed: bool = Fal
 
 
 def removed(child: Child[Any], facts: Facts) -> Work:
-    """Plan to remove all Secrets of the resource `child`."""
+    """Plan to remove all Secrets of the resource."""
     return _without(child, [one.name for one in held(child, facts)])
 
 

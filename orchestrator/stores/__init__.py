@@ -53,7 +53,10 @@ class IdentityStore(Protocol):
         """The stored identity. None if the cluster's creation has never begun."""
 
     def begin(self, key: ClusterKey, fsid: Fsid | None) -> Fsid:
-        """Return the fsid for a new cluster: `fsid`, else the stored fsid, else a new UUID."""
+        """Return the fsid for a new cluster.
+
+        The order of preference is the given fsid, the stored fsid, a new UUID.
+        """
 
     def establish(self, key: ClusterKey, fsid: Fsid) -> None:
         """Store the fact that the mons of this cluster were in quorum."""

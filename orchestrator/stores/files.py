@@ -34,7 +34,7 @@ def state_home(environment: Mapping[str, str]) -> Path:
 
 @dataclass(frozen=True, slots=True)
 class Home:
-    """The paths of the state on this workstation."""
+    """The paths of the folders that hold the clusters' state on this workstation."""
 
     root: Path
 
@@ -61,7 +61,7 @@ class OneSpec:
 
 
 def numbered(home: Home, cluster: CephCluster) -> CephCluster:
-    """Return `cluster` with its generation.
+    """Return a copy of the CephCluster with its `generation` field set.
 
     As in Kubernetes, the generation grows with each change of the spec. This function writes
     nothing. `accept` stores the new generation.
@@ -72,7 +72,7 @@ def numbered(home: Home, cluster: CephCluster) -> CephCluster:
 
 
 def accept(home: Home, cluster: CephCluster) -> None:
-    """Store the generation of `cluster`, because `run` now applies this spec."""
+    """Store the CephCluster's generation when `orchestrator run` starts to apply its spec."""
     path, digest = _generation(home, cluster), _digest(cluster)
     if _read(path).get("spec") != digest:
         _write(path, {"generation": numbered(home, cluster).generation, "spec": digest})
@@ -173,7 +173,7 @@ class IdentityFile:
 def owner(home: Home, key: ClusterKey) -> Owner:
     """Return this user's identity as the owner of cluster locks.
 
-    The owner's id is empty until `own` was called for this cluster.
+    The owner's id is empty until the function `own()` creates one for this cluster.
     """
     stored = str(_read(_owner_path(home, key)).get("id", ""))
     name = f"{_user()}@{socket.gethostname()}"
@@ -243,7 +243,7 @@ def _note_pid(file: TextIO, path: Path) -> None:
 def _locked(file: TextIO, kind: int) -> bool:
     """Try to lock the file. Returns whether this worked.
 
-    It tries twice, because `held` in another process locks the file for a moment.
+    It tries twice, because another process may lock the file briefly in `FileLock.held()`.
     """
     for pause in (0.05, 0.0):
         try:

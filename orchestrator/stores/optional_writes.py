@@ -42,10 +42,10 @@ class Statuses:
 
 @dataclass(frozen=True, slots=True)
 class Identities:
-    """An IdentityStore that keeps the identity in memory if `establish` can't write it.
+    """An IdentityStore that tolerates a write error when it records the mons' first quorum.
 
-    Later runs can ask the mons themselves whether they were in quorum. `begin` still raises on a
-    write error, because a new fsid must be stored.
+    The identity is then kept in memory. Later runs can ask the mons whether they were in quorum.
+    `begin()` still raises on a write error, because a new fsid must be stored.
     """
 
     inner: IdentityStore

@@ -20,9 +20,10 @@ def fingerprint(paths: Iterable[Path]) -> str:
 
 
 def _files(path: Path) -> Iterator[Path]:
-    """Return all files in the folder `path`.
+    """Yield the files to watch for one path.
 
-    If `path` is a file, return it and all files in `group_vars` and `host_vars` beside it.
+    For a folder, these are all files in it. For a file, these are the file itself and all files in
+    the `group_vars` and `host_vars` folders next to it.
     """
     if path.is_dir():
         yield from sorted(one for one in path.rglob("*") if one.is_file())

@@ -42,7 +42,7 @@ class Conclusion:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ways:
-    """The functions that the command line gives to the loop."""
+    """The callbacks that the watch loop gets from the command-line code."""
 
     read: Callable[[], CephCluster]
     station: Callable[[CephCluster], Workstation]
@@ -82,7 +82,7 @@ class Watch:
     _work: _Work | None = None
 
     def until_ended(self) -> int:
-        """Run again and again. Returns the number of the signal that ended the loop.
+        """Reconcile in a loop until a signal ends it, and return the signal's number.
 
         Raises UnusableError if the manifest can't be used at the start.
         """
@@ -99,7 +99,7 @@ class Watch:
         return self.signals.ended
 
     def _once(self) -> None:
-        """Run once, or say why that isn't possible."""
+        """Reconcile the cluster once, or print why that is not possible."""
         self._seen = self._glimpse = self._look()
         try:
             cluster = self._wanted()
@@ -117,7 +117,7 @@ class Watch:
             self._conclude(station, result)
 
     def _complain(self, text: str) -> None:
-        """Print the reason why there is no run. The same reason isn't printed twice in a row."""
+        """Print an error that prevents a run. The same error is not printed twice in a row."""
         if text != self._complaint:
             self._say(text)
         self._complaint = text
@@ -140,7 +140,7 @@ class Watch:
         self._say(end.text)
 
     def _rest(self) -> None:
-        """Wait until the next run is due, somebody asks for one, or a file changes."""
+        """Wait until the next run is due, a signal arrives, or a watched file changes."""
         due = self.ways.clock() + self.pace.delay(self._failures, self.ways.chance())
         while not (self.signals.ended or self.signals.again or self._changed):
             if self.ways.clock() >= due and not self._stuck:
@@ -150,7 +150,7 @@ class Watch:
 
     @contextmanager
     def _looking(self, work: _Work) -> Iterator[None]:
-        """Check the files in another thread while the block runs.
+        """Poll the watched files in another thread while the `with` block runs.
 
         This is needed because a run may take minutes.
         """
@@ -171,7 +171,7 @@ class Watch:
             self._work = None
 
     def _tick(self) -> None:
-        """Check the files once. Cancel the present run if they have changed or a signal came."""
+        """Poll the watched files once. A change, SIGINT or SIGTERM can cancel the current run."""
         self.notifier.alive()
         now = self._look()
         settled, self._glimpse = now == self._glimpse, now

@@ -1,4 +1,4 @@
-"""Decides how long to wait for the next run if no file changes (pure)."""
+"""Computes how long to wait for the next run if no file changes. It does no I/O."""
 
 from dataclasses import dataclass
 
@@ -9,7 +9,7 @@ JITTER = 0.1
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pace:
-    """Seconds between the end of a run and the next one."""
+    """Computes the pause between two runs. `interval` is the normal pause in seconds."""
 
     interval: float
 

@@ -1,4 +1,4 @@
-"""Tells systemd that the service is ready and alive, and its status (see sd_notify(3))."""
+"""Sends readiness, watchdog and status messages to systemd (see sd_notify(3))."""
 
 import socket
 from collections.abc import Mapping

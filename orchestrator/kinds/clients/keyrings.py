@@ -17,7 +17,7 @@ PATH = "ceph-orchestrator/keyring-path"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Files:
-    """The work for the keyring files of one user.
+    """The planned changes to the keyring files of one Ceph user.
 
     `changes` has one entry for each host on which the file must be written. `blocked` says why the
     file cannot be written on some hosts.
@@ -33,9 +33,9 @@ class Files:
 
 
 def of(client: Child[ClientSpec], entity: str, found: AuthEntity | None, facts: Facts) -> Files:
-    """The keyring files that must be written for the Ceph user `entity`.
+    """Plan the keyring files of one Ceph user.
 
-    `found` is the existing user, or None if the user does not exist yet.
+    `entity` is the user's name. `found` is the existing user, or None if it does not exist yet.
     """
     path = client.annotations.get(PATH) or f"/etc/ceph/ceph.{entity}.keyring"
     words = re.split(r"[,\s]+", client.annotations.get(HOSTS, ""))

@@ -30,7 +30,7 @@ NO_FILES = Files()
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Client:
-    """The work for one user. `entry` describes the user to the module `ceph_auth`."""
+    """The planned changes to one Ceph user. `entry` is the input for the module `ceph_auth`."""
 
     entry: dict[str, Any]
     changes: tuple[Change, ...]
@@ -66,7 +66,8 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 def is_managed(user: AuthEntity, cluster: Cluster) -> bool:
     """Whether we created the user or took it over.
 
-    The record of a takeover has the key's digest, so it does not cover a later user of that name.
+    A takeover is recorded with the digest of the user's key. If somebody creates a new user with
+    the same name, that user does not count as taken over.
     """
     record = takeover.record(f"{access.KIND}/{user.entity}", cluster)
     return user.entity in cluster.owned.clients or record == f"{takeover.TAKEN}{user.key_digest}"
@@ -79,7 +80,7 @@ def _variables(due: list[_Client]) -> dict[str, Any]:
 
 
 def _refusal(client: Child[ClientSpec], named: Counter[str], cluster: Cluster | None) -> str:
-    """The reason to refuse and skip `client`. Empty if the CephClient is valid."""
+    """The reason to refuse and skip the CephClient. Empty if it is valid."""
     entity, cipher = access.entity(client), client.spec.security.cephx.key_type
     if message := rules.refusal(entity.removeprefix("client.")):
         return f"its name {message}"

@@ -39,7 +39,10 @@ def plan(child: Child[ClientSpec], facts: Facts) -> ObjectPlan:
 
 
 def made(facts: Facts) -> Iterator[Child[ClientSpec]]:
-    """Yield a CephClient for each user that we created, if the user or its keyring still exists."""
+    """Yield a CephClient for each Ceph user that we created.
+
+    A user is skipped if neither the user nor any of its keyring files still exists.
+    """
     users = {one.entity for one in (facts.cluster.auth or ())} if facts.cluster else set()
     if facts.cluster is None or not users:
         return
@@ -53,7 +56,7 @@ def made(facts: Facts) -> Iterator[Child[ClientSpec]]:
 
 
 def _keyrings(entity: str, facts: Facts) -> Iterator[tuple[HostName, list[str]]]:
-    """Yield each host's name with the paths of the keyrings that we wrote there for `entity`."""
+    """Yield (host name, paths) for the keyring files that we wrote for a Ceph user."""
     for host in facts.hosts.values():
         if paths := [one.path for one in host.keyrings if entity in one.keys]:
             yield host.name, paths

@@ -21,7 +21,7 @@ def name_of(client: Child[ClientSpec]) -> str:
 
 
 def work(client: Child[ClientSpec], found: AuthEntity | None, facts: Facts) -> Work:
-    """Plan the changes to the Secret of `client`. `found` is the existing Ceph user, if any."""
+    """Plan the changes to a CephClient's Secret. `found` is the existing Ceph user, if any."""
     if client.spec.remove_secret:
         return user_secrets.removed(client, facts)
     entity = access.entity(client)

@@ -55,7 +55,10 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def made(cluster: Cluster) -> dict[str, str]:
-    """The records of the subvolume groups that we created, by `<kind>/<filesystem>/<group>`.
+    """Return our records of the subvolume groups that we created or took over.
+
+    A key is `<kind>/<filesystem>/<group>`. Its value is a hash of the group's settings, or `new` if
+    the creation is unfinished.
 
     Groups of a deleted filesystem are left out, because they were deleted with it.
     """
@@ -139,7 +142,10 @@ def _size(spec: GroupSpec) -> int:
 
 
 def _order(child: Child[GroupSpec], facts: Facts) -> dict[str, Any]:
-    """The group's entry, with the options that say what happens if the group exists already."""
+    """The input for the module `ceph_subvolume_group`, including the takeover options.
+
+    These options say what the module does if the group exists already.
+    """
     ours = name_of(child) == CSI and not planning.is_of_others(
         child.spec.filesystem_name, facts.cluster
     )

@@ -42,19 +42,19 @@ class Work:
 
 
 def subjects(work: Collection[Work]) -> str:
-    """The names of the daemons in `work`, for a message."""
+    """The names of the MDS daemons in these planned changes, separated by commas."""
     return ", ".join(one.change.subject for one in work)
 
 
 def is_of(filesystem: str, daemon_id: str) -> bool:
-    """Whether the MDS `daemon_id` belongs to `filesystem`, as `files-a` belongs to `files`."""
+    """Whether an MDS belongs to the filesystem. For example, `files-a` belongs to `files`."""
     name, _, letter = daemon_id.rpartition("-")
     return name == filesystem and letter.isascii() and letter.isalpha() and letter.islower()
 
 
 @dataclass(frozen=True, kw_only=True)
 class Daemons:
-    """Compares the existing MDS daemons of the filesystem `name` with the wanted MDS daemons."""
+    """Compares the existing MDS daemons of one filesystem with those in its manifest."""
 
     name: str
     spec: FilesystemSpec
@@ -92,7 +92,10 @@ class Daemons:
 
     @cached_property
     def new(self) -> Mapping[str, Host]:
-        """The hosts for missing MDS, by id. Two MDS share a host only if there is no other host."""
+        """Map the id of each missing MDS to the host that is chosen for it.
+
+        Two MDS daemons share a host only if there is no other host.
+        """
         missing = [one for one in self.wanted if one not in self.present and one not in self.unseen]
         there = [host.name for host, _ in self.present.values()]
         places = host_choice.choose(
@@ -148,7 +151,7 @@ class Daemons:
         """The MDS daemons to create or repair in the next step.
 
         New and stopped daemons come first, all at once. After that, each step restarts one running
-        daemon. No daemon restarts while another one is down after its own restart.
+        daemon. If a restarted daemon is still down, the remaining restarts wait.
         """
         if not self.restarts_one:
             yield from self._without_restart
@@ -208,7 +211,7 @@ class Daemons:
         )
 
     def surplus(self) -> Iterator[Work]:
-        """Yield a removal for each MDS above the wanted count, but only if we set that MDS up."""
+        """Yield a removal for each MDS that is no longer needed, if we created that MDS."""
         for daemon_id, (host, daemon) in self.present.items():
             if daemon_id not in self.wanted and daemon.record and not host.skipped:
                 name = f"mds.{daemon_id}"
@@ -233,7 +236,10 @@ class Daemons:
                 yield section, name, value
 
     def left_settings(self, entities: Collection[str]) -> Iterator[dict[str, str]]:
-        """The Ceph options to remove along with `entities`, which are names like `mds.files-a`."""
+        """Yield the Ceph options to delete when some MDS daemons are removed.
+
+        `entities` has the names of these daemons, such as `mds.files-a`.
+        """
         for one in self.facts.cluster.config if self.facts.cluster else ():
             if one.section in entities and is_of(self.name, one.section.partition(".")[2]):
                 yield {"section": one.section, "name": one.name}

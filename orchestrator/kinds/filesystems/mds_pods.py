@@ -40,9 +40,9 @@ class PodDaemons(Daemons):
         return upgrades.is_unfinished(self.facts, (DaemonType.MDS,)) and not self._delayed
 
     def work(self) -> Iterator[Work]:
-        """The Deployments to write. `ceph_kubernetes_daemon` rolls them out one at a time.
+        """The MDS Deployments to write. `ceph_kubernetes_daemon` rolls them out one at a time.
 
-        Running daemons do not restart while a daemon that an earlier pass updated is still down.
+        If a daemon is still down after an earlier update, the running daemons are not restarted.
         """
         if self.waits:
             return
@@ -69,7 +69,10 @@ class PodDaemons(Daemons):
         return daemon_id in self.present and self.present[daemon_id][1].running_seconds >= 0
 
     def _differing(self) -> Iterator[Work]:
-        """Missing and outdated Deployments: stopped daemons first, then standbys, then actives."""
+        """Yield a change for each MDS Deployment that is missing or outdated.
+
+        Stopped daemons come first, then standby daemons, and then active daemons.
+        """
         place = pod_daemons.place(self.facts)
         for daemon_id in sorted(self.wanted, key=lambda one: (self._runs(one), one in self.active)):
             daemon = self._described(daemon_id)

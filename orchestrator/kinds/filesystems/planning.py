@@ -58,14 +58,17 @@ def usable(wanted: Objects, facts: Facts) -> frozenset[str]:
 
 
 def is_managed(found: Filesystem, cluster: Cluster) -> bool:
-    """Whether we created the filesystem or took it over, as its metadata pool or a record shows."""
+    """Whether we created the filesystem or took it over.
+
+    This checks the owner tag of its metadata pool, and the takeover record in the mons.
+    """
     tagged = {pool.name for pool in owners.managed(KIND, found.name, cluster)}
     record = takeover.record(f"{KIND}/{found.name}", cluster)
     return found.metadata_pool in tagged or record == f"{takeover.TAKEN}{found.id}"
 
 
 def is_of_others(name: str, cluster: Cluster | None) -> bool:
-    """Whether the filesystem `name` exists, and somebody else created its metadata pool."""
+    """Whether the filesystem exists and somebody else created its metadata pool."""
     if cluster is None:
         return False
     own = {pool.name for pool in owners.pools_of(KIND, name, cluster)}
@@ -121,9 +124,10 @@ class _Judged:
         return pools.of(self.renamed.made(self.pools), cluster)
 
     def _refusal(self) -> tuple[Reason, ...]:
-        """Why a filesystem that somebody else created is not taken over.
+        """The reason to refuse the takeover of a filesystem that somebody else created.
 
-        `standbys_wanted` may differ: it only controls a health warning, and no field sets it.
+        Empty if the filesystem matches the manifest. `standbys_wanted` is not compared, because it
+        only controls a health warning and has no field in the manifest.
         """
         if self.found is None or self.is_ours:
             return ()
@@ -133,16 +137,20 @@ class _Judged:
 
     @property
     def _is_served(self) -> bool:
-        """Whether enough MDS daemons are active. Only checked for an existing filesystem in pods.
+        """Whether the filesystem has enough active MDS daemons.
 
-        Otherwise the result is true. On hosts, the plan checks each daemon instead.
+        Always true for a new filesystem. Also always true outside Kubernetes, where the plan checks
+        each daemon instead.
         """
         wanted = self.spec.metadata_server.active_count
         return not self.in_pods or self.found is None or len(self.found.active) >= wanted
 
     @property
     def is_shaken(self) -> bool:
-        """Whether the run must wait for active MDS daemons, because pods start or one restarts."""
+        """Whether the run must wait until the filesystem has active MDS daemons again.
+
+        This is needed if the run starts MDS pods, or restarts an MDS on a host.
+        """
         return bool(self.work) and (self.in_pods or (self.mds.restarts_one and not self.held))
 
     @property
@@ -254,7 +262,7 @@ def _kept(name: str, wanted: list[WantedPool], found: Filesystem | None) -> Iter
 
 
 def wanted_pools(name: str, spec: FilesystemSpec, *, take_over: bool = False) -> list[WantedPool]:
-    """The pool for metadata, and the pools for data.
+    """The filesystem's pools from the manifest: the metadata pool, then the data pools.
 
     The list is empty if the manifest describes no pools. Then the filesystem must exist already.
     """

@@ -43,7 +43,7 @@ class Renamed:
         self._unmade = {*self.new, *(names[:1] if other_metadata else ())}
 
     def made(self, wanted: Sequence[WantedPool]) -> list[WantedPool]:
-        """The pools in `wanted` to create or update: all except pools that look renamed."""
+        """The manifest's pools to create or update. Pools that seem to be renamed are skipped."""
         return [pool for pool in wanted if pool.name not in self._unmade]
 
     @property
@@ -63,10 +63,11 @@ class Renamed:
 def reordered(
     wanted: Sequence[WantedPool], found: Filesystem, cluster: Cluster
 ) -> tuple[Reason, ...]:
-    """The reason to block data pools without a name that seem to have changed places in the list.
+    """Return a blocking reason if unnamed entries of `dataPools` seem to be reordered.
 
-    An entry has moved if it does not describe its own pool, but describes another pool that has
-    lost its matching entry.
+    An unnamed entry gets its pool by its position in the list. The entry counts as moved if its
+    settings do not match that pool, but match another pool. That other pool must have no named or
+    matching entry of its own.
     """
     numbered = re.compile(rf"{re.escape(found.name)}-data\d+")
     there = [

@@ -67,7 +67,10 @@ def _reason(subject: str, child: Child[FilesystemSpec], cluster: Cluster) -> str
 
 
 def made(facts: Facts) -> Iterator[Child[FilesystemSpec]]:
-    """Yield a CephFilesystem for each filesystem that we created, based on pool owner tags."""
+    """Yield a CephFilesystem for each filesystem that we created.
+
+    The owner tags of the pools show which filesystems these are.
+    """
     for name in owners.names(planning.KIND, facts.cluster) if facts.cluster else ():
         own = owners.pools_of(planning.KIND, name, facts.cluster) if facts.cluster else ()
         if planning.is_of_others(name, facts.cluster):
@@ -87,11 +90,12 @@ def made(facts: Facts) -> Iterator[Child[FilesystemSpec]]:
 
 
 def _data(child: Child[FilesystemSpec], facts: Facts, cluster: Cluster) -> Iterator[str]:
-    """The filesystem, if it still exists, and the pools that are deleted with it.
+    """Yield `filesystem <name>` and `pool <name>` for the filesystem and pools to delete.
 
-    Only its own pools are deleted, and only if nothing else uses them. A pool that was taken over
-    stays on hosts. In Kubernetes it must be empty or part of the filesystem, because the check for
-    subvolumes covers no other pool.
+    A pool is deleted only if the CephFilesystem owns it and nothing else uses it. On hosts, a pool
+    that we took over is never deleted. In Kubernetes, such a pool is deleted only if it is empty or
+    part of the filesystem. The reason is that the check for subvolumes protects only the pools in
+    the filesystem.
     """
     name, spec = child.key.name, child.spec
     own = next((one for one in cluster.filesystems or () if one.name == name), None)
@@ -115,7 +119,7 @@ def _pools(found: Filesystem | None) -> tuple[str, ...]:
 
 
 def _daemons(name: str, facts: Facts, cluster: Cluster) -> dict[str, list[Any]]:
-    """The MDS ids, Ceph users and Ceph options that still exist for the filesystem `name`."""
+    """The MDS ids, Ceph users and Ceph options that still exist for a filesystem."""
     prefix = DaemonType.MDS.about.entity("")
     ids = [{"id": one.id} for _, one in facts.daemons(DaemonType.MDS) if mds.is_of(name, one.id)]
     users = [one.entity for one in cluster.auth if _is_user(name, one.entity, prefix)]

@@ -199,7 +199,7 @@ class Gateways:
         return record(type=str(RGW), id=name, settings=settings, **resources.recorded(self._limits))
 
     def entry(self, name: str) -> dict[str, Any]:
-        """The gateway `name` as input for the Ansible role `rgw`."""
+        """One gateway as input for the Ansible role `rgw`."""
         limits = self._limits.limits
         settings = options.of(self.store, self.spec)
         own: dict[str, Any] = {"id": name, "record": self.record(name), "settings": settings}
@@ -208,14 +208,14 @@ class Gateways:
         return {**own, "resources": limits} if limits else own
 
     def removed(self, name: str) -> dict[str, Any]:
-        """The input with which the Ansible role `rgw` removes the gateway `name`.
+        """The input for the Ansible role `rgw` to remove one gateway.
 
         `settings` in the result has the gateway's options in ceph.conf.
         """
         return {"id": name, "settings": options.of(self.store, self.spec)}
 
     def shortfall(self) -> Iterator[Reason]:
-        """Why clients reach fewer gateways than wanted: too few hosts, or a closed port."""
+        """Report why gateways are missing or unreachable: too few hosts, or a closed port."""
         yield from self._unplaced()
         for host in (*(host for host, _ in self.present), *self._places):
             if not host.firewall_managed and (ports := self._closed(host)):
@@ -245,7 +245,7 @@ class Gateways:
 
 
 def is_of(store: str, name: str) -> bool:
-    """Whether the gateway `name` belongs to the store.
+    """Whether the gateway with this id belongs to the object store.
 
     The id of a gateway is the name of its store, a dot, and one or two letters.
     """

@@ -64,7 +64,7 @@ def probed_path(spec: ObjectStoreSpec) -> str:
 
 
 def _named(given: Mapping[str, str]) -> dict[str, str]:
-    """Normalize the option names in `given`: `rgw-enable-apis` becomes `rgw_enable_apis`."""
+    """Normalize the names of Ceph options: `rgw-enable-apis` becomes `rgw_enable_apis`."""
     return {name.replace("-", "_").replace(" ", "_"): value for name, value in given.items()}
 
 

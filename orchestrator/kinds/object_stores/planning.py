@@ -44,7 +44,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def usable(wanted: Objects, facts: Facts) -> Mapping[str, bool]:
-    """The stores of the manifest, and whether each of them will exist after this plan."""
+    """Map the name of each store in the manifest to whether it will exist after this run."""
     children = [one for one in wanted.of(KIND) if not one.deleting]
     return {one.name: not one.blocked for one in _judged(children, wanted, facts)}
 
@@ -140,7 +140,7 @@ class _Store:
             yield from self.gateways.shortfall()
 
     def _missing_pools(self) -> list[str]:
-        """The pools that the store needs, but that neither exist nor are in the manifest."""
+        """The required pools of the store that are missing both in Ceph and in the manifest."""
         there = (
             {pool.name for pool in (self._facts.cluster.pools or ())}
             if self._facts.cluster
@@ -181,7 +181,7 @@ def names(store: str) -> list[str]:
 
 
 def described(store: str, spec: ObjectStoreSpec) -> list[str]:
-    """The names of the pools that `spec` describes, without the shared pool `.rgw.root`."""
+    """The names of the store's pools in the manifest, without the shared pool `.rgw.root`."""
     return [pool.name for pool in _pools(store, spec, root=False)]
 
 

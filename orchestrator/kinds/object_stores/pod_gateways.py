@@ -46,7 +46,11 @@ class PodGateways:
 
     @property
     def lacking(self) -> int:
-        """The full gateway count while the Deployment waits for its first running pod, else 0."""
+        """The number of missing gateways.
+
+        All gateways count as missing while the Deployment waits for its first running pod.
+        Otherwise the result is 0.
+        """
         return self.count if any(self.shortfall()) else 0
 
     @property

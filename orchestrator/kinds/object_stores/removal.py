@@ -52,10 +52,13 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
 
 
 def _deletable(store: str, described: list[str], cluster: Cluster) -> list[str]:
-    """The `described` pools to delete. Missing pools count, as their CRUSH rule may remain.
+    """The names of the pools to delete together with an object store.
 
-    Pools of others stay. Without the pool that lists the buckets, nothing shows whether the store
-    is empty. A pool that was taken over then stays too, unless it has no objects.
+    `described` has the store's pools from the manifest. A pool that no longer exists is included,
+    because its CRUSH rule may remain. A pool that the store does not own is never included.
+
+    If the pool `<store>.rgw.meta` is missing, we cannot check whether the store has buckets. In
+    that case, a pool that we took over is included only if it is empty.
     """
     there = {pool.name for pool in cluster.pools or ()}
     own = {
@@ -79,7 +82,10 @@ def _elsewhere(store: str) -> Reason:
 
 
 def _left(store: str, pools: list[str], cluster: Cluster) -> bool:
-    """Whether any of `pools` or the gateways' Ceph user still exists. The user is removed last."""
+    """Whether the gateways' Ceph user or any of the given pools still exists.
+
+    The removal of a store deletes this user last.
+    """
     user = RGW.about.entity(daemon_id(store))
     there = {pool.name for pool in cluster.pools or ()}
     return any(one.entity == user for one in cluster.auth) or not there.isdisjoint(pools)

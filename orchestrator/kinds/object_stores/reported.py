@@ -10,7 +10,10 @@ from orchestrator.model.objects import Child
 
 
 def fields(child: Child[ObjectStoreSpec], facts: Facts) -> Mapping[str, Any]:
-    """The store's status fields: endpoints, and replicas and selector for the scale subresource."""
+    """The status fields that are specific to a CephObjectStore.
+
+    They are the endpoints, plus `replicas` and `selector` for the scale subresource.
+    """
     del facts
     plain, secure = endpoints(child)
     told = {"endpoint": plain, "secureEndpoint": secure}

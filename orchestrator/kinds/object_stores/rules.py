@@ -18,7 +18,7 @@ _HIGHEST_PORT = 65535
 
 
 def own_pools(spec: ObjectStoreSpec) -> Iterator[tuple[str, PoolSpec]]:
-    """The pools that the manifest describes, with the names of their fields.
+    """Yield (field name, pool spec) for the store's `metadataPool` and `dataPool`.
 
     Pools without settings are left out, because they must exist already.
     """
@@ -85,7 +85,7 @@ def _pool_warnings(spec: ObjectStoreSpec) -> Iterator[Finding]:
 
 
 def _dashboard(spec: ObjectStoreSpec) -> Iterator[Finding]:
-    """Warn about `dashboardEnabled`, even if it has its default value."""
+    """Warn that `dashboardEnabled` has no effect, even if the manifest sets the default value."""
     if "dashboard_enabled" in spec.gateway.model_fields_set:
         message = "has no effect: this release creates no RGW user for the dashboard"
         yield Finding(("gateway", "dashboardEnabled"), message, "remove it")

@@ -20,7 +20,7 @@ def name_of(user: Child[ObjectStoreUserSpec]) -> str:
 def work(
     user: Child[ObjectStoreUserSpec], store: Child[ObjectStoreSpec], facts: Facts, *, renewed: bool
 ) -> Work:
-    """Plan the changes to the Secret of `user`.
+    """Plan the changes to the Secret of a CephObjectStoreUser.
 
     `renewed` is true if this run creates or changes the user.
     """

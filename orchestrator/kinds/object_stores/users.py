@@ -72,7 +72,10 @@ def _variables(
 
 
 def made(cluster: Cluster) -> dict[str, str]:
-    """The records of the RGW users that we created, by `<kind>/<store>/<user>`.
+    """Return our records of the RGW users that we created or took over.
+
+    A key is `<kind>/<store>/<user>`. Its value is a hash of the user's settings, or `new` if the
+    creation is unfinished.
 
     A user is left out if the pool `<store>.rgw.meta` was deleted, because that pool held the user.
     """

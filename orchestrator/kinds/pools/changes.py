@@ -33,7 +33,7 @@ def of(
 
 
 def noted(owner: str, found: Pool, cluster: Cluster) -> Iterator[Change]:
-    """The change that gives an existing pool the owner tag `owner`, if one is needed."""
+    """Yield the change that sets the owner tag of an existing pool, if one is needed."""
     subject, present = f"pool {found.name}", owners.tag(found, cluster)
     if owners.unfinished(found, cluster):
         yield Change(action=Action.UPDATE, subject=subject, reason="its creation is not finished")
@@ -83,8 +83,8 @@ def _rule(spec: PoolSpec, found: Pool, cluster: Cluster | None) -> Iterator[tupl
 def next_rule(spec: PoolSpec, found: Pool, cluster: Cluster) -> str:
     """The name of the CRUSH rule to which an existing pool moves. Empty if it keeps its rule.
 
-    The name is Rook's. A number is added if a different rule has that name, as after a change of
-    `crushRoot`.
+    The rule is named as in Rook. If a different rule already has that name, a number is appended.
+    This happens, for example, after a change of `crushRoot`.
     """
     can_move = spec.enable_crush_updates and not (found.erasure_coded or spec.is_erasure_coded)
     if not can_move or _follows(spec, _rule_of(found, cluster)):
@@ -174,7 +174,7 @@ def _number(objects: int) -> str:
 
 
 def kept(name: str, spec: PoolSpec, found: Pool, cluster: Cluster) -> Iterator[Reason]:
-    """Report the differences between `spec` and the existing pool that will not be applied."""
+    """Report the settings of the manifest that will not be applied to the existing pool."""
     if spec.is_erasure_coded != found.erasure_coded:
         now = "chunks" if found.erasure_coded else "whole copies"
         yield _differs(name, f"it has {now}, and that of an existing pool never changes")

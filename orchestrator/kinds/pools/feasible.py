@@ -18,13 +18,19 @@ Reasons = tuple[Reason, ...]
 
 
 def judged(name: str, spec: PoolSpec, cluster: Cluster) -> tuple[Reasons, Reasons]:
-    """Return two tuples of reasons: why the pool cannot work, and why it would be undersized."""
+    """Check that the cluster has enough failure domains for a pool.
+
+    Returns two tuples of reasons: why the pool cannot work, and why it would be undersized.
+    """
     never, late = zip(*(_judged(name, part, cluster) for part in _parts(spec)), strict=True)
     return tuple(dict.fromkeys(chain(*never))), tuple(dict.fromkeys(chain(*late)))
 
 
 def _parts(spec: PoolSpec) -> Iterator[PoolSpec]:
-    """Yield one spec per device class for a pool with `hybridStorage`. Otherwise yield `spec`."""
+    """Split a pool spec with `hybridStorage` into one spec for each device class.
+
+    Any other spec is yielded unchanged.
+    """
     hybrid, size = spec.replicated.hybrid_storage, spec.replicated.size
     if hybrid is None:
         yield spec
@@ -63,7 +69,7 @@ def _judged(name: str, spec: PoolSpec, cluster: Cluster) -> tuple[Reasons, Reaso
 
 
 def _places(spec: PoolSpec) -> tuple[int, int]:
-    """Return two counts of failure domains: for full redundancy, and the minimum for I/O."""
+    """How many failure domains the pool needs, as (for full redundancy, minimum for I/O)."""
     if spec.is_erasure_coded:
         coded = spec.erasure_coded
         each = coded.crush_osds_per_failure_domain or 1

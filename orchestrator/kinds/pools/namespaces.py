@@ -97,14 +97,14 @@ def profile(child: Child[NamespaceSpec]) -> ClientProfile:
 
 
 def _is_named(child: Child[NamespaceSpec]) -> bool:
-    """Whether `child` is a named RADOS namespace. The unnamed default namespace always exists."""
+    """Whether the RADOS namespace has a name. The unnamed default namespace always exists."""
     return child.spec.name != client_profiles.IMPLICIT
 
 
 def _there(cluster: Cluster, *, unfinished: bool = False) -> frozenset[tuple[str, str]]:
     """The RADOS namespaces that we created or took over, each as (pool, name).
 
-    With `unfinished`, those whose creation was interrupted are included.
+    If `unfinished` is true, the result includes namespaces whose creation was interrupted.
     Namespaces of a deleted pool are left out, because they were deleted with it.
     """
     ids = {pool.name: str(pool.id) for pool in cluster.pools or ()}
@@ -140,7 +140,7 @@ def _blocked(child: Child[NamespaceSpec], wanted: Objects, facts: Facts) -> Iter
 
 
 def _is_blocked(parent: Child[BlockPoolSpec], wanted: Objects, facts: Facts) -> bool:
-    """Whether something blocks the creation of the pool `parent`."""
+    """Whether something blocks the creation of the RADOS namespace's pool."""
     return bool(planning.plan(replace(wanted, children=(parent,)), facts).blocked)
 
 

@@ -15,7 +15,7 @@ _STAYS, _TAKEN = "stays", "taken"
 def note(kind: str, name: str, *, stays: bool = False) -> str:
     """Build an owner tag, such as `CephFilesystem=files`.
 
-    With `stays`, the tag also says to preserve the pool when its owner is deleted.
+    If `stays` is true, the tag also says to preserve the pool when its owner is deleted.
     """
     return f"{kind}={name}={_STAYS}" if stays else f"{kind}={name}"
 
@@ -23,22 +23,28 @@ def note(kind: str, name: str, *, stays: bool = False) -> str:
 def unfinished(pool: Pool, cluster: Cluster) -> str:
     """The owner tag of a pool whose creation was interrupted. Empty for all other pools.
 
-    The record may remain from a creation that failed. So it only counts for a pool with the CRUSH
-    rule or erasure code profile that we would have given it.
+    During the creation, the tag is stored in the mons. It may remain there after a failure, and
+    somebody else may then create a pool with the same name. So the tag counts only if the pool has
+    the CRUSH rule or erasure code profile that we would have given it.
     """
     own = pool.profile == f"{pool.name}_ecprofile" if pool.erasure_coded else pool.rule == pool.name
     return takeover.record(f"NewPool/{pool.name}", cluster) if own else ""
 
 
 def tag(pool: Pool, cluster: Cluster) -> str:
-    """The pool's owner tag, or "". A pool that was renamed by hand has left its CephBlockPool."""
+    """The pool's owner tag. Empty if the pool has no owner.
+
+    A pool that was renamed by hand no longer belongs to its CephBlockPool.
+    """
     found = pool.owner or unfinished(pool, cluster)
     kind, name = _owner(found)
     return "" if kind == "CephBlockPool" and name != pool.name else found
 
 
 def is_foreign(wanted: str, pool: Pool, cluster: Cluster) -> bool:
-    """Whether the pool does not belong to the resource in the tag `wanted`.
+    """Whether the pool has no owner, or a different owner than expected.
+
+    `wanted` is the expected owner tag.
 
     Ceph's own pools, such as `.mgr`, are never foreign: any resource may configure them.
     """
@@ -46,7 +52,11 @@ def is_foreign(wanted: str, pool: Pool, cluster: Cluster) -> bool:
 
 
 def next_tag(wanted: str, pool: Pool, cluster: Cluster) -> str:
-    """The tag that an existing pool gets from the resource in `wanted`. Another owner's stays."""
+    """The owner tag that an existing pool should have after this run.
+
+    `wanted` is the tag of the resource that describes the pool. If another resource owns the pool,
+    the current tag is kept.
+    """
     found, taken = tag(pool, cluster), f"{wanted}={_TAKEN}"
     if _owner(found) == _owner(wanted):
         return taken if _has(found, _TAKEN) else wanted
@@ -54,12 +64,12 @@ def next_tag(wanted: str, pool: Pool, cluster: Cluster) -> str:
 
 
 def managed(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
-    """The pools that the resource with this `kind` and `name` created or took over."""
+    """The pools that the given resource created or took over."""
     return tuple(one for one in cluster.pools or () if _owner(tag(one, cluster)) == (kind, name))
 
 
 def pools_of(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
-    """The pools that we created for the resource with this `kind` and `name`."""
+    """The pools that we created for the given resource. Pools that it took over are left out."""
     return tuple(pool for pool in managed(kind, name, cluster) if not was_taken(pool))
 
 
@@ -69,19 +79,22 @@ def was_taken(pool: Pool) -> bool:
 
 
 def is_disposable(pool: Pool, cluster: Cluster) -> bool:
-    """Whether a managed pool may be deleted unchecked: we created it, or it has no objects."""
+    """Whether we created the pool, or the pool is empty.
+
+    In both cases, its owner may delete it without further checks.
+    """
     filled = cluster.df.get("pools")
     return not was_taken(pool) or (filled is not None and pool.name not in filled)
 
 
 def names(kind: str, cluster: Cluster) -> Iterator[str]:
-    """The names of the resources of `kind` for which we created at least one pool."""
+    """The names of the resources of one kind for which we created at least one pool."""
     found = (_owner(tag(pool, cluster)) for pool in cluster.pools or () if not was_taken(pool))
     yield from dict.fromkeys(name for owner, name in found if owner == kind)
 
 
 def stay(pools: tuple[Pool, ...]) -> bool:
-    """Whether `pools` must be preserved when the resource that owns them is deleted."""
+    """Whether these pools must be preserved when the resource that owns them is deleted."""
     return any(_has(pool.owner, _STAYS) for pool in pools)
 
 

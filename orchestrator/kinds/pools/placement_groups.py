@@ -1,4 +1,4 @@
-"""Checks pools against `mon_max_pg_per_osd`, and estimates the data that a new `pg_num` moves."""
+"""Checks pools against `mon_max_pg_per_osd`, and estimates data movement for a new `pg_num`."""
 
 from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model.facts import Cluster, Pool
@@ -26,9 +26,10 @@ class Budget:
         self._used = sum(pool.pg_num * pool.size for pool in cluster.pools or ())
 
     def reserve(self, name: str, spec: PoolSpec, found: Pool | None) -> tuple[Reason, ...]:
-        """Count what the pool adds. If that exceeds the limit, return the reason instead.
+        """Add the pool's new placement groups to the cluster's total.
 
-        A decrease frees nothing for other pools, because merging placement groups takes time.
+        If the total would exceed `mon_max_pg_per_osd`, add nothing and return a blocking reason. A
+        lower `pg_num` does not reduce the total, because merging placement groups takes time.
         """
         pgs = _number(spec.parameters.get("pg_num"), found.pg_num if found else self._first(spec))
         more = max(0, pgs * _copies(spec, found) - (found.pg_num * found.size if found else 0))
@@ -52,7 +53,7 @@ class Budget:
 
 
 def moved(found: Pool, parameter: str, value: str) -> int:
-    """Estimate how many bytes move if `pg_num` or `pgp_num` gets `value`.
+    """Estimate how many bytes Ceph moves if the pool's `pg_num` or `pgp_num` is changed.
 
     Doubling or halving the number moves half of the data. Coding chunks are not counted.
     """

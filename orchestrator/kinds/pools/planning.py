@@ -71,7 +71,7 @@ def _wanted(child: Child[BlockPoolSpec], cluster: Cluster | None) -> WantedPool:
 
 
 def of(wanted: list[WantedPool], cluster: Cluster | None) -> ObjectPlan:
-    """The plan for the pools in `wanted`, which may also belong to a filesystem or an object store.
+    """Plan the given pools. They may be block pools, or belong to a filesystem or object store.
 
     If `cluster` is None, the cluster is new, and all pools must be created.
     """
@@ -108,7 +108,11 @@ class _Judged:
             self._compare(found, cluster)
 
     def _compare(self, found: Pool, cluster: Cluster) -> None:
-        """Judge an existing pool. A lack of OSDs blocks it only if its data would move."""
+        """Compare the existing pool with the manifest, and update the planned changes.
+
+        A lack of OSDs blocks these changes only if the pool gets a new CRUSH rule, which moves its
+        data.
+        """
         wanted, owner = self.wanted, owners.next_tag(self.wanted.owner, found, cluster)
         self.wanted = replace(wanted, owner=owner)
         self.rule = changes.next_rule(wanted.spec, found, cluster)
@@ -127,9 +131,10 @@ class _Judged:
 def differences(
     wanted: WantedPool, found: Pool, cluster: Cluster
 ) -> tuple[list[Change], list[Reason]]:
-    """How `found` differs from `wanted`: what a run would change, and what it would leave.
+    """Compare an existing pool with its manifest.
 
-    A pool without an application agrees with any application.
+    Returns two lists: the differences that a run would fix, and those that would remain. If the
+    existing pool has no application, the application is not compared.
     """
     application = wanted.application if found.applications else ""
     changed = [

@@ -47,12 +47,12 @@ def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
 
 
 def is_forced(child: Child[Any], facts: Facts) -> bool:
-    """Whether deleting `child` also deletes its RBD images. Always false outside Kubernetes."""
+    """Whether deleting the resource also deletes its RBD images. False outside Kubernetes."""
     return facts.in_kubernetes and child.annotations.get(FORCED) == "true"
 
 
 def lost(names: Collection[str], cluster: Cluster) -> str:
-    """A message that says how much data is lost if the pools `names` are deleted."""
+    """A message that says how much data is lost if the given pools are deleted."""
     stored = sum(pool.stored for pool in cluster.pools or () if pool.name in names)
     return f"{wording.size(stored)} of data are lost" if stored else "it has no data"
 

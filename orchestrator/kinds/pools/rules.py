@@ -137,7 +137,7 @@ def fits(spec: PoolSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
 
 
 def _outranked(spec: PoolSpec) -> Iterator[Finding]:
-    """Warns about an old field that a newer field overrides, as `maxSize` overrides `maxBytes`."""
+    """Warns if a newer field overrides an older one, for example `maxSize` and `maxBytes`."""
     for path, parameter, value in (
         (("compressionMode",), "compression_mode", spec.compression_mode),
         (("replicated", "targetSizeRatio"), "target_size_ratio", spec.replicated.target_size_ratio),

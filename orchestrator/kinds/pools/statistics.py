@@ -26,7 +26,10 @@ def wanted(name: str, spec: PoolSpec, cluster: Cluster | None) -> bool | None:
 
 
 def changes(name: str, turned: bool | None) -> Iterator[Change]:  # noqa: FBT001 - three values
-    """Yield the change that turns a pool's RBD statistics on or off, unless `turned` is None."""
+    """Yield the change that turns a pool's RBD statistics on or off.
+
+    `turned` is the new state. None means that there is no change.
+    """
     if turned is not None:
         reason = f"Prometheus gets {'those of each image' if turned else 'none'}; no data moves"
         yield Change(action=Action.SET, subject=f"statistics of pool {name}", reason=reason)

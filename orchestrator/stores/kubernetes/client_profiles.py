@@ -47,7 +47,7 @@ class ClientProfiles:
     home: str = ""
 
     def keep(self, namespace: str, wanted: ClientProfile) -> str:
-        """Create or update the ClientProfile `wanted` for the cluster in `namespace`.
+        """Create or update a ClientProfile for the Ceph cluster in the given namespace.
 
         Returns "" on success, or the message UNSERVED or LEAVING if CSI drivers cannot use it yet.
         Raises StoreError if its clusterID is invalid or already taken.
@@ -88,7 +88,10 @@ class ClientProfiles:
         return self._put(CLIENT_PROFILE, home, wanted.cluster_id, spec)
 
     def _put(self, kind: Kind, home: str, name: str, spec: Mapping[str, Any]) -> Object:
-        """Create the Kubernetes object, or merge `spec` into it. A None value removes a field."""
+        """Create the Kubernetes object, or merge the given fields into its spec.
+
+        A field with the value None is removed.
+        """
         live = self.connection.get(kind, home, name)
         if live is None:
             head = {"apiVersion": kind.api_version, "kind": kind.name}
@@ -102,7 +105,7 @@ class ClientProfiles:
         return self.connection.replace(kind, {**live, "spec": whole})
 
     def drop(self, namespace: str, cluster_id: str) -> None:
-        """Delete the ClientProfile named `cluster_id`, after its resource was deleted.
+        """Delete the ClientProfile of a deleted RADOS namespace or subvolume group.
 
         This never deletes the cluster-wide ClientProfile or a ClientProfile of another cluster.
         """
@@ -114,7 +117,7 @@ class ClientProfiles:
             self.connection.delete(CLIENT_PROFILE, home, cluster_id, uid=uid_of(live))
 
     def forgotten(self, namespace: str, now: datetime) -> bool:
-        """Delete the ClientProfile and CephConnection of the deleted cluster in `namespace`.
+        """Delete the ClientProfile and the CephConnection of a deleted cluster.
 
         Returns False if this must be called again. The CephConnection is deleted last, because the
         CSI operator needs it to finalize a ClientProfile. It stays if another ClientProfile still
@@ -136,7 +139,7 @@ class ClientProfiles:
 
 
 def is_kept(held: Mapping[str, Object], namespace: str, wanted: ClientProfile) -> bool:
-    """Whether the ClientProfile `wanted` exists and is up to date.
+    """Whether the desired ClientProfile exists and is up to date.
 
     `held` maps names to all existing ClientProfiles. This avoids one API request per resource.
     """
@@ -151,7 +154,7 @@ def is_kept(held: Mapping[str, Object], namespace: str, wanted: ClientProfile) -
 def built(namespace: str, wanted: ClientProfile, whole: Mapping[str, Any]) -> dict[str, Any]:
     """Make the spec of a ClientProfile, as Rook does.
 
-    `whole` is the spec of the whole cluster's ClientProfile. It has the options for mounts.
+    `whole` is the spec of the cluster-wide ClientProfile. The mount options are copied from it.
     """
     name = wanted.section
     given = whole.get(name) or {}
@@ -161,7 +164,7 @@ def built(namespace: str, wanted: ClientProfile, whole: Mapping[str, Any]) -> di
 
 
 def secrets(namespace: str, section: str) -> dict[str, Any]:
-    """Return the field `cephCsiSecrets` for a ClientProfile's `section` (`rbd` or `cephFs`)."""
+    """Return the field `cephCsiSecrets` for the `rbd` or `cephFs` section of a ClientProfile."""
     secret = {"name": SECRETS[section], "namespace": namespace}
     return {"cephCsiSecrets": {"controllerPublishSecret": secret}}
 
@@ -174,11 +177,11 @@ def _taken(wanted: ClientProfile) -> StoreError:
 
 
 def _is_of(held: Mapping[str, Any], namespace: str, wanted: ClientProfile) -> bool:
-    """Whether the existing ClientProfile spec `held` can be used for `wanted`.
+    """Whether an existing ClientProfile points to the same storage as the desired one.
 
-    It must refer to the cluster in `namespace`, and must not name a different RADOS namespace or
-    subvolume group. Only `wanted.section` is compared, because one ClientProfile may have both
-    `rbd` and `cephFs`.
+    It must refer to the same cluster, and must not name a different RADOS namespace or subvolume
+    group. A ClientProfile may have both an `rbd` and a `cephFs` section, so only the desired
+    section is compared.
     """
     part, section = PARTS[wanted.section], held.get(wanted.section)
     same = section is None or (section.get(part) or "") == wanted.fields[part]
@@ -191,13 +194,13 @@ def _cluster_of(live: Mapping[str, Any]) -> str:
 
 
 def _is_leaving(live: Mapping[str, Any], now: datetime) -> bool:
-    """Whether the deletion of the ClientProfile `live` began less than PATIENCE ago."""
+    """Whether the ClientProfile is being deleted, and the timeout `PATIENCE` has not expired."""
     since = metadata(live).get("deletionTimestamp")
     return bool(since) and now - datetime.fromisoformat(str(since)) < PATIENCE
 
 
 def _joined(held: Any, ours: Any) -> Any:  # noqa: ANN401 - JSON
-    """Merge `ours` into `held` recursively, and return the result. None removes a field."""
+    """Merge two JSON values recursively. The second one wins, and None removes a field."""
     if not isinstance(held, Mapping) or not isinstance(ours, Mapping):
         return ours
     joined = {**held, **{name: _joined(held.get(name), value) for name, value in ours.items()}}

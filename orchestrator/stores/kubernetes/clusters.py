@@ -40,7 +40,7 @@ def deleting(raw: Mapping[str, Any]) -> bool:
 
 
 def reference(raw: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the `involvedObject` of an Event about the object `raw`."""
+    """Return a reference to a Kubernetes object, for the `involvedObject` field of an Event."""
     key = key_of(raw)
     return {
         "apiVersion": str(raw.get("apiVersion") or CEPH_CLUSTER.api_version),
@@ -56,8 +56,8 @@ def reference(raw: Mapping[str, Any]) -> dict[str, Any]:
 class OneCluster:
     """One CephCluster in the API server. Its uid identifies it.
 
-    The object is read again for each step. `counts_as` applies the operator's settings to the spec
-    that was read. These settings are never written to the object.
+    The object is read again for each step. `counts_as` is a function that applies the operator's
+    settings to the spec. These settings are never written to the API server.
     """
 
     connection: Connection
@@ -74,7 +74,10 @@ class OneCluster:
         return parse_object(self.counts_as(found), source=f"CephCluster {key}").cluster
 
     def read(self) -> Object | None:
-        """Read the object and keep it as `latest`. None if it is gone or has another uid."""
+        """Read the CephCluster and cache it in `self.latest`.
+
+        Returns None if the object is gone or has a different uid.
+        """
         found = self.connection.get(CEPH_CLUSTER, self.key.namespace, self.key.name)
         if found is None or uid_of(found) != self.uid:
             return None
@@ -96,10 +99,11 @@ class OneCluster:
 def change_finalizers(
     connection: Connection, kind: Kind, read: Callable[[], Object | None], change: Finalizers
 ) -> None:
-    """Change the finalizers of the object that `read` returns.
+    """Change the finalizers of a Kubernetes object.
 
-    `change` gets the old list and returns the new one. Nothing is written if both are the same or
-    if the object is gone. Raises StoreError.
+    The callback `read` fetches the object. The callback `change` gets the old finalizers and
+    returns the new ones. Nothing is written if both lists are equal or if the object is gone.
+    Raises StoreError.
     """
 
     def changed() -> Object | None:

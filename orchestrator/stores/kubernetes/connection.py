@@ -163,7 +163,7 @@ class Connection:
             )
 
     def patch(self, kind: Kind, namespace: str, name: str, body: Mapping[str, Any]) -> Object:
-        """Merge `body` into the object. A null removes a field (RFC 7396)."""
+        """Apply a JSON merge patch (RFC 7396) to the object. A null removes a field."""
         with told(f"cannot change {_where(kind, namespace, name)}"):
             return self._ask(
                 kind,
@@ -227,10 +227,10 @@ def connect(kubeconfig: Path | None = None, context: str = "") -> Connection:
 
 
 def limited(request: Callable[..., Any]) -> Callable[..., Any]:
-    """Add a time limit to requests that have none.
+    """Wrap the client's request function, so that every request has a timeout.
 
-    The client sends some requests by itself, without a limit, to learn which kinds the server has.
-    If such a request got lost, the client would wait for 15 minutes.
+    The kubernetes client sends its discovery requests without a timeout. If such a request got
+    lost, the client would wait for 15 minutes.
     """
 
     def asked(*arguments: Any, **named: Any) -> Any:  # noqa: ANN401 - the client's own
@@ -249,9 +249,9 @@ def _unusable(kubeconfig: Path | None, reason: str) -> str:
 
 @contextmanager
 def told(what: str) -> Iterator[None]:
-    """Within the block, turn exceptions of the client into a StoreError.
+    """A context manager that turns exceptions of the kubernetes client into a StoreError.
 
-    Its text is one line, which begins with `what`.
+    The error message is one line. The argument is its prefix, such as "cannot read Node a".
     """
     try:
         yield
@@ -276,9 +276,9 @@ def _kind(error: Any) -> type[StoreError]:  # noqa: ANN401 - two classes without
 
 
 def retried(change: Callable[[], Object | None], *, times: int = 10) -> Object | None:
-    """Call `change`, and retry on ConflictError, for at most `times` calls in total.
+    """Call a function that updates a Kubernetes object, and retry on ConflictError.
 
-    `change` must read the Kubernetes object again in each call.
+    `times` is the maximum number of calls. The function must read the object again in each call.
     """
     for _ in range(times - 1):
         try:
@@ -297,7 +297,10 @@ def _cause(error: Any) -> str:  # noqa: ANN401 - two classes without types
 
 
 def _silence(error: MaxRetryError) -> str:
-    """Say which server didn't answer and why, without names of Python classes."""
+    """An error message that says which server did not answer and why.
+
+    The names of Python classes are left out.
+    """
     pool = error.pool
     reason = _first_line(error.reason or error).rpartition(": ")[2]
     return f"no answer from {pool.host}:{pool.port}: {reason}"

@@ -34,7 +34,7 @@ def children(connection: Connection, namespace: str) -> Iterator[tuple[str, tupl
 
 
 def volumes(connection: Connection, namespace: str) -> tuple[str, ...]:
-    """Return the PersistentVolumes whose data is in the Ceph cluster of `namespace`."""
+    """The names of the PersistentVolumes that are stored in the namespace's Ceph cluster."""
     found = connection.list(PERSISTENT_VOLUME)
     return tuple(
         sorted(str(metadata(one).get("name")) for one in found if _stands_on(one, namespace))
@@ -42,7 +42,7 @@ def volumes(connection: Connection, namespace: str) -> tuple[str, ...]:
 
 
 def _stands_on(volume: Mapping[str, Any], namespace: str) -> bool:
-    """Whether the PersistentVolume `volume` is stored in the Ceph cluster of `namespace`.
+    """Whether a PersistentVolume is stored in the namespace's Ceph cluster.
 
     Usually the volume's clusterID equals `namespace`. A volume in a RADOS namespace or subvolume
     group has a different clusterID, so the namespace of its Secret is checked too.

@@ -23,7 +23,7 @@ class Events:
     now: Callable[[], datetime]
 
     def tell(self, raw: Mapping[str, Any], kind: str, reason: str, message: str) -> None:
-        """Write an event about the object `raw`. `kind` is Normal or Warning."""
+        """Write an Event about a Kubernetes object. `kind` is Normal or Warning."""
         text = message[:LONGEST_MESSAGE]
         key, about = key_of(raw), reference(raw)
         name = f"{key.name}.{_digest(about['uid'], kind, reason, text)}"

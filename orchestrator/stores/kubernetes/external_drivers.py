@@ -1,4 +1,6 @@
-"""Builds the CephConnection and ClientProfile of an external cluster for CSI drivers (pure).
+"""Builds the CephConnection and ClientProfile of an external cluster for CSI drivers.
+
+This module does no I/O.
 
 The operator runs no Ansible roles for an external cluster. For a managed cluster, the role `csi`
 creates these two objects.

@@ -52,7 +52,7 @@ class Metrics:
         return served or not wanted
 
     def _kept(self, kind: Kind, body: Object, *, present: bool) -> None:
-        """Create or update the Kubernetes object `body`, or delete it if `present` is False.
+        """Create or update a Kubernetes object, or delete it if `present` is False.
 
         It is deleted only if this CephCluster owns it.
         """
@@ -77,7 +77,7 @@ def _is_ours(live: Mapping[str, Any], uid: str) -> bool:
 
 
 def _holds(live: Any, wanted: Any) -> bool:  # noqa: ANN401 - JSON
-    """Whether the `live` object has all fields of `wanted`. It may have more fields."""
+    """Whether the existing object has all the desired values. It may have more fields."""
     if isinstance(wanted, Mapping):
         held = live if isinstance(live, Mapping) else {}
         return all(_holds(held.get(key), value) for key, value in wanted.items())

@@ -48,9 +48,10 @@ class IdentityObjects:
         return StoredIdentity(fsid=lost, established=True) if lost else None
 
     def begin(self, key: ClusterKey, fsid: Fsid | None) -> Fsid:
-        """Return the fsid for a new cluster: `fsid`, else the stored fsid, else a new UUID.
+        """Return the fsid for a new cluster.
 
-        The role `mon` stores the fsid.
+        The order of preference is the given fsid, the stored fsid, a new UUID. The role `mon`
+        stores the fsid.
         """
         return fsid or self._stored(key) or Fsid(str(uuid.uuid4()))
 
@@ -96,7 +97,7 @@ class IdentityObjects:
 def owning(connection: Connection, namespace: str, uid: str) -> bool:
     """Whether the Ceph cluster of a namespace belongs to the CephCluster with this uid.
 
-    This is also true if the cluster has no owner, and false if there is no cluster.
+    If the Ceph cluster has no owner, the result is true. If there is no Ceph cluster, it is false.
     """
     secret = connection.get(SECRET, namespace, mon_objects.SECRET)
     if secret is None:

@@ -85,7 +85,7 @@ class Objects:
     profiles: ClientProfiles
 
     def found(self, cluster: CephCluster) -> tuple[Found, ...]:
-        """Return all child resources of `cluster`, including invalid ones. Raises StoreError."""
+        """Return all child resources of a CephCluster, even invalid ones. Raises StoreError."""
         made = [kind for kind in CHILDREN if kind.is_kept_in_kubernetes]
         return tuple(
             _read(kind, raw, cluster)
@@ -99,7 +99,7 @@ class Objects:
         return self.connection.list(asked, namespace) if served else []
 
     def dependents(self, found: Found) -> Mapping[str, tuple[str, ...]]:
-        """Return the names of the resources that depend on the resource `found`.
+        """Return the names of the resources that depend on the given resource.
 
         The keys are the plurals of their kinds, such as `CephFilesystems`.
         """
@@ -172,7 +172,7 @@ class Objects:
         )
 
     def _is_shared(self, raw: Object) -> bool:
-        """Whether another resource has the same clusterID as `raw`, and so shares its profile.
+        """Whether another resource has the same clusterID, and so uses the same ClientProfile.
 
         For example, two resources may name the same RADOS namespace.
         """
@@ -232,7 +232,8 @@ class Objects:
     def _same(self, asked: Kind, raw: Object) -> Object | None:
         """Read the object again. Returns None if it is gone.
 
-        An object with the same name and another uid isn't the same object.
+        It also counts as gone if a new object with the same name and a different uid has replaced
+        it.
         """
         key = key_of(raw)
         current = self.connection.get(asked, key.namespace, key.name)
@@ -240,7 +241,7 @@ class Objects:
 
 
 def _named(value: Any) -> Iterator[str]:  # noqa: ANN401 - JSON
-    """Yield the resource names that the spec field `value` refers to.
+    """Yield the names of the resources that a field of a spec refers to.
 
     A string is itself the name. In a mapping or a list, the names are the values of the `*PoolName`
     fields.

@@ -25,7 +25,7 @@ class StatusSubresource:
     _dropped: Status = field(default_factory=dict)
 
     def get(self, key: ClusterKey) -> Status:
-        """Return the status, together with the fields that the server has dropped.
+        """Return the status, including our extra fields that Rook's CRD cannot store.
 
         The result is empty if the object is gone.
         """
@@ -36,10 +36,10 @@ class StatusSubresource:
         self.change(key, lambda _: status)
 
     def change(self, key: ClusterKey, change: Callable[[Status], Status]) -> None:
-        """Change the status. `change` gets the old status and returns the new one.
+        """Update the status with a callback, which gets the old status and returns the new one.
 
-        If somebody else writes the status in between, `change` is called again. Nothing is written
-        if the object is gone or has another uid.
+        After a write conflict, the callback is called again. Nothing is written if the object is
+        gone or has a different uid.
         """
         retried(lambda: self._changed(key, change))
 
