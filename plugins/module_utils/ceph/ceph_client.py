@@ -245,7 +245,7 @@ def _connect(settings: dict[str, Any]) -> Any:  # noqa: ANN401 - rados.Rados
 
 
 def _why(number: int, text: str, settings: dict[str, Any]) -> str:
-    """Explain librados' error number to the user."""
+    """Return a message for the user that explains why librados could not connect."""
     name, conf = settings["name"], settings["conf"]
     if number == errno.ETIMEDOUT:
         return _no_answer(settings["timeout"])
@@ -260,7 +260,10 @@ def _why(number: int, text: str, settings: dict[str, Any]) -> str:
 
 
 def _lack(conf: str) -> str:
-    """Return "is empty" or "names no mon" if the file `conf` has that fault, otherwise ""."""
+    """Describe what is wrong with a ceph.conf file: "is empty" or "names no mon".
+
+    Return "" if the file has neither problem, or if it cannot be read.
+    """
     try:
         with open(conf, encoding="utf-8", errors="replace") as file:  # noqa: PTH123
             text = file.read()

@@ -43,9 +43,9 @@ def type_of(key: str) -> str:
 
 
 def newest(entities: Iterable[str], base: str) -> str:
-    """Return the user with the highest number, such as `client.x.2` if `base` is `client.x`.
+    """Return the newest generation of a cephx user, such as `client.x.2` for `client.x`.
 
-    Return "" if `entities` has no user with this `base`.
+    Return "" if no generation of this user exists.
     """
     return max(
         (one for one in entities if _generation(one, base) >= 0),
@@ -64,10 +64,10 @@ def _generation(entity: str, base: str) -> int:
 
 
 def named(there: Mapping[str, str], user: Mapping[str, Any]) -> str:
-    """Return the current cephx name of `user`, such as `client.x.1` for `client.x`.
+    """Return the cephx name to use for a user, such as `client.x.1` for `client.x`.
 
-    If the user needs a key of another type, return the next name, such as `client.x.2`. `there`
-    maps the existing users to their keys.
+    This is normally the newest existing name. If the user needs a key of another type, it is the
+    next name, such as `client.x.2`. The argument `there` maps existing users to their keys.
     """
     base = str(user["entity"])
     if not user["generations"]:
@@ -97,8 +97,8 @@ def to_accept(
 ) -> list[str]:
     """Return the key types that the mons should accept: the wanted types and the types in use.
 
-    `held` maps the existing users to their keys. Dropping a type in use would immediately lock out
-    its users, for example the admin or an OSD.
+    If the mons stopped accepting a type that is still used, they would immediately lock out its
+    users, such as the admin or an OSD. The argument `held` maps existing users to their keys.
     """
     now = accepted(monmap)
     used = {type_of(key) for key in held.values()}
@@ -108,7 +108,7 @@ def to_accept(
 
 
 def with_retries(command: Callable[[], Any]) -> Any:  # noqa: ANN401 - Ceph's answer
-    """Run `command`, which creates a key. Retry for up to 30 s if the mons refuse the key type.
+    """Call a function that creates a key. Retry for up to 30 s if the mons refuse the key type.
 
     After a key type is allowed, the mons still refuse it for a few seconds.
     """
@@ -123,8 +123,9 @@ def with_retries(command: Callable[[], Any]) -> Any:  # noqa: ANN401 - Ceph's an
 
 
 def is_early(error: CephError) -> bool:
-    """Return whether `error` is Ceph's "insecure key type" error.
+    """Return whether the mons refused to create a key with the error "insecure key type".
 
-    The mons still send this error for a few seconds after the key type is allowed.
+    The request may have come too early: after a key type is allowed, the mons still refuse it for a
+    few seconds.
     """
     return error.errno == errno.EINVAL and "insecure key type" in error.message

@@ -32,9 +32,9 @@ def ask(client: CephClient) -> list[dict[str, Any]]:
 
 
 def restored(dump: list[dict[str, Any]], stored: Mapping[str, str]) -> list[dict[str, Any]]:
-    """Return `dump` with the full names of mgr module options.
+    """Return the config dump with the full names of mgr module options restored.
 
-    The options are taken from `stored`, the output of `ceph config-key dump`.
+    The full names come from the second argument, which is the output of `ceph config-key dump`.
     """
     modules = [
         {"section": _SECTION, "mask": "", "name": key[len(_STORED) :], "value": value}

@@ -18,7 +18,7 @@ def text(value: Any) -> str:  # noqa: ANN401 - whatever YAML gave
 
 
 def same(current: str, wanted: str) -> bool:
-    """Return whether `current` and `wanted` mean the same to Ceph, such as `yes` and `true`."""
+    """Return whether two option values mean the same to Ceph, such as `yes` and `true`."""
     if current == wanted:
         return True
     return any(_normal(current, form) & _normal(wanted, form) for form in (1000, 1024))

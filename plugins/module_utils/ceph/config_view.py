@@ -23,8 +23,8 @@ def config(
 ) -> list[dict[str, str]]:
     """List all settings of the cluster, with a digest in place of each secret value.
 
-    `written` is our record of what we set. `secrets` are digests of other values that must be
-    hidden.
+    The argument `written` is our record of the options that we set. A value is also hidden if its
+    digest is listed in `secrets`.
     """
     names = owned.Owned(written).secret_names()
     return [_setting(one, names, secrets) for one in dump]
@@ -66,8 +66,8 @@ def dashboard(seen: Mapping[str, Any] | None) -> dict[str, Any] | None:
 def ask_dashboard(client: ceph_client.CephClient, dump: object) -> dict[str, Any] | None:
     """Read the dashboard's certificate status, accounts and login from the config-key store.
 
-    Return None if the mgr dump `dump` shows that the dashboard is disabled. The dashboard itself is
-    not queried, because it may hang.
+    Return None if the mgr dump shows that the dashboard is disabled. The dashboard itself is not
+    queried, because it may hang.
     """
     if not isinstance(dump, dict) or "dashboard" not in (dump.get("modules") or ()):
         return None

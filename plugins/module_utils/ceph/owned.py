@@ -1,8 +1,8 @@
 """Records in Ceph's config-key store which settings, health mutes and users we manage.
 
 When a setting or mute disappears from the manifest, we remove it only if this record lists it. Any
-workstation can read the record. For a secret, the record has only two digests: of the value from
-the user, and of the value as Ceph stores it.
+workstation can read the record, so it contains no secret values. It has two digests for each
+secret: one of the user's input, and one of the value that Ceph stores.
 """
 
 from __future__ import annotations
@@ -61,7 +61,10 @@ class Owned:
         return {"replaced": self.replaced, "users": self.users, "clients": sorted(self.clients)}
 
     def keep(self, section: str, name: str, value: str, before: str | None = None) -> None:
-        """Record a setting as ours; `before` is the value that somebody else had set, if any."""
+        """Record that we manage a setting.
+
+        If somebody else had set it earlier, pass the old value as `before`.
+        """
         first = self.replaced.get(section, {}).get(name)
         if name not in self.settings.get(section, {}):
             first = before
@@ -82,9 +85,9 @@ class Owned:
                 del kept[section]
 
     def take_back(self, section: str, name: str, before: Owned) -> None:
-        """Reset the entry for the setting `name` to its state in the older record `before`.
+        """Restore the entry for one setting from an older version of this record.
 
-        If `before` has no entry for the setting, the entry is removed.
+        If the older version has no such entry, remove the entry.
         """
         self.forget(section, name)
         pairs = (

@@ -1,4 +1,6 @@
-"""A lock for work on a cluster. Several owners may claim the lock, but only one can hold it.
+"""Implements the lock that lets only one run at a time work on a cluster.
+
+A claim is a stored request for the lock, and its owner is the run that made the request.
 
 Ceph's config-key store has no compare-and-swap. An owner therefore writes its claim first and then
 reads all claims, so it sees every earlier claim. Two competing owners may both withdraw and try
@@ -24,11 +26,10 @@ _PAUSE_SECONDS = 0.4
 
 @dataclass(frozen=True)
 class Claim:
-    """An owner's claim to the lock.
+    """A pending or granted request for the cluster lock.
 
-    `id` identifies the owner, and `owner` is a description for messages. The claim lasts for
-    `seconds`, until the time `expires`. `held` is false while the owner requests the lock, and true
-    when the owner holds it.
+    `id` identifies the requester, and `owner` describes it in messages. `seconds` is the lifetime
+    of the request, and `expires` is its expiry time. `held` is true once the lock is granted.
     """
 
     owner: str
@@ -42,7 +43,7 @@ class Claim:
 
 
 class Store(Protocol):
-    """A place that stores claims by their id.
+    """Storage for claims (requests for the cluster lock), indexed by their id.
 
     A read must show all claims that were written before. Otherwise two owners could get the lock.
     """
@@ -55,7 +56,7 @@ class Store(Protocol):
 
 
 def parsed(text: str) -> Claim | None:
-    """Parse a claim from JSON. Return None if `text` is not a valid claim."""
+    """Parse a lock request from JSON. Return None if the text is not a valid request."""
     try:
         found = json.loads(text)
         return Claim(
@@ -70,18 +71,18 @@ def parsed(text: str) -> Claim | None:
 
 
 def seconds_left(claim: Claim, now: float) -> float:
-    """Return for how many more seconds `claim` blocks other owners.
+    """Return the number of seconds until a lock request stops blocking other owners.
 
-    Return 0 if the claim has expired, or if the clock was set back after the claim was written.
+    Return 0 if the request has expired, or if the clock was set back after it was written.
     """
     left = claim.expires + SKEW_SECONDS - now
     return left if 0.0 < left <= claim.seconds + 2 * SKEW_SECONDS else 0.0
 
 
 def rival(claims: Iterable[Claim], own_id: str, now: float) -> Claim | None:
-    """Return an unexpired claim of an owner other than `own_id`, or None.
+    """Return another owner's unexpired lock request, or None if there is none.
 
-    If there are several, prefer a claim that holds the lock, then the claim that expires last.
+    If there are several, prefer a granted request, and then the request that expires last.
     """
     others = [one for one in claims if one.id != own_id and seconds_left(one, now)]
     return max(others, key=lambda one: (one.held, one.expires), default=None)
@@ -98,10 +99,10 @@ def shown(claim: Claim, now: float) -> dict[str, object]:
 def take(
     store: Store, mine: Claim, clock: Callable[[], float], pause: Callable[[float], None]
 ) -> Claim | None:
-    """Try to take the lock for `mine.seconds`.
+    """Try to acquire the cluster lock for the requested duration.
 
-    Return None on success, or else the blocking claim. If two owners request the lock at the same
-    time, both wait for a short random time and try again.
+    Return None on success. Otherwise return the lock request that blocks us. If two owners request
+    the lock at the same time, both wait for a short random time and try again.
     """
     for attempt in range(1, _TRIES + 1):
         found = _attempt(store, mine, clock)
@@ -137,19 +138,19 @@ def _attempt(store: Store, mine: Claim, clock: Callable[[], float]) -> Claim | N
 def _in_the_way(
     seen: Mapping[str, Claim], own_id: str, now: float, held: Claim | None
 ) -> Claim | None:
-    """Return the claim in `seen` that blocks the owner `own_id`, or None.
+    """Return another owner's lock request that blocks us, or None if there is none.
 
-    `held` is the claim with which this owner got the lock. While `held` is valid, pending requests
-    of other owners are ignored, because those owners see `held` and wait.
+    The argument `held` is our own granted request, if we have one. While it is valid, we ignore
+    pending requests, because their owners see that we hold the lock and wait.
     """
     others = [one for one in seen.values() if one.held or not _lives(held, now)]
     return rival(others, own_id, now)
 
 
 def _lives(held: Claim | None, now: float) -> bool:
-    """Return whether our own claim `held` is still valid at the time `now`.
+    """Return whether we hold the lock and it has not expired.
 
-    Other owners treat the claim as valid a little longer, because the hosts' clocks may differ.
+    Other owners respect our lock a little longer, because the hosts' clocks may differ.
     """
     return held is not None and 0.0 < held.expires - now <= held.seconds + SKEW_SECONDS
 

@@ -62,7 +62,10 @@ def is_unknown() -> bool:
 
 
 def finish(module: AnsibleModule, reconciled: Callable[[AnsibleModule], dict[str, Any]]) -> None:
-    """Run `reconciled` and end the module with its result, or with Ceph's error text and number."""
+    """Run the Ansible module's main function, and exit with its result.
+
+    If the function raises CephError, the module fails with Ceph's error text and errno.
+    """
     try:
         module.exit_json(**reconciled(module))
     except CephError as error:

@@ -63,9 +63,10 @@ _LOST = (errno.ETIMEDOUT, errno.EPIPE, errno.ENOTCONN)
 
 @dataclass(frozen=True)
 class Waiting:
-    """OSDs that wait for a restart, in order. Up to `most` of them may restart at the same time.
+    """The queue of OSDs that wait for a restart.
 
-    If `grown` is true, Ceph is also asked for OSDs that have become larger than their CRUSH weight.
+    The field `most` limits how many OSDs may restart at the same time. The flag `grown` requests an
+    extra query, which finds OSDs that have become larger than their CRUSH weight.
     """
 
     osds: Sequence[int] = ()
@@ -83,7 +84,7 @@ def collect(
     secrets: Collection[str] = (),
     waiting: Waiting = NONE_WAITING,
 ) -> dict[str, Any]:
-    """Gather facts about the cluster. `view` is the status of one of its mons.
+    """Gather facts about the cluster, starting from the status of one of its mons.
 
     Errors are listed in the result. `keyrings` are pairs of a user's name and its keyring file. If
     the cluster refuses a user, the next pair is tried. `secrets` are digests of secret values.
@@ -112,10 +113,11 @@ def collect(
 def ask(
     client: ceph_client.CephClient, errors: list[str], timeout: float, *, grown: bool = False
 ) -> dict[str, Any]:
-    """Run the Ceph queries that planning needs, until `timeout`. Return the answers by query.
+    """Run the Ceph queries that planning needs, and map each query to its answer.
 
-    Failures are appended to `errors`. Queries to the mgr come last, because a mgr that has just
-    failed does not answer. If `grown` is true, also find OSDs larger than their CRUSH weight.
+    After the timeout, the remaining queries are skipped. Failures are appended to the error list.
+    Queries to the mgr come last, because a mgr that has just failed does not answer. The flag
+    `grown` adds a query for OSDs that are larger than their CRUSH weight.
     """
     answers: dict[str, Any] = {}
     until = time.monotonic() + timeout
@@ -182,8 +184,9 @@ def document(answer: Any) -> dict[str, Any]:  # noqa: ANN401 - JSON
 def capacity(answer: Mapping[str, Any]) -> dict[str, Any]:
     """Return the cluster's total and used space, and the number of RADOS objects in each pool.
 
-    Empty pools and Ceph's own pools are left out. If the pools cannot be read, `pools` is missing.
-    An empty `pools` would mean that the cluster has no data and may be deleted.
+    Empty pools and Ceph's own pools are left out. If the pool list cannot be parsed, the result has
+    no key `pools`. An empty value would wrongly say that the cluster has no data and may be
+    deleted.
     """
     pools = _filled_pools(answer.get("pools"))
     return {**document(answer["stats"]), **({} if pools is None else {"pools": pools})}
@@ -280,7 +283,7 @@ def unchanged(found: Any) -> Any:  # noqa: ANN401 - it already has its final sha
 
 
 def failure_domains(dump: Mapping[str, Any], rules: Any) -> list[str]:  # noqa: ANN401 - JSON
-    """List the bucket types over which the pools' CRUSH rules spread copies, such as `host`."""
+    """List the failure domains that the pools' CRUSH rules use, such as `host`."""
     used = {pool["crush_rule"] for pool in dump["pools"]}
     return sorted(
         {
@@ -349,9 +352,10 @@ def auth(listed: Mapping[str, Any]) -> list[dict[str, Any]]:
 
 
 def _has_copies(one: Mapping[str, Any]) -> bool:
-    """Return whether the Ceph user `one` is an OSD or a client, and has a key.
+    """Return whether hosts may have copies of this Ceph user's key.
 
-    Hosts may have copies of these keys. Digests show whether a copy matches the cluster's key.
+    This is true for OSDs and clients that have a key. The caller reports a digest of such a key, so
+    that the copies can be compared with it.
     """
     return str(one["entity"]).startswith(("osd.", "client.")) and bool(one.get("key"))
 

@@ -23,7 +23,7 @@ class Command:
 
 
 def result(done: Sequence[str]) -> dict[str, Any]:
-    """Return the result of a module that has sent the commands in `done`."""
+    """Build an Ansible module's result from the list of Ceph commands that it sent."""
     after = "".join(f"{line}\n" for line in done)
     return {"changed": bool(done), "commands": list(done), "diff": {"before": "", "after": after}}
 
@@ -31,7 +31,10 @@ def result(done: Sequence[str]) -> dict[str, Any]:
 def checked(
     module: AnsibleModule, done: Sequence[str], failures: Sequence[str], **details: object
 ) -> dict[str, Any]:
-    """Return the module's result for the commands in `done`. Fail if there are `failures`."""
+    """Fail the Ansible module if there were failures. Otherwise return its result.
+
+    In both cases, the result lists the Ceph commands that the module sent.
+    """
     if failures:
         module.fail_json(msg="; ".join(failures), **result(done), **details)
     return result(done)

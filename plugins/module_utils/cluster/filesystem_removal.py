@@ -44,9 +44,10 @@ def commands(
     wanted: Collection[str],
     pools: Mapping[str, Mapping[str, Any]],
 ) -> Iterator[Command]:
-    """List the commands that remove the filesystem `name`, and then the pools in `wanted`.
+    """List the commands that remove a filesystem and then its pools.
 
-    `there` has the names of all existing filesystems. `pools` has all existing pools by name.
+    The argument `wanted` names the pools to remove. The arguments `there` and `pools` are all
+    filesystems and all pools that exist in the cluster.
     """
     if name in there:
         yield Command("fs fail", {"fs_name": name, **_SURE})

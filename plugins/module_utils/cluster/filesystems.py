@@ -45,9 +45,9 @@ def _filesystem(found: Mapping[str, Any], pools: Mapping[int, str]) -> dict[str,
 
 
 def commands(wanted: Filesystem, found: Filesystem | None) -> Iterator[Command]:
-    """List the commands that change the filesystem from `found` to `wanted`, in order.
+    """List the commands that create the filesystem or update the existing one, in order.
 
-    If an earlier run stopped in the middle, `found` may be incomplete.
+    The existing filesystem may be incomplete if an earlier run was interrupted.
     """
     name, pools = wanted["name"], wanted["data_pools"]
     if found is None and pools:
@@ -76,7 +76,10 @@ def _settings(wanted: Filesystem, found: Filesystem) -> Iterator[tuple[str, str]
 
 
 def waiting(wanted: Filesystem, found: Filesystem | None) -> str:
-    """Say why the filesystem is not ready yet. Return "" if the wanted number of MDS is active."""
+    """Return why the filesystem is not ready yet.
+
+    Return "" if it has the wanted number of active MDS daemons.
+    """
     if found is None:
         return "it is not there"
     active, ranks, most = len(found["active"]), int(found["ranks"]), int(wanted["max_mds"])

@@ -41,7 +41,7 @@ def ask(client: CephClient, mgrs: object) -> list[dict[str, Any]] | None:
 
 
 def shaped(nodes: list[object]) -> list[dict[str, Any]]:
-    """List the OSDs that are larger than their CRUSH weight. `nodes` comes from `ceph osd df`.
+    """Find the OSDs in the output of `ceph osd df` that are larger than their CRUSH weight.
 
     Skip unreadable entries, OSDs without a size (never up), and OSDs with weight 0 (taken out of
     use).

@@ -28,7 +28,10 @@ _FILE_MODE = 0o600
 
 
 class HostStore:
-    """Stores one claim in a file on this host. Read and write the claim only inside `alone()`."""
+    """Stores one request for the cluster lock in a file on this host.
+
+    Read and write the file only inside a `with store.alone():` block.
+    """
 
     def __init__(self, path: Path = FILE) -> None:
         self._path = path
@@ -57,7 +60,7 @@ class HostStore:
 
 
 class CephStore:
-    """Stores lock claims in Ceph's config-key store, with one key for each owner.
+    """Stores requests for the cluster lock in Ceph's config-key store, with one key per owner.
 
     Reads are consistent: every mon returns the latest data.
     """
@@ -76,7 +79,7 @@ class CephStore:
 
 
 def listed(answer: Any) -> dict[str, Claim]:  # noqa: ANN401 - JSON
-    """Map each claim's id to the claim. `answer` is the output of `ceph config-key dump`."""
+    """Parse the lock requests in the output of `ceph config-key dump`. Return them by id."""
     texts = answer if isinstance(answer, dict) else {}
     found = [claims.parsed(str(text)) for text in texts.values()]
     return {claim.id: claim for claim in found if claim}
@@ -89,7 +92,7 @@ def on_host(now: float) -> dict[str, object] | None:
 
 
 def in_cluster(answer: Any, now: float) -> list[dict[str, object]]:  # noqa: ANN401 - JSON
-    """List the held, unexpired locks in `answer`, the output of `ceph config-key dump`.
+    """List the current holders of the cluster lock, from the output of `ceph config-key dump`.
 
     There is at most one, unless the hosts' clocks are wrong.
     """

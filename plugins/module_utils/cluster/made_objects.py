@@ -34,9 +34,10 @@ class ForeignError(HostError):
 
 
 class Record:
-    """The record of one resource inside a pool or a filesystem, whose id is `parent`.
+    """Our config-key record of one resource inside a pool or a filesystem.
 
-    The record ends with that id, so recreating the pool or filesystem invalidates it.
+    The record ends with the id of that pool or filesystem (the argument `parent`). If the pool or
+    filesystem is recreated, its id changes, and the record becomes invalid.
     """
 
     def __init__(
@@ -46,10 +47,11 @@ class Record:
         self.taken = False
 
     def claim(self, *, exists: bool, differences: Sequence[str] = ()) -> None:
-        """Find out who created the resource. Call this before changing anything.
+        """Check that we may manage the resource. Call this before changing anything.
 
-        A missing resource is recorded at once, so that an interrupted creation counts as ours.
-        Raise ForeignError if the resource exists without a record and there are `differences`.
+        If the resource does not exist yet, it is recorded at once. It then counts as ours even if
+        its creation is interrupted. If somebody else created it, `self.taken` becomes true. Raise
+        ForeignError if it exists, has no record, and differs from the manifest.
         """
         if not exists:
             self.write(NEW)
@@ -85,7 +87,7 @@ def ask(client: CephClient) -> Any:  # noqa: ANN401 - JSON
 
 
 def listed(answer: Any) -> dict[str, str]:  # noqa: ANN401 - JSON
-    """Map "<kind>/<name>" to each resource's record. `answer` is from `ceph config-key dump`."""
+    """Map "<kind>/<name>" to each resource's record, from the output of `ceph config-key dump`."""
     return {
         str(key)[len(PREFIX) :]: str(text).strip('"')
         for key, text in answer.items()

@@ -30,12 +30,12 @@ _SECONDS = 60.0
 
 
 def observe(name: str, pools: Pools) -> object_stores.Found:
-    """List the realms, zone groups and zones. The result is empty if `pools` lacks `.rgw.root`."""
+    """List the realms, zone groups and zones. There are none if the pool `.rgw.root` is missing."""
     return object_stores.observe(name) if ROOT in pools else object_stores.Found()
 
 
 def buckets(name: str, pools: Pools, found: object_stores.Found) -> str:
-    """Return the first few bucket names of the object store `name`, or "" if it has no buckets.
+    """Return the first few bucket names of an object store, or "" if it has no buckets.
 
     Only one page of results is requested, because a store may have very many buckets.
     """
@@ -50,7 +50,7 @@ def buckets(name: str, pools: Pools, found: object_stores.Found) -> str:
 
 
 def _stored(name: str) -> list[str]:
-    """List the buckets of the object store `name` from the RADOS objects in its metadata pool.
+    """List an object store's buckets by reading its metadata pool directly with `rados`.
 
     `radosgw-admin` cannot list buckets if the zone is missing, as after an interrupted removal.
     """
@@ -68,7 +68,7 @@ def realm_commands(name: str, found: object_stores.Found) -> Iterator[tuple[str,
 
 
 def is_last(name: str, found: object_stores.Found) -> bool:
-    """Return whether all realms, zone groups and zones in `found` belong to the store `name`."""
+    """Return whether this is the last object store: no other realm, zone group or zone exists."""
     return found.realms | found.groups | found.zones <= {name}
 
 

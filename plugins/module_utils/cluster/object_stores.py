@@ -87,7 +87,7 @@ def ask(name: str, words: Sequence[str]) -> Any:  # noqa: ANN401 - JSON
 
 
 def send(name: str, words: Sequence[str]) -> str:
-    """Run `radosgw-admin` for the object store `name` and return its output.
+    """Run `radosgw-admin` for the given object store and return its output.
 
     The output may contain keys, so users must not see it.
     """

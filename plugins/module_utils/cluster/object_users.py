@@ -19,7 +19,7 @@ UNKNOWN = "no user info saved"
 
 
 def commands(wanted: Mapping[str, Any], found: Mapping[str, Any] | None) -> Iterator[Words]:
-    """List the `radosgw-admin` commands that change the user from `found` to `wanted`, in order.
+    """List the `radosgw-admin` commands that create or update the user, in order.
 
     Ceph generates the user's keys, so no command contains a key.
     """
@@ -35,7 +35,7 @@ def commands(wanted: Mapping[str, Any], found: Mapping[str, Any] | None) -> Iter
 
 
 def differences(wanted: Mapping[str, Any], found: Mapping[str, Any]) -> list[str]:
-    """Describe what `commands` would change in an existing user. The texts contain no keys."""
+    """Describe how the existing user differs from the manifest. The texts contain no keys."""
     plain = _plain(wanted).items()
     told = [
         f"{name} {value} instead of {_now(found, name)}"

@@ -25,16 +25,16 @@ _BLOCKED_SECONDS = 1200.0
 
 
 def begin(client: CephClient, pool: str) -> None:
-    """Delete all snapshots in the pool, and let the mgr delete the images."""
+    """Start to empty a pool: delete its RBD snapshots, and ask the mgr to delete its images."""
     for place in (pool, *(f"{pool}/{one}" for one in pool_removal.namespaces(pool))):
         begin_part(client, place)
 
 
 def begin_part(client: CephClient, place: str) -> None:
-    """Delete all RBD snapshots in `place`, and let the mgr delete the images.
+    """Delete the RBD snapshots in one RADOS namespace, and ask the mgr to delete its images.
 
-    `place` is a pool (`images`) or a RADOS namespace (`images/team-a`). Raise HostError if it is
-    mirrored.
+    Pass a namespace as `images/team-a`, or only the pool name for the default namespace. Raise
+    HostError if mirroring is enabled there.
     """
     if pool_removal.rbd("mirror", "pool", "info", place).get("mode", "disabled") != "disabled":
         raise HostError(

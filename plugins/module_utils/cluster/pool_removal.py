@@ -33,7 +33,7 @@ def commands(
 ) -> Iterator[Command]:
     """List the commands that remove a pool, its erasure code profile and its CRUSH rule.
 
-    `used` has the CRUSH rules of all other pools. A rule in `used` is not removed.
+    The rule is kept if another pool uses it. The argument `used` lists the other pools' rules.
     """
     if found:
         sure = {"yes_i_really_really_mean_it": True}
@@ -65,10 +65,10 @@ def namespaces(name: str) -> list[str]:
 
 
 def data(name: str) -> str:
-    """Describe the data that remains in a pool without RBD images. Return "" if there is none.
+    """Describe the RADOS objects that remain in a pool after all its RBD images are gone.
 
-    The text counts RADOS objects. They belong to other applications, or to images in other pools
-    that use this pool as their data pool.
+    The text gives their number, and is "" if no data remains. The objects belong to other
+    applications, or to images in other pools that use this pool as their data pool.
     """
     lines = program.run(["rados", "--pool", name, "ls", "--all"], _SECONDS).splitlines()
     listed = [line.split("\t")[1] for line in lines if "\t" in line]
@@ -93,7 +93,7 @@ def _left(place: tuple[str, ...]) -> Iterator[str]:
 
 
 def some(names: list[str]) -> str:
-    """Join the first `NAMED` names with spaces, and append "…" if there are more."""
+    """Join the first five names with spaces, and append "…" if there are more."""
     more = ["…"] if len(names) > NAMED else []
     return " ".join([*names[:NAMED], *more])
 

@@ -40,10 +40,11 @@ TEXT_RULE = "crush rule"
 def commands(
     wanted: Pool, found: Pool | None, rules: Collection[str], begun: Collection[str] = ()
 ) -> Iterator[Command]:
-    """List the commands that change the pool from `found` to `wanted`, in order.
+    """List the commands that create the pool or update the existing one, in order.
 
-    If an earlier run stopped in the middle, `found` may be incomplete. `rules` has the names of all
-    CRUSH rules that exist. `begun` has the config keys of the creations that are not finished.
+    The existing pool may be incomplete if an earlier run was interrupted. The argument `rules`
+    names all existing CRUSH rules. The argument `begun` lists the config-key entries that mark
+    pools whose creation has not finished.
     """
     key = f"{NEW_POOL}{wanted['name']}"
     new = found is None or (key in begun and _is_as_created(found))
@@ -69,7 +70,8 @@ def commands(
 def _is_as_created(found: Pool) -> bool:
     """Return whether the pool has the CRUSH rule or erasure code profile that we give a new pool.
 
-    If not, our creation failed, and somebody else has used the name since then.
+    If it does not, our attempt to create the pool failed, and somebody else has since created a
+    pool with the same name.
     """
     if found["erasure_coded"]:
         return bool(found["profile"] == f"{found['name']}_ecprofile")
@@ -151,7 +153,7 @@ def _size(wanted: Pool, found: Pool | None) -> Iterator[Command]:
 def _rule(wanted: Pool, found: Pool | None, rules: Collection[str]) -> Iterator[Command]:
     """List the commands that give an existing pool another CRUSH rule.
 
-    This moves the pool's data, so it is done only if `wanted` names a rule.
+    This moves the pool's data, so it is done only if a rule is explicitly requested.
     """
     name = wanted["rule"]
     if not found or not name or found["erasure_coded"] or found["rule"] == name:

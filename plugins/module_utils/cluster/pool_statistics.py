@@ -33,8 +33,8 @@ def current(client: CephClient) -> str:
 def commands(present: str, wanted: Mapping[str, bool]) -> Iterator[Command]:
     """Yield the command that updates the mgr option `rbd_stats_pools`, if it must change.
 
-    `present` is the current value. `wanted` maps pool names to True (add) or False (remove). Other
-    pools stay in the option, because somebody has added them by hand.
+    The first argument is the option's current value. The second maps pool names to True (add) or
+    False (remove). Other pools stay in the option, because somebody has added them by hand.
     """
     there = {one for one in re.split(r"[\s,;]+", present.strip('"')) if one}
     off = {name for name, on in wanted.items() if not on}

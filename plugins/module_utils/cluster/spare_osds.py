@@ -50,7 +50,7 @@ def ask(client: CephClient, dump: object, mgrs: object) -> list[int] | None:
 
 
 def _safe(client: CephClient, osds: Sequence[int]) -> list[int] | None:
-    """Ask Ceph which of `osds` are safe to destroy.
+    """Ask Ceph which of the given OSDs are safe to destroy.
 
     The command fails if any OSD is not safe, but its output still lists the safe OSDs.
     """

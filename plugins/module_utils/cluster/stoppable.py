@@ -56,9 +56,9 @@ class Answer:
 def first(
     client: CephClient, waiting: Sequence[int], most: int, seconds: float
 ) -> list[dict[str, Any]]:
-    """Run `ok-to-stop` for each OSD in `waiting` until Ceph says yes. Return all answers.
+    """Run `ok-to-stop` for one OSD after another until Ceph says yes. Return all answers.
 
-    After `seconds`, the remaining OSDs are skipped.
+    After the timeout, the remaining OSDs are skipped.
     """
     answers: list[dict[str, Any]] = []
     until = time.monotonic() + seconds
@@ -71,9 +71,9 @@ def first(
 
 
 def ask(client: CephClient, osds: Sequence[int], most: int = 0) -> Answer:
-    """Ask Ceph whether all of `osds` may be stopped together.
+    """Ask Ceph whether the given OSDs may be stopped together.
 
-    Ceph may add other OSDs that can be stopped with them, up to `most` OSDs in total.
+    Ceph may add other OSDs that can be stopped with them. The argument `most` limits the total.
     """
     more: dict[str, Any] = {"max": most} if most > 1 else {}
     try:
@@ -89,7 +89,7 @@ def _refusal(error: CephError) -> str:
 
 
 def answer(asked: Sequence[int], found: object) -> Answer:
-    """Parse `found`, the output of `ceph osd ok-to-stop` for the OSDs in `asked`."""
+    """Parse the output of `ceph osd ok-to-stop` for the given OSDs."""
     if not isinstance(found, dict):
         return Answer(asked[0], ok=False, reason=_NOT_UNDERSTOOD)
     listed = found.get("osds")

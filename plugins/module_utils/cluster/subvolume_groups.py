@@ -25,7 +25,10 @@ def limit(found: Mapping[str, Any] | None) -> int | None:
 
 
 def differences(group: Mapping[str, Any], found: Mapping[str, Any]) -> Iterator[str]:
-    """Describe how an existing group differs. Ceph does not report pinning, so that is left out."""
+    """Describe how the existing subvolume group differs from the manifest.
+
+    Pinning is not compared, because Ceph does not report it.
+    """
     if group["size"] not in (0, limit(found)):
         yield f"a quota of {group['size']} bytes instead of {limit(found) or 'none'}"
     if changes_pool(group, found):
@@ -42,9 +45,11 @@ def commands(
 ) -> Iterator[Command]:
     """List the commands that create or update the subvolume group, in order.
 
-    `most` is the current quota in bytes: 0 for no limit, None if the group does not exist. As in
-    Rook, `create` is sent even for an existing group. Ceph then only sets the group's attributes.
-    If `create` is false, that command is left out, so the attributes stay as they are.
+    The argument `most` is the current quota in bytes: 0 for no limit, None if the group does not
+    exist.
+
+    As in Rook, `fs subvolumegroup create` is sent even for an existing group. Ceph then only sets
+    the group's attributes. Pass `create=False` to skip that command and keep the attributes.
     """
     place = {"vol_name": group["filesystem"], "group_name": group["name"]}
     size = {"size": group["size"]} if group["size"] else {}

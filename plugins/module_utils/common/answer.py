@@ -18,9 +18,9 @@ class AnswerError(Exception):
 
 
 def find(text: str, kind: type) -> Any:  # noqa: ANN401 - JSON
-    """Return the first JSON value of the type `kind` (`dict` or `list`) that begins a line.
+    """Find the first JSON value of the requested type (`dict` or `list`) in a program's output.
 
-    Raise AnswerError if the text has none.
+    The value must start at the beginning of a line. Raise AnswerError if there is no such value.
     """
     for begin in _BEGIN.finditer(text):
         with contextlib.suppress(ValueError):

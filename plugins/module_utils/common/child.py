@@ -51,7 +51,7 @@ class Channel:
             raise ChildGoneError("the worker process ended") from error
 
     def receive(self, seconds: float | None = None) -> Any:  # noqa: ANN401 - whatever was sent
-        """Wait for the next value and return it. Raise TimeoutError after `seconds`."""
+        """Wait for the next value and return it. Raise TimeoutError if none arrives in time."""
         until = None if seconds is None else time.monotonic() + seconds
         (length,) = _LENGTH.unpack(self._exactly(_LENGTH.size, until))
         return pickle.loads(self._exactly(length, until))  # noqa: S301 - sent by our own fork
@@ -107,9 +107,9 @@ class Child:
 
 
 def _become(work: Callable[[Channel], None], channel: Channel) -> None:
-    """Run `work` in the new child process, and then end this process.
+    """Run the given function in the newly forked child process, and then exit.
 
-    The function never returns. Otherwise the child would continue with the parent's code.
+    This call never returns. Otherwise the child would continue with the parent's code.
     """
     try:
         null = os.open(os.devnull, os.O_RDWR)
@@ -123,9 +123,9 @@ def _become(work: Callable[[Channel], None], channel: Channel) -> None:
 
 
 def call(function: Callable[[], Any], seconds: float) -> Any:  # noqa: ANN401 - what it gives
-    """Run `function` in a child process. Return its result or raise its exception.
+    """Run a function in a child process. Return its result or raise its exception.
 
-    Raise TimeoutError if the function takes longer than `seconds`.
+    Raise TimeoutError if it does not finish in time.
     """
     answer = each([""], lambda _item: function(), seconds)[""]
     if isinstance(answer, Exception):
@@ -134,7 +134,7 @@ def call(function: Callable[[], Any], seconds: float) -> Any:  # noqa: ANN401 - 
 
 
 def output(command: Sequence[str], seconds: float) -> tuple[int, str, str]:
-    """Run `command` with a timeout of `seconds`. Return its exit code, stdout and stderr."""
+    """Run a command with a timeout. Return its exit code, stdout and stderr."""
     return call(lambda: run(command), seconds)  # type: ignore[no-any-return]
 
 
@@ -155,10 +155,10 @@ def text(raw: bytes) -> str:
 def each(
     items: Iterable[str], function: Callable[[str], Any], seconds: float, at_once: int = 1
 ) -> dict[str, Any]:
-    """Run `function` for every item in child processes, and map each item to its result.
+    """Call a function for every item in child processes, and map each item to its result.
 
-    If `function` fails, the result is its exception. If it takes longer than `seconds`, the result
-    is a TimeoutError. `at_once` child processes share the work. For each slow item, one more child
+    If a call fails, its result is the exception. If it times out, its result is a TimeoutError. The
+    argument `at_once` is the normal number of child processes. For each slow item, one more child
     process is started.
     """
     return _Pool(items, function, seconds, at_once).run()

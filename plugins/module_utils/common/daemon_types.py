@@ -108,12 +108,12 @@ TYPES = {
 
 
 def of(name: str) -> DaemonType:
-    """Return the `DaemonType` called `name`. An unknown type gets Ceph's standard naming scheme."""
+    """Look up a daemon type by name. An unknown type gets Ceph's standard naming scheme."""
     return TYPES.get(name) or usual(name)
 
 
 def of_unit(unit: str) -> tuple[str, str] | None:
-    """Return the type and id of the Ceph daemon that `unit` runs, or None for other units."""
+    """Return the type and id of a systemd unit's Ceph daemon, or None for a non-Ceph unit."""
     found = ((one.name, id_in(unit, one.unit(ANY))) for one in TYPES.values())
     return next((identity for identity in found if identity[1]), None)
 
@@ -124,7 +124,7 @@ def ports(types: Iterable[str]) -> list[str]:
 
 
 def id_in(name: str, pattern: str) -> str:
-    """Extract a daemon's id from `name`: `ceph-a` with the `pattern` `ceph-*` gives `a`.
+    """Extract a daemon's id from a name. For `ceph-a` and the pattern `ceph-*`, the id is `a`.
 
     Return "" if the name does not match the pattern.
     """

@@ -44,10 +44,10 @@ def path_of(service: str) -> Path:
 def noted(
     service: str, files: Sequence[managed_file.ManagedFile]
 ) -> managed_file.ManagedFile | None:
-    """Return the updated record file that tracks our changes to the keyrings of `service`.
+    """Build the record file that tracks our changes to a service's keyrings.
 
-    Call this before writing the keyrings `files`, because the record saves their old content.
-    Return None if there is nothing to record, or if the old record cannot be read.
+    Call this before writing the keyrings, because the record saves their old content. Return None
+    if there is nothing to record, or if the old record cannot be read.
     """
     entries = _read(service)
     if entries is None:
@@ -64,9 +64,9 @@ def noted(
 
 
 def without(service: str, path: str) -> str | None:
-    """Return the content to leave in the keyring at `path` when `service` is removed.
+    """Return the content that a keyring file should have after its service is removed.
 
-    Return None if we created the file, so that it must be deleted.
+    Return None if we created the file. The caller must then delete it.
     """
     entries, text = _read(service), managed_file.read(path)
     if entries is None:

@@ -9,7 +9,7 @@ _LETTERS = "abcdefghijklmnopqrstuvwxyz"
 
 
 def letter(index: int) -> str:
-    """Return the name at a position: 0 is a, 25 is z, 26 is aa."""
+    """Convert an index to a daemon name: 0 is "a", 25 is "z", and 26 is "aa"."""
     name = ""
     index += 1
     while index > 0:
@@ -19,7 +19,10 @@ def letter(index: int) -> str:
 
 
 def place(name: str) -> int:
-    """Return the index of `name`: a is 0, aa is 26. Return `NO_PLACE` for an invalid name."""
+    """Convert a daemon name to its index: "a" is 0, and "aa" is 26.
+
+    Return `NO_PLACE` if the name is invalid.
+    """
     found = 0
     for one in name:
         if one not in _LETTERS:

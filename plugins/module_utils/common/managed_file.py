@@ -109,7 +109,7 @@ def diff(files: Iterable[ManagedFile]) -> list[dict[str, str]]:
 
 
 def ids(owner: str) -> tuple[int, int]:
-    """Return the uid of the user `owner` and the gid of the group with the same name.
+    """Return the uid of a user and the gid of the group with the same name.
 
     Raise HostError if either does not exist. Ceph's packages create the user `ceph`.
     """
@@ -122,10 +122,10 @@ def ids(owner: str) -> tuple[int, int]:
 def conf_file(
     path: str, settings: Mapping[str, Any], defaults: Mapping[str, Any] | None = None
 ) -> ManagedFile:
-    """Return the ceph.conf at `path` with `settings` applied. Other lines stay unchanged.
+    """Return the host's ceph.conf with the given settings applied. Other lines stay unchanged.
 
-    A setting with an empty value changes nothing. `defaults` are written only if the file lacks
-    them.
+    A setting with an empty value changes nothing. A default is used only if the file does not set
+    that option yet.
     """
     text = read(path)
     there = ceph_conf.parse(text)
@@ -144,7 +144,10 @@ def conf_file(
 
 
 def finish(module: AnsibleModule, reconciled: Callable[[AnsibleModule], dict[str, Any]]) -> None:
-    """Run `reconciled` and end the module with its result, or with the text of its HostError."""
+    """Run the Ansible module's main function, and exit with its result.
+
+    If the function raises HostError, the module fails with the error's text.
+    """
     try:
         module.exit_json(**reconciled(module))
     except HostError as error:

@@ -52,7 +52,7 @@ class ProgramError(HostError):
 
 
 def require(programs: Iterable[str]) -> None:
-    """Raise HostError if any of `programs` is missing. The error names all missing programs."""
+    """Check that the programs are installed. Raise a HostError that names all missing ones."""
     missing = [name for name in programs if not shutil.which(name, path=_PATH)]
     if missing:
         packages = sorted({_PACKAGES.get(name, name) for name in missing})
@@ -92,7 +92,7 @@ def run(
 
 
 def environment_with(environment: Mapping[str, str]) -> dict[str, str]:
-    """Return this process's environment variables, updated with `environment`.
+    """Return this process's environment, with the given variables added or replaced.
 
     PATH also gets the system folders. The locale is C.UTF-8, so that output can be parsed.
     """

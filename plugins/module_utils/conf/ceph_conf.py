@@ -64,7 +64,7 @@ def edit(text: str, settings: Mapping[str, Mapping[str, str | None]]) -> str:
 
 
 def without(text: str, settings: Mapping[str, Iterable[str]]) -> str:
-    """Remove the options in `settings` from `text`. Also remove sections that become empty."""
+    """Remove the given options from the text of ceph.conf, and drop sections that become empty."""
     return with_lines(text, {name: dict.fromkeys(options) for name, options in settings.items()})
 
 
@@ -74,9 +74,10 @@ def lines(text: str) -> dict[tuple[str, str], str]:
 
 
 def with_lines(text: str, settings: Mapping[str, Mapping[str, str | None]]) -> str:
-    """Replace whole option lines in `text`. `settings` maps section → option → new line.
+    """Replace whole option lines in the text of ceph.conf.
 
-    None removes the line. Sections that become empty are removed too.
+    The new lines are given by section and option name. None removes the line. Sections that become
+    empty are removed too.
     """
     wanted = {
         (section, option_name(name)): line or ""

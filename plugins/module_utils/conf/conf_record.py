@@ -38,7 +38,7 @@ Entries = dict[str, dict[str, dict[str, Any]]]
 def noted(before: str, after: str) -> str:
     """Return the updated JSON record of the lines that we wrote in ceph.conf.
 
-    `before` and `after` are the text of ceph.conf before and after our edit.
+    The arguments are the text of ceph.conf before and after our edit.
     """
     entries = _entries(before)
     had, lines = ceph_conf.parse(before), ceph_conf.lines(before)

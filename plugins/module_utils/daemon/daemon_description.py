@@ -46,10 +46,10 @@ StartLimitBurst=100
 
 @dataclass(frozen=True)
 class Step:
-    """A setup command that runs only if the path `creates` is missing, like Ansible's `creates`.
+    """A setup command that is skipped if its output path exists, as with Ansible's `creates`.
 
-    If `staging` is set, the command writes into that folder. The new files then move to the parent
-    folder, with `creates` last. An interrupted step therefore runs again.
+    If a staging folder is set, the command writes into it, and the new files are then moved to the
+    parent folder. The output path is moved last, so an interrupted step runs again.
     """
 
     argv: tuple[str, ...]
@@ -146,7 +146,10 @@ def limits(resources: Mapping[str, str]) -> list[str]:
 
 
 def parse(entry: Mapping[str, Any], files: Sequence[ManagedFile] = ()) -> Daemon:
-    """Read a daemon's description from the module's arguments. All daemons share `files`."""
+    """Parse a daemon's description from the module's arguments.
+
+    The given files are shared by all daemons.
+    """
     return Daemon(
         type=entry["type"],
         id=entry["id"],

@@ -129,11 +129,11 @@ def waiting(daemons: Sequence[daemon_description.Daemon]) -> list[daemon_descrip
 
 
 def keeping_record(one: daemon_description.Daemon) -> daemon_description.Daemon:
-    """Fill in the unset settings of the daemon `one` from its record file on the host.
+    """Fill in a daemon's unset settings from its record file on the host.
 
-    This applies only if `one.record` is empty, which means that a person runs the role by hand. If
-    the person changes no setting, the result gets the stored `record` hash. Otherwise `record`
-    stays empty, so that the orchestrator notices the change.
+    This applies only when a person runs the role by hand. The daemon's field `record`, the hash of
+    its description, is then empty. If the person changes no setting, the stored hash is kept.
+    Otherwise the hash stays empty, so that the orchestrator notices the change.
     """
     found = _recorded(one)
     if one.record or not found.get("record"):
@@ -151,7 +151,7 @@ def keeping_record(one: daemon_description.Daemon) -> daemon_description.Daemon:
 def difference(
     state: State, daemons: Sequence[daemon_description.Daemon], *, enabled: bool = True
 ) -> Changes:
-    """Compare the host's `state` with the wanted `daemons`, and return the needed changes.
+    """Compare the host's state with the wanted daemons, and return the needed changes.
 
     If `enabled` is false, the daemons run only until the next reboot.
     """

@@ -106,10 +106,10 @@ def collect(errors: list[str]) -> tuple[list[Daemon], dict[str, monmap.MonView]]
 
 
 def _show_after_start(names: set[str]) -> dict[str, unit_states.Unit]:
-    """Wait up to 20 s until no mon is starting, then return the states of the units `names`.
+    """Wait up to 20 s until no mon is starting, then return the states of the systemd units.
 
-    The wait helps to detect a damaged mon store. Its mon crashes a few seconds after each start,
-    and systemd restarts it. We can inspect the store only between two starts.
+    The wait helps to detect a damaged mon store. A mon with such a store crashes a few seconds
+    after each start, and systemd restarts it. We can inspect the store only between two starts.
     """
     limit = time.monotonic() + _STARTING_SECONDS
     states = unit_states.show(names)
@@ -120,7 +120,7 @@ def _show_after_start(names: set[str]) -> dict[str, unit_states.Unit]:
 
 
 def _is_starting(found: tuple[str, unit_states.Unit]) -> bool:
-    """Return whether the unit in `found` is a newly started mon that does not answer yet."""
+    """Return whether a systemd unit is a newly started mon that does not answer yet."""
     kind, daemon_id = unit_states.identity(found[0]) or ("", "")
     if kind != "mon" or not 0 <= found[1].running_seconds() < _STARTING_SECONDS:
         return False
@@ -225,7 +225,7 @@ def _line(path: Path) -> str:
 
 
 def _look(mon: Mon, idle: set[str], errors: list[str]) -> monmap.MonView:
-    """Fill in the fields of `mon` from its admin socket or, if it is stopped, from its store.
+    """Fill in a mon's status fields from its admin socket, or from its store if it is stopped.
 
     If neither is possible, the fields keep the values that mean "unknown".
     """

@@ -29,7 +29,8 @@ _FLAGS = ("noup", "noin", "pauserd")
 class Look(NamedTuple):
     """The result of one readiness check.
 
-    `missing` names the daemons that are not ready. `found` is the data for the module's result.
+    The field `missing` names the daemons that are not ready. The field `found` holds data for the
+    Ansible module's result.
     """
 
     missing: list[str]
@@ -37,9 +38,9 @@ class Look(NamedTuple):
 
 
 def until_ready(look: Callable[[], Look], seconds: float) -> tuple[Look, float]:
-    """Call `look` at growing intervals until all daemons are ready or `seconds` have passed.
+    """Repeat a readiness check until all daemons are ready or the timeout expires.
 
-    Return the last result and the time waited.
+    The pauses between checks grow. Return the last result and the elapsed time.
     """
     start, pause = time.monotonic(), _FIRST_PAUSE
     while True:
@@ -52,7 +53,7 @@ def until_ready(look: Callable[[], Look], seconds: float) -> tuple[Look, float]:
 
 
 def local_quorum(names: Sequence[str], fsid: str) -> Look:
-    """Ask the mons on this host whether the mons `names` are in the quorum.
+    """Check whether the given mons are in the quorum, by asking the mons on this host.
 
     A mon answers this question even if there is no quorum.
     """

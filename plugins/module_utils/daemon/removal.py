@@ -116,9 +116,10 @@ def check(daemons: Sequence[daemon_description.Daemon], fsid: str) -> None:
 def _may_go(one: daemon_description.Daemon, fsid: str) -> bool:
     """Return whether we may rename the data directory of a mon whose store is unreadable.
 
-    `one.data` must be `aside`, and the mon must belong to our cluster. Two checks prove that:
-    ceph.conf has `fsid`, and the mon's key equals the key in the host's mon keyring. A check with a
-    missing value is skipped. At least one check must pass, and none may fail.
+    The caller must have requested the renaming (`data: aside`), and the mon must belong to our
+    cluster. Two checks prove that it does: ceph.conf has our fsid, and the mon's key equals the key
+    in the host's mon keyring. A check is skipped if one of its values is missing. At least one
+    check must pass, and none may fail.
     """
     conf = ceph_conf.parse(managed_file.read(cluster.CONF)).get("global", {})
     own = keyring.key_of(managed_file.read(f"{one.data_dir}/keyring"), "mon.")

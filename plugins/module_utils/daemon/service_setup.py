@@ -41,9 +41,9 @@ _FOLDER_MODE = 0o750
 class Service:
     """A role's description of one service.
 
-    The service is either `unit`, a systemd unit from a package, or `command`, which runs every
-    `every` seconds. If `present` is false, the service is removed. With `as_found`, removal does
-    not stop a unit that was already enabled or active before our setup.
+    The service is either a systemd unit from a package or a periodic command. The field `every` is
+    the command's interval in seconds. If `present` is false, the service is removed. If `as_found`
+    is true, the removal does not stop a unit that was already enabled or active before our setup.
     """
 
     name: str
@@ -63,7 +63,7 @@ class Service:
 
     @property
     def main(self) -> str:
-        """The name of the unit that is enabled and started: `unit`, or else our own timer."""
+        """The name of the unit to enable and start: the package's unit, or else our own timer."""
         return self.unit or f"{self.own}.timer"
 
     @property
@@ -72,7 +72,7 @@ class Service:
 
     @property
     def record_paths(self) -> tuple[str, ...]:
-        """The paths of the service's record and of the record of its keyring."""
+        """The paths of two record files: one for the service, and one for its keyring."""
         return self.record_path, str(keyring_record.path_of(self.name))
 
     def units(self) -> tuple[ManagedFile, ...]:
@@ -150,8 +150,9 @@ class State:
 class Changes:
     """The changes to apply on the host, in the order of the fields.
 
-    `notes` are the record files for units from packages that we set up for the first time. They
-    save whether the unit was already enabled or active, so they are written before we enable it.
+    The field `notes` holds a record file for each packaged unit that we set up for the first time.
+    The file saves whether the unit was already enabled or active, so we write it before we enable
+    the unit.
     """
 
     stop: list[str] = field(default_factory=list)

@@ -60,7 +60,7 @@ def resolve(path: str) -> str:
 
 
 def called(device: str) -> str:
-    """Return the name that LVM and ceph-volume use: /dev/mapper/NAME and not /dev/dm-3."""
+    """Return the device path that LVM and ceph-volume use: /dev/mapper/NAME, not /dev/dm-3."""
     mark = _SYS / Path(device).name / "dm" / "name"
     with contextlib.suppress(FileNotFoundError):
         name = _MAPPER / mark.read_text("utf-8").strip()
@@ -70,7 +70,10 @@ def called(device: str) -> str:
 
 
 def look(path: str) -> Look:
-    """Examine a device without writing to it. If it hangs or fails, `problem` says so."""
+    """Inspect a device without writing to it.
+
+    If the device hangs or fails, the error is in the result's field `problem`.
+    """
     return looks([path])[path]
 
 
@@ -116,7 +119,7 @@ def _look(path: str) -> Look:
 
 
 def refusal(seen: Look, *, allow_loop: bool) -> str:
-    """Return the reason why we must not write to the device `seen`, or "" if it is blank.
+    """Return why we must not write to the inspected device, or "" if it is blank.
 
     If there are several reasons, return the most certain reason.
     """
@@ -181,7 +184,7 @@ def _label_of_disk(device: str) -> bluestore_label.Label | None:
 
 
 def _around(device: str) -> tuple[str, ...]:
-    """Return the signatures on the parent disk of the partition `device`, except partition tables.
+    """Return the signatures on a partition's parent disk, except partition tables.
 
     A partition may look blank although its disk is a RAID member. This happens if the RAID
     superblock is at the end of the disk: the kernel then also shows the partitions inside the RAID.

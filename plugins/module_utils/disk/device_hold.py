@@ -23,9 +23,9 @@ if TYPE_CHECKING:
 def unchanged(seen: Sequence[blank.Look]) -> Iterator[None]:
     """Check that the devices have not changed, and keep them open while the caller works.
 
-    `seen` has the earlier inspection results. Raise HostError if a device has changed since then.
-    While a device is open, the kernel does not reuse its name. We do not use O_EXCL, because
-    ceph-volume needs exclusive access.
+    The argument holds the results of an earlier inspection. Raise HostError if a device has changed
+    since then. While a device is open, the kernel does not reuse its name. We do not use O_EXCL,
+    because ceph-volume needs exclusive access.
     """
     with contextlib.ExitStack() as stack:
         descriptors = [_opened(one.device, stack) for one in seen]

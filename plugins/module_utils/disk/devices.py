@@ -32,7 +32,10 @@ _OPINION_SHARE = 0.8
 
 
 class Head(NamedTuple):
-    """A device's BlueStore label or, if it has none, its signatures and backup label copies."""
+    """The result of reading a device's BlueStore label.
+
+    If the device has no label, the result has its signatures and any backup copies of a label.
+    """
 
     label: bluestore_label.Label | None = None
     content: probe.Content = probe.Content()
@@ -40,7 +43,7 @@ class Head(NamedTuple):
 
 
 def collect(seconds: float, errors: list[str] | None = None) -> list[Device]:
-    """List all devices of this host. Reading one device takes at most `seconds`."""
+    """List all block devices of this host. The timeout applies to each device separately."""
     devices = lsblk.collect([] if errors is None else errors)
     records = {device.name: udev.record(device.number) for device in devices}
     _name(devices, records)
@@ -89,7 +92,7 @@ def _readable(device: Device, parent: Device | None) -> bool:
 
 
 def _closed(disk: Device, scheme: str) -> str:
-    """Return the reason not to read the partitions of `disk`, or "" if they may be read."""
+    """Return why a disk's partitions must not be read, or "" if they may be read."""
     if disk.osd or disk.filesystem == _BLUESTORE:
         return f"not looked at: {disk.path} as a whole holds an OSD"
     if disk.error:
@@ -122,7 +125,10 @@ def _recognised(device: Device) -> bool:
 
 
 def _looked(path: str, probe_it: bool, seconds: float) -> Head:  # noqa: FBT001 - for the child alone
-    """Read one device. If its label is damaged, ask ceph-volume too, within the same time limit."""
+    """Read a device's label or signatures.
+
+    If the BlueStore label is damaged, also ask ceph-volume, within the same time limit.
+    """
     try:
         return _head(path, probe_it)
     except bluestore_label.LabelError as error:

@@ -46,9 +46,9 @@ class LvmOsd:
 
 
 def may_hold_osds(devices: Iterable[lsblk.Device]) -> bool:
-    """Return whether any of `devices` may hold an OSD on a logical volume.
+    """Return whether any of the devices may hold an OSD on a logical volume.
 
-    An LVM physical volume without visible volumes counts too, because they may be inactive.
+    An LVM physical volume counts even if it shows no logical volumes, because they may be inactive.
     """
     return any(
         (
@@ -106,7 +106,7 @@ def parse(text: str) -> tuple[list[LvmOsd], list[str]]:
 
 
 def of_cluster(osds: Iterable[LvmOsd], fsid: str) -> list[LvmOsd]:
-    """Return the `osds` that belong to the cluster `fsid`."""
+    """Return the OSDs that belong to the given cluster."""
     return [osd for osd in osds if fsid and osd.fsid == fsid]
 
 

@@ -53,7 +53,7 @@ class Way:
     """How to wipe a device.
 
     The method `quick` wipes only labels and signatures. The method `complete` also overwrites the
-    whole device, `iteration` times.
+    whole device. The field `iteration` is the number of overwrite passes.
     """
 
     method: str = QUICK
@@ -76,9 +76,9 @@ class Verdict:
 
 
 def judge(seen: blank.Look, owner: Owner) -> Verdict:
-    """Decide whether the device `seen` must be wiped.
+    """Decide whether the inspected device must be wiped.
 
-    A device may be wiped only if its BlueStore label names an OSD that belongs to `owner`.
+    A device may be wiped only if its BlueStore label names an OSD of the given cluster.
     """
     if seen.problem:
         return Verdict(seen.path, seen.device, refusal=seen.problem)

@@ -43,7 +43,7 @@ def _names() -> list[str]:
 
 
 def _above(name: str) -> list[str]:
-    """List the partitions and holders of the device `name`."""
+    """List the partitions and holders of a device."""
     folder = (BLOCK / name).resolve()
     partitions = [path.parent.name for path in sorted(folder.glob("*/partition"))]
     holders = [path.name for path in sorted(folder.glob("holders/*"))]

@@ -33,7 +33,7 @@ _SERVER = 2
 class Address(NamedTuple):
     """An address with the length of its prefix, like 10.1.2.3/24.
 
-    `moves` is true if the address may soon disappear or be on another host.
+    The flag `moves` marks an unstable address, which may soon disappear or move to another host.
     """
 
     text: str

@@ -81,7 +81,7 @@ def conf(errors: list[str]) -> dict[str, Any]:
 
 
 def _ours(text: str) -> str:
-    """Return how much of the ceph.conf `text` we wrote: `nothing`, some `lines`, or `all`."""
+    """Return how much of ceph.conf we wrote: "nothing", "lines" (a part of it) or "all"."""
     left = conf_record.without(text)
     return "nothing" if left == text else "lines" if left else "all"
 

@@ -46,7 +46,7 @@ def collect() -> list[dict[str, Any]]:
 
 
 def whole() -> list[str]:
-    """List the keyrings that we wrote and that have exactly one key. These files may be deleted.
+    """List the keyrings that may be deleted: we wrote them, and each has exactly one key.
 
     A keyring with several keys is not listed, because it may have keys of another cluster.
     """

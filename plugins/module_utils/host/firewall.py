@@ -38,7 +38,7 @@ def runs() -> bool:
 
 
 def closed(errors: list[str], ports: Iterable[str]) -> list[str]:
-    """List those of `ports` that are closed in at least one active zone of firewalld."""
+    """Return the given ports that are closed in at least one active firewalld zone."""
     zones = _active(errors)
     return [port for port in ports if any(not _is_open(port, words) for words in zones)]
 
@@ -91,9 +91,9 @@ def parse(text: str) -> dict[str, list[str]]:
 
 
 def _is_open(port: str, words: Iterable[str]) -> bool:
-    """Return whether a zone opens `port`, which may also be a range of ports.
+    """Return whether a port or a port range is open in a firewalld zone.
 
-    `words` are the ports and services that the zone opens.
+    The second argument lists the ports and services that the zone allows.
     """
     first, last = _range(port)
     return not any(low <= last and first <= high for low, high in _gaps(_allowed(words)))
@@ -105,7 +105,7 @@ def _allowed(words: Iterable[str]) -> list[tuple[int, int]]:
 
 
 def _gaps(ranges: Iterable[tuple[int, int]]) -> Iterator[tuple[int, int]]:
-    """Yield the ranges of all ports that are in none of `ranges`."""
+    """Yield the port ranges that the given ranges do not cover."""
     first = 1
     for low, high in sorted(ranges):
         if first < low:

@@ -29,7 +29,7 @@ def _plain(text: str) -> str:
 
 
 def is_tmpfs(folder: str) -> bool:
-    """Return whether a tmpfs is mounted on `folder`, so that a reboot loses its content."""
+    """Return whether a tmpfs is mounted on the folder. Its content is then lost at reboot."""
     kinds = [mount.kind for mount in observe() if mount.folder == folder]
     return bool(kinds) and kinds[-1] == "tmpfs"
 

@@ -22,7 +22,7 @@ _ADDRESS = re.compile(r"^(?:v\d:|any:)?\[?([^\[\]]+?)\]?:(\d+)(?:/\d+)?$")
 
 
 def unreached(mon_id: str, view: MonView) -> list[str]:
-    """List the peers of the mon `mon_id` that accept no TCP connection from this host.
+    """List the peers of a mon that do not accept a TCP connection from this host.
 
     The list is empty unless the mon is `probing` or `electing`.
     """

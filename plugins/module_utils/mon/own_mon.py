@@ -21,7 +21,7 @@ ADMIN_KEYRING = "/etc/ceph/ceph.client.admin.keyring"
 
 
 def way_in() -> dict[str, str]:
-    """Return `CephClient` arguments that replace a missing `mon_host` or admin keyring.
+    """Return fallback arguments for `CephClient` if `mon_host` or the admin keyring is missing.
 
     The addresses and the key come from a mon on this host. Return {} if nothing is missing.
     """

@@ -30,7 +30,7 @@ def state(number: int) -> str:
 
 
 def explained(said: str, folder: str) -> tuple[int, str]:
-    """Return an errno and an explanation for `said`, the output of a failed `ceph-mon`."""
+    """Derive an errno and an explanation from the output of a failed `ceph-mon`."""
     if _FULL.search(said):
         return REFUSED, f"no space left on {folder}{_space(folder)}"
     if _LOCKED.search(said):

@@ -21,7 +21,10 @@ _MIB = 1 << 20
 
 
 class ReportError(Exception):
-    """ceph-volume's dry-run report is unreadable or differs from our request. Do not prepare."""
+    """ceph-volume's dry-run report is unreadable or differs from our request.
+
+    The device must not be prepared in this case.
+    """
 
 
 @dataclass(frozen=True)
@@ -58,7 +61,7 @@ def mode(entry: Mapping[str, Any], kind: str) -> str:
 
 
 def problem(entry: Mapping[str, Any], kind: str, size: int) -> str:
-    """Return why a device cannot be prepared as `entry` requests, or "" if it can.
+    """Return why a device cannot be prepared with the requested settings, or "" if it can.
 
     Rook has the same restrictions.
     """
@@ -79,7 +82,7 @@ def raw(order: Order) -> list[str]:
 
 
 def volume(order: Order) -> list[str]:
-    """Return the `ceph-volume lvm prepare` arguments that create one OSD for `order`.
+    """Return the `ceph-volume lvm prepare` arguments that create one OSD.
 
     This is for data on a logical volume, or metadata on a partition. The command names every
     device, so ceph-volume's plan is not checked first.
@@ -98,7 +101,7 @@ def volume(order: Order) -> list[str]:
 def batch(order: Order, *, report: bool) -> list[str]:
     """Return the `ceph-volume lvm batch` arguments that prepare one data device.
 
-    With `report`, ceph-volume only reports what it would do.
+    If `report` is true, the command is a dry run.
     """
     command = ["lvm", "batch", "--prepare", "--bluestore", "--no-auto"]
     command += ["--report", "--format", "json"] if report else ["--yes"]
@@ -121,7 +124,7 @@ def database_bytes(megabytes: int) -> int:
 
 
 def check_report(text: str, order: Order, resolve: Callable[[str], str]) -> None:
-    """Raise ReportError if ceph-volume's dry-run report `text` does not match `order`."""
+    """Raise ReportError if ceph-volume's dry-run report does not match our request."""
     rows = _rows(text)
     if len(rows) != order.count:
         raise ReportError(
@@ -158,7 +161,7 @@ def _check_device(
 
 
 def conflicts(entries: Iterable[tuple[Mapping[str, Any], str, str]]) -> dict[str, str]:
-    """Map each data device that cannot use its metadata device to the reason.
+    """Find the data devices that cannot use their metadata device. Map each one to the reason.
 
     Each item of `entries` is (device settings, real data path, real metadata path).
     """

@@ -58,10 +58,10 @@ def report(arguments: Sequence[str], environment: Mapping[str, str]) -> str:
 def prepare(
     arguments: Sequence[str], environment: Mapping[str, str], output: Path, held: Sequence[int]
 ) -> None:
-    """Run a ceph-volume command that writes to devices, and log its output to the file `output`.
+    """Run a ceph-volume command that writes to devices, and append its output to a file.
 
-    ceph-volume prints each action before it performs it. ceph-volume also inherits the file
-    descriptors in `held`, so their locks last until it exits.
+    ceph-volume prints each action before it performs it. The argument `held` lists the file
+    descriptors of our locks. ceph-volume inherits them, so the locks last until it exits.
     """
     with _private_log() as folder, _no_mount_left(), output.open("ab") as stream:
         output.chmod(0o600)
@@ -77,7 +77,7 @@ def prepare(
 
 
 def essence(said: str) -> str:
-    """Return the last command in ceph-volume's output `said`, with its error messages."""
+    """Extract the last command and its error messages from ceph-volume's output."""
     lines = [line for line in said.splitlines() if line.strip()]
     commands = [at for at, line in enumerate(lines) if line.startswith("Running command: ")]
     return program.last_words("\n".join(lines[commands[-1] if commands else 0 :]))
@@ -108,7 +108,7 @@ def _run(
 
 
 def _synced(stream: int, written: int) -> int:
-    """Fsync the output file `stream` if its size is no longer `written`. Return its size.
+    """Fsync ceph-volume's output file if its size has changed. Return the current size.
 
     After a power cut, the file then shows which OSD ceph-volume was creating.
     """

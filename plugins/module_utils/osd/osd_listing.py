@@ -22,7 +22,7 @@ _SECONDS = 5.0
 def collect(parameters: Mapping[str, Any], prepared: Collection[str]) -> list[dict[str, Any]]:
     """List the cluster's OSDs on this host, with the settings that are wanted for their devices.
 
-    `prepared` has the devices on which this run created OSDs. The field `new` marks these OSDs.
+    The second argument lists the devices that this run prepared. Their OSDs are marked as `new`.
     """
     found = devices.collect(_SECONDS)
     on_volumes = prepare_orders.listed() if lvm_list.may_hold_osds(found) else []
@@ -56,7 +56,7 @@ def _type(devices: Iterable[str], *, rotates: bool) -> str:
 
 
 def _units(names: Sequence[str]) -> Mapping[str, systemctl.Unit]:
-    """Return the states of the units `names`. Without systemd, all are reported as inactive."""
+    """Return the states of the given systemd units. Without systemd, all count as inactive."""
     try:
         return systemctl.show(names)
     except managed_file.HostError:
@@ -108,6 +108,6 @@ def _unit(osd: Mapping[str, Any]) -> str:
 def _folder_uuid(osd: Mapping[str, Any]) -> str:
     """Return the OSD uuid stored in /var/lib/ceph/osd/ceph-<id>/fsid.
 
-    It may differ from the uuid of `osd`, because two disks may have the same OSD id.
+    The folder may belong to another OSD, because two disks may have the same OSD id.
     """
     return managed_file.read(f"/var/lib/ceph/osd/ceph-{osd['id']}/fsid").strip()

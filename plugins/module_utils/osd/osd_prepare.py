@@ -85,7 +85,7 @@ def _locked(descriptor: int) -> bool:
 
 
 class Osds:
-    """Lists and purges OSDs. The caps of `client` allow purging only OSDs that were never up."""
+    """Lists and purges OSDs. The client's caps allow it to purge only OSDs that were never up."""
 
     def __init__(self, client: CephClient) -> None:
         self._client = client
@@ -113,7 +113,7 @@ def _is_new(osd: Mapping[str, Any]) -> bool:
 
 @contextlib.contextmanager
 def connected(parameters: Mapping[str, Any]) -> Iterator[Osds]:
-    """Connect as the Ceph user that removes the OSDs of failed preparations.
+    """Connect as the Ceph user that cleans up after failed attempts to create OSDs.
 
     The user's key is written to a temporary folder, where ceph-volume does not look for keys.
     """
@@ -132,7 +132,7 @@ def connected(parameters: Mapping[str, Any]) -> Iterator[Osds]:
 def prepare_all(
     entries: Sequence[Mapping[str, Any]], parameters: Mapping[str, Any], osds: Osds, lock: int
 ) -> list[Attempt]:
-    """Prepare the devices in `entries` in order. A failed device does not stop the rest."""
+    """Prepare the devices one after another. If one fails, continue with the next."""
     orders = prepare_orders.Orders(parameters)
     with _bootstrap_keyring(parameters["bootstrap_key"]):
         return [Attempt(entry["path"], _failure(entry, orders, osds, lock)) for entry in entries]
@@ -191,7 +191,7 @@ def _is_whole(device: str, fsid: str) -> bool:
 
 
 def is_ours(label: bluestore_label.Label | None, fsid: str) -> bool:
-    """Return whether `label` belongs to a fully created OSD of the cluster `fsid`."""
+    """Return whether a BlueStore label belongs to a fully created OSD of the given cluster."""
     return label is not None and label.fsid == fsid != "" and label.osd_id >= 0 and label.finished
 
 

@@ -29,9 +29,10 @@ _LOOP = {"CEPH_VOLUME_ALLOW_LOOP_DEVICES": "1"}
 
 @dataclass(frozen=True)
 class Plan:
-    """How to prepare one device. `mode` is raw, batch or volume.
+    """The plan for preparing one device.
 
-    `count` is the number of OSDs to create. `seen` is the state of the devices at planning time.
+    The mode is "raw", "batch" or "volume". The field `count` is the number of OSDs to create, and
+    the field `seen` is the state of the devices at planning time.
     """
 
     mode: str
@@ -53,9 +54,9 @@ def listed() -> list[lvm_list.LvmOsd]:
 def on_device(
     osds: Sequence[lvm_list.LvmOsd], device: str, fsid: str, *, database: bool = False
 ) -> list[lvm_list.LvmOsd]:
-    """List the OSDs of the cluster `fsid` that have their data on `device`.
+    """List the cluster's OSDs that have their data on the given device.
 
-    If `database` is true, list the OSDs that have their DB on `device` instead.
+    If `database` is true, list the OSDs that have their DB there instead.
     """
     return [
         osd
@@ -65,7 +66,10 @@ def on_device(
 
 
 class Orders:
-    """Plans all wanted devices of a host together, because they may share a metadata device."""
+    """Plans how to create the OSDs of a host.
+
+    All devices are considered together, because they may share a metadata device.
+    """
 
     def __init__(self, parameters: Mapping[str, Any]) -> None:
         self.fsid: str = parameters["fsid"]
@@ -145,7 +149,7 @@ class Orders:
     def _check_metadata(
         self, entry: Mapping[str, Any], seen: blank.Look, osds: Sequence[lvm_list.LvmOsd]
     ) -> bool:
-        """Check that the metadata device `seen` is usable. Return whether it is a partition.
+        """Check that the metadata device is usable. Return whether it is a partition.
 
         Raise HostError if the device holds anything but DB volumes of our OSDs, or if several OSDs
         would share a partition. The first call for a device also counts the OSDs that will share
@@ -191,7 +195,7 @@ def _refuse_others(seen: blank.Look, ours: int) -> None:
 
 
 def volume_name(device: str) -> str:
-    """Return the name of the logical volume `device` as `vg/lv`, which `lvm prepare` needs."""
+    """Return a logical volume's name in the form `vg/lv`, which `ceph-volume lvm prepare` needs."""
     options = ["--noheadings", "--separator", "/", "--options", "vg_name,lv_name"]
     name = program.run(["lvs", *options, blank.called(device)], _SECONDS).strip()
     if name.count("/") != 1 or name.startswith("/") or name.endswith(os.sep):

@@ -87,7 +87,7 @@ def write(by_id: str, device: str, size: int, fsid: str, mode: str) -> Record:
 
 
 def forget(record: Record) -> None:
-    """Delete `record` and its file with ceph-volume's output.
+    """Delete the record of an OSD preparation, and the saved output of ceph-volume.
 
     The output is removed first, because it can only be found through the record.
     """

@@ -58,7 +58,7 @@ class Map(Protocol):
 
 
 def settle(record: prepare_records.Record, osds: Map) -> str:
-    """Complete or clean up the OSD preparation in `record`. Return a message with the outcome."""
+    """Complete or clean up one recorded OSD preparation. Return a message with the outcome."""
     uuids = record.uuids()
     _wait_for_processes(uuids)
     known = _known(uuids, osds)
@@ -79,7 +79,7 @@ def settle(record: prepare_records.Record, osds: Map) -> str:
 def _known(uuids: Collection[str], osds: Map) -> dict[str, prepare_verdict.Known]:
     """Return all OSDs in the OSD map, by uuid.
 
-    If any of `uuids` is missing, read the map again after a second, because it may be stale.
+    If an expected OSD is missing, the map may be stale. It is then read again after one second.
     """
     known = osds.known()
     if all(uuid in known for uuid in uuids):
@@ -89,9 +89,9 @@ def _known(uuids: Collection[str], osds: Map) -> dict[str, prepare_verdict.Known
 
 
 def look(record: prepare_records.Record) -> prepare_verdict.Found:
-    """Examine the record's device.
+    """Inspect the device of a recorded OSD preparation.
 
-    If its size differs from `record.size`, it is a different disk, and the result is "not present".
+    If its size differs from the recorded size, it is another disk, and the result is "not present".
     """
     device = record.device_now()
     try:
@@ -131,7 +131,7 @@ def _label(device: str) -> tuple[str, bool]:
 
 
 def wipe(device: str, uuids: Collection[str]) -> None:
-    """Wipe each BlueStore label on `device` whose OSD uuid is in `uuids`.
+    """Wipe the BlueStore labels on a device that belong to the given OSDs.
 
     The label at offset 0 is wiped last, because it proves that the device is ours. The rest of the
     first 4 MiB is zeroed with it, so that the device counts as blank again.
@@ -158,8 +158,8 @@ def _has_uuid(descriptor: int, position: int, uuids: Collection[str]) -> bool:
 def clear_folders(uuids: Collection[str], dead: Collection[str], device: str) -> None:
     """Clean up the folders that an OSD preparation left in /var/lib/ceph/osd.
 
-    Unmount the tmpfs of each OSD in `uuids`, unless a running OSD uses it. Delete only the folders
-    of the failed OSDs, which are in `dead`.
+    Unmount the tmpfs of each given OSD, unless a running OSD uses it. Delete only the folders of
+    failed OSDs. The argument `dead` lists their uuids.
     """
     for folder in _folders():
         for _turn in range(ceph_volume_run.mounts()[str(folder)]):
@@ -176,10 +176,10 @@ def _folders() -> Iterator[Path]:
 
 
 def _is_of_attempt(folder: Path, uuids: Collection[str], device: str) -> bool:
-    """Return whether the OSD folder `folder` belongs to one of the OSDs in `uuids`.
+    """Return whether an OSD folder belongs to the preparation attempt that created these uuids.
 
-    If mkfs has not yet written a uuid into the folder, check instead whether the folder's symlink
-    `block` points to `device`.
+    If mkfs has not yet written a uuid into the folder, check instead whether the folder's `block`
+    symlink points to the attempt's device.
     """
     uuid = managed_file.read(str(folder / "fsid")).strip()
     if uuid:
@@ -189,7 +189,7 @@ def _is_of_attempt(folder: Path, uuids: Collection[str], device: str) -> bool:
 
 
 def _wait_for_processes(uuids: Collection[str]) -> None:
-    """Wait until no process has any of the OSD `uuids` on its command line.
+    """Wait until no process has one of the given OSD uuids on its command line.
 
     `ceph` or mkfs may still run after ceph-volume was killed.
     """
@@ -201,7 +201,7 @@ def _wait_for_processes(uuids: Collection[str]) -> None:
 
 
 def _processes(uuids: Collection[str]) -> Iterator[str]:
-    """List the running programs that have one of `uuids` among their arguments.
+    """List the processes that have one of the given OSD uuids on their command line.
 
     OSDs that already run are not listed, because their arguments have no uuid.
     """
@@ -213,7 +213,7 @@ def _processes(uuids: Collection[str]) -> Iterator[str]:
 
 
 def recover(fsid: str, osds: Map, names: Sequence[prepare_records.Record]) -> list[str]:
-    """Complete or clean up each recorded OSD preparation of the cluster `fsid`.
+    """Complete or clean up each recorded OSD preparation of the given cluster.
 
     Return one message for each, with the outcome or the error. An error does not stop the rest.
     """

@@ -101,11 +101,11 @@ def decide_volumes(
 ) -> tuple[tuple[str, ...], tuple[int, ...]]:
     """Decide how to clean up after an attempt to create OSDs on logical volumes.
 
-    Return the uuids of the OSDs to destroy, and the ids of the OSDs to purge from Ceph. `finished`
-    maps each local OSD to whether its mkfs completed (None: unknown).
+    Return the uuids of the OSDs to destroy, and the ids of the OSDs to purge from Ceph. The
+    argument `finished` says for each local OSD whether its mkfs completed (None: unknown).
 
-    An OSD that is missing from `known`, the OSD map, is destroyed only if its mkfs was interrupted.
-    Otherwise it may have held data before somebody removed it from Ceph.
+    If an OSD is missing from the OSD map, it is destroyed only if its mkfs was interrupted. An OSD
+    with a complete mkfs may have held data before somebody removed it from Ceph.
     """
     open_ = [uuid for uuid in uuids if not _is_complete(uuid, finished, known)]
     destroy = tuple(

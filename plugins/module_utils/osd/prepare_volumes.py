@@ -91,8 +91,9 @@ def leftovers(
 ) -> list[list[str]]:
     """Return the LVM commands that clean up after an interrupted OSD preparation.
 
-    The preparation created the volumes in `made` and the volume groups in `groups`. Volumes of the
-    OSDs in `kept` stay. A volume group is removed only if no volume remains in it.
+    The first two arguments are the logical volumes and volume groups that the preparation created.
+    The third lists the OSDs whose volumes must stay. A volume group is removed only if no volume
+    remains in it.
     """
     gone = [
         name

@@ -97,7 +97,7 @@ def wait_running(
     seconds: float,
     look: Callable[[Sequence[str]], Mapping[str, Unit]] = show,
 ) -> dict[str, Unit]:
-    """Wait up to `seconds` until each of `units` runs or has failed.
+    """Wait until every unit is running or has failed, or until the timeout expires.
 
     Return the units that do not run. The timeout starts only after the units' ExecStartPre commands
     have finished, because they can be slow.

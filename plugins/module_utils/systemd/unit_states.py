@@ -41,9 +41,9 @@ class Unit:
 
     @property
     def wanted(self) -> bool:
-        """Whether the unit is enabled, or in any state other than `inactive`.
+        """Whether the unit is in use: it is enabled, or its state is not `inactive`.
 
-        systemd also lists disabled, inactive units.
+        This test is needed because systemd also lists units that are disabled and inactive.
         """
         return self.enabled or self.active not in _IDLE
 
@@ -61,7 +61,7 @@ def name(kind: str, daemon_id: str) -> str:
 
 
 def identity(unit: str) -> tuple[str, str] | None:
-    """Return the type and id of the Ceph daemon that `unit` runs, or None for other units."""
+    """Return the type and id of a systemd unit's Ceph daemon, or None for a non-Ceph unit."""
     return daemon_types.of_unit(unit)
 
 
@@ -72,13 +72,13 @@ def enabled_names() -> set[str]:
 
 
 def show(names: Iterable[str]) -> dict[str, Unit]:
-    """Return the states of the units `names`, and of all Ceph units that systemd has loaded."""
+    """Return the states of the given units, and of all Ceph units that systemd has loaded."""
     patterns = [one.unit(daemon_types.ANY) for one in daemon_types.TYPES.values()]
     return parse(_shown([*sorted(names), *patterns]))
 
 
 def active(patterns: Iterable[str]) -> list[str]:
-    """List the running or starting units that match one of `patterns`."""
+    """List the running or starting units that match one of the name patterns."""
     found = (_values(block) for block in _shown(patterns).split("\n\n"))
     return [one["Id"] for one in found if one.get("ActiveState") not in (None, *_IDLE, "failed")]
 
