@@ -32,7 +32,7 @@ def as_text(found: Credentials) -> str:
 
 
 def _for_s3(found: Credentials) -> str:
-    """Return a configuration file of the program `aws`. Other S3 clients read it too."""
+    """Return a configuration file for the AWS CLI. Other S3 clients can read it too."""
     names = {"AWS_ENDPOINT_URL": "endpoint_url"}
     lines = (f"{names.get(key, key.lower())} = {text}" for key, text in _of_aws(found).items())
     return "\n".join((f"# for example: {found.access.example}", "[default]", *lines))
@@ -51,7 +51,7 @@ def as_json(found: Credentials) -> str:
 
 
 def as_environment(found: Credentials) -> str:
-    """Return lines for a shell, which set environment variables.
+    """Return the credentials as shell lines that set environment variables.
 
     Ceph's programs read the variable CEPH_ARGS, so they need no ceph.conf.
     """

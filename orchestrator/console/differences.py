@@ -10,7 +10,7 @@ from orchestrator.model.plan import Step
 
 
 def rehearsal_text(rehearsed: Iterable[tuple[Step, Outcome]]) -> str:
-    """Return the differences that each step would make, as text, in the order of the plan."""
+    """Format the result of a dry run: the diffs of each step, in the order of the plan."""
     return "\n".join(
         line for number, one in enumerate(rehearsed, 1) for line in _step(number, *one)
     )
@@ -36,7 +36,7 @@ def _unified(one: Difference) -> Iterator[str]:
 
 
 def documents(rehearsed: Iterable[tuple[Step, Outcome]]) -> list[dict[str, object]]:
-    """Return the differences and the failures of each step, as a document for programs."""
+    """Return the diffs and failures of each step, for JSON or YAML output."""
     return [
         {
             "playbook": playbook(step),

@@ -21,12 +21,12 @@ def page() -> Path:
 
 
 def help_link(code: str) -> str:
-    """Return the link to the explanation of a code. The code is the title of its section."""
+    """Return the link to the documentation section that explains a reason code."""
     return f"{_address()}#{code.lower()}"
 
 
 def help_lines(reasons: Iterable[Reason]) -> list[str]:
-    """Return one line with a link for each code."""
+    """Return one line with a documentation link for each distinct reason code."""
     return [f"help: {help_link(code)}" for code in dict.fromkeys(one.code for one in reasons)]
 
 

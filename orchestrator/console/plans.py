@@ -10,7 +10,7 @@ from orchestrator.model.plan import Action, Change, Plan, Reason
 
 
 def plan_text(key: ClusterKey, plan: Plan) -> str:
-    """The whole plan as text. The same plan always gives the same text, so you can compare them."""
+    """Format the whole plan as text. The output is deterministic, so you can diff it."""
     return "\n".join([_headline(key, plan), *_steps(plan), *_reasons(plan)])
 
 

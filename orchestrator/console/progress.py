@@ -89,7 +89,7 @@ class Json:
 
 
 class Terminal:
-    """Shows a live line with the present task, its time, and the hosts that aren't done yet."""
+    """Shows a live status line: the current task, its elapsed time and the unfinished hosts."""
 
     def __init__(self, console: Console) -> None:
         self._console = console

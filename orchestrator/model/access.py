@@ -16,7 +16,7 @@ from orchestrator.model.objects import Child, Objects
 class Access:
     """What an application needs to use one resource, such as a pool, without the secrets.
 
-    Secrets are read later, when everything else is known.
+    The secrets are read from the cluster in a later step.
 
     - `user`: the user whose key is read, such as `client.app`
     - `store`: the object store, if `user` is a user of an object store; empty for a user of Ceph
@@ -34,7 +34,7 @@ class Access:
 
     @property
     def asked(self) -> dict[str, Any]:
-        """The variable that tells the playbook `credentials.yml` which user's keys to read."""
+        """The Ansible variable that asks the playbook `credentials.yml` for this user's keys."""
         if self.store:
             return {"credentials_object_users": [{"name": self.user, "store": self.store}]}
         return {"credentials_users": [self.user]}
@@ -58,9 +58,10 @@ Granting = Callable[[Child[Any], Objects, Facts], Access]
 
 
 def granted(access: Access, cluster: Cluster) -> Access:
-    """Return `access`, or an `Access` with only a `problem` if its Ceph user does not exist.
+    """Check that the application's Ceph user exists. If it does, return the input unchanged.
 
-    The problem says that `orchestrator run` creates the user.
+    Otherwise return an `Access` that has only an error message. The message says that `orchestrator
+    run` creates the user.
     """
     if access.problem or access.store or access.user in {one.entity for one in cluster.auth}:
         return access

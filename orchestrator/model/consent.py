@@ -1,4 +1,4 @@
-"""The annotation that allows a new cluster on hosts with data or daemons of another cluster."""
+"""Reads the annotation that allows a new cluster on hosts that another cluster has used."""
 
 import re
 import uuid

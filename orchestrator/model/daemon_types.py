@@ -35,7 +35,7 @@ class DaemonType(StrEnum):
 class Description:
     """The fixed properties of a daemon type. In names, `*` stands for the daemon's id.
 
-    - `singular` is what messages call one daemon.
+    - `singular` is the name for one daemon in messages, such as "an OSD".
     - `units` are the systemd units, `folders` the folders of the data, `entities` the Ceph users.
     - `group` is the inventory group whose hosts may run daemons of this type.
     - `ports` must be open in a firewall.
@@ -74,7 +74,7 @@ class Description:
 
 
 def usual(name: str) -> Description:
-    """The default `Description` of the daemon type `name`, with units such as `ceph-mds@ID`."""
+    """Return the default properties of a daemon type, such as the unit name `ceph-mds@ID`."""
     return Description(
         singular=f"a {name}",
         program=f"ceph-{name}",
@@ -143,7 +143,7 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
 
 
 def with_resources(key: str) -> Description | None:
-    """The description of the daemon type for a `key` of `spec.resources`, or None.
+    """Look up the daemon type for a key of `spec.resources`. Return its description, or None.
 
     OSDs also have a key for each device class, such as `osd-ssd`.
     """

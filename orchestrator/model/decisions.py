@@ -28,12 +28,13 @@ class Mode(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WantedDevice:
-    """A blank device that will get `osds_per_device` OSDs.
+    """A blank device on which we will create OSDs, with the settings for these OSDs.
 
-    If `database_size_mb` is 0, ceph-volume decides the size. `initial_weight` and
-    `primary_affinity` are numbers as the manifest writes them; if they are empty, Ceph's defaults
-    apply. `size` is in bytes. It is only set if the device has no persistent path. It is used to
-    detect that `path` now points to a different device.
+    - `database_size_mb`: 0 means that ceph-volume decides the size
+    - `initial_weight`, `primary_affinity`: numbers as written in the manifest; if they are empty,
+      Ceph's defaults apply
+    - `size`: the device size in bytes, set only if the device has no persistent path; we use it to
+      detect that the path now points to a different device
     """
 
     path: str
@@ -55,7 +56,7 @@ class Decision:
     - `osds`: the OSDs on the device
     - `wanted`: the OSD settings for a selected device
     - `asked_by`: the field of the manifest that asks for the device
-    - `device_class`: the class that the field `asked_by` gives to its OSDs, or empty
+    - `device_class`: the device class that the manifest sets for these OSDs, or empty
     - `missed`: the device is skipped, although the manifest seems to select it
     - `mistaken`: the manifest asks for something that is impossible
     """

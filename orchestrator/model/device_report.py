@@ -22,8 +22,8 @@ DATABASES = frozenset({"OsdDatabase", "MetadataDevice"})
 class Listing:
     """Everything that `orchestrator devices` shows.
 
-    `aside` names the hosts about which nothing is known. `unmatched` has the names in the manifest
-    that fit no host or device.
+    - `aside`: the hosts for which we have no facts
+    - `unmatched`: the names in the manifest that match no host or device
     """
 
     devices: tuple[Decision, ...]
@@ -32,7 +32,7 @@ class Listing:
 
 
 def told_once(decisions: Sequence[Decision]) -> tuple[Decision, ...]:
-    """Return `decisions` without redundant entries for LVM and dm-crypt volumes.
+    """Remove redundant entries for LVM and dm-crypt volumes from the device list.
 
     A volume is left out if the entry of its parent device already shows the same OSD.
     """
@@ -51,7 +51,7 @@ def _is_told(volume: Decision, below: Decision | None) -> bool:
 
 
 def entry(decision: Decision) -> dict[str, Any]:
-    """Convert `decision` to a dict. Its key `device` is the path that survives a reboot."""
+    """Convert the decision about a device to a dict. The key `device` has the persistent path."""
     return {
         "host": str(decision.host),
         "device": decision.disk.stable_path,
@@ -79,7 +79,7 @@ def bounded(decisions: Sequence[Decision]) -> dict[str, Any]:
 
 
 def _chosen(decisions: Sequence[Decision]) -> list[Decision]:
-    """The devices to list in the status, chosen by `_rank`. They keep their original order."""
+    """Select the most important devices for the status. They keep their original order."""
     ranked = sorted(range(len(decisions)), key=lambda index: (_rank(decisions[index]), index))
     taken: dict[str, int] = {}
     kept = []

@@ -1,4 +1,4 @@
-"""Addresses of mons in all their forms: Rook's endpoints, Ceph's vectors, and `mon_host`.
+"""Converts mon addresses between Rook's endpoints, Ceph's address vectors and `mon_host`.
 
 An IPv6 address contains colons, so nothing here splits a text at the first colon. A mon has one
 port for each messenger, usually 3300 for v2 and 6789 for v1. The port for v1 may be missing.
@@ -68,7 +68,7 @@ def parts(text: str) -> tuple[tuple[str, str, int], ...]:
 
 
 def read(addrs: Sequence[str]) -> tuple[str, Ports]:
-    """The IP and the ports of a member of the monmap, from texts such as `v2:192.0.2.1:3300/0`."""
+    """Parse the addresses of one mon, such as `v2:192.0.2.1:3300/0`, into its IP and ports."""
     found = [part for text in addrs for part in parts(text)]
     if not found:
         return "", BOTH
@@ -97,10 +97,10 @@ def mon_host(mons: Iterable[Endpoint], out_of_quorum: Collection[str] = ()) -> s
 
 
 def bind_address(address: str, *, require_msgr2: bool, dual_stack: bool = False) -> str:
-    """The value of `--public-bind-addr`.
+    """Return the value for a mon's option `--public-bind-addr`.
 
-    With `require_msgr2`, the value includes port 3300, and an IPv6 address gets brackets. With
-    `dual_stack`, it never includes a port, because Ceph would refuse that.
+    If msgr2 is required, the value includes port 3300, and an IPv6 address gets brackets. On a
+    dual-stack network it never includes a port, because Ceph would refuse that.
     """
     if dual_stack or not require_msgr2:
         return address

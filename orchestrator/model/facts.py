@@ -129,7 +129,7 @@ class Daemon:
     - `record`: a hash of the configuration that we applied last; empty if we did not set up the
       daemon
     - `drifted`: files of that configuration that are missing or were changed
-    - `monmap_epoch`: 0 if the mon never had a quorum, -1 if it cannot be read
+    - `monmap_epoch`: 0 if the mon never had a quorum, -1 if the epoch cannot be read
     - `running_seconds`: how long the process has run; -1 if unknown
     - `monmap_age`: seconds since the last change of the monmap; -1 if unknown
     - `unreached`: for a mon without a quorum, the members of the monmap that its host cannot reach
@@ -175,7 +175,7 @@ class Daemon:
 class PutAside:
     """The data of a removed daemon. Its folder was renamed, not deleted.
 
-    `fsid` is a part of the new name. It is empty if the name contains no fsid.
+    The fsid is read from the folder's new name. It is empty if the name contains no fsid.
     """
 
     type: DaemonType
@@ -185,9 +185,10 @@ class PutAside:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OtherCluster:
-    """Daemons of a Ceph cluster that another tool manages. `keeper` names the tool, like cephadm.
+    """A Ceph cluster that has daemons on this host and is managed by another tool.
 
-    `fsid` is empty if it is not found on the host.
+    The field `keeper` is the name of that tool, such as cephadm. The fsid is empty if it was not
+    found on the host.
     """
 
     fsid: Fsid = NO_FSID
@@ -199,7 +200,7 @@ class OtherCluster:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OtherMon:
-    """Data of another cluster's mon on a node of Kubernetes. `fsid` is empty if it is unknown."""
+    """Mon data of another Ceph cluster on a Kubernetes node. The fsid is empty if unknown."""
 
     id: str
     path: str
@@ -223,9 +224,11 @@ class Listener:
 class Service:
     """An auxiliary service on a host, such as `crash` or `logrotate`.
 
-    See `Daemon` for the fields that both classes have. `notes` is the service's saved state when
-    facts were last gathered (see planning.osds.drains). `stays` lists things that existed on the
-    host before we set up the service. We do not remove them with the service.
+    See `Daemon` for the fields that both classes have.
+
+    - `notes`: the service's saved state when facts were last gathered (see planning.osds.drains)
+    - `stays`: things that existed on the host before we set up the service; we keep them when we
+      remove the service
     """
 
     name: str
@@ -286,7 +289,7 @@ class Conf:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Taint:
-    """A taint as on nodes of Kubernetes: it keeps away daemons that do not tolerate it."""
+    """A Kubernetes-style taint on a host. It keeps away daemons that do not tolerate it."""
 
     key: str
     effect: str
@@ -302,8 +305,9 @@ class Taint:
 class Lock:
     """A lock that stops two orchestrators from changing the cluster at the same time.
 
-    `id` identifies the holder, and `owner` is its display name. The lock expires after
-    `seconds_left` unless it is renewed. The host that stores the lock measures this time.
+    - `id`, `owner`: the identifier and the display name of the lock's holder
+    - `seconds_left`: the time until the lock expires unless it is renewed; the host that stores the
+      lock measures this time
     """
 
     owner: str
@@ -315,7 +319,7 @@ class Lock:
 class Host:
     """One host of the inventory, or one node of Kubernetes.
 
-    - `refusal`: if the host is not `reachable`, the code of the reason
+    - `refusal`: the reason code if the host is unreachable
     - `address`: the address in the inventory, if it is an IP
     - `moving_addresses`: the addresses of the host that may move to another host
     - `reached_at`: the IP at which Ansible has reached it
@@ -323,7 +327,7 @@ class Host:
     - `mgr_modules`: the installed modules
     - `secrets`: digests of secrets in the inventory, by name and key
     - `crash_dumps`: the number of dumps that crashed daemons have written
-    - `stranded`: daemons on nodes that do not answer; this host reports them instead
+    - `stranded`: daemons on unreachable nodes; this host reports them for those nodes
     - `user_secrets`: the Secrets with users' keys in the whole namespace; the first node reports
       them
     - `data_dirs`: the folders in which mons of the cluster have their data, read from their pods
@@ -423,10 +427,10 @@ class Osd:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CrushRule:
-    """A CRUSH rule, which decides where the copies of data are.
+    """A CRUSH rule, which decides where the copies of data are stored.
 
-    A simple rule puts each replica in a different `failure_domain` below `root`, on OSDs of
-    `device_class`. For a more complex rule, `steps` lists all steps.
+    A simple rule is fully described by its root, failure domain and device class. For a more
+    complex rule, the field `steps` lists all steps.
     """
 
     name: str
@@ -440,10 +444,11 @@ class CrushRule:
 class Pool:
     """A pool as the OSD map describes it.
 
-    `size` is the number of copies, or the number of chunks if the pool is `erasure_coded`.
-    `max_bytes` and `max_objects` are 0 if there is no limit. `parameters` has the values that were
-    set with `ceph osd pool set`. `stored` is how many bytes users have written. `owner` is our tag
-    that names the owning resource; it is empty if we did not create the pool.
+    - `size`: the number of copies, or the number of chunks in an erasure-coded pool
+    - `max_bytes`, `max_objects`: the quotas; 0 means no limit
+    - `parameters`: the values that were set with `ceph osd pool set`
+    - `stored`: how many bytes users have written
+    - `owner`: our tag that names the owning resource; empty if we did not create the pool
     """
 
     id: int
@@ -464,11 +469,13 @@ class Pool:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Filesystem:
-    """A filesystem as Ceph describes it.
+    """A CephFS filesystem as Ceph describes it.
 
-    A recreated filesystem gets a new `id`. `max_mds` is the wanted number of active MDS daemons,
-    and `active` names the active daemons. `ranks` is the current number of MDS ranks. Ceph warns if
-    there are fewer standbys than `standbys_wanted`.
+    - `id`: changes if the filesystem is recreated
+    - `max_mds`: the desired number of active MDS daemons
+    - `active`: the names of the active MDS daemons
+    - `ranks`: the current number of MDS ranks
+    - `standbys_wanted`: Ceph warns if there are fewer standby daemons than this
     """
 
     name: str
@@ -495,7 +502,7 @@ class GrownOsd:
 class StopAnswer:
     """The answer of `ceph osd ok-to-stop` for one OSD.
 
-    `osds` may be stopped together with this OSD.
+    The field `osds` lists the OSDs that may be stopped together with this OSD.
     """
 
     osd: OsdId
@@ -540,7 +547,7 @@ class Setting:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OwnedSecret:
-    """The digests of a secret option's value: as we set it, and as Ceph stores it."""
+    """Two digests of a secret option: of the value that we set, and of the value in Ceph."""
 
     given: str
     stored: str
@@ -548,11 +555,12 @@ class OwnedSecret:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Owned:
-    """Everything that we have set in this cluster. The cluster stores this record.
+    """The record of everything that we have set in this cluster. It is stored in the cluster.
 
-    `settings` and `secrets` are grouped by section and name. `replaced` has the values that we
-    overwrote. `users` has the original caps of users that we changed temporarily. `clients` lists
-    the application users that we created.
+    - `settings`, `secrets`: our config options, by section and name
+    - `replaced`: the values that we overwrote
+    - `users`: the original caps of users that we changed temporarily
+    - `clients`: the application users that we created
     """
 
     settings: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
@@ -606,7 +614,7 @@ class Cluster:
 
     - `status`, `versions`, `df`: as Ceph printed them; orchestrator.status reads each field
       separately, so an invalid value affects only that field
-    - `unanswered`: sections that Ceph did not answer; their empty fields mean "unknown"
+    - `unanswered`: the queries that Ceph did not answer; their empty fields mean "unknown"
     - `crush_hosts`: for each host of the CRUSH map, the buckets above it by type
     - `crush_weights`: the weight of each OSD in the CRUSH map
     - `failure_domains`: the types of buckets over which pools spread their copies, such as `host`
@@ -657,12 +665,14 @@ class Cluster:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Restarts:
-    """The progress of a rolling restart of OSDs. At most `at_once` OSDs restart together.
+    """The progress of a rolling restart of OSDs.
 
     - `waiting`: the OSDs that must still restart, in the order of the `ok-to-stop` checks
-    - `begun`: all OSDs that had to restart at first, to show the progress
-    - `refused`: whether Ceph refuses all these restarts; it has done so for `refused_seconds`
-    - `sizes`: whether Ceph is also asked which OSDs have grown
+    - `begun`: all OSDs that needed a restart at the beginning; used to show the progress
+    - `at_once`: the maximum number of OSDs that restart together
+    - `refused`, `refused_seconds`: whether Ceph refuses all these restarts, and for how long it has
+      done so
+    - `sizes`: whether we also ask Ceph which OSDs have grown
     """
 
     waiting: tuple[OsdId, ...] = ()
@@ -719,7 +729,7 @@ class Facts:
     namespace: str = "rook-ceph"
 
     def merged(self, seen: Mapping[HostName, Host], cluster: Cluster | None) -> "Facts":
-        """Return a copy with updated facts for the hosts in `seen`, and with `cluster` replaced."""
+        """Return a copy with new facts for the given hosts and for the cluster."""
         return replace(self, hosts=MappingProxyType({**self.hosts, **seen}), cluster=cluster)
 
     @property

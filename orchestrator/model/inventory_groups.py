@@ -25,9 +25,9 @@ def existing(hosts: Iterable[Host]) -> frozenset[str]:
 
 
 def alike(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]:
-    """Groups that are probably meant for this kind of daemon, such as `ceph-osd` for OSDs.
+    """Find groups with a name similar to the standard name, such as `ceph-osd` for `osds`.
 
-    Empty if there is a group with the usual name, such as `osds`.
+    Empty if the inventory has a group with the standard name.
     """
     if GROUPS[kind] in groups:
         return ()
@@ -35,7 +35,7 @@ def alike(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]:
 
 
 def restricting(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]:
-    """The groups whose hosts may get new daemons of this kind. Empty if every host may get them."""
+    """The inventory groups to which new daemons of this type are restricted, if any."""
     return (GROUPS[kind],) if GROUPS[kind] in groups else alike(kind, groups)
 
 
@@ -60,9 +60,9 @@ def _are_cephs(words: Collection[str], groups: Collection[str]) -> bool:
 
 
 def outside(host: Host, groups: Collection[str]) -> str:
-    """A message that `host` is in none of `groups`.
+    """Return a message if the host is outside all the given inventory groups.
 
-    Empty if `host` is in one of `groups`, or if `groups` is empty.
+    Empty if the host is in one of the groups, or if no groups are given.
     """
     if not groups or set(groups) & set(host.groups):
         return ""

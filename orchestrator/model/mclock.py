@@ -1,4 +1,4 @@
-"""Options that the OSDs' scheduler mClock controls since Ceph 17: the limits of recovery."""
+"""The OSD recovery limits that the mClock scheduler controls since Ceph 17."""
 
 OVERRIDE = "osd_mclock_override_recovery_settings"
 """If this option is on, mClock does not override the recovery limits that users set."""

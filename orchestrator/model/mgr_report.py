@@ -12,7 +12,7 @@ from orchestrator.model.facts import Cluster, DaemonType, Facts
 
 
 def report(facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
-    """Build `status.mgr`. Return `previous` if Ceph did not report the state of its mgrs."""
+    """Build `status.mgr`. Keep the previous status if Ceph did not report on its mgrs."""
     cluster = facts.cluster
     if cluster is None or "mgr" in cluster.unanswered:
         return dict(previous)

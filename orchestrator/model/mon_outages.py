@@ -23,9 +23,9 @@ Rook checks every 45 seconds.
 def measured(
     cluster: Cluster | None, noted: Mapping[str, Any], now: datetime
 ) -> Mapping[str, Outage]:
-    """For each mon that is out of quorum, how long it has been out.
+    """Measure how long each missing mon has been out of quorum.
 
-    `noted` is the section `mon` of the status.
+    The argument `noted` is the stored `status.mon` from the last check.
     """
     if cluster is None:
         return {}
@@ -36,7 +36,7 @@ def measured(
 
 
 def note(outages: Mapping[str, Outage], now: datetime) -> dict[str, Any]:
-    """The section `mon` for the status. Empty if all mons are in quorum."""
+    """Build `status.mon`, which records the outages. Empty if all mons are in quorum."""
     if not outages:
         return {}
     entries = [{"name": name, "since": _text(one.since)} for name, one in sorted(outages.items())]
@@ -50,7 +50,7 @@ def _outage(since: datetime, now: datetime) -> Outage:
 def _quorum_began(cluster: Cluster, now: datetime) -> datetime:
     """The time when the quorum began.
 
-    Return `now` if Ceph's `quorum_age` is missing or invalid, such as 1e999.
+    Return the current time if Ceph's `quorum_age` is missing or invalid, such as 1e999.
     """
     age = cluster.status.get("quorum_age")
     if isinstance(age, bool) or not isinstance(age, int | float) or not age > 0:
@@ -67,7 +67,7 @@ def _unbroken(begun: datetime, noted: Mapping[str, Any], now: datetime) -> bool:
 
 
 def _beginnings(noted: Mapping[str, Any]) -> dict[str, datetime]:
-    """The start time of each mon's outage, as stored in `status.mon` (`noted`).
+    """Read the start time of each mon's outage from the stored `status.mon`.
 
     Entries that cannot be read are ignored, for example after a manual change.
     """

@@ -1,4 +1,4 @@
-"""Distinct types for names, so that the type checker catches a host name used as a daemon name."""
+"""Distinct types for host names, daemon names and ids, so that the type checker finds mix-ups."""
 
 from dataclasses import dataclass
 from typing import NewType
@@ -57,7 +57,7 @@ def daemon_letter(index: int) -> DaemonName:
 def letter_index(name: str) -> int:
     """The index that belongs to a daemon's name: a is 0, z is 25, aa is 26.
 
-    Raises ValueError if the name has other characters than letters.
+    Raises ValueError if the name does not consist of the letters a to z.
     """
     if not name or not set(name) <= set(_LETTERS):
         raise ValueError(f"not a letter name: {name!r}")

@@ -14,7 +14,8 @@ Spec = TypeVar("Spec")
 class Child(Generic[Spec]):
     """A validated resource that belongs to a CephCluster, such as a CephBlockPool.
 
-    `source` is the file or server from which it was read. `deleting` says that it must be deleted.
+    - `source`: the file or server from which the resource was read
+    - `deleting`: whether the resource must be deleted
     """
 
     key: ObjectKey
@@ -43,5 +44,5 @@ class Objects:
     peers: Children = ()
 
     def of(self, kind: str) -> Children:
-        """All resources of `kind`, in the order of the manifest."""
+        """Return all child resources of the given kind, in the order of the manifest."""
         return tuple(child for child in self.children if child.key.kind == kind)

@@ -1,4 +1,4 @@
-"""Rook's settings of the operator that affect clusters.
+"""Reads the Rook operator settings that affect clusters.
 
 They are environment variables, which come from the ConfigMap `rook-ceph-operator-config`. As in
 Rook, an invalid value is replaced by the default, and the log says so.
@@ -44,7 +44,7 @@ class OperatorSettings:
     hostname_label: str = HOSTNAME
 
     def applied(self, raw: Raw) -> dict[str, Any]:
-        """Return the CephCluster `raw`. With `on_host_network`, switch it to the host network."""
+        """Return a copy of a CephCluster. Switch it to the host network if that is enforced."""
         if not self.on_host_network:
             return dict(raw)
         spec = raw.get("spec") or {}
@@ -56,7 +56,7 @@ class OperatorSettings:
 
     @property
     def told(self) -> dict[str, Any]:
-        """Settings that differ from the defaults, for the code that builds Kubernetes objects."""
+        """The non-default settings that are passed to the code that builds Kubernetes objects."""
         found = {
             "hostnameLabel": self.hostname_label if self.hostname_label != HOSTNAME else None,
             "revisionHistoryLimit": self.revisions,
@@ -66,7 +66,7 @@ class OperatorSettings:
 
 
 def read(environment: Mapping[str, str]) -> OperatorSettings:
-    """The settings in an environment. Missing and invalid values become defaults."""
+    """Read the settings from environment variables. Use defaults for missing or invalid ones."""
     return OperatorSettings(
         allow_loop_devices=_is_true(environment, LOOPS),
         command_seconds=_number(environment, SECONDS, least=1) or COMMAND_SECONDS,
@@ -77,7 +77,7 @@ def read(environment: Mapping[str, str]) -> OperatorSettings:
 
 
 def doubts(environment: Mapping[str, str]) -> Iterator[str]:
-    """A message for each invalid value."""
+    """Yield a warning for each operator setting that has an invalid value."""
     for name, least in ((SECONDS, 1), (REVISIONS, 0)):
         text = environment.get(name, "")
         if text and _number(environment, name, least=least) is None:
@@ -89,7 +89,7 @@ def doubts(environment: Mapping[str, str]) -> Iterator[str]:
 
 
 def _without(section: Raw, path: tuple[str, ...]) -> dict[str, Any]:
-    """A copy of `section` without the value at `path`."""
+    """Return a copy of a nested mapping without the value at the given path."""
     name, rest = path[0], path[1:]
     inner = section.get(name)
     if not rest or not isinstance(inner, Mapping):

@@ -9,8 +9,9 @@ LOCK_SECONDS = 300.0
 class Owner:
     """The owner of a lock on a cluster.
 
-    `name` is the display name. `id` identifies one state directory; it is empty before the first
-    run. A lock is valid for `seconds` after it was created or renewed.
+    - `name`: the display name
+    - `id`: identifies the orchestrator's state directory; empty before the first run
+    - `seconds`: how long a lock stays valid after it was created or renewed
     """
 
     name: str

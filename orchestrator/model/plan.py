@@ -1,4 +1,4 @@
-"""What must be done and why: ordered steps, and reasons that prevent further steps.
+"""The types of a plan: the steps to run in order, and the reasons why other work is blocked.
 
 Each step is one run of a playbook. Its typed values become Ansible's variables in
 orchestrator.ansible.variables.
@@ -65,8 +65,8 @@ class Reason:
 class PlacedMon:
     """A mon with its IP and its host. The host is None if no known host has the mon.
 
-    If `served` is true, the mon gets its address from a Kubernetes Service, and `address` is empty
-    until then. If the mon's ports will change, `heard` has its current ports.
+    - `served`: the mon gets its address from a Kubernetes Service; until then, the address is empty
+    - `heard`: the mon's current ports; only set if the ports will change
     """
 
     name: str
@@ -88,7 +88,7 @@ class PlacedMon:
 class PlacedDaemon:
     """A daemon that a step sets up on a host. `record` is a hash of its configuration.
 
-    `closed_ports` are the ports of a mgr's dashboard and metrics that the host's firewall closes.
+    For a mgr, `closed_ports` lists the dashboard and metrics ports that the firewall blocks.
     """
 
     id: str
@@ -134,8 +134,8 @@ class SecretKey:
 class ConfigSetting:
     """An option for `ceph config set SECTION NAME VALUE`.
 
-    If the option has a `secret`, `value` is only a digest of the secret. If the option is `owned`,
-    our value is removed once the manifest no longer has the option.
+    - `secret`: a reference to a secret value; if it is set, `value` is only a digest of the secret
+    - `owned`: whether we remove our value when the option is removed from the manifest
     """
 
     section: str
@@ -177,8 +177,8 @@ class Service:
 class ModuleSetting:
     """A mgr module that must be on or off.
 
-    `serves` is the address at which the module must listen. It is only set if the module is on and
-    listens elsewhere. The module is then restarted.
+    The field `serves` is only set if the module is on but listens at a wrong address. It then has
+    the correct address, and the module is restarted.
     """
 
     name: str
@@ -190,7 +190,7 @@ class ModuleSetting:
 class DashboardSetup:
     """What must be set up in the dashboard once it runs.
 
-    Without a `password`, the dashboard keeps its present password or gets a random one.
+    If no password is given, the dashboard keeps its current password or gets a random one.
     """
 
     certificate: bool
@@ -208,7 +208,7 @@ class OsdClass:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OsdHost:
-    """The work on one host in a step for OSDs.
+    """The work that an OSD step does on one host.
 
     - `osds`: OSDs to activate or start
     - `crush_location`: empty if Ceph or somebody else decides the CRUSH location
@@ -263,10 +263,11 @@ class HostServices:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Base:
-    """What every step has: its changes, and the cluster that it belongs to.
+    """The base class of all plan steps. It has the step's changes and identifies the cluster.
 
-    `ceph` commands run on `admin_host`. `mons` lists all wanted mons; every ceph.conf that the step
-    writes contains them. `services` are set up after the step's own work.
+    - `admin_host`: the host on which `ceph` commands run
+    - `mons`: all desired mons; every ceph.conf that the step writes lists them
+    - `services`: auxiliary services that are set up after the step's own work
     """
 
     changes: tuple[Change, ...]
@@ -331,10 +332,10 @@ class MgrStep(Base):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OsdStep(Base):
-    """Prepares blank devices and activates OSDs, on all `hosts` in parallel.
+    """Prepares blank devices and activates OSDs. The hosts work in parallel.
 
-    With `need_consent`, OSDs restart only if `ceph osd ok-to-stop` allows it. `next` has the OSDs
-    to check with that command after this step.
+    - `need_consent`: OSDs restart only if `ceph osd ok-to-stop` allows it
+    - `next`: the OSDs to check with that command after this step
     """
 
     hosts: tuple[OsdHost, ...]
@@ -349,7 +350,7 @@ Part = MonStep | MgrStep | OsdStep
 class CreationStep(Base):
     """Creates a new cluster in one run: first its mons, then its mgrs, then its OSDs.
 
-    `parts` are in that order. The step has all of their changes and services.
+    The field `parts` has these sub-steps in order. This step includes their changes and services.
     """
 
     parts: tuple[Part, ...]
@@ -359,9 +360,11 @@ class CreationStep(Base):
 class AbsentStep(Base):
     """Removes daemons.
 
-    First, the step removes the mons in `unmapped` from the monmap, even if their host is unknown,
-    and deletes the keys of `users`. Then it stops `daemons`. In the opposite order, a stopped mon
-    would still be in the monmap and could break the quorum.
+    The step first removes mons from the monmap and deletes keys. Then it stops the daemons. In the
+    opposite order, a stopped mon would still be in the monmap and could break the quorum.
+
+    - `unmapped`: the mons to remove from the monmap, even if their host is unknown
+    - `users`: the Ceph users whose keys are deleted
     """
 
     daemons: tuple[RemovedDaemon, ...] = ()
@@ -376,11 +379,12 @@ class HostStep(Base):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CleanHost:
-    """What is left of a cluster on one host after its daemons were removed.
+    """What must be cleaned up on one host after the cluster's daemons were removed.
 
-    `services` names auxiliary services, such as `crash`. The other fields name data that must be
-    deleted: the data of `daemons`, the data on `devices` (permanent paths), and `osds` in logical
-    volumes (uuids).
+    - `services`: auxiliary services, such as `crash`
+    - `daemons`: the daemons whose data must be deleted
+    - `devices`: the persistent paths of devices whose data must be deleted
+    - `osds`: the uuids of OSDs in logical volumes that must be deleted
     """
 
     host: HostName
@@ -403,7 +407,7 @@ class Sanitizing:
 class CleanupStep(Base):
     """Removes the configuration of a deleted cluster.
 
-    With `destroy`, its data and keys are removed too.
+    If the field `destroy` is set, the cluster's data and keys are removed too.
     """
 
     hosts: tuple[CleanHost, ...]
@@ -444,7 +448,7 @@ class ObjectPlan:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Plan:
-    """All steps in their order. `blocked` lists what prevents work, `notices` only inform.
+    """The steps to run in order, the reasons why other work is blocked, and notices.
 
     - `devices`: the decision about each device of the reachable hosts; empty if not decided yet
     - `restarts`: OSDs that must restart; None while OSDs are not planned

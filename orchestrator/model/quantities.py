@@ -12,7 +12,7 @@ _FORM = re.compile(r"([+-]?[0-9.]+)(?:([eE][+-]?[0-9.]+)|([A-Za-z]*))")
 
 
 def exact(quantity: int | str) -> Decimal:
-    """The exact value of a validated `quantity`: `500m` gives 0.5."""
+    """Convert a validated Kubernetes quantity to its exact value: `500m` gives 0.5."""
     found = _FORM.fullmatch(str(quantity))
     if found is None:
         raise ValueError(f"{quantity!r} is no quantity")

@@ -24,7 +24,7 @@ def noted(status: Mapping[str, Any]) -> datetime | None:
 
 
 def with_note(status: Mapping[str, Any], since: datetime | None) -> dict[str, Any]:
-    """Return `status` with `storage.restartsRefusedSince` set to `since`, or removed if None."""
+    """Return the status with `storage.restartsRefusedSince` set. None removes the field."""
     storage = status.get("storage")
     before = dict(storage) if isinstance(storage, Mapping) else {}
     others = {name: value for name, value in before.items() if name != FIELD}

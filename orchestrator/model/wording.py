@@ -1,4 +1,4 @@
-"""Lists and numbers in sentences, so that all messages write them in the same way."""
+"""Formats lists and numbers, so that all messages write them in the same way."""
 
 from collections.abc import Sequence
 
@@ -6,13 +6,13 @@ UNITS = ("B", "KiB", "MiB", "GiB", "TiB", "PiB")
 
 
 def some(names: Sequence[str], most: int) -> str:
-    """The first `most` names, and the number of the others: `a, b and 3 more`."""
+    """Join names up to a maximum number, and count the rest: `a, b and 3 more`."""
     more = f" and {len(names) - most} more" if len(names) > most else ""
     return ", ".join(names[:most]) + more
 
 
 def counted(number: int, noun: str, plural: str = "") -> str:
-    """A number with its noun: `1 run`, `2 runs`. Without `plural`, the noun gets an s."""
+    """Format a number with its noun: `1 run`, `2 runs`. The default plural adds an s."""
     return f"{number} {noun if number == 1 else plural or f'{noun}s'}"
 
 

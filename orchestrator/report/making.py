@@ -12,7 +12,7 @@ from orchestrator.stores import StoreError, files
 
 
 def last_run(home: files.Home, key: ClusterKey, status: Mapping[str, Any], made: datetime) -> str:
-    """Return the HTML report of the cluster's last run, or "" if `home` has no recorded run."""
+    """Return the HTML report of the cluster's last run, or "" if no run was recorded."""
     noted = files.LastRunFile(home).get(key)
     if not noted:
         return ""

@@ -39,10 +39,11 @@ def page(
     *,
     running: bool = False,
 ) -> str:
-    """Return the HTML report of the run `record`.
+    """Render the HTML report of a recorded `orchestrator run`.
 
-    `tasks` has the task results of each playbook run. `made` is the present time. `running` tells
-    whether an orchestrator is working on the cluster now.
+    - `tasks`: the task results of each playbook run
+    - `made`: the time at which the report is created
+    - `running`: whether an orchestrator is working on the cluster now
     """
     spans = sections.spans(record, tasks)
     rows = sections.run_rows(record, tasks, spans)

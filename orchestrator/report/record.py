@@ -1,4 +1,4 @@
-"""The record of one `orchestrator run`, which is stored for the HTML report (pure).
+"""The record of one `orchestrator run`, stored for the HTML report. This module does no I/O.
 
 Ansible's artifacts have only the tasks, their times and hosts. The record adds the reasons for the
 changes, the end of the run, and the state of the hosts. It holds only what `plan`, `run` and
@@ -29,7 +29,7 @@ class Ending(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlaybookRun:
-    """One playbook run with its planned changes. `run` names its artifacts directory."""
+    """One playbook run and its planned changes. The field `run` names its artifacts directory."""
 
     run: str
     playbook: str
@@ -61,7 +61,7 @@ class SeenHost:
 class Record:
     """The record of one `orchestrator run`. Times are in ISO 8601.
 
-    `left` are the changes that are still to be done.
+    The field `left` lists the changes that are still to be done.
     """
 
     namespace: str
@@ -89,7 +89,7 @@ def document(record: Record) -> dict[str, Any]:
 
 
 def parse(document: dict[str, Any]) -> Record | None:
-    """Parse a stored record. Returns None for an unknown format, as from another version."""
+    """Parse a stored run record. Return None if its format is unknown, such as an older one."""
     try:
         return _RECORD.validate_python(document)
     except ValidationError:
@@ -97,7 +97,7 @@ def parse(document: dict[str, Any]) -> Record | None:
 
 
 def with_end(record: Record, result: Result, ended: str) -> Record:
-    """The record, completed with the result of the run."""
+    """Return a copy of the run record with the run's end time and result."""
     outcome = result.outcome
     known = {run.run for run in record.runs}
     unseen = outcome is not None and outcome.run not in known

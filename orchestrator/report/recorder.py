@@ -20,10 +20,10 @@ from orchestrator.stores import StoreError
 
 
 class Recorder:
-    """Records a run from `begin` to `end`.
+    """Records one `orchestrator run` for the HTML report.
 
-    The commands `plan` and `status` don't call `begin`, so they are not recorded. `known` returns
-    the last known facts, or None.
+    Recording starts with `begin()` and stops with `end()`. The commands `plan` and `status` never
+    start it. The callback `known` returns the last known facts, or None.
     """
 
     def __init__(
@@ -42,7 +42,7 @@ class Recorder:
         self._troubles: list[str] = []
 
     def trouble(self, text: str) -> None:
-        """Remember that a file of this run can't be written. `text` names the file."""
+        """Remember the error message for a state file that could not be written."""
         self._troubles.append(text)
 
     def begin(self, cluster: CephCluster) -> None:

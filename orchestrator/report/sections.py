@@ -1,4 +1,4 @@
-"""Computes the numbers and table rows of the HTML report (pure)."""
+"""Computes the numbers and table rows of the HTML report. This module does no I/O."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -20,7 +20,7 @@ Tasks = Mapping[str, Sequence[TaskResult]]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TaskRow:
-    """A task on all its hosts. `seconds` is the time of the slowest host."""
+    """A table row for one Ansible task on all hosts. It shows the time of the slowest host."""
 
     run: str
     role: str
@@ -34,7 +34,7 @@ class TaskRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RunRow:
-    """One playbook run. `known` is false if its artifacts have been removed."""
+    """A table row for one playbook run. The field `known` is false if its artifacts are gone."""
 
     number: int
     name: str
@@ -81,7 +81,7 @@ def _run_row(number: int, run: PlaybookRun, results: Sequence[TaskResult], span:
 
 
 def task_rows(results: Sequence[TaskResult], run: str) -> tuple[TaskRow, ...]:
-    """A row for each task, in the order of their starts."""
+    """Return a table row for each Ansible task, sorted by start time."""
     grouped: dict[tuple[str, str], list[TaskResult]] = {}
     for one in sorted(results, key=lambda one: one.start):
         grouped.setdefault((one.role, one.task), []).append(one)
@@ -133,7 +133,7 @@ def _started(run: str) -> float:
 
 
 def host_cards(record: Record, status: Mapping[str, Any]) -> tuple[HostCard, ...]:
-    """Return a HostCard for each host in `record` or in the device list of `status`."""
+    """Return a HostCard for each host that appears in the run record or in the device status."""
     disks: dict[str, list[Mapping[str, Any]]] = {}
     for one in (status.get("storage") or {}).get("devices") or ():
         disks.setdefault(str(one.get("host", "")), []).append(one)

@@ -25,7 +25,7 @@ class TaskState(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TaskResult:
-    """One task on one host. `start` is in seconds since 1970, `seconds` is its length."""
+    """The result of one Ansible task on one host, with its start (Unix time) and duration."""
 
     run: str
     role: str
@@ -44,7 +44,7 @@ def read(artifacts: Path, run: str, playbook: str) -> tuple[TaskResult, ...]:
 
 
 def _events(directory: Path) -> Iterator[dict[str, Any]]:
-    """Yield the events in their order. Half-written events are skipped."""
+    """Yield the events of ansible-runner in order. Incomplete event files are skipped."""
     for path in sorted(directory.glob("[0-9]*-*.json"), key=_number):
         try:
             event = json.loads(path.read_bytes())
@@ -79,7 +79,7 @@ def _result(fold: Fold, event: dict[str, Any]) -> TaskResult | None:
 
 
 def _epoch(stamp: object) -> float | None:
-    """Read a time of ansible-runner, as seconds since 1970.
+    """Convert a timestamp from ansible-runner to Unix time.
 
     Old versions leave out the time zone. The time is then in UTC.
     """

@@ -1,7 +1,7 @@
-"""Computes the timeline of the page: a lane for each host, with a bar for each task (pure).
+"""Computes the timeline chart of the HTML report: a lane for each host, a bar for each task.
 
 Positions are in thousandths of the axis, so the page can have any width. For large clusters, only
-the hosts that failed or worked longest are drawn; the others are counted.
+the hosts that failed or worked longest are drawn; the others are counted. This module does no I/O.
 """
 
 from collections.abc import Sequence
@@ -26,7 +26,7 @@ BAD = frozenset({TaskState.FAILED, TaskState.UNREACHABLE})
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Span:
-    """A named period. `start` and `end` are in seconds since 1970."""
+    """The name, start and end of one playbook run. The times are Unix times."""
 
     name: str
     start: float
@@ -35,7 +35,7 @@ class Span:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Bar:
-    """A bar on the axis. `kind` is a value of TaskState, or `run`."""
+    """A timeline bar for one task or playbook run. Its kind is a TaskState value, or "run"."""
 
     x: float
     width: float
@@ -45,7 +45,7 @@ class Bar:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Lane:
-    """The bars of one host. `label` describes them in words."""
+    """One row of the timeline chart: the task bars of one host, and a text summary of them."""
 
     name: str
     label: str
@@ -55,7 +55,7 @@ class Lane:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Tick:
-    """A mark on the axis. `at` is in hundredths of the axis."""
+    """A labelled mark on the time axis. Its position is a percentage of the axis length."""
 
     at: float
     text: str
@@ -63,7 +63,10 @@ class Tick:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Timeline:
-    """The whole timeline. Its axis is `seconds` long."""
+    """The chart in the HTML report that shows when each task ran on each host.
+
+    The field `seconds` is the total time that the chart covers.
+    """
 
     seconds: float
     runs: tuple[Bar, ...]
@@ -73,7 +76,7 @@ class Timeline:
 
 
 def timeline(spans: Sequence[Span], results: Sequence[TaskResult]) -> Timeline:
-    """Make the timeline, from the start of the first run to the end of the last one."""
+    """Build the timeline chart, from the start of the first playbook to the end of the last."""
     begin = min((span.start for span in spans), default=0.0)
     seconds = max(max((span.end for span in spans), default=0.0) - begin, 0.001)
     hosts = _by_host(results)
@@ -146,7 +149,7 @@ def _label(name: str, results: Sequence[TaskResult]) -> str:
 
 
 def ticks(seconds: float) -> tuple[Tick, ...]:
-    """Return a few ticks at round times."""
+    """Return a few marks for the time axis, at round intervals such as 10 or 20 seconds."""
     step = _step(seconds)
     count = int(seconds / step)
     return tuple(

@@ -73,7 +73,7 @@ def _version(kind: Kind) -> dict[str, Any]:
 
 
 def _scale(kind: Kind) -> dict[str, Any]:
-    """The CRD's `scale` subresource. Empty if `kind` cannot be scaled."""
+    """The CRD's `scale` subresource. Empty if this resource kind cannot be scaled."""
     if not kind.replicas:
         return {}
     paths = {

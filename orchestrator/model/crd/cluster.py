@@ -1,4 +1,4 @@
-"""The entry for CephCluster in the table of kinds. `orchestrator.planning` plans its work."""
+"""Defines the resource kind CephCluster. Its planner is in `orchestrator.planning`."""
 
 from orchestrator.model.crd.status import Status
 from orchestrator.model.manifest.kind import Column, Kind

@@ -32,7 +32,10 @@ _KEPT = (
 
 
 def schema(model: type[BaseModel], opened: Collection[str]) -> dict[str, Any]:
-    """The structural schema of a model. `opened` has the paths where unknown fields are kept."""
+    """Convert a pydantic model to a structural schema.
+
+    The argument `opened` lists the paths at which the API server must keep unknown fields.
+    """
     raw = model.model_json_schema(by_alias=True)
     return _Writer(raw.get("$defs", {}), opened).write(raw, "")
 
@@ -43,7 +46,7 @@ class _Writer:
         self._opened = opened
 
     def write(self, raw: Mapping[str, Any], path: str) -> dict[str, Any]:
-        """Convert the schema `raw`, which belongs to the field at `path`.
+        """Convert the JSON schema of the field at the given path to a structural schema.
 
         In a path, `[]` means any element and `*` any key.
         """
@@ -68,7 +71,7 @@ class _Writer:
         return {**({"required": required} if required else {}), "properties": fields}
 
     def _resolved(self, raw: Mapping[str, Any]) -> Mapping[str, Any]:
-        """Resolve a `$ref` in `raw`, and simplify `anyOf: [X, null]` to `X`."""
+        """Resolve the schema's `$ref`, and simplify `anyOf: [X, null]` to `X`."""
         choices = [one for one in raw.get("anyOf", ()) if one.get("type") != "null"]
         if len(choices) == 1:
             return self._resolved({**raw, **choices[0], "anyOf": ()})
@@ -89,7 +92,7 @@ def _values(raw: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
 
 
 def _bounded(written: dict[str, Any]) -> dict[str, Any]:
-    """Use `format: int32` or `int64` instead of a `minimum` and `maximum` that mean the same.
+    """Replace the limits of a 32-bit or 64-bit integer with `format: int32` or `int64`.
 
     Narrower limits stay as they are.
     """

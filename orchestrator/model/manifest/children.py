@@ -50,9 +50,9 @@ class Reading:
 
 
 def kind_of(document: Document, kinds: Iterable[Kind]) -> Kind | None:
-    """The entry in `kinds` that matches the kind and API group of `document`.
+    """Look up the resource kind of a YAML document by its `kind` and API group.
 
-    None if no entry matches, or if the kind is not supported.
+    None if the kind is unknown or not supported.
     """
     group = document.api_version.partition("/")[0]
     for kind in kinds:
@@ -62,13 +62,13 @@ def kind_of(document: Document, kinds: Iterable[Kind]) -> Kind | None:
 
 
 def in_text(document: Document, kind: Kind, source: str, platform: Platform) -> Object:
-    """Wrap a YAML document as input for `read`."""
+    """Wrap a document from a YAML file as a resource that is ready for validation."""
     where = place.of_text(document.node, source)
     return Object(kind=kind, raw=document.raw, place=where, platform=platform)
 
 
 def in_kubernetes(raw: Mapping[str, object], kind: Kind) -> Object:
-    """Wrap a resource from the API server as input for `read`.
+    """Wrap an object from the API server as a resource that is ready for validation.
 
     The resource has no line numbers, so messages contain its name instead.
     """
@@ -80,7 +80,7 @@ def in_kubernetes(raw: Mapping[str, object], kind: Kind) -> Object:
 
 
 def read(objects: Iterable[Object], cluster: CephCluster) -> Reading:
-    """Parse and validate `objects`: the CephBlockPools and other resources of `cluster`."""
+    """Parse and validate the CephBlockPools and other child resources of a cluster."""
     children: dict[names.ObjectKey, Child[Section]] = {}
     refused: list[Problem] = []
     told: list[Problem] = []
@@ -98,14 +98,14 @@ def read(objects: Iterable[Object], cluster: CephCluster) -> Reading:
 def single(
     one: Object, cluster: CephCluster
 ) -> tuple[Child[Any], tuple[Problem, ...], tuple[Problem, ...]]:
-    """Parse one object. Return it without its invalid values, then its errors and its warnings."""
+    """Parse one resource. Return (resource with invalid values removed, errors, warnings)."""
     child, errors, warnings = _read(one, cluster)
     refused = tuple(one.place.problems(_weighed(errors, one.kind)))
     return child, refused, tuple(_warned(one, child, warnings))
 
 
 def _warned(one: Object, child: Child[Any], warnings: Collection[Finding]) -> Iterator[Problem]:
-    """Yield `warnings`, and one more that names the remaining fields without an effect."""
+    """Yield the given warnings. Then add one warning for all other fields that have no effect."""
     yield from one.place.problems(warnings)
     found = one.kind.effects.unsupported(child.spec, one.platform) if one.kind.plan else ()
     told = [warning.path[1:] for warning in warnings if warning.path[1:]]
@@ -163,7 +163,7 @@ def _judged(
 ) -> Iterator[Finding]:
     """Yield the errors from the rules that compare several fields.
 
-    If `spec` has no errors of its own, also check that it is compatible with `cluster`.
+    If the resource's spec is valid, also check that it is compatible with the CephCluster.
     """
     found = rule.apply(kind.refusals, spec.model, _broken(spec))
     yield from _below(found)
@@ -185,7 +185,7 @@ def _again(key: names.ObjectKey) -> Finding:
 
 
 def _weighed(errors: Iterable[Finding], kind: Kind) -> Iterator[Finding]:
-    """Yield `errors`. If `kind` is not implemented yet, add "only a warning" to each message."""
+    """Add "only a warning" to each error if the resource kind is not implemented yet."""
     for error in errors:
         note = "" if kind.plan else f": only a warning, because {kind.plural} are not made yet"
         yield replace(error, message=f"{error.message}{note}")

@@ -33,7 +33,7 @@ _NEVER_STORED = frozenset({"chdir", "daemonize", "fsid", "host", "mon_host", "mo
 
 
 def refusals(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Sections and options for which `ceph config set` would fail in the middle of a run."""
+    """Yield an error for each section or option that would make `ceph config set` fail."""
     for field, sections in (
         ("cephConfig", spec.ceph_config),
         ("cephConfigFromSecret", spec.ceph_config_from_secret),
@@ -45,7 +45,7 @@ def refusals(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def _repaired(section: str) -> str:
-    """The name of the section, corrected to a form that Ceph applies.
+    """Correct the name of a config section so that its options take effect in Ceph.
 
     For example, Ceph stores `osd.*/store-1:host` but never applies it. `osd/host:store-1` works.
     """

@@ -47,7 +47,7 @@ class Document:
 def split(
     values: tuple[nodes.Node, ...], source: str
 ) -> tuple[tuple[Document, ...], list[Problem]]:
-    """All Kubernetes objects in the text, including those inside a List.
+    """Split parsed YAML into Kubernetes objects and errors. A List is replaced by its items.
 
     Empty documents are ignored.
     """
@@ -72,9 +72,9 @@ def _no_object(node: nodes.Node, raw: object, source: str) -> Problem:
 
 
 def choose(documents: tuple[Document, ...], *, source: str, name: str) -> Document:
-    """The CephCluster with the name `name`.
+    """Select the CephCluster with the given name from the YAML documents.
 
-    Without a name, the text must have only one CephCluster.
+    If no name is given, there must be exactly one CephCluster.
     """
     clusters = [document for document in documents if document.is_cluster]
     if name:
@@ -89,7 +89,7 @@ def choose(documents: tuple[Document, ...], *, source: str, name: str) -> Docume
 
 
 def others(documents: Iterable[Document], source: str) -> Iterator[Problem]:
-    """Yield one warning that lists all `documents` except CephClusters as ignored."""
+    """Yield one warning that the given documents are ignored. CephClusters are not listed."""
     ignored = [document for document in documents if not document.is_cluster]
     if ignored:
         kinds = ", ".join(
@@ -105,7 +105,7 @@ def others(documents: Iterable[Document], source: str) -> Iterator[Problem]:
 
 
 def _members(document: Document) -> Iterator[Document]:
-    """Yield the items of `document` if it is a Kubernetes List. Otherwise yield `document`."""
+    """Yield the items of a Kubernetes List. Yield any other document unchanged."""
     items = document.raw.get("items")
     node = document.node
     if not document.kind.endswith("List") or not isinstance(items, tuple):

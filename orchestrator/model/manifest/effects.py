@@ -26,7 +26,7 @@ A mistake in such a map always matters: an unknown key may be a misplaced field 
 
 
 def matters(finding: Finding, platform: Platform) -> bool:
-    """Whether `finding` is about a field that can have an effect on `platform`."""
+    """Whether a validation error is about a field that can have an effect on this platform."""
     if platform is Platform.KUBERNETES or finding.path[:1] != ("spec",):
         return True
     return _acted_on(finding.path[1:], support.EFFECTS[platform] | _ALWAYS)
@@ -37,10 +37,10 @@ def told(finding: Finding) -> Finding:
 
 
 def _acted_on(path: Path, table: frozenset[str]) -> bool:
-    """Whether the field at `path` can have an effect.
+    """Whether the field at this path can have an effect.
 
-    True if `table` lists the field, a parent of it or a child of it. Also true for an unknown
-    field.
+    True if the table of supported fields lists the field, or a parent or child of the field. Also
+    true for an unknown field.
     """
     pattern = ""
     for depth, part in enumerate(path):
@@ -56,9 +56,10 @@ def _acted_on(path: Path, table: frozenset[str]) -> bool:
 
 
 def _next(pattern: str, part: str | int, table: frozenset[str]) -> str:
-    """Append `part` to the field path `pattern`, in the notation of `table`.
+    """Append a key or a list index to a field pattern such as `storage.nodes[]`.
 
-    A list index becomes `[]`. A key becomes `*` if `table` has a wildcard at this position.
+    A list index becomes `[]`. A key becomes `*` if the table of supported fields has a wildcard at
+    this position.
     """
     if isinstance(part, int):
         return f"{pattern}[]"

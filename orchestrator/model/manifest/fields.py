@@ -13,9 +13,9 @@ _ALIKE = 0.7
 
 
 def names_at(model: type[BaseModel], path: Path) -> tuple[str, ...]:
-    """The names of all fields that the object at this path may have.
+    """Return the valid field names at a path in the model.
 
-    Empty if the object may have any key, or if the value is not an object.
+    Empty if any key is allowed there, or if the value there is not an object.
     """
     annotation: object = model
     for part in path:

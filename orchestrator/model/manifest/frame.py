@@ -22,7 +22,7 @@ def header(raw: Mapping[str, object], api_version: str, kind: str) -> Iterable[F
 
 
 def strange(raw: Mapping[str, object], kind: str, spec: type[BaseModel]) -> Iterable[Finding]:
-    """Yield a finding for each unknown top-level field in `raw`."""
+    """Report each unknown top-level field of a resource."""
     for key, value in raw.items():
         if key not in _TOP:
             near = fields.closest(key, _TOP)
@@ -31,7 +31,7 @@ def strange(raw: Mapping[str, object], kind: str, spec: type[BaseModel]) -> Iter
 
 
 def names(meta: validation.Checked[metadata.Metadata]) -> Iterable[Finding]:
-    """Mistakes in the metadata. There is at most one for each field."""
+    """Yield the errors in a resource's name and other metadata, at most one for each field."""
     yield from meta.refused
     broken = {finding.path for finding in meta.refused}
     for finding in (*metadata.names(meta.model), *metadata.words(meta.model)):

@@ -33,7 +33,7 @@ Reported = Callable[[Child[Any], Facts], Mapping[str, Any]]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Column:
-    """A column of `kubectl get`. With `wide`, it is only shown with `-o wide`."""
+    """A column of `kubectl get`. A wide column is only shown with `-o wide`."""
 
     name: str
     type: str
@@ -50,9 +50,9 @@ class Kind:
     - `opened`, `opened_status`: paths below spec and status where the API server keeps unknown
       fields
     - `effects`: the fields that have an effect; a warning names all others that are set
-    - `immutable`: top-level string fields of the spec whose change the operator refuses
+    - `immutable`: top-level string fields of the spec; the operator refuses changes to them
     - `phases`: this kind's own names for values of `status.phase`
-    - `first_status`: status fields that a ready object gets unless it already has them
+    - `first_status`: default status fields, which are added when an object is ready
     - `fits`: compares the spec of an object with the spec of its CephCluster
     - `plan`: plans what the objects need; without it, they are read and checked, but have no effect
     - `on_hosts_alone`: objects have an effect on hosts, but not yet in Kubernetes
@@ -62,7 +62,7 @@ class Kind:
     - `made`: lists objects that we created; on hosts, only these can be deleted
     - `called`: the name of an object in Ceph; if several objects share this name, only deleting the
       last object removes anything from Ceph
-    - `needed_by`: maps each dependent kind to its field or section that refers to this kind
+    - `needed_by`: the kinds that depend on this kind, each with the referring field or section
     - `contents`: the prefix of a condition type; `Pool` gives `PoolDeletionIsBlocked`, which says
       that data prevents the deletion
     - `replicas`: the field that `kubectl scale` changes, such as `.spec.gateway.instances`
@@ -123,7 +123,7 @@ class Kind:
         return self.plural.lower()
 
     def answers_to(self, word: str) -> bool:
-        """Whether `word` means this kind. It may be any name that kubectl accepts."""
+        """Whether the word is a name that kubectl accepts for this kind."""
         return word.lower() in {self.name.lower(), self.resource, *self.short_names}
 
     @property

@@ -31,7 +31,7 @@ _PLACEMENT = "placement"
 
 
 def remedy(model: type[BaseModel], loc: Path, value: object) -> str:
-    """Suggest a fix for the unknown field at `loc`: different indentation, or a similar name."""
+    """Suggest a fix for an unknown field: different indentation, or a similar name."""
     name, above = str(loc[-1]), loc[:-1]
     if found := _further_up(model, loc) or _below(model, above, name, value):
         return found
@@ -48,7 +48,7 @@ def _further_up(model: type[BaseModel], loc: Path) -> str:
 
 
 def _below(model: type[BaseModel], above: Path, name: str, value: object) -> str:
-    """Suggest more indentation if a sibling section has the field `name`. Otherwise empty."""
+    """Suggest more indentation if the unknown field is valid in a sibling section, else ""."""
     found = tuple(_sections(model, above, name, value))
     return wording.belongs_under(name, *found) if 0 < len(found) <= len(_PLACED) else ""
 
@@ -62,7 +62,7 @@ def _sections(model: type[BaseModel], above: Path, name: str, value: object) -> 
 
 
 def of_the_top(key: str, value: object, kind: str, spec: type[BaseModel]) -> Finding:
-    """The finding for the unknown top-level field `key`, with a suggested fix."""
+    """Report an unknown top-level field of a resource, and suggest a fix."""
     found = Finding((key,), f"is not a field of {kind}", "", value)
     if key in fields.names_at(spec, ()):
         return replace(found, remedy=wording.belongs_under(key, ()))
@@ -70,7 +70,7 @@ def of_the_top(key: str, value: object, kind: str, spec: type[BaseModel]) -> Fin
 
 
 def narrows(finding: Finding) -> bool:
-    """Whether the unknown field in `finding` looks like a restriction on OSD disks or hosts."""
+    """Whether an unknown field was probably meant to limit the disks or hosts for OSDs."""
     path = finding.path[1:] if finding.path[0] == "spec" else finding.path
     if path[0] == _STORAGE:
         return True
@@ -89,7 +89,7 @@ def _affine(path: Path) -> bool:
 
 
 def _places(name: str, value: object) -> bool:
-    """Whether the field `name` sets a `nodeAffinity` for OSDs, directly or inside `placement`."""
+    """Whether the given field sets a `nodeAffinity` for OSDs, directly or inside `placement`."""
     if not isinstance(value, Mapping):
         return False
     if fields.closest(name, (_PLACEMENT,)):

@@ -27,7 +27,7 @@ Object = tuple[nodes.Node, Mapping[str, object]]
 def problem(objects: Sequence[Object], source: str) -> Problem:
     """The error for a YAML file that contains no CephCluster.
 
-    It points to the most likely cause in `objects`, such as a misspelt `kind` or Helm values.
+    It points to the most likely cause in the file, such as a misspelt `kind` or Helm values.
     """
     for judge in (_old, _mistyped, _values, _made_of):
         for node, raw in objects:
@@ -51,9 +51,9 @@ def _mistyped(node: nodes.Node, raw: Mapping[str, object], source: str) -> Probl
 
 
 def _values(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem | None:
-    """Return an error if `raw` has values for Rook's Helm chart instead of a CephCluster.
+    """Return an error if the document has values for Rook's Helm chart, not a CephCluster.
 
-    `raw` may be a values file, or an object that installs the chart.
+    The document may be a values file, or an object that installs the chart.
     """
     path = next(_places(raw, ()), None)
     if path is None:
@@ -64,7 +64,7 @@ def _values(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem
 
 
 def _places(value: object, path: Path) -> Iterator[Path]:
-    """Yield the path of each `cephClusterSpec` key in `value`, even inside a YAML string."""
+    """Yield the path of each Helm key `cephClusterSpec`, even if it is inside a string."""
     match value:
         case Mapping():
             if _VALUES in value:

@@ -34,7 +34,7 @@ def network(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def families(spec: CephClusterSpec) -> Iterator[Finding]:
-    """Finds `addressRanges` that lack an IP version which `ipFamily` or `dualStack` requires."""
+    """Check that `addressRanges` covers each IP version that `ipFamily` or `dualStack` needs."""
     network = spec.network
     wanted = {4, 6} if network.dual_stack else {4 if network.ip_family == "IPv4" else 6}
     if not network.dual_stack and network.ip_family is None:

@@ -86,7 +86,7 @@ def written(node: Node, path: Path) -> str:
 
 
 def without_nulls(value: object) -> dict[str, object]:
-    """A copy of the Kubernetes object `value` without its null fields, at any depth."""
+    """Return a copy of a Kubernetes object without its null fields, at any depth."""
     cleaned = _cleaned(value)
     return cleaned if isinstance(cleaned, dict) else {}
 

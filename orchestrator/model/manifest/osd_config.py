@@ -48,7 +48,7 @@ def _unknown(path: Path, key: str) -> tuple[str, str]:
 
 
 def _known(path: Path) -> Mapping[str, Callable[[str], str]]:
-    """Map each key that the `config` at `path` may have to the function that checks its value.
+    """Return the allowed keys of one storage `config` map, each with its validation function.
 
     Device filters such as `size` are allowed for the cluster and for a node, but not for one
     device.

@@ -17,7 +17,7 @@ _TEXT: Path = ("data", "config")
 
 
 def is_one(document: Document, cluster: Document) -> bool:
-    """Whether `document` is the cluster's `rook-config-override`, or a per-node variant of it."""
+    """Whether this is the cluster's ConfigMap `rook-config-override`, or a per-node variant."""
     name = document.key.name
     named = name == _NAME or name.startswith(f"{_NAME}-")
     return (
@@ -26,7 +26,7 @@ def is_one(document: Document, cluster: Document) -> bool:
 
 
 def lost(document: Document, spec: CephClusterSpec, source: str) -> Iterator[Problem]:
-    """Warn about options that are in the ConfigMap `document` but not in `spec.cephConfig`.
+    """Warn about options that are in `rook-config-override` but not in `spec.cephConfig`.
 
     There is one warning for each section.
     """
@@ -48,7 +48,7 @@ def lost(document: Document, spec: CephClusterSpec, source: str) -> Iterator[Pro
 
 
 def _target(name: str, section: str) -> str:
-    """The `cephConfig` section that corresponds to `section` of the ConfigMap `name`.
+    """Return the `cephConfig` section to use instead of a section of the override ConfigMap.
 
     For a per-node ConfigMap, this is `osd/host:<node>`.
     """

@@ -49,10 +49,14 @@ def parse_manifest(
     platform: Platform = Platform.HOSTS,
     kinds: Collection[Kind] = (),
 ) -> Manifest:
-    """Reads the CephCluster in a YAML text, and the objects of `kinds` that belong to it.
+    """Parse YAML text into a CephCluster and its child resources, such as pools.
 
-    `source` names the text in messages. `name`, or namespace/name, selects one of several clusters.
-    `platform` is where the cluster will run. Raises SpecError, which lists every problem.
+    Raises SpecError, which lists every problem.
+
+    - `source`: the file name to show in messages
+    - `name`: selects one of several clusters, by name or by namespace/name
+    - `platform`: where the cluster will run
+    - `kinds`: the kinds of child resources to read
     """
     reading = tree.read(text, source)
     if reading.problems and not reading.documents:
@@ -93,7 +97,7 @@ def _lost(
 def parse_object(raw: Mapping[str, object], *, source: str) -> Manifest:
     """Reads a CephCluster from the Kubernetes API.
 
-    The rules are the same as for a text, but messages have no line numbers.
+    The rules are the same as for a YAML file, but messages have no line numbers.
     """
     reader = _Reader(place=Place(source=source), platform=Platform.KUBERNETES)
     return reader.read(nodes.without_nulls(raw), ())
@@ -133,7 +137,7 @@ class _Reader:
     def _unsupported(self, spec: CephClusterSpec, told: tuple[Path, ...]) -> tuple[Problem, ...]:
         """Warnings about fields that have no effect.
 
-        The paths in `told` and their children are skipped, because they already have a warning.
+        Fields that already have a warning are skipped, and so are their children.
         """
         found = [("spec", *path) for path in support.unsupported(spec, self.platform)]
         below = [path for path in found if not any(path[: len(one)] == one for one in told)]
@@ -156,9 +160,9 @@ def _refusals(
 def _warnings(
     spec: validation.Checked[CephClusterSpec], strange: Iterable[Finding]
 ) -> Iterable[Finding]:
-    """The findings that only cause a warning.
+    """Yield the warnings about a CephCluster's spec, including those about unknown fields.
 
-    An unknown field is skipped if it looks like a restriction on disks, because that is an error.
+    An unknown field that seems to limit the disks is not included. It is reported as an error.
     """
     for finding in strange:
         if not misplaced.narrows(finding):

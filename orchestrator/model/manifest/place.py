@@ -27,7 +27,7 @@ class Place:
 
 
 def of_text(node: nodes.Node, source: str) -> Place:
-    """The `Place` of the YAML document `node` in the file `source`."""
+    """Return a `Place` that looks up line numbers in one document of a YAML file."""
     return Place(
         source=source,
         locate=lambda path: nodes.place(node, path),

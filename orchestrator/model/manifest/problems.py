@@ -73,9 +73,10 @@ def in_order(problems: Iterable[Problem]) -> tuple[Problem, ...]:
 def problem(
     finding: Finding, *, source: str, line: int = 0, column: int = 0, written: str = ""
 ) -> Problem:
-    """Convert `finding` to a `Problem` at the given position.
+    """Convert a `Finding` to a `Problem` by adding its position in the file.
 
-    `written` is the value's source text, such as `0123`, which YAML parses as 83.
+    The argument `written` is the value exactly as it appears in the file. It may differ from the
+    parsed value: YAML parses `0123` as 83.
     """
     path = path_text(finding.path)
     hidden = path.startswith(_HIDDEN)

@@ -1,4 +1,4 @@
-"""Refuses memory limits with which a daemon would fail at its next start.
+"""Refuses memory limits that are too low for a daemon to start.
 
 An OSD uses 0.8 of its limit as `osd_memory_target` (`osd_memory_target_cgroup_limit_ratio`). The
 OSD aborts if its target is less than 896 MiB, the minimum of the option. Mons and mgrs have no such
@@ -32,7 +32,7 @@ def refusals(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def of_daemon(path: Path, daemon: DaemonType, given: Resources) -> Iterator[Finding]:
-    """Check the `resources` at `path` of another kind, such as the MDS of a CephFilesystem."""
+    """Check the limits and requests of a child resource's daemon, such as a filesystem's MDS."""
     yield from _deadly(path, daemon.about, given.limits)
     yield from _below_requests(path, given, Resources())
 
@@ -51,7 +51,7 @@ def _deadly(path: Path, daemon: Description | None, limits: Amounts) -> Iterator
 def _below_requests(path: Path, own: Resources, common: Resources) -> Iterator[Finding]:
     """Finds limits that are lower than the request. Kubernetes refuses pods with such limits.
 
-    `common` provides the values that `own` does not set.
+    If a node does not set a limit or request, the cluster-wide value is used.
     """
     limits = {**common.limits, **own.limits}
     requests = {**common.requests, **own.requests}

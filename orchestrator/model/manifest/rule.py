@@ -14,7 +14,7 @@ Spec = TypeVar("Spec")
 
 @dataclass(frozen=True, slots=True)
 class Rule(Generic[Spec]):
-    """A check, and the fields that it reads.
+    """A validation function, and the fields of the spec that it reads.
 
     The check is skipped if one of these fields is invalid. In a field's path, `*` means any key or
     index, and `**` at the end means everything below.
@@ -30,15 +30,19 @@ class Rule(Generic[Spec]):
 def apply(
     rules: tuple[Rule[Spec], ...], spec: Spec, refused: tuple[Path, ...]
 ) -> tuple[Finding, ...]:
-    """The findings of all rules whose fields are valid.
+    """Run the validation rules on a spec, and return their findings.
 
-    `refused` has the paths of invalid fields.
+    A rule is skipped if it reads an invalid field. The argument `refused` lists those fields.
     """
     return tuple(found for rule in rules if rule.readable(refused) for found in rule.check(spec))
 
 
 def _read(pattern: str, path: Path) -> bool:
-    """Whether `path` is the field `pattern` or a parent of it. With `**`, children match too."""
+    """Whether an invalid value at this path affects the field that the pattern describes.
+
+    True for the field itself and for its parents. If the pattern ends with `**`, this is also true
+    for its children.
+    """
     parts = pattern.split(".")
     below = parts[-1] == "**"
     parts = parts[:-1] if below else parts

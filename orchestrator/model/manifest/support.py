@@ -199,11 +199,14 @@ def unsupported(spec: CephClusterSpec, platform: Platform = Platform.HOSTS) -> t
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FieldEffects:
-    """Which fields of a kind other than CephCluster have an effect. A warning names all others.
+    """Lists the supported fields of a child resource kind, such as CephBlockPool.
 
-    - `everywhere`, `in_pods`: fields with an effect on both platforms, or only in Kubernetes
-    - `in_plan`: fields or sections that need no warning, because the plan names them where they
-      have no effect
+    Any other field causes a warning if it is set.
+
+    - `everywhere`: fields that have an effect on hosts and in Kubernetes
+    - `in_pods`: fields that have an effect only in Kubernetes
+    - `in_plan`: fields or sections that need no warning here; if they have no effect, the plan says
+      so
     - `given`: values that need no warning, because they only ask for what happens anyway
     """
 
@@ -226,9 +229,10 @@ class FieldEffects:
 
 @dataclass(frozen=True, slots=True)
 class _Search:
-    """Searches for fields that are set but have no effect.
+    """Searches a spec for fields that are set but have no effect.
 
-    A field is not reported if it has its value from `given`, which the platform always satisfies.
+    A value is not reported if the platform always satisfies it, such as `hostNetwork: true` on bare
+    hosts. The attribute `given` lists these values.
     """
 
     acted_on: frozenset[str]
@@ -259,7 +263,7 @@ class _Search:
                 yield path
 
     def _key_pattern(self, pattern: str, key: str) -> str:
-        """Return `<pattern>.<key>` if `acted_on` lists that path, otherwise `<pattern>.*`."""
+        """Return `<pattern>.<key>` if that is a supported field, otherwise `<pattern>.*`."""
         exact = f"{pattern}.{key}"
         known = any(one == exact or one.startswith(f"{exact}.") for one in self.acted_on)
         return exact if known else f"{pattern}.*"
@@ -291,7 +295,7 @@ def _set_fields(section: Section) -> Iterator[str]:
 
 
 def sentence(paths: tuple[Path, ...]) -> str:
-    """The warning that the fields in `paths` have no effect.
+    """Return the text of the warning that the given fields have no effect.
 
     It names each field once, even if several entries of a list have it.
     """

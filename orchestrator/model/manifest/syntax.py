@@ -51,7 +51,7 @@ def problem(error: yaml.YAMLError, text: str, source: str) -> Problem:
 
 
 def _cause(lines: list[str], line: int) -> tuple[int, str, str] | None:
-    """Return (line, message, remedy) if a common mistake explains the YAML error on `line`."""
+    """Return (line, message, remedy) if a common mistake explains a YAML syntax error."""
     if not 0 < line <= len(lines):
         return None
     if _TAB_INDENT.match(lines[line - 1]):

@@ -1,4 +1,4 @@
-"""Checks all strings in a resource for unreplaced variables and copy-and-paste characters.
+"""Checks all strings in a resource for unreplaced variables and for stray Unicode characters.
 
 These findings take precedence over other errors for the same field, which would be misleading.
 """
@@ -29,12 +29,15 @@ _OPTIONS = ("spec", "cephConfig")
 
 
 def findings(raw: Mapping[str, object]) -> tuple[Finding, ...]:
-    """Check all strings in the resource `raw`. Return at most one finding for each string."""
+    """Check all strings in a resource. Return at most one finding for each string."""
     return tuple(_in(raw, ()))
 
 
 def besides(errors: Iterable[Finding], found: tuple[Finding, ...]) -> Iterator[Finding]:
-    """Merge `found` and `errors`. If both report the same field, use only the entry in `found`."""
+    """Merge the findings of the string checks with the other validation errors.
+
+    If both report the same field, keep only the finding of the string check.
+    """
     places = {one.path for one in found}
     yield from found
     yield from (error for error in errors if error.path not in places)

@@ -1,4 +1,4 @@
-"""Finds copy-and-paste characters, such as no-break spaces and typographic quotes.
+"""Finds characters that come from pasted text, such as no-break spaces and typographic quotes.
 
 Most editors hide them. They cause misleading YAML errors, or device names that match no disk.
 """
@@ -22,7 +22,7 @@ _BEFORE = 2
 
 
 def in_text(text: str) -> tuple[str, str] | None:
-    """Message and remedy for the first invisible or typographic character in a value or name."""
+    """Return (message, remedy) for the first invisible or typographic character, or None."""
     for pattern, message, remedy in _TRACES:
         if found := pattern.search(text):
             sign = found.group()
@@ -31,7 +31,7 @@ def in_text(text: str) -> tuple[str, str] | None:
 
 
 def behind(lines: list[str], line: int) -> tuple[int, str, str] | None:
-    """Search for a pasted character or code fence that explains the YAML error on `line`.
+    """Search for a pasted character or Markdown code fence that caused a YAML syntax error.
 
     Return (line, message, remedy), or None.
     """

@@ -36,7 +36,7 @@ class _StopReading(Exception):  # noqa: N818 (the text is not read further; not 
 
 
 def read(text: str, source: str) -> Reading:
-    """Reads every document in the text. `problems` in the result has the errors in the YAML."""
+    """Parse all YAML documents in the text. Return the documents and the YAML errors."""
     if unprintable := syntax.unprintable(text, source):
         return Reading((), (unprintable,))
     builder = _Builder(source)
@@ -192,7 +192,7 @@ class _Builder:
             fields.keys[key.text] = (key.line, key.column)
 
     def _merge(self, node: Node) -> None:
-        """Copies the values that `<<` refers to. The mapping's own keys win."""
+        """Apply the YAML merge key `<<` to a mapping. The mapping's own keys take precedence."""
         for source in _merged(node):
             if not isinstance(source, Fields):
                 self.problems.append(

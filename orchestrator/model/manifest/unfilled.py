@@ -22,12 +22,12 @@ Words = tuple[str, str]
 
 
 def in_text(text: str) -> Words | None:
-    """Message and remedy if a value has a placeholder."""
+    """Return (message, remedy) if the string has an unreplaced placeholder, or None."""
     return _told(text, _VARIABLE)
 
 
 def in_option(text: str) -> Words | None:
-    """Message and remedy if the value of a Ceph option has a placeholder."""
+    """Return (message, remedy) if a Ceph option has an unreplaced placeholder, or None."""
     return _told(text, _NOT_CEPHS)
 
 

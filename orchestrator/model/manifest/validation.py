@@ -28,7 +28,10 @@ class Checked(Generic[Model]):
 
 
 def check(model: type[Model], raw: object, root: Path, kind: str = KIND) -> Checked[Model]:
-    """Validate `raw` against `model`. `root` is the path of `raw` in its document."""
+    """Validate plain values against a pydantic model.
+
+    The argument `root` is the path of these values in their document, such as `("spec",)`.
+    """
     refused: list[Finding] = []
     unknown: list[Finding] = []
     while True:
@@ -51,9 +54,9 @@ def check(model: type[Model], raw: object, root: Path, kind: str = KIND) -> Chec
 
 
 def _lenient(model: type[Model]) -> type[Model]:
-    """A subclass of `model` in which each required field has an empty default.
+    """Return a subclass of the model in which each required field has an empty default.
 
-    With it, an invalid object keeps its valid fields, which its deletion may depend on.
+    This lets us read the valid fields of an invalid resource. We may need them to delete it.
     """
     fields: dict[str, Any] = {
         name: (info.rebuild_annotation(), _blank(info.annotation))
@@ -72,7 +75,7 @@ def _blank(annotation: Any) -> Any:  # noqa: ANN401 - any type of field
 
 
 def _new(findings: Iterable[Finding], earlier: Iterable[Finding]) -> list[Finding]:
-    """Return `findings` without duplicates of `earlier` and without follow-up errors.
+    """Remove errors that were already reported, and remove follow-up errors.
 
     A follow-up error is about a whole section in which a field is already reported.
     """
@@ -99,7 +102,7 @@ def _unknown(model: type[BaseModel], details: ErrorDetails, root: Path, kind: st
 
 
 def _removable(details: ErrorDetails) -> Path:
-    """The path of the value that must be removed, so that the rest can be checked.
+    """Return the path to remove after a validation error, so that the rest can be validated.
 
     If the value is an entry of a list, the whole list is removed. If only the entry were removed,
     the indexes of the other entries would change.

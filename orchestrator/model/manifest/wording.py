@@ -48,9 +48,9 @@ def field_loc(details: ErrorDetails) -> Path:
 
 
 def belongs_under(name: str, *parents: Path) -> str:
-    """The advice to move the misplaced field `name` under one of the sections in `parents`.
+    """Return the advice to move a misplaced field into one of the given sections.
 
-    The paths in `parents` are relative to `spec`.
+    The paths of these sections are relative to `spec`.
     """
     places = " or ".join(".".join(("spec", *(str(part) for part in one))) for one in parents)
     return f"{name} belongs under {places}: correct the indentation"
@@ -82,7 +82,7 @@ def _remedy(details: ErrorDetails, loc: Path) -> str:
 
 
 def _is_named(loc: Path) -> bool:
-    """Whether `loc` is an entry of the list `devices`, `modules` or `nodes`."""
+    """Whether the path points to an entry of the list `devices`, `modules` or `nodes`."""
     return len(loc) > 1 and isinstance(loc[-1], int) and loc[-2] in _NAMED
 
 

@@ -52,12 +52,12 @@ class Section(BaseModel):
 
 
 def refuse(message: str, remedy: str) -> PydanticCustomError:
-    """The error for one field, with its remedy."""
+    """Build the pydantic error for an invalid field, with a hint on how to fix it."""
     return PydanticCustomError("refused", "{message}", {"message": message, "remedy": remedy})
 
 
 def judged_bare(check: Callable[[str], object]) -> Callable[[object], object]:
-    """Return a validator that also runs the string `check` on unquoted booleans and numbers.
+    """Return a validator that applies a string check to unquoted booleans and numbers too.
 
     This gives a better message. For example, YAML reads `confirmation: yes` as true. The user then
     sees which values are valid. Pydantic's type error would only ask for quotes, although "yes" is
@@ -113,7 +113,7 @@ def matching(pattern: str, message: str, remedy: str) -> Matching:
 
 
 def confirming(word: str) -> Matching:
-    """Return a validator for a confirmation field: the value must be exactly `word`, or empty."""
+    """Return a validator that accepts only the given confirmation word or an empty string."""
     remedy = f"write {word} to confirm, or remove the field"
     return matching(f"({word})?", f"must be empty or {word}", remedy)
 
@@ -149,7 +149,7 @@ def _duration(value: str) -> str:
 
 
 def unique(what: str) -> Callable[[tuple[str, ...]], tuple[str, ...]]:
-    """Return a validator that refuses duplicates in a list. `what` is the noun for an entry."""
+    """Return a validator that refuses duplicates in a list. Its message uses the given noun."""
 
     def check(values: tuple[str, ...]) -> tuple[str, ...]:
         if len(set(values)) != len(values):

@@ -81,7 +81,7 @@ class CephClusterSpec(Section):
 class CephCluster:
     """A validated CephCluster resource.
 
-    `deleting` says that the cluster must be deleted. The plan then has the steps for that.
+    If the field `deleting` is true, the plan has the steps that delete the cluster.
     """
 
     key: names.ClusterKey

@@ -8,7 +8,7 @@ _WHOLE = re.compile(rf"[+-]?(?:0|(?:{_PART.pattern})+)")
 
 
 def seconds(text: str) -> float | None:
-    """The duration in seconds. None if the text is no duration."""
+    """Parse a duration into seconds. Return None if the text is not a valid duration."""
     if not _WHOLE.fullmatch(text):
         return None
     total = sum(float(number) * _UNITS[unit] for number, unit in _PART.findall(text))

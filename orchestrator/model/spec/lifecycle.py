@@ -1,4 +1,4 @@
-"""Small sections: the version, disruptions by upgrades, logs, crashes, CSI, and the deletion."""
+"""Small sections of the spec: Ceph version, disruptions, logs, crashes, CSI and cleanup."""
 
 from typing import Annotated, Literal
 

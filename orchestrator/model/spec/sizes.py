@@ -30,7 +30,7 @@ class SizeRange:
 
 @lru_cache(maxsize=256)
 def parse(text: str) -> SizeRange:
-    """The size or range in the text. Raises SizeError with the reason if there is none."""
+    """Parse a size or a range of sizes. Raise SizeError with the reason if it is invalid."""
     low, colon, high = text.partition(":")
     if not colon:
         return _about(text)
