@@ -54,11 +54,11 @@ def plan(
     deleting: bool = False,
     despite: Collection[Fsid] = (),
 ) -> Plan:
-    """Every step that leads from the present state to what `spec` asks for, in order.
+    """Plans all steps that bring the cluster to the state in the manifest, in order.
 
-    `Plan.blocked` says what prevents further steps. With `deleting`, the steps remove the cluster
-    from the hosts; its data is removed only if the manifest confirms that. `despite` has the fsids
-    of other clusters on the hosts that must not block a new cluster.
+    `Plan.blocked` says what prevents further steps. If `deleting` is true, the steps remove the
+    cluster from the hosts. Its data is removed only if the manifest confirms that. Other clusters
+    on the hosts do not block a new cluster if their fsids are in the list `despite`.
     """
     stop = tuple(_refused(spec, facts, deleting=deleting))
     if stop:
@@ -206,7 +206,7 @@ def _without_quorum(begun: Plan, facts: Facts) -> Plan:
 
 
 def _completed(begun: Plan, context: Context, facts: Facts) -> Plan:
-    """Adds all remaining steps to the plan `begun`, which has only the steps for mons.
+    """Adds all remaining steps to a plan that has only the steps for mons.
 
     `context` describes the state after the steps for mons. `facts` describe the present state.
     """
@@ -266,7 +266,7 @@ def _notices(context: Context, later: Context, facts: Facts) -> Iterator[Reason]
 
 
 def silent(facts: Facts) -> Iterator[Reason]:
-    """One reason for each host that did not answer: nothing can be done there."""
+    """Reports each host that did not answer. Nothing can be done on such a host."""
     for host in facts.hosts.values():
         if not host.reachable:
             text = f"nothing is done on this host: {host.error or 'no answer'}"

@@ -80,7 +80,7 @@ def _missing_program(kind: DaemonType, host: Host) -> str:
 
 
 def _ranks(rules: Rules) -> dict[HostName, str]:
-    """A text with the score of each host. Empty if all hosts have the same score."""
+    """Each host's scheduling score, as text. Empty if all hosts have the same score."""
     hosts = tuple(rules.facts.hosts.values())
     scores = rules.scores(hosts)
     best = max(scores, default=0)

@@ -17,7 +17,7 @@ ORDER: tuple[type[Part], ...] = (MonStep, MgrStep, OsdStep)
 
 
 def joined(steps: Sequence[Step], facts: Facts) -> tuple[Step, ...]:
-    """Returns `steps`, with the steps that create a new cluster merged into one step.
+    """Merges the steps that create a new cluster into one step. Later steps stay as they are.
 
     In Kubernetes they stay separate. There the disks are examined while the mons are created, so
     OSDs can only be planned after that.
@@ -45,7 +45,7 @@ def _parts(steps: Sequence[Step]) -> tuple[Part, ...]:
 
 
 def _follows(step: MgrStep | OsdStep, before: Part) -> bool:
-    """Whether `step` can be in the same Ansible run as the previous step, `before`.
+    """Whether this step can share an Ansible run with the previous step.
 
     Both steps must have the same cluster, mons and admin host. A dashboard setup needs its own run,
     because it waits for an active mgr. An OSD restart needs its own run, because it waits for `ceph

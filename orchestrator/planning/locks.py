@@ -12,7 +12,7 @@ from orchestrator.model.plan import Plan, Reason
 
 
 def respected(plan: Plan, facts: Facts) -> Plan:
-    """Returns `plan`, but without steps if somebody else holds a lock on the cluster.
+    """Returns the plan, with its steps removed if somebody else holds a lock on the cluster.
 
     The lock then replaces all other reasons in `blocked`, because unfinished work can look like a
     fault. For example, ceph.conf may name a mon that does not exist yet. A plan that has no steps
@@ -23,7 +23,7 @@ def respected(plan: Plan, facts: Facts) -> Plan:
 
 
 def others(facts: Facts) -> tuple[Reason, ...]:
-    """Reports each other owner who holds a lock on the cluster."""
+    """Reports the locks that others hold on the cluster, with one message per owner."""
     longest: dict[str, Lock] = {}
     for lock in _locks(facts):
         if lock.id != facts.owner and lock.seconds_left > 0:
@@ -32,7 +32,7 @@ def others(facts: Facts) -> tuple[Reason, ...]:
 
 
 def kept(facts: Facts, hosts: Iterable[HostName], seconds: float) -> bool:
-    """Whether our lock on all these `hosts` lasts for at least `seconds`.
+    """Whether our lock on each of these hosts is still valid for the given number of seconds.
 
     If so, the lock need not be renewed.
     """
@@ -45,7 +45,7 @@ def kept(facts: Facts, hosts: Iterable[HostName], seconds: float) -> bool:
 
 
 def reason(lock: Lock) -> Reason:
-    """The reason to wait. It names the owner of the lock and the time until the lock ends."""
+    """Reports that the cluster is locked, by whom, and when the lock expires."""
     return Reason(
         code="Locked",
         message=f"{lock.owner} is working on this cluster; its lock ends in "

@@ -22,10 +22,10 @@ def work(step: Step) -> tuple[Work, ...]:
 
 
 def without(plan: Plan, given_up: Mapping[Work, str]) -> Plan:
-    """Returns `plan` without the failed steps, and reports their changes in `blocked`.
+    """Removes failed steps from the plan, and reports their changes in `Plan.blocked`.
 
-    `given_up` maps each failed change to the cause. A step is dropped if all its changes are in
-    `given_up`. If one mon step is dropped, all mon steps are dropped.
+    `given_up` maps each failed change to the cause. A step is dropped if all its changes have
+    failed. If one mon step is dropped, all mon steps are dropped.
     """
     if not given_up:
         return plan

@@ -52,7 +52,7 @@ def _written(context: Context, host: Host, taken: Sequence[Daemon]) -> Iterator[
 
 
 def _lines(context: Context, host: Host) -> Iterator[str]:
-    """The names of options in ceph.conf whose value changes."""
+    """The names of the ceph.conf options that change when the host is adopted."""
     listed = ",".join(mon.addrs for mon in context.mons if mon.address)
     place = crush_line.wanted(context.spec, context.survey.buckets, host)
     if host.conf.fsid != context.fsid:

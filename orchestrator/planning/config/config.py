@@ -53,7 +53,7 @@ The first two are Rook's defaults. The last one closes the security hole CVE-202
 
 
 def all_wanted(context: Context) -> tuple[ConfigSetting, ...]:
-    """All options that the manifest sets, without options whose value is in a Secret."""
+    """All Ceph options that the manifest sets, except those that come from a Secret."""
     lacked = mon_release.unknown_options(context)
     return wanted(context.spec, context.mons, context.mgrs, lacked)
 
@@ -67,8 +67,8 @@ def wanted(
     """The options that the manifest asks for, sorted by section and name.
 
     They come from `cephConfig` and from other fields, such as `spec.network`. If both set the same
-    option, `cephConfig` wins. `lacked` names options that the mons are too old to know. These
-    options are left out unless `cephConfig` names them.
+    option, `cephConfig` wins. The list `lacked` has options that the mons' Ceph release does not
+    support. These options are left out unless `cephConfig` sets them.
     """
     meant = network_options.settings(spec, mons).items()
     found: dict[Key, str] = {key: value for key, value in meant if key[1] not in lacked}
@@ -190,7 +190,7 @@ def _differing(context: Context, current: Current, owned: Owned) -> Iterator[Con
 
 
 def _due(context: Context) -> tuple[ConfigSetting, ...]:
-    """The options that the mons must have once they have a quorum.
+    """The options that the config database must contain once the mons have a quorum.
 
     A new cluster is created with all non-secret options, so only secret options are returned for
     it. For an existing cluster, all options in the manifest are returned. Rook's defaults are added
@@ -215,8 +215,9 @@ def _current(cluster: Cluster | None) -> Current:
 def _same(current: str | None, setting: ConfigSetting, owned: Owned) -> bool:
     """Whether the option already has the wanted value.
 
-    `current` is the present value in Ceph. A secret is compared by its digest. Ceph may normalize a
-    secret, so `owned` has the digests of the given and of the stored value.
+    `current` is the present value in Ceph. Secrets are compared by digest. Ceph may normalize a
+    secret when it stores it. So two digests are recorded: one of the value that we sent, and one of
+    the value that Ceph stored.
     """
     if current is None:
         return False
@@ -250,9 +251,9 @@ def _gone(
 
 
 def _restored(left: Iterable[ConfigOption], owned: Owned) -> Iterator[ConfigSetting]:
-    """Settings that restore each option in `left` to its value before the manifest set it.
+    """Settings that restore the original values of options that were removed from the manifest.
 
-    Options that had no value before are left out.
+    An option is left out if it had no value before the manifest set it.
     """
     for one in left:
         before = owned.replaced.get(one.section, {}).get(one.name)
@@ -274,7 +275,7 @@ def _options(keys: set[Key]) -> tuple[ConfigOption, ...]:
 
 
 def _restarts(context: Context, names: set[str]) -> tuple[str, ...]:
-    """The mgr modules that must restart because the options in `names` have changed.
+    """The mgr modules that must restart because the given options have changed.
 
     These modules read their options only when they start.
     """

@@ -19,7 +19,7 @@ def taken_back(
     cluster: Cluster | None,
     current: Mapping[tuple[str, str], str],
 ) -> tuple[ConfigSetting, ...]:
-    """The options in `settings` that running OSDs would remove again.
+    """The settings that the OSDs' mClock scheduler would remove from the config database.
 
     `current` has the options that are set now. The result is empty if an option turns mClock off or
     allows custom recovery limits.

@@ -19,7 +19,7 @@ SHOWN = 8
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Line:
-    """An option in a ceph.conf, and the setting in the manifest for the same option.
+    """An option in a host's ceph.conf, paired with the manifest's setting for that option.
 
     `section` and `value` are from ceph.conf.
     """
@@ -37,7 +37,7 @@ Lines = Mapping[Line, Sequence[HostName]]
 
 
 def lines(context: Context, wanted: Sequence[ConfigSetting]) -> Lines:
-    """Maps each ceph.conf option that overrides a setting in `wanted` to the hosts that have it."""
+    """Finds ceph.conf options that override the manifest's settings, and the hosts of each."""
     found: dict[Line, list[HostName]] = {}
     for host in context.facts.hosts.values():
         for line in dict.fromkeys(_of_host(host, wanted)):
@@ -58,9 +58,9 @@ def _of_host(host: Host, wanted: Sequence[ConfigSetting]) -> Iterator[Line]:
 
 
 def _line(section: str, value: str, meant: Sequence[ConfigSetting], places: Sequence[str]) -> Line:
-    """Pairs an option from ceph.conf with one of the manifest's settings in `meant`.
+    """Pairs an option from ceph.conf with one of the manifest's settings for that option.
 
-    A setting with the same `value` is preferred, so that no difference is reported. Otherwise the
+    A setting with the same value is preferred, so that no difference is reported. Otherwise the
     result has the setting that the daemon would use without ceph.conf.
     """
     found = sorted(meant, key=lambda one: (places.index(_base(one)), "/" not in one.section))
@@ -69,9 +69,9 @@ def _line(section: str, value: str, meant: Sequence[ConfigSetting], places: Sequ
 
 
 def _readers(host: Host, wanted: Iterable[ConfigSetting]) -> Iterator[tuple[str, ...]]:
-    """For each daemon or client, the sections of ceph.conf that it reads, the most important first.
+    """The ceph.conf sections that each daemon or client reads, highest priority first.
 
-    Clients count only if a setting in `wanted` names them.
+    A client is included only if one of the given settings is for that client.
     """
     for daemon in host.daemons:
         yield daemon.name, str(daemon.type), "global"
@@ -98,7 +98,7 @@ def notices(found: Lines) -> Iterator[Reason]:
 
 
 def beside(setting: ConfigSetting, found: Lines) -> str:
-    """Text for the plan that lists the hosts whose ceph.conf also has the option of `setting`."""
+    """Text for the plan that lists the hosts that also set this option in their ceph.conf."""
     parts = []
     for line, hosts in found.items():
         if line.setting == setting:

@@ -83,7 +83,7 @@ def _is_place_fixed(buckets: Buckets, host: Host) -> bool:
 
 
 def _options_of_others(buckets: Buckets, host: Host) -> Iterator[tuple[str, str]]:
-    """The CRUSH location options that an admin has set for the OSDs of `host`, as (name, value)."""
+    """The CRUSH location options that an admin has set for the host's OSDs, as (name, value)."""
     own = {f"osd.{daemon.id}" for daemon in host.daemons_of(DaemonType.OSD)}
     for section, options in host.conf.sections.items():
         if section in {"global", "osd", *own}:

@@ -132,7 +132,7 @@ class Buckets:
         return [(name, bucket) for *_, name, bucket in sorted(claims, key=lambda one: one[:2])]
 
     def _by_disks(self, free: Mapping[HostName, Host]) -> list[tuple[HostName, str]]:
-        """Pairs each host in `free` with the CRUSH buckets that contain the OSDs on its disks.
+        """Pairs each unmatched host with the CRUSH buckets that contain the OSDs on its disks.
 
         A disk may have come from another host. So a bucket that is named after another host is left
         out.

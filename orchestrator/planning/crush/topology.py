@@ -29,7 +29,7 @@ ROOT = "default"
 
 
 def labelled(host: Host) -> dict[str, str]:
-    """The buckets that the host's labels name, by level. The widest level comes first."""
+    """The CRUSH location that the host's labels specify, by level. The widest level is first."""
     return {
         level: crush_name(host.labels[label])
         for level, label in LEVELS.items()
@@ -66,7 +66,7 @@ def notices(spec: CephClusterSpec, buckets: Buckets) -> Iterator[Reason]:
 
 
 def _differs(buckets: Buckets, host: Host, wanted: Mapping[str, str]) -> Reason:
-    """Reports that `host` is not at the CRUSH location `wanted`, and stays where it is.
+    """Reports a host that is not at its desired CRUSH location. The host is not moved.
 
     The message has the command that moves the host, and the amount of data that would move.
     """
@@ -94,9 +94,10 @@ def amount(facts: Facts, osds: Collection[OsdId]) -> str:
 
 
 def conflicts(spec: CephClusterSpec, buckets: Buckets) -> dict[HostName, str]:
-    """New hosts whose labels contradict the CRUSH map or other hosts' labels, each with the reason.
+    """Finds new hosts with conflicting topology labels, and gives the reason for each.
 
-    For example, one rack cannot be in two zones, and a rack cannot have the name of a zone.
+    The labels may conflict with the CRUSH map or with the labels of other hosts. For example, one
+    rack cannot be in two zones, and a rack cannot have the name of a zone.
     """
     hosts = buckets.facts.hosts.values()
     types = {root(spec): "root", **{buckets.of(host): "host" for host in hosts}}

@@ -34,7 +34,7 @@ def _damage(host: Host, facts: Facts, mons: set[str]) -> tuple[bool, bool]:
 
 
 def reachable_hosts(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[HostName, ...]:
-    """The reachable hosts of `mons`."""
+    """The hosts of the given mons. Unreachable hosts are left out."""
     return tuple(mon.host for mon in mons if mon.host and _reachable(facts, mon.host))
 
 

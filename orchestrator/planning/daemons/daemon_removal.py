@@ -9,9 +9,9 @@ from orchestrator.planning.context import Context
 def steps(
     context: Context, gone: Sequence[tuple[Change, RemovedDaemon]], users: Sequence[str] = ()
 ) -> Iterator[AbsentStep]:
-    """One step that removes all daemons in `gone` and the keys of `users`.
+    """One step that removes the given daemons and the keys of the given Ceph users.
 
-    There is no step if `gone` is empty.
+    There is no step if there are no daemons to remove.
     """
     if gone:
         yield AbsentStep(

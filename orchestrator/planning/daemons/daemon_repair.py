@@ -59,7 +59,7 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
 
 
 def shared_lines(changes: Sequence[Change]) -> Iterator[Change]:
-    """Returns `changes`, with all changes to one host's ceph.conf merged into one entry.
+    """Merges all changes to one host's ceph.conf into one entry. Other changes stay as they are.
 
     All daemons on a host share this file, so several daemons may need to change it.
     """
@@ -126,8 +126,8 @@ def _conf(
 def _location(host: Host, wanted: str) -> tuple[Action, str] | None:
     """What is wrong with the line `crush_location` in ceph.conf. None if it is right.
 
-    Only the step for OSDs writes this line. For other daemons `wanted` is empty, and the line is
-    not checked.
+    Only the step for OSDs writes this line. For other daemons, the desired location is empty, and
+    the line is not checked.
     """
     found = host.conf.crush_location
     if not wanted or found is None or found == wanted:

@@ -1,4 +1,4 @@
-"""Options that are left out because the mons are too old to know them."""
+"""Finds options that must be skipped because the mons' Ceph release does not support them."""
 
 from collections.abc import Iterator, Mapping
 

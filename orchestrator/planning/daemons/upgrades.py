@@ -24,7 +24,7 @@ Version = tuple[int, int, int]
 
 
 def refused(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
-    """The reason why the running cluster may not change to the release in the manifest's image."""
+    """Reports why the cluster must not switch to the Ceph release in the manifest's image."""
     cluster, image = facts.cluster, _in_image(facts)
     running = _running(cluster) if cluster else set()
     if cluster is None or image is None or not running or running == {image}:
@@ -54,7 +54,7 @@ def refused(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
 
 
 def is_unfinished(facts: Facts, kinds: Collection[DaemonType] = FIRST) -> bool:
-    """Whether any daemon of `kinds` runs a different Ceph release than the container image has."""
+    """Whether any daemon of these types does not yet run the container image's Ceph release."""
     image, listed = _in_image(facts), facts.cluster.versions if facts.cluster else {}
     texts = (text for kind in kinds for text in _listed(listed.get(str(kind))))
     return bool(image) and any(found and found != image for found in map(version, texts))

@@ -49,8 +49,8 @@ class ClusterParts:
 def fsid_of(facts: Facts) -> Fsid | None:
     """The fsid of the cluster on these hosts. None if there is no cluster.
 
-    Call this function only if `identity.doubtful` has returned None. Otherwise the hosts may have
-    parts of several clusters, and the fsid may be the wrong one.
+    First check with `identity.doubtful` that there are no conflicting fsids. Otherwise the hosts
+    may have parts of several clusters, and the result may be the wrong fsid.
     """
     if facts.cluster and facts.cluster.fsid:
         return facts.cluster.fsid
@@ -107,10 +107,11 @@ def _is_ours(host: Host, daemon: Daemon, fsid: Fsid) -> bool:
 
 
 def _is_host_of(host: Host, fsid: Fsid) -> bool:
-    """Whether the files on `host` that have no fsid, such as keys, belong to the cluster `fsid`.
+    """Whether the host belongs to the cluster with this fsid.
 
-    The fsid in ceph.conf decides. If an earlier pass has removed ceph.conf, the result is true
-    unless the host has a daemon of another cluster.
+    This determines the owner of files that contain no fsid, such as keys. The fsid in ceph.conf
+    decides. If an earlier pass has removed ceph.conf, the result is true unless the host has a
+    daemon of another cluster.
     """
     if host.conf.fsid:
         return host.conf.fsid == fsid

@@ -72,7 +72,7 @@ def _others(facts: Facts) -> Iterator[Reason]:
 
 
 def _served(facts: Facts) -> Iterator[str]:
-    """Daemons in `ceph status` that were found on no inventory host, such as MDS and RGW."""
+    """Daemons that `ceph status` lists but no inventory host has, such as MDS and RGW."""
     held = [daemon for host in facts.hosts.values() for daemon in host.daemons]
     names = {daemon.name for daemon in held}
     told = facts.cluster.status if facts.cluster else {}

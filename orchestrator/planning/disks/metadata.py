@@ -51,7 +51,7 @@ Draft = tuple[Decision, OsdSettings]
 def applied(
     metadata: Metadata, tree: Tree, fsid: Fsid | None, drafts: Sequence[Draft]
 ) -> Iterator[Decision]:
-    """Checks the metadata device of each disk in `drafts`, and yields the updated decisions.
+    """Checks the metadata device of each selected disk, and yields the updated decisions.
 
     A disk is skipped if its metadata device cannot be used. The decision then has the reason.
     """
@@ -87,7 +87,7 @@ def _stopped(decision: Decision, finding: Finding) -> Decision:
 
 
 def _conflicts(metadata: Metadata, drafts: Sequence[Draft]) -> dict[str, Finding]:
-    """Metadata devices that get contradicting settings, each with the reason.
+    """Finds metadata devices whose data disks have conflicting settings, with the reasons.
 
     Disks that share a metadata device must have the same number of OSDs and the same size of
     database. Rook has the same rule.

@@ -48,10 +48,9 @@ def places(facts: Facts, fsid: Fsid | None) -> Places:
 
 
 def _distinct(host: HostName, disks: Sequence[Device]) -> Iterator[Place]:
-    """One `Place` for each physical disk in `disks`.
+    """The OSD's location on each physical disk. Several paths to one disk count once.
 
-    Several paths to one disk count once. A child device, such as a logical volume, is skipped if
-    its parent is in `disks`.
+    A child device, such as a logical volume, is skipped if its parent is in the list too.
     """
     names = {disk.name for disk in disks}
     identities: set[str] = set()

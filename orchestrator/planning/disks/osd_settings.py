@@ -16,8 +16,8 @@ from orchestrator.model.spec import sizes
 class OsdSettings:
     """How the OSDs of one device are prepared.
 
-    `metadata_device` is a name as the manifest writes it. `shared_metadata` is true if the manifest
-    gives this name for all devices, and false if it is only for this device.
+    `metadata_device` is the device name from the manifest. `shared_metadata` is true if the
+    manifest sets it for all devices, and false if it sets it only for this device.
     """
 
     device_class: str = ""
@@ -53,9 +53,9 @@ class OsdSettings:
 
 
 def settings(config: Mapping[str, str], own: Mapping[str, str] | None = None) -> OsdSettings:
-    """The settings for one device.
+    """The OSD settings for one device.
 
-    `config` is for all devices of the host. `own` is only for this device, and wins over `config`.
+    The device's config map (`own`) overrides the host's config map (`config`).
     """
     mine = {key: value for key, value in (own or {}).items() if value}
     merged = {**config, **mine}

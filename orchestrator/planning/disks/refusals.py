@@ -35,7 +35,7 @@ Finding = tuple[str, str]
 
 @dataclass(frozen=True, kw_only=True)
 class Tree:
-    """The devices of a host, and which device is on top of which, such as a volume on a disk."""
+    """The block devices of a host as a tree. For example, a volume is a child of its disk."""
 
     host: Host
 

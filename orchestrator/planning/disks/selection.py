@@ -28,8 +28,8 @@ def decide(
     """Decides for each device of `host` whether it becomes an OSD.
 
     `selector` says which devices the manifest asks for. If it is None, the host gets no new OSDs,
-    and `unasked` is the reason. `cloned` has the uuids of OSDs that were found on more than one
-    device.
+    and the text `unasked` explains why. The list `cloned` has the uuids of OSDs that were found on
+    more than one device.
     """
     judge = replace(_judge(host, selector, fsid, cloned), unasked=unasked)
     verdicts = [judge.verdict(disk) for disk in host.devices]
@@ -61,7 +61,7 @@ def skipped(decision: Decision, finding: Finding) -> Decision:
 
 
 def _without_second_paths(verdicts: Sequence[Decision]) -> list[Decision]:
-    """Makes sure that a disk is selected only once, even if two devices lead to it."""
+    """Makes sure that a multipath disk is selected only once, not once for each path."""
     first: dict[tuple[str, int], str] = {}
     for one in verdicts:
         if one.state is not State.SKIPPED and _is_whole(one.disk):
@@ -96,7 +96,7 @@ def _with_metadata(judge: DeviceJudge, verdicts: Sequence[Decision]) -> list[Dec
 
 
 def _within_limit(narrowing: Narrowing, verdicts: Sequence[Decision]) -> Iterator[Decision]:
-    """Leaves out selected devices beyond the manifest's limit for one host.
+    """Skips selected devices that exceed the manifest's per-host limit.
 
     Disks that already have OSDs count towards the limit. The other devices are sorted by path, and
     the first ones are kept.

@@ -49,23 +49,23 @@ class Selector:
     narrowing: Narrowing
 
     def request(self, disk: Disk) -> Request | None:
-        """Says how the manifest asks for this device. None if it does not ask for the device."""
+        """The manifest's request to use this device for OSDs. None if it is not selected."""
         if self.entries:
             return self._by_name(disk)
         rule = self._rule(disk)
         return Request(asked_by=rule, settings=self.settings) if rule else None
 
     def unmet(self, disks: Sequence[Disk]) -> tuple[str, ...]:
-        """The names in the manifest's `devices` list that match none of `disks`."""
+        """The names in the manifest's `devices` list that match no disk of the host."""
         if not self.entries:
             return ()
         present = {name for disk in disks for name in names(disk)}
         return tuple(name for name in self.entries if name not in present)
 
     def _by_name(self, disk: Disk) -> Request | None:
-        """The request of the first `devices` entry that names this device, as in Rook.
+        """The OSD request from the manifest's `devices` list. None if the device is not listed.
 
-        None if no entry names the device.
+        As in Rook, the first entry that matches the device is used.
         """
         found = [self.entries[name] for name in names(disk) if name in self.entries]
         if not found:
@@ -124,9 +124,9 @@ def named(name: str, disks: Sequence[Disk]) -> Disk | None:
 
 
 def selector(spec: CephClusterSpec, node: Node | None) -> Selector:
-    """The storage section as it applies to the host of `node`.
+    """The effective storage settings for one entry of `storage.nodes`.
 
-    If `node` is None, it is the section that applies to all hosts.
+    Without an entry, the result has the settings that apply to all hosts.
     """
     storage = spec.storage
     chosen = node.use_all_devices if node else None

@@ -25,7 +25,7 @@ Identity = tuple[str, str, str, int]
 
 
 def without_shared(facts: Facts, decided: Decided) -> Decided:
-    """Returns `decided`, with each disk marked as skipped if several hosts have selected it."""
+    """Updates the disk decisions: a disk is skipped if several hosts have selected it."""
     refused = {
         (one.host, one.disk.name): _refused(one, reached)
         for reached in _by_identity(facts, decided).values()
@@ -56,7 +56,7 @@ def _is_fresh(decision: Decision) -> bool:
 
 
 def _identity(disk: Disk, tree: Tree) -> Identity | None:
-    """The WWN, serial number, model and size of the disk that `disk` is on.
+    """The WWN, serial number, model and size of the physical disk below this device.
 
     None if these values do not identify a single disk.
     """

@@ -35,7 +35,7 @@ class Assignment:
 
 
 def assign(spec: CephClusterSpec, hosts: Sequence[Host]) -> Assignment:
-    """Decides which of `hosts` are used for storage, and which of their devices."""
+    """Decides which hosts and which of their devices are used for storage."""
     if spec.storage.use_all_nodes:
         common = selector(spec, None)
         return Assignment(selectors={host.name: common for host in hosts})
@@ -53,9 +53,9 @@ def assign(spec: CephClusterSpec, hosts: Sequence[Host]) -> Assignment:
 
 
 def matching_hosts(names: Iterable[str], hosts: Sequence[Host]) -> Iterator[tuple[HostName, ...]]:
-    """For each name in `names`, the hosts whose full or short name matches.
+    """Finds the hosts that match each given name, by their full or short name.
 
-    If a host has exactly this name, only that host counts.
+    If a host has exactly this name, only that host is returned.
     """
     full = {str(host.name).lower(): host.name for host in hosts}
     short: dict[str, list[HostName]] = {}

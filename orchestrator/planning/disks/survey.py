@@ -53,7 +53,7 @@ class Survey:
 
     @cached_property
     def decisions(self) -> Mapping[HostName, tuple[Decision, ...]]:
-        """For each reachable host, the decisions whether its devices become OSDs."""
+        """The disk decisions of each reachable host. Each says whether a device becomes an OSD."""
         alone = {
             host.name: self._decided(host) for host in self.facts.hosts.values() if host.reachable
         }

@@ -170,9 +170,9 @@ class DeviceJudge:
         return "ExistingOsd", text
 
     def _asked_above(self, disk: Disk) -> Request | None:
-        """The manifest's request for a parent device of the volume `disk`.
+        """The OSD request that a volume inherits from a parent device.
 
-        A volume inherits the request of its parent. None if the manifest selects no parent.
+        None if the manifest selects none of the volume's parent devices.
         """
         for _ in range(LEVELS):
             parent = self.tree.parent(disk)
@@ -185,9 +185,10 @@ class DeviceJudge:
 
 
 def _has_room(disk: Disk, tree: Tree, present: int, wanted: int) -> bool:
-    """Whether `disk`, which has `present` OSDs, has room for `wanted` OSDs in total.
+    """Whether a disk that already has some OSDs has room for the missing ones.
 
-    The disk must have only volumes with OSDs, and enough free space for each missing OSD.
+    Every volume on the disk must hold an OSD, and there must be enough free space for each missing
+    OSD.
     """
     if present >= wanted or disk.osd or disk.filesystem not in {"LVM2_member", ""}:
         return False

@@ -67,12 +67,13 @@ class _Inventory:
     def may_hold_remains(self, host: Host) -> bool:
         """Whether a deletion must look for parts of the cluster on this host.
 
-        Only a workstation that never belonged to the cluster is left out.
+        The only host that is skipped is the admin's workstation, if it never belonged to the
+        cluster.
         """
         return self.includes(host) or not is_localhost(host.name) or is_localhost(host.hostname)
 
     def identified(self, host: Host) -> Host:
-        """Returns `host`, marked as refused if it is `localhost` in a cluster with several hosts.
+        """Returns the host. In a multi-host cluster, a host named `localhost` is marked as refused.
 
         The name `localhost` is ambiguous: it means a different machine on each workstation.
         """

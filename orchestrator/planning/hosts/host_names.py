@@ -37,7 +37,7 @@ def resolved(spec: CephClusterSpec, facts: Facts) -> CephClusterSpec:
 
 
 def _holders(kind: str, hosts: Sequence[Host]) -> Iterator[HostName]:
-    """The hosts that already have a daemon of type `kind`, which may be `all`. OSDs are ignored.
+    """The hosts that already have a daemon of this type. The type `all` matches every type.
 
     A short name in `NotIn` must not exclude these hosts, because that would evict their daemons.
     """
@@ -77,10 +77,10 @@ def _placement(asked: Placement, hosts: Sequence[Host], holders: Collection[Host
 def _requirement(
     asked: Requirement, key: str, hosts: Sequence[Host], holders: Collection[HostName]
 ) -> Requirement:
-    """Returns the requirement `asked`, with its host names resolved to inventory names.
+    """Replaces the host names in a node selector requirement with inventory names.
 
     A short name may match several hosts. Then `In` selects none of them. `NotIn` excludes all of
-    them, except the hosts in `holders`.
+    them, except hosts that already have such a daemon (`holders`).
     """
     if asked.key != key or asked.operator not in {IN, NOT_IN}:
         return asked

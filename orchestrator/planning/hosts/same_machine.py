@@ -33,9 +33,9 @@ def reasons(found: Doubled) -> Iterator[Reason]:
 
 
 def merged(facts: Facts, found: Doubled) -> Facts:
-    """The facts with only one host for each machine in `found`.
+    """Returns the facts, with all inventory entries of the same machine merged into one host.
 
-    The host has the first of the machine's names, with the groups and labels of all names.
+    The merged host has the name of the first entry, and the groups and labels of all entries.
     """
     if not found:
         return facts

@@ -15,7 +15,7 @@ DEFAULT = "/var/lib/rook"
 
 
 def refused(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
-    """Stops the plan if the manifest names another folder than the one that the mons use."""
+    """Blocks the plan if `dataDirHostPath` differs from the folder that the mons use now."""
     wanted = posixpath.normpath(spec.data_dir_host_path or DEFAULT)
     held = {posixpath.normpath(one) for host in facts.hosts.values() for one in host.data_dirs}
     others = sorted(held - {wanted})

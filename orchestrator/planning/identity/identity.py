@@ -53,10 +53,10 @@ class Claim:
 
 
 def identify(facts: Facts, mon_hosts: Sequence[Host], despite: Collection[Fsid] = ()) -> Identity:
-    """Decides from `facts` which cluster this is.
+    """Identifies the cluster on the hosts: it is an existing one, a new one, or unknown.
 
-    `mon_hosts` are all hosts that may have a mon. `despite` has the fsids of other clusters on the
-    hosts that must not block a new cluster.
+    `mon_hosts` are all hosts that may have a mon. Other clusters on the hosts do not block a new
+    cluster if their fsids are in the list `despite`.
     """
     contained = tuple(_contained(facts))
     if contained:
@@ -73,7 +73,7 @@ def identify(facts: Facts, mon_hosts: Sequence[Host], despite: Collection[Fsid] 
 
 
 def doubtful(facts: Facts) -> Reason | None:
-    """Reports conflicting fsids that make the cluster's identity unclear. None if all agree.
+    """Reports conflicting fsids that make the cluster's identity unclear. None if all match.
 
     The fsid from the mon quorum is compared with the stored fsid. If neither exists, the fsids on
     the hosts are compared with each other.

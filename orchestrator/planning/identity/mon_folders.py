@@ -29,9 +29,10 @@ class Folder:
 
 
 def taken(facts: Facts, mons: Sequence[PlacedMon], despite: Collection[Fsid]) -> Iterator[Reason]:
-    """Reports each other cluster whose leftover mon data blocks the creation of `mons`.
+    """Reports other clusters whose leftover mon data blocks the creation of the new mons.
 
-    A cluster in `despite` is reported only if a new mon needs the same folder.
+    The user may choose to ignore some clusters (`despite`). These are reported only if a new mon
+    needs the same folder.
     """
     places = {(mon.host, mon.name) for mon in mons}
     found: dict[Fsid, list[Folder]] = {}

@@ -37,7 +37,7 @@ class Sign:
 def refused(
     facts: Facts, despite: Collection[Fsid], *, begun: bool, claimed: Collection[Fsid]
 ) -> tuple[Reason, ...]:
-    """Reports each other cluster on the hosts that blocks the creation of a new cluster.
+    """Reports other clusters on the hosts that block the creation of a new cluster.
 
     - `despite`: clusters that the user wants to ignore
     - `begun`: whether our cluster is partly created; then only running daemons block
@@ -64,7 +64,7 @@ def contained(host: Host) -> OtherCluster | None:
 
 
 def taken_over(host: Host, fsid: Fsid) -> OtherCluster | None:
-    """Evidence that another tool runs daemons of the cluster `fsid` on `host`, or None."""
+    """Evidence that another tool runs this cluster's daemons on the host, or None."""
     found = (one for one in host.other_clusters if one.running and one.fsid == fsid)
     return contained(host) or next(found, None)
 
@@ -127,9 +127,9 @@ def _reason(fsid: Fsid, signs: Sequence[Sign], left: Sequence[str]) -> Reason:
 
 
 def _places(signs: Sequence[Sign]) -> Iterator[str]:
-    """Formats `signs` for a message, such as `host1: osd.0`.
+    """Describes where traces of another cluster were found, such as `host1: osd.0`.
 
-    Hosts with the same signs share one string.
+    Hosts with the same traces share one string.
     """
     held: dict[HostName, list[str]] = {}
     for sign in signs:

@@ -22,7 +22,7 @@ PASSWORD = SecretKey(name="rook-ceph-dashboard-password", key="password")
 
 
 def planned(context: Context) -> tuple[DashboardSetup | None, tuple[Change, ...]]:
-    """What must be set up for the dashboard, and the lines of the plan for that.
+    """The setup that the dashboard still needs, and the plan entries that describe it.
 
     The first value is None if nothing must be set up.
     """
@@ -62,9 +62,9 @@ def _certificate(context: Context, seen: Seen) -> Iterator[Change]:
 
 
 def _admin(seen: Seen, given: str) -> Iterator[Change]:
-    """The change that creates the user `admin`, or gives the user another password.
+    """The change that creates the dashboard user `admin`, or updates its password.
 
-    `given` is the digest of the password that somebody has chosen. If it is empty, an existing
+    The argument `given` is the digest of the password in the Secret. If it is empty, an existing
     password stays.
     """
     if ADMIN not in seen.users:

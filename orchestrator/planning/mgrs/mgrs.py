@@ -81,8 +81,8 @@ def _failed_restarts(context: Context) -> tuple[tuple[Host, Daemon], ...]:
 def last_steps(context: Context, restarted: Collection[str]) -> Iterator[MgrStep]:
     """The step that turns modules on or off in running mgrs, and sets up the dashboard.
 
-    It comes last, so that no other step waits for it. Modules in `restarted` are not restarted
-    here, because an earlier step does that.
+    It comes last, so that no other step waits for it. Modules that an earlier step restarts
+    (`restarted`) are not restarted again.
     """
     found = tuple(modules.planned(context, restarted)) if _active(context) else ()
     setup, changes = dashboard.planned(context)
@@ -151,9 +151,10 @@ def on_silent_hosts(context: Context) -> set[str]:
 
 
 def _exists(mgr: Daemon) -> bool:
-    """Whether `mgr` has data, is running, or was set up by us. A unit name alone is not enough.
+    """Whether the mgr exists: it has data, is running, or was set up by us.
 
-    A mgr that only lacks its keyring exists too: it is repaired, not replaced.
+    A systemd unit name alone is not enough. A mgr that only lacks its keyring exists too: it is
+    repaired, not replaced.
     """
     return mgr.data or mgr.running or bool(mgr.record)
 
@@ -248,7 +249,7 @@ def _with_key(facts: Facts) -> set[str]:
 
 
 def _taken(facts: Facts) -> set[str]:
-    """The mgr ids that are in use, so that a new mgr must not get them.
+    """The mgr ids that are in use. A new mgr must not get one of them.
 
     This includes mgrs on hosts that are unreachable or not in the inventory, because they may come
     back. They are found by their cephx keys, because the mgr map still lists a removed mgr for some

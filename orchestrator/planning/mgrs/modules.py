@@ -41,7 +41,7 @@ def wanted(spec: CephClusterSpec) -> dict[str, bool]:
 def planned(context: Context, restarted: Collection[str] = ()) -> Iterator[ModuleSetting]:
     """The modules that must be turned on, turned off or restarted.
 
-    Modules in `restarted` are not restarted here, because an earlier step does that.
+    Modules that an earlier step restarts (`restarted`) are not restarted again.
     """
     cluster = context.facts.cluster
     if cluster and "mgr_modules" in cluster.unanswered:
@@ -70,8 +70,8 @@ def _elsewhere(context: Context, cluster: Cluster, name: str) -> Iterator[Module
 def expected(context: Context, cluster: Cluster, name: str) -> Service | None:
     """The port and the path that the web server of a module should use.
 
-    None if the active mgr has its own options for the module that are not from the manifest. Then
-    the module's URL is not checked.
+    None if somebody has set options of this module for the active mgr alone, outside the manifest.
+    Then the module's URL is not checked.
     """
     active, prefix = cluster.mgr.active, f"mgr/{name}/"
     options = {(one.section, one.name): one.value for one in config.all_wanted(context)}
@@ -83,7 +83,7 @@ def expected(context: Context, cluster: Cluster, name: str) -> Service | None:
 
 
 def is_at(url: str, place: Service) -> bool:
-    """Whether the web server at `url` has the port and the path in `place`."""
+    """Whether the URL has the expected scheme, port and path."""
     parts = urlsplit(url)
     return (
         place.port in (0, parts.port)

@@ -105,7 +105,7 @@ class Judge:
     def _doubled(self, mons: Sequence[PlacedMon], faults: Mapping[str, str]) -> Iterator[PlacedMon]:
         """Mons that share a host with another mon, although `allowMultiplePerNode` is false.
 
-        Mons in `faults` do not count, because they are replaced anyway.
+        Mons that already have another fault do not count, because they are replaced anyway.
         """
         seen: set[str] = set()
         for mon in mons:

@@ -38,9 +38,9 @@ class Places:
     def rules(self, taken: Sequence[PlacedMon] = (), existing: Collection[str] = ()) -> Rules:
         """The rules that decide which hosts may get a new mon.
 
-        `taken` are the mons that are already assigned to a host. `existing` names the mons that
-        stay. All other mons found on the hosts are ignored, because they will be removed or created
-        again.
+        The list `taken` has the mons that are already assigned to a host. The list `existing` has
+        the names of the mons that stay. All other mons found on the hosts are ignored, because they
+        will be removed or created again.
         """
         mons = (mon for _, mon in self.facts.daemons(DaemonType.MON) if mon.id not in existing)
         hosts = [mon.host for mon in taken if mon.host and mon.name not in existing]
@@ -58,7 +58,7 @@ class Places:
         return f"its host {host.name} may not keep it: {why}" if why else ""
 
     def excluded(self, taken: Sequence[PlacedMon], existing: Collection[str]) -> tuple[Reason, ...]:
-        """The reasons why hosts without a mon may not get one."""
+        """Reports why the remaining hosts cannot get a mon."""
         free = [host for host in self.candidates if host.name not in {mon.host for mon in taken}]
         return (*self.unfit(), *host_rules.excluded(self.rules(taken, existing), free))
 
@@ -123,8 +123,9 @@ class Places:
     ) -> PlacedMon | None:
         """The host, address and ports for one more mon. None if no host is left.
 
-        `taken` are the mons that are already assigned to a host. `existing` are the names of mons
-        that are already created. If `only` is given, no other host is considered.
+        The list `taken` has the mons that are already assigned to a host. The list `existing` has
+        the names of mons that are already created. The argument `only` restricts the choice to one
+        host.
         """
         ready = [host for host in self.candidates if self._unfit(host) is None]
         ready.sort(key=self.networks.is_on_other_network)
@@ -153,7 +154,7 @@ class Places:
         )
 
     def ports(self, used: Collection[Ports]) -> Ports:
-        """The ports for a new mon, if other mons at the same address have the ports in `used`.
+        """Chooses ports for a new mon. Ports of other mons at the same address are avoided.
 
         The first mon at an address gets Ceph's usual ports.
         """

@@ -67,7 +67,7 @@ def _home(facts: Facts, homes: Mapping[str, HostName], mon: PlacedMon) -> HostNa
 
 
 def _knows(daemon: Daemon, mon: PlacedMon) -> bool:
-    """Whether the data of `daemon` belongs to `mon`.
+    """Whether the daemon's data directory belongs to this member of the monmap.
 
     An older mon may have had the same name. So the monmap in the data must have the mon's address
     too.

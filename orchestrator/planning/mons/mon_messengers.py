@@ -16,7 +16,7 @@ from orchestrator.planning.daemons.daemon_repair import CONF
 def with_present_ports(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[PlacedMon, ...]:
     """The mons, each with the ports that clients can use now.
 
-    If a mon is about to get a msgr2 port, its field `heard` is set to its current ports.
+    If a mon is about to get a msgr2 port, its current ports are stored in `PlacedMon.heard`.
     """
     members = facts.cluster.mons if facts.cluster else ()
     known = {member.name: endpoints.read(member.addrs)[1] for member in members if member.addrs}
@@ -30,8 +30,7 @@ def with_present_ports(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[PlacedM
 def listed_later(heard: Sequence[PlacedMon]) -> list[tuple[Change, PlacedMon]]:
     """The changes that will add v2 addresses to ceph.conf, once all mons use v2.
 
-    There is one change for each host of the mons in `heard`. The result is empty if all these mons
-    use v2 already.
+    There is one change for each mon host. The result is empty if all mons use v2 already.
     """
     names = ", ".join(f"mon.{mon.name}" for mon in heard if mon.heard)
     first = {mon.host: mon for mon in reversed(heard) if names and mon.host}

@@ -90,7 +90,7 @@ class MonNetworks:
         return found if self._compete(found) else found[:1]
 
     def _compete(self, networks: Sequence[Network]) -> bool:
-        """Whether the user must choose one of `networks`, because a host is in several of them.
+        """Whether the user must choose between these networks, because a host is in several.
 
         There is nothing to choose if there is only one host, or if the manifest sets
         `addressRanges.public`.
@@ -166,9 +166,10 @@ class MonNetworks:
 
     @cached_property
     def _is_ipv6_meant(self) -> bool:
-        """Whether an IP family is set, or an inventory host or a created mon has an IPv6 address.
+        """Whether IPv6 addresses are considered for the mons of dual-stack hosts.
 
-        If not, a dual-stack host uses its IPv4 address.
+        True if the manifest sets an IP family, or if an inventory host or an already created mon
+        has an IPv6 address. Otherwise a dual-stack host uses its IPv4 address.
         """
         named = (*self.begun, *(host.address for host in self.hosts))
         return self.family is not None or "IPv6" in map(addresses.family_of, named)
@@ -195,7 +196,7 @@ def _order(network: Network) -> tuple[int, int, int]:
 
 
 def _most(networks: tuple[Network, ...], count: Callable[[Network], int]) -> tuple[Network, ...]:
-    """The networks for which `count` is highest. Empty if it is 0 for all of them."""
+    """The networks that the function `count` rates highest. Empty if all ratings are 0."""
     counts = [count(one) for one in networks]
     best = max(counts, default=0)
     return tuple(one for one, own in zip(networks, counts, strict=True) if own == best and best)

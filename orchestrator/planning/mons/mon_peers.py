@@ -54,9 +54,9 @@ class KeptOut:
 
 
 def kept_out(facts: Facts, members: Sequence[PlacedMon], faulty: Collection[str]) -> KeptOut | None:
-    """The first running mon that cannot join the quorum because a peer may reject it, or None.
+    """Finds a running mon that cannot join the quorum, probably because a peer rejects it.
 
-    Mons in `faulty` are ignored, because they will be replaced.
+    Returns the first such mon, or None. Faulty mons are ignored, because they will be replaced.
     """
     quorum = facts.cluster.quorum_names if facts.cluster else ()
     voters = [(mon, one) for mon in members if mon.name in quorum for one in _daemon(facts, mon)]
@@ -77,7 +77,7 @@ def kept_out(facts: Facts, members: Sequence[PlacedMon], faulty: Collection[str]
 
 
 def _is_out(facts: Facts, mon: PlacedMon, age: float) -> bool:
-    """Whether the mon runs and has been out of quorum since about the last change of the monmap."""
+    """Whether the mon is running, but left the quorum around the time of the last monmap change."""
     outage = facts.outages.get(mon.name)
     running = any(one.running and one.mon_state in OUTSIDE for one in _daemon(facts, mon))
     if outage is None or outage.seconds < _patience(facts, mon):

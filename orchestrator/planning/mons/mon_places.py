@@ -78,7 +78,10 @@ def _existing(places: Places) -> Mons:
 
 
 def _split(facts: Facts, found: Mons) -> Mons:
-    """Moves mons that have lost their data from `placed` to `remade`. They are created again."""
+    """Marks mons that have lost their data, so that they are created again.
+
+    They move from the list `Mons.placed` to the list `Mons.remade`.
+    """
     empty = tuple(mon for mon in found.placed if mon_members.lacks_data(facts, mon))
     return replace(
         found, placed=tuple(mon for mon in found.placed if mon not in empty), remade=empty
@@ -114,7 +117,7 @@ def _forming(places: Places) -> Mons:
 
 
 def _as_begun(places: Places, mon: PlacedMon) -> PlacedMon:
-    """Returns `mon` with its address from an earlier, interrupted run, if that is still usable.
+    """Gives the mon the address that an interrupted run chose, if that is still usable.
 
     Other mons from that run look for the mon at this address.
     """
@@ -150,7 +153,7 @@ def _mixed(spec: CephClusterSpec, mons: Sequence[PlacedMon]) -> Iterator[Reason]
 
 
 def _moved(places: Places, members: tuple[PlacedMon, ...]) -> Mons:
-    """Plans which mons to add, remove or change, so that `members` match the manifest."""
+    """Plans which mons to add, remove or change, so that the monmap matches the manifest."""
     spec, facts = places.spec, places.facts
     unread = tuple(mon.name for mon in members if not mon.address)
     if 2 * len(unread) > len(members):

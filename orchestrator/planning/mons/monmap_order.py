@@ -48,7 +48,7 @@ class Seats:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Add:
-    """A change of the monmap: `mon` is added. `seats` is the state before this change."""
+    """A monmap change that adds a mon. The field `seats` has the members and quorum before it."""
 
     mon: PlacedMon
     seats: Seats
@@ -56,7 +56,7 @@ class Add:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Remove:
-    """A change of the monmap: `mon` is removed. After that, its daemon is stopped."""
+    """A monmap change that removes a mon. After that, the mon's daemon is stopped."""
 
     mon: PlacedMon
     reason: str
@@ -69,7 +69,7 @@ Place = Callable[[Seats], PlacedMon | None]
 
 
 def transitions(seats: Seats, count: int, place: Place) -> Iterator[Transition | Reason]:
-    """The changes of the monmap, in their order, until `count` mons without faults are left.
+    """Yields the monmap changes, in order, that lead to the desired number of healthy mons.
 
     If that is impossible, the last item is the reason.
     """

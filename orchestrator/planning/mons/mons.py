@@ -289,7 +289,7 @@ def _where(mon: PlacedMon) -> str:
 
 
 def _readdress(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
-    """One step for each mon that must get other ports, as the manifest asks."""
+    """One step for each mon whose ports must change to match the manifest."""
     for mon in mons.readdressed:
         change = _change(Action.UPDATE, mon, f"its addresses become {mon.addrs}")
         yield replace(_step(facts, fsid, mons, mon, change), readdressed=(mon.name,))

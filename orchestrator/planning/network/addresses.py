@@ -20,9 +20,8 @@ def mon_address(
 ) -> str | None:
     """The first IP of the host that a mon can use. None if there is none.
 
-    If `public_ranges` is not empty, the IP must be in one of these ranges. Addresses in `shared`
-    are left out, because several hosts have them. For example, bridges of containers have the same
-    address on every host.
+    If public ranges are given, the IP must be in one of them. Addresses that several hosts have
+    (`shared`) are left out. For example, container bridges have the same address on every host.
     """
     own = (str(one.ip) for one in lasting(host) if str(one.ip) not in shared)
     return next((text for text in own if fits(text, public_ranges, family)), None)
@@ -60,10 +59,10 @@ def _rank(host: Host, one: Interface) -> int:
 
 
 def _is_added(one: Interface, others: Iterable[Interface]) -> bool:
-    """Whether the address `one` looks like a virtual IP of a service.
+    """Whether the address looks like a virtual IP of a service.
 
-    That is a /32 or /128 address inside the network of an address in `others`, such as 10.0.0.9/32
-    beside 10.0.0.2/24.
+    That is a /32 or /128 address inside the network of another address of the host, such as
+    10.0.0.9/32 beside 10.0.0.2/24.
     """
     return one.network.num_addresses == 1 and any(
         other.network.num_addresses > 1 and inside(one.ip, other.network) for other in others
@@ -79,9 +78,8 @@ def shared(hosts: Iterable[Host]) -> frozenset[str]:
 def of_host(host: Host, *, own: bool = False) -> Iterator[str]:
     """The IPs at which other hosts may reach the host.
 
-    Loopback and link-local addresses are left out.
-
-    With `own`, the address in the inventory only counts if the host itself reports it.
+    Loopback and link-local addresses are left out. If `own=True`, the address in the inventory is
+    included only if the host itself reports it.
     """
     for text in host.addresses if own else (host.address, *host.addresses):
         address = _parse(text)
@@ -90,7 +88,10 @@ def of_host(host: Host, *, own: bool = False) -> Iterator[str]:
 
 
 def fits(text: str, ranges: Sequence[str], family: str | None) -> bool:
-    """Whether the IP `text` is of `family` and in one of `ranges`. Empty filters match any IP."""
+    """Whether the IP address has the given family and is in one of the given ranges.
+
+    If the family or the list of ranges is empty, that check is skipped.
+    """
     address = _parse(text)
     if address is None or (family and address.version != FAMILIES[family]):
         return False

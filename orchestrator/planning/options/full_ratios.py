@@ -62,8 +62,8 @@ def blocked(spec: CephClusterSpec, cluster: Cluster | None) -> Iterator[Reason]:
 def _out_of_order(asked: Ratios, current: Ratios) -> list[tuple[str, str, Ratios]]:
     """Pairs of ratios that would be in the wrong order, such as `nearfull` above `full`.
 
-    A pair counts only if `asked` sets at least one of its ratios. Each item has the two names, and
-    the values of all ratios.
+    A pair counts only if the manifest sets at least one of its ratios. Each item has the two names,
+    and the values of all ratios.
     """
     if not current:
         return []

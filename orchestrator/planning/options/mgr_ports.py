@@ -20,7 +20,7 @@ Places = Mapping[str, HostName]
 
 
 def sharing(spec: CephClusterSpec, facts: Facts, places: Places) -> dict[str, HostName]:
-    """The entries of `places` for the mgrs that use the host network.
+    """The host of each mgr that uses the host network, by the mgr's id.
 
     Mgrs in pods that have their own IP address are left out.
     """

@@ -100,10 +100,10 @@ def _switch(*, on: bool) -> str:
 
 
 def module_of(name: str, mgrs: Collection[str]) -> str:
-    """The mgr module that must restart to read the option `name`. Empty if no restart is needed.
+    """The mgr module that must restart to read this option. Empty if no restart is needed.
 
-    Most options are read only when a module starts. An option for a single mgr counts only if this
-    mgr is in `mgrs`, which has the running mgrs.
+    Most options are read only when a module starts. An option for a single mgr counts only if that
+    mgr is in the given list of running mgrs.
     """
     if not name.startswith("mgr/") or name.startswith(LIVE):
         return ""

@@ -32,8 +32,8 @@ def planned(
 ) -> Mutes:
     """The warnings to mute and to unmute.
 
-    For a new cluster, these are all warnings that should be muted. `expected` are warnings that the
-    manifest's own settings cause. They are muted unless the manifest says otherwise.
+    For a new cluster, these are all warnings that should be muted. The manifest's own settings
+    cause some warnings (`expected`). These are muted unless the manifest says otherwise.
     """
     policies = spec.health_check.mute_health_warning
     wanted = {code for code, mute in policies.items() if mute.policy == "mute"}

@@ -42,8 +42,8 @@ def hidden(value: str) -> str:
 def same(current: str, wanted: str) -> bool:
     """Whether both values mean the same to Ceph.
 
-    `current` is in Ceph's own form, and `wanted` is as a person wrote it. Each of them may also be
-    the digest of a secret.
+    The current value is in Ceph's normalized form. The wanted value is as a person wrote it. Each
+    of them may also be the digest of a secret.
     """
     if current.startswith(DIGEST) or wanted.startswith(DIGEST):
         return _digest(current) == _digest(wanted)

@@ -16,6 +16,6 @@ Then all daemons are set up again.
 
 
 def record(**description: object) -> str:
-    """The hash of a description: sixteen hex digits. The order of the arguments does not matter."""
+    """Hashes a daemon's configuration to 16 hex digits. The argument order does not matter."""
     text = json.dumps({"format": FORMAT, **description}, sort_keys=True, default=str)
     return hashlib.sha256(text.encode()).hexdigest()[:16]

@@ -31,7 +31,7 @@ def of(spec: CephClusterSpec, kind: DaemonType | str) -> DaemonResources:
 def of_osd(spec: CephClusterSpec, node: Node | None, device_class: str) -> DaemonResources:
     """The CPU and memory resources of an OSD.
 
-    The values of `node` have priority, then the values for `device_class`, then those for all OSDs.
+    The node's values have priority, then the values for the device class, then those for all OSDs.
     """
     every = spec.resources.get("osd", Resources())
     common = spec.resources.get(f"osd-{device_class}", every) if device_class else every
@@ -55,7 +55,7 @@ def read(limits: Amounts, requests: Amounts) -> DaemonResources:
 
 
 def recorded(resources: DaemonResources) -> dict[str, dict[str, int]]:
-    """`resources` as input for the hash of a daemon's configuration. Empty if none are set."""
+    """The CPU and memory values to include in a daemon's config hash. Empty if none are set."""
     amounts = {name: amount for name, amount in asdict(resources).items() if amount}
     return {"resources": amounts} if amounts else {}
 

@@ -76,8 +76,8 @@ class Wanted:
 class _Drain:
     """The cluster state that decides which OSDs may be evicted.
 
-    `noted` is the failure domain that was draining in the previous pass. `seconds` is how long it
-    has been draining.
+    The field `noted` is the failure domain that was being drained in the previous pass. The field
+    `seconds` is the duration of that drain so far.
     """
 
     context: Context
@@ -210,7 +210,7 @@ def pause(spec: CephClusterSpec) -> float:
 
 
 def narrowest(domains: tuple[str, ...]) -> str:
-    """The smallest of the pools' failure `domains`, such as `osd` or `host`.
+    """The smallest type of failure domain that any pool uses, such as `osd` or `host`.
 
     Every pool survives the loss of one domain of this type. Without pools, the result is `host`.
     """

@@ -30,5 +30,8 @@ def of_host(context: Context, host: Host) -> dict[str, DaemonResources]:
 
 
 def unknown(context: Context) -> bool:
-    """Whether the CPU and memory of OSDs depend on device classes that Ceph did not report."""
+    """Whether OSD resources cannot be computed, because Ceph did not report the device classes.
+
+    False if the manifest sets no resources for a specific device class.
+    """
     return context.known_osds is None and bool(resources.osd_classes(context.spec))

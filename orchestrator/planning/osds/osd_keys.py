@@ -14,7 +14,7 @@ from orchestrator.planning.context import Context
 
 
 def changed(context: Context, host: Host) -> Mapping[OsdId, bool]:
-    """OSDs of the host that have an old key. The value says whether the OSD must restart now.
+    """Finds the host's OSDs with an outdated cephx key. Maps each to True if it must restart now.
 
     An OSD must restart if it runs, but Ceph says that it is down: then the old key no longer works.
     An OSD that is up can work with the old key for some time, so it need not restart now.

@@ -89,7 +89,7 @@ def notices(context: Context, known: Mapping[OsdId, Osd] | None) -> Iterator[Rea
 
 
 def _excluded(context: Context) -> Iterator[Reason]:
-    """Reports hosts that the manifest names for storage, but that its placement excludes.
+    """Reports hosts that `spec.storage` selects but the placement rules exclude.
 
     If the manifest uses all nodes, this is reported only if no host is left.
     """

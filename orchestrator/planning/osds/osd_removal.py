@@ -55,7 +55,7 @@ def _idle(osd: Osd) -> bool:
 
 
 def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> dict[OsdId, str]:
-    """The OSDs in `present` that should run on the host.
+    """Filters the OSDs found on the host, and returns those that should run.
 
     An OSD is left out if it is down, out and safe to destroy, and its Deployment is old enough to
     be removed. If Ceph does not report whether an OSD is safe to destroy, an existing Deployment
@@ -114,7 +114,7 @@ def _gone(context: Context) -> Iterator[_Spare]:
 
 
 def _is_removable(daemon: Daemon, found: Mapping[OsdId, Osd]) -> bool:
-    """Whether the daemon is one of the OSDs in `found`, and its Deployment is old enough.
+    """Whether the daemon is one of the given unneeded OSDs, and its Deployment is old enough.
 
     The uuid must be the same too, because Ceph may give the id of a purged OSD to a new one.
     """

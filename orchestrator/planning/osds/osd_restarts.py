@@ -28,8 +28,8 @@ REGARDLESS = (
 class Round:
     """One round of OSD restarts.
 
-    The OSDs in `batch` restart now. The OSDs in `next` are checked with `ok-to-stop` afterwards.
-    `blocked` and `notices` say why the remaining OSDs wait.
+    The field `batch` has the OSDs that restart now. The field `next` has the OSDs that are checked
+    with `ok-to-stop` afterwards. `blocked` and `notices` say why the remaining OSDs wait.
     """
 
     batch: stop_consent.Batch = stop_consent.NOBODY
@@ -42,7 +42,7 @@ class Round:
 def planned(
     context: Context, waiting: Sequence[OsdId], osds: int | None, trials: osd_trials.Trials
 ) -> Round:
-    """Decides which of the `waiting` OSDs restart next.
+    """Decides which of the waiting OSDs restart next.
 
     `osds` is the number of OSDs in the cluster, or None if it is unknown.
     """
@@ -91,7 +91,7 @@ def _unhealthy_pgs(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
 def _reason(
     restarts: Restarts, batch: stop_consent.Batch, rest: Sequence[OsdId], how: stop_consent.Consent
 ) -> Reason:
-    """Reports how many OSDs have restarted, and why the OSDs in `rest` must wait."""
+    """Reports how many OSDs have restarted, and why the remaining OSDs must wait."""
     said = list(_answers(batch, rest))
     more = f" and {len(said) - SHOWN} more" if len(said) > SHOWN else ""
     text = f"OSDs restarted so far: {restarts.progress}; {'; '.join(said[:SHOWN])}{more}"

@@ -17,7 +17,10 @@ from orchestrator.planning.daemons.daemon_repair import did_not_come_back
 
 
 def read_at_start(record: str) -> str:
-    """The hash of an OSD's startup-only options: the part of `record` after the dot."""
+    """Extracts the hash of the startup-only options from an OSD's configuration hash.
+
+    It is the part after the dot.
+    """
     return record.partition(".")[2]
 
 
@@ -45,7 +48,7 @@ class Trials:
         return known if known and known[0] == batch[0] else tuple(batch[:1])
 
     def obstacle(self, waiting: Sequence[OsdId]) -> Reason | None:
-        """Reports that the OSDs in `waiting` cannot restart, because a restarted OSD is still down.
+        """Reports that further OSD restarts must wait, because a restarted OSD is still down.
 
         None if all restarted OSDs are up.
         """
@@ -69,8 +72,8 @@ def _where(osd: OsdId, host: Host) -> str:
 def seen(context: Context, expected: Callable[[Host, Daemon], str]) -> Trials:
     """Finds the startup options that work, and the OSDs that stayed down after a restart.
 
-    `expected` returns the configuration hash that an OSD should have. Hosts that failed in this run
-    are included, because their OSDs may be down.
+    The callback `expected` returns the configuration hash that an OSD should have. Hosts that
+    failed in this run are included, because their OSDs may be down.
     """
     known = context.known_osds or {}
     wanted: dict[OsdId, str] = {}

@@ -53,9 +53,10 @@ class Part:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Work:
-    """What one step does on one host.
+    """The OSD work that one step does on one host.
 
-    OSDs with uuids in `ignored` are not touched. Only OSDs in `restarts` may be stopped.
+    The field `ignored` has the uuids of OSDs that are not touched. The field `restarts` has the
+    only OSDs that may be stopped.
     """
 
     host: Host
@@ -118,7 +119,7 @@ def planned(context: Context) -> Part:
 def _steps(
     context: Context, works: Sequence[HostWork], found: osd_restarts.Round
 ) -> Iterator[OsdStep]:
-    """First a step for all work that stops no OSD, then a step for OSDs that restart together."""
+    """The OSD steps. The first does all work that needs no restart, the second restarts a batch."""
     quiet = [work.quiet for work in works if work.quiet.changes]
     if quiet:
         yield _step(context, quiet)
@@ -307,7 +308,7 @@ def _needs(context: Context, host: Host, present: Mapping[OsdId, str]) -> Iterat
 
 
 def _expected(context: Context, host: Host, daemon: Daemon) -> str:
-    """The configuration hash that the OSD `daemon` should have.
+    """The configuration hash that this OSD should have.
 
     If the OSD's stored hash differs, the OSD is set up again.
     """

@@ -124,7 +124,7 @@ def next_batch(
     how: Consent,
     refused_seconds: float = 0.0,
 ) -> Batch:
-    """Chooses the OSDs to restart now: the first group in `waiting` that passed `ok-to-stop`.
+    """Chooses the OSDs to restart now: the first group of waiting OSDs that passed `ok-to-stop`.
 
     An OSD that may not stop does not delay the others. If Ceph refuses all of them, the batch is
     empty. But if Ceph has refused for longer than the manifest allows, one OSD restarts anyway.
@@ -150,6 +150,6 @@ def _together(allowed: StopAnswer, waiting: Sequence[OsdId], most: int) -> tuple
 
 
 def asking_order(waiting: Sequence[OsdId], answers: Sequence[StopAnswer] | None) -> list[OsdId]:
-    """Sorts `waiting` for the next `ok-to-stop` check. OSDs that Ceph has refused come last."""
+    """Sorts the waiting OSDs for the next `ok-to-stop` check. Those that failed it come last."""
     refused = {one.osd for one in answers or () if not one.ok}
     return sorted(waiting, key=lambda osd: osd in refused)

@@ -33,10 +33,10 @@ def choose(
     per_host: int | None,
     rules: Rules | None = None,
 ) -> tuple[Host, ...]:
-    """Chooses hosts for up to `count` new daemons. Only hosts that answer are chosen.
+    """Chooses a reachable host for each new daemon. Returns fewer hosts if too few are suitable.
 
-    `load` gives the number of daemons that a host already has. At most `per_host` daemons go to one
-    host. None means no limit.
+    The function `load` returns the number of daemons that a host already has. `per_host` is the
+    maximum number of daemons on one host, or None for no limit.
     """
     places: list[Host] = []
     usable = [host for host in candidates if host.reachable]
@@ -71,7 +71,7 @@ def _used(host: Host, places: Sequence[Host], load: Callable[[Host], int]) -> in
 
 
 def next_names(count: int, taken: Collection[str]) -> tuple[str, ...]:
-    """Ids for `count` new daemons: the letters after the highest id in `taken`.
+    """Ids for new daemons. They continue alphabetically after the highest id that is taken.
 
     So an id is never used again.
     """

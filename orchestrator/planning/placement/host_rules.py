@@ -30,8 +30,9 @@ TAINTS, NODES, SPREAD, PODS = 3, 2, 2, 2
 class Rules:
     """The rules that decide which hosts may get new daemons of one type.
 
-    Existing daemons in `leaving`, such as `mon.a`, are ignored. `joining` are hosts that were
-    already chosen for new daemons of this type. `labels` are additional labels of the new daemons.
+    - `leaving`: existing daemons to ignore, such as `mon.a`
+    - `joining`: hosts that were already chosen for new daemons of this type
+    - `labels`: additional labels of the new daemons
     """
 
     spec: CephClusterSpec
@@ -67,7 +68,7 @@ class Rules:
 
     @cached_property
     def alike(self) -> tuple[str, ...]:
-        """Inventory groups named like the group of this daemon type: `ceph_osd` for `osds`.
+        """Inventory groups for this daemon type that have a non-standard name, such as `ceph_osd`.
 
         New daemons only go to hosts in these groups.
         """
@@ -102,7 +103,7 @@ class Rules:
     def refusal(self, host: Host, added: Sequence[Host] = ()) -> str:
         """The reason why this host may not get a new daemon. Empty if it may.
 
-        `added` are hosts that have just got new daemons.
+        The list `added` has the hosts that were just chosen for other new daemons.
         """
         return self.unfit(host) or self._crowded(host, added)
 

@@ -50,9 +50,10 @@ def _base(spec: CephClusterSpec) -> Placement:
 
 
 def merged(base: Placement, own: Placement) -> Placement:
-    """Merges two placements: each field that `own` sets replaces the same field of `base`.
+    """Merges a daemon's own placement with the base placement.
 
-    The tolerations of both are kept.
+    Each field that the daemon's placement sets overrides the base. The tolerations of both are
+    kept.
     """
     return Placement(
         node_affinity=_first(own.node_affinity, base.node_affinity),
@@ -91,9 +92,10 @@ def _affinities(base: NodeAffinity | None, own: NodeAffinity | None) -> NodeAffi
 
 
 def _required(base: NodeSelector | None, own: NodeSelector | None) -> NodeSelector | None:
-    """Joins two node affinities: a host must match the first term of both.
+    """Merges two required node affinities: a host must match the first term of each.
 
-    Further terms of `own` are kept as alternatives. Further terms of `base` are ignored.
+    Further terms of the daemon's own affinity are kept as alternatives. Further terms of the base
+    affinity are ignored.
     """
     if base is None or own is None or not base.node_selector_terms or not own.node_selector_terms:
         own_says = own is not None and (own.node_selector_terms or base is None)

@@ -23,7 +23,7 @@ HARD_WEIGHT = 1
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Neighbours:
-    """Checks pod affinity and anti-affinity between the new `pod` and the existing `others`."""
+    """Checks pod affinity and anti-affinity between a new pod and the existing pods."""
 
     pod: Pod
     others: Sequence[Placed]
@@ -39,7 +39,7 @@ class Neighbours:
         )
 
     def _missing_neighbour(self, labels: Labels) -> str:
-        """The reason why a host with `labels` fails the required podAffinity. Empty if it passes.
+        """Why a host with these labels fails the required podAffinity. Empty if it passes.
 
         Only daemons that match all terms count. If no daemon matches yet, a pod that matches its
         own terms may run anywhere, because it is the first of its group.
@@ -96,7 +96,7 @@ class Neighbours:
         return found
 
     def _wishes(self, other: Pod) -> Iterator[tuple[PodAffinityTerm, int]]:
-        """The affinity terms between the new pod and `other` that affect the score, with weights.
+        """The weighted affinity terms that apply between the new pod and an existing pod.
 
         The terms of both pods count. Anti-affinity terms have negative weights.
         """

@@ -78,7 +78,10 @@ def _own(kind: DaemonType, daemon_id: str) -> dict[str, str]:
 def present(
     spec: CephClusterSpec, facts: Facts, namespace: str, leaving: Collection[str] = ()
 ) -> Iterator[Placed]:
-    """All daemons on the hosts, except those in `leaving`, which has names such as `mon.a`."""
+    """All daemons on the hosts, described as pods.
+
+    Daemons that will be removed are left out. The list `leaving` has their names, such as `mon.a`.
+    """
     for host in facts.hosts.values():
         for daemon in host.daemons:
             if daemon.name not in leaving and (daemon.data or daemon.running or daemon.record):
@@ -87,7 +90,7 @@ def present(
 
 
 def term_selects(term: PodAffinityTerm, of: Pod, other: Pod, namespace: str) -> bool:
-    """Whether `term`, which belongs to the pod `of`, matches the pod `other`."""
+    """Whether an affinity term of the first pod matches the second pod."""
     return _in_namespace(term, namespace) and selects(
         with_label_keys(term.label_selector, of.labels, term), other.labels
     )
@@ -96,9 +99,9 @@ def term_selects(term: PodAffinityTerm, of: Pod, other: Pod, namespace: str) -> 
 def with_label_keys(
     selector: LabelSelector | None, own: Labels, term: PodAffinityTerm | None
 ) -> LabelSelector | None:
-    """The selector with the conditions from `matchLabelKeys` and `mismatchLabelKeys`.
+    """Extends the selector with the term's `matchLabelKeys` and `mismatchLabelKeys`.
 
-    `own` are the labels of the pod that has the `term`.
+    The label values (`own`) come from the pod that declares the term.
     """
     if selector is None or term is None:
         return selector
@@ -111,10 +114,11 @@ def narrowed(
     equal: Collection[str],
     different: Collection[str] = (),
 ) -> LabelSelector:
-    """Returns `selector` with one more expression for each label key in `equal` and `different`.
+    """Extends the selector so that it compares other pods' labels with this pod's labels.
 
-    For a key in `equal`, a pod must have the same value as the labels `own`. For a key in
-    `different`, a pod must not have that value.
+    - `own`: the labels of this pod
+    - `equal`: label keys for which another pod must have the same value
+    - `different`: label keys for which another pod must not have the same value
     """
     added: list[Mapping[str, object]] = [
         {"key": key, "operator": operator, "values": (own[key],)}

@@ -16,9 +16,9 @@ BEST = 100
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Spread:
-    """Decides where a new pod may go, so that pods are spread evenly over `hosts`.
+    """Decides where a new pod may go, so that pods are spread evenly over the hosts.
 
-    `others` are the pods that exist already.
+    The field `others` has the existing pods.
     """
 
     pod: Pod

@@ -30,7 +30,7 @@ def tolerated(taint: Taint, tolerations: Sequence[Toleration]) -> bool:
 def refusing(taints: Sequence[Taint], tolerations: Sequence[Toleration]) -> tuple[Taint, ...]:
     """The taints that keep new daemons away from the host.
 
-    Taints that `tolerations` allow are left out.
+    Tolerated taints are left out.
     """
     return tuple(one for one in taints if one.effect in REFUSES and not tolerated(one, tolerations))
 
@@ -38,8 +38,8 @@ def refusing(taints: Sequence[Taint], tolerations: Sequence[Toleration]) -> tupl
 def evicting(taints: Sequence[Taint], tolerations: Sequence[Toleration]) -> tuple[Taint, ...]:
     """The taints that make a running daemon leave the host.
 
-    Taints that `tolerations` allow are left out. With `tolerationSeconds`, Kubernetes allows a
-    taint only for some time. Planning has no clock, so here the daemon stays.
+    Tolerated taints are left out. With `tolerationSeconds`, Kubernetes tolerates a taint only for
+    some time. Planning has no clock, so here the daemon stays.
     """
     return tuple(one for one in taints if one.effect in EVICTS and not tolerated(one, tolerations))
 

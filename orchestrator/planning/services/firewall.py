@@ -1,4 +1,4 @@
-"""Finds the ports that Ceph needs and that the firewall of a host closes.
+"""Finds ports that Ceph needs but a host's firewall blocks.
 
 With `ceph_firewall: managed`, the roles open a daemon's ports when they set it up. The plan names
 all other closed ports. Without this, mons would wait for each other and nobody would know why.
@@ -18,7 +18,10 @@ _WITH_RANGE = (DaemonType.MGR, DaemonType.OSD, DaemonType.MDS)
 
 
 def closed(host: Host, ports: Iterable[str]) -> tuple[str, ...]:
-    """Those of `ports` that `host` closes. A range counts as closed if any port in it is closed."""
+    """Filters the given ports, and returns those that the host's firewall blocks.
+
+    A port range counts as blocked if any port in it is blocked.
+    """
     ranges = [_range(one) for one in host.closed_ports]
     return tuple(
         port
@@ -33,7 +36,7 @@ def _range(port: str) -> tuple[int, int]:
 
 
 def closed_for_mgr(context: Context, mgr: str, name: HostName) -> tuple[str, ...]:
-    """The ports of this mgr's dashboard and metrics that the host `name` closes."""
+    """The mgr's dashboard and metrics ports that are blocked by the host's firewall."""
     host = context.facts.hosts[name]
     return closed(host, _web_ports(context, mgr)) if host.closed_ports else ()
 
@@ -49,9 +52,10 @@ def _web_ports(context: Context, mgr: str) -> Iterator[str]:
 
 
 def opening(host: Host, daemon: str, ports: Sequence[str]) -> Change | None:
-    """The line of the plan that opens the closed `ports` of an existing daemon, if that is allowed.
+    """The plan entry that opens firewall ports for an existing daemon.
 
-    The daemon's role runs with an unchanged description, so the daemon does not restart.
+    None if there are no ports to open, the host is unreachable, or we do not manage its firewall.
+    The daemon's Ansible role runs with an unchanged configuration, so the daemon does not restart.
     """
     if not (ports and host.firewall_managed and host.reachable):
         return None
@@ -60,7 +64,7 @@ def opening(host: Host, daemon: str, ports: Sequence[str]) -> Change | None:
 
 
 def notices(context: Context, steps: Sequence[Step]) -> Iterator[Reason]:
-    """Reports the needed ports that are still closed after `steps`."""
+    """Reports required ports that will still be closed after the planned steps."""
     for host in context.facts.hosts.values():
         if host.closed_ports:
             opened = set(_opened(context, host, steps)) if host.firewall_managed else set()
@@ -69,7 +73,7 @@ def notices(context: Context, steps: Sequence[Step]) -> Iterator[Reason]:
 
 
 def notice(host: Host, ports: Sequence[str], use: str) -> Reason:
-    """Says how to open `ports`. `use` says who listens on them."""
+    """Tells the user how to open these ports. The argument `use` describes who listens on them."""
     add = " ".join(f"--add-port={port}" for port in ports)
     allow = "set ceph_firewall: managed in the inventory, and the roles open what they need, or "
     text = (
@@ -100,7 +104,7 @@ def _mon_ports(context: Context, host: Host) -> Iterator[str]:
 
 
 def _opened(context: Context, host: Host, steps: Sequence[Step]) -> Iterator[str]:
-    """The ports that `steps` open on a host with a managed firewall."""
+    """The ports that the planned steps will open on a host with a managed firewall."""
     for step in steps:
         if isinstance(step, MonStep) and any(one.host == host.name for one in step.targets):
             yield from _mon_ports(context, host)

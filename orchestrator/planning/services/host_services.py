@@ -62,7 +62,7 @@ Work = tuple[Change, WantedService]
 
 
 def added(context: Context, steps: Sequence[Step]) -> tuple[Step, ...]:
-    """Returns `steps`, plus the setup of host services such as the crash collector.
+    """Adds the setup of host services, such as the crash collector, to the planned steps.
 
     If the last step creates OSDs, it also sets up the services. Otherwise the services get a
     separate step.
@@ -152,7 +152,8 @@ def next_look(context: Context) -> float | None:
 def _budgets(drain: drains.Wanted) -> WantedService:
     """The wanted state of the PodDisruptionBudgets.
 
-    The configuration hash omits `drain.released`, because unsetting `noout` is a one-time action.
+    The configuration hash omits the failure domains whose `noout` flag must be unset, because that
+    is a one-time action.
     """
     lasting = {name: value for name, value in drain.settings.items() if name != "released"}
     return WantedService(
@@ -165,7 +166,7 @@ def _budgets(drain: drains.Wanted) -> WantedService:
 
 
 def _hosts_with_daemons(context: Context, steps: Sequence[Step]) -> set[HostName]:
-    """The hosts that have daemons of the cluster now, or get daemons in `steps`."""
+    """The hosts that have daemons of the cluster now, or will get some in the planned steps."""
     hosts = context.facts.hosts.values()
     known = (host for host in hosts if host.reachable or host.failed_in_run)
     found = {host.name for host in known if any(_is_ours(host, context))}
@@ -186,7 +187,7 @@ def _is_ours(host: Host, context: Context) -> Iterator[bool]:
 
 
 def wanted(spec: CephClusterSpec, name: str, *, present: bool) -> WantedService:
-    """The state that the manifest wants for the service `name`.
+    """The state that the manifest wants for this host service.
 
     `present` is true if the host has daemons. Without daemons, a host does not need the service.
     """
@@ -219,7 +220,7 @@ def _logrotate(spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
 
 
 def _csi(spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
-    """Returns True, because the service `csi` is always wanted, and the service's settings.
+    """Returns `(True, settings)` for the service `csi`, which is always enabled.
 
     The setting `users` says whether the service creates Ceph users for the CSI drivers.
     """
@@ -235,9 +236,9 @@ def _pruner(spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
 
 
 def _no_budgets(_spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
-    """Returns `(False, {})`: no PodDisruptionBudgets are wanted.
+    """Returns `(False, {})`: the PodDisruptionBudgets are disabled and have no settings.
 
-    Used only if `managePodBudgets` is off. If it is on, `_budgets` is used.
+    Used only if `managePodBudgets` is off.
     """
     return False, {}
 
@@ -295,7 +296,8 @@ def _absent(service: Service, *, forbidden: bool) -> tuple[Action, str] | None:
     """What must be done to remove or disable a service. None if nothing must be done.
 
     A service that the orchestrator has set up is removed. The `ceph-crash` unit from Ceph's package
-    is disabled if `forbidden` is true. All other units are not touched.
+    is disabled if the manifest turns off the crash collector (`forbidden`). No other unit is
+    touched.
     """
     if service.record:
         return (

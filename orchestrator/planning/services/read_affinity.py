@@ -15,7 +15,7 @@ UNSAFE = "20.2.0"
 
 
 def applied(cluster: Mapping[str, Any], version: str) -> dict[str, Any]:
-    """A copy of the CephCluster `cluster`, without `csi.readAffinity` if `version` is 20.2.0."""
+    """A copy of the CephCluster manifest. For Ceph 20.2.0, `csi.readAffinity` is removed."""
     spec = cluster.get("spec") or {}
     csi = spec.get("csi") or {}
     if version != UNSAFE or "readAffinity" not in csi:

@@ -68,10 +68,10 @@ def drifted(facts: Facts, *, crashes: bool = False) -> Iterator[tuple[Change, Us
 
 
 def _is_enough(one: AuthEntity, wanted: Mapping[str, str]) -> bool:
-    """Whether the Ceph user `one` has acceptable caps.
+    """Whether the Ceph user has acceptable caps.
 
-    For `client.crash`, each cap may be the one in `wanted`, `profile crash` (as in Ceph's manual),
-    or `allow *`. Every other user must have exactly the caps in `wanted`.
+    Most users must have exactly the desired caps. For `client.crash`, each cap may also be `profile
+    crash` (as in Ceph's manual) or `allow *`.
     """
     has, needs = _normal(one.caps), _normal(wanted)
     if one.entity != CRASH:

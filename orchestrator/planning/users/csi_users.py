@@ -32,7 +32,7 @@ WARNINGS = (
 
 
 def newest(entities: Iterable[str], base: str) -> str:
-    """The latest generation of the user `base`.
+    """The name of the latest generation of a Ceph user. The generation is a numeric suffix.
 
     For example, `client.x.2` comes after `client.x.1` and `client.x`.
     """
