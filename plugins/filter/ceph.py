@@ -46,7 +46,10 @@ def mon_members(mons: Mapping[str, str] | Iterable[Mapping[str, Any]]) -> list[d
 def addressed(
     mons: Iterable[Mapping[str, Any]], known: Mapping[str, Mapping[str, str]]
 ) -> list[dict[str, Any]]:
-    """Add the address from `known` to each mon that has none."""
+    """Fill in the address of each mon that has none.
+
+    The second argument maps mon ids to their addresses.
+    """
     return [
         {**mon, **known.get(str(mon["id"]), {})} if not mon.get("address") else dict(mon)
         for mon in mons
@@ -56,8 +59,8 @@ def addressed(
 def mon_host(members: Iterable[Mapping[str, Any]]) -> str:
     """Return the value of Ceph's option `mon_host`: the addresses of all mons.
 
-    During an address change, a mon's field `heard` has the addresses that it still listens on.
-    `heard` then overrides `addrs`. A mon without addresses is left out.
+    During an address change, a mon still listens on its old addresses. They are in its field
+    `heard`, and are used instead of its field `addrs`. A mon without addresses is left out.
     """
     listed = (member.get("heard") or member["addrs"] for member in members)
     return ",".join(addrs for addrs in listed if addrs)
@@ -69,11 +72,11 @@ def monmap_arguments(members: Iterable[Mapping[str, Any]]) -> list[str]:
 
 
 def lowest_rank_last(monmap: str, mon: str) -> list[str]:
-    """Return the command that a new mon runs before its first start.
+    """Return a command that delays the first start of the mon with the lowest rank.
 
-    If `mon` has the lowest rank in the file `monmap`, the command waits up to 10 seconds for the
-    other mons. A new cluster then elects its leader faster. For any other mon, the command ends
-    immediately.
+    The command reads the ranks from the monmap file. If the given mon has the lowest rank, it waits
+    up to 10 seconds for the other mons. A new cluster then elects its leader faster. For any other
+    mon, the command ends immediately.
     """
     return mon_election.words(mon, monmap)
 
@@ -81,7 +84,7 @@ def lowest_rank_last(monmap: str, mon: str) -> list[str]:
 def daemon_descriptions(
     instances: Iterable[Mapping[str, Any]], description: Mapping[str, Any]
 ) -> list[dict[str, Any]]:
-    """Build a description of each daemon in `instances` from the common `description`.
+    """Build one description per daemon from a description template that all of them share.
 
     `{id}` and other placeholders are replaced by the daemon's own values.
     """
@@ -113,9 +116,9 @@ def booting(
 ) -> list[dict[str, Any]]:
     """Add `booted_after` to each OSD, so that a later check can tell whether the OSD has restarted.
 
-    `booted_after` is an OSD map epoch: the OSD counts as ready only if it booted later. An OSD in
-    `restarted` gets the epoch of its previous boot, from `booted`. All other OSDs get -1, so any
-    boot counts.
+    `booted_after` is an OSD map epoch: the OSD counts as ready only if it booted later. A restarted
+    OSD gets the epoch of its previous boot. The parameter `booted` has these epochs by OSD id. All
+    other OSDs get -1, so any boot counts.
     """
     epochs = {f"osd.{osd}": epoch for osd, epoch in (booted or {}).items()}
     last = {name: epochs.get(name, -1) for name in restarted}
@@ -127,11 +130,11 @@ def classed(
     classes: Mapping[str, Mapping[str, Any]],
     known: Mapping[str, str] | None = None,
 ) -> list[dict[str, Any]]:
-    """Add to each OSD the options that `classes` has for its device class.
+    """Return the OSDs, each extended with the options for its device class.
 
-    `classes[""]` is the default for unlisted device classes. `known` maps OSD ids to their current
-    class in Ceph. For an OSD that is not in `known`, use its `device_class`, or else its disk type:
-    hdd or ssd.
+    The parameter `classes` maps device classes to options. Its key "" has the default options. The
+    parameter `known` maps OSD ids to their current class in Ceph. For any other OSD, use its field
+    `device_class`, or else its disk type: hdd or ssd.
     """
     if not classes:
         return [dict(osd) for osd in osds]
@@ -146,9 +149,9 @@ def _class(osd: Mapping[str, Any], known: Mapping[str, str]) -> str:
 def with_keys(
     keyrings: Iterable[Mapping[str, Any]], keys: Mapping[str, str]
 ) -> list[dict[str, Any]]:
-    """Add to each keyring the key of its entity.
+    """Fill in the cephx key of each keyring.
 
-    If `keys` does not have the entity, the key is "". This happens in check mode.
+    The keys are looked up by entity name. A missing key becomes "". This happens in check mode.
     """
     return [{**keyring, "key": keys.get(keyring["entity"], "")} for keyring in keyrings]
 
@@ -156,9 +159,10 @@ def with_keys(
 def with_objects(
     entries: Iterable[Mapping[str, Any]], daemons: Iterable[Mapping[str, Any]]
 ) -> list[dict[str, Any]]:
-    """Copy the field `object`, if set, from `daemons[i]` to `entries[i]`. Return the new entries.
+    """Return the entries, each with the owner of the daemon at the same list index.
 
-    `object` is the Kubernetes resource that owns the daemon, such as the CephFilesystem of an MDS.
+    The owner is a Kubernetes resource, such as the CephFilesystem of an MDS. It is copied from the
+    daemon's field `object`, if that field is set.
     """
     return [
         {**entry, **({"object": daemon["object"]} if daemon.get("object") else {})}
@@ -169,11 +173,11 @@ def with_objects(
 def for_users(
     secrets: Iterable[Mapping[str, Any]], keys: Mapping[str, Any]
 ) -> list[dict[str, Any]]:
-    """Return `secrets`, with each user name in their `keys` field replaced by that user's key.
+    """Fill the users' keys into descriptions of Kubernetes Secrets.
 
-    The parameter `keys` maps user names to keys. If a user has several keys, a name such as
-    `alice/access_key` selects one. A Secret is left out if a key is missing, which means that the
-    user could not be created.
+    Each description has user names as placeholders in its field `keys`. The second argument maps
+    user names to keys. If a user has several keys, a name such as `alice/access_key` selects one. A
+    Secret is left out if a key is missing, which means that the user could not be created.
     """
     known = dict(_named_keys(keys))
     return [
@@ -192,12 +196,12 @@ def _named_keys(keys: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 
 
 def absent_users(entities: Iterable[str]) -> list[dict[str, str]]:
-    """Return the `users` argument that makes the module `ceph_auth` remove `entities`."""
+    """Return the `users` argument that makes the module `ceph_auth` remove these Ceph users."""
     return [{"entity": str(entity), "state": "absent"} for entity in entities]
 
 
 def absent_mons(names: Iterable[str]) -> list[dict[str, str]]:
-    """Return the `mons` argument that makes the module `ceph_mon` remove the mons `names`."""
+    """Return the `mons` argument that makes the module `ceph_mon` remove the named mons."""
     return [{"name": str(name), "state": "absent"} for name in names]
 
 
@@ -212,12 +216,15 @@ def digests(secrets: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str, str
 def with_secrets(
     settings: Iterable[Mapping[str, Any]], secrets: Mapping[str, Mapping[str, Any]]
 ) -> list[dict[str, Any]]:
-    """Add the value to each setting that refers to a secret as `secret: {name, key}`."""
+    """Resolve the secret references in Ceph settings, and mark all the settings as secret.
+
+    A reference has the form `secret: {name, key}`.
+    """
     return [{**one, "value": _value(one, secrets), "secret": True} for one in settings]
 
 
 def secret_value(secret: Mapping[str, str] | None, secrets: Mapping[str, Mapping[str, Any]]) -> str:
-    """Look up the reference `secret` ({name, key}) in `secrets`. Return "" if `secret` is None."""
+    """Return the value for a secret reference (`{name, key}`), or "" if the reference is None."""
     return _text(secrets[secret["name"]][secret["key"]]) if secret else ""
 
 
@@ -277,7 +284,7 @@ _OWN = ("resources", "environment", "settings", "object")
 
 
 def _kept(instance: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the fields of the daemon `instance` that override the shared daemon description."""
+    """Return the fields of one daemon that override the shared description template."""
     return {
         **({"record": str(instance["record"])} if instance.get("record") else {}),
         **{key: dict(instance[key]) for key in _OWN if instance.get(key)},

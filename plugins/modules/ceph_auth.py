@@ -158,7 +158,7 @@ class Change(NamedTuple):
 
 
 def observe(client: CephClient, entities: Sequence[str]) -> dict[str, User]:
-    """Read the users that exist."""
+    """Read the caps and keys of the given Ceph users. Skip users that do not exist."""
     answers = client.together([("auth get", {"entity": entity}) for entity in entities])
     found = {}
     for entity, answer in zip(entities, answers):
@@ -174,11 +174,11 @@ def difference(
     users: Sequence[Mapping[str, Any]],
     lent: Mapping[str, dict[str, str]] | None = None,
 ) -> list[Change]:
-    """List the changes that give the users their wanted caps, or remove them.
+    """List the changes needed to create users, correct their caps or remove users.
 
-    `lent` has the original caps of users whose caps we changed temporarily. For a user in `lent`,
-    `state: absent` restores the original caps instead of removing the user. The order of caps does
-    not matter.
+    The parameter `lent` has the original caps of users whose caps we changed temporarily. For such
+    a user, `state: absent` restores the original caps instead of removing the user. The order of
+    caps does not matter.
     """
     changes = []
     for user in users:
@@ -197,7 +197,11 @@ def difference(
 def lending(
     record: owned.Owned, current: Mapping[str, User], users: Sequence[Mapping[str, Any]]
 ) -> owned.Owned:
-    """Return a copy of `record` that saves the current caps of users who get temporary caps."""
+    """Save the current caps of users who are about to get temporary caps.
+
+    Return an updated copy of the ownership record, which lists the users that we created or
+    changed.
+    """
     noted = owned.Owned(record.document())
     for user in users:
         entity, temporary = user["entity"], user["temporary"] and user["state"] == "present"
@@ -209,10 +213,10 @@ def lending(
 def returned(
     record: owned.Owned, users: Sequence[Mapping[str, Any]], refused: Collection[str] = ()
 ) -> owned.Owned:
-    """Return a copy of the ownership record, updated after the changes to `users`.
+    """Return a copy of the ownership record without the users that we no longer manage.
 
     Drop the users with `state: absent`: they were removed or got their original caps back. Also
-    drop the users that Ceph `refused` to create.
+    drop the users that Ceph refused to create.
     """
     left = owned.Owned(record.document())
     left.clients.difference_update(refused)
@@ -228,7 +232,7 @@ def _caps(user: Mapping[str, Any]) -> dict[str, str]:
 
 
 def apply(client: CephClient, changes: Sequence[Change]) -> dict[str, CephError]:
-    """Apply `changes`. Return the errors of the changes that Ceph refused, by user."""
+    """Apply the changes. Return an error for each user whose change Ceph refused."""
     refused: dict[str, CephError] = {}
     answers = client.together([_command(change) for change in changes])
     for change, answer in zip(changes, answers):
@@ -253,7 +257,7 @@ def _command(change: Change) -> tuple[str, dict[str, Any]]:
 
 
 def _final(client: CephClient, change: Change, error: CephError) -> CephError | None:
-    """Retry `change` if `error` means that the mons do not accept its key type yet.
+    """Retry a failed user change if the mons did not yet accept the user's key type.
 
     Return None if a retry succeeds. Otherwise return the last error.
     """
@@ -270,7 +274,7 @@ def _final(client: CephClient, change: Change, error: CephError) -> CephError | 
 def settled(
     client: CephClient, users: Sequence[Mapping[str, Any]], wanted: Sequence[str]
 ) -> tuple[Sequence[Mapping[str, Any]], list[str]]:
-    """Return `users` with their current entity names, and the key types that the mons must allow.
+    """Return the users with their current entity names, and the key types to allow on the mons.
 
     A key rotation can change a name, for example from `client.x` to `client.x.1`. The list of key
     types is empty if `auth_allowed_ciphers` is already correct, or if this Ceph release has only
@@ -331,7 +335,11 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
 def _take_over(
     client: CephClient, users: Sequence[Mapping[str, Any]], current: Mapping[str, User]
 ) -> None:
-    """Record the users with `taken_over`. The key's digest ties each record to the present user."""
+    """Record in the cluster that we adopted the users who have the option `taken_over`.
+
+    Each record contains a digest of the user's key. So it does not apply to a later user with the
+    same name.
+    """
     for entity in (user["entity"] for user in users if user["taken_over"]):
         text = f"{made_objects.TAKEN}{owned.digest(current[entity].key)}"
         made_objects.keep(client, "CephClient", entity, text)
@@ -343,10 +351,11 @@ def _accept(client: CephClient, ciphers: Sequence[str]) -> None:
 
 
 def _record(client: CephClient, users: Sequence[Mapping[str, Any]]) -> owned.Owned:
-    """Read the ownership record, in which the cluster stores which users we created or changed.
+    """Read the ownership record from Ceph. It lists the users that we created or changed.
 
-    If no user is `temporary`, `noted` or absent, skip the read and return an empty record. This is
-    the usual case, because most runs check only the users of daemons.
+    The record is only needed for users with the option `temporary`, `noted` or `state: absent`.
+    Without such users, skip the read and return an empty record. This is the usual case, because
+    most runs check only the users of daemons.
     """
     matters = any(user["temporary"] or user["noted"] or user["state"] == "absent" for user in users)
     return owned.read(client) if matters else owned.Owned()

@@ -160,9 +160,10 @@ def wanted(entries: Sequence[Mapping[str, Any]]) -> Changes:
 
 
 def with_hidden(settings: Mapping[Setting, Wanted], record: owned.Owned) -> Changes:
-    """Return `settings` with `hidden` set for each option that is or was a secret.
+    """Return the settings, with each current or former secret marked as hidden in the output.
 
-    An option counts as a secret if its name suggests so, or if `record` lists it as a secret.
+    An option counts as a secret if its name suggests so, or if our ownership record lists it as a
+    secret.
     """
     names = record.secret_names()
     return {
@@ -236,8 +237,8 @@ def claimed(
 ) -> None:
     """Add the options that we are about to set, and their old values, to the ownership record.
 
-    Add secrets even if they do not change. Later runs need `record` to check that a secret is still
-    the same.
+    The ownership record lists the options that we manage. Secrets are added even if they do not
+    change, because later runs use the record to check that a secret is still the same.
     """
     for setting, wish in settings.items():
         if wish.value is None or not wish.owned:
@@ -254,7 +255,7 @@ def settled(
     """Update the ownership record after the settings were applied.
 
     Drop the options that were removed or that we no longer manage. For each secret, record a digest
-    of its value in `stored`, the config that was read back from Ceph.
+    of the value that was read back from Ceph.
     """
     for setting, wish in settings.items():
         given_back = wish.value is not None and not wish.owned
@@ -327,7 +328,7 @@ def _recorded(
     settings: Mapping[Setting, Wanted],
     changes: Changes,
 ) -> tuple[bool, Failures]:
-    """Apply `changes`, and update the record of which options we manage.
+    """Apply the changes, and update the record of which options we manage.
 
     Return a flag and the errors by setting. The flag is true if the record needed an update after
     the changes, for example to drop an option.

@@ -191,11 +191,11 @@ def apply(
     tell: Callable[..., None],
     keep: Callable[..., None],
 ) -> None:
-    """Create the certificate, create the user or set the password, as listed in `changes`.
+    """Apply the dashboard changes: create the certificate, create the user or set the password.
 
-    `tell` sends a command to the mgr. `keep` saves the password in the cluster. A generated
-    password is saved first, so that it cannot be lost. A password from the task is saved only after
-    the dashboard has accepted it.
+    The callback `tell` sends a command to the mgr. The callback `keep` saves the password in the
+    cluster. A generated password is saved first, so that it cannot be lost. A password from the
+    task is saved only after the dashboard has accepted it.
     """
     if "certificate" in changes:
         tell("dashboard create-self-signed-cert")

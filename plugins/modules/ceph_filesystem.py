@@ -173,10 +173,11 @@ def _kept(
     done: list[str],
     until: float | None,
 ) -> Iterator[str]:
-    """Create or update one filesystem, and add each command to `done`.
+    """Create or update one CephFS filesystem.
 
-    Stop at the first failure and yield its message. `until` is the deadline for an MDS to become
-    active. None means check mode: no command is sent.
+    Stop at the first failure and yield its message. The Ceph commands for this change are logged in
+    the list `done`. The parameter `until` is the deadline for an MDS to become active. None means
+    check mode: no command is sent.
     """
     try:
         if wanted["taken_over"] and wanted["name"] in found:
@@ -201,9 +202,9 @@ def _removed(
     done: list[str],
     until: float | None,
 ) -> Iterator[str]:
-    """Delete the filesystem `gone` and its pools. If that is not possible, yield the reason.
+    """Delete a filesystem and its pools. If that is not possible, yield the reason.
 
-    Nothing is deleted if `gone["preserve"]` is true, or in check mode (`until` is None).
+    Nothing is deleted if the filesystem has the option `preserve`, or in check mode (`until=None`).
     """
     name = gone["name"]
     if gone["preserve"] and not found.get(name, {}).get("active"):
@@ -225,7 +226,7 @@ def _removed(
 
 
 def _contents(client: CephClient, found: Mapping[str, Any], until: float | None) -> str:
-    """Describe the contents of the filesystem `found`. Return "" if it is empty.
+    """Describe the contents of an existing filesystem. Return "" if it is empty.
 
     This needs an active MDS, but an earlier removal attempt may have stopped all of them. In that
     case, make the filesystem joinable and wait for an MDS. A filesystem that never had an MDS is

@@ -114,10 +114,10 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
 def _applied(
     client: CephClient, on: Collection[str], off: Collection[str], before: owned.Owned
 ) -> None:
-    """Mute the codes in `on`, and unmute the codes in `off`.
+    """Mute the health codes in the first list, and unmute those in the second list.
 
-    If Ceph refuses a command, correct our ownership record: drop the new mutes that did not take
-    effect. Then raise the error.
+    If Ceph refuses a command, some new mutes may not have taken effect. Remove those from the
+    record of the mutes that we own. Then raise the error.
     """
     try:
         apply(client, on, off)

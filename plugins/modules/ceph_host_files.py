@@ -1,4 +1,4 @@
-"""Removes a cluster's configuration from a host and, if asked for, also its data and keys."""
+"""Removes a cluster's configuration from a host, and optionally its data and keys."""
 
 from __future__ import annotations
 
@@ -103,8 +103,8 @@ _SYSTEMD = Path("/etc/systemd/system")
 class State:
     """The cluster's files on this host.
 
-    `conf` is the text of ceph.conf, and `whose` is the fsid in this text. `shared` is true if
-    another cluster has data here.
+    The field `conf` is the text of ceph.conf, and the field `whose` is the fsid in this text. The
+    field `shared` is true if another cluster has data here.
     """
 
     conf: str = ""
@@ -175,11 +175,12 @@ def _clusters() -> Iterator[str]:
 
 
 def difference(state: State, fsid: str, *, data: bool) -> Changes:
-    """Decide which files of the cluster `fsid` to remove from this host.
+    """Decide which of the cluster's files to remove from this host.
 
-    Keyrings and crash reports contain no fsid. They count as this cluster's if ceph.conf has
-    `fsid`. They also count if ceph.conf has no fsid and no other cluster has data here. The file
-    that tracks our lines in ceph.conf is removed only together with ceph.conf.
+    Keyrings and crash reports contain no fsid. They are treated as this cluster's files if
+    ceph.conf has this cluster's fsid. The same applies if ceph.conf has no fsid and no other
+    cluster has data here. The file that tracks our lines in ceph.conf is removed only together with
+    ceph.conf.
     """
     mine = state.whose == fsid or (not state.whose and not state.shared)
     left = conf_record.without(state.conf) if mine else state.conf

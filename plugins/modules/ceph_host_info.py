@@ -534,7 +534,7 @@ def _has_mon(found: Sequence[found_daemons.Daemon]) -> bool:
 
 
 def _unfinished(disks: Sequence[devices.Device]) -> list[dict[str, Any]]:
-    """List interrupted OSD preparations, and set `unfinished` on the affected `disks`."""
+    """List interrupted OSD preparations, and mark the affected disks as unfinished."""
     records = [record.result() for record in prepare_records.all_records()]
     begun = {uuid for record in records for uuid in record["uuids"]}
     for disk in disks:
@@ -543,7 +543,7 @@ def _unfinished(disks: Sequence[devices.Device]) -> list[dict[str, Any]]:
 
 
 def _on_volumes(disks: Sequence[devices.Device]) -> tuple[list[lvm_list.LvmOsd], list[str]]:
-    """List the OSDs on logical volumes, and the errors.
+    """Return the OSDs on logical volumes, and any errors from listing them.
 
     ceph-volume is slow, so it is asked only if it may know more than the labels on the disks.
     """

@@ -57,7 +57,7 @@ def observe() -> dict[str, str]:
 
 
 def refusal(current: dict[str, str], fsid: str, keys: dict[str, tuple[str, str]]) -> str:
-    """Return an error message if a file in `current` has a different fsid or key, else "".
+    """Return an error message if an existing file has a different fsid or key, else "".
 
     The message never contains a key.
     """
@@ -91,7 +91,11 @@ def wanted(
 def _file(
     path: str, current: dict[str, str], users: list[tuple[str, str]], text: str
 ) -> managed_file.ManagedFile:
-    """Return the wanted keyring file: unchanged if it has the keys of all `users`, else `text`."""
+    """Return a keyring file with its desired content.
+
+    If the existing file already has the keys of all the given users, its content stays. Otherwise
+    the given text replaces it.
+    """
     held = all(keyring.key_of(current[path], entity) == key for entity, key in users)
     return managed_file.ManagedFile(path, current[path] if held else text, 0o600)
 

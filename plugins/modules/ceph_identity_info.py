@@ -187,10 +187,10 @@ def _osd_fsids() -> tuple[str, ...]:
 
 
 def conflict(held: Held, wanted: str) -> str:
-    """Return an error message if this host may belong to a cluster other than `wanted`, else "".
+    """Return an error message if this host may belong to a different cluster, else "".
 
-    The fsids in ceph.conf and in the mon stores are checked. An unreadable mon store is an error
-    too, unless ceph.conf has the fsid `wanted`.
+    The fsids in ceph.conf and in the mon stores must match the expected fsid. An unreadable mon
+    store is an error too, unless an fsid is given and ceph.conf contains it.
     """
     unread = [f"{mon.path}: {mon.problem}" for mon in held.mons if mon.problem]
     if unread and (not wanted or held.conf_fsid != wanted):

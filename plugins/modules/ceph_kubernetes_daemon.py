@@ -221,13 +221,13 @@ class Keeper:
             self._accepted()
 
     def _certified(self, daemon: Mapping[str, Any]) -> Mapping[str, Any]:
-        """Return `daemon`. For an RGW gateway with TLS, add the format of its TLS Secret."""
+        """Return the daemon's description. For RGW with TLS, add the format of its TLS Secret."""
         name = kubernetes_rgw.certificate(daemon)
         secret = self._api.get("Secret", name) if name else None
         return kubernetes_rgw.certified(daemon, secret) if name else daemon
 
     def _may_go_on(self, daemon: Mapping[str, Any]) -> bool:
-        """Whether `daemon` may be updated now. For MDS and RGW, first wait for earlier rollouts.
+        """Whether the daemon may be updated now. For MDS and RGW, first wait for earlier rollouts.
 
         MDS and RGW daemons provide failover for each other, so only one may stop at a time. Return
         False if an earlier rollout does not finish in time.
@@ -315,11 +315,11 @@ class Keeper:
             (self.run.rolling if live else self.run.made).append(name)
 
     def _is_held(self, daemon: Mapping[str, Any]) -> bool:
-        """Whether `daemon` is in maintenance: it has a Deployment labelled `do-not-reconcile`."""
+        """Whether the daemon is in maintenance: it has a Deployment labelled `do-not-reconcile`."""
         return (daemon["type"], str(daemon["id"])) in kubernetes_maintenance.told(self._api)
 
     def _adopt(self, live: dict[str, Any], wanted: dict[str, Any], kind: str) -> None:
-        """Adopt Rook's Deployment `live` by annotating it. The next run applies other changes."""
+        """Adopt a Deployment from Rook by annotating it. The next run applies other changes."""
         self.run.actions.append(f"adopt Deployment {wanted['metadata']['name']}")
         if not self._check:
             self._api.replace(kubernetes_adoption.adopted(live, wanted, kind))

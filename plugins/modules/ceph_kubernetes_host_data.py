@@ -92,8 +92,8 @@ def stores(root: Path) -> list[Path]:
 def is_ours(store: Path, key: str) -> bool:
     """Whether a mon's store belongs to this cluster.
 
-    It does if its keyring has the mons' `key`, or if the store is empty. If `key` is "", a store
-    with a keyring does not count as ours.
+    It does if its keyring contains the given `mon.` key, or if the store is empty. If the given key
+    is "", a store with a keyring does not count as ours.
     """
     text = managed_file.read(str(store / "data" / "keyring"))
     if not text:
@@ -131,7 +131,10 @@ def _removed(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
 
 
 def _remove(path: Path) -> None:
-    """Remove a folder. Only logs, reports and empty mount points may stay without an error."""
+    """Remove a folder. Raise OSError if that fails.
+
+    It is not an error if only logs, reports or empty mount points remain.
+    """
     if path.name in _SHARED:
         shutil.rmtree(path, ignore_errors=True)
         return
@@ -146,7 +149,8 @@ def _remove(path: Path) -> None:
 def _remove_tree(path: Path) -> None:
     """Remove a file or a folder, without following links.
 
-    A keyring goes last, so that after a failure the next run still knows whose store this is.
+    The keyring is deleted last. After a failure, the next run needs it to tell which cluster a mon
+    store belongs to.
     """
     if path.is_symlink() or not path.is_dir():
         path.unlink(missing_ok=True)

@@ -106,7 +106,7 @@ if TYPE_CHECKING:
 
 
 def refusal(stored: Mapping[str, Any] | None, parameters: Mapping[str, Any]) -> str:
-    """Return an error message if the Secret `stored` conflicts with `parameters`, else "".
+    """Return an error message if the existing Secret conflicts with the task, else "".
 
     The fsid and the keys are compared. The message never contains a key.
     """
@@ -124,7 +124,7 @@ def refusal(stored: Mapping[str, Any] | None, parameters: Mapping[str, Any]) -> 
 
 
 class Writer:
-    """Writes Kubernetes objects and lists them in `written`. In check mode, nothing is written."""
+    """Writes Kubernetes objects and keeps a list of them. In check mode, it only lists them."""
 
     def __init__(self, api: Api, *, check: bool) -> None:
         self._api, self._check = api, check
@@ -134,8 +134,9 @@ class Writer:
         """Create a Secret or ConfigMap, or add its missing data keys. Existing values never change.
 
         Also add a missing ownerReference, so that a manually restored object is deleted with the
-        cluster. Add our label to a ConfigMap from Rook, so that we notice its changes. `users=True`
-        means that users manage the object: a missing owner or label then causes no update.
+        cluster. If Rook created the ConfigMap, add our label, so that we notice changes to it.
+        `users=True` means that users manage the object: a missing owner or label then causes no
+        update.
         """
         live = self._api.get(body["kind"], body["metadata"]["name"]) or {}
         held = live.get("data") or {}
@@ -166,7 +167,7 @@ class Writer:
 
 
 def _unmarked(live: Mapping[str, Any], body: Mapping[str, Any]) -> bool:
-    """Whether `live` lacks the ownerReference or a label that the wanted object `body` has.
+    """Whether the existing object lacks an ownerReference or a label that it should have.
 
     The labels of Secrets don't count, because Rook restarts a daemon when its Secret changes.
     """

@@ -97,7 +97,7 @@ if TYPE_CHECKING:
 
 
 class Secrets:
-    """Writes and removes Secrets. The results are in `written`, `removed` and `failures`."""
+    """Writes and removes Secrets, and keeps lists of the changed Secrets and of the failures."""
 
     def __init__(self, cluster: kubernetes_cluster.Cluster, *, check: bool) -> None:
         self._cluster, self._check = cluster, check

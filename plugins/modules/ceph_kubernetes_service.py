@@ -183,11 +183,11 @@ class Keeper:
             self._api.ensure(wanted, keep=_KEPT.get(kind, ()))
 
     def absent(self, name: str) -> None:
-        """Remove the helper service `name`, such as the metrics exporter, from this node.
+        """Remove a helper service, such as the metrics exporter, from this node.
 
         If no other node runs it, also delete its Kubernetes Service. The Deployment is deleted
-        before that check. So if the last two nodes run in parallel, at least one of them deletes
-        the Service.
+        before that check. So if the tasks for the last two nodes run in parallel, at least one of
+        them deletes the Service.
         """
         if name == kubernetes_budgets.NAME:
             self._no_budgets(set())

@@ -97,7 +97,7 @@ class Locks:
         self.mine = mine
 
     def observe(self) -> dict[str, Claim]:
-        """Return all claims by id. A claim shows that somebody holds or requests the lock."""
+        """Return the claims on the lock by id. Each is from a run that holds or requests it."""
         here = self._here.claim()
         stored = self._store.claims() if self._store else {}
         return {**stored, **({here.id: here} if here else {})}
@@ -105,8 +105,8 @@ class Locks:
     def take(self) -> Claim | None:
         """Acquire the lock on this host, and in the config-key store if that is in use.
 
-        Return None on success. If another claim blocks either lock, hold neither and return that
-        claim.
+        Return None on success. If another run blocks either lock, keep neither lock, and return
+        that run's lock entry.
         """
         with self._here.alone():
             found = self._here.claim()
@@ -136,10 +136,10 @@ class Locks:
 
 @contextmanager
 def opened(parameters: Mapping[str, Any], *, check: bool) -> Iterator[Locks]:
-    """Yield the `Locks`, connected to Ceph if the option `in_cluster` is true.
+    """Yield the cluster lock. It is connected to Ceph if the option `in_cluster` is true.
 
-    Exception: if this host lacks the files to connect, check mode and `state: absent` use only the
-    local lock file.
+    Exception: in check mode or with `state: absent`, only the local lock file is used if this host
+    lacks the files needed to connect.
     """
     mine = claims.Claim(parameters["owner"], parameters["id"], parameters["seconds"], 0.0)
     optional = check or parameters["state"] == "absent"
@@ -183,7 +183,7 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
 
 
 def _held(holder: Claim | None) -> bool:
-    """Whether `holder` has acquired the lock. False if it has only requested the lock."""
+    """Whether the other run has acquired the lock. False if it has only requested the lock."""
     return holder is not None and holder.held
 
 

@@ -141,7 +141,10 @@ def difference(current: Modules, wanted: Sequence[Mapping[str, Any]]) -> dict[st
 
 
 def misplaced(current: Modules, wanted: Sequence[Mapping[str, Any]]) -> list[str]:
-    """List the mgr modules to restart: those with `restart` set, and those serving a wrong URL."""
+    """List the mgr modules that need a restart.
+
+    A module needs one if the task requests it, or if the module serves the wrong URL.
+    """
     on = [module for module in wanted if module["enabled"] and module["name"] in current.enabled]
     return [str(module["name"]) for module in on if _must_restart(current, module)]
 
@@ -177,7 +180,7 @@ def _moving(wanted: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
 
 
 def restart(client: CephClient, names: Sequence[str], before: Modules, *, patience: float) -> None:
-    """Restart the mgr modules `names` by disabling and enabling them. Wait after each step."""
+    """Restart the named mgr modules by disabling and enabling them. Wait after each step."""
     for name in names:
         client.command("mgr module disable", module=name)
     until = time.monotonic() + _MOVING_SECONDS
@@ -191,7 +194,7 @@ def restart(client: CephClient, names: Sequence[str], before: Modules, *, patien
 
 
 def _back(client: CephClient, names: Sequence[str], before: Modules) -> bool:
-    """Whether a mgr is active and the restarted modules `names` publish their URLs again."""
+    """Whether a mgr is active and the restarted modules publish their URLs again."""
     now = observe(client)
     return now.available and all(name in now.services for name in names if name in before.services)
 
@@ -233,9 +236,9 @@ def _enable(client: CephClient, name: str, until: float) -> None:
 
 
 def _known(client: CephClient, name: str, *, last: bool) -> bool:
-    """Enable the mgr module `name`. Return False if the mgr does not know the module yet.
+    """Try to enable a mgr module. Return False if the mgr does not know the module yet.
 
-    If `last` is true, raise CephError instead of returning False.
+    On the last attempt, raise CephError instead of returning False.
     """
     try:
         client.command("mgr module enable", module=name)

@@ -215,9 +215,9 @@ def apply(
 def _settled(
     client: CephClient, command: str, arguments: dict[str, Any], voters: set[str], seconds: float
 ) -> int:
-    """Change the monmap, which starts an election, and wait until `voters` are in the new quorum.
+    """Change the monmap, and wait until the given mons are in the new quorum.
 
-    Return the epoch of the election before the change.
+    The change starts an election. Return the election epoch from before the change.
     """
     before = int(client.command("quorum_status")["election_epoch"])
     try:
@@ -233,9 +233,10 @@ def _settled(
 
 
 def _missing(client: CephClient, before: int, voters: set[str], seconds: float) -> list[str]:
-    """Wait up to `seconds` for `voters` to be in quorum after a new election.
+    """Wait until a new election has ended with the given mons in quorum.
 
-    `before` is the old election epoch. Return what is still missing, such as `mon.a`, or [].
+    The parameter `before` is the old election epoch. Return [] on success. After a timeout, return
+    what is still missing, such as `mon.a`.
     """
 
     def look() -> readiness.Look:

@@ -134,9 +134,10 @@ def _new(store: Mapping[str, Any]) -> Iterator[str]:
 def _kept(
     store: Mapping[str, Any], there: Collection[str], done: list[str], *, check: bool
 ) -> Iterator[str]:
-    """Create or update the store's realm, zone group and zone. Add each command to `done`.
+    """Create or update an object store's realm, zone group and zone.
 
-    Stop at the first failure and yield its message.
+    Stop at the first failure and yield its message. The Ceph commands for this change are logged in
+    the list `done`.
     """
     name = store["name"]
     missing = object_stores.missing_pools(store, there)
@@ -158,9 +159,10 @@ def _kept(
 def _removed(
     client: CephClient, store: Mapping[str, Any], done: list[str], *, check: bool
 ) -> Iterator[str]:
-    """Remove an object store unless it has buckets. Add each command to `done`.
+    """Remove an object store unless it has buckets.
 
-    Stop at the first failure and yield its message.
+    Stop at the first failure and yield its message. The Ceph commands for this change are logged in
+    the list `done`.
     """
     name = store["name"]
     try:

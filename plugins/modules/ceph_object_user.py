@@ -180,9 +180,10 @@ def _kept(
     *,
     check: bool,
 ) -> Iterator[str]:
-    """Create, take over or update one user, and add each command to `done`.
+    """Create, adopt or update one object store user.
 
-    Yield a message if its object store is missing. Other failures raise an error.
+    Yield a message if the object store is missing. Other failures raise an error. The Ceph commands
+    for this change are logged in the list `done`.
     """
     name, store = user["name"], user["store"]
     there = pools.get(f"{store}.rgw.meta")
@@ -243,7 +244,8 @@ def _buckets(store: str, name: str) -> list[str]:
 def _found(user: Mapping[str, Any]) -> Mapping[str, Any] | None:
     """Read the user's current settings, or None if the user does not exist.
 
-    The result contains the user's secret keys. Pass it only to `object_users`.
+    The result contains the user's secret keys. Pass it only to functions of the module
+    `object_users`.
     """
     try:
         found: Mapping[str, Any] = object_stores.ask(

@@ -107,7 +107,7 @@ _ZAP_SECONDS = 24 * 3600.0
 
 
 class Done(NamedTuple):
-    """The result for one device or OSD. `reason` says why it was refused."""
+    """The result of wiping one device or OSD. The field `reason` explains a refusal."""
 
     path: str
     changed: bool = False
@@ -120,7 +120,7 @@ def observe(owner: sanitize.Owner, devices: Sequence[str]) -> list[sanitize.Verd
 
 
 def owner_of(fsid: str) -> sanitize.Owner:
-    """Return the ids that mark a disk as this cluster's: `fsid` and the recorded OSD uuids.
+    """Return the ids that identify this cluster's disks: the fsid and the recorded OSD uuids.
 
     Only disks with a matching BlueStore label may be wiped. The uuids are needed because an
     interrupted OSD preparation can leave a label without an fsid.
@@ -150,7 +150,7 @@ def of_volumes(uuids: Sequence[str], fsid: str, known: Sequence[lvm_list.LvmOsd]
 def apply(
     verdicts: Sequence[sanitize.Verdict], owner: sanitize.Owner, way: sanitize.Way
 ) -> list[Done]:
-    """Wipe the disks that `verdicts` approves. Work in parallel, because large disks are slow."""
+    """Wipe the disks that passed the safety check, in parallel because large disks are slow."""
     with ThreadPoolExecutor(max_workers=_AT_ONCE) as pool:
         return list(pool.map(lambda verdict: _cleared(verdict, owner, way), verdicts))
 
@@ -227,7 +227,7 @@ def _listed(module: AnsibleModule) -> list[lvm_list.LvmOsd]:
 
 
 def _settle(devices: Sequence[str]) -> None:
-    """Let udev read the devices again, because the next list of disks uses udev's data."""
+    """Make udev rescan the devices, because the next disk listing uses udev's data."""
     if devices:
         systemctl.triggered(devices, _LIST_SECONDS)
 

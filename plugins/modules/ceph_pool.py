@@ -208,7 +208,7 @@ def observe(client: CephClient) -> tuple[dict[str, Mapping[str, Any]], set[str]]
 
 
 def send(client: CephClient, wave: Mapping[str, commands.Command]) -> dict[str, Exception]:
-    """Send one command for each pool, all at the same time. Return the errors by pool."""
+    """Send one Ceph command per pool, all at the same time. Return the errors by pool."""
     new = [pool for pool, command in wave.items() if command.prefix == pool_setup.INIT]
     others = {pool: command for pool, command in wave.items() if pool not in new}
     answers = client.together([(one.prefix, one.arguments) for one in others.values()])
@@ -266,8 +266,9 @@ def _ruled(
 ) -> Iterator[str]:
     """Add the CRUSH rules that require rewriting the whole CRUSH map, one at a time.
 
-    `due` has the pending commands by pool. Remove the rule commands from it. If a rule fails, yield
-    the error and drop all commands of that pool, so that the pool is not created.
+    The parameter `due` maps each pool to its pending Ceph commands. The commands for these rules
+    are removed from it. If adding a rule fails, yield the error and drop all commands of that pool,
+    so that the pool is not created.
     """
     for pool, found in due.items():
         rules = [one for one in found if one.prefix == pool_setup.TEXT_RULE]
@@ -284,7 +285,7 @@ def _ruled(
 
 
 def _emptied(client: CephClient, names: Iterable[str]) -> Iterator[str]:
-    """Start deleting the RBD images in the pools `names`. Yield a message for each failure."""
+    """Start deleting the RBD images in the named pools. Yield a message for each failure."""
     for name in names:
         try:
             pool_emptying.begin(client, name)
@@ -300,7 +301,7 @@ def _removed(
     *,
     check: bool,
 ) -> Iterator[str]:
-    """Delete each pool in `names` if it is empty. Yield the reason for each pool not deleted."""
+    """Delete the named pools if they are empty. If a pool cannot be deleted, yield the reason."""
     for name in names:
         used = {str(pool["rule"]) for pool in found.values() if pool["name"] != name}
         try:
@@ -323,7 +324,7 @@ def _counted(
     *,
     check: bool,
 ) -> Iterator[str]:
-    """Enable or disable RBD statistics for `pools`. Disable them for the deleted pools `gone`."""
+    """Enable or disable RBD statistics as each pool requests. Disable them for deleted pools."""
     told = {one["name"]: one["statistics"] for one in pools}
     wanted = {name: on for name, on in told.items() if on is not None}
     wanted.update(dict.fromkeys(gone, False))
@@ -333,7 +334,7 @@ def _counted(
 
 
 def _left(pool: Mapping[str, Any]) -> str:
-    """Describe the RBD content of `pool`. Return "" if there is none.
+    """Describe the pool's RBD content. Return "" if there is none.
 
     Only a replicated pool can contain images. But any pool can be the data pool of an image.
     """
@@ -348,10 +349,11 @@ def _sent(
     *,
     check: bool,
 ) -> Iterator[str]:
-    """Send the commands of all pools, and add each command to `done`.
+    """Send the pending Ceph commands of all pools.
 
     The commands are sent in rounds, with one command per pool in each round. If a command fails,
-    yield the error and skip the remaining commands of that pool.
+    yield the error and skip the remaining commands of that pool. Successful commands are logged in
+    the list `done`.
     """
     failed: set[str] = set()
     for number in range(max(map(len, due.values()), default=0)):

@@ -103,9 +103,10 @@ _PLACE = {"pool": {"type": "str", "required": True}, "name": {"type": "str", "re
 
 
 class Namespaces:
-    """Creates and removes RADOS namespaces, and adds each command to `done`.
+    """Creates and removes RADOS namespaces by running `rbd` commands.
 
-    `pools` maps pool names to pool ids.
+    The commands are logged in the attribute `done`. The parameter `pools` maps pool names to pool
+    ids.
     """
 
     def __init__(self, client: CephClient, pools: Mapping[str, int], *, check: bool) -> None:

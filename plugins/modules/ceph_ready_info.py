@@ -141,7 +141,7 @@ _PAUSE = 0.5
 
 
 def observe(client: CephClient, parameters: Mapping[str, Any]) -> Look:
-    """Check whether the mons, mgrs and OSDs in `parameters` are ready. Skip unneeded queries."""
+    """Check whether the task's mons, mgrs and OSDs are ready. Skip unneeded queries."""
     looks = [readiness.mons(client.command("mon dump"), parameters["mons"])]
     if parameters["mgrs"]:
         looks.append(readiness.mgrs(client.command("mgr dump"), parameters["mgrs"]))
@@ -166,7 +166,7 @@ def _local_mons(parameters: Mapping[str, Any]) -> Callable[[], Look]:
 
 @contextlib.contextmanager
 def _connected(parameters: Mapping[str, Any], seconds: float) -> Iterator[CephClient]:
-    """Yield a connected Ceph client. If the task waits for mons, retry for up to `seconds`.
+    """Yield a connected Ceph client. If the task waits for mons, retry until the timeout.
 
     Mons on other hosts don't answer before there is a quorum.
     """
@@ -207,7 +207,7 @@ _NOTHING: dict[str, Any] = {"fsid": "", "mons": [], "osds": [], "unknown_osds": 
 
 
 def _is_missing_quorum(parameters: Mapping[str, Any], error: CephError) -> bool:
-    """Whether the task reports the mons as missing instead of failing.
+    """Whether the error should be reported as missing mons instead of failing the task.
 
     This is true if the mons gave no answer and the option `fail` is off.
     """

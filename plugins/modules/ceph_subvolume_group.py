@@ -184,9 +184,10 @@ def _kept(
     *,
     check: bool,
 ) -> Iterator[str]:
-    """Create or update one group, and add each command to `done`.
+    """Create or update one subvolume group.
 
-    Stop at the first failure and yield its message.
+    Stop at the first failure and yield its message. The Ceph commands for this change are logged in
+    the list `done`.
     """
     try:
         # In check mode the filesystem may not be there yet.

@@ -1,4 +1,4 @@
-"""Runs Ceph daemons as units of systemd.
+"""Runs Ceph daemons as systemd units.
 
 Roles describe a daemon without details of systemd, and this module adds these details.
 """

@@ -27,5 +27,5 @@ class _HandingOver:
 
 
 def action(name: str) -> type[Any]:
-    """Return the action plugin for a module whose result has secrets in `credentials`."""
+    """Return an action plugin that moves a module's `credentials` result into a named pipe."""
     return type("ActionModule", (_HandingOver, in_process.action(name)), {})

@@ -65,7 +65,7 @@ class _Action(Normal):  # type: ignore[misc]  # Ansible has no types
         return dict(result)
 
     def _output_of(self, given: dict[str, Any]) -> str:
-        """Run the module in this process with the arguments `given`, and return its stdout.
+        """Run the module in this process with the given arguments, and return its stdout.
 
         Changing global state is safe here: this process is a fork that ends with the task.
         """

@@ -33,16 +33,17 @@ _CONTAINER = ("image", "resources")
 
 
 def is_strange(live: Mapping[str, Any]) -> bool:
-    """Whether the Deployment still needs adoption: it lacks our `record` annotation."""
+    """Whether the Deployment is not yet managed by us: it lacks our `record` annotation."""
     notes = live["metadata"].get("annotations") or {}
     return kubernetes_cluster.RECORD not in notes
 
 
 def adopted(live: Mapping[str, Any], wanted: Object, kind: str) -> Object:
-    """Return the Deployment `live` with our annotations and owner. No pod restarts for this.
+    """Return the existing Deployment with our annotations and owner. This restarts no pod.
 
-    If the pod settings differ from `wanted`, an annotation marks the Deployment as outdated. A
-    later run then replaces the pods: mons and mgrs one at a time, OSDs when Ceph allows it.
+    If its pod settings differ from the desired ones, an annotation marks the Deployment as
+    outdated. A later run then replaces the pods: mons and mgrs one at a time, OSDs when Ceph allows
+    it.
     """
     notes = dict(wanted["metadata"]["annotations"])
     if differences(live, wanted, kind):
@@ -68,7 +69,7 @@ def _note(marked: Object) -> Object:
 
 
 def differences(live: Mapping[str, Any], wanted: Object, kind: str) -> list[str]:
-    """List the pod settings that differ between Rook's Deployment `live` and `wanted`.
+    """List the pod settings that differ between Rook's Deployment and the desired one.
 
     Settings that Rook adds by itself, such as tolerations, do not count.
     """

@@ -71,7 +71,7 @@ class Api:
         self._newest: dict[str, str] = {}
 
     def elsewhere(self, namespace: str) -> Api:
-        """Return a client for `namespace` that shares this client's connection."""
+        """Return a client for another namespace. It shares this client's connection."""
         other = copy.copy(self)
         other._namespace = namespace  # noqa: SLF001 - its own kind
         return other
@@ -86,10 +86,9 @@ class Api:
         return _plain(found)
 
     def list(self, kind: str, selector: str = "", fields: str = "") -> Objects:
-        """List the objects of one kind.
+        """List the objects of one kind, optionally filtered by a label and a field selector.
 
-        `selector` chooses objects by their labels. `fields` chooses them by other fields, if the
-        API server supports this for the kind.
+        A field selector works only if the API server supports it for this kind.
         """
         asked = {"label_selector": selector, "field_selector": fields}
         given = {name: value for name, value in asked.items() if value}
@@ -116,7 +115,7 @@ class Api:
     def nodes(self, label: str) -> dict[str, str]:
         """Map the host name of each node to the node's address.
 
-        The host name is the value of the node's label `label`.
+        The host name is read from the given node label.
         """
         try:
             found = _paged(self._resource("Node").get)
@@ -156,10 +155,10 @@ class Api:
         return True
 
     def ensure(self, wanted: Object, *, keep: Iterable[str] = (), check: bool = False) -> str:
-        """Create or update a Kubernetes object so that it matches `wanted`.
+        """Create or update a Kubernetes object so that it has the desired state.
 
-        Return "created", "changed", or "" for no change. `keep` names the spec fields that keep
-        their live values, such as immutable fields. With `check`, nothing is written.
+        Return "created", "changed", or "" for no change. The parameter `keep` lists spec fields
+        that must not be updated, such as immutable fields. In check mode, nothing is written.
         """
         marked = kubernetes_drift.marked(wanted)
         for attempt in range(_TRIES):
@@ -226,7 +225,7 @@ def internal_address(node: Mapping[str, Any]) -> str:
 
 
 def _paged(get: Callable[..., Any], **given: Any) -> Objects:  # noqa: ANN401 - the client's own
-    """Call `get` page by page, and return all items.
+    """Fetch a list from the API server page by page, and return all items.
 
     If the continue token expires, read the whole list again in a single request.
     """
@@ -247,7 +246,7 @@ def _paged(get: Callable[..., Any], **given: Any) -> Objects:  # noqa: ANN401 - 
 
 
 def finish(module: AnsibleModule, reconciled: Callable[..., dict[str, Any]]) -> None:
-    """Call `reconciled`, and exit the Ansible module with its result or its error."""
+    """Run an Ansible module's main function, then exit the module with the result or error."""
     try:
         module.exit_json(**reconciled(module.params, check=module.check_mode))
     except (managed_file.HostError, KubernetesError) as error:
@@ -255,7 +254,7 @@ def finish(module: AnsibleModule, reconciled: Callable[..., dict[str, Any]]) -> 
 
 
 def until(done: Callable[[], bool], seconds: float) -> bool:
-    """Poll until `done()` is true. Return False if `seconds` pass first."""
+    """Poll until the condition is true. Return False if the timeout expires first."""
     end = time.monotonic() + seconds
     while not done():
         if time.monotonic() >= end:
@@ -291,7 +290,7 @@ def _client() -> Any:  # noqa: ANN401 - kubernetes.dynamic's
 
 
 def limited(request: Callable[..., Any]) -> Callable[..., Any]:
-    """Wrap the function `request` so that every call has a timeout.
+    """Wrap an HTTP request function so that every call has a timeout.
 
     Without a timeout, the Kubernetes client would wait forever for a lost response.
     """

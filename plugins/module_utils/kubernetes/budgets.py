@@ -1,8 +1,7 @@
 """Builds the PodDisruptionBudgets for OSDs, MDS daemons and RGW gateways.
 
-Also builds Rook's ConfigMap that names the failure domain that is being drained.
-
-Pure: nothing is read or written here.
+Also builds Rook's drain state ConfigMap, which says which failure domain is being drained. Pure:
+nothing is read or written here.
 """
 
 from __future__ import annotations
@@ -86,7 +85,7 @@ def _blocking(cluster: Cluster, version: str, level: str, domain: str) -> Object
 def _name(level: str, domain: str) -> str:
     """Return the name of the PodDisruptionBudget for a failure domain.
 
-    If `domain` is not valid in a Kubernetes name, a hash replaces it.
+    If the domain's name is not valid in a Kubernetes name, its hash is used instead.
     """
     low, template = domain.lower(), f"{DEFAULT}-{level}-{{}}"
     return kubernetes_cluster.named(template, low, _LONGEST)
@@ -103,10 +102,10 @@ def state(
     live: Mapping[str, Any] | None,
     now: str,
 ) -> Object:
-    """Return the ConfigMap that says which failure domain is drained, and since when.
+    """Return the ConfigMap that says which failure domain is being drained, and since when.
 
-    `live` is the existing ConfigMap. If it names the same domain, its start time is reused.
-    Otherwise the start time is `now`.
+    If the existing ConfigMap names the same domain, its start time is reused. Otherwise the start
+    time is the current time.
     """
     draining = str(asked.get("draining") or "")
     before = (live or {}).get("data") or {}

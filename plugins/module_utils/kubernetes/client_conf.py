@@ -31,9 +31,9 @@ _TOOLS = "CEPH_ORCHESTRATOR_TOOLS_DIR"
 def write(fsid: str, hosts: str, user: str, key: str, namespace: str = "") -> str:
     """Write ceph.conf to the path in CEPH_CONF, and the keyring to the same folder.
 
-    Return the path. If CEPH_CONF, `fsid` or `key` is empty, write nothing and return "". If
-    `namespace` is given, also write both files where Rook's tools expect them. Those tools run Ceph
-    commands in the operator's pod.
+    If CEPH_CONF, the fsid or the key is empty, write nothing and return "". If a namespace is
+    given, also write both files where Rook's tools expect them. Those tools run Ceph commands in
+    the operator's pod.
     """
     path = os.environ.get(_VARIABLE, "")
     if not path or not (fsid and key):

@@ -67,7 +67,7 @@ class Cluster:
     operator: Mapping[str, Any] = field(default_factory=dict)
 
     def seen_by(self, daemon: Mapping[str, Any]) -> Cluster:
-        """Return the cluster with the owner and the pod settings that apply to `daemon`.
+        """Return a copy of the cluster with the owner and the pod settings of the given daemon.
 
         An MDS belongs to a CephFilesystem, and an RGW gateway to a CephObjectStore.
         `daemon["object"]` has that resource's kind, name, uid and pod settings, which replace those
@@ -85,7 +85,7 @@ class Cluster:
         )
 
     def _sections(self, kind: str, given: Mapping[str, Any]) -> Object:
-        """Convert the MDS or RGW pod settings `given` into sections of a CephCluster spec."""
+        """Convert the pod settings of an MDS or RGW daemon into sections of a CephCluster spec."""
         own = {
             section: {kind: given.get(name) or {}}
             for section, name in (
@@ -100,7 +100,7 @@ class Cluster:
         return {**own, "resources": resources, "healthCheck": probes}
 
     def section(self, *path: str) -> Mapping[str, Any]:
-        """Return the section of the spec at `path`, or {} if it is missing."""
+        """Return the spec section at the given key path, or {} if it is missing."""
         found: Any = self.spec
         for name in path:
             found = (found or {}).get(name)
@@ -182,7 +182,7 @@ class Cluster:
 def parse(raw: Mapping[str, Any]) -> Cluster:
     """Parse a CephCluster as the API server returns it.
 
-    `raw` also has the operator's settings, under the key `operator`.
+    The input has one extra key, `operator`, with the operator's settings.
     """
     metadata = raw["metadata"]
     return Cluster(
@@ -205,16 +205,16 @@ def pinned(pod: Mapping[str, Any]) -> str:
 
 
 def record(live: Mapping[str, Any] | None) -> str:
-    """Return our `record` annotation: the hash of the description that we last applied.
+    """Return the `record` annotation of a Kubernetes object, or "" if either is missing.
 
-    Return "" if `live` is None or lacks the annotation.
+    The annotation is a hash of the daemon or service description that we last applied.
     """
     metadata = (live or {}).get("metadata") or {}
     return str((metadata.get("annotations") or {}).get(RECORD) or "")
 
 
 def is_left_alone(live: Mapping[str, Any] | None) -> bool:
-    """Whether `live` has Rook's `do-not-reconcile` label or annotation."""
+    """Whether the Kubernetes object has Rook's `do-not-reconcile` label or annotation."""
     metadata = (live or {}).get("metadata") or {}
     marks = {**(metadata.get("labels") or {}), **(metadata.get("annotations") or {})}
     return LEFT_ALONE in marks
@@ -242,10 +242,10 @@ def deployment_name(kind: str, daemon_id: str) -> str:
 
 
 def named(template: str, node: str, limit: int = _NAME_LIMIT) -> str:
-    """Build the name of a Kubernetes object by inserting `node` into `template`.
+    """Build the name of a Kubernetes object by inserting a node name into a template.
 
-    If the name is too long or invalid, insert a hash of `node` instead, as Rook does. For example,
-    a node name that comes from a label may contain capitals or underscores.
+    If the result is too long or invalid, insert a hash of the node name instead, as Rook does. For
+    example, a node name that comes from a label may contain capitals or underscores.
     """
     name = template.format(node)
     if len(name) <= limit and _VALID.fullmatch(name):
@@ -278,7 +278,7 @@ def label(kind: str, daemon_id: str) -> str:
 
 
 def labelled(kind: str, name: str) -> str:
-    """Convert the label value `name` to a daemon id. For RGW, `my-store` becomes `my.store.a`."""
+    """Convert a daemon's label value to its id. For RGW, `my-store` becomes `my.store.a`."""
     return f"{name.replace('-', '.')}.a" if kind == "rgw" and name else name
 
 
@@ -311,7 +311,7 @@ def labels(cluster: Cluster, kind: str, daemon_id: str) -> dict[str, str]:
 def given(cluster: Cluster, section: str, kind: str) -> dict[str, str]:
     """Return the labels or annotations that the manifest has for one type of daemon.
 
-    A value under the key `kind` overrides the value under the key `all`.
+    A value for this daemon type overrides the value under the key `all`.
     """
     found = cluster.section(section)
     return {**(found.get("all") or {}), **(found.get(kind) or {})}

@@ -42,7 +42,7 @@ _GENERATION = re.compile(r"\.\d+$")
 
 
 def secret_name(entity: str) -> str:
-    """Return the Secret name for the CSI user `entity`, or "" if it is not a CSI user."""
+    """Return the name of a CSI user's Secret, or "" if the entity is not a CSI user."""
     base = _GENERATION.sub("", entity)
     return base.replace("client.", "rook-", 1) if base.startswith(_PREFIX) else ""
 
@@ -53,7 +53,7 @@ def user(entity: str, key: str) -> dict[str, str]:
 
 
 def is_held(held: Mapping[str, str], entity: str, key: str) -> bool:
-    """Whether the Secret data `held` already contains the Ceph user `entity` with `key`.
+    """Whether the existing Secret data already contains this Ceph user and key.
 
     Also true if Rook has rotated the user, for example from `csi-rbd-node` to `csi-rbd-node.1`.
     """
@@ -122,11 +122,11 @@ def mounting(cluster: Cluster) -> dict[str, str]:
 
 
 def _with_others(cluster: Cluster, mons: Sequence[str], live: Mapping[str, Any] | None) -> str:
-    """Return the CSI config as JSON: our entry, plus the other entries of the ConfigMap `live`.
+    """Return the CSI config as JSON: our entry, plus the other entries that already exist.
 
-    Rook adds entries, for example for RADOS namespaces. Volumes need the entry with their clusterID
-    to be mounted. All entries of this cluster get the addresses `mons`. Entries of other clusters
-    do not change.
+    Rook adds entries, for example for RADOS namespaces. A volume can only be mounted while the
+    entry with its clusterID exists. All entries of this cluster get the given mon addresses.
+    Entries of other clusters do not change.
     """
     own = json.loads(entries(cluster, mons))
     others = [
@@ -168,10 +168,11 @@ def told(
     secrets: Collection[str],
     others: Sequence[str] = (),
 ) -> Object:
-    """Report the state of the CSI ConfigMap `live` and of the CSI Secrets.
+    """Report the state of the CSI ConfigMap and of the CSI Secrets.
 
-    `secrets` has the names of the existing Secrets. `others` has more problems to report, from the
-    EndpointSlices, the CephConnection and the ClientProfile.
+    The parameter `secrets` lists the names of the existing Secrets. The parameter `others` lists
+    problems with the EndpointSlices, the CephConnection and the ClientProfile. They are added to
+    the report.
     """
     record = kubernetes_cluster.record(live)
     drifted = []

@@ -61,7 +61,7 @@ def write(
 ) -> list[str]:
     """Create or update the CephConnection and the ClientProfile. Return the actions taken.
 
-    If `new` is false, only update them, and create nothing.
+    With `new=False`, only existing resources are updated, and none are created.
     """
     place, done = api.elsewhere(cluster.operator_namespace), []
     for one in differing(cluster, mons, held(api, cluster)):
@@ -87,10 +87,10 @@ def follow(api: Api, cluster: Cluster, mons: Sequence[str]) -> list[str]:
 
 
 def differing(cluster: Cluster, mons: Sequence[str], there: Held) -> list[Object]:
-    """Return the wanted CephConnection and ClientProfile, each only if missing or outdated.
+    """Return the CSI resources (CephConnection, ClientProfile) that must be created or updated.
 
-    `there` has the existing resources. Spec fields that we do not set are preserved, such as Rook's
-    mirroring settings.
+    The last argument has the existing resources. Spec fields that we do not set are preserved, such
+    as Rook's mirroring settings.
     """
     found = []
     for wanted in (_connection(cluster, mons, there.get(MIRROR) or ()), _profile(cluster)):
@@ -123,9 +123,10 @@ def _how(wanted: Object, there: Held) -> str:
 
 
 def _over(live: Mapping[str, Any], wanted: Object) -> Object:
-    """Return `live` with the spec of `wanted` merged into it.
+    """Merge the desired spec into the existing resource, and return the result.
 
-    All other fields stay, even a single mount option that somebody else added.
+    `readAffinity` is replaced as a whole. All other existing fields stay, even a single mount
+    option that somebody else added.
     """
     before = {key: value for key, value in (live.get("spec") or {}).items() if key != _AFFINITY}
     metadata = {key: one for key, one in live["metadata"].items() if key != "managedFields"}

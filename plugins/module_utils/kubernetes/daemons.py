@@ -111,7 +111,7 @@ class Known:
 
 
 def of_node(known: Known, node: str, *, first: bool) -> list[Object]:
-    """List the daemons on `node`. If `first` is true, also list daemons that have no node."""
+    """List the daemons on a node. For the first node, also list the daemons that have no node."""
     found = [
         _daemon(known, kind, one)
         for one in known.daemons
@@ -124,7 +124,7 @@ def of_node(known: Known, node: str, *, first: bool) -> list[Object]:
 
 
 def stranded(known: Known, nodes: Collection[str]) -> list[Object]:
-    """List the OSDs whose node is not in `nodes`, the nodes that get a report of their own."""
+    """List the OSDs that are on none of the given nodes, and so appear in no node's report."""
     found = [one for one in known.daemons if kind_of(one) == "osd"]
     return [_daemon(known, "osd", one) for one in found if _node(known, one, "osd") not in nodes]
 
@@ -185,7 +185,7 @@ def _pod_spec(deployment: Mapping[str, Any]) -> Mapping[str, Any]:
 
 
 def _lost_mons(known: Known, node: str) -> Iterator[Object]:
-    """Report the mons of `node` that are in the endpoints ConfigMap but have no Deployment.
+    """Report the node's mons that are in the endpoints ConfigMap but have no Deployment.
 
     Skip mons that were never in quorum. Exception: report them during cluster deletion, because
     they may have left a store on the node.
@@ -214,7 +214,7 @@ def _is_member(known: Known, mon: str) -> bool:
 
 
 def _unnoted(known: Known, mon: str) -> list[str]:
-    """Return a drift message if `mon` is in Ceph's monmap but its id is above maxMonId.
+    """Return a drift message if the mon is in Ceph's monmap but its id is above maxMonId.
 
     This happens after an interrupted run. Unless maxMonId is corrected, a new mon could reuse the
     id.
@@ -273,7 +273,10 @@ def _empty(kind: str, name: str) -> Object:
 
 
 def _restarting(found: Object, *, outdated: bool) -> Object:
-    """Return the daemon report `found`. If `outdated`, append `.stale` to its `record` field."""
+    """Return the daemon's report, marked as needing a restart if the daemon is outdated.
+
+    The mark is the suffix `.stale` in the field `record`.
+    """
     return {**found, "record": f"{found['record']}.{STALE}"} if outdated else found
 
 
@@ -299,7 +302,7 @@ def _may_have_joined(known: Known, mon: str) -> bool:
 
 
 def _mon_state(known: Known, name: str, *, runs: bool) -> str:
-    """Return the mon's state in Ceph's words: leader, peon or probing. It is "" if unknown."""
+    """Return the mon's state: "leader", "peon", "probing", or "" if it is unknown."""
     if name in known.quorum:
         return "leader" if name == known.quorum[0] else "peon"
     return "probing" if known.quorum and runs else ""
@@ -351,7 +354,7 @@ def _bare(addrs: Sequence[str]) -> str:
 
 
 def _osd(found: Object, known: Known, deployment: Mapping[str, Any], *, stale: bool) -> Object:
-    """Return the daemon report `found` with the OSD-specific fields added.
+    """Return the daemon's report with the OSD-specific fields added.
 
     If `stale` is true, the `record` field gets the suffix `.stale`: the OSD needs only a restart.
     """
@@ -437,7 +440,10 @@ def _shared(known: Known, kind: str, name: str) -> list[str]:
 
 
 def shared_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
-    """List the ConfigMaps that the MDS and RGW Deployments name in their `beside` annotation."""
+    """List the names of the ConfigMaps that the MDS and RGW Deployments need.
+
+    Each Deployment lists them in its annotation `orchestrator.ceph.io/beside`.
+    """
     notes = (one["metadata"].get("annotations") or {} for one in deployments)
     listed = (str(one.get(kubernetes_cluster.BESIDE) or "").split(",") for one in notes)
     pairs = (one.partition("/") for names in listed for one in names)
@@ -445,9 +451,10 @@ def shared_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
 
 
 def _beside(known: Known, listed: str) -> list[str]:
-    """Return a message for each Kubernetes object in `listed` that is missing or was edited.
+    """Return a message for each of a daemon's supporting objects that is missing or edited.
 
-    `listed` is the value of a Deployment annotation, such as `Service/NAME,ConfigMap/NAME`.
+    The objects are given as the text of a Deployment annotation, such as
+    `Service/NAME,ConfigMap/NAME`.
     """
     held: dict[str, Mapping[str, Mapping[str, Any]]] = {
         "Service": known.services,
@@ -463,7 +470,7 @@ def _beside(known: Known, listed: str) -> list[str]:
 
 
 def _first(known: Known, kind: str) -> str:
-    """Return the lowest daemon id of type `kind`, ignoring daemons marked `do-not-reconcile`.
+    """Return the lowest id among the daemons of one type. Skip those marked `do-not-reconcile`.
 
     Problems with shared budgets and ConfigMaps are reported only once, with this daemon.
     """
@@ -473,9 +480,10 @@ def _first(known: Known, kind: str) -> str:
 
 
 def _lost(known: Known, kind: str) -> list[str]:
-    """List missing ConfigMaps that all daemons need.
+    """Report whether the mon endpoints ConfigMap or the ceph.conf ConfigMap is missing.
 
-    Return [] unless `kind` is "mon", because the ConfigMaps are created together with the mons.
+    Return one message per missing ConfigMap. All daemons need both, but they are created together
+    with the mons. So the result is [] for any other daemon type.
     """
     needed = (kubernetes_identity.ENDPOINTS, kubernetes_identity.OVERRIDE)
     lost = [name for name in needed if name not in known.maps] if kind == "mon" else []

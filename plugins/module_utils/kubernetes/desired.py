@@ -58,7 +58,7 @@ class Daemons:
     override: str = kubernetes_pod.CONF_MAP
 
     def deployment(self, daemon: Mapping[str, Any]) -> Object:
-        """Return the Deployment for a daemon that a role describes."""
+        """Build a daemon's Deployment from the description that an Ansible role provides."""
         if daemon["type"] in kubernetes_cluster.OF_OBJECTS:
             built = self._of_object(self.cluster.seen_by(daemon), daemon)
             beside = [f"{one['kind']}/{one['metadata']['name']}" for one in self.beside(daemon)]
@@ -158,7 +158,7 @@ def rolled_out(live: Mapping[str, Any]) -> bool:
 
 
 def begun(pods: Sequence[Mapping[str, Any]]) -> bool:
-    """Whether a pod's init containers have all finished, or one refused to start the daemon."""
+    """Whether any of the pods has ended its init phase, with success or a permanent error."""
     conditions = (one for pod in pods for one in (pod.get("status") or {}).get("conditions") or [])
     through = any(one["type"] == "Initialized" and one["status"] == "True" for one in conditions)
     return through or bool(refusals(pods))

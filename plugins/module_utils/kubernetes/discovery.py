@@ -122,7 +122,10 @@ def config_map(node: str, namespace: str, found: Sequence[Mapping[str, Any]]) ->
 
 
 def published(node: str, namespace: str, found: Sequence[Mapping[str, Any]]) -> str:
-    """Write the ConfigMap of disks in a subprocess. Return the error text, or "" on success."""
+    """Publish the node's disk list as a ConfigMap. Return the error text, or "" on success.
+
+    A subprocess makes the API calls.
+    """
     done = subprocess.run(
         [sys.executable, "-m", MODULE, PUBLISH],
         input=json.dumps(config_map(node, namespace, found)),
@@ -135,7 +138,7 @@ def published(node: str, namespace: str, found: Sequence[Mapping[str, Any]]) -> 
 
 
 def publish() -> None:
-    """Write the ConfigMap that is read from standard input."""
+    """Read a ConfigMap from standard input, and write it to the API server."""
     from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (  # noqa: PLC0415 - only this process needs Ansible
         api as kubernetes_api,
     )
@@ -160,9 +163,9 @@ class Discovery:
         self._written: list[Object] | None = None
 
     def look(self) -> bool:
-        """Whether all disks must be read again.
+        """Check for disk events, and return whether a full disk scan is due.
 
-        This is true after a change, or if the last full reading was long ago.
+        A scan is due after an event, or if the last scan was long ago.
         """
         now, self._left = fingerprint(), self._left - 1
         due = now != self._seen or self._left <= 0
@@ -170,7 +173,7 @@ class Discovery:
         return due
 
     def tell(self) -> str:
-        """Write the list of disks if it has changed. Return the error, or "" if there was none."""
+        """Scan the disks, and publish the list if it has changed. Return the error text or ""."""
         found = devices()
         self._left = self._whole_looks
         if found == self._written:

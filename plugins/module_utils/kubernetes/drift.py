@@ -26,7 +26,7 @@ quantity = kubernetes_quantities.quantity
 
 
 def marked(wanted: Object) -> Object:
-    """Return `wanted` with a `last-applied` annotation that contains the whole object, as in Rook.
+    """Return the object with a copy of itself in the `last-applied` annotation, as in Rook.
 
     Later runs use the annotation to detect manual edits and fields that are no longer wanted. A
     Secret is returned unchanged, because the annotation would expose its data.
@@ -40,7 +40,7 @@ def marked(wanted: Object) -> Object:
 
 
 def _noted(wanted: Object) -> Object:
-    """Return `wanted` without clusterIP, for the `last-applied` annotation.
+    """Return the object as it is stored in the `last-applied` annotation: without clusterIP.
 
     clusterIP is only set to restore a lost address, so a later run must not compare it.
     """
@@ -49,7 +49,7 @@ def _noted(wanted: Object) -> Object:
 
 
 def applied(live: Mapping[str, Any]) -> Object | None:
-    """Return the object in our `last-applied` annotation, or None if it is missing or invalid."""
+    """Parse our `last-applied` annotation. Return None if it is missing or invalid."""
     text = (live["metadata"].get("annotations") or {}).get(APPLIED)
     try:
         found = json.loads(text or "null")
@@ -71,16 +71,16 @@ def edited(live: Mapping[str, Any]) -> list[str]:
 
 
 def differences(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]:
-    """List the paths of the fields in `wanted` that have a different value in `live`."""
+    """List the paths of the desired fields that have a different value in the existing object."""
     return list(_differences(live, wanted, ""))
 
 
 def unlike(live: Mapping[str, Any], wanted: Object) -> list[str]:
-    """List the paths of the fields in `live` that need an update to match `wanted`.
+    """List the paths of the fields that must be updated in the existing object.
 
     Ignore the selector, which is immutable, and equal quantities such as `1Gi` and `1024Mi`. List
     the `last-applied` annotation only if nothing else differs. That happens when a field was
-    removed from `wanted`.
+    removed from the desired object.
     """
     found = differences(live, marked(wanted))
     note = f".metadata.annotations.{APPLIED}"
@@ -98,9 +98,9 @@ def template_differs(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> list
 
 
 def complaints(kind: str, names: Sequence[str], live: Mapping[str, Mapping[str, Any]]) -> list[str]:
-    """Return a message for each Kubernetes object in `names` that is missing or was edited.
+    """Return a message for each of the named Kubernetes objects that is missing or was edited.
 
-    `live` has the existing objects by name.
+    The last argument has the existing objects by name.
     """
     found = []
     for name in names:

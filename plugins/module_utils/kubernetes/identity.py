@@ -304,7 +304,7 @@ def values(stored: Mapping[str, Any] | None) -> dict[str, str]:
 
 @dataclass(frozen=True)
 class Identity:
-    """The cluster's identity from its Secrets.
+    """The cluster's fsid and keys, read from its Secrets.
 
     If this object is printed, its keys are not shown.
     """
@@ -334,10 +334,10 @@ def read_identity(stored: Mapping[str, Any] | None) -> Identity:
 
 
 def with_credentials(held: Identity, stored: Mapping[str, Any] | None) -> Identity:
-    """Return the identity `held`. If it lacks a user key, use the user and key in `stored`.
+    """Return the identity. If it has no user key, take the user and key from the given Secret.
 
-    `stored` is the Secret `rook-ceph-operator-creds`. Older versions of Rook's import script create
-    it for an external cluster.
+    That Secret is `rook-ceph-operator-creds`. Older versions of Rook's import script create it for
+    an external cluster.
     """
     given = values(stored)
     user, key = given.get("userID", ""), given.get("userKey", "")

@@ -18,11 +18,11 @@ if TYPE_CHECKING:
 
 
 def merged(live: Mapping[str, Any], wanted: Object, keep: Iterable[str] = ()) -> Object:
-    """Return `wanted`, plus the entries that users or other controllers have added to `live`.
+    """Return the desired object, plus the entries that others have added to the existing one.
 
     This covers labels, annotations, finalizers, and the data of ConfigMaps and Secrets. Entries
-    that we applied earlier and no longer want are removed. The spec fields in `keep` retain their
-    values from `live`.
+    that we applied earlier and no longer want are removed. The parameter `keep` lists spec fields
+    that retain their existing values.
     """
     ours, theirs = wanted["metadata"], live["metadata"]
     before = kubernetes_drift.applied(live) or {}
@@ -49,9 +49,10 @@ def merged(live: Mapping[str, Any], wanted: Object, keep: Iterable[str] = ()) ->
 
 
 def _joined(theirs: Any, before: Any, ours: Any) -> Object:  # noqa: ANN401 - JSON
-    """Merge the mapping `ours` over the live mapping `theirs`.
+    """Merge our desired entries into the existing mapping (a three-way merge).
 
-    `before` is the mapping that we last applied. Drop its keys if `ours` no longer has them.
+    The arguments are the existing, the last applied and the desired mapping. A key that we applied
+    earlier and no longer want is removed.
     """
     gone = set(before or ()) - set(ours or ())
     kept = {name: value for name, value in (theirs or {}).items() if name not in gone}

@@ -40,10 +40,11 @@ def keyring(mgr: str) -> str:
 def deployment(
     cluster: Cluster, daemon: Mapping[str, Any], fsid: str, node: str, watch: str = ""
 ) -> Object:
-    """Return the Deployment of a mgr. `watch` is the program that labels the active mgr's pod.
+    """Return the Deployment of a mgr.
 
-    `node` is the node that was planned for the mgr. Kubernetes may move the mgr to another node,
-    because the mgr stores nothing on its node.
+    The parameter `watch` is the source code of the sidecar that labels the active mgr's pod. The
+    given node is only the planned one. Kubernetes may move the mgr to another node, because the mgr
+    stores nothing on its node.
     """
     mgr = str(daemon["id"])
     data = f"/var/lib/ceph/mgr/ceph-{mgr}"

@@ -164,7 +164,7 @@ def _step(  # noqa: PLR0913, PLR0917 - what an init container is made of
     programs: Mapping[str, str],
     node: str,
 ) -> Object:
-    """Return the init container for `step`, an entry of `daemon["before_start"]`.
+    """Return the init container for one entry of `daemon["before_start"]`.
 
     The first entry activates the OSD.
     """
@@ -204,8 +204,8 @@ def _privileged(cluster: Cluster, name: str, mounted: Sequence[Object]) -> Objec
 def _resources(cluster: Cluster, daemon: Mapping[str, Any], node: str) -> Object:
     """Return an OSD's resource requests and limits from the manifest.
 
-    Use the entry for its device class, or else the entry for all OSDs. Values for `node` override
-    that entry, as in Rook.
+    Use the entry for its device class, or else the entry for all OSDs. Node-specific values
+    override that entry, as in Rook.
     """
     kind = f"osd-{daemon.get('device_class') or ''}"
     every, here = kubernetes_pod.resources(cluster, kind, "osd"), _of_node(cluster, node)
@@ -217,7 +217,7 @@ def _resources(cluster: Cluster, daemon: Mapping[str, Any], node: str) -> Object
 
 
 def _of_node(cluster: Cluster, node: str) -> Object:
-    """Return the resource requests and limits of `node` in the manifest's `storage.nodes`.
+    """Return the node's resource requests and limits from the manifest's `storage.nodes`.
 
     Both the short and the fully qualified node name match, ignoring case.
     """

@@ -81,8 +81,8 @@ A signal would not reach a process in another container.
 def conf_map(node: str, there: Collection[str]) -> str:
     """Return the name of the ConfigMap that has the ceph.conf for a node's OSDs.
 
-    `there` has the names of the existing ConfigMaps. Use the node-specific ConfigMap if it exists,
-    or else the cluster-wide `rook-config-override`.
+    Use the node-specific ConfigMap if it exists, or else the cluster-wide `rook-config-override`.
+    The second argument lists the names of the existing ConfigMaps.
     """
     own = kubernetes_cluster.named(CONF_MAP_OF_NODE, node)
     return own if own in there else CONF_MAP
@@ -101,7 +101,7 @@ def mounted_conf(pod: Mapping[str, Any]) -> str:
 def volumes(cluster: Cluster, keyring: str = "", conf: str = CONF_MAP) -> list[Object]:
     """Return a daemon's volumes, as in Rook: ceph.conf, keyring, sockets, logs and crash reports.
 
-    The ConfigMap `conf` has the text of ceph.conf.
+    The parameter `conf` names the ConfigMap that contains ceph.conf.
     """
     found = [
         {
@@ -232,8 +232,8 @@ def chown(
 ) -> Object:
     """Return the init container that runs `chown ceph:ceph` on the daemon's folders.
 
-    `amounts` has the daemon's requests and limits. The init container gets them too, because a
-    ResourceQuota rejects a pod if any container lacks them.
+    The last argument has the daemon's resource requests and limits. The init container gets them
+    too, because a ResourceQuota rejects a pod if any container lacks them.
     """
     return {
         **container(cluster, "chown-container-data-dir", mounted),
@@ -265,7 +265,7 @@ def container(cluster: Cluster, name: str, mounted: Sequence[Object]) -> Object:
 
 
 def resources(cluster: Cluster, *keys: str) -> Object:
-    """Look for `keys` in the manifest's resources, and return the first entry that exists."""
+    """Return the requests and limits for the first key found in the manifest's `resources`."""
     found = cluster.section("resources")
     return next((dict(found[key]) for key in keys if found.get(key)), {})
 
@@ -296,8 +296,8 @@ def probes(cluster: Cluster, kind: str, daemon_id: str) -> Object:
 def network(cluster: Cluster, own: Any = None) -> Object:  # noqa: ANN401 - from the manifest
     """Return the pod spec fields for host networking, or {} if the pod uses the pod network.
 
-    `own` is the hostNetwork setting of this daemon type. If not None, it overrides the cluster-wide
-    setting.
+    The second argument is the hostNetwork setting of one daemon type. If it is not None, it
+    overrides the cluster-wide setting.
     """
     if not (cluster.host_network if own is None else own):
         return {}
@@ -307,9 +307,9 @@ def network(cluster: Cluster, own: Any = None) -> Object:  # noqa: ANN401 - from
 def settings(cluster: Cluster, kind: str, held: str = "") -> str:
     """Return a hash of all settings in the manifest that affect the pods of this daemon type.
 
-    A Deployment with a different hash is outdated. `held` is the hash on the live Deployment.
-    Return `held` if it is the old-format hash of the same settings. The old format, from earlier
-    releases, did not normalize quantities.
+    A Deployment with a different hash is outdated. The parameter `held` is the hash on the existing
+    Deployment. Earlier releases computed the hash without normalizing quantities. If the existing
+    hash was computed that way from the same settings, it is returned unchanged.
     """
     shape = _shape(cluster, kind)
     return held if held == _hash(shape) else _hash(kubernetes_quantities.plain(shape))

@@ -106,7 +106,7 @@ def told(cluster: Cluster, live: Mapping[str, Any] | None) -> Object:
 
 
 def _drifted(cluster: Cluster, live: Mapping[str, Any], record: str) -> list[str]:
-    """Report how the CronJob `live` differs from the manifest. Return [] if it matches."""
+    """Report how the existing CronJob differs from the manifest. Return [] if it matches."""
     differing = kubernetes_drift.unlike(live, job(cluster, str(live["apiVersion"]), record))
     if not differing:
         return []

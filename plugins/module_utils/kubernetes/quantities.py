@@ -1,4 +1,4 @@
-"""Compares quantities of Kubernetes: `4Gi`, `4096Mi` and `4294967296` are the same.
+"""Compares Kubernetes quantities: `4Gi`, `4096Mi` and `4294967296` are the same.
 
 Pure: nothing is read or written here.
 """
@@ -34,7 +34,8 @@ def quantity(value: Any) -> Decimal | None:  # noqa: ANN401 - JSON
 def shortest(value: Any) -> Any:  # noqa: ANN401 - JSON
     """Write a quantity in its shortest form, such as 4Gi instead of 4096Mi.
 
-    Most people use this form too. Any other value stays as it is.
+    This is the form that people usually write. A value that is not a quantity is returned
+    unchanged.
     """
     number = quantity(value)
     if number is None:

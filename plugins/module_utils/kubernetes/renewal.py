@@ -45,7 +45,7 @@ Arguments that begin with it are not compared, because some releases add a port 
 
 
 def noted(live: Mapping[str, Any], wanted: Object, cluster: Cluster, kind: str) -> Object:
-    """Return the Deployment `wanted`, with the settings hash of `live` if no setting changed.
+    """Return the desired Deployment. Reuse the existing settings hash if no setting changed.
 
     An earlier operator release may have computed a different hash for the same settings. That
     difference must not restart the daemon.
@@ -71,7 +71,7 @@ def is_asked(live: Mapping[str, Any], wanted: Object) -> bool:
 
 
 def kept(live: Mapping[str, Any], wanted: Object) -> Object:
-    """Return the Deployment `wanted` with the last applied pod template, to avoid a restart."""
+    """Return the desired Deployment with the last applied pod template, to avoid a restart."""
     before = kubernetes_drift.applied(live) or live
     return {**wanted, "spec": {**wanted["spec"], "template": before["spec"]["template"]}}
 

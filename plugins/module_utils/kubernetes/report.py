@@ -1,4 +1,7 @@
-"""Reports helper services in Kubernetes, such as the crash collector, in the host facts format."""
+"""Builds the facts about helper services, such as the crash collector, in Kubernetes.
+
+The facts have the same format as on plain hosts.
+"""
 
 from __future__ import annotations
 

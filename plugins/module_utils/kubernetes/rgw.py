@@ -185,10 +185,10 @@ def certificate(daemon: Mapping[str, Any]) -> str:
 
 
 def certified(daemon: Mapping[str, Any], secret: Mapping[str, Any] | None) -> Object:
-    """Return `daemon` with `certificate_type` added to its gateway settings.
+    """Return the RGW daemon's description with `certificate_type` added to its gateway settings.
 
-    The type is the entry of `secret` that has the certificate: `tls.crt` or `cert`. Raise HostError
-    if the Secret is missing or incomplete.
+    The value names the entry of the TLS Secret that contains the certificate: `tls.crt` or `cert`.
+    Raise HostError if the Secret is missing or incomplete.
     """
     keys = (secret or {}).get("data") or {}
     forms = (_TLS_KEYS, (CERTIFICATE_AND_KEY,))

@@ -33,8 +33,8 @@ The Kubernetes default is five minutes.
 def placement(cluster: Cluster, kind: str) -> Object:
     """Return the placement that the manifest has for this type of daemon.
 
-    A field under the key `kind` overrides the same field under `all`. Only tolerations are combined
-    from both.
+    A field for this daemon type overrides the same field under the key `all`. Only tolerations are
+    combined from both.
     """
     found = cluster.section("placement")
     general, own = found.get("all") or {}, found.get(kind) or {}
@@ -54,10 +54,10 @@ def placement(cluster: Cluster, kind: str) -> Object:
 
 
 def leaving(placement: Object) -> Object:
-    """Return `placement` with a toleration that evicts the pod from an unreachable node in 5 s.
+    """Return the placement with a toleration that evicts the pod from an unreachable node.
 
-    As in Rook, this is for pods that can run on any node. If `placement` already has a toleration
-    for unreachable nodes, return it unchanged.
+    The eviction happens after 5 seconds. As in Rook, this is for pods that can run on any node. A
+    placement that already has a toleration for unreachable nodes is returned unchanged.
     """
     given = placement.get("tolerations") or []
     if any(one.get("key") == _UNREACHABLE["key"] for one in given):
@@ -66,7 +66,7 @@ def leaving(placement: Object) -> Object:
 
 
 def apart(cluster: Cluster, spec: Object, kind: str, *, required: bool) -> Object:
-    """Return the pod `spec` with anti-affinity, so that daemons of type `kind` share no node.
+    """Return the pod spec with anti-affinity, so that daemons of one type use different nodes.
 
     If `required` is false, the rule is only a preference. For MDS and RGW, it applies only within
     one CephFilesystem or CephObjectStore.

@@ -121,7 +121,7 @@ def _pod(cluster: Cluster, name: str, node: str) -> Object:
 
 
 def tolerations(cluster: Cluster, name: str) -> Object:
-    """Return the combined tolerations of all daemon types and of the helper service `name`.
+    """Return the tolerations for a helper service: its own, plus those of all daemon types.
 
     The crash collector and the metrics exporter must run on every node that has a Ceph daemon.
     """
@@ -189,7 +189,7 @@ def port(cluster: Cluster) -> int:
 
 
 def services(cluster: Cluster, name: str) -> list[Object]:
-    """Return a list with the metrics exporter's Service if `name` is "exporter", else []."""
+    """List the Kubernetes Services of a helper service. Only the metrics exporter has one."""
     if name != EXPORTER:
         return []
     labels = {"app": APPS[name], "rook_cluster": cluster.namespace}
@@ -237,7 +237,7 @@ def of_node(
 def _drifted(
     cluster: Cluster, name: str, node: str, live: Mapping[tuple[str, str], Mapping[str, Any]]
 ) -> list[str]:
-    """Report a missing or outdated Deployment or Service of the helper service `name`."""
+    """Report each missing or outdated Deployment or Service of a crash collector or exporter."""
     made = live[("Deployment", deployment_name(name, node))]
     record = made["metadata"]["annotations"][kubernetes_cluster.RECORD]
     found = []

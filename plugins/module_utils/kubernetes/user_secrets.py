@@ -46,10 +46,10 @@ def secret(cluster: Cluster, entry: Mapping[str, Any]) -> Object:
 
 
 def over(live: Mapping[str, Any], wanted: Object) -> Object:
-    """Return the Secret `wanted`, prepared as a replacement for the Secret `live`.
+    """Return the desired Secret, prepared to replace the existing one.
 
-    Extra data keys in `live` are dropped. Its extra labels and annotations are preserved, and so is
-    its type, which is immutable.
+    Extra data keys of the existing Secret are dropped. Its extra labels and annotations are
+    preserved, and so is its type, which is immutable.
     """
     theirs, ours = live["metadata"], wanted["metadata"]
     parts = ("labels", "annotations")
@@ -65,7 +65,7 @@ def differs(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
 
 
 def owner(live: Mapping[str, Any]) -> str:
-    """Return the uid of the CephClient or other Ceph resource that owns the Secret `live`.
+    """Return the uid of the CephClient or other Ceph resource that owns the Secret.
 
     Return "" if no Ceph resource owns it, or if the owner is a CephCluster.
     """

@@ -26,8 +26,8 @@ _CEPH = re.compile(r"ceph version (\d+\.\d+\.\d+)(?:-(\d+))?")
 def labels(image: str, detected: Mapping[str, Any] | None) -> dict[str, str]:
     """Return the labels `rook-version` (the operator's version) and `ceph-version`.
 
-    `detected` is the ConfigMap with the output of `ceph --version`. If it has no version for
-    `image`, `ceph-version` is left out.
+    The second argument is the ConfigMap with the output of `ceph --version`. If it has no version
+    for the given image, `ceph-version` is left out.
     """
     answer = (detected or {}).get("data") or {}
     found = _CEPH.search(str(answer.get("stdout") or "")) if answer.get("image") == image else None

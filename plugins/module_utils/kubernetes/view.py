@@ -76,7 +76,7 @@ PROGRAMS = ["ceph", "ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume"]
 
 @dataclass(frozen=True)
 class Asked:
-    """What Ceph answered. `cluster` is None if there was no answer.
+    """The cluster state that Ceph reported. The field `cluster` is None if Ceph did not answer.
 
     `monmap_age` is the number of seconds since the monmap changed, or -1 if unknown.
     """
@@ -259,9 +259,9 @@ def collect(parameters: Mapping[str, Any]) -> Object:
 def stranded(
     known: kubernetes_daemons.Known, nodes: Collection[str], *, first: bool
 ) -> dict[str, Any]:
-    """Report OSDs on nodes that are not in `nodes`, and the folders that contain mons' stores.
+    """Report the OSDs that are on none of the given nodes, and the mons' data folders.
 
-    Return {} unless `first` is true, so that only the first node's report has these facts.
+    Only the first node's report has these facts. For any other node, return {}.
     """
     if not first:
         return {}
@@ -328,7 +328,7 @@ def report(
 def services(known: kubernetes_daemons.Known, node: str, *, first: bool) -> list[Object]:
     """Report a node's services that are not Ceph daemons, such as the crash collector.
 
-    If `first` is true, include cluster-wide services, such as the CSI config. During cluster
+    For the first node, include cluster-wide services, such as the CSI config. During cluster
     deletion, return [], because Kubernetes removes the services with the cluster.
     """
     if known.cluster.deleting:
@@ -355,10 +355,10 @@ def services(known: kubernetes_daemons.Known, node: str, *, first: bool) -> list
 def ask(
     user: str, timeout: float, waiting: cluster_view.Waiting, hidden: Sequence[str] = ()
 ) -> Asked:
-    """Ask Ceph for its view of the cluster. The result is empty without a quorum or an answer.
+    """Query Ceph for the cluster state. The result is empty if there is no quorum or no answer.
 
-    `hidden` has digests of values that must not be shown. If librados is missing, Ceph cannot be
-    asked at all, which raises KubernetesError.
+    The parameter `hidden` lists the digests of secret values that must not be shown. Raise
+    KubernetesError if librados is not installed.
     """
     try:
         with ceph_client.CephClient(name=user, timeout=timeout) as client:
