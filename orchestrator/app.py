@@ -106,13 +106,13 @@ class Workstation:
         return leaving.known(objects, facts), seen
 
     def rehearse(self) -> tuple[tuple[Step, Outcome], ...]:
-        """Run all steps in Ansible's check mode, to see what they would write."""
+        """Do a dry run: run all steps in Ansible's check mode to show their changes."""
         with self.interruption.noticed():
             found = reconcile.rehearse(self.cluster.key, self.world)
             return tuple((step, outcome) for _, step, outcome in found)
 
     def placements(self, wanted: Plan) -> tuple[HostVerdict, ...]:
-        """For each host, the reason why it was chosen for daemons, or why it was not.
+        """Explain for each host why the plan does or does not place daemons on it.
 
         The reasons come from the facts of the last plan.
         """
@@ -138,7 +138,7 @@ class Workstation:
         return Listing(devices=devices, aside=aside, unmatched=unmatched), seen
 
     def credentials(self, child: Child[Any], grant: Granting) -> tuple[Credentials, Outcome | None]:
-        """Read the credentials of the resource `child`, such as a CephClient.
+        """Read the credentials of a child resource, such as a CephClient.
 
         Returns the credentials and the outcome of the last Ansible run.
         """
@@ -166,7 +166,7 @@ class Workstation:
         return found, seen
 
     def refresh(self, *, wait_seconds: float) -> Outcome | None:
-        """Gather facts and update the status, repeatedly until HEALTH_OK or `wait_seconds`.
+        """Gather facts and update the status until Ceph is HEALTH_OK or the timeout expires.
 
         Returns the outcome of the last Ansible run.
         """
@@ -188,8 +188,8 @@ class Workstation:
 def last_status(home: files.Home, key: ClusterKey) -> dict[str, Any]:
     """Return the last stored status of the cluster.
 
-    A killed run leaves a status such as "Configuring Ceph OSDs". In that case, the returned status
-    says that no run is active.
+    If a run was killed, the stored status still has a message such as "Configuring Ceph OSDs". The
+    returned status then says that no run is active.
     """
     found = files.StatusFile(home).get(key)
     if not found or files.FileLock(home).held(key):
@@ -204,7 +204,10 @@ def workstation(
     view: ProgressView,
     passwords: Passwords = NONE,
 ) -> Workstation:
-    """Build the workstation for one cluster. First end processes that a killed run has left."""
+    """Build the Workstation for one cluster.
+
+    If an earlier run was killed, its leftover processes are terminated first.
+    """
     Processes(home.of(manifest.cluster.key) / "processes").end_leftovers()
     cluster = files.numbered(home, manifest.cluster)
     interruption = Interruption()

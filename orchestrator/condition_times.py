@@ -38,8 +38,8 @@ class Cause(StrEnum):
 class Condition:
     """A Rook condition, with the matching values for `phase` and `state` in the status.
 
-    `lacking` names a problem that remains after a success, such as refused disks. It becomes the
-    message of the condition UpToDate.
+    The field `lacking` describes a problem that remains after a successful pass, such as refused
+    disks. This text becomes the message of the condition UpToDate.
     """
 
     type: str
@@ -53,7 +53,7 @@ class Condition:
 
 
 def applied(condition: Condition, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
-    """Return the status fields to write for `condition`: phase, state, message and conditions."""
+    """Return the status fields that a new condition sets: phase, state, message and conditions."""
     before = previous.get("conditions") or ()
     return {
         "phase": condition.phase,
@@ -64,7 +64,7 @@ def applied(condition: Condition, previous: Mapping[str, Any], now: datetime) ->
 
 
 def _kept(new: Condition, before: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
-    """Return the conditions of `before` that stay in the status when `new` is added."""
+    """Return the existing conditions that stay in the status when a new condition is added."""
     return [
         dict(one)
         for one in before
@@ -86,7 +86,7 @@ def _entries(
 def with_health(
     conditions: Sequence[Mapping[str, Any]], ceph: Mapping[str, Any], now: datetime
 ) -> list[dict[str, Any]]:
-    """Return `conditions` with the condition Healthy updated from `ceph` (`status.ceph`).
+    """Update the condition Healthy from `status.ceph`, and return all conditions.
 
     The message contains only the codes of the health checks, such as OSD_DOWN. Ceph's full texts
     contain changing numbers, and each change would reset `lastTransitionTime`.
@@ -136,7 +136,7 @@ def _deletion_is_blocked(*, blocked: bool, reason: str, text: str) -> Condition:
 
 
 def found(status: Mapping[str, Any], kind: str) -> Mapping[str, Any]:
-    """The condition of the type `kind` in the status, or an empty mapping."""
+    """Find the condition of the given type in the status. Returns {} if there is none."""
     known = status.get("conditions") or ()
     return next((one for one in known if one.get("type") == kind), {})
 
@@ -161,9 +161,9 @@ def entry(kind: str, status: str, reason: str, message: str) -> dict[str, str]:
 def _stamped(
     entry: Mapping[str, str], before: Sequence[Mapping[str, Any]], now: datetime
 ) -> dict[str, Any]:
-    """Return `entry` with `lastHeartbeatTime` and `lastTransitionTime` added.
+    """Add `lastHeartbeatTime` and `lastTransitionTime` to a condition.
 
-    The transition time changes only if the status or the message differs from `before`.
+    The transition time changes only if the condition's status or message has changed.
     """
     stamp = timestamp(now)
     same = next((one for one in before if one.get("type") == entry["type"]), {})
@@ -175,10 +175,7 @@ def _stamped(
 def kept_or_stamped(
     entry: Mapping[str, str], before: Sequence[Mapping[str, Any]], now: datetime
 ) -> dict[str, Any]:
-    """Return the condition `entry` with timestamps.
-
-    If `before` contains an equal condition, its timestamps are reused.
-    """
+    """Add timestamps to a condition. If the condition is unchanged, keep its old timestamps."""
     for one in before:
         if all(one.get(name) == value for name, value in entry.items()):
             return dict(one)

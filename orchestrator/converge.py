@@ -17,7 +17,8 @@ PAUSE_SECONDS = 2.0
 class Patience:
     """How long to wait for a temporary obstacle to end, such as a mon election.
 
-    `seconds` includes the time spent gathering facts, which may be longer than the pauses.
+    The timeout (`seconds`) also counts the time for gathering facts, which may take longer than the
+    pauses.
     """
 
     seconds: float
@@ -83,8 +84,8 @@ def _skip_failed_hosts(result: Result, world: World) -> bool:
 def _give_up(result: Result, world: World, known: Sequence[Failure]) -> bool:
     """Add the changes of a failed step to `world.given_up`, so that later passes skip them.
 
-    Returns False if nothing was added. For example, a repeated failure adds nothing: it points to a
-    general problem, such as the connection to the cluster.
+    Returns False if nothing was added. For example, nothing is added if the same failure has
+    occurred before. That indicates a general problem, such as a lost connection to the cluster.
     """
     step, outcome = result.step, result.outcome
     if step is None or outcome is None or outcome.canceled or set(outcome.failures) <= set(known):
@@ -147,7 +148,7 @@ def _same_work(next_step: Step | None, done: Step) -> bool:
 
 
 def _stuck(result: Result) -> Result:
-    """Turn `result` into a failure, because its step succeeded twice without any effect.
+    """Mark the result as failed, because its step succeeded twice without any effect.
 
     This prevents an endless loop.
     """

@@ -74,9 +74,9 @@ class Settings:
 
 
 def identity(environment: Mapping[str, str]) -> str:
-    """The name with which this operator holds the Lease.
+    """Return this operator's holder identity for the Lease.
 
-    It is the name of the pod, or else the host name with a random part.
+    This is the pod name. Outside a pod, it is the host name with a random suffix.
     """
     return environment.get("POD_NAME") or f"{socket.gethostname()}_{uuid.uuid4()}"
 
@@ -84,8 +84,8 @@ def identity(environment: Mapping[str, str]) -> str:
 def runner_for(settings: Settings, alone: Callable[[], bool] = lambda: True) -> AnsibleFor:
     """Return a factory that creates the Ansible runner for a CephCluster.
 
-    `alone` returns False if another process may be working on the cluster. The runner then gathers
-    facts without starting Jobs.
+    The callback `alone()` returns False if another process may be working on the cluster. The
+    runner then gathers facts without starting Jobs.
     """
 
     def made(source: OneCluster, callbacks: Callbacks) -> ClusterAnsible:
@@ -174,7 +174,10 @@ def manager_inputs(
 
 
 def client_profiles(settings: Settings, connection: Connection) -> ClientProfiles:
-    """Create the writer of ClientProfiles. Like the Ansible roles, it uses $POD_NAMESPACE."""
+    """Create the object that writes the ClientProfile resources for the CSI drivers.
+
+    It takes their namespace from $POD_NAMESPACE, as the Ansible roles do.
+    """
     return ClientProfiles(connection=connection, home=settings.environment.get("POD_NAMESPACE", ""))
 
 

@@ -84,9 +84,9 @@ class World:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Result:
-    """How a pass ended. `plan` is what is left to do after the step that ran.
+    """The result of a reconcile pass. Its `plan` has the work that still remains.
 
-    `without_effect` says that the step succeeded, but that the same work is needed again.
+    The flag `without_effect` means that the step succeeded, but the same work is needed again.
     """
 
     plan: Plan
@@ -142,8 +142,9 @@ def planned(
 ) -> tuple[Facts, Plan]:
     """Compute the plan. Returns the facts, which may have been refreshed, and the plan.
 
-    If OSDs must restart, this asks Ceph which OSDs may stop. By default it asks only when no other
-    step comes first. With `thorough` it always asks, so that the plan shows all steps.
+    If OSDs must restart, this asks Ceph which OSDs may stop. By default it asks only if the plan
+    has no other step to run first. With `thorough=True` it always asks, so that the plan shows all
+    steps.
     """
     plan = _plan(cluster, world, facts)
     if not plan.asks or (plan.first and not thorough):
@@ -168,9 +169,9 @@ def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
 
 
 def _with_children(plan: Plan, cluster: CephCluster, world: World, facts: Facts) -> Plan:
-    """Return `plan` with the steps for child resources, such as CephBlockPools.
+    """Add the steps for child resources, such as CephBlockPools, to the plan.
 
-    If the cluster is being deleted, `plan` is returned unchanged.
+    If the cluster is being deleted, the plan is returned unchanged.
     """
     if cluster.deleting:
         return plan
@@ -189,7 +190,7 @@ def _note_refusal(key: ClusterKey, world: World, restarts: Restarts) -> None:
 
 
 def _refused(key: ClusterKey, world: World) -> Restarts:
-    """The OSDs that must restart, and for how long Ceph has refused all these restarts."""
+    """Return the OSDs that must restart, and how long Ceph has been refusing all restarts."""
     if key not in world.refused:
         world.refused[key] = refusal.noted(world.statuses.get(key))
     since = world.refused[key]
@@ -198,9 +199,9 @@ def _refused(key: ClusterKey, world: World) -> Restarts:
 
 
 def rehearse(key: ClusterKey, world: World) -> Iterator[tuple[Plan, Step, Outcome]]:
-    """Runs each step in Ansible's check mode: nothing is changed or stored.
+    """Do a dry run: run each step in Ansible's check mode. Nothing is changed or stored.
 
-    The results of earlier steps are missing, so the changes of a later step may be incomplete.
+    Earlier steps are not really applied, so a later step may report only a part of its changes.
     """
     cluster = world.specs.get(key)
     if cluster is None:
@@ -216,9 +217,9 @@ def rehearse(key: ClusterKey, world: World) -> Iterator[tuple[Plan, Step, Outcom
 
 
 def asked_nobody(outcome: Outcome) -> bool:
-    """Whether Ansible itself failed, so that nothing is known about any host.
+    """Whether Ansible itself failed before it got a result from any host.
 
-    This is False if Ansible reports that a host is unreachable.
+    "Host unreachable" counts as a result.
     """
     return not outcome.ok and not outcome.reports and not outcome.unreachable
 
@@ -226,10 +227,11 @@ def asked_nobody(outcome: Outcome) -> bool:
 def observed(
     key: ClusterKey, world: World, cluster: CephCluster | None
 ) -> tuple[Facts, Outcome | None]:
-    """Return the facts, and the outcome of gathering them (None if they were cached).
+    """Return the cluster's facts, and the outcome of the Ansible run that gathered them.
 
-    During a mon election Ceph cannot answer, and the plan would be incomplete. So this retries a
-    few times. The spec of `cluster` decides whether OSD sizes are queried too.
+    The outcome is None if the facts were cached. During a mon election this retries a few times,
+    because Ceph cannot answer and the plan would be incomplete. The cluster's spec decides whether
+    OSD sizes are queried too.
     """
     known = world.facts.get(key)
     if known is not None:
@@ -251,7 +253,7 @@ def _asked(key: ClusterKey, world: World, cluster: CephCluster | None) -> Restar
 def _looked(ansible: Ansible, restarts: Restarts) -> tuple[tuple[Member, ...], Outcome]:
     """List the inventory's hosts and gather their facts.
 
-    The two Ansible programs for this run in parallel, because each starts slowly.
+    `ansible-inventory` and `ansible-playbook` run in parallel, because both start slowly.
     """
     with ThreadPoolExecutor(max_workers=1) as pool:
         listing = pool.submit(ansible.members)
@@ -260,9 +262,9 @@ def _looked(ansible: Ansible, restarts: Restarts) -> tuple[tuple[Member, ...], O
 
 
 def _remembered(key: ClusterKey, world: World, facts: Facts) -> Facts:
-    """Add stored state, such as the cluster's identity, to `facts`, and cache the result.
+    """Complete the facts with stored state, such as the cluster's identity, and cache them.
 
-    If the mons have a quorum, this also stores the fsid as established.
+    If the mons have a quorum, this also records that the cluster with this fsid now exists.
     """
     if facts.cluster and facts.cluster.quorum_names:
         stored = world.identities.remembered(key)
@@ -320,9 +322,9 @@ def _variables(key: ClusterKey, world: World, plan: Plan, facts: Facts) -> Varia
 
 
 def _kept(world: World, hosts: Sequence[HostName], facts: Facts) -> bool:
-    """Whether we still hold the lock on `hosts`, so the next playbook need not take it again.
+    """Whether we still hold the cluster lock on these hosts and need not take it again.
 
-    The facts must be newer than FRESH, and half of the lock's lifetime must remain.
+    The facts must be recent (see FRESH), and half of the lock's lifetime must remain.
     """
     fresh = world.looked is not None and world.now() - world.looked < FRESH
     return fresh and planning.locks.kept(facts, hosts, world.owner.seconds / 2)
@@ -352,7 +354,7 @@ def release(key: ClusterKey, world: World) -> None:
 def _give_way(
     cluster: CephCluster, world: World, plan: Plan, found: Variables, holder: Lock
 ) -> Result:
-    """End the pass as blocked, because `holder` has the cluster lock.
+    """End the pass as blocked, because somebody else holds the cluster lock.
 
     The next pass gathers facts again. If the lock spans several hosts, we may already hold it on
     some hosts. We release it there to avoid a deadlock.

@@ -7,10 +7,10 @@ from contextlib import contextmanager
 
 @contextmanager
 def handled(numbers: Sequence[int], note: Callable[[int], None]) -> Iterator[None]:
-    """Call `note` for each of the signals `numbers` while the block runs.
+    """Install a callback as the handler of the given signals while the block runs.
 
     At the end of the block, the old handlers are restored. A signal may interrupt the main thread
-    anywhere, so `note` may only set plain values.
+    anywhere, so the callback must do no more than set simple values.
     """
     before = [signal.signal(number, lambda found, _frame: note(found)) for number in numbers]
     try:

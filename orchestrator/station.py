@@ -46,11 +46,12 @@ from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Connection, 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Wanted:
-    """Selects a CephCluster in Kubernetes, by `manifest` or by `key`.
+    """Selects the CephCluster in Kubernetes that a command works on.
 
-    If both are None, Kubernetes must have exactly one CephCluster. With `preview`, the manifest's
-    spec replaces the spec in Kubernetes, in memory only. Without `preview`, the two specs must be
-    equal. `children` are the manifest's other resources, such as CephBlockPools.
+    Either `manifest` or `key` identifies it. If both are None, Kubernetes must have exactly one
+    CephCluster. With `preview=True`, the manifest's spec replaces the spec in Kubernetes, in memory
+    only. Otherwise the two specs must be equal. The field `children` has the manifest's other
+    resources, such as CephBlockPools.
     """
 
     manifest: CephCluster | None = None
@@ -142,7 +143,7 @@ class Station(Workstation):
         )
 
     def plan(self) -> tuple[Plan, Outcome | None]:
-        """The plan of what `run` would do now.
+        """Return the plan that `run()` would apply now.
 
         If somebody else holds the Lease, this uses the last known state of the disks. A new disk
         scan would disturb the Jobs of the Lease's holder.
@@ -213,10 +214,9 @@ def station(
 def _applied(
     stored: Callable[[CephCluster], Children], given: Children
 ) -> Callable[[CephCluster], Children]:
-    """Return a function that lists a cluster's child resources as after `kubectl apply`.
+    """Return a function that lists the child resources from both Kubernetes and the manifest.
 
-    It merges the resources in Kubernetes (`stored`) with the resources in the manifest (`given`).
-    If a resource is in both, the manifest's version is used.
+    If a resource is in both, the manifest's version is used, as with `kubectl apply`.
     """
 
     def children(cluster: CephCluster) -> Children:
@@ -227,7 +227,7 @@ def _applied(
 
 
 def _result(found: Verdict, key: ClusterKey) -> Result:
-    """Convert the operator's verdict on a pass to a Result.
+    """Convert the Verdict of an operator pass to a Result for the command line.
 
     If the pass ended before it could reconcile, the Result has a blocked plan that gives the
     reason.

@@ -89,7 +89,10 @@ def detecting() -> Condition:
 
 
 def being_deleted(why: str = "") -> Condition:
-    """The condition while a cluster is deleted. `why` says what prevents the deletion."""
+    """Return the condition for a cluster that is being deleted.
+
+    The optional text explains what blocks the deletion.
+    """
     return Condition(
         type="Deleting",
         status=True,
@@ -114,10 +117,11 @@ def _progressing(message: str, cause: Cause = Cause.CHANGES_PENDING) -> Conditio
 
 
 def ended(plan: Plan, outcome: Outcome | None, *, deleting: bool = False) -> Condition:
-    """The condition after a pass: all is done, a run failed, work is blocked, or steps are left.
+    """Return the condition to report at the end of a reconcile pass.
 
-    Temporary obstacles such as an election count as progress, not as an error. While a cluster is
-    deleted, the condition stays Deleting.
+    There are four cases: all work is done, a run failed, work is blocked, or steps remain.
+    Temporary obstacles such as a mon election count as progress, not as an error. While a cluster
+    is being deleted, the condition stays Deleting.
     """
     failed = bool(outcome and not outcome.ok)
     failures = "; ".join(str(one) for one in outcome.failures) if outcome else ""
@@ -199,7 +203,7 @@ def unreached(why: str) -> Condition:
 
 
 def sentence(reason: Reason) -> str:
-    """A reason as one line, with its host if it has one."""
+    """Format a Reason as one line. If it concerns a host, the line starts with the host name."""
     return f"{reason.host}: {reason.message}" if reason.host else reason.message
 
 
@@ -246,7 +250,7 @@ def summarise(
     previous: Mapping[str, Any],
     now: datetime,
 ) -> dict[str, Any]:
-    """The whole new status, from the previous one and the present facts.
+    """Build the complete new status from the previous status and the current facts.
 
     If `facts` is None, only the condition changes. For example, a step that has just started has no
     new facts.
@@ -277,10 +281,10 @@ def summarise(
 def checked(
     cluster: Cluster | None, previous: Mapping[str, Any], now: datetime, why: str = ""
 ) -> dict[str, Any]:
-    """The status after a health check between two passes: only Ceph's health changes.
+    """Return the status after a periodic health check. Only Ceph's health is updated.
 
-    `why` says why Ceph did not answer. Phase, message and all else stay as the last pass wrote
-    them.
+    If Ceph did not answer, the argument `why` is the error message. The phase, the message and all
+    other fields stay unchanged.
     """
     before = previous.get("ceph") or {}
     ceph = _failed_check(why[:LONGEST_TEXT], before, now) if why else _ceph(cluster, before, now)
@@ -291,9 +295,9 @@ def checked(
 
 
 def with_devices(status: Mapping[str, Any], devices: Sequence[Decision]) -> dict[str, Any]:
-    """Return `status` with `devices` in `storage.devices`: which disks are used, and why.
+    """Add `storage.devices` to the status. This field says which disks are used, and why.
 
-    If `devices` is empty, the status is unchanged.
+    If no devices are given, the status is unchanged.
     """
     if not devices:
         return dict(status)
@@ -349,7 +353,7 @@ def _no_answer(previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
 
 
 def _failed_check(text: str, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
-    """Return `status.ceph` after a failed health check: HEALTH_ERR with `text`, as in Rook.
+    """Return `status.ceph` for a failed health check: HEALTH_ERR and the error text, as in Rook.
 
     Capacity, versions and fsid keep their previous values.
     """
@@ -379,7 +383,7 @@ def _capacity(
 ) -> dict[str, Any]:
     """Return the capacity of the cluster.
 
-    Returns `previous` if Ceph reports no capacity, for example before the OSDs are up.
+    Returns the previous values if Ceph reports no capacity, for example before the OSDs are up.
     """
     names = ("bytesTotal", "bytesUsed", "bytesAvailable")
     values = {name: _bytes(found[name]) for name in names if _bytes(found[name]) is not None}
@@ -389,7 +393,7 @@ def _capacity(
 
 
 def _bytes(value: object) -> int | None:
-    """The value as a whole number of bytes. None if it is something else, such as 1e999 in JSON."""
+    """Convert a JSON value to whole bytes. Returns None unless it is a finite number."""
     if isinstance(value, bool) or not isinstance(value, int | float) or not math.isfinite(value):
         return None
     return int(value)

@@ -88,7 +88,8 @@ The ansible.cfg of another project may have other values.
 class AnsibleEnvironment:
     """Makes the environment variables for Ansible's programs.
 
-    `config` is the user's ansible.cfg. `here` is the working directory at the start of the command.
+    The field `config` is the user's ansible.cfg. The field `here` is the directory in which the
+    command was started.
     """
 
     config: Config
@@ -139,7 +140,7 @@ class AnsibleEnvironment:
         )
 
     def collections(self, own: Path) -> str:
-        """Return the paths where Ansible looks for collections. The path `own` comes first."""
+        """Return Ansible's search path for collections, with our own directory first."""
         variable = "ANSIBLE_COLLECTIONS_PATH"
         said = self.config.get(variable, ("defaults", "collections_path"))
         start = self.config.start(variable, self.here)
@@ -155,9 +156,10 @@ def found(environment: Mapping[str, str]) -> AnsibleEnvironment:
 
 @cache
 def _locale(_variables: tuple[str | None, ...]) -> dict[str, str]:
-    """Return a variable that sets a UTF-8 locale, if the present locale doesn't work here.
+    """Return an LC_ALL setting for a UTF-8 locale, or {} if the current locale works.
 
-    This may happen after a login with ssh, which passes on the locale of the user's own computer.
+    The current locale may be unusable after an ssh login, because ssh passes on the locale of the
+    user's own computer.
     """
     before = locale.setlocale(locale.LC_ALL)
     try:

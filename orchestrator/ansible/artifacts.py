@@ -22,7 +22,7 @@ _KEPT_LINES = 50
 
 
 def trouble(path: Path, error: OSError) -> str:
-    """Say in one sentence why `path` cannot be written."""
+    """Return a one-line error message for a file that cannot be written."""
     return f"cannot write {error.filename or path}: {error.strerror or error}"
 
 
@@ -38,7 +38,7 @@ class Artifacts:
         self.problem = ""
 
     def begin(self, command: Iterable[str]) -> None:
-        """Write the command to a file.
+        """Record the command line at the start of a run.
 
         The environment of the command isn't written, because it may hold secrets.
         """

@@ -44,10 +44,10 @@ class Config:
         return int(text) if text.isdecimal() else 0
 
     def start(self, variable: str, here: Path) -> Path:
-        """Return the base directory for relative paths in the setting `variable`.
+        """Return the base directory for relative paths in an Ansible setting.
 
-        This is the directory of ansible.cfg. If the setting comes from the environment, it is
-        `here`.
+        This is the directory of ansible.cfg. If the setting comes from an environment variable, it
+        is the working directory.
         """
         return self.path.parent if self.path and variable not in self.environment else here
 

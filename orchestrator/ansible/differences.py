@@ -13,10 +13,7 @@ from orchestrator.model.outcome import Difference
 
 
 def hidden(host: HostName, count: int) -> Difference:
-    """Make one Difference for all changes on a host whose content is secret.
-
-    `count` is the number of these changes.
-    """
+    """Return one Difference that says only how many secret changes a host has."""
     text = f"{count} more changes, whose content is secret\n"
     return Difference(host=host, task="", subject="keys and secrets", before="", after=text)
 

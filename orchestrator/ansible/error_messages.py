@@ -44,9 +44,9 @@ def with_remedy(text: str) -> str:
 
 
 def refusal(said: str, lines_of: Lines = lambda _: []) -> str:
-    """Say why `ansible-inventory` failed.
+    """Turn the stderr of a failed `ansible-inventory` into an error message for the user.
 
-    `said` is the error output of that program. `lines_of` returns the lines of a file.
+    The callback `lines_of` returns the lines of a file.
     """
     if failed := _FAILED.search(said):
         return _unparsed(failed["path"].strip(), said, lines_of)
@@ -90,10 +90,10 @@ def _unparsed(path: str, said: str, lines_of: Lines) -> str:
 
 
 def _reason(path: str, said: str) -> str:
-    """Return the error of the inventory plugin that is responsible for the file `path`.
+    """Find in Ansible's stderr the error of the plugin that handles this inventory file.
 
-    `said` is Ansible's stderr. The file's `plugin` key selects the plugin. Without that key, the
-    file extension selects the YAML or the INI plugin.
+    The file's `plugin` key selects the plugin. Without that key, the file extension selects the
+    YAML or the INI plugin.
     """
     reasons = dict(_reasons(said))
     named = reasons.pop("auto", "")

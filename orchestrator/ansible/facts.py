@@ -44,7 +44,7 @@ class Member:
 
 
 def gathered(members: Iterable[Member], outcome: Outcome) -> Facts:
-    """Build the Facts for all inventory hosts (`members`) from the `outcome` of a facts run.
+    """Build the Facts for all inventory hosts from the outcome of the facts playbook.
 
     A host that didn't answer is marked as unreachable.
     """
@@ -63,7 +63,7 @@ def refreshed(facts: Facts, outcome: Outcome) -> Facts:
 
 
 def without(facts: Facts, failed: Mapping[HostName, Failure]) -> Facts:
-    """Return `facts` with the `failed` hosts marked as unreachable.
+    """Return a copy of the facts in which the failed hosts are marked as unreachable.
 
     The plan then does nothing on these hosts.
     """
@@ -118,7 +118,7 @@ def _identified(name: HostName, raw: Mapping[str, Any]) -> Host:
 
 
 def is_named(name: HostName, hostname: str) -> bool:
-    """Whether both names can mean the same host.
+    """Whether an inventory name and a machine's hostname may refer to the same host.
 
     Upper and lower case don't matter, and a short name matches its full name. An IP address or
     localhost in the inventory matches any name.
@@ -146,7 +146,7 @@ def parse_host(name: HostName, raw: Mapping[str, Any]) -> Host:
 
 
 def speaker(outcome: Outcome) -> HostName | None:
-    """Choose a fallback host to ask for the Ceph cluster's state, if `outcome` lacks it.
+    """Choose a fallback host to report Ceph's state, if no host has reported it in this run.
 
     Usually the host of the leader mon reports the state. But that host may be unreachable or
     missing from the inventory. The fallback is any host with a mon in quorum. Returns None if the
@@ -175,7 +175,7 @@ def cluster_of(outcome: Outcome) -> Cluster | None:
 
 
 def parse_cluster(raw: Mapping[str, Any]) -> Cluster | None:
-    """Make a Cluster from the module's `cluster` result, without sections that can't be parsed.
+    """Parse the `cluster` result of `ceph_host_info`. Invalid sections are left out.
 
     Returns None if the list of mons can't be read or lacks a mon of the quorum. With such a list,
     the plan would create or remove mons by mistake.

@@ -113,7 +113,10 @@ def _removals(step: AbsentStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
 
 
 def _removal(one: RemovedDaemon) -> tuple[str, dict[str, str]]:
-    """Return the variable name (such as `mon_removed`) and the list item to remove daemon `one`."""
+    """Describe one daemon's removal for Ansible.
+
+    Returns the name of a list variable, such as `mon_removed`, and the item to add to that list.
+    """
     entry = {"id": one.id, "data": str(one.data)}
     if one.type in REMOVING:
         return f"{one.type}_removed", entry
@@ -122,9 +125,9 @@ def _removal(one: RemovedDaemon) -> tuple[str, dict[str, str]]:
 
 
 def _forgets(name: HostName, removed: Sequence[RemovedDaemon], facts: Facts) -> bool:
-    """Whether the keys must be removed from the host `name`.
+    """Whether the Ceph keys must be removed from a host.
 
-    This is the case if `removed` includes all mons of the host, with their data.
+    This is the case if all mons of the host are removed together with their data.
     """
     gone = {
         one.id

@@ -142,7 +142,7 @@ def _address(name: str, variables: Mapping[str, Any]) -> str:
 
 
 def _filled(value: object, variables: Mapping[str, Any]) -> str:
-    """If `value` is a template such as `{{ other }}`, return the value of the variable `other`.
+    """Resolve a simple template such as `{{ my_ip }}`. Other values are only converted to text.
 
     `ansible-inventory` doesn't replace such templates.
     """

@@ -17,10 +17,10 @@ Renew = Callable[[Variables, Callable[[], bool]], None]
 
 @contextmanager
 def while_running(renew: Renew, variables: Variables, *, check: bool) -> Iterator[None]:
-    """While the block runs, call `renew(variables, ended)` at intervals.
+    """Renew the cluster lock periodically while the block runs.
 
-    When the block has ended, `ended()` returns true. A call of `renew` that is still running must
-    then return soon.
+    Each renewal calls `renew(variables, ended)`. After the block, `ended()` returns True. A renewal
+    that is still running must then return soon.
     """
     if check or not variables.extra.get("lock_renewal_hosts"):
         yield

@@ -19,11 +19,10 @@ lock on the hosts.
 
 
 def places(found: Variables, facts: Facts) -> tuple[HostName, ...]:
-    """Return the hosts on which a run takes the lock.
+    """Return the hosts on which a run takes the cluster lock.
 
-    The admin host is always one of them. Usually this is enough, because the mons' store holds the
-    lock too. But if there is no quorum, or if the run may lose the quorum, the hosts of the mons
-    are added.
+    The admin host is always included. Usually this is enough, because the lock is also saved in the
+    mon store. The mon hosts are added if there is no quorum, or if the run may break the quorum.
     """
     mons = found.playbook in MAY_LOSE_THE_QUORUM or facts.cluster is None
     admin = HostName(found.extra["ceph_admin_host"])
@@ -34,10 +33,10 @@ def places(found: Variables, facts: Facts) -> tuple[HostName, ...]:
 def locked(
     found: Variables, facts: Facts, owner: Owner, *, last: bool, kept: bool = False
 ) -> Variables:
-    """Return the variables `found`, extended so that the playbook first takes the cluster lock.
+    """Add the variables that make a playbook take the cluster lock before it starts its work.
 
-    With `last`, the playbook also releases the lock at its end. With `kept`, we already hold the
-    lock: it is not taken again, but is still renewed during a long run.
+    With `last=True`, the playbook also releases the lock at its end. Pass `kept=True` if we already
+    hold the lock. It is then not taken again, but is still renewed during a long run.
     """
     holding = places(found, facts)
     ours = (name for name, host in facts.hosts.items() if host.lock and host.lock.id == owner.id)
@@ -59,7 +58,7 @@ def locked(
 
 
 def held(found: Variables, before: Variables | None) -> Variables:
-    """Return `found` with the locked hosts of the earlier playbook run `before` added.
+    """Merge the locked hosts of the previous playbook run into the current run's variables.
 
     One release then unlocks the hosts of both runs.
     """
@@ -73,7 +72,7 @@ def held(found: Variables, before: Variables | None) -> Variables:
 
 
 def unlocked(found: Variables) -> Variables:
-    """Return the variables for a run that only releases the lock of `found`, on all its hosts."""
+    """Return the variables for `unlock.yml`, which releases a run's lock on all its hosts."""
     hosts = found.extra["lock_renewal_hosts"]
     extra = {**found.extra, "lock_hosts": [], "lock_release_hosts": hosts}
     return replace(found, playbook="unlock.yml", extra={**extra, "lock_renewal_hosts": []})

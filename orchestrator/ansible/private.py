@@ -21,9 +21,10 @@ def directory() -> Iterator[Path]:
 
 
 def home(whose: object, processes: Processes) -> Path:
-    """Create a private directory that exists until the object `whose` is garbage-collected.
+    """Create a private directory that is removed when the given object is garbage-collected.
 
-    First this ends the Ansible runs of killed orchestrators and removes their directories.
+    If an earlier orchestrator process was killed, its Ansible runs and directories are cleaned up
+    first.
     """
     processes.end_leftovers()
     made = Path(tempfile.mkdtemp(prefix=PRIVATE, dir=parent()))

@@ -45,7 +45,7 @@ class Processes:
 
     @contextmanager
     def noted(self, run: str, private: Path | None = None) -> Iterator["Run"]:
-        """Register the Ansible run `run` and its `private` directory on disk during the block.
+        """Register an Ansible run and its private directory on disk while the block runs.
 
         If this process is killed, the next orchestrator ends the run and removes the directory. If
         the block raises an exception, the run's processes are killed immediately. After a normal
@@ -60,7 +60,7 @@ class Processes:
         found.forget()
 
     def keep(self, private: Path) -> "Run":
-        """Register the long-lived directory `private`, so that it is removed after a crash.
+        """Register a long-lived private directory, so that it is removed after a crash.
 
         When you remove the directory yourself, call `forget` on the result.
         """
@@ -90,7 +90,7 @@ class Processes:
 
 @dataclass(frozen=True, slots=True)
 class Run:
-    """The on-disk record of one Ansible run, used to find its processes. It is in `folder`."""
+    """A directory that records one Ansible run, so that its processes can be found later."""
 
     folder: Path
 
@@ -104,7 +104,7 @@ class Run:
         return self.folder.name.rpartition("-")[0]
 
     def command(self, command: list[str]) -> list[str]:
-        """Wrap `command` in a shell that records its pid and then execs `command`."""
+        """Wrap a command in a shell that records its own pid and then execs the command."""
         return ["/bin/sh", "-c", _NOTE_AND_BECOME, str(self.folder / "main"), *command]
 
     def abandoned(self) -> bool:

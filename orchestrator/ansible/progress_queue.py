@@ -15,7 +15,7 @@ Tell = Callable[[Progress], None]
 
 @contextmanager
 def queued(tell: Tell) -> Iterator[Tell]:
-    """Yield a function that puts progress into a queue. A thread passes it on to `tell`.
+    """Yield a function that queues progress events. A thread passes them to the callback.
 
     When the block ends, this waits up to 10 s until the queue is empty. If the queue is full,
     further progress is dropped, so that memory stays small.

@@ -17,7 +17,7 @@ USERS = frozenset({"daemon_supervisor"})
 
 
 def neutral(names: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the roles' default value for each variable in `names` that is an argument of a role.
+    """Return the role defaults for inventory variables that are also arguments of our roles.
 
     Arguments that users may set in their inventory, such as timeouts, are left out.
     """

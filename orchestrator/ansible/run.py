@@ -90,8 +90,8 @@ class Order:
 class Runner:
     """Runs playbooks on the hosts of the user's inventories.
 
-    About once a second, it calls `canceled` to ask whether the run must end. It calls `on_trouble`
-    with the reason if the artifacts of a run can't be written.
+    About once a second, it calls `canceled()` to check for cancellation. If the artifacts of a run
+    can't be written, it calls `on_trouble()` with the error message.
     """
 
     def __init__(  # noqa: PLR0913 - one keyword for each thing that it is given
@@ -163,9 +163,10 @@ class Runner:
         )
 
     def _program(self, name: str) -> list[str]:
-        """Return the command that starts a program of Ansible.
+        """Return the command line that starts an Ansible program, such as ansible-playbook.
 
-        The launcher can start only an Ansible that is installed for our own Python.
+        The command uses our wrapper launcher.py only if Ansible is installed for the running Python
+        interpreter. The wrapper cannot start any other installation.
         """
         path = _tool(name)
         if Path(path).parent != Path(sys.executable).parent:
@@ -181,7 +182,7 @@ class Runner:
             raise InventoryError(str(error)) from error
 
     def observe(self, restarts: Restarts = NO_RESTARTS) -> Outcome:
-        """Gather facts from every host, and ask Ceph which OSDs in `restarts` may restart.
+        """Gather facts from every host, and ask Ceph which pending OSD restarts are safe.
 
         This changes nothing on the hosts.
         """
@@ -194,9 +195,10 @@ class Runner:
         return self._spoken(outcome, order.extra)
 
     def _spoken(self, outcome: Outcome, extra: Mapping[str, Any]) -> Outcome:
-        """Return `outcome` with the state of the Ceph cluster.
+        """Add the state of the Ceph cluster to the outcome, if it is missing.
 
-        If the host of the leading mon hasn't reported this state, the host of another mon is asked.
+        Usually the host of the leader mon reports this state. If it did not, another mon host is
+        asked.
         """
         host = speaker(outcome)
         if host is None or outcome.canceled:
@@ -208,8 +210,8 @@ class Runner:
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
         """Run the playbook of one step on its hosts.
 
-        If this workstation sleeps for longer than its lock lasts, somebody else may take the lock.
-        The run is then cancelled, so that two runs never work at the same time.
+        If this machine is suspended until the cluster lock expires, somebody else may take the
+        lock. The run is then cancelled, so that two runs never work at the same time.
         """
         others: list[Lock] = []
 
@@ -258,7 +260,8 @@ class Runner:
     def _renewed(self, variables: Variables, ended: Callable[[], bool]) -> tuple[Lock, ...]:
         """Renew the cluster lock once. The renewal is cancelled when `ended()` returns True.
 
-        Returns an empty tuple, or the Lock of another owner who has taken it.
+        If somebody else has taken the lock, the returned tuple has their Lock. Otherwise it is
+        empty.
         """
         hosts = variables.extra["lock_renewal_hosts"]
         order = Order(
@@ -320,7 +323,7 @@ class Runner:
         return result.rc, canceled
 
     def _arranged(self, order: Order, folder: Path, token: str) -> dict[str, Any]:
-        """Write the variables of an order to `folder`. Returns the arguments for ansible-runner."""
+        """Write the variable files for a playbook run. Returns ansible-runner's arguments."""
         overlay = with_keys(folder, variable_files.under(self._neutral, order.overlay), self._keys)
         written = variable_files.written(folder, overlay, order.extra)
         limit = folder / "env" / "limit"
@@ -364,10 +367,10 @@ def _lines(path: str) -> list[str]:
 
 
 def _meant(listing: Mapping[str, Any], said: str) -> tuple[Member, ...]:
-    """Return the hosts in `listing`, which is the output of `ansible-inventory`.
+    """Parse the hosts from the output of `ansible-inventory`.
 
-    `said` is the error output of that program. Raises InventoryError if it says that a part of the
-    inventory was skipped.
+    Raises InventoryError if the program's stderr (`said`) reports that a part of the inventory was
+    skipped.
     """
     if skipped := error_messages.skipped(said):
         raise InventoryError(skipped)

@@ -82,7 +82,7 @@ def _module(module: ModuleSetting) -> dict[str, Any]:
 
 
 def _set(values: Mapping[str, Any]) -> dict[str, Any]:
-    """Return `values` without the empty ones. The value `False` is kept."""
+    """Remove the empty values from a mapping. The value `False` is kept."""
     return {name: value for name, value in values.items() if value is False or value}
 
 

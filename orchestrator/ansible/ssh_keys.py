@@ -25,7 +25,7 @@ class KeyRefusedError(Exception):
 def replaced(
     variables: Mapping[str, Mapping[str, Any]], folder: Path, environment: Mapping[str, str]
 ) -> dict[str, str]:
-    """Return the corrected key for each host whose key file ssh would refuse.
+    """Return repaired copies of the private keys that ssh would refuse, by host.
 
     `folder` is the folder of the inventory. A key with a passphrase is accepted only if an
     ssh-agent runs, because the agent may hold the key.
@@ -38,9 +38,10 @@ def replaced(
 def with_keys(
     private: Path, overlay: Mapping[str, Any] | None, keys: Mapping[str, str]
 ) -> Mapping[str, Any] | None:
-    """Write the corrected `keys` to files in the private folder of the run.
+    """Write the repaired SSH keys to files in the run's private folder.
 
-    Returns `overlay` with the path of the key added to the variables of each host.
+    Returns the run's extra inventory (`overlay`), in which each of these hosts now uses its new key
+    file.
     """
     if not keys:
         return overlay

@@ -15,7 +15,7 @@ class Unsafe(str):
 
 
 def plain(value: Any) -> Any:  # noqa: ANN401 - any JSON
-    """Return `value` with all its texts as Unsafe, at any depth.
+    """Mark all strings in a nested value as `!unsafe`, so that Ansible does not template them.
 
     Keys of mappings stay as they are.
     """

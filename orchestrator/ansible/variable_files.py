@@ -25,7 +25,10 @@ the newest Python that it finds.
 
 
 def written(folder: Path, overlay: Overlay | None, extra: Mapping[str, Any]) -> list[str]:
-    """Write the variables to files. Returns inventories that must be read after the user's."""
+    """Write a run's extra variables and its extra inventory (`overlay`) to files.
+
+    Returns the paths of the written inventories. Ansible must read them after the user's inventory.
+    """
     env = folder / "env"
     env.mkdir(mode=0o700)
     (env / "extravars").write_text(yaml.safe_dump(dict(extra)))
@@ -49,15 +52,15 @@ def usual(folder: Path) -> str:
 
 
 def hosts(overlay: Overlay | None) -> dict[str, dict[str, Any]]:
-    """Return the variables of each host in `overlay`."""
+    """Return the variables of each host in a run's extra inventory."""
     whole = (overlay or {}).get("all") or {}
     return {name: dict(own or {}) for name, own in (whole.get("hosts") or {}).items()}
 
 
 def under(neutral: Mapping[str, Mapping[str, Any]], overlay: Overlay | None) -> Overlay | None:
-    """Return `overlay` with the values of `neutral` added for each of its hosts.
+    """Add default values (`neutral`) to each host in a run's extra inventory (`overlay`).
 
-    If both have a value for a variable, the value in `overlay` is kept.
+    Values that this inventory already sets are kept.
     """
     if not overlay:
         return overlay
@@ -75,7 +78,7 @@ def _write_host_vars(folder: Path, found: Mapping[str, Mapping[str, Any]]) -> No
 def arguments(limit: Sequence[str] | None, path: Path, *, check: bool) -> list[str]:
     """Return the options for ansible-playbook.
 
-    `limit` may name a thousand hosts, so the names are written to the file `path`.
+    The host list for `--limit` is written to the given file, because it may have a thousand names.
     """
     words = ["--check", "--diff"] if check else []
     if limit is not None:

@@ -54,7 +54,7 @@ class Variables:
 
 
 def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
-    """Return all that the playbook of `step` needs.
+    """Return the playbook, the hosts and the variables that are needed to run a step.
 
     CephX keys are not included, because they are generated and stored on the hosts.
     """
@@ -78,7 +78,7 @@ def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
 
 
 def _together(step: CreationStep, facts: Facts, fsid: Fsid) -> Variables:
-    """Join the variables of all parts of a step that creates a new cluster.
+    """Merge the variables of the mon, mgr and OSD parts of a CreationStep.
 
     This is safe, because no two parts use the same variable.
     """
@@ -133,7 +133,7 @@ PLAYBOOKS: Mapping[type[Step], str] = {
 
 
 def playbook(step: Step) -> str:
-    """The file name of the playbook that does `step`."""
+    """Return the file name of the playbook for a step."""
     return PLAYBOOKS[type(step)]
 
 
@@ -169,7 +169,7 @@ def _speaker(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
 
 
 def _mon_hosts(step: PlainStep, facts: Facts) -> tuple[HostName, ...]:
-    """Return the reachable hosts that have a mon or will get a mon in `step`.
+    """Return the reachable hosts that have a mon or will get one in this step.
 
     Facts are gathered from all of them, because the leader mon's host reports Ceph's state.
     """

@@ -84,10 +84,10 @@ class Guarded:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Beside:
-    """Runs playbooks for a cluster's child resources, such as CephBlockPools.
+    """Runs playbooks for child resources, such as pools, beside the CephCluster's own pass.
 
-    These playbooks may run while the CephCluster is being reconciled. They have a separate
-    cancellation token (`rights`), so an edit of the CephCluster does not cancel them.
+    Both may run at the same time. These playbooks have a separate cancellation token (`rights`), so
+    an edit of the CephCluster does not cancel them.
     """
 
     inner: ClusterAnsible

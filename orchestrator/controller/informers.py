@@ -133,7 +133,7 @@ class Source:
 
 @dataclass(slots=True)
 class Informer:
-    """Watches the objects of one Subject, and calls `told` for each change that matters."""
+    """Watches one kind of Kubernetes object, and reports each relevant change to a callback."""
 
     connection: Connection
     subject: Subject
@@ -194,8 +194,8 @@ class Informer:
     def _nothing(self, *, watching: bool) -> Listing:
         """Simulate an empty list for an optional kind that is not installed or is forbidden.
 
-        With `watching`, wait until the next resync and raise 410 Gone, so that the informer lists
-        again.
+        For a watch request, wait until the next resync and raise 410 Gone, so that the informer
+        lists again.
         """
         if watching:
             self._stopped.wait(self.resync_seconds)
@@ -223,7 +223,7 @@ class Informer:
             self._tell(News.DELETED, raw)
 
     def _tell(self, news: News, raw: dict[str, Any]) -> None:
-        """Pass a change to the callback `told`.
+        """Report the change of an object to the informer's callback.
 
         If the callback raises, log the error, because the client's informer would hide it. Also
         forget the object, so that the next event or list reports it again as added.
@@ -257,7 +257,7 @@ class Informer:
 
 
 def _grown(failures: int) -> float:
-    """Return the seconds to wait after `failures` failures in a row."""
+    """Return the backoff in seconds for the given number of consecutive failures."""
     return min(LONGEST_PAUSE, FIRST_PAUSE * 2 ** min(failures, 10)) if failures else 0.0
 
 

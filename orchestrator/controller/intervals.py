@@ -37,7 +37,10 @@ def intervals(checks: HealthCheck, environment: Mapping[str, str]) -> Intervals:
 
 
 def _seconds(texts: tuple[str, ...], default: float) -> float:
-    """Return the first positive duration in `texts` in seconds, or else `default`, as in Rook."""
+    """Parse the durations and return the first positive one, in seconds.
+
+    If none is positive, return the default, as Rook does.
+    """
     for text in texts:
         found = float(durations.seconds(text))
         if found > 0:

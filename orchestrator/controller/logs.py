@@ -21,7 +21,7 @@ TOLD_BY_US = ("kubernetes.informer.informer", "leaderelection")
 
 
 def set_up(level: str) -> None:
-    """Write all logs from this `level` on as lines of JSON, also the logs of libraries."""
+    """Set up logging as JSON lines with the given minimum level. This includes library logs."""
     shared: list[structlog.typing.Processor] = [
         structlog.contextvars.merge_contextvars,
         structlog.stdlib.add_log_level,

@@ -18,8 +18,9 @@ from orchestrator.stores.kubernetes.statuses import StatusSubresource
 class ManagedCluster:
     """The operator's in-memory state for one CephCluster, identified by its uid.
 
-    A re-created CephCluster gets a new ManagedCluster. `children_changed` is true if child
-    resources have changed since the last warning about unsupported kinds.
+    A re-created CephCluster gets a new ManagedCluster. The operator warns about child resources of
+    unsupported kinds. The flag `children_changed` is true if child resources have changed since
+    that warning.
     """
 
     source: OneCluster
@@ -40,9 +41,9 @@ class ManagedCluster:
         return self.source.uid
 
     def edited(self, raw: Raw) -> bool:
-        """Cancel the current pass if the edited CephCluster `raw` makes it outdated.
+        """Handle an edit of the CephCluster: cancel the running pass if it is now outdated.
 
-        For example, a changed spec does this. Returns whether the pass was cancelled.
+        For example, a change of the spec cancels the pass. Returns whether the pass was cancelled.
         """
         read = self.source.latest
         outdated = bool(read) and stops_run(cluster_view(read), cluster_view(raw))

@@ -252,9 +252,9 @@ class Manager:
         self.inputs.metrics.forget(key)
 
     def _wake_neighbours(self, key: ClusterKey) -> None:
-        """Queue a pass for the other CephClusters in the namespace of `key`.
+        """Queue a pass for the other CephClusters in this cluster's namespace.
 
-        A namespace allows only one CephCluster, so `key` may have blocked them.
+        A namespace allows only one CephCluster, so this cluster may have blocked the others.
         """
         for other in tuple(self.managed_clusters):
             if other.namespace == key.namespace and other != key:
@@ -298,12 +298,11 @@ class Manager:
                 lane.wake()
 
     def _on_child(self, kind: kinds.Kind, news: News, raw: Raw) -> None:
-        """Reconcile the namespace's child resources after `raw` (such as a pool) has changed.
+        """Reconcile a namespace's child resources after one of them, such as a pool, changed.
 
-        The CephCluster is queued too in two cases:
-
-        - It is being deleted, and may be waiting for the deletion of `raw`.
-        - The operator does not support `kind`. The CephCluster's pass then writes a warning.
+        The CephCluster is queued too if it is being deleted, because it may be waiting for this
+        resource to disappear. It is also queued if the operator does not support the resource's
+        kind. Its pass then writes a warning.
         """
         del news
         for key, managed in tuple(self.managed_clusters.items()):

@@ -41,7 +41,7 @@ class SeenObjects:
     known: dict[tuple[str, str, str], Hashable] = field(default_factory=dict)
 
     def seen(self, raw: Raw) -> News:
-        """Remember the Kubernetes object `raw`. Returns ADDED, CHANGED or NONE."""
+        """Record the current version of a Kubernetes object. Returns ADDED, CHANGED or NONE."""
         name, view = identity(raw), self.view(raw)
         before = self.known.get(name)
         self.known[name] = view
@@ -50,12 +50,12 @@ class SeenObjects:
         return News.NONE if before == view else News.CHANGED
 
     def gone(self, raw: Raw) -> News:
-        """Forget the deleted object `raw`. Returns DELETED, or NONE if it was not known."""
+        """Forget a deleted object. Returns DELETED, or NONE if the object was not known."""
         return News.NONE if self.known.pop(identity(raw), None) is None else News.DELETED
 
 
 def identity(raw: Raw) -> tuple[str, str, str]:
-    """Return the namespace, name and uid. A new object under an old name has another uid."""
+    """Return an object's namespace, name and uid. The uid changes if the object is re-created."""
     meta = _mapping(raw, "metadata")
     return _text(meta, "namespace"), _text(meta, "name"), _text(meta, "uid")
 
@@ -97,7 +97,7 @@ def cluster_view(raw: Raw) -> ClusterView:
 
 
 def stops_run(before: ClusterView, now: ClusterView) -> bool:
-    """Whether the change from `before` to `now` must cancel a run that has begun."""
+    """Whether this edit of a CephCluster must cancel the running pass."""
     return (
         now.generation != before.generation
         or now.deleting != before.deleting
@@ -129,7 +129,7 @@ def node_view(raw: Raw) -> Hashable:
 
 
 def owned_view(raw: Raw) -> Hashable:
-    """Return the fields that are compared to detect an edit of an object the operator owns.
+    """Return the fields that reveal an edit of an operator-owned object, such as a Deployment.
 
     Only the metadata is needed. A Deployment or a PodDisruptionBudget has a generation, which
     changes with its spec but not with its status. Secrets, ConfigMaps and Services have no
@@ -151,7 +151,7 @@ def owner_of(raw: Raw) -> ClusterKey | None:
 
 
 def is_owned_by(raw: Raw, kinds: Collection[str]) -> bool:
-    """Whether `raw` has an ownerReference whose kind is in `kinds`, such as CephFilesystem."""
+    """Whether the object has an owner of one of the given kinds, such as CephFilesystem."""
     owners = _items(_mapping(raw, "metadata"), "ownerReferences")
     return any(one.get("kind") in kinds for one in owners)
 
@@ -162,7 +162,7 @@ def _mapping(raw: Raw, name: str) -> Raw:
 
 
 def _items(raw: Raw, name: str) -> list[Raw]:
-    """Return the list of objects in the field `name`. If the field is `null`, the list is empty."""
+    """Return the objects in a list field. A `null` field counts as an empty list."""
     found = raw.get(name)
     return [one for one in found if isinstance(one, Mapping)] if isinstance(found, list) else []
 

@@ -42,7 +42,7 @@ class ObjectLane:
         self._wanted.set()
 
     def ended(self, seconds: float) -> bool:
-        """Wait up to `seconds` for the end of the present pass. Returns whether it has ended.
+        """Wait for the running pass to end. Returns False if the timeout expires first.
 
         Call `managed.stop` first, so that no new pass starts.
         """

@@ -103,10 +103,10 @@ class ObjectPasses:
     def _listed(
         self, managed: ManagedCluster, cluster: CephCluster, *, usable: bool
     ) -> float | None:
-        """List the child resources of `cluster`, such as pools, and reconcile them.
+        """List the cluster's child resources, such as pools, and reconcile them.
 
-        During cluster deletion, only removals are done. If `usable` is False, Ceph is not ready and
-        the resources wait. Returns the seconds until the next pass, or None after a failure.
+        During cluster deletion, only removals are done. If Ceph is not ready (`usable=False`), the
+        resources wait. Returns the seconds until the next pass, or None after a failure.
         """
         every = self.objects.found(cluster)
         found = [one for one in every if not cluster_view(one.raw).skipped]
@@ -132,7 +132,7 @@ class ObjectPasses:
         staying: Sequence[Found],
         leaving: Sequence[Found],
     ) -> float | None:
-        """Apply the `staying` resources to Ceph and remove the `leaving` resources from Ceph.
+        """Create or update child resources in Ceph, and remove the deleted ones from Ceph.
 
         One playbook run does both. Then the status of each resource is written. Returns the seconds
         until the next pass, or None after a failure.
@@ -171,10 +171,10 @@ class ObjectPasses:
         return RESYNC_SECONDS if phases <= {Phase.READY} and gone == [True] * len(leaving) else None
 
     def _is_shared(self, one: Found, every: Sequence[Found]) -> bool:
-        """Whether another resource has the same kind and Ceph name as the deleted resource `one`.
+        """Remove a deleted resource's finalizer if another resource uses the same Ceph object.
 
-        For example, two CephBlockPools may name the same pool. If so, this removes the finalizer of
-        `one`, and the pool stays in Ceph.
+        For example, two CephBlockPools may name the same pool. The pool then stays in Ceph. Returns
+        whether the Ceph object is shared.
         """
         name = one.kind.called(one.child)
         shared = any(
@@ -186,20 +186,20 @@ class ObjectPasses:
         return shared
 
     def _is_needed(self, one: Found) -> bool:
-        """Whether other resources depend on `one`. If so, write their names to its status."""
+        """Return True if other resources depend on this resource, and list them in its status."""
         dependents = self.objects.dependents(one)
         if dependents:
             self._put(one, states.needed(one.kind, one.child, dependents))
         return bool(dependents)
 
     def _is_valid(self, one: Found) -> bool:
-        """Whether the resource `one` is valid. If not, write the problems to its status."""
+        """Return True if the resource is valid. Otherwise write the problems to its status."""
         if one.problems:
             self._put(one, State(phase=Phase.FAILURE, message=one.problems))
         return not one.problems
 
     def _is_held(self, one: Found) -> bool:
-        """Add the finalizer to the resource `one`, before anything is created for it in Ceph.
+        """Add the finalizer to a resource, before anything is created for it in Ceph.
 
         Returns False if the resource was deleted or edited in the meantime. That change triggers
         another pass.
@@ -215,7 +215,7 @@ class ObjectPasses:
         return state.phase
 
     def _profiles(self, found: Sequence[Found]) -> Profiles:
-        """List all ClientProfiles, but only if a resource in `found` needs a ClientProfile."""
+        """List all ClientProfiles. The request is skipped if none of the resources needs one."""
         namespaces = [one.child.key.namespace for one in found if one.kind.profile]
         try:
             return self.objects.profiles.held(namespaces[0]) if namespaces else {}
@@ -223,9 +223,9 @@ class ObjectPasses:
             return {}  # each resource then reports the error in its own status
 
     def _reachable(self, one: Found, profiles: Profiles, state: State) -> State:
-        """Create or update the ClientProfile of the resource `one`, if its kind needs a profile.
+        """Create or update the ClientProfile of a resource, if its kind needs a profile.
 
-        Returns `state`, with a message added if CSI drivers cannot use the resource.
+        Returns the resource's state, with a message added if CSI drivers cannot use the resource.
         """
         if one.kind.profile is None or state.phase is not Phase.READY:
             return state
@@ -242,7 +242,7 @@ class ObjectPasses:
         return replace(state, phase=phase, message=text)
 
     def _removed(self, one: Found, facts: Facts, failures: Sequence[Failure]) -> bool:
-        """Remove the finalizer of the deleted resource `one` if its removal from Ceph is done.
+        """Remove the finalizer of a deleted resource if its removal from Ceph is complete.
 
         Returns whether the finalizer was removed.
         """
@@ -254,7 +254,7 @@ class ObjectPasses:
         return state is None
 
     def _put(self, one: Found, state: State) -> None:
-        """Write `state` to the status of the resource `one`.
+        """Write the status of a child resource.
 
         If the status has changed, write an Event too.
         """

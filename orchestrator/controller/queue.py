@@ -47,7 +47,7 @@ class WorkQueue:
                 self._schedule(key, self.clock())
 
     def nudge(self, key: ClusterKey, seconds: float = NUDGE_SECONDS) -> None:
-        """Request a pass after `seconds`. This does not shorten a failure backoff."""
+        """Request a pass after the given delay. This does not shorten a failure backoff."""
         with self._changed:
             if key in self._at_work:
                 self._nudged.add(key)
@@ -55,7 +55,7 @@ class WorkQueue:
                 self._schedule(key, self.clock() + seconds)
 
     def wake(self, key: ClusterKey, seconds: float) -> None:
-        """Request a pass after `seconds`, even during a failure backoff."""
+        """Request a pass after the given delay, even during a failure backoff."""
         with self._changed:
             if key in self._at_work:
                 self._added.add(key)
@@ -65,7 +65,7 @@ class WorkQueue:
     def get(self, seconds: float | None = None) -> ClusterKey | None:
         """Wait for the next cluster that is due.
 
-        Returns None after `seconds`, or if the queue is closed.
+        Returns None if the timeout expires or the queue is closed.
         """
         end = None if seconds is None else self.clock() + seconds
         with self._changed:
@@ -81,10 +81,10 @@ class WorkQueue:
             return None
 
     def done(self, key: ClusterKey, again: float | None = None, *, hold: bool = False) -> None:
-        """Mark the pass of the cluster `key` as finished.
+        """Mark a cluster's pass as finished, and schedule its next pass.
 
-        The next pass starts after `again` seconds, or earlier on request. With `hold`, this delay
-        is a failure backoff, which `nudge` does not shorten.
+        The argument `again` is the delay in seconds. A request may start the next pass earlier.
+        With `hold=True`, the delay is a failure backoff, which `nudge()` does not shorten.
         """
         with self._changed:
             added, nudged = key in self._added, key in self._nudged
@@ -120,9 +120,9 @@ class WorkQueue:
             return sum(1 for due in self._due.values() if due <= now)
 
     def _schedule(self, key: ClusterKey, due: float) -> None:
-        """Plan a pass at the time `due`, if no earlier pass is planned.
+        """Schedule a pass for the given time, unless an earlier pass is already scheduled.
 
-        Old entries stay in the heap. An entry counts only if `_due` has the same time.
+        Outdated entries stay in the heap. An entry is valid only if its time matches `self._due`.
         """
         if due < self._due.get(key, float("inf")):
             self._due[key] = due

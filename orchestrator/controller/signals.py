@@ -33,7 +33,7 @@ class Signals:
         self.woken.set()
 
     def wait(self, seconds: float) -> None:
-        """Wait until a signal comes, but no longer than `seconds`."""
+        """Wait until a signal arrives or the timeout expires."""
         self.woken.wait(seconds)
 
     def reload_asked(self) -> bool:

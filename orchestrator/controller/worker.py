@@ -30,13 +30,16 @@ Pass = Callable[[ManagedCluster, Token], Verdict]
 
 @dataclass(slots=True)
 class Turns:
-    """Allows one pass at a time for each cluster, even while an old manager is still ending."""
+    """Allows only one pass at a time for each cluster.
+
+    This also holds while an old Manager is still stopping and a new Manager has started.
+    """
 
     _at_work: set[ClusterKey] = field(default_factory=set)
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
     def taken(self, key: ClusterKey) -> bool:
-        """Try to reserve the cluster `key` for a pass. Returns False if a pass is running."""
+        """Try to reserve a cluster for a pass. Returns False if a pass is already running."""
         with self._lock:
             free = key not in self._at_work
             self._at_work.add(key)

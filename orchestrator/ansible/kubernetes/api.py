@@ -41,7 +41,7 @@ class Api:
     ) -> Object:
         """Create a Job.
 
-        Waits up to `seconds` while an old Job of the same name is being deleted.
+        If an old Job with the same name is still being deleted, this retries until the timeout.
         """
         until = time.monotonic() + seconds
         while True:

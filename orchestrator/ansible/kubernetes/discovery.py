@@ -23,7 +23,7 @@ class Discovered:
     devices: Mapping[str, bool] = field(default_factory=dict)
 
     def news(self, before: "Discovered") -> bool:
-        """Whether a device was added or emptied since the report `before`."""
+        """Whether a device was added or wiped since the previous report."""
         return any(
             name not in before.devices or (empty and not before.devices[name])
             for name, empty in self.devices.items()
@@ -34,7 +34,7 @@ class Discovered:
 
 
 def parse(text: str) -> Discovered:
-    """Read a text that `Discovered.text` has written. Any other text gives no devices."""
+    """Parse the JSON that `Discovered.text()` returns. Invalid input gives an empty report."""
     found = _read(text)
     devices = found if isinstance(found, dict) else {}
     return Discovered({str(name): bool(empty) for name, empty in devices.items()})
@@ -43,7 +43,7 @@ def parse(text: str) -> Discovered:
 def of_rook(text: str) -> Discovered:
     """Read the field `devices` of Rook's ConfigMap local-device-<node>.
 
-    A broken text gives no devices.
+    Invalid input gives an empty report.
     """
     return Discovered({_name(one): bool(one.get("empty")) for one in _objects(_read(text))})
 

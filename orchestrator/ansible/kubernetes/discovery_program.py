@@ -17,7 +17,7 @@ MODULE = "ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubern
 def program(seconds: float) -> tuple[list[str], Mapping[str, str]]:
     """Return the command line and the environment of the program that reports a node's disks.
 
-    The program reads all disks again every `seconds`.
+    The argument is the interval between two disk scans, in seconds.
     """
     path = content.importable(Path(tempfile.mkdtemp(prefix="ceph-orchestrator-")))
     return [sys.executable, "-m", MODULE, str(seconds)], {**os.environ, "PYTHONPATH": str(path)}

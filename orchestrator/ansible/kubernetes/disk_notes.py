@@ -26,16 +26,16 @@ Raw = Mapping[str, Any]
 class Basis:
     """The state of a node before a disk scan. It shows later whether the scan is outdated.
 
-    `signature` is a hash of the node and of its disk selection in the manifest. `discovered` is the
-    discovery daemon's report. Both are read before the scan, so a disk that is added during the
-    scan triggers another scan.
+    It has two fields: a hash of the node and of its disk selection in the manifest (`signature`),
+    and the discovery daemon's report (`discovered`). Both are read before the scan. So if a disk is
+    added during the scan, another scan follows.
     """
 
     signature: str = ""
     discovered: Discovered = field(default_factory=Discovered)
 
     def stale(self, now: "Basis") -> bool:
-        """Whether the disks must be scanned again, given the node's current state `now`."""
+        """Whether the node's state has changed so that its disks must be scanned again."""
         return self.signature != now.signature or now.discovered.news(self.discovered)
 
 
@@ -53,9 +53,9 @@ NO_NOTE = Note(basis=Basis(), report={})
 def bases(
     found: Sequence[nodes.Node], spec: Raw, discovered: Mapping[str, Discovered]
 ) -> dict[HostName, Basis]:
-    """Return the current `Basis` of each node, to compare with its cached disk scan.
+    """Return each node's current state, which shows whether its cached disk scan is outdated.
 
-    The keys of `discovered` are names of Node objects.
+    The discovery reports are keyed by the name of the Node object.
     """
     return {
         node.member.name: Basis(
@@ -71,8 +71,7 @@ def possible_osd_nodes(
 ) -> list[Host]:
     """Return the nodes that may have OSDs on their disks, now or later.
 
-    `asked` says whether Ceph has answered. If not, the result is empty, because OSDs need a mon
-    quorum.
+    If Ceph has not answered (`asked=False`), the result is empty, because OSDs need a mon quorum.
 
     During cluster deletion, only the cleanup policy matters. If it wipes the disks, all nodes are
     returned. Otherwise the result is empty.
@@ -110,7 +109,7 @@ def _spec(raw: Raw) -> CephClusterSpec:
 def outdated(
     hosts: Sequence[Host], now: Mapping[HostName, Basis], notes: Mapping[HostName, Note]
 ) -> list[HostName]:
-    """Return the reachable hosts whose cached disk scan in `notes` is missing or outdated."""
+    """Return the reachable hosts whose cached disk scan is missing or outdated."""
     return [
         host.name
         for host in hosts

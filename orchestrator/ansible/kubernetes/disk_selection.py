@@ -19,7 +19,7 @@ Raw = Mapping[str, Any]
 
 
 def of_node(spec: Raw, node: HostName) -> dict[str, Any]:
-    """The fields of a CephCluster's `spec` that select disks of `node`."""
+    """Return the fields of the CephCluster spec that select the disks of one node."""
     storage = spec.get("storage") or {}
     policy = spec.get("cleanupPolicy") or {}
     everywhere = bool(storage.get("useAllNodes"))
@@ -33,7 +33,7 @@ def of_node(spec: Raw, node: HostName) -> dict[str, Any]:
 
 
 def _may_mean(entry: Raw, node: HostName) -> bool:
-    """Whether an entry in the manifest's list of nodes may mean `node`.
+    """Whether an entry of `storage.nodes` matches the node's name.
 
     Upper and lower case don't matter, and a short name matches its full name.
     """

@@ -30,7 +30,7 @@ Raw = Mapping[str, Any]
 
 
 def noted(report: Raw) -> dict[str, Any]:
-    """Return the disk-related fields of a node's `report`, which are cached in a ConfigMap.
+    """Extract the disk fields from a node's report, to cache them in a ConfigMap.
 
     If the node's OSDs couldn't be listed, this includes the error.
     """
@@ -42,7 +42,7 @@ def noted(report: Raw) -> dict[str, Any]:
 class Disks:
     """Starts Jobs that access the disks of a cluster's nodes, and caches the disk scans.
 
-    `discovery` returns the API for the discovery daemon's reports.
+    The callback `discovery()` returns the API client that reads the discovery daemon's reports.
     """
 
     def __init__(
@@ -75,7 +75,7 @@ class Disks:
     def looked_into(
         self, wanted: Iterable[HostName], purpose: Purpose = jobs.PREPARE
     ) -> Iterator[dict[HostName, str]]:
-        """Start pods for a disk scan on the `wanted` nodes, and yield the pod name for each node.
+        """Start pods for a disk scan on the given nodes, and yield the pod name for each node.
 
         The pods are deleted afterwards. Exception: inside a `staying()` block, they keep running
         for the next step.
@@ -94,7 +94,7 @@ class Disks:
     def reached(
         self, wanted: Iterable[HostName], purpose: Purpose = jobs.PREPARE
     ) -> Iterator[dict[HostName, str]]:
-        """Yield the name of a pod with disk access for each `wanted` node.
+        """Provide a pod with disk access on each given node, and yield the pod names.
 
         The pods are deleted afterwards. A node is left out if it is no longer ready, or if its pod
         did not start in time.
@@ -109,7 +109,7 @@ class Disks:
             self.sweep()
 
     def mons(self, pods: Mapping[HostName, str]) -> dict[HostName, tuple[mon_folders.Folder, ...]]:
-        """Return the mon data directories that `pods` found on each node.
+        """Return the mon data directories that the given pods have found on their nodes.
 
         A node is left out if its pod hasn't finished the search.
         """
@@ -118,7 +118,7 @@ class Disks:
         return {name: folders for name, folders in found if folders is not None}
 
     def _joined(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
-        """Return a running pod for each node in `names`. Pods of the last disk scan are reused."""
+        """Return a running pod for each given node. Pods of the last disk scan are reused."""
         known = [name for name in names if name in self._stayed]
         left = self._still_there(known, purpose) if known else {}
         if not left:
@@ -127,9 +127,10 @@ class Disks:
         return {**left, **(self._come(self._made(rest, purpose), purpose) if rest else {})}
 
     def _still_there(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
-        """Return the pods of the last disk scan on the nodes `names`, for reuse.
+        """Return the pods of the last disk scan that can be reused on the given nodes.
 
-        The result is empty unless every node still has a running pod and `purpose` is PREPARE.
+        The result is empty if any of the nodes has no running pod, or if the purpose is not
+        PREPARE.
         """
         left = {name: self._stayed[name] for name in names if name in self._stayed}
         if purpose is not jobs.PREPARE or len(left) < len(names):
@@ -138,7 +139,10 @@ class Disks:
         return left if alive.issuperset(left.values()) else {}
 
     def sweep(self) -> None:
-        """Delete the cluster's disk access Jobs and pods, even if a killed operator left them."""
+        """Delete all Jobs and pods that give access to the cluster's disks.
+
+        This includes leftovers from an operator that was killed.
+        """
         api = self._api()
         for job in api.jobs(self._selector):
             api.delete_job(job["metadata"]["name"])
@@ -172,7 +176,7 @@ class Disks:
         return {name: str(job["metadata"]["uid"]) for name, job in made.items()}
 
     def _come(self, uids: Mapping[HostName, str], purpose: Purpose) -> dict[HostName, str]:
-        """Wait for the pods of the Jobs `uids`. Returns the running pod's name for each node.
+        """Wait until the pods of the given Jobs are running. Returns each node's pod name.
 
         The wait ends early if all nodes that still lack a pod are NotReady.
         """
@@ -189,7 +193,7 @@ class Disks:
             time.sleep(PAUSE_SECONDS)
 
     def _awaited(self, names: set[HostName]) -> bool:
-        """Whether at least one node in `names` is Ready, so that its pod may still start."""
+        """Whether at least one of the nodes is Ready, so that its pod may still start."""
         found = nodes.read(self._api().nodes(), self._settings)
         ready = {one.member.name for one in found if not one.trouble}
         return not ready.isdisjoint(names)
@@ -234,7 +238,7 @@ class Disks:
         )
 
     def forget(self, names: Iterable[HostName]) -> None:
-        """Delete the cached disk scans of the nodes `names`, to force a new scan."""
+        """Delete the cached disk scans of the given nodes, to force a new scan."""
         for node in names:
             self._api().delete_config_map(kube_names.object_name(NOTES, node))
 

@@ -26,9 +26,9 @@ def hosts(
     allow_loop_devices: bool = False,
     secrets: Mapping[str, Mapping[str, str]] | None = None,
 ) -> dict[str, Any]:
-    """Return the whole inventory.
+    """Build the Ansible inventory for one step.
 
-    `pods` has the name of a pod for each node whose disks are needed.
+    If the step needs a node's disks, the mapping `pods` names the pod in which its tasks run.
     """
     named = {
         str(name): {**values, **connection(cluster, pods.get(name, ""))}

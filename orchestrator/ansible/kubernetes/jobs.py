@@ -188,7 +188,10 @@ def _looking_for_mons(spec: Mapping[str, Any], purpose: Purpose) -> Object:
 
 
 def _tolerations(spec: Mapping[str, Any], purpose: Purpose) -> list[Object]:
-    """Return the tolerations of the Job itself and of the daemons that it prepares or removes."""
+    """Return the Job's tolerations.
+
+    They include the tolerations of the daemons that the Job prepares or removes.
+    """
     placement = spec.get("placement") or {}
     kinds = (*purpose.beside, purpose.key)
     return [

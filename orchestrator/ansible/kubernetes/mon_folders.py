@@ -59,7 +59,7 @@ class Folder:
 
 
 def told(pod: Raw) -> tuple[Folder, ...] | None:
-    """Return the mon data directories that `pod` found, or None if its search did not finish."""
+    """Return the mon data directories that a pod reported. None if its search did not finish."""
     statuses = (pod.get("status") or {}).get("initContainerStatuses") or ()
     words = [_last_word(one) for one in statuses if one.get("name") == STEP]
     *lines, end = (words[0] if words else "").split("\n")
@@ -77,10 +77,10 @@ def _last_word(status: Raw) -> str:
 
 
 def others(found: tuple[Folder, ...], secret: Raw | None, data_dir: str) -> list[dict[str, str]]:
-    """Return the data that belongs to mons of other clusters.
+    """Return the mon data directories that belong to other clusters.
 
-    `secret` has the fsid and the key of our own cluster. Data with this fsid or this key is left
-    out, because it comes from an interrupted creation of our own cluster.
+    The Secret holds the fsid and the mon key of our own cluster. A directory with this fsid or this
+    key is left out, because it remains from an interrupted attempt to create our own cluster.
     """
     fsid, key = _own(secret)
     return [

@@ -109,8 +109,7 @@ def failures(nodes: Iterable[Node]) -> tuple[Failure, ...]:
 def signature(node: Node, asked: Mapping[str, Any]) -> str:
     """Return a hash that changes when the node's disks must be scanned again.
 
-    It depends on the manifest's fields for these disks (`asked`), on the node's device class and on
-    its last boot.
+    The hash covers the node's disk selection in the manifest, its device class and its boot ID.
     """
     own = {key: value for key, value in node.member.labels.items() if key == NODE_CLASS}
     text = json.dumps([asked, node.boot, own], sort_keys=True, default=str)

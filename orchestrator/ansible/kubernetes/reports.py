@@ -24,7 +24,7 @@ def ready(found: Sequence[nodes.Node]) -> list[nodes.Node]:
 
 
 def told(found: Sequence[nodes.Node], answer: Raw, notes: Mapping[HostName, Note]) -> Outcome:
-    """Build an Outcome with a report for each node. `notes` has the cached disk scans.
+    """Build an Outcome with a report for each node, including the node's cached disk scan.
 
     The report of the first ready node also has the state of the Ceph cluster.
     """
@@ -49,7 +49,7 @@ def _known(note: Note) -> dict[str, Any]:
 
 
 def unseen(names: Sequence[HostName], outcome: Outcome) -> tuple[Failure, ...]:
-    """Make a failure for each node in `names` that gave no report.
+    """Return a Failure for each of the given nodes that sent no report.
 
     If the whole run failed, these failures get the message of that run.
     """
@@ -65,10 +65,10 @@ def unseen(names: Sequence[HostName], outcome: Outcome) -> tuple[Failure, ...]:
 def with_mons(
     outcome: Outcome, names: Iterable[HostName], others: Mapping[HostName, list[dict[str, str]]]
 ) -> Outcome:
-    """Return `outcome` with the mon data of other clusters (`others`) added to its reports.
+    """Add the mon data directories of other clusters to the nodes' reports.
 
-    A node that is in `names` but not in `others` could not be searched. It is marked as
-    unreachable.
+    The argument `others` has the search result for each node. If a requested node has no result,
+    its search failed, and the node is marked as unreachable.
     """
     told = {
         name: {**report, "host": {**report["host"], "other_mons": others[name]}}
@@ -84,7 +84,7 @@ def with_mons(
 
 
 def with_doubts(outcome: Outcome, failures: Sequence[Failure]) -> Outcome:
-    """Mark the hosts in `failures` as unreachable, because their disk scan failed.
+    """Mark each host whose disk scan failed as unreachable.
 
     Otherwise the plan would treat these disks as empty.
     """

@@ -61,10 +61,11 @@ SECONDS = "CEPH_ORCHESTRATOR_COMMAND_SECONDS"
 
 
 class ClusterRunner:
-    """Runs playbooks for one CephCluster. `cluster` returns the current CephCluster object.
+    """Runs playbooks for one CephCluster in Kubernetes.
 
-    `alone` returns False if another process may be using the Jobs of this cluster. Then `observe`
-    works without Jobs.
+    The callback `cluster()` returns the current CephCluster object. The callback `alone()` returns
+    False if another process may be using the cluster's Jobs. In that case, facts are gathered
+    without Jobs.
     """
 
     def __init__(  # noqa: PLR0913 - one keyword for each thing that it is given
@@ -150,7 +151,7 @@ class ClusterRunner:
             return self._lost(variables.playbook, str(error))
 
     def _lost(self, playbook: str, why: str) -> Outcome:
-        """Make the outcome of a run that failed as a whole. `why` is the message.
+        """Return the Outcome for a run that failed completely, with the given error message.
 
         If the run was cancelled, the outcome says so.
         """
@@ -216,7 +217,7 @@ class ClusterRunner:
 
     @contextmanager
     def _looking_into(self, names: list[HostName]) -> Iterator[None]:
-        """Scan the disks of the nodes `names` in the background while the block runs.
+        """Scan the disks of the given nodes in the background while the block runs.
 
         Errors are ignored, because a failed scan is repeated later.
         """
@@ -256,7 +257,10 @@ class ClusterRunner:
     def _reported(
         self, outcome: Outcome, variables: Variables, made_on: Mapping[HostName, Basis]
     ) -> Outcome:
-        """Cache the disk reports of `outcome`, and return it with the cluster's new state."""
+        """Cache the disk reports of a playbook run, then read the cluster's state again.
+
+        Returns the run's outcome with the new state.
+        """
         self._note(outcome, made_on)
         restarts = Restarts(
             waiting=tuple(variables.extra.get("facts_restarting_osds") or ()),
@@ -289,9 +293,9 @@ class ClusterRunner:
         return reports.with_doubts(outcome, failures)
 
     def _before_mons(self, found: Sequence[nodes.Node], outcome: Outcome) -> Outcome:
-        """Search for mons of other clusters on the nodes that get the first mons.
+        """Check the nodes chosen for the first mons for mon data of other clusters.
 
-        The data that is found is added to the reports of these nodes.
+        The results are added to the reports of these nodes.
         """
         names = () if self._is_lost() else disk_notes.first_mons(self._object(), found, outcome)
         if not names:
@@ -353,7 +357,7 @@ class ClusterRunner:
     def _look_into(
         self, names: list[HostName], callbacks: Callbacks | None = None
     ) -> tuple[Failure, ...]:
-        """Scan the disks of the nodes `names` with Ansible, and cache the results.
+        """Scan the disks of the given nodes with Ansible, and cache the results.
 
         Returns a failure for each node that gave no report.
         """

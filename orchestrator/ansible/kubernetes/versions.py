@@ -34,7 +34,7 @@ Raw = Mapping[str, Any]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Image:
-    """What an image holds: the version of Ceph (such as 20.2.4), and which of PROGRAMS it has.
+    """The contents of a container image: its Ceph version (such as 20.2.4) and optional programs.
 
     `programs` is None if it isn't known yet which programs the image has.
     """
@@ -49,7 +49,7 @@ def version_of(told: str) -> str:
 
 
 def _line(told: str) -> str:
-    """Return only the line with the version of Ceph. `told` may have other lines around it."""
+    """Extract the line with the Ceph version from the output of the detection Job."""
     return next((line for line in told.splitlines() if _VERSION.search(line)), told)
 
 
@@ -150,10 +150,10 @@ def _placement(spec: Raw) -> Object:
 
 
 class Detector:
-    """Finds out which version of Ceph the image of one cluster holds.
+    """Detects the Ceph version in the container image of one cluster.
 
-    The last answer is stored in Rook's ConfigMap. `begun` is called before a Job asks an image for
-    its version. The answer may take long, because the image must be downloaded first.
+    The last result is cached in Rook's ConfigMap. The callback `begun()` is called before a
+    detection Job starts. The Job may take long, because the image must be pulled first.
     """
 
     def __init__(
@@ -180,7 +180,7 @@ class Detector:
         return trouble(told, image, allow_unsupported=bool(version.get("allowUnsupported")))
 
     def found(self) -> Image:
-        """Return what is stored about the image in the manifest. This starts no Job."""
+        """Return the cached version and programs of the manifest's image. This starts no Job."""
         known = self._remembered(str(self._wanted().get("image") or ""))
         programs = known.get("programs")
         return Image(
