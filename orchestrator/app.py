@@ -44,9 +44,9 @@ class Interruption:
     number: int = 0
 
     def noticed(self) -> AbstractContextManager[None]:
-        return signals.handled((signal.SIGINT, signal.SIGTERM), self._note)
+        return signals.handled((signal.SIGINT, signal.SIGTERM), self._record_signal)
 
-    def _note(self, number: int) -> None:
+    def _record_signal(self, number: int) -> None:
         self.number = number
         self.event.set()
 
@@ -74,7 +74,7 @@ class Workstation:
         """Change the cluster to match the manifest. Only one run at a time may do this."""
         patience = Patience(seconds=patience_seconds, sleep=self.interruption.sleep)
         with files.FileLock(self.home).hold(self.cluster.key), self.interruption.noticed():
-            self._take_back_deletion()
+            self._clear_deleting_status()
             files.accept(self.home, self.cluster)
             owner = files.own(self.home, self.cluster.key)
             self.world.owner = replace(owner, seconds=lock_seconds)
@@ -119,7 +119,7 @@ class Workstation:
         facts, _ = reconcile.observed(self.cluster.key, self.world, self.cluster)
         return planning.explain(self.cluster.spec, facts, wanted)
 
-    def _take_back_deletion(self) -> None:
+    def _clear_deleting_status(self) -> None:
         """Clear the status if it still has the phase Deleting from an interrupted deletion.
 
         That phase is outdated, because `run` now restores the cluster.

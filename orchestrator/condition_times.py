@@ -59,11 +59,16 @@ def applied(condition: Condition, previous: Mapping[str, Any], now: datetime) ->
         "phase": condition.phase,
         "state": condition.state,
         "message": condition.message,
-        "conditions": [*_kept(condition, before), *_entries(condition, before, now)],
+        "conditions": [
+            *_surviving_conditions(condition, before),
+            *_new_entries(condition, before, now),
+        ],
     }
 
 
-def _kept(new: Condition, before: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
+def _surviving_conditions(
+    new: Condition, before: Sequence[Mapping[str, Any]]
+) -> list[dict[str, Any]]:
     """Return the existing conditions that stay in the status when a new condition is added."""
     return [
         dict(one)
@@ -73,14 +78,14 @@ def _kept(new: Condition, before: Sequence[Mapping[str, Any]]) -> list[dict[str,
     ]
 
 
-def _entries(
+def _new_entries(
     new: Condition, before: Sequence[Mapping[str, Any]], now: datetime
 ) -> list[dict[str, Any]]:
     current = new.cause is Cause.AS_DESCRIBED
     text = "the hosts are as the manifest says" if current else new.lacking or new.message
     up_to_date = entry("UpToDate", str(current), new.cause, text)
     rook = entry(new.type, str(new.status), new.reason, new.message)
-    return [_stamped(entry, before, now) for entry in (up_to_date, rook)]
+    return [_with_timestamps(entry, before, now) for entry in (up_to_date, rook)]
 
 
 def with_health(
@@ -92,10 +97,10 @@ def with_health(
     contain changing numbers, and each change would reset `lastTransitionTime`.
     """
     others = [dict(one) for one in conditions if one.get("type") != "Healthy"]
-    return [_stamped(_healthy(ceph), conditions, now), *others]
+    return [_with_timestamps(_healthy_condition(ceph), conditions, now), *others]
 
 
-def _healthy(ceph: Mapping[str, Any]) -> dict[str, str]:
+def _healthy_condition(ceph: Mapping[str, Any]) -> dict[str, str]:
     health, details = str(ceph.get("health", "")), ceph.get("details") or {}
     if "error" in details:
         text = str(details["error"].get("message", ""))
@@ -114,16 +119,16 @@ def deletion_blocked(key: ClusterKey, dependents: Mapping[str, Sequence[str]]) -
     """
     listed = ", ".join(f"{kind}: [{' '.join(names)}]" for kind, names in dependents.items())
     text = f'CephCluster "{key}" will not be deleted until all dependents are removed: {listed}'
-    return _deletion_is_blocked(blocked=True, reason="ObjectHasDependents", text=text)
+    return _deletion_condition(blocked=True, reason="ObjectHasDependents", text=text)
 
 
 def deletion_free(key: ClusterKey) -> Condition:
     """Return the condition DeletionIsBlocked=False: no resource depends on the cluster now."""
     text = f'CephCluster "{key}" has no dependent custom resources blocking deletion'
-    return _deletion_is_blocked(blocked=False, reason="ObjectHasNoDependents", text=text)
+    return _deletion_condition(blocked=False, reason="ObjectHasNoDependents", text=text)
 
 
-def _deletion_is_blocked(*, blocked: bool, reason: str, text: str) -> Condition:
+def _deletion_condition(*, blocked: bool, reason: str, text: str) -> Condition:
     return Condition(
         type=DELETION_IS_BLOCKED,
         status=blocked,
@@ -158,7 +163,7 @@ def entry(kind: str, status: str, reason: str, message: str) -> dict[str, str]:
     }
 
 
-def _stamped(
+def _with_timestamps(
     entry: Mapping[str, str], before: Sequence[Mapping[str, Any]], now: datetime
 ) -> dict[str, Any]:
     """Add `lastHeartbeatTime` and `lastTransitionTime` to a condition.
@@ -179,7 +184,7 @@ def kept_or_stamped(
     for one in before:
         if all(one.get(name) == value for name, value in entry.items()):
             return dict(one)
-    return _stamped(entry, before, now)
+    return _with_timestamps(entry, before, now)
 
 
 def timestamp(now: datetime) -> str:

@@ -34,22 +34,22 @@ def converge(key: ClusterKey, world: World, patience: Patience) -> Result:
     the hosts.
     """
     with world.at_work():
-        result = _converged(key, world, patience)
+        result = _converge_despite_failures(key, world, patience)
     if not (result.step and result.outcome and result.outcome.canceled):
         release(key, world)
     return result
 
 
-def _converged(key: ClusterKey, world: World, patience: Patience) -> Result:
+def _converge_despite_failures(key: ClusterKey, world: World, patience: Patience) -> Result:
     world.failed_hosts.clear()
     world.given_up.clear()
     failures: tuple[Failure, ...] = ()
     while True:
-        result = _passes(key, world, patience)
+        result = _repeat_passes(key, world, patience)
         if not (result.failed and result.outcome):
             break
         known, failures = failures, (*failures, *result.outcome.failures)
-        if not _skip_failed_hosts(result, world) and not _give_up(result, world, known):
+        if not _skip_failed_hosts(result, world) and not _skip_failed_changes(result, world, known):
             break
         last = result.outcome
     if not failures:
@@ -81,7 +81,7 @@ def _skip_failed_hosts(result: Result, world: World) -> bool:
     return True
 
 
-def _give_up(result: Result, world: World, known: Sequence[Failure]) -> bool:
+def _skip_failed_changes(result: Result, world: World, known: Sequence[Failure]) -> bool:
     """Add the changes of a failed step to `world.given_up`, so that later passes skip them.
 
     Returns False if nothing was added. For example, nothing is added if the same failure has
@@ -110,7 +110,7 @@ def _only_tasks_failed(outcome: Outcome) -> bool:
     return all(failure.task for failure in outcome.failures)
 
 
-def _passes(key: ClusterKey, world: World, patience: Patience) -> Result:
+def _repeat_passes(key: ClusterKey, world: World, patience: Patience) -> Result:
     """Repeats the pass until it fails, is blocked permanently, or nothing is left to do."""
     waited = 0.0
     looked_again = False
@@ -128,9 +128,9 @@ def _passes(key: ClusterKey, world: World, patience: Patience) -> Result:
             patience.sleep(PAUSE_SECONDS)
             waited += max(PAUSE_SECONDS, patience.clock() - began)
             world.facts.pop(key, None)
-        elif _same_work(result.plan.first, result.step):
+        elif _is_same_work(result.plan.first, result.step):
             if looked_again:
-                return _stuck(result)
+                return _no_progress_failure(result)
             looked_again = True
             world.facts.pop(key, None)
         elif result.plan.converged:
@@ -143,11 +143,11 @@ def _is_waiting(result: Result) -> bool:
     return any(reason.transient for reason in result.plan.blocked)
 
 
-def _same_work(next_step: Step | None, done: Step) -> bool:
+def _is_same_work(next_step: Step | None, done: Step) -> bool:
     return next_step is not None and skipped_steps.work(next_step) == skipped_steps.work(done)
 
 
-def _stuck(result: Result) -> Result:
+def _no_progress_failure(result: Result) -> Result:
     """Mark the result as failed, because its step succeeded twice without any effect.
 
     This prevents an endless loop.

@@ -118,7 +118,7 @@ def serve(settings: Settings, ansible_for: AnsibleFor) -> None:
     )
     inputs = manager_inputs(settings, connection, lease, metrics, ansible_for)
     if IN_A_POD in settings.environment:
-        inputs = replace(inputs, settings_changed=lambda: _start_again(signals))
+        inputs = replace(inputs, settings_changed=lambda: _restart_operator(signals))
     leadership = Leadership(
         lease=lease, make=lambda: Manager(inputs), signals=signals, metrics=metrics
     )
@@ -134,7 +134,7 @@ def serve(settings: Settings, ansible_for: AnsibleFor) -> None:
                 leadership.serve()
 
 
-def _start_again(signals: Signals) -> None:
+def _restart_operator(signals: Signals) -> None:
     """End the operator, so that Kubernetes restarts its container with the new settings."""
     log.info("the operator's settings were changed: it starts again with the new ones")
     signals.end()
@@ -230,7 +230,7 @@ class ManagedClusters:
         callbacks = Callbacks(
             on_progress=self.listeners.on_progress,
             canceled=rights.canceled,
-            on_detection=lambda: _detecting(statuses, key),
+            on_detection=lambda: _report_version_detection(statuses, key),
         )
         ansible = self.ansible_for(source, callbacks)
         world = World(
@@ -240,11 +240,11 @@ class ManagedClusters:
             ansible=Guarded(
                 inner=ansible,
                 may=rights.check,
-                sure=self._confirm,
+                sure=self._confirm_lease,
                 told=lambda outcome: self.listeners.ended(key, outcome),
             ),
             now=_now,
-            owner=_owner(uid),
+            owner=_lock_owner(uid),
             on_step=self.listeners.on_step,
             pause=rights.sleep,
             at_work=ansible.at_work,
@@ -256,13 +256,13 @@ class ManagedClusters:
             rights=rights,
             beside=Beside(
                 inner=ansible,
-                sure=self._confirm,
+                sure=self._confirm_lease,
                 told=lambda outcome: self.listeners.ended(key, outcome),
             ),
             health=ansible.health,
         )
 
-    def _confirm(self) -> None:
+    def _confirm_lease(self) -> None:
         """Check before each change that we still hold the Lease.
 
         Raises CanceledError if we do not.
@@ -271,7 +271,7 @@ class ManagedClusters:
             raise CanceledError("the Lease is not held")
 
 
-def _detecting(statuses: StatusSubresource, key: ClusterKey) -> None:
+def _report_version_detection(statuses: StatusSubresource, key: ClusterKey) -> None:
     found = status.detecting()
     statuses.change(
         key, lambda before: {**before, **condition_times.applied(found, before, _now())}
@@ -297,16 +297,16 @@ def log_and_metrics(metrics: Metrics) -> Listeners:
             failures=[str(failure) for failure in outcome.failures],
         )
 
-    return Listeners(on_step=_began, ended=ended)
+    return Listeners(on_step=_log_step_start, ended=ended)
 
 
-def _began(plan: Plan, step: Step) -> None:
+def _log_step_start(plan: Plan, step: Step) -> None:
     name = type(step).__name__.removesuffix("Step").lower()
     structlog.contextvars.bind_contextvars(step=name)
     log.info("step begins", changes=len(step.changes), steps_left=len(plan.steps))
 
 
-def _owner(uid: str) -> Owner:
+def _lock_owner(uid: str) -> Owner:
     """The owner of the locks that this operator takes.
 
     All operators of a cluster use the same owner, because the Lease lets only one of them work.

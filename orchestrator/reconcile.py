@@ -114,12 +114,12 @@ def reconcile(key: ClusterKey, world: World) -> Result:
         return GONE
     facts, seen = observed(key, world, cluster)
     if seen and (seen.canceled or asked_nobody(seen)):
-        return _failed(cluster, world, seen)
+        return _end_failed_pass(cluster, world, seen)
     facts, plan = planned(cluster, world, facts)
     plan = planning.locks.respected(plan, facts)
     if plan.first is None:
-        return _concluded(cluster, world, Result(plan=plan, facts=facts))
-    return _stepped(cluster, world, plan, facts)
+        return _finish_pass(cluster, world, Result(plan=plan, facts=facts))
+    return _run_first_step(cluster, world, plan, facts)
 
 
 def look(key: ClusterKey, world: World) -> Outcome | None:
@@ -133,7 +133,7 @@ def look(key: ClusterKey, world: World) -> Outcome | None:
         facts, plan = planned(cluster, world, facts)
         plan = planning.locks.respected(plan, facts)
         condition = status.ended(plan, None, deleting=cluster.deleting)
-        _report(cluster, world, facts, condition, plan.devices)
+        _write_status(cluster, world, facts, condition, plan.devices)
     return seen
 
 
@@ -149,10 +149,10 @@ def planned(
     plan = _plan(cluster, world, facts)
     if not plan.asks or (plan.first and not thorough):
         return facts, plan
-    _members, outcome = _looked(world.ansible, _asked(cluster.key, world, cluster))
+    _members, outcome = _gather_facts(world.ansible, _osd_queries(cluster.key, world, cluster))
     if outcome.canceled or asked_nobody(outcome):
         return facts, plan
-    facts = _remembered(cluster.key, world, answers.refreshed(facts, outcome))
+    facts = _complete_and_cache_facts(cluster.key, world, answers.refreshed(facts, outcome))
     return facts, _plan(cluster, world, facts)
 
 
@@ -164,7 +164,7 @@ def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
     if plan.restarts is not None:
         world.restarts[cluster.key] = plan.restarts
         if not plan.asks:
-            _note_refusal(cluster.key, world, plan.restarts)
+            _record_restart_refusal(cluster.key, world, plan.restarts)
     return plan
 
 
@@ -181,7 +181,7 @@ def _with_children(plan: Plan, cluster: CephCluster, world: World, facts: Facts)
     return leaving.with_notices(beside.plan(wanted, facts, plan), wanted, facts)
 
 
-def _note_refusal(key: ClusterKey, world: World, restarts: Restarts) -> None:
+def _record_restart_refusal(key: ClusterKey, world: World, restarts: Restarts) -> None:
     """Record in `world.refused` when Ceph began to refuse all OSD restarts.
 
     The time is cleared when Ceph allows a restart, or when no OSD needs a restart.
@@ -189,7 +189,7 @@ def _note_refusal(key: ClusterKey, world: World, restarts: Restarts) -> None:
     world.refused[key] = (world.refused.get(key) or world.now()) if restarts.refused else None
 
 
-def _refused(key: ClusterKey, world: World) -> Restarts:
+def _pending_restarts(key: ClusterKey, world: World) -> Restarts:
     """Return the OSDs that must restart, and how long Ceph has been refusing all restarts."""
     if key not in world.refused:
         world.refused[key] = refusal.noted(world.statuses.get(key))
@@ -237,20 +237,20 @@ def observed(
     if known is not None:
         return known, None
     for _ in range(ELECTION_LOOKS):
-        members, outcome = _looked(world.ansible, _asked(key, world, cluster))
+        members, outcome = _gather_facts(world.ansible, _osd_queries(key, world, cluster))
         facts = answers.gathered(members, outcome)
         if outcome.canceled or not planning.electing(facts):
             break
         world.pause(ELECTION_PAUSE_SECONDS)
-    return _remembered(key, world, facts), outcome
+    return _complete_and_cache_facts(key, world, facts), outcome
 
 
-def _asked(key: ClusterKey, world: World, cluster: CephCluster | None) -> Restarts:
+def _osd_queries(key: ClusterKey, world: World, cluster: CephCluster | None) -> Restarts:
     sizes = cluster is not None and cluster.spec.storage.allow_osd_crush_weight_update
     return replace(world.restarts.get(key, Restarts()), sizes=sizes)
 
 
-def _looked(ansible: Ansible, restarts: Restarts) -> tuple[tuple[Member, ...], Outcome]:
+def _gather_facts(ansible: Ansible, restarts: Restarts) -> tuple[tuple[Member, ...], Outcome]:
     """List the inventory's hosts and gather their facts.
 
     `ansible-inventory` and `ansible-playbook` run in parallel, because both start slowly.
@@ -261,7 +261,7 @@ def _looked(ansible: Ansible, restarts: Restarts) -> tuple[tuple[Member, ...], O
         return listing.result(), outcome
 
 
-def _remembered(key: ClusterKey, world: World, facts: Facts) -> Facts:
+def _complete_and_cache_facts(key: ClusterKey, world: World, facts: Facts) -> Facts:
     """Complete the facts with stored state, such as the cluster's identity, and cache them.
 
     If the mons have a quorum, this also records that the cluster with this fsid now exists.
@@ -275,7 +275,7 @@ def _remembered(key: ClusterKey, world: World, facts: Facts) -> Facts:
         identity=world.identities.remembered(key),
         owner=world.owner.id,
         namespace=key.namespace,
-        restarts=_refused(key, world),
+        restarts=_pending_restarts(key, world),
         outages=mon_outages.measured(
             facts.cluster, world.statuses.get(key).get("mon") or {}, world.now()
         ),
@@ -285,29 +285,29 @@ def _remembered(key: ClusterKey, world: World, facts: Facts) -> Facts:
     return facts
 
 
-def _stepped(cluster: CephCluster, world: World, plan: Plan, facts: Facts) -> Result:
+def _run_first_step(cluster: CephCluster, world: World, plan: Plan, facts: Facts) -> Result:
     step = plan.steps[0]
     world.on_step(plan, step)
     condition = status.working(step, deleting=cluster.deleting)
-    _report(cluster, world, facts, condition, plan.devices)
-    found = _variables(cluster.key, world, plan, facts)
+    _write_status(cluster, world, facts, condition, plan.devices)
+    found = _first_step_variables(cluster.key, world, plan, facts)
     outcome = world.ansible.apply(found)
-    _note_lock(cluster.key, world, found, outcome)
+    _record_lock_state(cluster.key, world, found, outcome)
     if outcome.holder:
         if facts.identity is None and not outcome.canceled:
             world.identities.forget(cluster.key)  # this cluster was not created
-        return _give_way(cluster, world, plan, found, outcome.holder)
+        return _end_pass_locked_out(cluster, world, plan, found, outcome.holder)
     if not outcome.ok:
-        return _failed(cluster, world, outcome, step)
+        return _end_failed_pass(cluster, world, outcome, step)
     if isinstance(step, OsdStep) and any(host.restarts for host in step.hosts):
         world.refused[cluster.key] = None  # the waiting time starts again for each OSD
-    facts = _remembered(cluster.key, world, answers.refreshed(facts, outcome))
+    facts = _complete_and_cache_facts(cluster.key, world, answers.refreshed(facts, outcome))
     after = planning.locks.respected(_plan(cluster, world, facts), facts)
     result = Result(plan=after, facts=facts, step=step, outcome=outcome)
-    return _concluded(cluster, world, result)
+    return _finish_pass(cluster, world, result)
 
 
-def _variables(key: ClusterKey, world: World, plan: Plan, facts: Facts) -> Variables:
+def _first_step_variables(key: ClusterKey, world: World, plan: Plan, facts: Facts) -> Variables:
     step = plan.steps[0]
     begins = isinstance(step, CreationStep) or (isinstance(step, MonStep) and step.new_cluster)
     fsid = world.identities.begin(key, step.fsid) if begins else step.fsid
@@ -317,11 +317,11 @@ def _variables(key: ClusterKey, world: World, plan: Plan, facts: Facts) -> Varia
         facts,
         world.owner,
         last=len(plan.steps) == 1,
-        kept=_kept(world, locking.places(found, facts), facts),
+        kept=_is_lock_still_held(world, locking.places(found, facts), facts),
     )
 
 
-def _kept(world: World, hosts: Sequence[HostName], facts: Facts) -> bool:
+def _is_lock_still_held(world: World, hosts: Sequence[HostName], facts: Facts) -> bool:
     """Whether we still hold the cluster lock on these hosts and need not take it again.
 
     The facts must be recent (see FRESH), and half of the lock's lifetime must remain.
@@ -330,7 +330,7 @@ def _kept(world: World, hosts: Sequence[HostName], facts: Facts) -> bool:
     return fresh and planning.locks.kept(facts, hosts, world.owner.seconds / 2)
 
 
-def _note_lock(key: ClusterKey, world: World, found: Variables, outcome: Outcome) -> None:
+def _record_lock_state(key: ClusterKey, world: World, found: Variables, outcome: Outcome) -> None:
     """Record in `world.locks` whether we still hold the lock after a playbook run.
 
     `release` uses this record. The playbook of the plan's last step releases the lock itself.
@@ -351,7 +351,7 @@ def release(key: ClusterKey, world: World) -> None:
         world.ansible.release(locking.unlocked(found))
 
 
-def _give_way(
+def _end_pass_locked_out(
     cluster: CephCluster, world: World, plan: Plan, found: Variables, holder: Lock
 ) -> Result:
     """End the pass as blocked, because somebody else holds the cluster lock.
@@ -363,10 +363,10 @@ def _give_way(
         world.ansible.release(locking.unlocked(found))
     world.facts.pop(cluster.key, None)
     blocked = (planning.locks.reason(holder), *plan.blocked)
-    return _concluded(cluster, world, Result(plan=replace(plan, steps=(), blocked=blocked)))
+    return _finish_pass(cluster, world, Result(plan=replace(plan, steps=(), blocked=blocked)))
 
 
-def _failed(
+def _end_failed_pass(
     cluster: CephCluster, world: World, outcome: Outcome, step: Step | None = None
 ) -> Result:
     """Ends a pass in which Ansible failed, and forgets the facts.
@@ -375,19 +375,19 @@ def _failed(
     """
     world.facts.pop(cluster.key, None)
     plan = Plan(steps=(step,) if step else ())
-    _report(cluster, world, None, status.ended(plan, outcome, deleting=cluster.deleting))
+    _write_status(cluster, world, None, status.ended(plan, outcome, deleting=cluster.deleting))
     return Result(plan=plan, step=step, outcome=outcome)
 
 
-def _concluded(cluster: CephCluster, world: World, result: Result) -> Result:
+def _finish_pass(cluster: CephCluster, world: World, result: Result) -> Result:
     if cluster.deleting and result.plan.converged:
-        return _gone(cluster, world, result)
+        return _forget_cluster(cluster, world, result)
     condition = status.ended(result.plan, result.outcome, deleting=cluster.deleting)
-    _report(cluster, world, result.facts, condition, result.plan.devices)
+    _write_status(cluster, world, result.facts, condition, result.plan.devices)
     return result
 
 
-def _gone(cluster: CephCluster, world: World, result: Result) -> Result:
+def _forget_cluster(cluster: CephCluster, world: World, result: Result) -> Result:
     """Delete the stored identity and status after the cluster was removed from all hosts."""
     world.identities.forget(cluster.key)
     world.statuses.forget(cluster.key)
@@ -395,7 +395,7 @@ def _gone(cluster: CephCluster, world: World, result: Result) -> Result:
     return result
 
 
-def _report(
+def _write_status(
     cluster: CephCluster,
     world: World,
     facts: Facts | None,

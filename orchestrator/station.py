@@ -65,8 +65,8 @@ class Wanted:
         Raises StoreError and SpecError.
         """
         if self.manifest is None:
-            return _only(connection, self.key, namespace)
-        raw = _only(connection, self.manifest.key, "")
+            return _find_cluster(connection, self.key, namespace)
+        raw = _find_cluster(connection, self.manifest.key, "")
         if self.preview:
             spec = self.manifest.spec.model_dump(mode="json", by_alias=True, exclude_unset=True)
             return {**raw, "spec": spec}
@@ -81,7 +81,7 @@ class Wanted:
         return raw
 
 
-def _only(connection: Connection, key: ClusterKey | None, namespace: str) -> Object:
+def _find_cluster(connection: Connection, key: ClusterKey | None, namespace: str) -> Object:
     """The CephCluster with this key. Without a key, there must be exactly one CephCluster.
 
     Raises StoreError if there is no such CephCluster.
@@ -116,20 +116,20 @@ class Station(Workstation):
         """Change the cluster to match its CephCluster, as the operator does."""
         del lock_seconds  # the Lease is renewed in fixed intervals
         passes = replace(self.passes, patience_seconds=patience_seconds)
-        self.world.children = lambda _cluster: ()  # `_objects` reconciles them later
+        self.world.children = lambda _cluster: ()  # `_reconcile_children` reconciles them later
         token = self.managed.rights.token
-        with self.interruption.noticed(), _holding(self.lease, token):
+        with self.interruption.noticed(), _hold_lease(self.lease, token):
             self.recorder.begin(self.cluster)
             try:
                 found = passes.run(self.managed, token)
-                unready = self._objects() if found.ending is Ending.CONVERGED else ()
+                unready = self._reconcile_children() if found.ending is Ending.CONVERGED else ()
             except CanceledError:
-                return Result(plan=Plan(), outcome=_canceled())
-            result = _result(found, self.cluster.key)
+                return Result(plan=Plan(), outcome=_canceled_outcome())
+            result = _verdict_to_result(found, self.cluster.key)
             blocked = (*result.plan.blocked, *unready)
             return self.recorder.end(replace(result, plan=replace(result.plan, blocked=blocked)))
 
-    def _objects(self) -> tuple[Reason, ...]:
+    def _reconcile_children(self) -> tuple[Reason, ...]:
         """Reconcile the child resources, such as CephBlockPools.
 
         Returns a Reason for each resource that is not ready afterwards.
@@ -148,7 +148,7 @@ class Station(Workstation):
         If somebody else holds the Lease, this uses the last known state of the disks. A new disk
         scan would disturb the Jobs of the Lease's holder.
         """
-        with _held_if_free(self.lease):
+        with _hold_lease_if_free(self.lease):
             return Workstation.plan(self)
 
     def rehearse(self) -> tuple[tuple[Step, Outcome], ...]:
@@ -156,7 +156,7 @@ class Station(Workstation):
 
         This needs the Lease, because check mode uses the same pods as a run.
         """
-        with _holding(self.lease, self.managed.rights.token):
+        with _hold_lease(self.lease, self.managed.rights.token):
             return Workstation.rehearse(self)
 
 
@@ -186,7 +186,7 @@ def station(
         connection=connection,
         lease=lease,
         listeners=Listeners(
-            on_step=recorder.on_step, ended=_nothing, on_progress=recorder.on_progress
+            on_step=recorder.on_step, ended=_ignore_outcome, on_progress=recorder.on_progress
         ),
         ansible_for=runner_for(settings, lambda: lease.held),
     )
@@ -196,7 +196,7 @@ def station(
     managed.world.children = partial(children.stored, connection)
     if wanted.preview:
         managed.world.specs = files.OneSpec(cluster)
-        managed.world.children = _applied(managed.world.children, wanted.children)
+        managed.world.children = _merged_children_lister(managed.world.children, wanted.children)
     managed.world.on_wait = view.on_wait
     return Station(
         cluster=cluster,
@@ -211,7 +211,7 @@ def station(
     )
 
 
-def _applied(
+def _merged_children_lister(
     stored: Callable[[CephCluster], Children], given: Children
 ) -> Callable[[CephCluster], Children]:
     """Return a function that lists the child resources from both Kubernetes and the manifest.
@@ -226,7 +226,7 @@ def _applied(
     return children
 
 
-def _result(found: Verdict, key: ClusterKey) -> Result:
+def _verdict_to_result(found: Verdict, key: ClusterKey) -> Result:
     """Convert the Verdict of an operator pass to a Result for the command line.
 
     If the pass ended before it could reconcile, the Result has a blocked plan that gives the
@@ -240,17 +240,17 @@ def _result(found: Verdict, key: ClusterKey) -> Result:
     return Result(plan=Plan(blocked=(Reason(code="NotReconciled", message=text),)))
 
 
-def _canceled() -> Outcome:
+def _canceled_outcome() -> Outcome:
     return Outcome(ok=False, run="", playbook="", canceled=True)
 
 
-def _nothing(key: ClusterKey, outcome: Outcome) -> None:
+def _ignore_outcome(key: ClusterKey, outcome: Outcome) -> None:
     """Do nothing at the end of a run, because the progress view shows how the run ended."""
     del key, outcome
 
 
 @contextmanager
-def _holding(lease: Lease, token: Token) -> Iterator[None]:
+def _hold_lease(lease: Lease, token: Token) -> Iterator[None]:
     """Hold the Lease within a block. Raises StoreError if somebody else has it.
 
     If the Lease is lost, the run is cancelled.
@@ -279,7 +279,7 @@ def _holding(lease: Lease, token: Token) -> Iterator[None]:
 
 
 @contextmanager
-def _held_if_free(lease: Lease) -> Iterator[None]:
+def _hold_lease_if_free(lease: Lease) -> Iterator[None]:
     """Hold the Lease within a block, unless somebody else has it."""
     lease.confirm()
     try:

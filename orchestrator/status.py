@@ -73,10 +73,12 @@ PROCESSING = "Processing OSD"
 
 def working(step: Step, *, deleting: bool = False) -> Condition:
     """The condition while a step runs."""
-    return being_deleted() if deleting else _progressing(_at_work(step)[:LONGEST_TEXT])
+    return (
+        being_deleted() if deleting else _progressing_condition(_step_message(step)[:LONGEST_TEXT])
+    )
 
 
-def _at_work(step: Step) -> str:
+def _step_message(step: Step) -> str:
     """Rook's message while a step runs. If OSDs restart, the message names each of them."""
     hosts = step.hosts if isinstance(step, OsdStep) else ()
     named = [f'{PROCESSING} {osd} on node "{one.host}"' for one in hosts for osd in one.restarts]
@@ -85,7 +87,7 @@ def _at_work(step: Step) -> str:
 
 def detecting() -> Condition:
     """The condition while we find out which Ceph release an image contains."""
-    return _progressing("Detecting Ceph version")
+    return _progressing_condition("Detecting Ceph version")
 
 
 def being_deleted(why: str = "") -> Condition:
@@ -104,7 +106,7 @@ def being_deleted(why: str = "") -> Condition:
     )
 
 
-def _progressing(message: str, cause: Cause = Cause.CHANGES_PENDING) -> Condition:
+def _progressing_condition(message: str, cause: Cause = Cause.CHANGES_PENDING) -> Condition:
     return Condition(
         type="Progressing",
         status=True,
@@ -129,16 +131,16 @@ def ended(plan: Plan, outcome: Outcome | None, *, deleting: bool = False) -> Con
         blocked = "; ".join(sentence(reason) for reason in plan.blocked)
         return being_deleted((failures or "canceled") if failed else "" if plan.steps else blocked)
     if failed:
-        return _stopped(failures or "canceled", Cause.RUN_FAILED)
+        return _error_condition(failures or "canceled", Cause.RUN_FAILED)
     if plan.steps:
         return working(plan.steps[0])
     if plan.blocked:
         text = "; ".join(sentence(reason) for reason in plan.blocked)
         passing = all(reason.transient for reason in plan.blocked)
         if passing:
-            return _progressing(text[:LONGEST_TEXT], Cause.WAITING)
-        return _stopped(text, Cause.BLOCKED)
-    refused = "; ".join(_without_disks(plan.devices))
+            return _progressing_condition(text[:LONGEST_TEXT], Cause.WAITING)
+        return _error_condition(text, Cause.BLOCKED)
+    refused = "; ".join(_unused_disk_messages(plan.devices))
     return Condition(
         type="Ready",
         status=True,
@@ -151,7 +153,7 @@ def ended(plan: Plan, outcome: Outcome | None, *, deleting: bool = False) -> Con
     )
 
 
-def _without_disks(decisions: Iterable[Decision]) -> Iterator[str]:
+def _unused_disk_messages(decisions: Iterable[Decision]) -> Iterator[str]:
     """Yield a message for each host on which none of the requested disks is used.
 
     A host that uses at least one disk gets no message, because a device filter may also match disks
@@ -199,7 +201,7 @@ def connected() -> Condition:
 
 def unreached(why: str) -> Condition:
     """The condition when an external cluster has not answered."""
-    return _stopped(why, Cause.BLOCKED)
+    return _error_condition(why, Cause.BLOCKED)
 
 
 def sentence(reason: Reason) -> str:
@@ -207,7 +209,7 @@ def sentence(reason: Reason) -> str:
     return f"{reason.host}: {reason.message}" if reason.host else reason.message
 
 
-def _stopped(text: str, cause: Cause) -> Condition:
+def _error_condition(text: str, cause: Cause) -> Condition:
     return Condition(
         type="Progressing",
         status=False,
@@ -223,7 +225,7 @@ def invalid(message: str, previous: Mapping[str, Any], now: datetime) -> dict[st
     """Return the status for an invalid manifest. Fields such as `ceph` keep their old values."""
     return {
         **previous,
-        **condition_times.applied(_stopped(message, Cause.MANIFEST_INVALID), previous, now),
+        **condition_times.applied(_error_condition(message, Cause.MANIFEST_INVALID), previous, now),
     }
 
 
@@ -239,7 +241,7 @@ def unattended(previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
     text = f"no run is active; `orchestrator run` continues with this: {message}"
     return {
         **previous,
-        **condition_times.applied(_stopped(text, Cause.CHANGES_PENDING), previous, now),
+        **condition_times.applied(_error_condition(text, Cause.CHANGES_PENDING), previous, now),
     }
 
 
@@ -263,7 +265,7 @@ def summarise(
         status["observedGeneration"] = cluster.generation
     if facts is None:
         return status
-    ceph = _ceph(facts.cluster, previous.get("ceph") or {}, now)
+    ceph = _ceph_status(facts.cluster, previous.get("ceph") or {}, now)
     if ceph:
         status["ceph"] = ceph
         status["conditions"] = condition_times.with_health(status["conditions"], ceph, now)
@@ -287,7 +289,11 @@ def checked(
     other fields stay unchanged.
     """
     before = previous.get("ceph") or {}
-    ceph = _failed_check(why[:LONGEST_TEXT], before, now) if why else _ceph(cluster, before, now)
+    ceph = (
+        _failed_check_status(why[:LONGEST_TEXT], before, now)
+        if why
+        else _ceph_status(cluster, before, now)
+    )
     if not ceph:
         return dict(previous)
     known = previous.get("conditions") or ()
@@ -306,9 +312,11 @@ def with_devices(status: Mapping[str, Any], devices: Sequence[Decision]) -> dict
     return {**status, "storage": {**kept, **device_report.bounded(devices)}}
 
 
-def _ceph(cluster: Cluster | None, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
+def _ceph_status(
+    cluster: Cluster | None, previous: Mapping[str, Any], now: datetime
+) -> dict[str, Any]:
     if cluster is None:
-        return _no_answer(previous, now) if previous else {}
+        return _no_answer_status(previous, now) if previous else {}
     raw = {"status": cluster.status, "versions": cluster.versions, "df": cluster.df}
     found = {name: _search(name, raw) for name in _COMPILED}
     readable = {
@@ -318,15 +326,18 @@ def _ceph(cluster: Cluster | None, previous: Mapping[str, Any], now: datetime) -
     }
     health = found["health"]
     if not isinstance(health, str):
-        return {**_failed_check(_unreadable(cluster), previous, now), **readable}
+        return {
+            **_failed_check_status(_unreadable_health_message(cluster), previous, now),
+            **readable,
+        }
     return {
         **_health(health[:LONGEST_NAME], previous, now),
-        "details": _details(found["checks"]),
+        "details": _health_details(found["checks"]),
         **readable,
     }
 
 
-def _unreadable(cluster: Cluster) -> str:
+def _unreadable_health_message(cluster: Cluster) -> str:
     why = f" ({'; '.join(cluster.errors)})" if cluster.errors and not cluster.status else ""
     return f"the output of `ceph status` has no readable health.status{why}"[:LONGEST_TEXT]
 
@@ -348,11 +359,11 @@ def _health(health: str, previous: Mapping[str, Any], now: datetime) -> dict[str
     return {**entry, **{name: previous[name] for name in kept if name in previous}}
 
 
-def _no_answer(previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
-    return _failed_check("no mon in quorum answered", previous, now)
+def _no_answer_status(previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
+    return _failed_check_status("no mon in quorum answered", previous, now)
 
 
-def _failed_check(text: str, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
+def _failed_check_status(text: str, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
     """Return `status.ceph` for a failed health check: HEALTH_ERR and the error text, as in Rook.
 
     Capacity, versions and fsid keep their previous values.
@@ -361,20 +372,20 @@ def _failed_check(text: str, previous: Mapping[str, Any], now: datetime) -> dict
     return {**previous, **_health("HEALTH_ERR", previous, now), "details": details}
 
 
-def _details(checks: object) -> dict[str, dict[str, str]]:
+def _health_details(checks: object) -> dict[str, dict[str, str]]:
     if not isinstance(checks, Mapping):
         return {}
     return {
         str(code)[:LONGEST_NAME]: {
             "severity": str(check.get("severity", ""))[:LONGEST_NAME],
-            "message": _text(check.get("summary"))[:LONGEST_TEXT],
+            "message": _summary_message(check.get("summary"))[:LONGEST_TEXT],
         }
         for code, check in list(checks.items())[:MOST_CHECKS]
         if isinstance(check, Mapping) and not check.get("muted")
     }
 
 
-def _text(summary: object) -> str:
+def _summary_message(summary: object) -> str:
     return str(summary.get("message", "")) if isinstance(summary, Mapping) else ""
 
 
@@ -407,11 +418,13 @@ def _versions(raw: object) -> dict[str, dict[str, int]]:
     if not isinstance(raw, Mapping):
         return {}
     kinds = ((name, raw.get(name)) for name in VERSION_KEYS)
-    counted = ((name, _counted(found)) for name, found in kinds if isinstance(found, Mapping))
+    counted = (
+        (name, _count_by_version(found)) for name, found in kinds if isinstance(found, Mapping)
+    )
     return {name: found for name, found in counted if found}
 
 
-def _counted(found: Mapping[str, object]) -> dict[str, int]:
+def _count_by_version(found: Mapping[str, object]) -> dict[str, int]:
     """The number of daemons for each version.
 
     The result has at most MOST_NAMES versions, in case Ceph's output is malformed.

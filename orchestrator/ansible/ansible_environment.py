@@ -107,7 +107,7 @@ class AnsibleEnvironment:
             **({HOST_KEYS: checked} if checked else {}),
             # Our own inventory for each step is YAML.
             **({"ANSIBLE_INVENTORY_ENABLED": f"{plugins},yaml"} if plugins else {}),
-            **_locale(tuple(os.environ.get(name) for name in _LOCALE_VARIABLES)),
+            **_locale_override(tuple(os.environ.get(name) for name in _LOCALE_VARIABLES)),
             **OURS,
             "PATH": f"{Path(sys.executable).parent}{os.pathsep}{path}",
             "ANSIBLE_FORKS": str(forks),
@@ -123,11 +123,11 @@ class AnsibleEnvironment:
         )
         found = {"ANSIBLE_SSH_RETRIES": str(MOST_RETRIES)} if retries > MOST_RETRIES else {}
         given = self.config.get("ANSIBLE_SSH_ARGS", (_SSH, "ssh_args"))
-        if bounds := self._bounds(given):  # ssh takes the first value of an option
+        if bounds := self._ssh_limit_options(given):  # ssh takes the first value of an option
             found["ANSIBLE_SSH_ARGS"] = f"{bounds}{given or _SSH_ARGS}"
         return found
 
-    def _bounds(self, given: str) -> str:
+    def _ssh_limit_options(self, given: str) -> str:
         common = self.config.get("ANSIBLE_SSH_COMMON_ARGS", (_SSH, "ssh_common_args"))
         extra = self.config.get("ANSIBLE_SSH_EXTRA_ARGS", (_SSH, "ssh_extra_args"))
         seconds = self.config.number("ANSIBLE_TIMEOUT", ("defaults", "timeout"))
@@ -155,7 +155,7 @@ def found(environment: Mapping[str, str]) -> AnsibleEnvironment:
 
 
 @cache
-def _locale(_variables: tuple[str | None, ...]) -> dict[str, str]:
+def _locale_override(_variables: tuple[str | None, ...]) -> dict[str, str]:
     """Return an LC_ALL setting for a UTF-8 locale, or {} if the current locale works.
 
     The current locale may be unusable after an ssh login, because ssh passes on the locale of the
@@ -163,14 +163,14 @@ def _locale(_variables: tuple[str | None, ...]) -> dict[str, str]:
     """
     before = locale.setlocale(locale.LC_ALL)
     try:
-        if _is_usable(""):
+        if _is_utf8_locale(""):
             return {}
-        return next(({"LC_ALL": name} for name in _LOCALES if _is_usable(name)), {})
+        return next(({"LC_ALL": name} for name in _LOCALES if _is_utf8_locale(name)), {})
     finally:
         locale.setlocale(locale.LC_ALL, before)
 
 
-def _is_usable(name: str) -> bool:
+def _is_utf8_locale(name: str) -> bool:
     try:
         locale.setlocale(locale.LC_ALL, name)
         encoding = locale.getlocale()[1] or ""

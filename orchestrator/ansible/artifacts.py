@@ -70,13 +70,13 @@ class Artifacts:
         if self.problem:
             return
         try:
-            with open(path, "a", encoding="utf-8", opener=_private) as file:
+            with open(path, "a", encoding="utf-8", opener=_open_private) as file:
                 file.write(text)
         except OSError as error:
             self.problem = trouble(path, error)
 
 
-def _private(path: str, flags: int) -> int:
+def _open_private(path: str, flags: int) -> int:
     return os.open(path, flags, 0o600)
 
 
@@ -86,7 +86,7 @@ def rotate(folder: Path, at_work: Iterable[str]) -> None:
     The newest runs, the active runs (`at_work`) and the runs in the last report are kept. Several
     processes may do this at the same time, so a folder may be gone already.
     """
-    kept = {*at_work, *_reported(folder.with_name("last-run.json"))}
+    kept = {*at_work, *_runs_in_report(folder.with_name("last-run.json"))}
     try:
         others = sorted(path for path in folder.iterdir() if path.name not in kept)
     except OSError:
@@ -95,7 +95,7 @@ def rotate(folder: Path, at_work: Iterable[str]) -> None:
         shutil.rmtree(path, ignore_errors=True)
 
 
-def _reported(record: Path) -> list[str]:
+def _runs_in_report(record: Path) -> list[str]:
     try:
         runs = json.loads(record.read_text())["runs"]
         return [str(run["run"]) for run in runs][-MOST_REPORTED:]

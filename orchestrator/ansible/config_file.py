@@ -54,8 +54,10 @@ class Config:
 
 def find(environment: Mapping[str, str], here: Path) -> Config:
     """Read the ansible.cfg that Ansible itself would choose. Raises ConfigError if it is broken."""
-    path = next((one for one in _places(environment, here) if os.access(one, os.R_OK)), None)
-    return Config(path, environment, _values(path, here) if path else {})
+    path = next(
+        (one for one in _candidate_paths(environment, here) if os.access(one, os.R_OK)), None
+    )
+    return Config(path, environment, _read_options(path, here) if path else {})
 
 
 def expanded(text: str) -> Path:
@@ -66,7 +68,7 @@ def expanded(text: str) -> Path:
     return Path(os.path.expanduser(os.path.expandvars(text)))  # noqa: PTH111 - Path's own raises
 
 
-def _places(environment: Mapping[str, str], here: Path) -> tuple[Path, ...]:
+def _candidate_paths(environment: Mapping[str, str], here: Path) -> tuple[Path, ...]:
     given = environment.get("ANSIBLE_CONFIG")
     usual = (here / NAME, expanded(f"~/.{NAME}"), Path("/etc/ansible") / NAME)
     if not given:
@@ -75,7 +77,7 @@ def _places(environment: Mapping[str, str], here: Path) -> tuple[Path, ...]:
     return (path / NAME if path.is_dir() else path, *usual)
 
 
-def _values(path: Path, here: Path) -> dict[Key, str]:
+def _read_options(path: Path, here: Path) -> dict[Key, str]:
     shown = path.relative_to(here) if path.is_relative_to(here) else path
     parser = configparser.RawConfigParser(inline_comment_prefixes=(";",))
     try:
@@ -83,11 +85,11 @@ def _values(path: Path, here: Path) -> dict[Key, str]:
     except UnicodeDecodeError as error:
         raise ConfigError(f"{shown}: is no text in UTF-8; remedy: save it in UTF-8") from error
     except configparser.Error as error:
-        raise ConfigError(f"{shown}:{_mistake(error)}") from error
+        raise ConfigError(f"{shown}:{_describe_parse_error(error)}") from error
     return {(name, key): value for name in parser.sections() for key, value in parser.items(name)}
 
 
-def _mistake(error: configparser.Error) -> str:
+def _describe_parse_error(error: configparser.Error) -> str:
     match error:
         case configparser.DuplicateOptionError():
             text = f"the option {error.option} is there a second time"

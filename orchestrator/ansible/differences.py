@@ -24,33 +24,35 @@ def differences(data: Mapping[str, Any]) -> Iterator[Difference]:
     task = str(data.get("task", ""))
     entries = result.get("diff") or []
     host = HostName(str(data.get("host", "")))
-    for subject, before, after in _parts(entries if isinstance(entries, list) else [entries]):
+    for subject, before, after in _changed_entries(
+        entries if isinstance(entries, list) else [entries]
+    ):
         yield Difference(host=host, task=task, subject=subject or task, before=before, after=after)
 
 
-def _parts(entries: list[Any]) -> Iterator[tuple[str, str, str]]:
+def _changed_entries(entries: list[Any]) -> Iterator[tuple[str, str, str]]:
     for entry in entries:
         if not isinstance(entry, Mapping):
             continue
-        before, after = _text(entry.get("before")), _text(entry.get("after"))
+        before, after = _comparable_text(entry.get("before")), _comparable_text(entry.get("after"))
         if before != after:
             subject = str(entry.get("after_header") or entry.get("before_header") or "")
             yield subject, before, after
 
 
-def _text(value: object) -> str:
+def _comparable_text(value: object) -> str:
     """Turn a value into lines that are easy to compare. A mapping gives one line for each value."""
     if value is None:
         return ""
     if isinstance(value, str):
         return value if not value or value.endswith("\n") else f"{value}\n"
-    return "".join(f"{line}\n" for line in _leaves("", value))
+    return "".join(f"{line}\n" for line in _flatten_to_lines("", value))
 
 
-def _leaves(name: str, value: object) -> Iterator[str]:
+def _flatten_to_lines(name: str, value: object) -> Iterator[str]:
     if isinstance(value, Mapping):
         for key, inner in value.items():
-            yield from _leaves(f"{name} {key}".strip(), inner)
+            yield from _flatten_to_lines(f"{name} {key}".strip(), inner)
     else:
         shown = value if isinstance(value, str) else json.dumps(value)
         yield f"{name} = {shown}" if name else shown

@@ -49,7 +49,7 @@ def refusal(said: str, lines_of: Lines = lambda _: []) -> str:
     The callback `lines_of` returns the lines of a file.
     """
     if failed := _FAILED.search(said):
-        return _unparsed(failed["path"].strip(), said, lines_of)
+        return _parse_failure_message(failed["path"].strip(), said, lines_of)
     lines = [line.strip() for line in said.splitlines() if line.strip()]
     marked = next((index for index, line in enumerate(lines) if _MARK.match(line)), None)
     kept = lines[marked:] if marked is not None else lines
@@ -75,8 +75,8 @@ def skipped(said: str) -> str:
     )
 
 
-def _unparsed(path: str, said: str, lines_of: Lines) -> str:
-    reason = _reason(path, said)
+def _parse_failure_message(path: str, said: str, lines_of: Lines) -> str:
+    reason = _relevant_plugin_error(path, said)
     if not reason:
         return f"{path}: holds no inventory; remedy: write one, or give another path with -i"
     lines = (one["line"] for one in _ORIGIN.finditer(said) if one["path"] == path)
@@ -89,13 +89,13 @@ def _unparsed(path: str, said: str, lines_of: Lines) -> str:
     return f"{place}: is no inventory: {text}; remedy: correct it, or leave it out"
 
 
-def _reason(path: str, said: str) -> str:
+def _relevant_plugin_error(path: str, said: str) -> str:
     """Find in Ansible's stderr the error of the plugin that handles this inventory file.
 
     The file's `plugin` key selects the plugin. Without that key, the file extension selects the
     YAML or the INI plugin.
     """
-    reasons = dict(_reasons(said))
+    reasons = dict(_plugin_errors(said))
     named = reasons.pop("auto", "")
     if named and _NO_PLUGIN not in named:
         return named
@@ -103,6 +103,6 @@ def _reason(path: str, said: str) -> str:
     return likely or next(iter(reasons.values()), "")
 
 
-def _reasons(said: str) -> Iterator[tuple[str, str]]:
+def _plugin_errors(said: str) -> Iterator[tuple[str, str]]:
     for one in _REASON.finditer(said):
         yield one["plugin"], one["reason"].strip()

@@ -65,16 +65,16 @@ class Fold:
         data = event.get("event_data") or {}
         kind = KINDS.get(str(event.get("event")))
         if event.get("event") == "playbook_on_stats":
-            self._count(data)
+            self._read_totals(data)
         if kind is None or data.get("ignore_errors"):
             return None
         if kind != "failed" and str(data.get("task", "")).startswith(ARGUMENT_CHECK):
             return None
-        self._remember(kind, data)
+        self._record_task_result(kind, data)
         met = kind == "failed" and self.holder is not None
         return None if met else self._progress(kind, data)
 
-    def _count(self, data: Mapping[str, Any]) -> None:
+    def _read_totals(self, data: Mapping[str, Any]) -> None:
         """Read the totals that Ansible reports at the end of a run.
 
         They tell which hosts failed. In check mode, they also tell how many changes had hidden
@@ -85,23 +85,25 @@ class Fold:
             if changes > self.told[host]:
                 self.differences.append(hidden(HostName(host), changes - self.told[host]))
 
-    def _remember(self, kind: str, data: Mapping[str, Any]) -> None:
+    def _record_task_result(self, kind: str, data: Mapping[str, Any]) -> None:
         result = data.get("res") or {}
         host = HostName(str(data.get("host", "")))
         module = str(data.get("task_action", "")).rpartition(".")[2]
         if module == LOCK_MODULE and result.get("holder"):
-            self.holder = _lock(result["holder"])
+            self.holder = _parse_lock(result["holder"])
         if kind == "ok":
             self.changed += bool(result.get("changed"))
             if self.check and result.get("changed"):
                 self.told[host] += 1
                 self.differences.extend(differences(data))
             if module == FACTS_MODULE:
-                self._report(host, data, result)
+                self._record_facts(host, data, result)
         elif kind in {"failed", "unreachable"}:
-            self._failure(host, kind, data, result)
+            self._record_failure(host, kind, data, result)
 
-    def _report(self, host: HostName, data: Mapping[str, Any], result: Mapping[str, Any]) -> None:
+    def _record_facts(
+        self, host: HostName, data: Mapping[str, Any], result: Mapping[str, Any]
+    ) -> None:
         if isinstance(result.get("host"), Mapping):
             self.reports[host] = {"host": result["host"], "cluster": result.get("cluster")}
         else:
@@ -109,7 +111,7 @@ class Fold:
             text = f"no answer from {host}: the result of its facts was lost on the way"
             self.failures[host] = Failure(host=host, task=str(data.get("task", "")), message=text)
 
-    def _failure(
+    def _record_failure(
         self, host: HostName, kind: str, data: Mapping[str, Any], result: Mapping[str, Any]
     ) -> None:
         if "censored" in result and host in self.failures:
@@ -160,7 +162,7 @@ class Fold:
         )
 
 
-def _lock(raw: Mapping[str, Any]) -> Lock:
+def _parse_lock(raw: Mapping[str, Any]) -> Lock:
     return Lock(owner=str(raw["owner"]), id=str(raw["id"]), seconds_left=float(raw["seconds_left"]))
 
 
@@ -170,7 +172,7 @@ def message_of(result: Mapping[str, Any]) -> str:
     For a loop, this joins the messages of the failed items, because the loop's own message says
     only that some items failed.
     """
-    items = [item for item in result.get("results") or () if _failed(item)]
+    items = [item for item in result.get("results") or () if _is_failed_item(item)]
     if items:
         return "; ".join(dict.fromkeys(message_of(item) for item in items))[:LONGEST_MESSAGE]
     for name in ("msg", "stderr", "module_stderr", "stdout", "censored"):
@@ -180,7 +182,7 @@ def message_of(result: Mapping[str, Any]) -> str:
     return "failed without a message"
 
 
-def _failed(item: object) -> bool:
+def _is_failed_item(item: object) -> bool:
     return isinstance(item, Mapping) and bool(item.get("failed") or item.get("unreachable"))
 
 

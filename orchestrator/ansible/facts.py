@@ -48,14 +48,14 @@ def gathered(members: Iterable[Member], outcome: Outcome) -> Facts:
 
     A host that didn't answer is marked as unreachable.
     """
-    hosts = {member.name: _answer(member, outcome) for member in members}
+    hosts = {member.name: _host_from_outcome(member, outcome) for member in members}
     return Facts(hosts=MappingProxyType(hosts), cluster=cluster_of(outcome))
 
 
 def refreshed(facts: Facts, outcome: Outcome) -> Facts:
     """Return `facts`, updated with what the hosts reported at the end of a run."""
     seen = {
-        name: _answer(_member(facts.hosts[name]), outcome)
+        name: _host_from_outcome(_member(facts.hosts[name]), outcome)
         for name in (*outcome.reports, *(failure.host for failure in outcome.unreachable))
         if name in facts.hosts
     }
@@ -77,16 +77,20 @@ def without(facts: Facts, failed: Mapping[HostName, Failure]) -> Facts:
 
 
 def _member(host: Host) -> Member:
-    return Member(name=host.name, **_said(host))
+    return Member(name=host.name, **_inventory_fields(host))
 
 
-def _answer(member: Member, outcome: Outcome) -> Host:
+def _host_from_outcome(member: Member, outcome: Outcome) -> Host:
     report = outcome.reports.get(member.name)
-    host = _identified(member.name, report["host"]) if report else _silent(member, outcome)
-    return replace(host, **_said(member))
+    host = (
+        _parse_and_verify_host(member.name, report["host"])
+        if report
+        else _unreachable_host(member, outcome)
+    )
+    return replace(host, **_inventory_fields(member))
 
 
-def _said(source: Member | Host) -> dict[str, Any]:
+def _inventory_fields(source: Member | Host) -> dict[str, Any]:
     """Return the fields of a host that come from the inventory.
 
     The host itself doesn't report these fields, so they are added to each of its answers.
@@ -94,13 +98,13 @@ def _said(source: Member | Host) -> dict[str, Any]:
     return {name: getattr(source, name) for name in SAID}
 
 
-def _silent(member: Member, outcome: Outcome) -> Host:
+def _unreachable_host(member: Member, outcome: Outcome) -> Host:
     failures = [failure for failure in outcome.failures if failure.host == member.name]
     error = failures[-1].message if failures else "no answer"
     return Host(name=member.name, reachable=False, error=error)
 
 
-def _identified(name: HostName, raw: Mapping[str, Any]) -> Host:
+def _parse_and_verify_host(name: HostName, raw: Mapping[str, Any]) -> Host:
     """Parse the answer of a host, and check that the machine has the expected name.
 
     If the name differs, it may be the wrong machine. The host then counts as unreachable, so that
@@ -156,11 +160,11 @@ def speaker(outcome: Outcome) -> HostName | None:
         return None
     if any(report.get("cluster") for report in outcome.reports.values()):
         return None
-    found = (name for name, report in outcome.reports.items() if _follows(report.get("host")))
+    found = (name for name, report in outcome.reports.items() if _has_peon_mon(report.get("host")))
     return next(found, None)
 
 
-def _follows(host: object) -> bool:
+def _has_peon_mon(host: object) -> bool:
     daemons = host.get("daemons") if isinstance(host, Mapping) else ()
     listed = daemons if isinstance(daemons, list | tuple) else ()
     return any(isinstance(one, Mapping) and one.get("mon_state") == "peon" for one in listed)
@@ -184,7 +188,7 @@ def parse_cluster(raw: Mapping[str, Any]) -> Cluster | None:
     values = {key: value for key, value in raw.items() if key in known and value is not None}
     told = values.pop("errors", None)
     errors = tuple(map(str, told)) if isinstance(told, list | tuple) else ()
-    broken = _broken(values)
+    broken = _invalid_sections(values)
     if not all(values.get(name) for name in ESSENTIAL) or broken & ESSENTIAL:
         return None
     kept = {key: value for key, value in values.items() if key not in broken}
@@ -194,7 +198,7 @@ def parse_cluster(raw: Mapping[str, Any]) -> Cluster | None:
     return found if {mon.name for mon in found.mons} >= set(found.quorum_names) else None
 
 
-def _broken(values: Mapping[str, Any]) -> set[str]:
+def _invalid_sections(values: Mapping[str, Any]) -> set[str]:
     try:
         _CLUSTER.validate_python(values)
     except ValidationError as error:

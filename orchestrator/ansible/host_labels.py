@@ -37,7 +37,10 @@ def labels(variables: Mapping[str, Any]) -> dict[str, str]:
         raise LabelError(
             f"ceph_labels is {given!r}; write a mapping of plain values, such as {{disk: fast}}"
         )
-    return {_key("ceph_labels", key): _value("ceph_labels", value) for key, value in given.items()}
+    return {
+        _validate_key("ceph_labels", key): _validate_value("ceph_labels", value)
+        for key, value in given.items()
+    }
 
 
 def taints(variables: Mapping[str, Any]) -> tuple[Taint, ...]:
@@ -50,11 +53,11 @@ def taints(variables: Mapping[str, Any]) -> tuple[Taint, ...]:
         raise LabelError(
             f"ceph_taints is {given!r}; write a list, such as [dedicated=db:NoSchedule]"
         )
-    return tuple(_taint(one) for one in given)
+    return tuple(_parse_taint(one) for one in given)
 
 
-def _taint(given: object) -> Taint:
-    fields = dict(_fields(given))
+def _parse_taint(given: object) -> Taint:
+    fields = dict(_taint_fields(given))
     effect = str(fields.get("effect") or "")
     if effect not in EFFECTS or set(fields) - _FIELDS:
         raise LabelError(
@@ -63,26 +66,26 @@ def _taint(given: object) -> Taint:
         )
     key, value = fields.get("key"), fields.get("value")
     return Taint(
-        key=_key("ceph_taints", key),
-        value=_value("ceph_taints", "" if value is None else value),
+        key=_validate_key("ceph_taints", key),
+        value=_validate_value("ceph_taints", "" if value is None else value),
         effect=effect,
     )
 
 
-def _fields(given: object) -> Iterator[tuple[str, object]]:
+def _taint_fields(given: object) -> Iterator[tuple[str, object]]:
     if isinstance(given, Mapping):
         yield from given.items()
     elif found := _TAINT.fullmatch(str(given)):
         yield from found.groupdict().items()
 
 
-def _key(variable: str, key: object) -> str:
+def _validate_key(variable: str, key: object) -> str:
     if not isinstance(key, str) or not _KEY.fullmatch(key):
         raise LabelError(f"{variable} has the key {key!r}, which is no key of a Kubernetes label")
     return key
 
 
-def _value(variable: str, value: object) -> str:
+def _validate_value(variable: str, value: object) -> str:
     text = str(value).lower() if isinstance(value, bool) else str(value)
     if not isinstance(value, str | int | float) or not _VALUE.fullmatch(text):
         raise LabelError(

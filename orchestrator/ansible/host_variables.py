@@ -32,7 +32,7 @@ REMOVING = frozenset({DaemonType.MON, DaemonType.MGR, DaemonType.OSD})
 def of(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:  # noqa: PLR0911 - one for each kind of step
     match step:
         case MonStep():
-            return _grouped("mon_daemons", _mons(step))
+            return _group_by_host("mon_daemons", _mons(step))
         case MgrStep():
             return _mgrs(step)
         case OsdStep():
@@ -42,9 +42,9 @@ def of(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:  # noqa
         case ObjectStep():
             return {host: unsafe.plain(given) for host, given in step.hosts.items()}
         case AbsentStep():
-            return _removals(step, facts)
+            return _removal_variables(step, facts)
         case CleanupStep():
-            return {host.host: _cleaning(host) for host in step.hosts}
+            return {host.host: _cleanup_variables(host) for host in step.hosts}
         case _:
             assert_never(step)
 
@@ -66,7 +66,9 @@ def _mons(step: MonStep) -> list[tuple[HostName, dict[str, Any]]]:
 
 
 def _mgrs(step: MgrStep) -> dict[HostName, dict[str, Any]]:
-    found = _grouped("mgr_daemons", [(target.host, _daemon(target)) for target in step.targets])
+    found = _group_by_host(
+        "mgr_daemons", [(target.host, _daemon(target)) for target in step.targets]
+    )
     for target in step.targets:
         if target.closed_ports:
             found[target.host].setdefault("mgr_ports", []).extend(target.closed_ports)
@@ -82,17 +84,17 @@ def _osds(host: OsdHost) -> dict[str, Any]:
         **({"osd_ignored_uuids": list(host.ignored)} if host.ignored else {}),
         **({"osd_restarts": list(host.restarts)} if host.restarts else {}),
         **({"osd_restart_on": host.restart_on} if host.restart_on else {}),
-        **({"osd_rekeyed": _rekeyed(host)} if host.rekeyed else {}),
+        **({"osd_rekeyed": _rekeyed_osds(host)} if host.rekeyed else {}),
         **({"osd_renewed": list(host.renewed)} if host.renewed else {}),
-        **(_classes(host) if host.classes else {}),
+        **(_device_class_variables(host) if host.classes else {}),
     }
 
 
-def _rekeyed(host: OsdHost) -> list[dict[str, Any]]:
+def _rekeyed_osds(host: OsdHost) -> list[dict[str, Any]]:
     return [{"id": osd, "restart": in_vain} for osd, in_vain in host.rekeyed.items()]
 
 
-def _cleaning(host: CleanHost) -> dict[str, Any]:
+def _cleanup_variables(host: CleanHost) -> dict[str, Any]:
     return {
         "cleanup_services": list(host.services),
         "cleanup_daemons": [{"type": str(kind), "id": name} for kind, name in host.daemons],
@@ -101,18 +103,18 @@ def _cleaning(host: CleanHost) -> dict[str, Any]:
     }
 
 
-def _removals(step: AbsentStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
+def _removal_variables(step: AbsentStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
     found: dict[HostName, dict[str, Any]] = {}
     for one in step.daemons:
-        name, entry = _removal(one)
+        name, entry = _removal_entry(one)
         found.setdefault(one.host, {}).setdefault(name, []).append(entry)
     for host, own in found.items():
-        if _forgets(host, step.daemons, facts):
+        if _must_remove_keys(host, step.daemons, facts):
             own["mon_keys_removed"] = True
     return found
 
 
-def _removal(one: RemovedDaemon) -> tuple[str, dict[str, str]]:
+def _removal_entry(one: RemovedDaemon) -> tuple[str, dict[str, str]]:
     """Describe one daemon's removal for Ansible.
 
     Returns the name of a list variable, such as `mon_removed`, and the item to add to that list.
@@ -124,7 +126,7 @@ def _removal(one: RemovedDaemon) -> tuple[str, dict[str, str]]:
     return "daemon_removed", {**entry, **known}
 
 
-def _forgets(name: HostName, removed: Sequence[RemovedDaemon], facts: Facts) -> bool:
+def _must_remove_keys(name: HostName, removed: Sequence[RemovedDaemon], facts: Facts) -> bool:
     """Whether the Ceph keys must be removed from a host.
 
     This is the case if all mons of the host are removed together with their data.
@@ -145,7 +147,7 @@ def _daemon(target: PlacedDaemon) -> dict[str, Any]:
     return {**own, "resources": limits} if limits else own
 
 
-def _classes(host: OsdHost) -> dict[str, Any]:
+def _device_class_variables(host: OsdHost) -> dict[str, Any]:
     return {
         "osd_resources": {
             name: {
@@ -168,7 +170,7 @@ def _device(device: WantedDevice) -> dict[str, Any]:
     }
 
 
-def _grouped(
+def _group_by_host(
     name: str, entries: Sequence[tuple[HostName, dict[str, Any]]]
 ) -> dict[HostName, dict[str, Any]]:
     found: dict[HostName, dict[str, Any]] = {}

@@ -44,23 +44,23 @@ def members(listing: Mapping[str, Any]) -> tuple[Member, ...]:
     names = {name for hosts in groups.values() for name in hosts} | set(variables)
     if not names:
         raise InventoryError(NO_HOST)
-    _refuse_unreadable(names)
-    _refuse_twins(names)
+    _reject_unprintable_names(names)
+    _reject_case_duplicates(names)
     return tuple(
         Member(
             name=HostName(name),
             groups=_groups_of(name, groups, variables.get(name, {})),
             address=_address(name, variables.get(name, {})),
-            allow_loop_devices=_truth(variables.get(name, {}).get("ceph_allow_loop_devices")),
+            allow_loop_devices=_is_true(variables.get(name, {}).get("ceph_allow_loop_devices")),
             firewall_managed=variables.get(name, {}).get("ceph_firewall") == "managed",
-            labels=_placing(name, variables, labels),
-            taints=_placing(name, variables, taints),
+            labels=_read_labels_or_taints(name, variables, labels),
+            taints=_read_labels_or_taints(name, variables, taints),
         )
-        for name in sorted(names, key=_natural)
+        for name in sorted(names, key=_natural_sort_key)
     )
 
 
-def _placing(
+def _read_labels_or_taints(
     name: str, variables: Mapping[str, Mapping[str, Any]], read: Callable[[Mapping[str, Any]], T]
 ) -> T:
     try:
@@ -108,7 +108,7 @@ def _hosts(listing: Mapping[str, Any], group: str, seen: set[str]) -> set[str]:
     return found
 
 
-def _refuse_unreadable(names: Iterable[str]) -> None:
+def _reject_unprintable_names(names: Iterable[str]) -> None:
     """Raise InventoryError if a host's name has characters that can't be printed.
 
     The inventory is then a binary file, and Ansible has read its bytes as names of hosts.
@@ -121,7 +121,7 @@ def _refuse_unreadable(names: Iterable[str]) -> None:
             )
 
 
-def _refuse_twins(names: Iterable[str]) -> None:
+def _reject_case_duplicates(names: Iterable[str]) -> None:
     seen: dict[str, str] = {}
     for name in sorted(names):
         twin = seen.setdefault(name.lower(), name)
@@ -134,14 +134,17 @@ def _refuse_twins(names: Iterable[str]) -> None:
 
 def _address(name: str, variables: Mapping[str, Any]) -> str:
     """Return the IP address that the inventory gives for a host, or "" if it gives none."""
-    for text in (*(_filled(variables.get(key, ""), variables) for key in _ADDRESSES), name):
+    for text in (
+        *(_resolve_template(variables.get(key, ""), variables) for key in _ADDRESSES),
+        name,
+    ):
         with contextlib.suppress(ValueError):
             if not (found := ipaddress.ip_address(text)).is_unspecified:
                 return str(found)
     return ""
 
 
-def _filled(value: object, variables: Mapping[str, Any]) -> str:
+def _resolve_template(value: object, variables: Mapping[str, Any]) -> str:
     """Resolve a simple template such as `{{ my_ip }}`. Other values are only converted to text.
 
     `ansible-inventory` doesn't replace such templates.
@@ -154,11 +157,11 @@ def _filled(value: object, variables: Mapping[str, Any]) -> str:
     return str(value)
 
 
-def _truth(value: object) -> bool:
+def _is_true(value: object) -> bool:
     return str(value).lower() in {"true", "yes", "on", "1"}
 
 
-def _natural(name: str) -> list[tuple[int, str]]:
+def _natural_sort_key(name: str) -> list[tuple[int, str]]:
     return [(int(part), "") if part.isdigit() else (-1, part) for part in re.split(r"(\d+)", name)]
 
 

@@ -27,7 +27,9 @@ def while_running(renew: Renew, variables: Variables, *, check: bool) -> Iterato
         return
     ended = threading.Event()
     pause = float(variables.extra["lock_seconds"]) / PARTS
-    keeper = threading.Thread(target=_keep, args=(renew, variables, ended, pause), daemon=True)
+    keeper = threading.Thread(
+        target=_renew_periodically, args=(renew, variables, ended, pause), daemon=True
+    )
     keeper.start()
     try:
         yield
@@ -36,6 +38,8 @@ def while_running(renew: Renew, variables: Variables, *, check: bool) -> Iterato
         keeper.join()
 
 
-def _keep(renew: Renew, variables: Variables, ended: threading.Event, pause: float) -> None:
+def _renew_periodically(
+    renew: Renew, variables: Variables, ended: threading.Event, pause: float
+) -> None:
     while not ended.wait(pause):
         renew(variables, ended.is_set)

@@ -51,7 +51,7 @@ class Processes:
         the block raises an exception, the run's processes are killed immediately. After a normal
         exit, the ssh connections stay open for the next run.
         """
-        found = self._begin(run, private)
+        found = self._register_run(run, private)
         try:
             yield found
         except BaseException:
@@ -64,13 +64,13 @@ class Processes:
 
         When you remove the directory yourself, call `forget` on the result.
         """
-        return self._begin("home", private)
+        return self._register_run("home", private)
 
-    def _begin(self, run: str, private: Path | None = None) -> "Run":
+    def _register_run(self, run: str, private: Path | None = None) -> "Run":
         """Register a run on disk. If the disk is full, the run continues unregistered."""
         found = Run(self._folder / f"{run}-{uuid.uuid4().hex[:8]}")
         mine = of(os.getpid())
-        note = {"boot": _boot(), "parent": asdict(mine) if mine else None}
+        note = {"boot": _boot_id(), "parent": asdict(mine) if mine else None}
         note |= {"private": str(private)} if private else {}
         with suppress(OSError):
             make(found.folder)
@@ -108,10 +108,10 @@ class Run:
         return ["/bin/sh", "-c", _NOTE_AND_BECOME, str(self.folder / "main"), *command]
 
     def abandoned(self) -> bool:
-        note = _note(self.folder / "parent.json")
+        note = _read_record(self.folder / "parent.json")
         parent = note.get("parent") or {}
         found = of(int(parent.get("pid", 0)))
-        return found is None or note.get("boot") != _boot() or asdict(found) != parent
+        return found is None or note.get("boot") != _boot_id() or asdict(found) != parent
 
     def end(self, *, private: bool = False) -> int:
         """Kill the run's processes and delete its record. Returns the number of processes.
@@ -120,22 +120,22 @@ class Run:
         """
         ended: set[int] = set()
         until = time.monotonic() + END_SECONDS
-        while (left := list(self._alive())) and time.monotonic() < until:
+        while (left := list(self._live_pids())) and time.monotonic() < until:
             for pid in left:
                 _kill(pid)
             ended.update(left)
             time.sleep(0.02)
         if private:
-            self._clear()
+            self._remove_private_directory()
         self.forget()
         return len(ended)
 
-    def _clear(self) -> None:
+    def _remove_private_directory(self) -> None:
         """Remove the run's private directory, whose path is stored in parent.json.
 
         The directory name must start with PRIVATE, in case somebody has edited that file.
         """
-        path = Path(str(_note(self.folder / "parent.json").get("private", "")))
+        path = Path(str(_read_record(self.folder / "parent.json").get("private", "")))
         if path.name.startswith(PRIVATE):
             shutil.rmtree(path, ignore_errors=True)
 
@@ -145,25 +145,25 @@ class Run:
         with suppress(OSError):
             self.folder.rmdir()
 
-    def _alive(self) -> Iterator[int]:
-        main = self._main()
+    def _live_pids(self) -> Iterator[int]:
+        main = self._main_process()
         if main and of(main.pid) == main:
             yield main.pid
         wanted = f"{TOKEN}={self.token}".encode()
         for path in PROC.glob("[0-9]*/environ"):
             pid = int(path.parent.name)
-            if pid != os.getpid() and wanted in _bytes(path).split(b"\0"):
+            if pid != os.getpid() and wanted in _read_bytes_or_empty(path).split(b"\0"):
                 yield pid
 
-    def _main(self) -> Process | None:
+    def _main_process(self) -> Process | None:
         """Return the run's main process, as recorded in the file `main`.
 
         Returns None if the machine was booted since then.
         """
-        if _note(self.folder / "parent.json").get("boot") != _boot():
+        if _read_record(self.folder / "parent.json").get("boot") != _boot_id():
             return None
-        text = _bytes(self.folder / "main").decode(errors="replace")
-        return _parsed(text)
+        text = _read_bytes_or_empty(self.folder / "main").decode(errors="replace")
+        return _parse_proc_stat(text)
 
 
 def make(directory: Path) -> None:
@@ -178,12 +178,12 @@ def make(directory: Path) -> None:
 
 def of(pid: int) -> Process | None:
     """The process that has this pid now. None if there is none, or if it has ended already."""
-    text = _bytes(PROC / str(pid) / "stat").decode(errors="replace")
+    text = _read_bytes_or_empty(PROC / str(pid) / "stat").decode(errors="replace")
     state = text.rpartition(")")[2].split()[:1]
-    return None if state == ["Z"] else _parsed(text)
+    return None if state == ["Z"] else _parse_proc_stat(text)
 
 
-def _parsed(text: str) -> Process | None:
+def _parse_proc_stat(text: str) -> Process | None:
     fields = text.rpartition(")")[2].split()
     if len(fields) <= _STARTED:
         return None
@@ -198,11 +198,11 @@ def _kill(pid: int) -> None:
         os.kill(pid, signal.SIGKILL)
 
 
-def _boot() -> str:
-    return _bytes(BOOT).decode().strip()
+def _boot_id() -> str:
+    return _read_bytes_or_empty(BOOT).decode().strip()
 
 
-def _note(path: Path) -> Mapping[str, Any]:
+def _read_record(path: Path) -> Mapping[str, Any]:
     try:
         found = json.loads(path.read_text())
     except (OSError, ValueError):
@@ -210,7 +210,7 @@ def _note(path: Path) -> Mapping[str, Any]:
     return found if isinstance(found, dict) else {}
 
 
-def _bytes(path: Path) -> bytes:
+def _read_bytes_or_empty(path: Path) -> bytes:
     try:
         return path.read_bytes()
     except OSError:

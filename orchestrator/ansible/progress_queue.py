@@ -21,7 +21,7 @@ def queued(tell: Tell) -> Iterator[Tell]:
     further progress is dropped, so that memory stays small.
     """
     waiting: queue.Queue[Progress | None] = queue.Queue(MOST_WAITING)
-    teller = threading.Thread(target=_tell_all, args=(waiting, tell), daemon=True)
+    teller = threading.Thread(target=_forward_progress, args=(waiting, tell), daemon=True)
     teller.start()
 
     def put(progress: Progress) -> None:
@@ -33,11 +33,11 @@ def queued(tell: Tell) -> Iterator[Tell]:
     try:
         yield put
     finally:
-        _end(waiting)
+        _put_end_mark(waiting)
         teller.join(LAST_WORDS_SECONDS)
 
 
-def _end(waiting: "queue.Queue[Progress | None]") -> None:
+def _put_end_mark(waiting: "queue.Queue[Progress | None]") -> None:
     """Put the end mark into the queue. If the queue is full, drop old entries first."""
     while True:
         try:
@@ -48,7 +48,7 @@ def _end(waiting: "queue.Queue[Progress | None]") -> None:
             return
 
 
-def _tell_all(waiting: "queue.Queue[Progress | None]", tell: Tell) -> None:
+def _forward_progress(waiting: "queue.Queue[Progress | None]", tell: Tell) -> None:
     while (progress := waiting.get()) is not None:
         with suppress(OSError):  # a full disk or a closed pipe; the next write may work
             tell(progress)

@@ -23,10 +23,10 @@ def neutral(names: Mapping[str, Any]) -> dict[str, Any]:
     """
     roles = {name.partition("_")[0] for name in names}
     known = {name: value for role in roles for name, value in _defaults(role).items()}
-    return {name: known[name] for name in names if name in known and not _is_theirs(name)}
+    return {name: known[name] for name in names if name in known and not _is_user_settable(name)}
 
 
-def _is_theirs(name: str) -> bool:
+def _is_user_settable(name: str) -> bool:
     return name in USERS or name.endswith("_timeout")
 
 

@@ -127,25 +127,25 @@ class Runner:
     def _members(self) -> tuple[Member, ...]:
         try:
             with private.directory() as folder:
-                done = self._listing(folder)
+                done = self._run_ansible_inventory(folder)
         except OSError as error:
             raise InventoryError(artifacts.trouble(private.parent(), error)) from error
         if done.returncode != 0:
             raise InventoryError(error_messages.refusal(done.stderr, _lines))
         listing = json.loads(done.stdout)
         variables = listing.get("_meta", {}).get("hostvars", {})
-        self._keys = self._usable(variables)
+        self._keys = self._repaired_ssh_keys(variables)
         self._neutral = {name: role_defaults.neutral(own) for name, own in variables.items()}
         try:
-            return _meant(listing, done.stderr)
+            return _parse_inventory_hosts(listing, done.stderr)
         except InventoryError as error:  # Ansible merges all files and does not say which is wrong
             raise InventoryError(f"{', '.join(self._inventories)}: {error}") from error
 
-    def _listing(self, folder: Path) -> "subprocess.CompletedProcess[str]":
+    def _run_ansible_inventory(self, folder: Path) -> "subprocess.CompletedProcess[str]":
         sources = [part for path in self._inventories for part in ("-i", path)]
         return subprocess.run(
             [
-                *self._program("ansible-inventory"),
+                *self._program_command("ansible-inventory"),
                 "--list",
                 *sources,
                 *self._passwords.for_inventory(folder),
@@ -162,19 +162,19 @@ class Runner:
             start_new_session=True,  # only we get Ctrl-C, so we can exit cleanly
         )
 
-    def _program(self, name: str) -> list[str]:
+    def _program_command(self, name: str) -> list[str]:
         """Return the command line that starts an Ansible program, such as ansible-playbook.
 
         The command uses our wrapper launcher.py only if Ansible is installed for the running Python
         interpreter. The wrapper cannot start any other installation.
         """
-        path = _tool(name)
+        path = _program_path(name)
         if Path(path).parent != Path(sys.executable).parent:
             return [path]
         cache, sources = self._artifacts.absolute().with_name("modules"), content.root() / "plugins"
         return [sys.executable, "-P", launcher.__file__, str(cache), str(sources), path]
 
-    def _usable(self, variables: Mapping[str, Mapping[str, Any]]) -> dict[str, str]:
+    def _repaired_ssh_keys(self, variables: Mapping[str, Mapping[str, Any]]) -> dict[str, str]:
         path = Path(self._inventories[0])
         try:
             return ssh_keys.replaced(variables, path if path.is_dir() else path.parent, os.environ)
@@ -192,9 +192,9 @@ class Runner:
             lacking = {failure.host for failure in outcome.unreachable} & self._keys.keys()
             if lacking:  # now these hosts have a corrected key
                 outcome = self.run(order)
-        return self._spoken(outcome, order.extra)
+        return self._ensure_ceph_state(outcome, order.extra)
 
-    def _spoken(self, outcome: Outcome, extra: Mapping[str, Any]) -> Outcome:
+    def _ensure_ceph_state(self, outcome: Outcome, extra: Mapping[str, Any]) -> Outcome:
         """Add the state of the Ceph cluster to the outcome, if it is missing.
 
         Usually the host of the leader mon reports this state. If it did not, another mon host is
@@ -216,21 +216,21 @@ class Runner:
         others: list[Lock] = []
 
         def renew(variables: Variables, ended: Callable[[], bool]) -> None:
-            others.extend(self._renewed(variables, ended))
+            others.extend(self._renew_lock(variables, ended))
 
         callbacks = replace(
             self._callbacks, canceled=lambda: bool(others) or self._callbacks.canceled()
         )
         with lock_renewal.while_running(renew, variables, check=check):
-            outcome = self._on_its_hosts(variables, callbacks, check=check)
+            outcome = self._run_on_step_hosts(variables, callbacks, check=check)
         if others and not outcome.ok:
             return replace(outcome, holder=others[0])
-        return outcome if check else self._spoken(outcome, variables.extra)
+        return outcome if check else self._ensure_ceph_state(outcome, variables.extra)
 
     def release(self, variables: Variables) -> Outcome:
         """Release the cluster lock. This takes only a moment and cannot be cancelled."""
         callbacks = Callbacks(on_progress=self._callbacks.on_progress, canceled=lambda: False)
-        return self._on_its_hosts(variables, callbacks)
+        return self._run_on_step_hosts(variables, callbacks)
 
     def credentials(
         self, host: HostName, asked: Mapping[str, Any]
@@ -244,7 +244,7 @@ class Runner:
             order = Order(playbook="credentials.yml", extra=extra, limit=[str(host)], forks=1)
             return self.run(order), pipe.read()
 
-    def _on_its_hosts(
+    def _run_on_step_hosts(
         self, variables: Variables, callbacks: Callbacks, *, check: bool = False
     ) -> Outcome:
         order = Order(
@@ -257,7 +257,7 @@ class Runner:
         )
         return self.run(order, callbacks)
 
-    def _renewed(self, variables: Variables, ended: Callable[[], bool]) -> tuple[Lock, ...]:
+    def _renew_lock(self, variables: Variables, ended: Callable[[], bool]) -> tuple[Lock, ...]:
         """Renew the cluster lock once. The renewal is cancelled when `ended()` returns True.
 
         If somebody else has taken the lock, the returned tuple has their Lock. Otherwise it is
@@ -278,12 +278,12 @@ class Runner:
 
     def run(self, order: Order, callbacks: Callbacks | None = None) -> Outcome:
         callbacks = callbacks or self._callbacks
-        ident = _ident(order.playbook)
+        ident = _new_run_id(order.playbook)
         fold = Fold(run=ident, playbook=order.playbook, check=order.check)
         kept = Artifacts(self._artifacts / ident)
         started = time.monotonic()
         try:
-            rc, canceled = self._ran(order, callbacks, fold, kept)
+            rc, canceled = self._run_playbook(order, callbacks, fold, kept)
             said = kept.output()
         except OSError as error:  # `fold` has all events before the error
             rc, canceled = 1, False
@@ -294,7 +294,7 @@ class Runner:
             rc=rc, canceled=canceled, seconds=time.monotonic() - started, output=said
         )
 
-    def _ran(
+    def _run_playbook(
         self, order: Order, callbacks: Callbacks, fold: Fold, kept: Artifacts
     ) -> tuple[int, bool]:
         """Run a playbook. Returns Ansible's exit code, and whether the run was cancelled."""
@@ -304,9 +304,9 @@ class Runner:
             queued(callbacks.on_progress) as tell,
         ):
             result = ansible_runner.interface.init_runner(
-                **self._arranged(order, folder, noted.token),
+                **self._prepare_runner_arguments(order, folder, noted.token),
                 ident=fold.run,
-                event_handler=_handler(fold, kept, tell),
+                event_handler=_event_handler(fold, kept, tell),
                 cancel_callback=callbacks.canceled,
                 quiet=True,
             )
@@ -314,7 +314,7 @@ class Runner:
             artifacts.rotate(self._artifacts, self._processes.at_work())
             kept.begin(result.config.command)
             program, *arguments = result.config.command
-            result.config.command = noted.command([*self._program(program), *arguments])
+            result.config.command = noted.command([*self._program_command(program), *arguments])
             result.run()
             canceled = result.status == "canceled"
             if canceled:
@@ -322,7 +322,7 @@ class Runner:
             kept.end(result.status, result.rc)
         return result.rc, canceled
 
-    def _arranged(self, order: Order, folder: Path, token: str) -> dict[str, Any]:
+    def _prepare_runner_arguments(self, order: Order, folder: Path, token: str) -> dict[str, Any]:
         """Write the variable files for a playbook run. Returns ansible-runner's arguments."""
         overlay = with_keys(folder, variable_files.under(self._neutral, order.overlay), self._keys)
         written = variable_files.written(folder, overlay, order.extra)
@@ -366,7 +366,7 @@ def _lines(path: str) -> list[str]:
         return []
 
 
-def _meant(listing: Mapping[str, Any], said: str) -> tuple[Member, ...]:
+def _parse_inventory_hosts(listing: Mapping[str, Any], said: str) -> tuple[Member, ...]:
     """Parse the hosts from the output of `ansible-inventory`.
 
     Raises InventoryError if the program's stderr (`said`) reports that a part of the inventory was
@@ -377,7 +377,7 @@ def _meant(listing: Mapping[str, Any], said: str) -> tuple[Member, ...]:
     return inventory.members(listing)
 
 
-def _handler(
+def _event_handler(
     fold: Fold, kept: Artifacts, on_progress: OnProgress
 ) -> Callable[[dict[str, Any]], bool]:
     def handle(event: dict[str, Any]) -> bool:
@@ -390,13 +390,13 @@ def _handler(
     return handle
 
 
-def _ident(playbook: str) -> str:
+def _new_run_id(playbook: str) -> str:
     now = time.time()
     stamp = time.strftime("%Y%m%dT%H%M%S", time.gmtime(now))
     return f"{stamp}.{int(now % 1 * 1000):03d}-{playbook.removesuffix('.yml')}"
 
 
-def _tool(name: str) -> str:
+def _program_path(name: str) -> str:
     """Return the path of one of Ansible's programs.
 
     The directory of the running Python interpreter takes precedence over PATH.

@@ -18,16 +18,16 @@ def of_new_cluster(step: MonStep) -> dict[str, Any]:
     Settings with `owned=False` are only initial values. Users may change them later.
     """
     return {
-        "mon_initial_settings": [_plain(one) for one in step.settings if not one.owned],
+        "mon_initial_settings": [_plain_setting(one) for one in step.settings if not one.owned],
         "config_settings": [_setting(one) for one in step.settings if one.owned],
-        **_asked_for(
+        **_drop_empty(
             {"config_muted": list(step.mutes), "config_full_ratios": dict(step.full_ratios)}
         ),
     }
 
 
 def of_config(step: ConfigStep) -> dict[str, Any]:
-    hidden = [one for one in step.settings if _is_hidden(one)]
+    hidden = [one for one in step.settings if _is_secret_setting(one)]
     named = {
         "config_secret_settings": [_setting(one) for one in hidden],
         "config_removed": [asdict(one) for one in step.removed],
@@ -46,9 +46,9 @@ def of_config(step: ConfigStep) -> dict[str, Any]:
         "config_restarted_modules": list(step.restarts),
     }
     return {
-        "config_settings": [_setting(one) for one in step.settings if not _is_hidden(one)],
+        "config_settings": [_setting(one) for one in step.settings if not _is_secret_setting(one)],
         "config_removed_users": list(step.removed_users),
-        **_asked_for(named),
+        **_drop_empty(named),
     }
 
 
@@ -57,11 +57,11 @@ def of_mgrs(step: MgrStep) -> dict[str, Any]:
     return {
         "mgr_modules": [_module(one) for one in step.modules],
         "mgr_active_timeout": 0,
-        **_asked_for({"mgr_dashboard": _set(dashboard)}),
+        **_drop_empty({"mgr_dashboard": _drop_empty_keep_false(dashboard)}),
     }
 
 
-def _is_hidden(setting: ConfigSetting) -> bool:
+def _is_secret_setting(setting: ConfigSetting) -> bool:
     return setting.secret is not None or option_values.is_secret(setting.name)
 
 
@@ -69,22 +69,22 @@ def _setting(setting: ConfigSetting) -> dict[str, Any]:
     if setting.secret:
         place = {"section": setting.section, "name": setting.name}
         return {**place, "secret": asdict(setting.secret)}
-    return {**_plain(setting), **({} if setting.owned else {"owned": False})}
+    return {**_plain_setting(setting), **({} if setting.owned else {"owned": False})}
 
 
-def _plain(setting: ConfigSetting) -> dict[str, Any]:
+def _plain_setting(setting: ConfigSetting) -> dict[str, Any]:
     return {"section": setting.section, "name": setting.name, "value": setting.value}
 
 
 def _module(module: ModuleSetting) -> dict[str, Any]:
-    serves = {"serves": _set(asdict(module.serves))} if module.serves else {}
+    serves = {"serves": _drop_empty_keep_false(asdict(module.serves))} if module.serves else {}
     return {"name": module.name, "enabled": module.enabled, **serves}
 
 
-def _set(values: Mapping[str, Any]) -> dict[str, Any]:
+def _drop_empty_keep_false(values: Mapping[str, Any]) -> dict[str, Any]:
     """Remove the empty values from a mapping. The value `False` is kept."""
     return {name: value for name, value in values.items() if value is False or value}
 
 
-def _asked_for(named: Mapping[str, Any]) -> dict[str, Any]:
+def _drop_empty(named: Mapping[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in named.items() if value}

@@ -30,8 +30,8 @@ def replaced(
     `folder` is the folder of the inventory. A key with a passphrase is accepted only if an
     ssh-agent runs, because the agent may hold the key.
     """
-    found = {host: _path(own, folder) for host, own in variables.items()}
-    texts = {path: _text(path, environment) for path in {*found.values()} if path}
+    found = {host: _key_path(own, folder) for host, own in variables.items()}
+    texts = {path: _repaired_key(path, environment) for path in {*found.values()} if path}
     return {host: texts[path] for host, path in found.items() if path and texts[path]}
 
 
@@ -58,14 +58,14 @@ def with_keys(
     return {"all": {**whole, "hosts": hosts}}
 
 
-def _path(own: Mapping[str, Any], folder: Path) -> Path | None:
+def _key_path(own: Mapping[str, Any], folder: Path) -> Path | None:
     value = next((str(own[name]) for name in VARIABLES if own.get(name)), "")
     value = value.replace("{{ inventory_dir }}", str(folder))
     path = Path(value).expanduser()
     return path if value and "{{" not in value and path.is_file() else None
 
 
-def _text(path: Path, environment: Mapping[str, str]) -> str:
+def _repaired_key(path: Path, environment: Mapping[str, str]) -> str:
     """Return the corrected text of a key file, or "" if ssh accepts the file as it is."""
     try:
         before = path.read_bytes().decode()
@@ -73,7 +73,7 @@ def _text(path: Path, environment: Mapping[str, str]) -> str:
         return ""
     if _BEGIN not in before:
         return ""
-    if _protected(before):
+    if _has_passphrase(before):
         if not environment.get("SSH_AUTH_SOCK"):
             raise KeyRefusedError(
                 f"{path}: the key is protected by a passphrase; load it into ssh-agent, "
@@ -85,7 +85,7 @@ def _text(path: Path, environment: Mapping[str, str]) -> str:
     return after if after != before or open_to_others else ""
 
 
-def _protected(text: str) -> bool:
+def _has_passphrase(text: str) -> bool:
     if "ENCRYPTED" in text:
         return True
     lines = [line.strip() for line in text.splitlines()]

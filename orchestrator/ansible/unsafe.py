@@ -28,8 +28,8 @@ def plain(value: Any) -> Any:  # noqa: ANN401 - any JSON
     return value
 
 
-def _represented(dumper: yaml.SafeDumper, value: Unsafe) -> yaml.ScalarNode:
+def _represent_unsafe(dumper: yaml.SafeDumper, value: Unsafe) -> yaml.ScalarNode:
     return dumper.represent_scalar(TAG, str(value), style='"')
 
 
-yaml.SafeDumper.add_representer(Unsafe, _represented)
+yaml.SafeDumper.add_representer(Unsafe, _represent_unsafe)

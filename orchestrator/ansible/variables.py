@@ -59,25 +59,27 @@ def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
     CephX keys are not included, because they are generated and stored on the hosts.
     """
     if isinstance(step, CreationStep):
-        return _together(step, facts, fsid)
+        return _creation_variables(step, facts, fsid)
     targets = _targets(step)
-    served = _served(step)
-    speaker = _speaker(step, facts)
+    served = _services_by_host(step)
+    speaker = _ceph_reporting_host(step, facts)
     reported = (*targets, *served, *(speaker or _mon_hosts(step, facts)))
-    own = _merged(_merged(host_variables.of(step, facts), served), speaker)
+    own = _merge_host_variables(
+        _merge_host_variables(host_variables.of(step, facts), served), speaker
+    )
     return Variables(
         playbook=playbook(step),
         targets=targets,
         hosts={name: own.get(name, {}) for name in dict.fromkeys(reported)},
         extra={
-            **_common(step, fsid),
-            **_own(step),
+            **_common_variables(step, fsid),
+            **_step_variables(step),
             **({"service_hosts": [str(name) for name in served]} if served else {}),
         },
     )
 
 
-def _together(step: CreationStep, facts: Facts, fsid: Fsid) -> Variables:
+def _creation_variables(step: CreationStep, facts: Facts, fsid: Fsid) -> Variables:
     """Merge the variables of the mon, mgr and OSD parts of a CreationStep.
 
     This is safe, because no two parts use the same variable.
@@ -88,7 +90,7 @@ def _together(step: CreationStep, facts: Facts, fsid: Fsid) -> Variables:
     extra: dict[str, Any] = {}
     for part, one in found:
         targets[TARGETS_OF[type(part)]] = [str(name) for name in one.targets]
-        hosts = _merged(hosts, one.hosts)
+        hosts = _merge_host_variables(hosts, one.hosts)
         extra |= one.extra
     return Variables(
         playbook=playbook(step),
@@ -98,12 +100,12 @@ def _together(step: CreationStep, facts: Facts, fsid: Fsid) -> Variables:
     )
 
 
-def _served(step: PlainStep) -> dict[HostName, dict[str, Any]]:
+def _services_by_host(step: PlainStep) -> dict[HostName, dict[str, Any]]:
     """Return the hosts whose services must be changed, with the variables for these services."""
-    return {one.host: _services(one.services) for one in step.services}
+    return {one.host: _service_variables(one.services) for one in step.services}
 
 
-def _services(services: Sequence[WantedService]) -> dict[str, Any]:
+def _service_variables(services: Sequence[WantedService]) -> dict[str, Any]:
     own: dict[str, Any] = {"host_services": [one.name for one in services]}
     for one in services:
         own[f"{one.name}_state"] = "present" if one.present else "absent"
@@ -112,7 +114,7 @@ def _services(services: Sequence[WantedService]) -> dict[str, Any]:
     return own
 
 
-def _merged(
+def _merge_host_variables(
     own: Mapping[HostName, Mapping[str, Any]], more: Mapping[HostName, Mapping[str, Any]]
 ) -> dict[HostName, dict[str, Any]]:
     names = dict.fromkeys((*own, *more))
@@ -155,7 +157,7 @@ def _targets(step: PlainStep) -> tuple[HostName, ...]:
             assert_never(step)
 
 
-def _speaker(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
+def _ceph_reporting_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
     """Choose the leader mon's host to report Ceph's state after an ObjectStep.
 
     Returns `{host: {"facts_speaks": True}}`. An ObjectStep changes no mon, so facts from the other
@@ -180,7 +182,7 @@ def _mon_hosts(step: PlainStep, facts: Facts) -> tuple[HostName, ...]:
     )
 
 
-def _common(step: PlainStep, fsid: Fsid) -> dict[str, Any]:
+def _common_variables(step: PlainStep, fsid: Fsid) -> dict[str, Any]:
     return {
         "ceph_targets": "ceph_targets",
         "ceph_fsid": str(fsid),
@@ -195,7 +197,7 @@ def _mon(mon: PlacedMon) -> dict[str, str]:
     return {"name": mon.name, "host": host, "address": mon.address, "addrs": mon.addrs, **heard}
 
 
-def _own(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one for each kind of step
+def _step_variables(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one for each kind of step
     match step:
         case MonStep():
             return {
@@ -209,24 +211,28 @@ def _own(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one for each kin
         case MgrStep():
             return settings.of_mgrs(step)
         case OsdStep():
-            return {"osd_look_first": False, **_consent(step), **asking(step.next)}
+            return {
+                "osd_look_first": False,
+                **_restart_consent_variables(step),
+                **asking(step.next),
+            }
         case HostStep():
             return {}
         case AbsentStep():
             return {"mon_unmapped": list(step.unmapped), "mgr_removed_users": list(step.users)}
         case CleanupStep():
-            return _sanitizing(step)
+            return _cleanup_variables(step)
         case ObjectStep():
-            return {"object_roles": list(step.roles), **_of_roles(step)}
+            return {"object_roles": list(step.roles), **_role_variables(step)}
         case _:
             assert_never(step)
 
 
-def _of_roles(step: ObjectStep) -> dict[str, Any]:
+def _role_variables(step: ObjectStep) -> dict[str, Any]:
     return {name: value for given in step.roles.values() for name, value in given.items()}
 
 
-def _consent(step: OsdStep) -> dict[str, Any]:
+def _restart_consent_variables(step: OsdStep) -> dict[str, Any]:
     restarts = any(host.restarts for host in step.hosts)
     return {"osd_restarts_need_consent": step.need_consent} if restarts else {}
 
@@ -246,7 +252,7 @@ def asking(restarts: Restarts) -> dict[str, Any]:
     }
 
 
-def _sanitizing(step: CleanupStep) -> dict[str, Any]:
+def _cleanup_variables(step: CleanupStep) -> dict[str, Any]:
     found: dict[str, Any] = {"cleanup_data": step.destroy is not None}
     if step.destroy:
         found |= {f"cleanup_{name}": value for name, value in asdict(step.destroy).items()}

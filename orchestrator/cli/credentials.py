@@ -57,11 +57,11 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
     The key is only printed, or written to --file. It is in no log or report of this program. In
     Kubernetes an application reads the Secret of the object instead.
     """
-    kind, grant, called = _chosen(wanted)
+    kind, grant, called = _parse_kind_and_name(wanted)
     if target:
-        _check(target, (manifest, *inventories))
+        _check_output_path(target, (manifest, *inventories))
     found = reading.manifest(manifest, name, warn=False)
-    child = _named(found.children, kind, called)
+    child = _find_resource(found.children, kind, called)
     given = passwords.passwords(asked)
     station = app.workstation(found, inventories, reading.home(), reading.silent(), given)
     shown, seen = station.credentials(child, grant)
@@ -80,7 +80,7 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
     sys.exit(ending.CONVERGED)
 
 
-def _check(target: Path, inputs: tuple[Path, ...]) -> None:
+def _check_output_path(target: Path, inputs: tuple[Path, ...]) -> None:
     """Refuse an output path that is a symlink, a special file, the manifest or an inventory."""
     try:
         special = target.is_symlink() or (target.exists() and not target.is_file())
@@ -108,7 +108,7 @@ def _write(target: Path, text: str) -> None:
         raise click.FileError(str(target), error.strerror) from error
 
 
-def _chosen(wanted: str) -> tuple[Kind, Granting, str]:
+def _parse_kind_and_name(wanted: str) -> tuple[Kind, Granting, str]:
     """Parse an argument such as `CephClient/app` into (kind, access function, name).
 
     The kind may have any name that kubectl accepts. The access function describes the credentials
@@ -122,7 +122,7 @@ def _chosen(wanted: str) -> tuple[Kind, Granting, str]:
     raise click.UsageError(f"{wanted!r} has no credentials; use {known}")
 
 
-def _named(children: Children, kind: Kind, name: str) -> Child[Any]:
+def _find_resource(children: Children, kind: Kind, name: str) -> Child[Any]:
     known = {child.key.name: child for child in children if child.key.kind == kind.name}
     if name not in known:
         names = ", ".join(known) or "none"

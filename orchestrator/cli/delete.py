@@ -68,7 +68,7 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
     if wanted.steps:  # without steps, the reason is printed at the end
         click.echo(plans.plan_text(cluster.key, wanted), err=output == "json")
         click.echo(lost, err=output == "json")
-        _make_sure(what, yes=yes)
+        _confirm_deletion(what, yes=yes)
     with view.showing():
         result = station.run(patience_seconds=patience, lock_seconds=lock_seconds)
     if output == "json":
@@ -76,15 +76,15 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
     ending.finish(station, result)
 
 
-def _asks_somebody() -> bool:
+def _has_terminal() -> bool:
     return sys.stdin.isatty()
 
 
-def _make_sure(what: str, *, yes: bool) -> None:
+def _confirm_deletion(what: str, *, yes: bool) -> None:
     """Ask the user to type `yes`, as terraform destroy does. A script must use --yes instead."""
     if yes:
         return
-    if not _asks_somebody():
+    if not _has_terminal():
         raise click.UsageError("there is no terminal to ask at; use --yes to delete without asking")
     answer = click.prompt(f"Type yes to delete {what}", default="", err=True)
     if answer.strip() != "yes":

@@ -24,7 +24,9 @@ def plan(station: app.Workstation, wanted: Mapping[str, Kind]) -> Plan:
     """
     known, seen = station.deletable()
     ending.leave_if_unseen(station, seen)
-    station.world.leaving = tuple(_named(name, kind, known) for name, kind in wanted.items())
+    station.world.leaving = tuple(
+        _find_resource(name, kind, known) for name, kind in wanted.items()
+    )
     found, _ = station.plan()
     rehearsed = station.rehearse() if found.steps else ()
     reasons = tuple(
@@ -46,7 +48,7 @@ def kind(name: str) -> Kind:
     return found
 
 
-def _named(name: str, wanted: Kind, known: Children) -> Child[Any]:
+def _find_resource(name: str, wanted: Kind, known: Children) -> Child[Any]:
     called = name.partition("/")[2]
     own = [child for child in known if child.key.kind == wanted.name]
     found = [child for child in own if called in {child.key.name, wanted.called(child)}]

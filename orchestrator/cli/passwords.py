@@ -135,29 +135,33 @@ def passwords(asked: Asked) -> Passwords:
         BECOME: asked.become_password_file,
         VAULT: asked.vault_password_files,
     }
-    reasons = {kind: _reason(kind, asked, config) for kind, file in given.items() if not file}
+    reasons = {
+        kind: _prompting_setting(kind, asked, config) for kind, file in given.items() if not file
+    }
     wanted = {kind: reason for kind, reason in reasons.items() if reason}
-    if wanted and not _is_attended():
+    if wanted and not _is_interactive():
         kind, reason = next(iter(wanted.items()))
         text = f"{reason} asks for a password, and there is no terminal to type it at"
         raise click.UsageError(f"{text}; remedy: {kind.remedy}")
-    connection = _typed(SSH.prompt) if SSH in wanted else ""
+    connection = _prompt_password(SSH.prompt) if SSH in wanted else ""
     also = "[defaults to SSH password]" if connection else ""
     return Passwords(
         connection=connection,
-        become=(_typed(f"{BECOME.prompt}{also}") or connection) if BECOME in wanted else "",
-        vault=_typed(VAULT.prompt) if VAULT in wanted else "",
+        become=(_prompt_password(f"{BECOME.prompt}{also}") or connection)
+        if BECOME in wanted
+        else "",
+        vault=_prompt_password(VAULT.prompt) if VAULT in wanted else "",
         connection_file=asked.connection_password_file,
         become_file=asked.become_password_file,
         vault_files=asked.vault_password_files,
     )
 
 
-def _typed(prompt: str) -> str:
+def _prompt_password(prompt: str) -> str:
     return str(click.prompt(prompt, default="", show_default=False, hide_input=True, err=True))
 
 
-def _reason(kind: _Kind, asked: Asked, config: Config) -> str:
+def _prompting_setting(kind: _Kind, asked: Asked, config: Config) -> str:
     """Return the option or setting that makes a command ask for this password.
 
     Returns "" if there is none, or if a file has the password.
@@ -170,7 +174,7 @@ def _reason(kind: _Kind, asked: Asked, config: Config) -> str:
     return variable if variable in config.environment else f"{place[1]} = True in {config.path}"
 
 
-def _is_attended() -> bool:
+def _is_interactive() -> bool:
     """Whether the user can answer a prompt: this command runs in the foreground of a terminal."""
     try:
         terminal = os.open("/dev/tty", os.O_RDWR | os.O_NOCTTY)

@@ -59,11 +59,11 @@ def run(  # noqa: PLR0913 - one for each option
     if station.cluster.deleting and target.manifest and not target.kubeconfig:
         raise click.UsageError(f"{texts.source(target.manifest)}: {reading.TO_BE_DELETED}")
     if check:
-        _check(station, view, output)
+        _run_check_mode(station, view, output)
     ending.finish(station, bring(station))
 
 
-def _check(station: app.Workstation, view: progress.ProgressView, output: str) -> NoReturn:
+def _run_check_mode(station: app.Workstation, view: progress.ProgressView, output: str) -> NoReturn:
     """Show what a run would change. The exit code is the same as for `plan`."""
     with view.showing():
         wanted, seen = station.plan()

@@ -38,7 +38,7 @@ def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn
     With -f and -i the hosts are looked at first; without -i the last known status is shown, and
     with --kubeconfig the one in Kubernetes.
     """
-    seen = _of_kubernetes if target.kubeconfig else _of_hosts
+    seen = _status_from_kubernetes if target.kubeconfig else _status_from_hosts
     key, found, healthy = seen(target, wait_seconds)
     if not found:
         where = "in Kubernetes yet" if target.kubeconfig else "here"
@@ -48,11 +48,11 @@ def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn
     if output == "table":
         Console().print(statuses.status_table(key, found))
     else:
-        click.echo(documents.dumps(_object(key, found), output))
+        click.echo(documents.dumps(_status_document(key, found), output))
     sys.exit(ending.CONVERGED if healthy else ending.FAILED)
 
 
-def _of_kubernetes(target: options.Target, wait_seconds: float) -> Seen:
+def _status_from_kubernetes(target: options.Target, wait_seconds: float) -> Seen:
     """Poll the status in Kubernetes until the cluster is healthy or the timeout expires.
 
     The operator updates this status.
@@ -66,16 +66,16 @@ def _of_kubernetes(target: options.Target, wait_seconds: float) -> Seen:
         time.sleep(1.0)
 
 
-def _of_hosts(target: options.Target, wait_seconds: float) -> Seen:
+def _status_from_hosts(target: options.Target, wait_seconds: float) -> Seen:
     if (target.inventories or wait_seconds) and not (target.manifest and target.inventories):
         raise click.UsageError("looking at the hosts needs both -f and -i")
     home = reading.home()
     key = reading.key(home, target.manifest, target.name)
-    healthy = _refreshed(target, wait_seconds) if target.manifest else True
+    healthy = _refresh_status(target, wait_seconds) if target.manifest else True
     return key, app.last_status(home, key), healthy
 
 
-def _refreshed(target: options.Target, wait_seconds: float) -> bool:
+def _refresh_status(target: options.Target, wait_seconds: float) -> bool:
     if not target.inventories:
         return True
     station = stations.of(target, reading.silent(), warn=False)
@@ -83,7 +83,7 @@ def _refreshed(target: options.Target, wait_seconds: float) -> bool:
     return not wait_seconds or station.health() == HEALTHY
 
 
-def _object(key: ClusterKey, found: dict[str, object]) -> dict[str, object]:
+def _status_document(key: ClusterKey, found: dict[str, object]) -> dict[str, object]:
     return {
         "apiVersion": "ceph.rook.io/v1",
         "kind": "CephCluster",

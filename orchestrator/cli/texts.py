@@ -31,15 +31,15 @@ def text(path: Path) -> str:
     Text from a pipe is kept in memory, because a command may need it twice.
     """
     if not passes_by(path):
-        return _decoded(path)
+        return _read_text(path)
     kept: dict[Path, str] = click.get_current_context().meta.setdefault(__name__, {})
     if path not in kept:
-        kept[path] = _decoded(path)
+        kept[path] = _read_text(path)
     return kept[path]
 
 
-def _decoded(path: Path) -> str:
-    found = _bytes(path)
+def _read_text(path: Path) -> str:
+    found = _read_bytes(path)
     encoding = next((name for mark, name in _MARKS if found.startswith(mark)), "utf-8")
     try:
         decoded = found.decode(encoding)
@@ -49,7 +49,7 @@ def _decoded(path: Path) -> str:
     return decoded.replace("\r\n", "\n").replace("\r", "\n")
 
 
-def _bytes(path: Path) -> bytes:
+def _read_bytes(path: Path) -> bytes:
     if path == STANDARD_INPUT:
         return sys.stdin.buffer.read()
     try:

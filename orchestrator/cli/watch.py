@@ -100,8 +100,8 @@ def watch(
             read=reader.read,
             station=lambda cluster: reader.station(cluster, view, given),
             run=run,
-            conclude=_conclude,
-            tell=_teller(output),
+            conclude=_summarize_run,
+            tell=_message_printer(output),
         ),
     )
     try:
@@ -112,12 +112,12 @@ def watch(
     sys.exit(ending.INTERRUPTED + number)
 
 
-def _conclude(station: app.Workstation, result: Result) -> Conclusion:
+def _summarize_run(station: app.Workstation, result: Result) -> Conclusion:
     code, words = ending.last_words(station, result)
     return Conclusion(text="\n".join(words), converged=code == ending.CONVERGED)
 
 
-def _teller(output: str) -> Callable[[str], None]:
+def _message_printer(output: str) -> Callable[[str], None]:
     if output != "json":
         return ending.complain
     return lambda text: click.echo(documents.dumps_line("watch", {"message": text}))

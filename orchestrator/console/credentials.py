@@ -15,7 +15,7 @@ def as_text(found: Credentials) -> str:
     """
     access = found.access
     if access.store:
-        return _for_s3(found)
+        return _s3_config_file(found)
     more = (f"# {name}: {value}" for name, value in access.values.items())
     return "\n".join(
         (
@@ -31,14 +31,16 @@ def as_text(found: Credentials) -> str:
     )
 
 
-def _for_s3(found: Credentials) -> str:
+def _s3_config_file(found: Credentials) -> str:
     """Return a configuration file for the AWS CLI. Other S3 clients can read it too."""
     names = {"AWS_ENDPOINT_URL": "endpoint_url"}
-    lines = (f"{names.get(key, key.lower())} = {text}" for key, text in _of_aws(found).items())
+    lines = (
+        f"{names.get(key, key.lower())} = {text}" for key, text in _aws_variables(found).items()
+    )
     return "\n".join((f"# for example: {found.access.example}", "[default]", *lines))
 
 
-def _of_aws(found: Credentials) -> dict[str, str]:
+def _aws_variables(found: Credentials) -> dict[str, str]:
     return {
         "AWS_ACCESS_KEY_ID": found.secrets["access_key"],
         "AWS_SECRET_ACCESS_KEY": found.secrets["secret_key"],
@@ -47,7 +49,7 @@ def _of_aws(found: Credentials) -> dict[str, str]:
 
 
 def as_json(found: Credentials) -> str:
-    return json.dumps(_values(found), indent=2)
+    return json.dumps(_credential_fields(found), indent=2)
 
 
 def as_environment(found: Credentials) -> str:
@@ -56,8 +58,8 @@ def as_environment(found: Credentials) -> str:
     Ceph's programs read the variable CEPH_ARGS, so they need no ceph.conf.
     """
     if found.access.store:
-        return _shell(_of_aws(found))
-    values = _values(found)
+        return _shell_assignments(_aws_variables(found))
+    values = _credential_fields(found)
     words = {
         "conf": "/dev/null",
         "id": values["user"],
@@ -67,14 +69,14 @@ def as_environment(found: Credentials) -> str:
     }
     own = {f"CEPH_{name.upper()}": value for name, value in values.items()}
     arguments = " ".join(f"--{name}={value}" for name, value in words.items())
-    return _shell({**own, "CEPH_ARGS": arguments})
+    return _shell_assignments({**own, "CEPH_ARGS": arguments})
 
 
-def _shell(lines: Mapping[str, str]) -> str:
+def _shell_assignments(lines: Mapping[str, str]) -> str:
     return "\n".join(f"{name}={shlex.quote(value)}" for name, value in lines.items())
 
 
-def _values(found: Credentials) -> dict[str, str]:
+def _credential_fields(found: Credentials) -> dict[str, str]:
     if found.access.store:
         own = {"user": found.access.user, "store": found.access.store}
         return {**own, **found.secrets, **found.access.values}

@@ -27,7 +27,7 @@ def devices_table(listing: Listing) -> RenderableType:
         table.add_row(*map(Text, cells), state, one.code, Text(one.reason))
     others = (*listing.aside, *listing.unmatched)
     found = [f"help: {links.help_link('devices')}", *links.help_lines(others)]
-    lines = [Text(_line(reason)) for reason in others]
+    lines = [Text(_reason_line(reason)) for reason in others]
     return Group(table, *lines, *(Text(line, overflow="fold") for line in found))
 
 
@@ -39,15 +39,15 @@ def devices_document(listing: Listing) -> dict[str, Any]:
     """
     return {
         "devices": [entry(one) for one in listing.devices],
-        "hosts": [_reason(one) for one in listing.aside],
-        "unmatched": [_reason(one) for one in listing.unmatched],
+        "hosts": [_reason_document(one) for one in listing.aside],
+        "unmatched": [_reason_document(one) for one in listing.unmatched],
     }
 
 
-def _line(reason: Reason) -> str:
+def _reason_line(reason: Reason) -> str:
     """Write a reason as one line: `host: Code: message`."""
     return ": ".join(part for part in (reason.host, reason.code, reason.message) if part)
 
 
-def _reason(reason: Reason) -> dict[str, Any]:
+def _reason_document(reason: Reason) -> dict[str, Any]:
     return {"host": reason.host, "code": reason.code, "message": reason.message}

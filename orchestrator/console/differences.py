@@ -12,22 +12,22 @@ from orchestrator.model.plan import Step
 def rehearsal_text(rehearsed: Iterable[tuple[Step, Outcome]]) -> str:
     """Format the result of a dry run: the diffs of each step, in the order of the plan."""
     return "\n".join(
-        line for number, one in enumerate(rehearsed, 1) for line in _step(number, *one)
+        line for number, one in enumerate(rehearsed, 1) for line in _step_diff_lines(number, *one)
     )
 
 
-def _step(number: int, step: Step, outcome: Outcome) -> Iterator[str]:
+def _step_diff_lines(number: int, step: Step, outcome: Outcome) -> Iterator[str]:
     yield ""
     yield f"run {number}: {playbook(step)}"
     for difference in outcome.differences:
-        yield from _unified(difference)
+        yield from _unified_diff(difference)
     for failure in outcome.failures:
         yield f"incomplete, because earlier steps have not run: {failure}"
     if not outcome.differences and not outcome.failures:
         yield "no file and no option differs"
 
 
-def _unified(one: Difference) -> Iterator[str]:
+def _unified_diff(one: Difference) -> Iterator[str]:
     name = f"{one.host}: {one.subject}"
     lines = difflib.unified_diff(
         one.before.splitlines(), one.after.splitlines(), name, name, lineterm="", n=1

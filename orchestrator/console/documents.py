@@ -18,11 +18,11 @@ def plan_document(plan: Plan) -> dict[str, Any]:
     return {
         "fsid": plan.fsid,
         "steps": [
-            {"playbook": playbook(step), "changes": [_change(one) for one in step.changes]}
+            {"playbook": playbook(step), "changes": [_change_document(one) for one in step.changes]}
             for step in plan.steps
         ],
-        "blocked": [_reason(one) for one in plan.blocked],
-        "notices": [_reason(one) for one in plan.notices],
+        "blocked": [_reason_document(one) for one in plan.blocked],
+        "notices": [_reason_document(one) for one in plan.notices],
     }
 
 
@@ -43,7 +43,7 @@ def playbook(step: Step) -> str:
     return variables.playbook(step).removesuffix(".yml")
 
 
-def _change(change: Change) -> dict[str, Any]:
+def _change_document(change: Change) -> dict[str, Any]:
     return {
         "action": str(change.action),
         "subject": change.subject,
@@ -52,7 +52,7 @@ def _change(change: Change) -> dict[str, Any]:
     }
 
 
-def _reason(reason: Reason) -> dict[str, Any]:
+def _reason_document(reason: Reason) -> dict[str, Any]:
     return {
         "code": reason.code,
         "host": reason.host,

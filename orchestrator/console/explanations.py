@@ -24,11 +24,11 @@ def explanations() -> dict[str, tuple[str, ...]]:
         return {}
     titles = TITLE.split(text)[1:]
     return {
-        title: tuple(_plain(part) for part in body.strip().split("\n\n"))
+        title: tuple(_strip_markdown(part) for part in body.strip().split("\n\n"))
         for title, body in zip(titles[::2], titles[1::2], strict=True)
     }
 
 
-def _plain(markdown: str) -> str:
+def _strip_markdown(markdown: str) -> str:
     words = " ".join(markdown.split())
     return LINK.sub(r"\1", words).replace("**", "").replace("`", "")

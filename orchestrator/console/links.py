@@ -22,7 +22,7 @@ def page() -> Path:
 
 def help_link(code: str) -> str:
     """Return the link to the documentation section that explains a reason code."""
-    return f"{_address()}#{code.lower()}"
+    return f"{_troubleshooting_url()}#{code.lower()}"
 
 
 def help_lines(reasons: Iterable[Reason]) -> list[str]:
@@ -30,7 +30,7 @@ def help_lines(reasons: Iterable[Reason]) -> list[str]:
     return [f"help: {help_link(code)}" for code in dict.fromkeys(one.code for one in reasons)]
 
 
-def _address() -> str:
+def _troubleshooting_url() -> str:
     """Return the URL or path of the troubleshooting page.
 
     If ORCHESTRATOR_DOCS is set, this is a URL on that site. Otherwise it is the local file, as a

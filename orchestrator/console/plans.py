@@ -11,7 +11,7 @@ from orchestrator.model.plan import Action, Change, Plan, Reason
 
 def plan_text(key: ClusterKey, plan: Plan) -> str:
     """Format the whole plan as text. The output is deterministic, so you can diff it."""
-    return "\n".join([_headline(key, plan), *_steps(plan), *_reasons(plan)])
+    return "\n".join([_headline(key, plan), *_step_lines(plan), *_reason_lines(plan)])
 
 
 def deletion_text(plan: Plan) -> str:
@@ -32,22 +32,22 @@ def _headline(key: ClusterKey, plan: Plan) -> str:
     return f"{key}: nothing to do"
 
 
-def _steps(plan: Plan) -> Iterator[str]:
-    widths = _widths(plan.changes)
+def _step_lines(plan: Plan) -> Iterator[str]:
+    widths = _column_widths(plan.changes)
     for number, step in enumerate(plan.steps, start=1):
         yield ""
         yield f"run {number}: {playbook(step)}"
         for change in step.changes:
-            yield _line(change, widths)
+            yield _change_line(change, widths)
 
 
-def _widths(changes: tuple[Change, ...]) -> tuple[int, int]:
+def _column_widths(changes: tuple[Change, ...]) -> tuple[int, int]:
     subjects = max((len(change.subject) for change in changes), default=0)
     hosts = max((len(change.host or "") for change in changes), default=0)
     return subjects, hosts
 
 
-def _line(change: Change, widths: tuple[int, int]) -> str:
+def _change_line(change: Change, widths: tuple[int, int]) -> str:
     subject, host = widths
     place = change.host or ""
     return (
@@ -55,7 +55,7 @@ def _line(change: Change, widths: tuple[int, int]) -> str:
     ).rstrip()
 
 
-def _reasons(plan: Plan) -> Iterator[str]:
+def _reason_lines(plan: Plan) -> Iterator[str]:
     for title, reasons in (("blocked", plan.blocked), ("note", plan.notices)):
         if reasons:
             yield ""

@@ -115,9 +115,9 @@ class Terminal:
             self._awaited[progress.host] = None
         else:
             self._awaited.pop(progress.host, None)
-            self._show(progress)
+            self._print_host_result(progress)
 
-    def _show(self, progress: Progress) -> None:
+    def _print_host_result(self, progress: Progress) -> None:
         if progress.message:
             line = Text(f"{progress.host}: {progress.kind}: {progress.message}", style="red")
             self._console.print(line)
@@ -127,7 +127,7 @@ class Terminal:
                 f"  {progress.host}: {progress.task} {took}", highlight=False, markup=False
             )
 
-    def _line(self) -> RenderableType:
+    def _status_line(self) -> RenderableType:
         if not self._task:
             self._spinner.update(text="starting Ansible")
             return self._spinner
@@ -139,7 +139,7 @@ class Terminal:
 
     @contextmanager
     def showing(self) -> Iterator[None]:
-        with Live(console=self._console, get_renderable=self._line, transient=True):
+        with Live(console=self._console, get_renderable=self._status_line, transient=True):
             yield
 
 

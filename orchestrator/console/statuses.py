@@ -40,7 +40,7 @@ def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[Ren
         *_daemons(ceph),
         *_services(status),
         *_capacity(ceph),
-        *_checks(ceph),
+        *_health_check_rows(ceph),
         *_conditions(status),
     ]
     if rows:
@@ -55,11 +55,13 @@ def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[Ren
 def _daemons(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     for kind, versions in (ceph.get("versions") or {}).items():
         if kind != "overall":
-            parts = (f"{count} on {_short(version)}" for version, count in versions.items())
+            parts = (
+                f"{count} on {_version_number(version)}" for version, count in versions.items()
+            )
             yield kind, ", ".join(parts)
 
 
-def _short(version: str) -> str:
+def _version_number(version: str) -> str:
     words = version.split()
     return words[2] if words[:2] == ["ceph", "version"] and len(words) > 2 else version  # noqa: PLR2004
 
@@ -85,18 +87,18 @@ def _capacity(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         yield "capacity", f"{used:.1f} of {total:.1f} GiB used"
 
 
-def _checks(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+def _health_check_rows(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     for code, check in (ceph.get("details") or {}).items():
         yield code, str(check.get("message", ""))
 
 
 def _conditions(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     for one in status.get("conditions") or ():
-        since = _since(str(one.get("lastTransitionTime", "")))
+        since = _age_suffix(str(one.get("lastTransitionTime", "")))
         yield f"{one.get('type')}={one.get('status')}", f"{one.get('message')}{since}"
 
 
-def _since(stamp: str) -> str:
+def _age_suffix(stamp: str) -> str:
     try:
         then = datetime.strptime(stamp, "%Y-%m-%dT%H:%M:%SZ").replace(tzinfo=UTC)
     except ValueError:

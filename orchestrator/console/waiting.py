@@ -41,14 +41,14 @@ class Waiting:
             self._awaited[progress.host] = None
             if not self._is_timed:
                 self._is_timed = True
-                self._later(PATIENCE_SECONDS, self._tell)
+                self._later(PATIENCE_SECONDS, self._print_slow_hosts)
         elif progress.host:
             self._awaited.pop(progress.host, None)
 
     def showing(self) -> AbstractContextManager[None]:
         return nullcontext()
 
-    def _tell(self) -> None:
+    def _print_slow_hosts(self) -> None:
         names = list(self._awaited)
         if names:
             self._echo(f"waiting for an answer from {wording.some(names, MOST_NAMES)}")

@@ -49,7 +49,7 @@ def connected(
     """
     if managed.statuses.get(managed.key).get("phase") != "Connected":
         say(status.connecting())
-    found, why = _asked(managed)
+    found, why = _query_cluster(managed)
     if found is None:
         say(status.unreached(why))
         return Verdict(ending=Ending.FAILED, backoff=True, text=why), None
@@ -72,7 +72,7 @@ def forgotten(connection: Connection, managed: ManagedCluster) -> None:
         connection.delete(kind, managed.key.namespace, name)
 
 
-def _asked(managed: ManagedCluster) -> tuple[Cluster | None, str]:
+def _query_cluster(managed: ManagedCluster) -> tuple[Cluster | None, str]:
     try:
         raw = managed.health()
     except (StoreError, OSError, ValueError) as error:

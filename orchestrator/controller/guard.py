@@ -66,18 +66,18 @@ class Guarded:
 
     def observe(self, restarts: Restarts = NO_RESTARTS) -> Outcome:
         self.may()
-        return self._seen(self.inner.observe(restarts))
+        return self._report_outcome(self.inner.observe(restarts))
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
         self.may()
         self.sure()
-        return self._seen(self.inner.apply(variables, check=check))
+        return self._report_outcome(self.inner.apply(variables, check=check))
 
     def release(self, variables: Variables) -> Outcome:
         """Release the lock. This is allowed even after the pass was cancelled."""
         return self.inner.release(variables)
 
-    def _seen(self, outcome: Outcome) -> Outcome:
+    def _report_outcome(self, outcome: Outcome) -> Outcome:
         self.told(outcome)
         return outcome
 

@@ -156,10 +156,10 @@ class Informer:
         self._informer = SharedInformer(
             self._read, resync_period=self.resync_seconds, key_func=identity_text
         )
-        self._informer.add_event_handler(ADDED, self._seen)
-        self._informer.add_event_handler(MODIFIED, self._seen)
-        self._informer.add_event_handler(DELETED, self._gone)
-        self._informer.add_event_handler(ERROR, self._pause)
+        self._informer.add_event_handler(ADDED, self._on_added_or_modified)
+        self._informer.add_event_handler(MODIFIED, self._on_added_or_modified)
+        self._informer.add_event_handler(DELETED, self._on_deleted)
+        self._informer.add_event_handler(ERROR, self._back_off)
 
     def start(self) -> None:
         self._informer.start()
@@ -171,27 +171,27 @@ class Informer:
         here. If it opens later, `_read` closes it.
         """
         self._stopped.set()
-        _shut(self._stream)
+        _shut_down_stream(self._stream)
         self._informer.stop()
 
     def _read(self, **arguments: Any) -> object:  # noqa: ANN401 - the informer's own arguments
         watching = bool(arguments.get("watch"))
         if watching:
             self.synced.set()
-            self._wait_a_moment()
+            self._throttle_watch()
         try:
             found = self._source.read(**arguments)
         except (ApiException, DynamicApiError, NotServedError) as error:
-            if not (self.subject.optional and _is_lacking(error)):
+            if not (self.subject.optional and _is_missing_or_forbidden(error)):
                 raise
-            return self._nothing(watching=watching)
+            return self._simulate_empty_list(watching=watching)
         if watching:
             self._stream = found
         if self._stopped.is_set():
-            _shut(self._stream)
+            _shut_down_stream(self._stream)
         return found
 
-    def _nothing(self, *, watching: bool) -> Listing:
+    def _simulate_empty_list(self, *, watching: bool) -> Listing:
         """Simulate an empty list for an optional kind that is not installed or is forbidden.
 
         For a watch request, wait until the next resync and raise 410 Gone, so that the informer
@@ -202,7 +202,7 @@ class Informer:
             raise ApiException(status=GONE, reason="the kind is looked for once more")
         return Listing(items=[], metadata=Version("0"))
 
-    def _wait_a_moment(self) -> None:
+    def _throttle_watch(self) -> None:
         """Wait until at least FIRST_PAUSE seconds have passed since the last watch began.
 
         Otherwise we would send too many requests if the server closes each watch immediately.
@@ -212,17 +212,17 @@ class Informer:
             self._stopped.wait(early)
         self._connected = time.monotonic()
 
-    def _seen(self, raw: dict[str, Any]) -> None:
+    def _on_added_or_modified(self, raw: dict[str, Any]) -> None:
         self._source.failures = 0
         news = self._seen_objects.seen(raw)
         if news is not News.NONE and (self.subject.announced or self.synced.is_set()):
-            self._tell(news, raw)
+            self._report_change(news, raw)
 
-    def _gone(self, raw: dict[str, Any]) -> None:
+    def _on_deleted(self, raw: dict[str, Any]) -> None:
         if self._seen_objects.gone(raw) is not News.NONE:
-            self._tell(News.DELETED, raw)
+            self._report_change(News.DELETED, raw)
 
-    def _tell(self, news: News, raw: dict[str, Any]) -> None:
+    def _report_change(self, news: News, raw: dict[str, Any]) -> None:
         """Report the change of an object to the informer's callback.
 
         If the callback raises, log the error, because the client's informer would hide it. Also
@@ -234,18 +234,18 @@ class Informer:
             self._seen_objects.gone(raw)
             log.exception("what was seen could not be acted on", kind=str(self.subject.kind))
 
-    def _pause(self, error: Exception) -> None:
+    def _back_off(self, error: Exception) -> None:
         """Wait after an error. This blocks the informer's thread and so delays its next attempt."""
         if self._stopped.is_set():
             return
-        if _status(error) == GONE:
-            self._stopped.wait(_grown(self._expired_again() - 1))
+        if _http_status(error) == GONE:
+            self._stopped.wait(_backoff_seconds(self._count_expiry() - 1))
             return
         self.failed(self.subject.kind, error)
         self._source.failures += 1
-        self._stopped.wait(_grown(self._source.failures))
+        self._stopped.wait(_backoff_seconds(self._source.failures))
 
-    def _expired_again(self) -> int:
+    def _count_expiry(self) -> int:
         """Count one more 410 Gone error (resourceVersion expired). Returns the recent total.
 
         A single error is normal, and a new list fixes it. Repeated errors need a backoff.
@@ -256,24 +256,24 @@ class Informer:
         return self._expiries
 
 
-def _grown(failures: int) -> float:
+def _backoff_seconds(failures: int) -> float:
     """Return the backoff in seconds for the given number of consecutive failures."""
     return min(LONGEST_PAUSE, FIRST_PAUSE * 2 ** min(failures, 10)) if failures else 0.0
 
 
-def _shut(stream: Any) -> None:  # noqa: ANN401 - a response of urllib3
+def _shut_down_stream(stream: Any) -> None:  # noqa: ANN401 - a response of urllib3
     """End the stream. `close` alone would wait until the reader gets some data."""
     if stream is not None:
         with suppress(OSError, ValueError, RuntimeError):
             stream.shutdown()
 
 
-def _is_lacking(error: Exception) -> bool:
+def _is_missing_or_forbidden(error: Exception) -> bool:
     """Whether the server lacks this kind, or forbids us to read it."""
-    return isinstance(error, NotServedError) or _status(error) in {FORBIDDEN, NOT_FOUND}
+    return isinstance(error, NotServedError) or _http_status(error) in {FORBIDDEN, NOT_FOUND}
 
 
-def _status(error: Exception) -> int | None:
+def _http_status(error: Exception) -> int | None:
     return error.status if isinstance(error, ApiException | DynamicApiError) else None
 
 

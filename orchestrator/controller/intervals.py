@@ -30,13 +30,17 @@ def intervals(checks: HealthCheck, environment: Mapping[str, str]) -> Intervals:
     status = (environment.get(STATUS_VARIABLE, ""), daemons.status.interval)
     mon = (environment.get(MON_VARIABLE, ""), daemons.mon.interval)
     return Intervals(
-        status=None if daemons.status.disabled else _seconds(status, STATUS_SECONDS),
-        mon=None if daemons.mon.disabled else _seconds(mon, MON_SECONDS),
-        osd=None if daemons.osd.disabled else _seconds((daemons.osd.interval,), OSD_SECONDS),
+        status=None
+        if daemons.status.disabled
+        else _first_positive_duration(status, STATUS_SECONDS),
+        mon=None if daemons.mon.disabled else _first_positive_duration(mon, MON_SECONDS),
+        osd=None
+        if daemons.osd.disabled
+        else _first_positive_duration((daemons.osd.interval,), OSD_SECONDS),
     )
 
 
-def _seconds(texts: tuple[str, ...], default: float) -> float:
+def _first_positive_duration(texts: tuple[str, ...], default: float) -> float:
     """Parse the durations and return the first positive one, in seconds.
 
     If none is positive, return the default, as Rook does.

@@ -36,7 +36,7 @@ class Leadership:
         try:
             while not self.signals.ending:
                 if self.lease.held:
-                    self._term()
+                    self._run_manager()
                 else:
                     self.signals.wait(LOOK_SECONDS)
                     self.signals.reload_asked()
@@ -66,18 +66,18 @@ class Leadership:
             self.metrics.leader.set(self.lease.confirm())
             self._ended.wait(self.lease.times.retry)
 
-    def _term(self) -> None:
+    def _run_manager(self) -> None:
         log.info("the Lease is held", identity=self.lease.identity)
         self.manager = self.make()
         self.manager.start()
-        reason = self._until()
+        reason = self._wait_for_stop_reason()
         log.info("the manager stops", why=reason)
         clean = self.manager.stop(reason)
         self.manager = None
         if not clean:
             log.error("some runs have not ended in time")
 
-    def _until(self) -> str:
+    def _wait_for_stop_reason(self) -> str:
         while True:
             self.signals.wait(LOOK_SECONDS)
             if self.signals.ending:

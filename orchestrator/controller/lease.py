@@ -77,7 +77,9 @@ class Lease:
 
     def __post_init__(self) -> None:
         lock = LeaseLock(NAME, self.namespace, self.identity)
-        lock.api_instance = _prompt(client.CoordinationV1Api(self.connection.api), self.times)
+        lock.api_instance = _api_with_short_timeout(
+            client.CoordinationV1Api(self.connection.api), self.times
+        )
         nothing: Callable[[], None] = lambda: None  # noqa: E731 - the election asks for two
         self._election = LeaderElection(
             Config(
@@ -106,7 +108,7 @@ class Lease:
         """
         with self._lock:
             asked = self.clock()
-            if self._tried():
+            if self._try_acquire_or_renew():
                 self._renewed = asked
             return self.held
 
@@ -120,7 +122,7 @@ class Lease:
             try:
                 found, record = lock.get(lock.name, lock.namespace)
                 if found and record.holder_identity == self.identity:
-                    lock.update(lock.name, lock.namespace, self._nobody(record))
+                    lock.update(lock.name, lock.namespace, self._released_record(record))
             except (*NO_ANSWER, *NO_LEASE):
                 return
 
@@ -129,7 +131,7 @@ class Lease:
         found = self.connection.get(LEASE, self.namespace, NAME) or {}
         return str((found.get("spec") or {}).get("holderIdentity") or "")
 
-    def _tried(self) -> bool:
+    def _try_acquire_or_renew(self) -> bool:
         """Try once to take or renew the Lease. Any error counts as a failed attempt.
 
         A proxy in front of the API server may send an answer that isn't a Lease. The client doesn't
@@ -143,7 +145,7 @@ class Lease:
             log.warning("the Lease is not understood", why=str(error).partition("\n")[0])
             return False
 
-    def _nobody(self, record: Any) -> LeaderElectionRecord:  # noqa: ANN401 - has no types
+    def _released_record(self, record: Any) -> LeaderElectionRecord:  # noqa: ANN401 - has no types
         """Return the record of a released Lease. It has no holder.
 
         The record tells the other operators to wait only one second before they take the Lease, as
@@ -152,7 +154,7 @@ class Lease:
         return LeaderElectionRecord("", "1", record.acquire_time, record.renew_time)
 
 
-def _prompt(api: client.CoordinationV1Api, times: Times) -> SimpleNamespace:
+def _api_with_short_timeout(api: client.CoordinationV1Api, times: Times) -> SimpleNamespace:
     """Return the client's methods for Leases, with a shorter timeout.
 
     With this timeout, two renewal attempts fit into `times.deadline`.

@@ -198,26 +198,26 @@ class Manager:
 
     def _informer(self, subject: Subject, told: Callable[[News, Raw], None]) -> Informer:
         return Informer(
-            self.inputs.connection, subject, told, _complain, self.inputs.resync_seconds
+            self.inputs.connection, subject, told, _log_watch_error, self.inputs.resync_seconds
         )
 
     def _on_cluster(self, news: News, raw: Raw) -> None:
         key, uid = key_of(raw), uid_of(raw)
         if news is News.DELETED:
-            self._dismiss(key, uid)
+            self._stop_managing(key, uid)
             self._release_orphans(key.namespace)
         elif news is News.ADDED:
-            self._take(key, raw)
+            self._start_managing(key, raw)
         elif (known := self.managed_clusters.get(key)) and known.uid == uid:
             if known.edited(raw):
                 log.info("the CephCluster was edited: its run is cancelled", cluster=str(key))
             self.worker.backoff.succeeded(key)
         if news is not News.CHANGED:
-            self._wake_neighbours(key)
+            self._queue_other_clusters(key)
         if news is not News.DELETED:
             self.queue.add(key)
 
-    def _take(self, key: ClusterKey, raw: Raw) -> None:
+    def _start_managing(self, key: ClusterKey, raw: Raw) -> None:
         log.info("a CephCluster is in charge", cluster=str(key), uid=uid_of(raw))
         managed = self.inputs.managed(raw)
         with self._lock:
@@ -230,7 +230,7 @@ class Manager:
             managed=managed,
             intervals=lambda: self._intervals(managed),
             wake=self.queue.nudge,
-            unwatched=lambda: self._unwatched(key),
+            unwatched=lambda: self._is_mon_check_paused(key),
             metrics=self.inputs.metrics,
         )
         monitor.start()
@@ -238,7 +238,7 @@ class Manager:
         self.lanes[managed.uid] = lane
         lane.start()
 
-    def _dismiss(self, key: ClusterKey, uid: str) -> None:
+    def _stop_managing(self, key: ClusterKey, uid: str) -> None:
         with self._lock:
             known = self.managed_clusters.get(key)
             if known is None or known.uid != uid:
@@ -251,7 +251,7 @@ class Manager:
         self.worker.backoff.succeeded(key)
         self.inputs.metrics.forget(key)
 
-    def _wake_neighbours(self, key: ClusterKey) -> None:
+    def _queue_other_clusters(self, key: ClusterKey) -> None:
         """Queue a pass for the other CephClusters in this cluster's namespace.
 
         A namespace allows only one CephCluster, so this cluster may have blocked the others.
@@ -290,9 +290,9 @@ class Manager:
         if owner in self.managed_clusters and owner:
             self.queue.nudge(owner)
         elif object_changes.is_owned_by(raw, _CHILD_KINDS):
-            self._wake_lanes(key_of(raw).namespace)
+            self._wake_child_reconcilers(key_of(raw).namespace)
 
-    def _wake_lanes(self, namespace: str) -> None:
+    def _wake_child_reconcilers(self, namespace: str) -> None:
         for key, managed in tuple(self.managed_clusters.items()):
             if key.namespace == namespace and (lane := self.lanes.get(managed.uid)):
                 lane.wake()
@@ -311,7 +311,7 @@ class Manager:
             if not kind.is_kept_in_kubernetes or deleting(managed.source.latest):
                 managed.children_changed = True
                 self.queue.nudge(key)
-        self._wake_lanes(key_of(raw).namespace)
+        self._wake_child_reconcilers(key_of(raw).namespace)
         if deleting(raw):
             self._release_orphans(key_of(raw).namespace)
 
@@ -331,7 +331,7 @@ class Manager:
             return intervals(HealthCheck(), self.inputs.environment)
         return intervals(spec.health_check, self.inputs.environment)
 
-    def _unwatched(self, key: ClusterKey) -> bool:
+    def _is_mon_check_paused(self, key: ClusterKey) -> bool:
         """Whether the health check must ignore missing mons.
 
         This is the case if the Deployment of a mon has the label do-not-reconcile.
@@ -340,5 +340,5 @@ class Manager:
         return bool(self.inputs.connection.list(DEPLOYMENT, key.namespace, labels=labels))
 
 
-def _complain(kind: Kind, error: Exception) -> None:
+def _log_watch_error(kind: Kind, error: Exception) -> None:
     log.warning("the watch was cut off", kind=str(kind), why=str(error).partition("\n")[0])

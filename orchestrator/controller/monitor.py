@@ -89,7 +89,7 @@ class Monitor:
         due = [name for name, seconds in left.items() if seconds <= SLACK * (periods[name] or 0)]
         if any(seconds <= 0 for seconds in left.values()):
             self._checked |= dict.fromkeys(due, now)
-            self._ask(due)
+            self._run_due_checks(due)
         ends = [
             self._checked.get(name, now) + period
             for name, period in periods.items()
@@ -97,7 +97,7 @@ class Monitor:
         ]
         return max(0.1, min(ends) - self.clock()) if ends else 60.0
 
-    def _ask(self, due: list[str]) -> None:
+    def _run_due_checks(self, due: list[str]) -> None:
         """Ask Ceph once for all checks that are due."""
         cluster, why = None, ""
         try:
@@ -111,23 +111,23 @@ class Monitor:
         if self.managed.stopped.is_set():
             return
         if "status" in due:
-            self._write(cluster, why)
-        if "mon" in due and self._mons_missing(cluster) and not self.unwatched():
+            self._write_health(cluster, why)
+        if "mon" in due and self._has_missing_mons(cluster) and not self.unwatched():
             log.info("mons are out of quorum: a pass is made")
             self.wake(self.managed.key)
         if "osd" in due and cluster:
-            self._compare(cluster)
+            self._wake_on_osd_change(cluster)
 
-    def _write(self, cluster: Cluster | None, why: str) -> None:
+    def _write_health(self, cluster: Cluster | None, why: str) -> None:
         key, now = self.managed.key, self.managed.world.now()
         self.managed.statuses.change(key, lambda before: status.checked(cluster, before, now, why))
         found = self.managed.statuses.get(key).get("ceph") or {}
         self.metrics.healthy(key, str(found.get("health", "")))
 
-    def _mons_missing(self, cluster: Cluster | None) -> bool:
+    def _has_missing_mons(self, cluster: Cluster | None) -> bool:
         return cluster is None or len(cluster.quorum_names) < len(cluster.mons)
 
-    def _compare(self, cluster: Cluster) -> None:
+    def _wake_on_osd_change(self, cluster: Cluster) -> None:
         """Start a pass if the state of the OSDs or of the data has changed."""
         found = DataState(
             down=frozenset(int(osd.id) for osd in cluster.osds if not osd.up),

@@ -91,8 +91,8 @@ def cluster_view(raw: Raw) -> ClusterView:
         generation=generation if isinstance(generation, int) else 0,
         deleting=bool(meta.get("deletionTimestamp")),
         skipped=SKIP_LABEL in labels or labels.get(OLDER_SKIP_LABEL) == "true",
-        labels=_pairs(labels),
-        annotations=_pairs(_mapping(meta, "annotations")),
+        labels=_sorted_pairs(labels),
+        annotations=_sorted_pairs(_mapping(meta, "annotations")),
     )
 
 
@@ -119,7 +119,7 @@ def node_view(raw: Raw) -> Hashable:
     ]
     addresses = [(_text(one, "type"), _text(one, "address")) for one in _items(status, "addresses")]
     return (
-        _pairs(_mapping(meta, "labels")),
+        _sorted_pairs(_mapping(meta, "labels")),
         _text(_mapping(meta, "annotations"), MON_ADDRESS),
         bool(spec.get("unschedulable")),
         tuple(sorted(taints)),
@@ -138,7 +138,7 @@ def owned_view(raw: Raw) -> Hashable:
     meta = _mapping(raw, "metadata")
     generation = meta.get("generation")
     version = generation if isinstance(generation, int) else _text(meta, "resourceVersion")
-    return (version, bool(meta.get("deletionTimestamp")), _pairs(_mapping(meta, "labels")))
+    return (version, bool(meta.get("deletionTimestamp")), _sorted_pairs(_mapping(meta, "labels")))
 
 
 def owner_of(raw: Raw) -> ClusterKey | None:
@@ -172,5 +172,5 @@ def _text(raw: Raw, name: str) -> str:
     return found if isinstance(found, str) else ""
 
 
-def _pairs(raw: Raw) -> tuple[tuple[str, str], ...]:
+def _sorted_pairs(raw: Raw) -> tuple[tuple[str, str], ...]:
     return tuple(sorted((str(name), str(value)) for name, value in raw.items()))

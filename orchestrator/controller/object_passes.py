@@ -77,10 +77,10 @@ class ObjectPasses:
         except SpecError:  # the pass over the CephCluster reports this error
             return WAITING_SECONDS
         if cluster.spec.external.enable:
-            return self._assumed(cluster)
-        return self._listed(managed, cluster, usable=is_usable(raw.get("status") or {}))
+            return self._reconcile_external(cluster)
+        return self._reconcile_children(managed, cluster, usable=is_usable(raw.get("status") or {}))
 
-    def _assumed(self, cluster: CephCluster) -> float:
+    def _reconcile_external(self, cluster: CephCluster) -> float:
         """Reconcile the child resources of an external cluster, without changing that cluster.
 
         RADOS namespaces and subvolume groups get a ClientProfile for the CSI drivers. Object stores
@@ -95,12 +95,14 @@ class ObjectPasses:
                 continue
             if one.deleting:
                 self.objects.release(one)
-            elif self._is_valid(one) and self._is_held(one):
+            elif self._validate(one) and self._add_finalizer(one):
                 fields = states.reported(one.kind, one.child, unknown)
-                self._put_state(one, profiles, State(phase=Phase.READY, fields=fields))
+                self._write_profile_and_status(
+                    one, profiles, State(phase=Phase.READY, fields=fields)
+                )
         return RESYNC_SECONDS
 
-    def _listed(
+    def _reconcile_children(
         self, managed: ManagedCluster, cluster: CephCluster, *, usable: bool
     ) -> float | None:
         """List the cluster's child resources, such as pools, and reconcile them.
@@ -112,20 +114,20 @@ class ObjectPasses:
         found = [one for one in every if not cluster_view(one.raw).skipped]
         staying = [one for one in found if not one.deleting and not cluster.deleting]
         leaving = [one for one in found if one.deleting and one.held and one.kind.remove]
-        leaving = [one for one in leaving if not self._is_shared(one, every)]
+        leaving = [one for one in leaving if not self._release_if_shared(one, every)]
         if cluster.deleting and cluster.spec.cleanup_policy.confirmation:
             for one in leaving:  # all data of the cluster will be destroyed
                 self.objects.release(one)
         elif (staying or leaving) and usable:
-            return self._made(managed, cluster, staying, leaving)
+            return self._apply_and_remove(managed, cluster, staying, leaving)
         elif staying or leaving:
             for one in staying:
                 if not one.phase:
-                    self._put(one, WAITING)
+                    self._write_status(one, WAITING)
             return WAITING_SECONDS
         return RESYNC_SECONDS
 
-    def _made(
+    def _apply_and_remove(
         self,
         managed: ManagedCluster,
         cluster: CephCluster,
@@ -137,26 +139,26 @@ class ObjectPasses:
         One playbook run does both. Then the status of each resource is written. Returns the seconds
         until the next pass, or None after a failure.
         """
-        free = [one for one in leaving if not self._is_needed(one)]
-        valid = [one for one in staying if self._is_valid(one) and self._is_held(one)]
+        free = [one for one in leaving if not self._check_dependents(one)]
+        valid = [one for one in staying if self._validate(one) and self._add_finalizer(one)]
         if not free and not valid:
             return WAITING_SECONDS if leaving else RESYNC_SECONDS
         for one in free:
             if one.phase != Phase.DELETING:
-                self._put(one, states.leaving(one.kind, one.child))
+                self._write_status(one, states.leaving(one.kind, one.child))
         wanted = Objects(cluster=cluster, children=tuple(one.child for one in valid))
         facts = managed.beside.facts()
         if facts.cluster is None:
             return WAITING_SECONDS
         failures: tuple[Failure, ...] = ()
-        step = _step(wanted, free, facts)
+        step = _plan_step(wanted, free, facts)
         if step:
             fsid = step.fsid or Fsid("")
             failures = managed.beside.apply(variables.for_step(step, facts, fsid)).failures
             facts = managed.beside.facts()
-        settled, profiles = _settled(valid, wanted, facts), self._profiles(valid)
+        settled, profiles = _up_to_date_keys(valid, wanted, facts), self._profiles(valid)
         phases = {
-            self._put_state(
+            self._write_profile_and_status(
                 one,
                 profiles,
                 states.ready(one.kind, one.child, facts)
@@ -165,12 +167,12 @@ class ObjectPasses:
             )
             for one in valid
         }
-        gone = [self._removed(one, facts, failures) for one in free]
+        gone = [self._release_if_removed(one, facts, failures) for one in free]
         if Phase.PROGRESSING in phases:  # for example, a pool waits for the first OSD
             return WAITING_SECONDS
         return RESYNC_SECONDS if phases <= {Phase.READY} and gone == [True] * len(leaving) else None
 
-    def _is_shared(self, one: Found, every: Sequence[Found]) -> bool:
+    def _release_if_shared(self, one: Found, every: Sequence[Found]) -> bool:
         """Remove a deleted resource's finalizer if another resource uses the same Ceph object.
 
         For example, two CephBlockPools may name the same pool. The pool then stays in Ceph. Returns
@@ -185,20 +187,20 @@ class ObjectPasses:
             self.objects.release(one)
         return shared
 
-    def _is_needed(self, one: Found) -> bool:
+    def _check_dependents(self, one: Found) -> bool:
         """Return True if other resources depend on this resource, and list them in its status."""
         dependents = self.objects.dependents(one)
         if dependents:
-            self._put(one, states.needed(one.kind, one.child, dependents))
+            self._write_status(one, states.needed(one.kind, one.child, dependents))
         return bool(dependents)
 
-    def _is_valid(self, one: Found) -> bool:
+    def _validate(self, one: Found) -> bool:
         """Return True if the resource is valid. Otherwise write the problems to its status."""
         if one.problems:
-            self._put(one, State(phase=Phase.FAILURE, message=one.problems))
+            self._write_status(one, State(phase=Phase.FAILURE, message=one.problems))
         return not one.problems
 
-    def _is_held(self, one: Found) -> bool:
+    def _add_finalizer(self, one: Found) -> bool:
         """Add the finalizer to a resource, before anything is created for it in Ceph.
 
         Returns False if the resource was deleted or edited in the meantime. That change triggers
@@ -206,12 +208,12 @@ class ObjectPasses:
         """
         held = self.objects.hold(one) if one.kind.remove else True
         if held and not one.phase:
-            self._put(one, BEGUN)
+            self._write_status(one, BEGUN)
         return held
 
-    def _put_state(self, one: Found, profiles: Profiles, found: State) -> Phase:
-        state = self._reachable(one, profiles, found)
-        self._put(one, state)
+    def _write_profile_and_status(self, one: Found, profiles: Profiles, found: State) -> Phase:
+        state = self._ensure_client_profile(one, profiles, found)
+        self._write_status(one, state)
         return state.phase
 
     def _profiles(self, found: Sequence[Found]) -> Profiles:
@@ -222,7 +224,7 @@ class ObjectPasses:
         except StoreError:
             return {}  # each resource then reports the error in its own status
 
-    def _reachable(self, one: Found, profiles: Profiles, state: State) -> State:
+    def _ensure_client_profile(self, one: Found, profiles: Profiles, state: State) -> State:
         """Create or update the ClientProfile of a resource, if its kind needs a profile.
 
         Returns the resource's state, with a message added if CSI drivers cannot use the resource.
@@ -241,19 +243,19 @@ class ObjectPasses:
         text = "; ".join(part for part in (state.message, told) if part)
         return replace(state, phase=phase, message=text)
 
-    def _removed(self, one: Found, facts: Facts, failures: Sequence[Failure]) -> bool:
+    def _release_if_removed(self, one: Found, facts: Facts, failures: Sequence[Failure]) -> bool:
         """Remove the finalizer of a deleted resource if its removal from Ceph is complete.
 
         Returns whether the finalizer was removed.
         """
         state = states.removed(one.kind, one.child, facts, failures)
         if state:
-            self._put(one, state)
+            self._write_status(one, state)
         else:
             self.objects.release(one)
         return state is None
 
-    def _put(self, one: Found, state: State) -> None:
+    def _write_status(self, one: Found, state: State) -> None:
         """Write the status of a child resource.
 
         If the status has changed, write an Event too.
@@ -274,7 +276,7 @@ class ObjectPasses:
             self.tell(one.raw, WARNING, "ReconcileFailed", text)
 
 
-def _settled(valid: Sequence[Found], wanted: Objects, facts: Facts) -> frozenset[ObjectKey]:
+def _up_to_date_keys(valid: Sequence[Found], wanted: Objects, facts: Facts) -> frozenset[ObjectKey]:
     kinds = {one.kind.name: one.kind for one in valid}
     return frozenset(
         key
@@ -283,7 +285,7 @@ def _settled(valid: Sequence[Found], wanted: Objects, facts: Facts) -> frozenset
     )
 
 
-def _step(wanted: Objects, leaving: Sequence[Found], facts: Facts) -> ObjectStep | None:
+def _plan_step(wanted: Objects, leaving: Sequence[Found], facts: Facts) -> ObjectStep | None:
     """Plan all work of this pass as one step. Returns None if there is nothing to do.
 
     If the plan for the CephCluster names no admin host, any node is used as the admin host.

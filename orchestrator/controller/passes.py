@@ -85,39 +85,41 @@ class Passes:
             self.tell(raw, NORMAL, "ReconcileSkipped", text)
             return Verdict(ending=Ending.SKIPPED, text=text)
         try:
-            return self._judged(managed, raw, token)
+            return self._check_and_reconcile(managed, raw, token)
         except SpecError as error:
-            return self._invalid(managed, raw, str(error))
+            return self._report_invalid_spec(managed, raw, str(error))
 
-    def _judged(self, managed: ManagedCluster, raw: Object, token: Token) -> Verdict:
-        rivals = self._rivals(managed)
-        if deleting(raw) and rivals and not self._owns(managed):
+    def _check_and_reconcile(self, managed: ManagedCluster, raw: Object, token: Token) -> Verdict:
+        rivals = self._other_cluster_names(managed)
+        if deleting(raw) and rivals and not self._owns_ceph_cluster(managed):
             managed.source.release()
             return Verdict(ending=Ending.GONE)
         manifest = parse_object(raw, source=f"CephCluster {managed.key}")
         cluster = manifest.cluster
         if deleting(raw):
-            return self._deleted(managed, cluster, raw, token)
+            return self._delete_cluster(managed, cluster, raw, token)
         if rivals:
-            return self._blocked(managed, raw, _several(rivals))
+            return self._report_blocked(managed, raw, _several_clusters_reason(rivals))
         managed.source.hold()
         for problem in manifest.warnings:
             self.tell(raw, WARNING, "FieldWithoutEffect", str(problem))
         if cluster.spec.external.enable:
-            return self._connected(managed, cluster, raw)
-        return self._reconciled(managed, raw, token)
+            return self._connect_external(managed, cluster, raw)
+        return self._converge_and_report(managed, raw, token)
 
-    def _connected(self, managed: ManagedCluster, cluster: CephCluster, raw: Object) -> Verdict:
+    def _connect_external(
+        self, managed: ManagedCluster, cluster: CephCluster, raw: Object
+    ) -> Verdict:
         found, seen = external.connected(
-            managed, cluster, lambda condition: self._say(managed, condition)
+            managed, cluster, lambda condition: self._write_condition(managed, condition)
         )
         if seen:
-            self._metrics(cluster, raw, seen)
-            self._drivers(cluster, raw, seen)
-        self._told(managed, raw, found)
+            self._write_metrics_objects(cluster, raw, seen)
+            self._write_csi_objects(cluster, raw, seen)
+        self._write_result_events(managed, raw, found)
         return found
 
-    def _metrics(self, cluster: CephCluster, raw: Object, seen: Cluster) -> None:
+    def _write_metrics_objects(self, cluster: CephCluster, raw: Object, seen: Cluster) -> None:
         """Write the Service, Endpoints and ServiceMonitor for an external cluster's metrics.
 
         If this fails, an Event says so and the pass goes on.
@@ -130,7 +132,7 @@ class Passes:
         if not complete:
             self.tell(raw, WARNING, UNSERVED.code, UNSERVED.message)
 
-    def _drivers(self, cluster: CephCluster, raw: Object, seen: Cluster) -> None:
+    def _write_csi_objects(self, cluster: CephCluster, raw: Object, seen: Cluster) -> None:
         """Write the CephConnection and ClientProfile of an external cluster for CSI drivers.
 
         If this fails, an Event says so and the pass goes on.
@@ -144,7 +146,7 @@ class Passes:
         except StoreError as error:
             self.tell(raw, WARNING, "ExternalDriversFailed", str(error))
 
-    def _rivals(self, managed: ManagedCluster) -> tuple[str, ...]:
+    def _other_cluster_names(self, managed: ManagedCluster) -> tuple[str, ...]:
         """Return the names of the other CephClusters in the namespace.
 
         A namespace allows only one CephCluster, because the names of Secrets and mons would
@@ -153,11 +155,11 @@ class Passes:
         found = self.connection.list(CEPH_CLUSTER, managed.key.namespace)
         return tuple(sorted(key_of(one).name for one in found if uid_of(one) != managed.uid))
 
-    def _owns(self, managed: ManagedCluster) -> bool:
+    def _owns_ceph_cluster(self, managed: ManagedCluster) -> bool:
         """Whether the namespace's Ceph cluster belongs to this CephCluster, or has no owner."""
         return owning(self.connection, managed.key.namespace, managed.uid)
 
-    def _invalid(self, managed: ManagedCluster, raw: Object, text: str) -> Verdict:
+    def _report_invalid_spec(self, managed: ManagedCluster, raw: Object, text: str) -> Verdict:
         """Report that the spec is invalid. No daemon is changed.
 
         If the CephCluster is being deleted and never had any daemons, its finalizer is removed.
@@ -169,36 +171,36 @@ class Passes:
         managed.statuses.change(
             managed.key, lambda before: status.invalid(text, before, world.now())
         )
-        self._failed(raw, text)
+        self._write_failure_event(raw, text)
         return Verdict(ending=Ending.INVALID, text=text)
 
-    def _blocked(self, managed: ManagedCluster, raw: Object, why: Reason) -> Verdict:
+    def _report_blocked(self, managed: ManagedCluster, raw: Object, why: Reason) -> Verdict:
         result = Result(plan=Plan(blocked=(why,)))
-        self._say(managed, status.ended(result.plan, None))
-        self._failed(raw, why.message)
+        self._write_condition(managed, status.ended(result.plan, None))
+        self._write_failure_event(raw, why.message)
         return verdict.of(result)
 
-    def _deleted(
+    def _delete_cluster(
         self, managed: ManagedCluster, cluster: CephCluster, raw: Object, token: Token
     ) -> Verdict:
         """Delete the cluster, but wait while child resources or PersistentVolumes depend on it."""
         held = self._dependents(cluster)
         if held:
             blocked = condition_times.deletion_blocked(managed.key, held)
-            self._say(managed, status.being_deleted())
-            self._say(managed, blocked)
+            self._write_condition(managed, status.being_deleted())
+            self._write_condition(managed, blocked)
             again = verdict.DEPENDENTS_SECONDS
             return Verdict(ending=Ending.BLOCKED, again=again, text=blocked.message)
         before = managed.statuses.get(managed.key)
         if condition_times.found(before, condition_times.DELETION_IS_BLOCKED):
-            self._say(managed, condition_times.deletion_free(managed.key))
+            self._write_condition(managed, condition_times.deletion_free(managed.key))
         if cluster.spec.external.enable:
             external.forgotten(self.connection, managed)
-            return self._released(managed)
-        found = self._reconciled(managed, raw, token)
-        return self._released(managed) if found.ending is Ending.CONVERGED else found
+            return self._finish_deletion(managed)
+        found = self._converge_and_report(managed, raw, token)
+        return self._finish_deletion(managed) if found.ending is Ending.CONVERGED else found
 
-    def _released(self, managed: ManagedCluster) -> Verdict:
+    def _finish_deletion(self, managed: ManagedCluster) -> Verdict:
         """Delete the cluster's ClientProfile and CephConnection, then remove its finalizer.
 
         If these two cannot be deleted, the error is logged and the finalizer is still removed.
@@ -221,28 +223,28 @@ class Passes:
             found |= {"PersistentVolumes": volumes} if volumes else {}
         return found
 
-    def _reconciled(self, managed: ManagedCluster, raw: Object, token: Token) -> Verdict:
+    def _converge_and_report(self, managed: ManagedCluster, raw: Object, token: Token) -> Verdict:
         managed.world.facts.pop(managed.key, None)
         result = converge(
             managed.key, managed.world, Patience(seconds=self.patience_seconds, sleep=token.sleep)
         )
         token.check()
         found = verdict.of(result)
-        self._told(managed, raw, found)
+        self._write_result_events(managed, raw, found)
         return found
 
-    def _told(self, managed: ManagedCluster, raw: Object, found: Verdict) -> None:
+    def _write_result_events(self, managed: ManagedCluster, raw: Object, found: Verdict) -> None:
         for notice in found.result.plan.notices if found.result else ():
             if notice.code in ANNOUNCED:
                 self.tell(raw, WARNING, notice.code, status.sentence(notice))
         if found.text:
-            self._failed(raw, found.text)
+            self._write_failure_event(raw, found.text)
         elif found.ending is Ending.CONVERGED:
             text = f'successfully configured CephCluster "{managed.key}"'
             self.tell(raw, NORMAL, "ReconcileSucceeded", text)
-            self._tell_of_children(managed, raw)
+            self._warn_unsupported_kinds(managed, raw)
 
-    def _tell_of_children(self, managed: ManagedCluster, raw: Raw) -> None:
+    def _warn_unsupported_kinds(self, managed: ManagedCluster, raw: Raw) -> None:
         """Write a Warning Event that lists the namespace's resources of unsupported kinds."""
         this = (managed.uid, cluster_view(raw).generation)
         changed, managed.children_changed = managed.children_changed, False
@@ -261,11 +263,11 @@ class Passes:
             self.tell(raw, WARNING, "NotLookedAfter", text)
         self._told_of_children.add(this)
 
-    def _failed(self, raw: Object, text: str) -> None:
+    def _write_failure_event(self, raw: Object, text: str) -> None:
         message = f'failed to reconcile CephCluster "{key_of(raw)}". {text}'
         self.tell(raw, WARNING, "ReconcileFailed", message)
 
-    def _say(self, managed: ManagedCluster, condition: Condition) -> None:
+    def _write_condition(self, managed: ManagedCluster, condition: Condition) -> None:
         """Write a condition if the status doesn't have it yet.
 
         A blocked pass is repeated again and again, and would write the same condition each time.
@@ -281,7 +283,7 @@ class Passes:
         )
 
 
-def _several(rivals: tuple[str, ...]) -> Reason:
+def _several_clusters_reason(rivals: tuple[str, ...]) -> Reason:
     names = ", ".join(rivals)
     return Reason(
         code="SeveralClusters",

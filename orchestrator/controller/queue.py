@@ -71,10 +71,10 @@ class WorkQueue:
         with self._changed:
             while not self._closed:
                 now = self.clock()
-                key = self._taken(now)
+                key = self._pop_due(now)
                 if key is not None:
                     return key
-                moments = [one for one in (end, self._next()) if one is not None]
+                moments = [one for one in (end, self._next_due_time()) if one is not None]
                 if end is not None and now >= end:
                     return None
                 self._changed.wait(min(moments) - now if moments else None)
@@ -129,7 +129,7 @@ class WorkQueue:
             heapq.heappush(self._heap, (due, key))
             self._changed.notify_all()
 
-    def _taken(self, now: float) -> ClusterKey | None:
+    def _pop_due(self, now: float) -> ClusterKey | None:
         while self._heap and self._heap[0][0] <= now:
             due, key = heapq.heappop(self._heap)
             if self._due.get(key) == due:
@@ -139,7 +139,7 @@ class WorkQueue:
                 return key
         return None
 
-    def _next(self) -> float | None:
+    def _next_due_time(self) -> float | None:
         while self._heap and self._due.get(self._heap[0][1]) != self._heap[0][0]:
             heapq.heappop(self._heap)
         return self._heap[0][0] if self._heap else None

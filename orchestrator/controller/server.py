@@ -34,14 +34,14 @@ class Pages:
             case "/metrics":
                 return HTTPStatus.OK, CONTENT_TYPE_LATEST, self.metrics()
             case "/healthz":
-                return _probe(self.alive())
+                return _probe_response(self.alive())
             case "/readyz":
-                return _probe(self.ready())
+                return _probe_response(self.ready())
             case _:
                 return HTTPStatus.NOT_FOUND, PLAIN, b"not found\n"
 
 
-def _probe(trouble: str) -> tuple[HTTPStatus, str, bytes]:
+def _probe_response(trouble: str) -> tuple[HTTPStatus, str, bytes]:
     if trouble:
         return HTTPStatus.SERVICE_UNAVAILABLE, PLAIN, f"{trouble}\n".encode()
     return HTTPStatus.OK, PLAIN, b"ok\n"
@@ -53,7 +53,7 @@ def serving(address: tuple[str, int], pages: Pages) -> Iterator[int]:
 
     If the port in `address` is 0, the system chooses a free port.
     """
-    server = _server(address[0])(address, _handler(pages))
+    server = _server_class(address[0])(address, _handler_class(pages))
     thread = threading.Thread(target=server.serve_forever, name="http", daemon=True)
     thread.start()
     try:
@@ -63,7 +63,7 @@ def serving(address: tuple[str, int], pages: Pages) -> Iterator[int]:
         server.server_close()
 
 
-def _server(host: str) -> type[ThreadingHTTPServer]:
+def _server_class(host: str) -> type[ThreadingHTTPServer]:
     """Return the class of the server.
 
     Without `host`, the server listens on all addresses of IPv4 and IPv6.
@@ -82,7 +82,7 @@ def _server(host: str) -> type[ThreadingHTTPServer]:
     return Server
 
 
-def _handler(pages: Pages) -> type[BaseHTTPRequestHandler]:
+def _handler_class(pages: Pages) -> type[BaseHTTPRequestHandler]:
     class Handler(BaseHTTPRequestHandler):
         timeout = READ_SECONDS
         server_version = "ceph-orchestrator"

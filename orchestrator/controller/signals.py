@@ -18,9 +18,9 @@ class Signals:
 
     def noticed(self) -> AbstractContextManager[None]:
         """Handle the signals within a block. Afterwards the old handlers are restored."""
-        return handled((signal.SIGTERM, signal.SIGINT, signal.SIGHUP), self._note)
+        return handled((signal.SIGTERM, signal.SIGINT, signal.SIGHUP), self._record_signal)
 
-    def _note(self, number: int) -> None:
+    def _record_signal(self, number: int) -> None:
         if number == signal.SIGHUP:
             self.reloading = True
         else:

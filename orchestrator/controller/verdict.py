@@ -45,10 +45,10 @@ class Verdict:
 
 def of(result: Result) -> Verdict:
     """Decide from the result of a reconcile when the next pass comes."""
-    return replace(_judged(result), result=result)
+    return replace(_classify_result(result), result=result)
 
 
-def _judged(result: Result) -> Verdict:
+def _classify_result(result: Result) -> Verdict:
     if result.outcome and result.outcome.canceled:
         return Verdict(ending=Ending.CANCELED)
     if result.failed and result.outcome:

@@ -82,30 +82,32 @@ class Worker:
 
     def _dispatch(self) -> None:
         while (key := self.queue.get()) is not None:
-            thread = threading.Thread(target=self._work, args=(key,), name=str(key), daemon=True)
+            thread = threading.Thread(
+                target=self._run_and_requeue, args=(key,), name=str(key), daemon=True
+            )
             self._passes.add(thread)
             thread.start()
 
-    def _work(self, key: ClusterKey) -> None:
+    def _run_and_requeue(self, key: ClusterKey) -> None:
         verdict = Verdict(ending=Ending.ERROR, backoff=True)
         try:
             with structlog.contextvars.bound_contextvars(cluster=str(key)):
-                verdict = self._timed(key)
+                verdict = self._run_pass_with_metrics(key)
         finally:
             self._passes.discard(threading.current_thread())
-            self.queue.done(key, self._pause(key, verdict), hold=verdict.backoff)
+            self.queue.done(key, self._next_pass_delay(key, verdict), hold=verdict.backoff)
 
-    def _pause(self, key: ClusterKey, verdict: Verdict) -> float | None:
+    def _next_pass_delay(self, key: ClusterKey, verdict: Verdict) -> float | None:
         if verdict.backoff:
             return self.backoff.failed(key)
         if verdict.ending is not Ending.CANCELED:
             self.backoff.succeeded(key)
         return verdict.again
 
-    def _timed(self, key: ClusterKey) -> Verdict:
+    def _run_pass_with_metrics(self, key: ClusterKey) -> Verdict:
         began = time.monotonic()
         with self.metrics.at_work.track_inprogress():
-            verdict = self._judged(key)
+            verdict = self._run_pass(key)
         seconds = time.monotonic() - began
         self.metrics.passes.labels(key.namespace, key.name, verdict.ending.value).inc()
         self.metrics.pass_seconds.labels(key.namespace, key.name).observe(seconds)
@@ -117,7 +119,7 @@ class Worker:
         )
         return verdict
 
-    def _judged(self, key: ClusterKey) -> Verdict:
+    def _run_pass(self, key: ClusterKey) -> Verdict:
         managed = self.managed_cluster_of(key)
         if managed is None:
             return Verdict(ending=Ending.GONE)

@@ -7,7 +7,7 @@ ignored silently. Paths are below `spec`, and `[]` stands for any element of a l
 from orchestrator.model.manifest.support import FieldEffects
 
 
-def _below(section: str, *names: str) -> tuple[str, ...]:
+def _field_paths(section: str, *names: str) -> tuple[str, ...]:
     return tuple(f"{section}.{name}" for name in names)
 
 
@@ -18,12 +18,12 @@ _POOL = (
     "enableCrushUpdates",
     "failureDomain",
     "parameters",
-    *_below("erasureCoded", "algorithm", "codingChunks", "dataChunks", "stripeUnit"),
-    *_below("erasureCoded", "crushNumFailureDomains", "crushOSDsPerFailureDomain"),
-    *_below("quotas", "maxBytes", "maxObjects", "maxSize"),
-    *_below("replicated", "requireSafeReplicaSize", "size", "targetSizeRatio"),
-    *_below("replicated", "replicasPerFailureDomain", "subFailureDomain"),
-    *_below("replicated.hybridStorage", "primaryDeviceClass", "secondaryDeviceClass"),
+    *_field_paths("erasureCoded", "algorithm", "codingChunks", "dataChunks", "stripeUnit"),
+    *_field_paths("erasureCoded", "crushNumFailureDomains", "crushOSDsPerFailureDomain"),
+    *_field_paths("quotas", "maxBytes", "maxObjects", "maxSize"),
+    *_field_paths("replicated", "requireSafeReplicaSize", "size", "targetSizeRatio"),
+    *_field_paths("replicated", "replicasPerFailureDomain", "subFailureDomain"),
+    *_field_paths("replicated.hybridStorage", "primaryDeviceClass", "secondaryDeviceClass"),
 )
 _MIRRORING = ("mirroring.enabled", "mirroring.mode")
 """The mode only matters if mirroring is enabled, and then the plan names the whole section."""
@@ -46,22 +46,22 @@ CLIENT = FieldEffects(
 )
 FILESYSTEM = FieldEffects(
     everywhere=(
-        *_below("dataPools[]", *_POOL, "name"),
-        *_below("metadataPool", *_POOL, "name"),
-        *_below("metadataServer", "activeCount", "activeStandby", "placement", "resources"),
-        *_below("metadataServer", "cacheMemoryLimitFactor", "cacheMemoryRequestFactor"),
+        *_field_paths("dataPools[]", *_POOL, "name"),
+        *_field_paths("metadataPool", *_POOL, "name"),
+        *_field_paths("metadataServer", "activeCount", "activeStandby", "placement", "resources"),
+        *_field_paths("metadataServer", "cacheMemoryLimitFactor", "cacheMemoryRequestFactor"),
         "preserveFilesystemOnDelete",
         "preservePoolNames",
         "preservePoolsOnDelete",
     ),
     in_pods=(
-        *_below("metadataServer", *_POD),
-        *_below("metadataServer.livenessProbe", *_PROBE),
-        *_below("metadataServer.startupProbe", *_PROBE),
+        *_field_paths("metadataServer", *_POD),
+        *_field_paths("metadataServer.livenessProbe", *_PROBE),
+        *_field_paths("metadataServer.startupProbe", *_PROBE),
     ),
     in_plan=(
-        *_below("dataPools[]", *_MIRRORING),
-        *_below("metadataPool", *_MIRRORING),
+        *_field_paths("dataPools[]", *_MIRRORING),
+        *_field_paths("metadataPool", *_MIRRORING),
         "mirroring.enabled",
     ),
     given={"dataPools[].application": "cephfs", "metadataPool.application": "cephfs"},
@@ -72,39 +72,43 @@ SUB_VOLUME_GROUP = FieldEffects(
         "filesystemName",
         "name",
         "quota",
-        *_below("pinning", "distributed", "export", "random"),
+        *_field_paths("pinning", "distributed", "export", "random"),
     ),
     in_pods=("clusterID", "csiMetadataRadosNamespace"),
     in_plan=("clusterID", "csiMetadataRadosNamespace"),
 )
 OBJECT_STORE = FieldEffects(
     everywhere=(
-        *_below("dataPool", *_POOL),
-        *_below("metadataPool", *_POOL),
-        *_below("gateway", "instances", "placement", "port", "resources"),
-        *_below("gateway", "rgwCommandFlags", "rgwConfig"),
-        *_below("hosting.advertiseEndpoint", "dnsName", "port", "useTls"),
-        *_below("protocols.swift", "accountInUrl", "urlPrefix", "versioningEnabled"),
+        *_field_paths("dataPool", *_POOL),
+        *_field_paths("metadataPool", *_POOL),
+        *_field_paths("gateway", "instances", "placement", "port", "resources"),
+        *_field_paths("gateway", "rgwCommandFlags", "rgwConfig"),
+        *_field_paths("hosting.advertiseEndpoint", "dnsName", "port", "useTls"),
+        *_field_paths("protocols.swift", "accountInUrl", "urlPrefix", "versioningEnabled"),
         "defaultRealm",
         "hosting.dnsNames",
         "preservePoolsOnDelete",
         "protocols.enableAPIs",
     ),
     in_pods=(
-        *_below("gateway", *_POD, "hostNetwork", "securePort", "sslCertificateRef"),
-        *_below("gateway.externalRgwEndpoints[]", "hostname", "ip"),
-        *_below("gateway.service", "annotations", "labels"),
-        *_below("healthCheck.readinessProbe", *_PROBE),
-        *_below("healthCheck.startupProbe", *_PROBE),
+        *_field_paths("gateway", *_POD, "hostNetwork", "securePort", "sslCertificateRef"),
+        *_field_paths("gateway.externalRgwEndpoints[]", "hostname", "ip"),
+        *_field_paths("gateway.service", "annotations", "labels"),
+        *_field_paths("healthCheck.readinessProbe", *_PROBE),
+        *_field_paths("healthCheck.startupProbe", *_PROBE),
     ),
     in_plan=(
-        *_below("gateway", "caBundleRef", "disableMultisiteSyncTraffic", "externalRgwEndpoints"),
-        *_below("gateway", "opsLogSidecar", "readAffinity", "rgwConfigFromSecret", "securePort"),
-        *_below("security", "kms.connectionDetails", "s3.connectionDetails"),
-        *_below("sharedPools", "dataPoolName", "metadataPoolName", "poolPlacements"),
+        *_field_paths(
+            "gateway", "caBundleRef", "disableMultisiteSyncTraffic", "externalRgwEndpoints"
+        ),
+        *_field_paths(
+            "gateway", "opsLogSidecar", "readAffinity", "rgwConfigFromSecret", "securePort"
+        ),
+        *_field_paths("security", "kms.connectionDetails", "s3.connectionDetails"),
+        *_field_paths("sharedPools", "dataPoolName", "metadataPoolName", "poolPlacements"),
         "auth.keystone",
-        *_below("dataPool", *_MIRRORING),
-        *_below("metadataPool", *_MIRRORING),
+        *_field_paths("dataPool", *_MIRRORING),
+        *_field_paths("metadataPool", *_MIRRORING),
         "zone",
     ),
     given={
@@ -117,10 +121,16 @@ OBJECT_STORE = FieldEffects(
 )
 OBJECT_STORE_USER = FieldEffects(
     everywhere=(
-        *_below("capabilities", "accounts", "amz-cache", "bilog", "bucket", "buckets", "datalog"),
-        *_below("capabilities", "info", "mdlog", "metadata", "oidc-provider", "ratelimit", "roles"),
-        *_below("capabilities", "usage", "user", "user-policy", "userInfoWithoutKeys", "users"),
-        *_below("quotas", "maxBuckets", "maxObjects", "maxSize"),
+        *_field_paths(
+            "capabilities", "accounts", "amz-cache", "bilog", "bucket", "buckets", "datalog"
+        ),
+        *_field_paths(
+            "capabilities", "info", "mdlog", "metadata", "oidc-provider", "ratelimit", "roles"
+        ),
+        *_field_paths(
+            "capabilities", "usage", "user", "user-policy", "userInfoWithoutKeys", "users"
+        ),
+        *_field_paths("quotas", "maxBuckets", "maxObjects", "maxSize"),
         "capabilities.zone",
         "displayName",
         "opMask",

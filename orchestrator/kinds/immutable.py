@@ -18,13 +18,13 @@ def record(kind: Kind, raw: Raw, *, valid: bool) -> dict[str, str]:
 
     A stored value never changes. New values are added only if the spec is valid.
     """
-    values = {**(_current(kind, raw) if valid else {}), **_recorded(kind, raw)}
+    values = {**(_current_values(kind, raw) if valid else {}), **_recorded_values(kind, raw)}
     return {f"spec.{name}": value for name, value in values.items()}
 
 
 def refusals(kind: Kind, raw: Raw) -> Iterator[str]:
     """Yield an error message for each immutable field that was edited."""
-    for name, value in _edited(kind, raw).items():
+    for name, value in _values_before_edit(kind, raw).items():
         undo = f'set it back to "{value}"' if value else "remove it"
         yield f"spec.{name} is immutable: {undo}, or create another {kind.name}"
 
@@ -35,21 +35,23 @@ def restored(kind: Kind, raw: Raw) -> Raw:
     A deletion needs these values. The edited values could refer to something else in Ceph, which
     must not be removed.
     """
-    original = {name: value or None for name, value in _edited(kind, raw).items()}
+    original = {name: value or None for name, value in _values_before_edit(kind, raw).items()}
     return {**raw, "spec": {**(raw.get("spec") or {}), **original}} if original else raw
 
 
-def _edited(kind: Kind, raw: Raw) -> dict[str, str]:
+def _values_before_edit(kind: Kind, raw: Raw) -> dict[str, str]:
     """The original values of the fields that were edited."""
-    current = _current(kind, raw)
-    return {name: value for name, value in _recorded(kind, raw).items() if value != current[name]}
+    current = _current_values(kind, raw)
+    return {
+        name: value for name, value in _recorded_values(kind, raw).items() if value != current[name]
+    }
 
 
-def _recorded(kind: Kind, raw: Raw) -> dict[str, str]:
+def _recorded_values(kind: Kind, raw: Raw) -> dict[str, str]:
     info = (raw.get("status") or {}).get("info") or {}
     return {name: info[f"spec.{name}"] for name in kind.immutable if f"spec.{name}" in info}
 
 
-def _current(kind: Kind, raw: Raw) -> dict[str, str]:
+def _current_values(kind: Kind, raw: Raw) -> dict[str, str]:
     spec, defaults = raw.get("spec") or {}, {"name": raw["metadata"]["name"]}
     return {name: spec.get(name) or defaults.get(name, "") for name in kind.immutable}

@@ -60,10 +60,10 @@ def with_notices(plan: Plan, wanted: Objects, facts: Facts) -> Plan:
         return plan  # in Kubernetes, users delete resources with kubectl
     named = {identity(child) for child in wanted.children}
     left = (child for child in made(facts) if identity(child) not in named)
-    return replace(plan, notices=(*plan.notices, *map(_left_behind, left)))
+    return replace(plan, notices=(*plan.notices, *map(_not_in_manifest_notice, left)))
 
 
-def _left_behind(child: Child[Any]) -> Reason:
+def _not_in_manifest_notice(child: Child[Any]) -> Reason:
     text = (
         f"{label(child)} is no longer in the manifest, and stays in Ceph. To delete it, run "
         f"`orchestrator delete {label(child)}` with the same -f and -i"
@@ -78,14 +78,19 @@ def deletion(chosen: Sequence[Child[Any]], wanted: Objects, facts: Facts, cluste
     """
     if cluster.admin_host is None:
         return Plan(blocked=cluster.blocked, fsid=cluster.fsid)
-    found = [(child, _removed(child, facts)) for child in in_order(chosen)]
-    refused = (*_made_by_others(found, facts), *_needed(found, wanted, facts))
+    found = [(child, _removal_plan(child, facts)) for child in in_order(chosen)]
+    refused = (
+        *_refuse_foreign_resources(found, facts),
+        *_refuse_if_depended_on(found, wanted, facts),
+    )
     work = planning.step([one for _, one in found], cluster)
     blocked = tuple(reason for _, one in found for reason in one.blocked)
     return Plan(
         steps=(work,) if work and not refused else (),
         blocked=(*refused, *blocked),
-        notices=tuple(_described(child) for child, one in found if one.changes and child.source),
+        notices=tuple(
+            _still_in_manifest_notice(child) for child, one in found if one.changes and child.source
+        ),
         fsid=cluster.fsid,
         mons=cluster.mons,
         admin_host=cluster.admin_host,
@@ -94,25 +99,25 @@ def deletion(chosen: Sequence[Child[Any]], wanted: Objects, facts: Facts, cluste
 
 def in_order(chosen: Sequence[Child[Any]]) -> list[Child[Any]]:
     """Sort resources for deletion: each one comes before the resources that it depends on."""
-    return sorted(chosen, key=lambda child: _rank(child.key.kind))
+    return sorted(chosen, key=lambda child: _deletion_rank(child.key.kind))
 
 
-def _rank(name: str) -> int:
+def _deletion_rank(name: str) -> int:
     """A kind's position in the deletion order. Lower numbers are deleted first.
 
     It is 0 if no other kind depends on this kind. Otherwise it is one more than the highest
     position of the dependent kinds.
     """
     others = (other for kind in CHILDREN if kind.name == name for other in kind.needed_by)
-    return max((1 + _rank(other) for other in others), default=0)
+    return max((1 + _deletion_rank(other) for other in others), default=0)
 
 
-def _removed(child: Child[Any], facts: Facts) -> ObjectPlan:
+def _removal_plan(child: Child[Any], facts: Facts) -> ObjectPlan:
     remove = _kind(child).remove
     return remove(child, facts) if remove else ObjectPlan()
 
 
-def _made_by_others(
+def _refuse_foreign_resources(
     found: Sequence[tuple[Child[Any], ObjectPlan]], facts: Facts
 ) -> Iterator[Reason]:
     """Refuse to delete resources that we did not create, even if the manifest describes them."""
@@ -126,7 +131,7 @@ def _made_by_others(
             )
 
 
-def _needed(
+def _refuse_if_depended_on(
     found: Sequence[tuple[Child[Any], ObjectPlan]], wanted: Objects, facts: Facts
 ) -> Iterator[Reason]:
     """Refuse to delete a resource that has dependents, unless the dependents are deleted too."""
@@ -139,13 +144,13 @@ def _needed(
             for other in staying
             if other.key.kind in fields
             and other.spec.model_dump(by_alias=True)[fields[other.key.kind]] == child.key.name
-            and _removed(other, facts).changes
+            and _removal_plan(other, facts).changes
         ]
         if plan.changes and names:
             text = f"{label(child)} is needed by {', '.join(names)}. Delete these first, or name "
             yield Reason(code="ObjectHasDependents", message=f"{text}them in the same command")
 
 
-def _described(child: Child[Any]) -> Reason:
+def _still_in_manifest_notice(child: Child[Any]) -> Reason:
     text = f"{label(child)} is still in the manifest: the next run makes it again, and empty. "
     return Reason(code="StillInManifest", message=f"{text}Remove it there too")

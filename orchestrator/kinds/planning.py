@@ -24,13 +24,13 @@ def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
     work = step(found, cluster)
     return replace(
         cluster,
-        steps=_inserted(work, cluster.steps) if work else cluster.steps,
+        steps=_insert_step(work, cluster.steps) if work else cluster.steps,
         blocked=(*cluster.blocked, *chain.from_iterable(one.blocked for one in found)),
         notices=(*cluster.notices, *chain.from_iterable(one.notices for one in found)),
     )
 
 
-def _inserted(work: ObjectStep, steps: tuple[Step, ...]) -> tuple[Step, ...]:
+def _insert_step(work: ObjectStep, steps: tuple[Step, ...]) -> tuple[Step, ...]:
     """Insert the step for pools and other resources into the steps of the cluster's plan.
 
     It comes after the creation of OSDs, because a pool may need them. It comes before any later OSD
@@ -48,7 +48,7 @@ def _inserted(work: ObjectStep, steps: tuple[Step, ...]) -> tuple[Step, ...]:
 
 def plans(wanted: Objects, facts: Facts) -> list[ObjectPlan]:
     """One plan for each kind that occurs in the manifests, ordered as in the table of kinds."""
-    return [_planned(kind, wanted, facts) for kind in CHILDREN if wanted.of(kind.name)]
+    return [_plan_kind(kind, wanted, facts) for kind in CHILDREN if wanted.of(kind.name)]
 
 
 def step(found: Sequence[ObjectPlan], cluster: Plan) -> ObjectStep | None:
@@ -64,12 +64,14 @@ def step(found: Sequence[ObjectPlan], cluster: Plan) -> ObjectStep | None:
         fsid=cluster.fsid,
         mons=cluster.mons,
         admin_host=cluster.admin_host,
-        roles=_joined(one.roles for one in found),
-        hosts=_joined(one.hosts for one in found),
+        roles=_merge_variables(one.roles for one in found),
+        hosts=_merge_variables(one.hosts for one in found),
     )
 
 
-def _joined(found: Iterable[Mapping[Name, Mapping[str, Any]]]) -> dict[Name, dict[str, Any]]:
+def _merge_variables(
+    found: Iterable[Mapping[Name, Mapping[str, Any]]],
+) -> dict[Name, dict[str, Any]]:
     """Merge the variables of each role or host from the plans of all kinds.
 
     If several kinds set the same list variable, the lists are concatenated.
@@ -83,11 +85,15 @@ def _joined(found: Iterable[Mapping[Name, Mapping[str, Any]]]) -> dict[Name, dic
     return joined
 
 
-def _planned(kind: Kind, wanted: Objects, facts: Facts) -> ObjectPlan:
-    return kind.plan(wanted, facts) if kind.plan else ObjectPlan(notices=(_not_made(kind, wanted),))
+def _plan_kind(kind: Kind, wanted: Objects, facts: Facts) -> ObjectPlan:
+    return (
+        kind.plan(wanted, facts)
+        if kind.plan
+        else ObjectPlan(notices=(_unsupported_kind_notice(kind, wanted),))
+    )
 
 
-def _not_made(kind: Kind, wanted: Objects) -> Reason:
+def _unsupported_kind_notice(kind: Kind, wanted: Objects) -> Reason:
     names = ", ".join(child.key.name for child in wanted.of(kind.name))
     text = f"{kind.plural} are read and checked, and not made yet: {names}"
     return Reason(code="KindNotMade", message=text)

@@ -73,10 +73,14 @@ def judged(
     if found.blocked:
         waiting = all(reason.transient for reason in found.blocked)
         phase = Phase.PROGRESSING if waiting else Phase.FAILURE
-        return State(phase=phase, message=_text(found.blocked), fields=own)
+        return State(phase=phase, message=_join_messages(found.blocked), fields=own)
     if found.changes:
-        return State(phase=Phase.FAILURE, message=_why(found.changes, failures), fields=own)
-    return State(phase=Phase.READY, message=_text(found.notices), fields=own)
+        return State(
+            phase=Phase.FAILURE,
+            message=_explain_pending_changes(found.changes, failures),
+            fields=own,
+        )
+    return State(phase=Phase.READY, message=_join_messages(found.notices), fields=own)
 
 
 def settled(
@@ -124,7 +128,11 @@ def removed(
     found = kind.remove(child, facts)
     if not found.changes and not found.blocked:
         return None
-    text = _why(found.changes, failures) if found.changes else _text(found.blocked)
+    text = (
+        _explain_pending_changes(found.changes, failures)
+        if found.changes
+        else _join_messages(found.blocked)
+    )
     reason = f"{kind.contents}NotEmpty" if kind.contents else "ObjectHasDependents"
     held = (f"{kind.contents}{DEPENDENTS}", True, reason, text)
     return State(phase=Phase.DELETING, message=text, held=(held,) if NOT_EMPTY in text else ())
@@ -132,12 +140,12 @@ def removed(
 
 def leaving(kind: Kind, child: Child[Any]) -> State:
     """The state of a deleted resource that has no dependents."""
-    text = f"{_called(kind, child)} can be deleted safely"
+    text = f"{_resource_label(kind, child)} can be deleted safely"
     held = (DEPENDENTS, False, "ObjectHasNoDependents", text)
     return State(phase=Phase.DELETING, message=LEAVING, held=(held,))
 
 
-def _called(kind: Kind, child: Child[Any]) -> str:
+def _resource_label(kind: Kind, child: Child[Any]) -> str:
     return f'{kind.name} "{child.key.namespace}/{child.key.name}"'
 
 
@@ -147,16 +155,19 @@ def needed(kind: Kind, child: Child[Any], dependents: Mapping[str, Sequence[str]
     `dependents` maps the plural name of a kind to the names of its dependent resources.
     """
     listed = ", ".join(f"{plural}: [{' '.join(names)}]" for plural, names in dependents.items())
-    text = f"{_called(kind, child)} will not be deleted until all dependents are removed: {listed}"
+    text = (
+        f"{_resource_label(kind, child)} will not be deleted "
+        f"until all dependents are removed: {listed}"
+    )
     held = (DEPENDENTS, True, "ObjectHasDependents", text)
     return State(phase=Phase.DELETING, message=text, held=(held,))
 
 
-def _text(reasons: Iterable[Reason]) -> str:
+def _join_messages(reasons: Iterable[Reason]) -> str:
     return "; ".join(reason.message for reason in reasons)
 
 
-def _why(changes: Sequence[Change], failures: Sequence[Failure]) -> str:
+def _explain_pending_changes(changes: Sequence[Change], failures: Sequence[Failure]) -> str:
     """A message that explains why planned changes are still not applied after a run.
 
     The message lists the failures that are about these changes. If there are none, it lists all
@@ -206,9 +217,9 @@ def _conditions(
     for one in before:
         kind = str(one.get("type"))
         if kind.endswith(DEPENDENTS) and kind not in held and one.get("status") == "True":
-            yield kind, "False", _over(kind), "nothing blocks the deletion any more"
+            yield kind, "False", _unblocked_reason(kind), "nothing blocks the deletion any more"
 
 
-def _over(kind: str) -> str:
+def _unblocked_reason(kind: str) -> str:
     contents = kind.removesuffix(DEPENDENTS)
     return f"{contents}Empty" if contents else "ObjectHasNoDependents"

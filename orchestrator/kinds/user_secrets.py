@@ -50,8 +50,8 @@ def kept(child: Child[Any], wanted: Wanted, facts: Facts, *, renewed: bool = Fal
     """Plan to create or update one Secret of a resource, and to remove its other Secrets."""
     there = {one.name: one for one in held(child, facts)}
     found = there.pop(wanted.name, None)
-    more = _without(child, there)
-    right = found is not None and _is_right(found, wanted)
+    more = _plan_secret_removals(child, there)
+    right = found is not None and _is_up_to_date(found, wanted)
     if right and not renewed:
         return more
     action, reason = Action.CREATE, "applications read their key there"
@@ -70,10 +70,10 @@ def kept(child: Child[Any], wanted: Wanted, facts: Facts, *, renewed: bool = Fal
 
 def removed(child: Child[Any], facts: Facts) -> Work:
     """Plan to remove all Secrets of the resource."""
-    return _without(child, [one.name for one in held(child, facts)])
+    return _plan_secret_removals(child, [one.name for one in held(child, facts)])
 
 
-def _without(child: Child[Any], names: Iterable[str]) -> Work:
+def _plan_secret_removals(child: Child[Any], names: Iterable[str]) -> Work:
     entries = [{"name": name, "owner": _owner(child), "state": "absent"} for name in names]
     reason = f"{child.key.kind} {child.key.name} does not ask for it"
     changes = (_change(Action.REMOVE, str(one["name"]), reason) for one in entries)
@@ -88,7 +88,7 @@ def _owner(child: Child[Any]) -> dict[str, str]:
     return {"kind": child.key.kind, "name": child.key.name, "uid": child.uid}
 
 
-def _is_right(found: UserSecret, wanted: Wanted) -> bool:
+def _is_up_to_date(found: UserSecret, wanted: Wanted) -> bool:
     """Whether the Secret has the wanted values.
 
     If the digest of a key is unknown, check instead that nobody changed the Secret since we wrote

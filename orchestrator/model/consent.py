@@ -15,15 +15,17 @@ def despite(annotations: Mapping[str, str]) -> frozenset[Fsid]:
 
     Data or daemons of these clusters on the hosts do not block the creation of a new cluster.
     """
-    return frozenset(Fsid(str(uuid.UUID(word))) for word in _words(annotations) if _is_fsid(word))
+    return frozenset(
+        Fsid(str(uuid.UUID(word))) for word in _annotation_words(annotations) if _is_fsid(word)
+    )
 
 
 def misspelt(annotations: Mapping[str, str]) -> Iterator[str]:
     """The words in the annotation `new-cluster-despite` that are not valid fsids."""
-    return (word for word in _words(annotations) if not _is_fsid(word))
+    return (word for word in _annotation_words(annotations) if not _is_fsid(word))
 
 
-def _words(annotations: Mapping[str, str]) -> list[str]:
+def _annotation_words(annotations: Mapping[str, str]) -> list[str]:
     return [word for word in re.split(r"[,\s]+", annotations.get(DESPITE, "")) if word]
 
 

@@ -38,11 +38,13 @@ def told_once(decisions: Sequence[Decision]) -> tuple[Decision, ...]:
     """
     known = {(one.host, one.disk.name): one for one in decisions}
     return tuple(
-        one for one in decisions if not _is_told(one, known.get((one.host, one.disk.parent)))
+        one
+        for one in decisions
+        if not _is_shown_by_parent(one, known.get((one.host, one.disk.parent)))
     )
 
 
-def _is_told(volume: Decision, below: Decision | None) -> bool:
+def _is_shown_by_parent(volume: Decision, below: Decision | None) -> bool:
     if below is None or volume.disk.type not in VOLUMES or (volume.asked_by and not below.asked_by):
         return False
     if volume.osds:
@@ -67,7 +69,7 @@ def entry(decision: Decision) -> dict[str, Any]:
 def bounded(decisions: Sequence[Decision]) -> dict[str, Any]:
     """The status fields about devices: a count for each state, and a list of limited length."""
     decisions = told_once(decisions)
-    shown = _chosen(decisions)
+    shown = _devices_to_list(decisions)
     omitted = len(decisions) - len(shown)
     return {
         "deviceCounts": {
@@ -78,7 +80,7 @@ def bounded(decisions: Sequence[Decision]) -> dict[str, Any]:
     }
 
 
-def _chosen(decisions: Sequence[Decision]) -> list[Decision]:
+def _devices_to_list(decisions: Sequence[Decision]) -> list[Decision]:
     """Select the most important devices for the status. They keep their original order."""
     ranked = sorted(range(len(decisions)), key=lambda index: (_rank(decisions[index]), index))
     taken: dict[str, int] = {}

@@ -31,7 +31,7 @@ def alike(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]:
     """
     if GROUPS[kind] in groups:
         return ()
-    return tuple(sorted(group for group in groups if _means(kind, group, groups)))
+    return tuple(sorted(group for group in groups if _is_group_for(kind, group, groups)))
 
 
 def restricting(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]:
@@ -39,18 +39,18 @@ def restricting(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]:
     return (GROUPS[kind],) if GROUPS[kind] in groups else alike(kind, groups)
 
 
-def _means(kind: DaemonType, group: str, groups: Collection[str]) -> bool:
+def _is_group_for(kind: DaemonType, group: str, groups: Collection[str]) -> bool:
     words = frozenset(_WORDS.findall(group.lower()))
     if words & _OTHERS:
         return False
     if words & {f"{kind}s", f"ceph{kind}", f"ceph{kind}s"}:
         return True
     return kind in words and (
-        kind is DaemonType.OSD or "ceph" in words or _are_cephs(words, groups)
+        kind is DaemonType.OSD or "ceph" in words or _is_ceph_group(words, groups)
     )
 
 
-def _are_cephs(words: Collection[str], groups: Collection[str]) -> bool:
+def _is_ceph_group(words: Collection[str], groups: Collection[str]) -> bool:
     """Whether a group that is just called `mon` or `mgr` is for Ceph, and not for monitoring.
 
     It is for Ceph if the inventory also has a group for OSDs.

@@ -23,15 +23,15 @@ def object_name(template: str, node: str) -> str:
 
     In `template`, `{}` stands for the node.
     """
-    return _named(template, node, OBJECT_LIMIT)
+    return _name_within_limit(template, node, OBJECT_LIMIT)
 
 
 def job_name(template: str, node: str) -> str:
     """The name of a Job. In `template`, `{}` stands for the node."""
-    return _named(template, node, JOB_LIMIT)
+    return _name_within_limit(template, node, JOB_LIMIT)
 
 
-def _named(template: str, node: str, limit: int) -> str:
+def _name_within_limit(template: str, node: str, limit: int) -> str:
     name = template.format(node)
     valid = len(name) <= limit and VALID.fullmatch(name)
     return name if valid else template.format(hashed(node))

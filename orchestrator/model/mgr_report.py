@@ -21,14 +21,14 @@ def report(facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
     found = {
         "active": cluster.mgr.active,
         "available": True,
-        "host": _host(facts, cluster),
+        "host": _active_mgr_host(facts, cluster),
         "services": dict(sorted(cluster.mgr.services.items())),
         "standbys": sorted(cluster.mgr.standbys),
     }
     return {name: value for name, value in found.items() if value not in ("", {}, [])}
 
 
-def _host(facts: Facts, cluster: Cluster) -> str:
+def _active_mgr_host(facts: Facts, cluster: Cluster) -> str:
     for host, mgr in facts.daemons(DaemonType.MGR):
         if mgr.id == cluster.mgr.active and mgr.running:
             return host.name

@@ -29,8 +29,8 @@ def measured(
     """
     if cluster is None:
         return {}
-    begun = _quorum_began(cluster, now)
-    earlier = _beginnings(noted) if _unbroken(begun, noted, now) else {}
+    begun = _quorum_start_time(cluster, now)
+    earlier = _stored_outage_starts(noted) if _is_same_outage(begun, noted, now) else {}
     outside = [mon.name for mon in cluster.mons if mon.name not in cluster.quorum_names]
     return {name: _outage(min(begun, earlier.get(name, begun)), now) for name in outside}
 
@@ -39,15 +39,17 @@ def note(outages: Mapping[str, Outage], now: datetime) -> dict[str, Any]:
     """Build `status.mon`, which records the outages. Empty if all mons are in quorum."""
     if not outages:
         return {}
-    entries = [{"name": name, "since": _text(one.since)} for name, one in sorted(outages.items())]
-    return {"outOfQuorum": entries, "lastChecked": _text(now)}
+    entries = [
+        {"name": name, "since": _format_time(one.since)} for name, one in sorted(outages.items())
+    ]
+    return {"outOfQuorum": entries, "lastChecked": _format_time(now)}
 
 
 def _outage(since: datetime, now: datetime) -> Outage:
     return Outage(since=since, seconds=(now - since).total_seconds())
 
 
-def _quorum_began(cluster: Cluster, now: datetime) -> datetime:
+def _quorum_start_time(cluster: Cluster, now: datetime) -> datetime:
     """The time when the quorum began.
 
     Return the current time if Ceph's `quorum_age` is missing or invalid, such as 1e999.
@@ -61,30 +63,30 @@ def _quorum_began(cluster: Cluster, now: datetime) -> datetime:
         return now
 
 
-def _unbroken(begun: datetime, noted: Mapping[str, Any], now: datetime) -> bool:
-    looked = _time(noted.get("lastChecked"))
+def _is_same_outage(begun: datetime, noted: Mapping[str, Any], now: datetime) -> bool:
+    looked = _parse_time(noted.get("lastChecked"))
     return looked is not None and (begun <= looked or now - looked <= MOMENT)
 
 
-def _beginnings(noted: Mapping[str, Any]) -> dict[str, datetime]:
+def _stored_outage_starts(noted: Mapping[str, Any]) -> dict[str, datetime]:
     """Read the start time of each mon's outage from the stored `status.mon`.
 
     Entries that cannot be read are ignored, for example after a manual change.
     """
     entries = noted.get("outOfQuorum")
     found = {
-        str(one.get("name")): _time(one.get("since"))
+        str(one.get("name")): _parse_time(one.get("since"))
         for one in (entries if isinstance(entries, list) else ())
         if isinstance(one, Mapping)
     }
     return {name: since for name, since in found.items() if since is not None}
 
 
-def _text(time: datetime) -> str:
+def _format_time(time: datetime) -> str:
     return time.strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
-def _time(text: object) -> datetime | None:
+def _parse_time(text: object) -> datetime | None:
     try:
         found = datetime.fromisoformat(str(text))
     except ValueError:

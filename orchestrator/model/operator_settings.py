@@ -50,7 +50,7 @@ class OperatorSettings:
         spec = raw.get("spec") or {}
         bare = spec
         for path in OWN_NETWORKS:
-            bare = _without(bare, path)
+            bare = _without_path(bare, path)
         network = {**(bare.get("network") or {}), "provider": "host"}
         return {**raw, "spec": {**bare, "network": network}}
 
@@ -69,9 +69,9 @@ def read(environment: Mapping[str, str]) -> OperatorSettings:
     """Read the settings from environment variables. Use defaults for missing or invalid ones."""
     return OperatorSettings(
         allow_loop_devices=_is_true(environment, LOOPS),
-        command_seconds=_number(environment, SECONDS, least=1) or COMMAND_SECONDS,
+        command_seconds=_read_integer(environment, SECONDS, least=1) or COMMAND_SECONDS,
         on_host_network=_is_true(environment, HOST_NETWORK),
-        revisions=_number(environment, REVISIONS, least=0),
+        revisions=_read_integer(environment, REVISIONS, least=0),
         hostname_label=environment.get(LABEL, "") or HOSTNAME,
     )
 
@@ -80,7 +80,7 @@ def doubts(environment: Mapping[str, str]) -> Iterator[str]:
     """Yield a warning for each operator setting that has an invalid value."""
     for name, least in ((SECONDS, 1), (REVISIONS, 0)):
         text = environment.get(name, "")
-        if text and _number(environment, name, least=least) is None:
+        if text and _read_integer(environment, name, least=least) is None:
             yield f"{name} is {text!r}, and must be a whole number of at least {least}: not used"
     for name in (LOOPS, HOST_NETWORK):
         text = environment.get(name, "")
@@ -88,20 +88,20 @@ def doubts(environment: Mapping[str, str]) -> Iterator[str]:
             yield f"{name} is {text!r}, and must be true or false: taken for false"
 
 
-def _without(section: Raw, path: tuple[str, ...]) -> dict[str, Any]:
+def _without_path(section: Raw, path: tuple[str, ...]) -> dict[str, Any]:
     """Return a copy of a nested mapping without the value at the given path."""
     name, rest = path[0], path[1:]
     inner = section.get(name)
     if not rest or not isinstance(inner, Mapping):
         return {key: value for key, value in section.items() if rest or key != name}
-    return {**section, name: _without(inner, rest)}
+    return {**section, name: _without_path(inner, rest)}
 
 
 def _is_true(environment: Mapping[str, str], name: str) -> bool:
     return environment.get(name, "").lower() == "true"
 
 
-def _number(environment: Mapping[str, str], name: str, *, least: int) -> int | None:
+def _read_integer(environment: Mapping[str, str], name: str, *, least: int) -> int | None:
     text = environment.get(name, "")
     number = int(text) if text.isascii() and text.isdigit() else -1
     return number if number >= least else None

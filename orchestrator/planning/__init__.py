@@ -60,7 +60,7 @@ def plan(
     cluster from the hosts. Its data is removed only if the manifest confirms that. Other clusters
     on the hosts do not block a new cluster if their fsids are in the list `despite`.
     """
-    stop = tuple(_refused(spec, facts, deleting=deleting))
+    stop = tuple(_refusal_reasons(spec, facts, deleting=deleting))
     if stop:
         return Plan(blocked=stop)
     doubled = () if deleting else cluster_hosts.doubled(facts)
@@ -73,7 +73,7 @@ def plan(
     spec = host_names.resolved(spec, facts)
     usable, excluded = foreign_hosts.exclude(facts)
     known = frozenset(reason.host for reason in excluded)
-    found = _planned(spec, usable, known, despite)
+    found = _plan_create_or_update(spec, usable, known, despite)
     others = (reason for reason in found.blocked if reason.host not in known)
     return replace(found, blocked=(*excluded, *others), notices=(*noted, *found.notices))
 
@@ -97,14 +97,14 @@ def survey(spec: CephClusterSpec, facts: Facts) -> tuple[Survey, tuple[Reason, .
 
 def first_mons(spec: CephClusterSpec, facts: Facts) -> tuple[HostName, ...]:
     """The hosts for the mons of a new cluster. Empty if the cluster cannot be created now."""
-    if any(_refused(spec, facts, deleting=False)):
+    if any(_refusal_reasons(spec, facts, deleting=False)):
         return ()
     usable, _ = foreign_hosts.exclude(cluster_hosts.of(facts))
     found = mon_places.locate(host_names.resolved(spec, usable), usable, Fresh(fsid=None))
     return tuple(dict.fromkeys(mon.host for mon in found.missing if mon.host))
 
 
-def _planned(
+def _plan_create_or_update(
     spec: CephClusterSpec,
     facts: Facts,
     excluded: Collection[HostName | None],
@@ -132,10 +132,10 @@ def _planned(
         return Plan(blocked=(*found.blocked, *silent(facts)), fsid=identity.fsid)
     if not mons.reachable_hosts(facts, found.contacts):
         return Plan(blocked=(NO_MON_HOST, *silent(facts)), fsid=identity.fsid)
-    return _ordered(spec, facts, identity.fsid, found)
+    return _plan_steps_in_order(spec, facts, identity.fsid, found)
 
 
-def _refused(spec: CephClusterSpec, facts: Facts, *, deleting: bool) -> Iterator[Reason]:
+def _refusal_reasons(spec: CephClusterSpec, facts: Facts, *, deleting: bool) -> Iterator[Reason]:
     if spec.cleanup_policy.confirmation and not deleting:
         text = "spec.cleanupPolicy.confirmation is set: the cluster is waiting to be deleted"
         yield Reason(code="CleanupConfirmed", message=text)
@@ -150,7 +150,9 @@ def _refused(spec: CephClusterSpec, facts: Facts, *, deleting: bool) -> Iterator
         yield from upgrades.refused(spec, facts)
 
 
-def _ordered(spec: CephClusterSpec, seen: Facts, fsid: Fsid | None, found: mon_places.Mons) -> Plan:
+def _plan_steps_in_order(
+    spec: CephClusterSpec, seen: Facts, fsid: Fsid | None, found: mon_places.Mons
+) -> Plan:
     facts = mon_stores.treated(seen)
     context = Context(
         spec=spec,
@@ -189,11 +191,11 @@ def _ordered(spec: CephClusterSpec, seen: Facts, fsid: Fsid | None, found: mon_p
         admin_host=context.admin_host,
     )
     if not found.forming and facts.cluster is None:
-        return _without_quorum(begun, facts)
-    return _completed(begun, facts_after_steps.after(context, mon_steps), facts)
+        return _plan_without_quorum(begun, facts)
+    return _add_remaining_steps(begun, facts_after_steps.after(context, mon_steps), facts)
 
 
-def _without_quorum(begun: Plan, facts: Facts) -> Plan:
+def _plan_without_quorum(begun: Plan, facts: Facts) -> Plan:
     """The plan while the mons have no quorum. It has only the steps for mons.
 
     Later steps need data from Ceph, and Ceph does not answer without a quorum. The plan has no
@@ -205,7 +207,7 @@ def _without_quorum(begun: Plan, facts: Facts) -> Plan:
     return replace(begun, blocked=(*begun.blocked, _no_quorum(facts)))
 
 
-def _completed(begun: Plan, context: Context, facts: Facts) -> Plan:
+def _add_remaining_steps(begun: Plan, context: Context, facts: Facts) -> Plan:
     """Adds all remaining steps to a plan that has only the steps for mons.
 
     `context` describes the state after the steps for mons. `facts` describe the present state.

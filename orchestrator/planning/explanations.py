@@ -24,9 +24,9 @@ def explain(spec: CephClusterSpec, facts: Facts, plan: Plan) -> tuple[HostVerdic
     spec = host_names.resolved(spec, usable)
     survey = Survey(spec=spec, facts=usable, fsid=plan.fsid)
     return (
-        *_of_kind(Rules(spec=spec, facts=usable, kind=DaemonType.MON), plan),
-        *_of_kind(Rules(spec=spec, facts=usable, kind=DaemonType.MGR), plan),
-        *_of_osds(survey),
+        *_explain_daemon_type(Rules(spec=spec, facts=usable, kind=DaemonType.MON), plan),
+        *_explain_daemon_type(Rules(spec=spec, facts=usable, kind=DaemonType.MGR), plan),
+        *_explain_osds(survey),
         *(
             HostVerdict(daemon=kind, host=name, standing=Standing.EXCLUDED, reason=why)
             for name, why in cluster_hosts.left_out(facts)
@@ -35,19 +35,19 @@ def explain(spec: CephClusterSpec, facts: Facts, plan: Plan) -> tuple[HostVerdic
     )
 
 
-def _of_kind(rules: Rules, plan: Plan) -> Iterator[HostVerdict]:
-    chosen = _chosen(rules.kind, plan)
+def _explain_daemon_type(rules: Rules, plan: Plan) -> Iterator[HostVerdict]:
+    chosen = _chosen_hosts(rules.kind, plan)
     hosts = rules.facts.hosts
     added = [hosts[name] for name in chosen if name in hosts]
-    ranks = _ranks(rules)
+    ranks = _score_texts(rules)
     for host in hosts.values():
-        standing, reason = _silent(host) or _finding(rules, host, chosen, added)
+        standing, reason = _unreachable_finding(host) or _finding(rules, host, chosen, added)
         if standing in {Standing.CHOSEN, Standing.FITS}:
             reason += ranks.get(host.name, "")
         yield HostVerdict(daemon=rules.kind, host=host.name, standing=standing, reason=reason)
 
 
-def _chosen(kind: DaemonType, plan: Plan) -> dict[HostName, list[str]]:
+def _chosen_hosts(kind: DaemonType, plan: Plan) -> dict[HostName, list[str]]:
     """Hosts that get new daemons of this kind, with the names of these daemons."""
     found: dict[HostName, list[str]] = {}
     for change in plan.changes:
@@ -56,7 +56,7 @@ def _chosen(kind: DaemonType, plan: Plan) -> dict[HostName, list[str]]:
     return found
 
 
-def _silent(host: Host) -> Finding | None:
+def _unreachable_finding(host: Host) -> Finding | None:
     return None if host.reachable else (Standing.UNKNOWN, host.error or "no answer")
 
 
@@ -79,7 +79,7 @@ def _missing_program(kind: DaemonType, host: Host) -> str:
     return "" if program in host.binaries else f"{program} is not installed"
 
 
-def _ranks(rules: Rules) -> dict[HostName, str]:
+def _score_texts(rules: Rules) -> dict[HostName, str]:
     """Each host's scheduling score, as text. Empty if all hosts have the same score."""
     hosts = tuple(rules.facts.hosts.values())
     scores = rules.scores(hosts)
@@ -91,13 +91,13 @@ def _ranks(rules: Rules) -> dict[HostName, str]:
     }
 
 
-def _of_osds(survey: Survey) -> Iterator[HostVerdict]:
+def _explain_osds(survey: Survey) -> Iterator[HostVerdict]:
     for host in survey.facts.hosts.values():
-        standing, reason = _silent(host) or _of_disks(survey, host)
+        standing, reason = _unreachable_finding(host) or _disk_finding(survey, host)
         yield HostVerdict(daemon=DaemonType.OSD, host=host.name, standing=standing, reason=reason)
 
 
-def _of_disks(survey: Survey, host: Host) -> Finding:
+def _disk_finding(survey: Survey, host: Host) -> Finding:
     decisions = survey.decisions[host.name]
     existing = sorted({osd for one in decisions for osd in one.osds})
     fresh = sum(1 for one in decisions if one.wanted)

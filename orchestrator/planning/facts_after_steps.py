@@ -24,21 +24,21 @@ def after(context: Context, steps: Iterable[Foreseen]) -> Context:
         changed = True
         if isinstance(step, AbsentStep):
             gone = {(one.host, one.type, one.id) for one in step.daemons}
-            hosts = {name: _without(host, gone) for name, host in hosts.items()}
+            hosts = {name: _without_daemons(host, gone) for name, host in hosts.items()}
         else:
             names = {target.host for target in step.targets} & hosts.keys()
-            hosts |= {name: _written(hosts[name], context) for name in names}
+            hosts |= {name: _with_new_ceph_conf(hosts[name], context) for name in names}
     if not changed:
         return context
     return replace(context, facts=replace(context.facts, hosts=MappingProxyType(hosts)))
 
 
-def _without(host: Host, gone: Collection[tuple[HostName, DaemonType, str]]) -> Host:
+def _without_daemons(host: Host, gone: Collection[tuple[HostName, DaemonType, str]]) -> Host:
     left = tuple(one for one in host.daemons if (host.name, one.type, one.id) not in gone)
     return host if left == host.daemons else replace(host, daemons=left)
 
 
-def _written(host: Host, context: Context) -> Host:
+def _with_new_ceph_conf(host: Host, context: Context) -> Host:
     mon_host = ",".join(mon.addrs for mon in context.mons)
     fsid = context.fsid or Fsid("")
     return replace(host, conf=replace(host.conf, present=True, fsid=fsid, mon_host=mon_host))

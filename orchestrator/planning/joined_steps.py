@@ -22,13 +22,13 @@ def joined(steps: Sequence[Step], facts: Facts) -> tuple[Step, ...]:
     In Kubernetes they stay separate. There the disks are examined while the mons are created, so
     OSDs can only be planned after that.
     """
-    parts = () if facts.in_kubernetes else _parts(steps)
+    parts = () if facts.in_kubernetes else _joinable_steps(steps)
     if len(parts) < 2:  # noqa: PLR2004 - a single step cannot be joined
         return tuple(steps)
     return (_creation(parts), *steps[len(parts) :])
 
 
-def _parts(steps: Sequence[Step]) -> tuple[Part, ...]:
+def _joinable_steps(steps: Sequence[Step]) -> tuple[Part, ...]:
     """The mon, mgr and OSD steps that create a new cluster and can share one Ansible run.
 
     Empty if the cluster exists. The list ends at the first step that needs its own run.
@@ -38,13 +38,13 @@ def _parts(steps: Sequence[Step]) -> tuple[Part, ...]:
         return ()
     parts: list[Part] = [mons]
     for step in steps[1:]:
-        if not isinstance(step, MgrStep | OsdStep) or not _follows(step, parts[-1]):
+        if not isinstance(step, MgrStep | OsdStep) or not _can_share_run(step, parts[-1]):
             break
         parts.append(step)
     return tuple(parts)
 
 
-def _follows(step: MgrStep | OsdStep, before: Part) -> bool:
+def _can_share_run(step: MgrStep | OsdStep, before: Part) -> bool:
     """Whether this step can share an Ansible run with the previous step.
 
     Both steps must have the same cluster, mons and admin host. A dashboard setup needs its own run,

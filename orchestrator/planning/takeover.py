@@ -25,22 +25,23 @@ def notices(context: Context, facts: Facts) -> Iterator[Reason]:
         found = [one for one in host.daemons if one.type.about.kept]
         taken = [one for one in found if one.running and not one.record]
         if taken and not host.pods and host.conf.ours != "all":
-            written = "; ".join((*_written(context, host, taken), RECORDS))
+            written = "; ".join((*_files_to_write(context, host, taken), RECORDS))
             text = (
-                f"{_counted(taken)} of this host are taken over as they run, without a restart. "
+                f"{_format_daemons(taken)} of this host are "
+                "taken over as they run, without a restart. "
                 f"What is written there: {written}. All else stays as it is"
             )
             yield Reason(code="TakenOver", host=host.name, message=text)
 
 
-def _counted(daemons: Sequence[Daemon]) -> str:
+def _format_daemons(daemons: Sequence[Daemon]) -> str:
     osds = [one.name for one in daemons if one.type is DaemonType.OSD]
     others = [one.name for one in daemons if one.type is not DaemonType.OSD]
     return ", ".join((*others, *(osds if len(osds) < 3 else [f"{len(osds)} OSDs"])))  # noqa: PLR2004
 
 
-def _written(context: Context, host: Host, taken: Sequence[Daemon]) -> Iterator[str]:
-    lines = list(_lines(context, host))
+def _files_to_write(context: Context, host: Host, taken: Sequence[Daemon]) -> Iterator[str]:
+    lines = list(_changed_conf_options(context, host))
     if lines:
         yield f"{', '.join(lines)} in /etc/ceph/ceph.conf"
     yield "a drop-in orchestrator.conf for the unit of each"
@@ -51,7 +52,7 @@ def _written(context: Context, host: Host, taken: Sequence[Daemon]) -> Iterator[
         yield PROGRAM
 
 
-def _lines(context: Context, host: Host) -> Iterator[str]:
+def _changed_conf_options(context: Context, host: Host) -> Iterator[str]:
     """The names of the ceph.conf options that change when the host is adopted."""
     listed = ",".join(mon.addrs for mon in context.mons if mon.address)
     place = crush_line.wanted(context.spec, context.survey.buckets, host)

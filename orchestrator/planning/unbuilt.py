@@ -26,12 +26,12 @@ def refused(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     """
     if not facts.in_kubernetes:
         return
-    for path, why in _asked(spec):
+    for path, why in _unsupported_fields(spec):
         text = f"{path} has no effect yet, so nothing is done: {why}"
         yield Reason(code="NotBuiltYet", message=text)
 
 
-def _asked(spec: CephClusterSpec) -> Iterator[tuple[str, str]]:
+def _unsupported_fields(spec: CephClusterSpec) -> Iterator[tuple[str, str]]:
     mon, storage = spec.mon, spec.storage
     if mon.volume_claim_template:
         yield "spec.mon.volumeClaimTemplate", CLAIMS

@@ -26,16 +26,16 @@ def clean(value: object) -> object:
     """
     if not isinstance(value, str) or isinstance(value, Markup):
         return value
-    return "".join(_shown(character) for character in _redact()(value))
+    return "".join(_escape_if_invisible(character) for character in _load_redact_function()(value))
 
 
-def _shown(character: str) -> str:
+def _escape_if_invisible(character: str) -> str:
     hidden = character not in KEPT and unicodedata.category(character) in HIDDEN_KINDS
     return f"\\u{ord(character):04x}" if hidden else character
 
 
 @cache
-def _redact() -> Callable[[str], str]:
+def _load_redact_function() -> Callable[[str], str]:
     """Load the function `redact` from the Ansible collection. This works without Ansible."""
     path = content.root() / "plugins" / "module_utils" / "common" / "redact.py"
     spec = importlib.util.spec_from_file_location("ceph_orchestrator_redact", path)

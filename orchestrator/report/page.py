@@ -60,7 +60,7 @@ def page(
         timeline=timeline(spans, results),
         hosts=cards,
         reasons=reasons,
-        meanings=_meanings(reasons, cards),
+        meanings=_code_explanations(reasons, cards),
         took=sections.took(record, spans),
         results=len(results),
         changed=sum(len(run.changes) for run in record.runs),
@@ -76,7 +76,7 @@ def _reasons(record: Record) -> tuple[tuple[str, Reason], ...]:
     )
 
 
-def _meanings(
+def _code_explanations(
     reasons: Iterable[tuple[str, Reason]], cards: Iterable[sections.HostCard]
 ) -> dict[str, tuple[str, ...]]:
     """Return the explanation of each reason code that appears in the HTML report.
@@ -99,13 +99,13 @@ def _template() -> jinja2.Template:
         lstrip_blocks=True,
     )
     environment.filters.update(
-        duration=duration, size=size, instant=_instant, counted=wording.counted
+        duration=duration, size=size, instant=_format_timestamp, counted=wording.counted
     )
-    environment.globals.update(mark=_mark)
+    environment.globals.update(mark=_css_class)
     return environment.get_template("page.html.j2")
 
 
-def _instant(stamp: str) -> str:
+def _format_timestamp(stamp: str) -> str:
     """Write an ISO time as `2026-11-30 06:15:08 UTC`. Any other text stays as it is."""
     try:
         found = datetime.fromisoformat(stamp)
@@ -114,7 +114,7 @@ def _instant(stamp: str) -> str:
     return f"{found:%Y-%m-%d %H:%M:%S} UTC"
 
 
-def _mark(word: str) -> str:
+def _css_class(word: str) -> str:
     """Return the CSS class that colours a state such as `failed` or `HEALTH_OK`.
 
     The report always shows the word too, never the colour alone.

@@ -125,10 +125,10 @@ def _ending(result: Result) -> Ending:
 
 def seen_hosts(facts: Facts) -> tuple[SeenHost, ...]:
     """Every host of the inventory with its daemons."""
-    return tuple(_seen(host, facts) for host in facts.hosts.values())
+    return tuple(_host_summary(host, facts) for host in facts.hosts.values())
 
 
-def _seen(host: Host, facts: Facts) -> SeenHost:
+def _host_summary(host: Host, facts: Facts) -> SeenHost:
     return SeenHost(
         name=host.name,
         address=host.address or next((one.split("/")[0] for one in host.addresses), ""),
@@ -136,19 +136,19 @@ def _seen(host: Host, facts: Facts) -> SeenHost:
         ceph_version=host.ceph_version,
         error="" if host.reachable else host.error or host.refusal,
         daemons=tuple(
-            SeenDaemon(name=one.name, running=one.running, state=_state(one, facts))
+            SeenDaemon(name=one.name, running=one.running, state=_daemon_state_text(one, facts))
             for one in host.daemons
         ),
     )
 
 
-def _state(daemon: Daemon, facts: Facts) -> str:
+def _daemon_state_text(daemon: Daemon, facts: Facts) -> str:
     """Return the state of the systemd unit and the state in Ceph, such as `running, in quorum`."""
     unit = "running" if daemon.running else daemon.active or "stopped"
-    return ", ".join(word for word in (unit, _word(daemon, facts)) if word)
+    return ", ".join(word for word in (unit, _state_in_ceph(daemon, facts)) if word)
 
 
-def _word(daemon: Daemon, facts: Facts) -> str:
+def _state_in_ceph(daemon: Daemon, facts: Facts) -> str:
     """Return the state of a daemon in Ceph.
 
     Empty if Ceph didn't answer or doesn't know the daemon.

@@ -56,7 +56,7 @@ class Recorder:
             name=cluster.key.name,
             generation=cluster.generation,
             version=__version__,
-            started=self._stamp(),
+            started=self._current_timestamp(),
         )
 
     def on_step(self, plan: Plan, step: Step) -> None:
@@ -66,20 +66,20 @@ class Recorder:
     def on_progress(self, progress: Progress) -> None:
         record = self._record
         if record and not (record.runs and record.runs[-1].run == progress.run):
-            self._note_run(record, progress)
+            self._record_playbook_run(record, progress)
         self._view.on_progress(progress)
 
-    def _note_run(self, record: Record, progress: Progress) -> None:
+    def _record_playbook_run(self, record: Record, progress: Progress) -> None:
         run = PlaybookRun(run=progress.run, playbook=progress.playbook, changes=self._planned)
         self._planned = ()
         facts = self._known()
         hosts = seen_hosts(facts) if facts else record.hosts
-        self._keep(replace(record, runs=(*record.runs, run), hosts=hosts))
+        self._save_record(replace(record, runs=(*record.runs, run), hosts=hosts))
 
     def end(self, result: Result) -> Result:
         """Write the end of the run. If a file couldn't be written, add a notice to the result."""
         if self._record:
-            self._keep(with_end(self._record, result, self._stamp()))
+            self._save_record(with_end(self._record, result, self._current_timestamp()))
         self._record = None
         if not self._troubles:
             return result
@@ -91,12 +91,12 @@ class Recorder:
         self._troubles = []
         return replace(result, plan=replace(result.plan, notices=notices))
 
-    def _keep(self, record: Record) -> None:
+    def _save_record(self, record: Record) -> None:
         self._record = record
         try:
             self._write(record)
         except StoreError as error:
             self.trouble(str(error))
 
-    def _stamp(self) -> str:
+    def _current_timestamp(self) -> str:
         return self._now().isoformat(timespec="milliseconds")

@@ -59,7 +59,7 @@ class HostCard:
 def run_rows(record: Record, tasks: Tasks, spans: Sequence[Span]) -> tuple[RunRow, ...]:
     """A row for each playbook run."""
     return tuple(
-        _run_row(number, run, _by_host(record, tasks.get(run.run, ())), span)
+        _run_row(number, run, _sort_by_host(record, tasks.get(run.run, ())), span)
         for number, (run, span) in enumerate(zip(record.runs, spans, strict=True), start=1)
     )
 
@@ -118,13 +118,13 @@ def spans(record: Record, tasks: Tasks) -> tuple[Span, ...]:
 
 def _span(run: PlaybookRun, results: Sequence[TaskResult]) -> Span:
     first = min((one.start for one in results), default=0.0)
-    start = _started(run.run) or first
+    start = _parse_start_time(run.run) or first
     end = max((one.start + one.seconds for one in results), default=start)
     name = run.playbook.removesuffix(".yml")
     return Span(name=name, start=min(start, first or start), end=max(start, end))
 
 
-def _started(run: str) -> float:
+def _parse_start_time(run: str) -> float:
     try:
         found = datetime.strptime(f"{run.partition('-')[0]}+0000", "%Y%m%dT%H%M%S.%f%z")
     except ValueError:
@@ -147,10 +147,10 @@ def host_cards(record: Record, status: Mapping[str, Any]) -> tuple[HostCard, ...
 
 def by_host_order(record: Record, tasks: Tasks) -> list[TaskResult]:
     """Return all task results, sorted by the order of hosts in the inventory."""
-    return _by_host(record, [one for found in tasks.values() for one in found])
+    return _sort_by_host(record, [one for found in tasks.values() for one in found])
 
 
-def _by_host(record: Record, results: Sequence[TaskResult]) -> list[TaskResult]:
+def _sort_by_host(record: Record, results: Sequence[TaskResult]) -> list[TaskResult]:
     order = {host.name: number for number, host in enumerate(record.hosts)}
     return sorted(results, key=lambda one: order.get(one.host, len(order)))
 

@@ -39,13 +39,13 @@ class TaskResult:
 def read(artifacts: Path, run: str, playbook: str) -> tuple[TaskResult, ...]:
     """The task results of one playbook run. Empty if its artifacts have been removed."""
     fold = Fold(run=run, playbook=playbook)
-    found = (_result(fold, event) for event in _events(artifacts / run / "job_events"))
+    found = (_result(fold, event) for event in _read_events(artifacts / run / "job_events"))
     return tuple(result for result in found if result)
 
 
-def _events(directory: Path) -> Iterator[dict[str, Any]]:
+def _read_events(directory: Path) -> Iterator[dict[str, Any]]:
     """Yield the events of ansible-runner in order. Incomplete event files are skipped."""
-    for path in sorted(directory.glob("[0-9]*-*.json"), key=_number):
+    for path in sorted(directory.glob("[0-9]*-*.json"), key=_event_number):
         try:
             event = json.loads(path.read_bytes())
         except (OSError, ValueError):
@@ -54,7 +54,7 @@ def _events(directory: Path) -> Iterator[dict[str, Any]]:
             yield event
 
 
-def _number(path: Path) -> int:
+def _event_number(path: Path) -> int:
     digits = path.name.partition("-")[0]
     return int(digits) if digits.isdecimal() else 0
 
@@ -63,7 +63,7 @@ def _result(fold: Fold, event: dict[str, Any]) -> TaskResult | None:
     """Return the task result in an event, or None if the event has no task result."""
     progress = fold.feed(event)
     data = event.get("event_data") or {}
-    start = _epoch(data.get("start"))
+    start = _parse_timestamp(data.get("start"))
     if progress is None or progress.kind in {"task", "start"} or start is None:
         return None
     changed = progress.kind == "ok" and progress.changed
@@ -78,7 +78,7 @@ def _result(fold: Fold, event: dict[str, Any]) -> TaskResult | None:
     )
 
 
-def _epoch(stamp: object) -> float | None:
+def _parse_timestamp(stamp: object) -> float | None:
     """Convert a timestamp from ansible-runner to Unix time.
 
     Old versions leave out the time zone. The time is then in UTC.

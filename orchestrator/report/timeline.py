@@ -79,8 +79,10 @@ def timeline(spans: Sequence[Span], results: Sequence[TaskResult]) -> Timeline:
     """Build the timeline chart, from the start of the first playbook to the end of the last."""
     begin = min((span.start for span in spans), default=0.0)
     seconds = max(max((span.end for span in spans), default=0.0) - begin, 0.001)
-    hosts = _by_host(results)
-    chosen = set(sorted(hosts, key=lambda name: _weight(hosts[name]), reverse=True)[:MOST_LANES])
+    hosts = _group_by_host(results)
+    chosen = set(
+        sorted(hosts, key=lambda name: _host_priority(hosts[name]), reverse=True)[:MOST_LANES]
+    )
     return Timeline(
         seconds=seconds,
         runs=tuple(_run_bar(span, begin, seconds) for span in spans),
@@ -92,44 +94,44 @@ def timeline(spans: Sequence[Span], results: Sequence[TaskResult]) -> Timeline:
     )
 
 
-def _by_host(results: Sequence[TaskResult]) -> dict[str, list[TaskResult]]:
+def _group_by_host(results: Sequence[TaskResult]) -> dict[str, list[TaskResult]]:
     found: dict[str, list[TaskResult]] = {}
     for result in results:
         found.setdefault(result.host, []).append(result)
     return found
 
 
-def _weight(results: Sequence[TaskResult]) -> tuple[bool, float]:
+def _host_priority(results: Sequence[TaskResult]) -> tuple[bool, float]:
     return any(one.state in BAD for one in results), sum(one.seconds for one in results)
 
 
 def _run_bar(span: Span, begin: float, seconds: float) -> Bar:
-    x, width = _place(span.start - begin, span.end - span.start, seconds)
+    x, width = _bar_position(span.start - begin, span.end - span.start, seconds)
     title = f"{span.name}: {duration(span.end - span.start)}"
     return Bar(x=x, width=width, kind="run", title=title)
 
 
 def _lane(name: str, results: Sequence[TaskResult], begin: float, seconds: float) -> Lane:
-    kept = sorted(results, key=_rank, reverse=True)[:MOST_BARS]
+    kept = sorted(results, key=_task_priority, reverse=True)[:MOST_BARS]
     return Lane(
         name=name,
-        label=_label(name, results),
+        label=_lane_summary(name, results),
         bars=tuple(_bar(one, begin, seconds) for one in sorted(kept, key=lambda one: one.start)),
         omitted=len(results) - len(kept),
     )
 
 
-def _rank(result: TaskResult) -> tuple[bool, bool, float]:
+def _task_priority(result: TaskResult) -> tuple[bool, bool, float]:
     return result.state in BAD, result.state is TaskState.CHANGED, result.seconds
 
 
 def _bar(result: TaskResult, begin: float, seconds: float) -> Bar:
-    x, width = _place(result.start - begin, result.seconds, seconds)
+    x, width = _bar_position(result.start - begin, result.seconds, seconds)
     title = f"{result.task}: {result.state}, {duration(result.seconds)}"
     return Bar(x=x, width=width, kind=str(result.state), title=title)
 
 
-def _place(after: float, lasted: float, seconds: float) -> tuple[float, float]:
+def _bar_position(after: float, lasted: float, seconds: float) -> tuple[float, float]:
     """Return the start and the width of a bar.
 
     The bar stays on the axis and is wide enough to be seen.
@@ -139,7 +141,7 @@ def _place(after: float, lasted: float, seconds: float) -> tuple[float, float]:
     return round(x, 1), round(width, 1)
 
 
-def _label(name: str, results: Sequence[TaskResult]) -> str:
+def _lane_summary(name: str, results: Sequence[TaskResult]) -> str:
     changed = sum(one.state is TaskState.CHANGED for one in results)
     bad = sum(one.state in BAD for one in results)
     busy = duration(sum(one.seconds for one in results))
@@ -150,7 +152,7 @@ def _label(name: str, results: Sequence[TaskResult]) -> str:
 
 def ticks(seconds: float) -> tuple[Tick, ...]:
     """Return a few marks for the time axis, at round intervals such as 10 or 20 seconds."""
-    step = _step(seconds)
+    step = _tick_interval(seconds)
     count = int(seconds / step)
     return tuple(
         Tick(
@@ -162,7 +164,7 @@ def ticks(seconds: float) -> tuple[Tick, ...]:
     )
 
 
-def _step(seconds: float) -> float:
+def _tick_interval(seconds: float) -> float:
     scale = 0.001
     while True:
         for factor in STEPS:

@@ -66,19 +66,19 @@ def numbered(home: Home, cluster: CephCluster) -> CephCluster:
     As in Kubernetes, the generation grows with each change of the spec. This function writes
     nothing. `accept` stores the new generation.
     """
-    seen, digest = _read(_generation(home, cluster)), _digest(cluster)
+    seen, digest = _read(_generation_path(home, cluster)), _digest(cluster)
     known = int(seen.get("generation", 0))
     return replace(cluster, generation=known if seen.get("spec") == digest else known + 1)
 
 
 def accept(home: Home, cluster: CephCluster) -> None:
     """Store the CephCluster's generation when `orchestrator run` starts to apply its spec."""
-    path, digest = _generation(home, cluster), _digest(cluster)
+    path, digest = _generation_path(home, cluster), _digest(cluster)
     if _read(path).get("spec") != digest:
         _write(path, {"generation": numbered(home, cluster).generation, "spec": digest})
 
 
-def _generation(home: Home, cluster: CephCluster) -> Path:
+def _generation_path(home: Home, cluster: CephCluster) -> Path:
     return home.of(cluster.key) / "generation.json"
 
 
@@ -216,11 +216,11 @@ class FileLock:
         If another process has the lock, raise StoreError with the pid of that process.
         """
         path = self.home.of(key) / "lock"
-        _make(path.parent)
-        with _opened(path) as file:
-            if not _locked(file, fcntl.LOCK_EX):
-                raise StoreError(f"{key}: {_holder(path)} is working on this cluster")
-            _note_pid(file, path)
+        _make_private_directory(path.parent)
+        with _open_lock_file(path) as file:
+            if not _try_lock(file, fcntl.LOCK_EX):
+                raise StoreError(f"{key}: {_describe_lock_holder(path)} is working on this cluster")
+            _write_pid(file, path)
             yield
 
     def held(self, key: ClusterKey) -> bool:
@@ -228,11 +228,11 @@ class FileLock:
         path = self.home.of(key) / "lock"
         if not path.exists():
             return False
-        with _opened(path) as file:
-            return not _locked(file, fcntl.LOCK_SH)
+        with _open_lock_file(path) as file:
+            return not _try_lock(file, fcntl.LOCK_SH)
 
 
-def _note_pid(file: TextIO, path: Path) -> None:
+def _write_pid(file: TextIO, path: Path) -> None:
     try:
         os.ftruncate(file.fileno(), 0)
         os.write(file.fileno(), f"{os.getpid()}\n".encode())
@@ -240,7 +240,7 @@ def _note_pid(file: TextIO, path: Path) -> None:
         raise StoreError(f"cannot write {path}: {error.strerror}") from error
 
 
-def _locked(file: TextIO, kind: int) -> bool:
+def _try_lock(file: TextIO, kind: int) -> bool:
     """Try to lock the file. Returns whether this worked.
 
     It tries twice, because another process may lock the file briefly in `FileLock.held()`.
@@ -255,19 +255,19 @@ def _locked(file: TextIO, kind: int) -> bool:
     return False
 
 
-def _opened(path: Path) -> TextIO:
+def _open_lock_file(path: Path) -> TextIO:
     try:
         return os.fdopen(os.open(path, os.O_RDWR | os.O_CREAT | os.O_APPEND, 0o600), "a+")
     except OSError as error:
         raise StoreError(f"cannot open {path}: {error.strerror}") from error
 
 
-def _holder(path: Path) -> str:
+def _describe_lock_holder(path: Path) -> str:
     pid = path.read_text().strip()
     return f"the orchestrator with pid {pid}" if pid else "another orchestrator"
 
 
-def _make(directory: Path) -> None:
+def _make_private_directory(directory: Path) -> None:
     """Make a directory and its missing parents, all with mode 0700.
 
     `Path.mkdir` would give this mode only to the last directory.
@@ -303,7 +303,7 @@ def _remove(path: Path) -> None:
 
 def _write(path: Path, value: Mapping[str, Any]) -> None:
     """Write a new file and then rename it, so that nobody ever reads half a file."""
-    _make(path.parent)
+    _make_private_directory(path.parent)
     try:
         handle, name = tempfile.mkstemp(dir=path.parent, prefix=f".{path.name}.")
     except OSError as error:

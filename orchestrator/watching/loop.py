@@ -93,36 +93,36 @@ class Watch:
                 if self.signals.again or self._changed:
                     self._complaint = ""  # after an edit or SIGHUP, print the same error again
                 self.signals.again = self._changed = False
-                self._once()
-                self._rest()
+                self._reconcile_once()
+                self._wait_for_next_run()
             self.notifier.stopping()
         return self.signals.ended
 
-    def _once(self) -> None:
+    def _reconcile_once(self) -> None:
         """Reconcile the cluster once, or print why that is not possible."""
-        self._seen = self._glimpse = self._look()
+        self._seen = self._glimpse = self._file_fingerprints()
         try:
-            cluster = self._wanted()
+            cluster = self._read_cluster()
             station = self.ways.station(cluster)
-            with self._looking(_Work(station=station, cluster=cluster)):
+            with self._poll_in_background(_Work(station=station, cluster=cluster)):
                 result = self.ways.run(station)
         except UnusableError as error:
             self._stuck = True
-            self._complain(f"{error}; waiting for a change")
+            self._report_error_once(f"{error}; waiting for a change")
         except (InventoryError, SpecError, StoreError) as error:
             self._failures += 1
-            self._complain(f"Error: {error}")
+            self._report_error_once(f"Error: {error}")
         else:
             self._complaint = ""
-            self._conclude(station, result)
+            self._handle_result(station, result)
 
-    def _complain(self, text: str) -> None:
+    def _report_error_once(self, text: str) -> None:
         """Print an error that prevents a run. The same error is not printed twice in a row."""
         if text != self._complaint:
-            self._say(text)
+            self._report_status(text)
         self._complaint = text
 
-    def _wanted(self) -> CephCluster:
+    def _read_cluster(self) -> CephCluster:
         self._stuck = False
         cluster = self.ways.read()
         if cluster.key != self._key:
@@ -131,25 +131,25 @@ class Watch:
             )
         return cluster
 
-    def _conclude(self, station: Workstation, result: Result) -> None:
+    def _handle_result(self, station: Workstation, result: Result) -> None:
         self.signals.ended = self.signals.ended or station.interruption.number
         if result.outcome and result.outcome.canceled and not self.signals.ended:
-            return  # `_cut_off` has already said so
+            return  # `_cancel_outdated_run` has already said so
         end = self.ways.conclude(station, result)
         self._failures = 0 if end.converged else self._failures + 1
-        self._say(end.text)
+        self._report_status(end.text)
 
-    def _rest(self) -> None:
+    def _wait_for_next_run(self) -> None:
         """Wait until the next run is due, a signal arrives, or a watched file changes."""
         due = self.ways.clock() + self.pace.delay(self._failures, self.ways.chance())
         while not (self.signals.ended or self.signals.again or self._changed):
             if self.ways.clock() >= due and not self._stuck:
                 return
-            self._tick()
+            self._poll_files()
             self.ways.pause(LOOK_SECONDS)
 
     @contextmanager
-    def _looking(self, work: _Work) -> Iterator[None]:
+    def _poll_in_background(self, work: _Work) -> Iterator[None]:
         """Poll the watched files in another thread while the `with` block runs.
 
         This is needed because a run may take minutes.
@@ -158,7 +158,7 @@ class Watch:
 
         def look() -> None:
             while not over.wait(LOOK_SECONDS):
-                self._tick()
+                self._poll_files()
 
         self._work = work
         thread = threading.Thread(target=look, name="watch", daemon=True)
@@ -170,19 +170,19 @@ class Watch:
             thread.join()
             self._work = None
 
-    def _tick(self) -> None:
+    def _poll_files(self) -> None:
         """Poll the watched files once. A change, SIGINT or SIGTERM can cancel the current run."""
         self.notifier.alive()
-        now = self._look()
+        now = self._file_fingerprints()
         settled, self._glimpse = now == self._glimpse, now
         if settled and now != self._seen:
-            self._cut_off(inventory=now[1] != self._seen[1])
+            self._cancel_outdated_run(inventory=now[1] != self._seen[1])
             self._seen = now
             self._changed = True
         if self._work and self.signals.ended:
             self._work.station.interruption.event.set()
 
-    def _cut_off(self, *, inventory: bool) -> None:
+    def _cancel_outdated_run(self, *, inventory: bool) -> None:
         """Cancel the current run if the inventory or the manifest's CephCluster has changed.
 
         If the manifest is broken, the run goes on.
@@ -196,12 +196,12 @@ class Watch:
             return
         if inventory or wanted != work.cluster:
             what = "inventory" if inventory else "manifest"
-            self._say(f"the {what} changed; the run for what it said before is cut off")
+            self._report_status(f"the {what} changed; the run for what it said before is cut off")
             work.station.interruption.event.set()
 
-    def _look(self) -> tuple[str, str]:
+    def _file_fingerprints(self) -> tuple[str, str]:
         return fingerprint((self.manifest,)), fingerprint(self.inventories)
 
-    def _say(self, text: str) -> None:
+    def _report_status(self, text: str) -> None:
         self.notifier.status(text)
         self.ways.tell(text)

@@ -19,9 +19,9 @@ class Signals:
 
     def noticed(self) -> AbstractContextManager[None]:
         """Handle the signals within a block. Afterwards the old handlers are restored."""
-        return handled((signal.SIGHUP, signal.SIGINT, signal.SIGTERM), self._note)
+        return handled((signal.SIGHUP, signal.SIGINT, signal.SIGTERM), self._record_signal)
 
-    def _note(self, number: int) -> None:
+    def _record_signal(self, number: int) -> None:
         if number == signal.SIGHUP:
             self.again = True
         else:

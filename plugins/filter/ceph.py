@@ -91,9 +91,9 @@ def daemon_descriptions(
     return [
         {
             "record": "",
-            **_filled(description, instance),
+            **_fill_placeholders(description, instance),
             "id": str(instance["id"]),
-            **_kept(instance),
+            **_daemon_overrides(instance),
         }
         for instance in instances
     ]
@@ -106,7 +106,7 @@ def filled(
 
     `{id}` and other placeholders are replaced by the instance's values.
     """
-    return [_filled(template, instance) for instance in instances]
+    return [_fill_placeholders(template, instance) for instance in instances]
 
 
 def booting(
@@ -138,10 +138,12 @@ def classed(
     """
     if not classes:
         return [dict(osd) for osd in osds]
-    return [{**osd, **classes.get(_class(osd, known or {}), classes.get("", {}))} for osd in osds]
+    return [
+        {**osd, **classes.get(_device_class(osd, known or {}), classes.get("", {}))} for osd in osds
+    ]
 
 
-def _class(osd: Mapping[str, Any], known: Mapping[str, str]) -> str:
+def _device_class(osd: Mapping[str, Any], known: Mapping[str, str]) -> str:
     own = "hdd" if osd.get("rotational") else "ssd"
     return known.get(str(osd["id"])) or str(osd.get("device_class") or own)
 
@@ -283,7 +285,7 @@ def with_addrs(mons: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
 _OWN = ("resources", "environment", "settings", "object")
 
 
-def _kept(instance: Mapping[str, Any]) -> dict[str, Any]:
+def _daemon_overrides(instance: Mapping[str, Any]) -> dict[str, Any]:
     """Return the fields of one daemon that override the shared description template."""
     return {
         **({"record": str(instance["record"])} if instance.get("record") else {}),
@@ -291,13 +293,16 @@ def _kept(instance: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def _filled(value: Any, instance: Mapping[str, Any]) -> Any:  # noqa: ANN401 - any depth of lists
+def _fill_placeholders(value: Any, instance: Mapping[str, Any]) -> Any:  # noqa: ANN401 - any depth of lists
     if isinstance(value, str):
         return value.format_map(instance) if "{" in value else value
     if hasattr(value, "items"):
-        return {_filled(key, instance): _filled(item, instance) for key, item in value.items()}
+        return {
+            _fill_placeholders(key, instance): _fill_placeholders(item, instance)
+            for key, item in value.items()
+        }
     if isinstance(value, (list, tuple)):
-        return [_filled(item, instance) for item in value]
+        return [_fill_placeholders(item, instance) for item in value]
     return value
 
 

@@ -236,7 +236,9 @@ def apply(client: CephClient, changes: Sequence[Change]) -> dict[str, CephError]
     refused: dict[str, CephError] = {}
     answers = client.together([_command(change) for change in changes])
     for change, answer in zip(changes, answers):
-        error = _final(client, change, answer) if isinstance(answer, CephError) else None
+        error = (
+            _retry_new_key_type(client, change, answer) if isinstance(answer, CephError) else None
+        )
         if error:
             named = CephError(error.errno, f"{change.entity}: {error.message}")
             if not error.refused:
@@ -256,7 +258,7 @@ def _command(change: Change) -> tuple[str, dict[str, Any]]:
     return "auth get-or-create", {"entity": change.entity, "caps": caps, **own}
 
 
-def _final(client: CephClient, change: Change, error: CephError) -> CephError | None:
+def _retry_new_key_type(client: CephClient, change: Change, error: CephError) -> CephError | None:
     """Retry a failed user change if the mons did not yet accept the user's key type.
 
     Return None if a retry succeeds. Otherwise return the last error.
@@ -297,7 +299,7 @@ def diff(current: Mapping[str, User], changes: Sequence[Change]) -> dict[str, An
     return {"before": before, "after": after}
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     users = module.params["users"]
     if module.check_mode and cluster.is_unknown():
         changes = difference({}, users)
@@ -306,11 +308,11 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
         users, ciphers = settled(client, users, module.params["ciphers"])
         entities = [user["entity"] for user in users]
         current = observe(client, entities)
-        record = _record(client, users)
+        record = _read_ownership_record(client, users)
         changes = difference(current, users, record.users)
         shown, refused = diff(current, changes), dict[str, CephError]()
         if not module.check_mode:
-            _accept(client, ciphers)
+            _allow_ciphers(client, ciphers)
             noted = lending(record, current, users)
             # New users are recorded first, so that an interrupted creation counts as ours.
             new = {one.entity for one in changes if one.verb == "add"}
@@ -321,7 +323,7 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
                 current = observe(client, entities)
             done = [user for user in users if user["entity"] not in refused]
             owned.write(client, noted, returned(noted, done, new & refused.keys()))
-            _take_over(client, done, current)
+            _record_adopted_users(client, done, current)
         fsid = cluster.fsid_of(client)
     keys = {entity: user.key for entity, user in current.items()}
     result = {"changed": bool(changes or ciphers), "fsid": fsid, "keys": keys, "diff": shown}
@@ -332,7 +334,7 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
     return result
 
 
-def _take_over(
+def _record_adopted_users(
     client: CephClient, users: Sequence[Mapping[str, Any]], current: Mapping[str, User]
 ) -> None:
     """Record in the cluster that we adopted the users who have the option `taken_over`.
@@ -345,12 +347,12 @@ def _take_over(
         made_objects.keep(client, "CephClient", entity, text)
 
 
-def _accept(client: CephClient, ciphers: Sequence[str]) -> None:
+def _allow_ciphers(client: CephClient, ciphers: Sequence[str]) -> None:
     if ciphers:
         client.command("mon set", name="auth_allowed_ciphers", value=",".join(ciphers))
 
 
-def _record(client: CephClient, users: Sequence[Mapping[str, Any]]) -> owned.Owned:
+def _read_ownership_record(client: CephClient, users: Sequence[Mapping[str, Any]]) -> owned.Owned:
     """Read the ownership record from Ceph. It lists the users that we created or changed.
 
     The record is only needed for users with the option `temporary`, `noted` or `state: absent`.
@@ -387,7 +389,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconciled)
+    cluster.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -188,19 +188,21 @@ def _is_same(current: str | None, value: str | None) -> bool:
 
 def apply(client: CephClient, changes: Mapping[Setting, Wanted]) -> Failures:
     """Try to make all changes. Return the error of each change that failed."""
-    tried = ((setting, _failure(client, setting, wish)) for setting, wish in changes.items())
+    tried = (
+        (setting, _try_apply_setting(client, setting, wish)) for setting, wish in changes.items()
+    )
     return {setting: failure for setting, failure in tried if failure}
 
 
-def _failure(client: CephClient, setting: Setting, wish: Wanted) -> CephError | None:
+def _try_apply_setting(client: CephClient, setting: Setting, wish: Wanted) -> CephError | None:
     try:
-        _put(client, setting, wish)
+        _apply_setting(client, setting, wish)
     except CephError as error:
         return error
     return None
 
 
-def _put(client: CephClient, setting: Setting, wish: Wanted) -> None:
+def _apply_setting(client: CephClient, setting: Setting, wish: Wanted) -> None:
     try:
         if wish.value is None:
             client.command("config rm", who=setting.section, name=setting.name)
@@ -297,7 +299,7 @@ def diff(current: Mapping[Setting, str], changes: Changes) -> dict[str, dict[str
     }
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     settings = wanted(module.params["settings"])
     if not settings:
         return result({}, {}, forgotten=False)
@@ -312,7 +314,7 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
             released = any(wish.released for wish in settings.values())
             return result(current, changes, forgotten=released)
         if module.params["record"]:
-            forgotten, failures = _recorded(client, record, current, settings, changes)
+            forgotten, failures = _apply_and_record(client, record, current, settings, changes)
         else:
             forgotten, failures = False, apply(client, changes)
     if failures:
@@ -321,7 +323,7 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
     return result(current, changes, forgotten=forgotten)
 
 
-def _recorded(
+def _apply_and_record(
     client: CephClient,
     before: owned.Owned,
     current: Mapping[Setting, str],
@@ -351,13 +353,15 @@ def _recorded(
 def result(current: Mapping[Setting, str], changes: Changes, *, forgotten: bool) -> dict[str, Any]:
     return {
         "changed": bool(changes) or forgotten,
-        "set": _listed((one, wish) for one, wish in changes.items() if wish.value is not None),
+        "set": _result_entries(
+            (one, wish) for one, wish in changes.items() if wish.value is not None
+        ),
         "removed": [one._asdict() for one, wish in changes.items() if wish.value is None],
         "diff": diff(current, changes),
     }
 
 
-def _listed(changes: Iterable[tuple[Setting, Wanted]]) -> list[dict[str, Any]]:
+def _result_entries(changes: Iterable[tuple[Setting, Wanted]]) -> list[dict[str, Any]]:
     return [{**one._asdict(), "value": wish.shown(wish.value)} for one, wish in changes]
 
 
@@ -390,7 +394,7 @@ def main() -> None:
     for entry in module.params["settings"]:
         if entry["state"] == "present" and entry["value"] is None:
             module.fail_json(msg=f"{entry['section']} {entry['name']}: a value is missing")
-    cluster.finish(module, _reconciled)
+    cluster.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -98,7 +98,7 @@ def of_store(user: Mapping[str, str]) -> dict[str, str]:
     return {name: str(found[0][name]) for name in ("access_key", "secret_key")}
 
 
-def _named(user: Mapping[str, str], *, lenient: bool) -> dict[str, dict[str, str]]:
+def _s3_keys_by_user(user: Mapping[str, str], *, lenient: bool) -> dict[str, dict[str, str]]:
     try:
         return {user["name"]: of_store(user)}
     except CephError:
@@ -111,7 +111,7 @@ def _read(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connected(module.params) as client:
         found = keys(client, module.params["users"])
     for one in module.params["object_users"]:
-        found.update(_named(one, lenient=module.params["lenient"]))
+        found.update(_s3_keys_by_user(one, lenient=module.params["lenient"]))
     return {"changed": False, "credentials": found}
 
 

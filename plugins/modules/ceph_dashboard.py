@@ -163,19 +163,21 @@ class Mgr:
 
     def tell(self, prefix: str, inbuf: bytes = b"", **arguments: Any) -> None:  # noqa: ANN401
         attempts = max(1, self._parameters["attempts"])
-        refusal = self._refusal(prefix, inbuf, arguments)
+        refusal = self._try_command(prefix, inbuf, arguments)
         for _turn in range(attempts - 1):
             if refusal is None or refusal.errno not in _NOT_READY:
                 break
             time.sleep(self._parameters["pause"])
-            refusal = self._refusal(prefix, inbuf, arguments)
+            refusal = self._try_command(prefix, inbuf, arguments)
         if refusal and refusal.errno in _NOT_READY:
             text = f"the dashboard is not ready: asked {attempts} times; {refusal.message}"
             raise CephError(refusal.errno, text)
         if refusal:
             raise refusal
 
-    def _refusal(self, prefix: str, inbuf: bytes, arguments: dict[str, Any]) -> CephError | None:
+    def _try_command(
+        self, prefix: str, inbuf: bytes, arguments: dict[str, Any]
+    ) -> CephError | None:
         try:
             with cluster.connected(self._parameters) as client:
                 client.command(prefix, inbuf=inbuf, target="mgr", **arguments)
@@ -214,7 +216,7 @@ def apply(
         keep(password)
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = Wanted(*(module.params[name] for name in Wanted._fields))
     seen = Seen(certificate=False, users=frozenset(), password="")
     if not (module.check_mode and cluster.is_unknown()):
@@ -222,11 +224,11 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
             seen = observe(client, wanted.username)
     changes = difference(seen, wanted)
     if changes and not module.check_mode:
-        apply(changes, wanted, seen, Mgr(module).tell, lambda text: _keep(module, text))
+        apply(changes, wanted, seen, Mgr(module).tell, lambda text: _save_password(module, text))
     return {"changed": bool(changes), "changes": changes}
 
 
-def _keep(module: AnsibleModule, password: str) -> None:
+def _save_password(module: AnsibleModule, password: str) -> None:
     login = {"username": module.params["username"], "password": password}
     with cluster.connected(module.params) as client:
         config_keys.put(client, owned.DASHBOARD, login)
@@ -245,7 +247,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        module.exit_json(**_reconciled(module))
+        module.exit_json(**_reconcile(module))
     except CephError as error:
         given = module.params["password"]
         text = error.message.replace(given, redact.HIDDEN) if given else error.message

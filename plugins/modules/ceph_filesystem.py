@@ -144,7 +144,7 @@ def observe(client: CephClient) -> dict[str, Mapping[str, Any]]:
     return {one["name"]: one for one in found}
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["filesystems"]
     if module.check_mode and cluster.is_unknown():
         new = (one for each in wanted for one in filesystems.commands(each, None))
@@ -156,17 +156,21 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
         failures = [
             failure
             for one in wanted
-            for failure in _kept(client, one, found, done, None if module.check_mode else until)
+            for failure in _ensure_filesystem(
+                client, one, found, done, None if module.check_mode else until
+            )
         ]
         failures += [
             failure
             for one in module.params["removed"]
-            for failure in _removed(client, one, found, done, None if module.check_mode else until)
+            for failure in _remove_filesystem(
+                client, one, found, done, None if module.check_mode else until
+            )
         ]
     return commands.checked(module, done, failures)
 
 
-def _kept(
+def _ensure_filesystem(
     client: CephClient,
     wanted: Mapping[str, Any],
     found: Mapping[str, Mapping[str, Any]],
@@ -190,12 +194,12 @@ def _kept(
                 client.command(command.prefix, **command.arguments)
             done.append(command.shown)
         if until is not None:
-            _served(client, wanted, until)
+            _wait_and_add_csi_group(client, wanted, until)
     except CephError as error:
         yield f"filesystem {wanted['name']}: {error}"
 
 
-def _removed(
+def _remove_filesystem(
     client: CephClient,
     gone: Mapping[str, Any],
     found: Mapping[str, Mapping[str, Any]],
@@ -232,7 +236,7 @@ def _contents(client: CephClient, found: Mapping[str, Any], until: float | None)
     case, make the filesystem joinable and wait for an MDS. A filesystem that never had an MDS is
     empty.
     """
-    if not found["ranks"] and not _was_served(client, found["name"]):
+    if not found["ranks"] and not _has_stopped_ranks(client, found["name"]):
         return ""
     if not found["active"] and until is not None:
         name = found["name"]
@@ -244,13 +248,13 @@ def _contents(client: CephClient, found: Mapping[str, Any], until: float | None)
     return filesystem_removal.contents(client, found["name"])
 
 
-def _was_served(client: CephClient, name: str) -> bool:
+def _has_stopped_ranks(client: CephClient, name: str) -> bool:
     """Whether the filesystem has stopped MDS ranks, as after `ceph fs set NAME down true`."""
     maps = [one["mdsmap"] for one in client.command("fs dump")["filesystems"]]
     return any(one["fs_name"] == name and one.get("stopped") for one in maps)
 
 
-def _served(client: CephClient, wanted: Mapping[str, Any], until: float) -> None:
+def _wait_and_add_csi_group(client: CephClient, wanted: Mapping[str, Any], until: float) -> None:
     """Wait until an MDS serves the filesystem, then create the subvolume group `csi`."""
     while why := filesystems.waiting(wanted, observe(client).get(wanted["name"])):
         if time.monotonic() > until:
@@ -283,7 +287,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconciled)
+    cluster.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

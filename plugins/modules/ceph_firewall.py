@@ -55,7 +55,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common impo
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import firewall
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     errors: list[str] = []
     ports = [*daemon_types.ports(module.params["daemons"]), *module.params["ports"]]
     closed = firewall.closed(errors, dict.fromkeys(ports))
@@ -73,7 +73,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={"daemons": daemons, "ports": ports}, supports_check_mode=True
     )
-    managed_file.finish(module, _reconciled)
+    managed_file.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -94,7 +94,7 @@ def recorded(before: owned.Owned, on: Collection[str], gone: Collection[str]) ->
     return after
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     muted, unmuted = module.params["muted"], module.params["unmuted"]
     if module.check_mode and cluster.is_unknown():
         return result({}, muted, [], changed=bool(muted))
@@ -105,13 +105,13 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
         released = recorded(claimed, (), set(unmuted) - set(muted))
         if not module.check_mode:
             owned.write(client, record, claimed)
-            _applied(client, on, off, record)
+            _apply_mutes(client, on, off, record)
             owned.write(client, claimed, released)
     changed = bool(on or off) or claimed.document() != released.document()
     return result(current, on, off, changed=changed)
 
 
-def _applied(
+def _apply_mutes(
     client: CephClient, on: Collection[str], off: Collection[str], before: owned.Owned
 ) -> None:
     """Mute the health codes in the first list, and unmute those in the second list.
@@ -147,7 +147,7 @@ def main() -> None:
         argument_spec={**cluster.ARGUMENTS, "muted": {**codes}, "unmuted": {**codes}},
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconciled)
+    cluster.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -149,7 +149,7 @@ def observe(fsid: str, given: list[daemon_description.Daemon]) -> State:
     return State(
         conf=text,
         whose=ceph_conf.parse(text).get("global", {}).get("fsid", "").lower(),
-        shared=any(other not in ("", fsid) for other in _clusters()),
+        shared=any(other not in ("", fsid) for other in _local_fsids()),
         folders=tuple(str(path) for path in folders if path.is_symlink() or path.exists()),
         keyrings=tuple(path for path in _keyrings() if Path(path).exists()),
         crashes=tuple(file_paths.crash_dumps()),
@@ -166,7 +166,7 @@ def _keyrings() -> list[str]:
     return [*file_paths.KEYRINGS, *client_keyrings.whole(), str(client_keyrings.RECORD)]
 
 
-def _clusters() -> Iterator[str]:
+def _local_fsids() -> Iterator[str]:
     """Yield the cluster fsid of each mon store and OSD on this host. An unknown fsid is ""."""
     yield from (store.fsid for store in mon_store.observe())
     for path in found_daemons.DATA.glob("osd/*/ceph_fsid"):
@@ -219,7 +219,7 @@ def _daemon(entry: dict[str, Any]) -> daemon_description.Daemon:
     return daemon_description.Daemon(entry["type"], entry["id"], "", "", path, data=removal.DELETE)
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     fsid, data = module.params["fsid"].lower(), module.params["data"]
     given = [_daemon(entry) for entry in module.params["daemons"]] if data else []
     removal.check(given, fsid)
@@ -247,7 +247,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    managed_file.finish(module, _reconciled)
+    managed_file.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -498,13 +498,13 @@ def observe(
     errors: list[str] = []
     found, views = found_daemons.collect(errors)
     disks = devices.collect(device_timeout, errors)
-    unfinished = _unfinished(disks)
+    unfinished = _find_unfinished_osds(disks)
     conf = ceph_install.conf(errors)
     labels = [device.osd for device in disks if device.osd]
     found_daemons.complete_osds(found, labels, conf["fsid"])
-    on_volumes, unlisted = _on_volumes(disks)
+    on_volumes, unlisted = _lvm_osds(disks)
     errors += unlisted
-    machine = _machine(errors)
+    machine = _machine_facts(errors)
     unknown = bool(unlisted) and not on_volumes and "ceph-volume" in machine["binaries"]
     host = {
         **machine,
@@ -533,7 +533,7 @@ def _has_mon(found: Sequence[found_daemons.Daemon]) -> bool:
     return any(daemon.type == "mon" and daemon.active == "active" for daemon in found)
 
 
-def _unfinished(disks: Sequence[devices.Device]) -> list[dict[str, Any]]:
+def _find_unfinished_osds(disks: Sequence[devices.Device]) -> list[dict[str, Any]]:
     """List interrupted OSD preparations, and mark the affected disks as unfinished."""
     records = [record.result() for record in prepare_records.all_records()]
     begun = {uuid for record in records for uuid in record["uuids"]}
@@ -542,7 +542,7 @@ def _unfinished(disks: Sequence[devices.Device]) -> list[dict[str, Any]]:
     return records
 
 
-def _on_volumes(disks: Sequence[devices.Device]) -> tuple[list[lvm_list.LvmOsd], list[str]]:
+def _lvm_osds(disks: Sequence[devices.Device]) -> tuple[list[lvm_list.LvmOsd], list[str]]:
     """Return the OSDs on logical volumes, and any errors from listing them.
 
     ceph-volume is slow, so it is asked only if it may know more than the labels on the disks.
@@ -552,7 +552,7 @@ def _on_volumes(disks: Sequence[devices.Device]) -> tuple[list[lvm_list.LvmOsd],
     return found, errors
 
 
-def _machine(errors: list[str]) -> dict[str, Any]:
+def _machine_facts(errors: list[str]) -> dict[str, Any]:
     hostname, fqdn = addresses.names(_NAMES_SECONDS)
     known = addresses.collect()
     return {

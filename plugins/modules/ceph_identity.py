@@ -83,12 +83,12 @@ def wanted(
     mon_text = keyring.render(*mon, {"mon": "allow *"}) + admin_text
     return [
         managed_file.conf_file(cluster.CONF, {"global": {"fsid": fsid}}),
-        _file(cluster.ADMIN_KEYRING, current, [admin], admin_text),
-        _file(cluster.MON_KEYRING, current, [mon, admin], mon_text),
+        _keyring_file(cluster.ADMIN_KEYRING, current, [admin], admin_text),
+        _keyring_file(cluster.MON_KEYRING, current, [mon, admin], mon_text),
     ]
 
 
-def _file(
+def _keyring_file(
     path: str, current: dict[str, str], users: list[tuple[str, str]], text: str
 ) -> managed_file.ManagedFile:
     """Return a keyring file with its desired content.

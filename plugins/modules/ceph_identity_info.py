@@ -219,7 +219,7 @@ def result(held: Held) -> dict[str, Any]:
     }
 
 
-def _answer(module: AnsibleModule) -> dict[str, Any]:
+def _gather_identity(module: AnsibleModule) -> dict[str, Any]:
     program.require(module.params["programs"])
     held = observe()
     problem = conflict(held, module.params["fsid"].lower())
@@ -240,7 +240,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    managed_file.finish(module, _answer)
+    managed_file.finish(module, _gather_identity)
 
 
 if __name__ == "__main__":

@@ -114,10 +114,10 @@ def wanted(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
 
     A file that already has the right key keeps its whole content.
     """
-    return [_file(entry) for entry in entries if entry["state"] == "present"]
+    return [_keyring_file(entry) for entry in entries if entry["state"] == "present"]
 
 
-def _file(entry: dict[str, Any]) -> managed_file.ManagedFile:
+def _keyring_file(entry: dict[str, Any]) -> managed_file.ManagedFile:
     text = managed_file.read(entry["path"])
     if keyring.key_of(text, entry["entity"]) != entry["key"]:
         text = keyring.render(entry["entity"], entry["key"])
@@ -148,7 +148,7 @@ def notes(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
     kept = [entry for entry in entries if entry["state"] == "present"]
     found = [
         keyring_record.noted(
-            service, [_file(entry) for entry in kept if entry["service"] == service]
+            service, [_keyring_file(entry) for entry in kept if entry["service"] == service]
         )
         for service in sorted({entry["service"] for entry in kept} - {""})
     ]

@@ -181,52 +181,52 @@ class Keeper:
             mons={str(one["id"]): address(one) for one in daemons if one["type"] == "mon"},
             conf=parameters["conf"],
             programs={str(one["path"]): str(one["content"]) for one in parameters["files"]},
-            override=self._override(),
+            override=self._conf_map_name(),
         )
         self.run = Run()
 
     @cached_property
-    def _versions(self) -> dict[str, str]:
+    def _version_labels(self) -> dict[str, str]:
         detected = self._api.get("ConfigMap", kubernetes_versions.DETECTED)
         return kubernetes_versions.labels(self._cluster.image, detected)
 
-    def _override(self) -> str:
+    def _conf_map_name(self) -> str:
         name = kubernetes_cluster.named(kubernetes_pod.CONF_MAP_OF_NODE, self._node)
         there = [name] if self._api.get("ConfigMap", name) else []
         return kubernetes_pod.conf_map(self._node, there)
 
     def present(self, given: Sequence[Mapping[str, Any]]) -> None:
-        daemons = [self._certified(one) for one in given]
+        daemons = [self._with_certificate_type(one) for one in given]
         kinds = {str(one["type"]) for one in daemons}
         version = self._api.newest(kubernetes_cluster.BUDGET)
         for body in kubernetes_desired.shared(self._cluster, kinds, version):
-            self._shared(body)
+            self._ensure_object(body)
         for name in kubernetes_desired.unwanted(self._cluster, kinds):
             self._delete("Service", name)
         if "mgr" in kinds and self._cluster.section("dashboard").get("enabled"):
-            self._dashboard_password()
-        self._beside(daemons)
+            self._ensure_dashboard_password()
+        self._ensure_supporting_objects(daemons)
         status = None if self._check else self._known.status_map(daemons)
         if status:
             self._api.ensure(status)
         for daemon in daemons:
-            if self._may_go_on(daemon):
-                self._daemon(daemon)
+            if self._may_update_now(daemon):
+                self._ensure_deployment(daemon)
             else:
                 self.run.waiting.append(f"{daemon['type']}.{daemon['id']}")
         if status:
             self._api.delete("ConfigMap", status["metadata"]["name"])
         if not self._check:
-            kubernetes_api.until(self._settled, self._wait)
-            self._accepted()
+            kubernetes_api.until(self._can_stop_waiting, self._wait)
+            self._raise_if_mon_refused()
 
-    def _certified(self, daemon: Mapping[str, Any]) -> Mapping[str, Any]:
+    def _with_certificate_type(self, daemon: Mapping[str, Any]) -> Mapping[str, Any]:
         """Return the daemon's description. For RGW with TLS, add the format of its TLS Secret."""
         name = kubernetes_rgw.certificate(daemon)
         secret = self._api.get("Secret", name) if name else None
         return kubernetes_rgw.certified(daemon, secret) if name else daemon
 
-    def _may_go_on(self, daemon: Mapping[str, Any]) -> bool:
+    def _may_update_now(self, daemon: Mapping[str, Any]) -> bool:
         """Whether the daemon may be updated now. For MDS and RGW, first wait for earlier rollouts.
 
         MDS and RGW daemons provide failover for each other, so only one may stop at a time. Return
@@ -234,9 +234,9 @@ class Keeper:
         """
         if not self.run.rolling or daemon["type"] not in kubernetes_cluster.OF_OBJECTS:
             return True
-        return kubernetes_api.until(self._settled, self._wait)
+        return kubernetes_api.until(self._can_stop_waiting, self._wait)
 
-    def _beside(self, daemons: Sequence[Mapping[str, Any]]) -> None:
+    def _ensure_supporting_objects(self, daemons: Sequence[Mapping[str, Any]]) -> None:
         """Write the Services, ConfigMaps and disruption budgets of MDS and RGW daemons.
 
         Delete a budget that is no longer wanted.
@@ -247,8 +247,8 @@ class Keeper:
             wanted = self._known.beside(daemon, version)
             for body in wanted:
                 # Never update an existing ConfigMap, because users may edit it.
-                if body["kind"] != "ConfigMap" or not self._is_there(body):
-                    self._shared(body)
+                if body["kind"] != "ConfigMap" or not self._object_exists(body):
+                    self._ensure_object(body)
             budget = f"{kubernetes_cluster.app(kind)}-{name}"
             there = any(one["kind"] == kubernetes_cluster.BUDGET for one in wanted)
             if not there:
@@ -259,10 +259,10 @@ class Keeper:
         if existed:
             self.run.actions.append(f"delete {kind} {name}")
 
-    def _is_there(self, body: Mapping[str, Any]) -> bool:
+    def _object_exists(self, body: Mapping[str, Any]) -> bool:
         return self._api.get(body["kind"], body["metadata"]["name"]) is not None
 
-    def _dashboard_password(self) -> None:
+    def _ensure_dashboard_password(self) -> None:
         """Generate a random password for the dashboard, unless its Secret already exists."""
         if self._api.get("Secret", _DASHBOARD):
             return
@@ -273,18 +273,18 @@ class Keeper:
             self._api.create(kubernetes_identity.secret(self._cluster, _DASHBOARD, values))
         self.run.actions.append(f"create Secret {_DASHBOARD}")
 
-    def _shared(self, body: dict[str, Any]) -> None:
+    def _ensure_object(self, body: dict[str, Any]) -> None:
         keep = kubernetes_api.SERVICE_KEEPS if body["kind"] == "Service" else ()
         did = self._api.ensure(body, keep=keep, check=self._check)
         if did:
             self.run.actions.append(f"{_VERBS[did]} {body['kind']} {body['metadata']['name']}")
 
-    def _daemon(self, daemon: Mapping[str, Any]) -> None:
+    def _ensure_deployment(self, daemon: Mapping[str, Any]) -> None:
         wanted = self._known.deployment(daemon)
-        wanted["metadata"]["labels"].update(self._versions)
+        wanted["metadata"]["labels"].update(self._version_labels)
         name = wanted["metadata"]["name"]
         live = self._api.get("Deployment", name)
-        if kubernetes_cluster.is_left_alone(live) or self._is_held(daemon):
+        if kubernetes_cluster.is_left_alone(live) or self._is_in_maintenance(daemon):
             return
         if daemon["type"] == "mon":  # only a mon's init container may refuse the start
             self.run.mons.append(name)
@@ -314,7 +314,7 @@ class Keeper:
             self._api.ensure(wanted, keep=keep)
             (self.run.rolling if live else self.run.made).append(name)
 
-    def _is_held(self, daemon: Mapping[str, Any]) -> bool:
+    def _is_in_maintenance(self, daemon: Mapping[str, Any]) -> bool:
         """Whether the daemon is in maintenance: it has a Deployment labelled `do-not-reconcile`."""
         return (daemon["type"], str(daemon["id"])) in kubernetes_maintenance.told(self._api)
 
@@ -324,7 +324,7 @@ class Keeper:
         if not self._check:
             self._api.replace(kubernetes_adoption.adopted(live, wanted, kind))
 
-    def _settled(self) -> bool:
+    def _can_stop_waiting(self) -> bool:
         """Whether the module can stop waiting for the pods.
 
         Updated Deployments must be fully rolled out, because only then may another daemon stop. A
@@ -335,13 +335,13 @@ class Keeper:
         waiting = [live for live in found if not kubernetes_desired.rolled_out(live)]
         if waiting:
             return bool(self._refusals(waiting))
-        return all(map(self._begun, set(self.run.made) & set(self.run.mons)))
+        return all(map(self._has_finished_init, set(self.run.made) & set(self.run.mons)))
 
-    def _begun(self, mon: str) -> bool:
+    def _has_finished_init(self, mon: str) -> bool:
         live = self._api.get("Deployment", mon)
         return live is None or kubernetes_desired.begun(self._pods(live))
 
-    def _accepted(self) -> None:
+    def _raise_if_mon_refused(self) -> None:
         """Raise HostError with the init container's message if a mon refuses to start.
 
         This also checks mons that Rook created.
@@ -376,7 +376,7 @@ _PASSWORD_LENGTH = 20
 _VERBS = {"created": "create", "changed": "change"}
 
 
-def _kept(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
+def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     keeper = Keeper(parameters, check=check)
     daemons = parameters["daemons"]
     present = [one for one in daemons if one.get("state", "present") == "present"]
@@ -387,13 +387,13 @@ def _kept(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     return {
         "changed": bool(run.actions),
         "actions": run.actions,
-        "daemons": [_told(one, run) for one in present],
+        "daemons": [_daemon_result(one, run) for one in present],
         "waiting": run.waiting,
         "diff": {"before": dict.fromkeys(run.before, ""), "after": run.before},
     }
 
 
-def _told(daemon: Mapping[str, Any], run: Run) -> dict[str, Any]:
+def _daemon_result(daemon: Mapping[str, Any], run: Run) -> dict[str, Any]:
     name = f"{daemon['type']}.{daemon['id']}"
     unit = kubernetes_cluster.deployment_name(daemon["type"], str(daemon["id"]))
     return {"name": name, "unit": unit, "active": True, "restarted": name in run.restarted}
@@ -412,7 +412,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    kubernetes_api.finish(module, _kept)
+    kubernetes_api.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -76,7 +76,7 @@ def words(pod: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
             yield one["name"], f"container {one['name']} ended with {ended['exitCode']}"
 
 
-def _explained(api: kubernetes_api.Api, cluster: kubernetes_cluster.Cluster, one: Any) -> str:  # noqa: ANN401
+def _explain_daemon(api: kubernetes_api.Api, cluster: kubernetes_cluster.Cluster, one: Any) -> str:  # noqa: ANN401
     name = kubernetes_cluster.deployment_name(one["type"], str(one["id"]))
     selector = kubernetes_cluster.selector(cluster, one["type"], str(one["id"]))
     pods = api.list("Pod", kubernetes_cluster.as_text(selector))
@@ -101,7 +101,7 @@ def main() -> None:
     cluster = kubernetes_cluster.parse(module.params["cluster"])
     try:
         api = kubernetes_api.Api(cluster.namespace)
-        texts = [_explained(api, cluster, one) for one in module.params["daemons"]]
+        texts = [_explain_daemon(api, cluster, one) for one in module.params["daemons"]]
     except kubernetes_api.KubernetesError as error:
         module.fail_json(msg=str(error))
     module.exit_json(changed=False, text=redact.redact("; ".join(texts)))

@@ -105,25 +105,25 @@ def _folders(home: Path) -> list[Path]:
     return sorted(home.iterdir()) if home.is_dir() else []
 
 
-def _osds(home: Path, fsid: str) -> tuple[list[Path], list[Path]]:
+def _osd_folders(home: Path, fsid: str) -> tuple[list[Path], list[Path]]:
     """Return the folders of this cluster's OSDs, and the folders of other clusters' OSDs."""
     found = [path for path in _folders(home) if _OSD.fullmatch(path.name)]
     ours = [path for path in found if path.name.startswith(f"{fsid}_")]
     return ours, [path for path in found if path not in ours]
 
 
-def _removed(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
+def _remove_cluster_data(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     root = Path(parameters["root"])
     home = root / parameters["namespace"]
     mons = {store: is_ours(store, parameters["mon_key"]) for store in stores(root)}
-    osds, others = _osds(home, parameters["fsid"])
+    osds, others = _osd_folders(home, parameters["fsid"])
     kept = [*(store for store, own in mons.items() if not own), *others]
     shared = [] if kept else [path for path in _folders(home) if path.name in _SHARED]
     going = [*(store for store, own in mons.items() if own), *osds, *shared]
     if not check:
         for path in going:
             _remove(path)
-        _tidied(home)
+        _remove_if_empty(home)
         kept += [path for path in going if path.exists()]
         going = [path for path in going if path not in kept]
     told = {"removed": [str(path) for path in going], "kept": [str(path) for path in kept]}
@@ -164,7 +164,7 @@ def _remove_tree(path: Path) -> None:
             raise
 
 
-def _tidied(home: Path) -> None:
+def _remove_if_empty(home: Path) -> None:
     if home.is_dir() and not any(home.iterdir()):
         home.rmdir()
 
@@ -180,7 +180,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        module.exit_json(**_removed(module.params, check=module.check_mode))
+        module.exit_json(**_remove_cluster_data(module.params, check=module.check_mode))
     except (managed_file.HostError, OSError) as error:
         module.fail_json(msg=str(error))
 

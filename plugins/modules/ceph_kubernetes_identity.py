@@ -141,15 +141,15 @@ class Writer:
         live = self._api.get(body["kind"], body["metadata"]["name"]) or {}
         held = live.get("data") or {}
         complete = bool(live) and not set(body["data"]) - set(held)
-        if complete and (users or not _unmarked(live, body)):
+        if complete and (users or not _lacks_owner_or_label(live, body)):
             return
-        self._note(body)
+        self._record_write(body)
         if not self._check:
             self._api.ensure({**body, "data": {**body["data"], **held}})
 
     def kept(self, body: dict[str, Any], keep: Sequence[str] = ()) -> None:
         if self._api.ensure(body, keep=keep, check=self._check):
-            self._note(body)
+            self._record_write(body)
 
     def config(self, body: dict[str, Any]) -> None:
         """Write the Secret with the mons' addresses if it must change.
@@ -159,14 +159,14 @@ class Writer:
         live = self._api.get("Secret", body["metadata"]["name"])
         held, wanted = kubernetes_identity.values(live), kubernetes_identity.values(body)
         same = kubernetes_identity.same_config(held, wanted)
-        if live is None or not same or _unmarked(live, body):
+        if live is None or not same or _lacks_owner_or_label(live, body):
             self.kept(body)
 
-    def _note(self, body: Mapping[str, Any]) -> None:
+    def _record_write(self, body: Mapping[str, Any]) -> None:
         self.written.append(f"{body['kind']} {body['metadata']['name']}")
 
 
-def _unmarked(live: Mapping[str, Any], body: Mapping[str, Any]) -> bool:
+def _lacks_owner_or_label(live: Mapping[str, Any], body: Mapping[str, Any]) -> bool:
     """Whether the existing object lacks an ownerReference or a label that it should have.
 
     The labels of Secrets don't count, because Rook restarts a daemon when its Secret changes.
@@ -195,7 +195,7 @@ def addressed(
         address = mon["address"] or (held.address if held else "")
         own = nodes.get(mon["host"], "")
         if not cluster.host_network and (not address or address != own):
-            address = _served(cluster, writer, api, mon["name"], address)
+            address = _ensure_mon_service(cluster, writer, api, mon["name"], address)
         if not address:
             continue
         port = kubernetes_mon.MSGR2 if cluster.msgr2_only else kubernetes_mon.MSGR1
@@ -217,13 +217,13 @@ _FIXED = (
 )
 
 
-def _served(cluster: Cluster, writer: Writer, api: Api, mon: str, address: str) -> str:
+def _ensure_mon_service(cluster: Cluster, writer: Writer, api: Api, mon: str, address: str) -> str:
     writer.kept(kubernetes_mon.service(cluster, mon, address), _FIXED)
     service = api.get("Service", kubernetes_cluster.deployment_name("mon", mon)) or {}
     return str((service.get("spec") or {}).get("clusterIP") or address)
 
 
-def _written(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
+def _write_identity(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
     problem = refusal(api.get("Secret", kubernetes_identity.MON), parameters)
@@ -239,7 +239,7 @@ def _written(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     mons = addressed(cluster, writer, api, parameters["mons"], known)
     wanted = replace(known, mons=mons)
     endpoints = kubernetes_identity.endpoints(cluster, wanted)
-    if wanted != known or not stored or _unmarked(stored, endpoints):
+    if wanted != known or not stored or _lacks_owner_or_label(stored, endpoints):
         writer.kept(endpoints)
     writer.config(kubernetes_identity.config(cluster, wanted))
     if not check:
@@ -270,7 +270,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    kubernetes_api.finish(module, _written)
+    kubernetes_api.finish(module, _write_identity)
 
 
 if __name__ == "__main__":

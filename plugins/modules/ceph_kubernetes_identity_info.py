@@ -127,7 +127,7 @@ def result(
     }
 
 
-def _answer(parameters: dict[str, Any]) -> dict[str, Any]:
+def _gather_identity(parameters: dict[str, Any]) -> dict[str, Any]:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
     held, found = kubernetes_client_conf.from_secrets(api)
@@ -147,7 +147,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        module.exit_json(changed=False, **_answer(module.params))
+        module.exit_json(changed=False, **_gather_identity(module.params))
     except (managed_file.HostError, kubernetes_api.KubernetesError) as error:
         module.fail_json(msg=str(error))
 

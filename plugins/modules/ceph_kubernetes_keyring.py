@@ -111,7 +111,7 @@ class Keyrings:
         name = kubernetes_identity.keyring_name(entity)
         held = kubernetes_identity.values(self._api.get("Secret", name))
         drivers = bool(kubernetes_csi.secret_name(entity))
-        if kubernetes_csi.is_held(held, entity, key) if drivers else _has(held, entity, key):
+        if kubernetes_csi.is_held(held, entity, key) if drivers else _has_key(held, entity, key):
             return False
         cluster = self._cluster.seen_by({"type": "", "object": entry.get("object")})
         if drivers:
@@ -127,34 +127,35 @@ class Keyrings:
     def removed(self, entry: dict[str, Any]) -> bool:
         name = kubernetes_identity.keyring_name(entry["entity"])
         live = self._api.get("Secret", name)
-        if entry["entity"] in _KEPT or live is None or not self._owned(live):
+        if entry["entity"] in _KEPT or live is None or not self._is_owned_by_cluster(live):
             return False
         return self._check or self._api.delete("Secret", name)
 
-    def _owned(self, live: dict[str, Any]) -> bool:
+    def _is_owned_by_cluster(self, live: dict[str, Any]) -> bool:
         owners = live["metadata"].get("ownerReferences") or []
         uids = {str(one["uid"]) for one in owners}
         return not uids if not self._cluster.uid else self._cluster.uid in uids
 
 
-def _has(held: dict[str, str], entity: str, key: str) -> bool:
+def _has_key(held: dict[str, str], entity: str, key: str) -> bool:
     return keyring.key_of(held.get("keyring", ""), entity) == key
 
 
-def _kept(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
+def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     secrets = Keyrings(cluster, check=check)
     names = {
-        one["entity"]: kubernetes_identity.keyring_name(one["entity"]) for one in _all(parameters)
+        one["entity"]: kubernetes_identity.keyring_name(one["entity"])
+        for one in _keyring_entries(parameters)
     }
-    present = [one for one in _all(parameters) if one["state"] == "present"]
-    absent = [one for one in _all(parameters) if one["state"] == "absent"]
+    present = [one for one in _keyring_entries(parameters) if one["state"] == "present"]
+    absent = [one for one in _keyring_entries(parameters) if one["state"] == "absent"]
     written = [names[one["entity"]] for one in present if secrets.written(one)]
     removed = [names[one["entity"]] for one in absent if secrets.removed(one)]
     return {"changed": bool(written or removed), "written": written, "removed": removed}
 
 
-def _all(parameters: dict[str, Any]) -> list[dict[str, Any]]:
+def _keyring_entries(parameters: dict[str, Any]) -> list[dict[str, Any]]:
     return list(parameters["keyrings"])
 
 
@@ -180,11 +181,11 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    entries = _all(module.params)
+    entries = _keyring_entries(module.params)
     empty = [one["entity"] for one in entries if one["state"] == "present" and not one["key"]]
     if empty and not module.check_mode:
         module.fail_json(msg=f"no key given for {', '.join(empty)}")
-    kubernetes_api.finish(module, _kept)
+    kubernetes_api.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -65,7 +65,7 @@ def raised(found: kubernetes_identity.MonMap, mons: list[str]) -> kubernetes_ide
     return replace(found, highest=max([found.highest, *map(letters.place, mons)]))
 
 
-def _noted(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
+def _record_quorum(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
     stored = api.get("ConfigMap", kubernetes_identity.ENDPOINTS) or {}
@@ -84,7 +84,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    kubernetes_api.finish(module, _noted)
+    kubernetes_api.finish(module, _record_quorum)
 
 
 if __name__ == "__main__":

@@ -64,20 +64,22 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 
-def _restarted(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
+def _restart_daemons(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
     held = kubernetes_maintenance.told(api)
-    names = [name for name in map(_of, parameters["daemons"]) if name not in held]
+    names = [name for name in map(_type_and_id, parameters["daemons"]) if name not in held]
     pods = {one["metadata"]["name"] for name in names for one in _pods(api, cluster, *name)}
     if not check:
         for pod in sorted(pods):
             api.delete("Pod", pod)
-        kubernetes_api.until(lambda: _is_new(api, cluster, names, pods), float(parameters["wait"]))
+        kubernetes_api.until(
+            lambda: _are_pods_replaced(api, cluster, names, pods), float(parameters["wait"])
+        )
     return {"changed": bool(pods), "actions": [f"delete Pod {pod}" for pod in sorted(pods)]}
 
 
-def _of(daemon: Mapping[str, Any]) -> tuple[str, str]:
+def _type_and_id(daemon: Mapping[str, Any]) -> tuple[str, str]:
     return str(daemon["type"]), str(daemon["id"])
 
 
@@ -88,7 +90,7 @@ def _pods(
     return api.list("Pod", kubernetes_cluster.as_text(selector))
 
 
-def _is_new(
+def _are_pods_replaced(
     api: kubernetes_api.Api,
     cluster: kubernetes_cluster.Cluster,
     names: Sequence[tuple[str, str]],
@@ -113,7 +115,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    kubernetes_api.finish(module, _restarted)
+    kubernetes_api.finish(module, _restart_daemons)
 
 
 if __name__ == "__main__":

@@ -112,7 +112,7 @@ class Secrets:
             live = self._api.get("Secret", name)
             if live and kubernetes_user_secrets.owner(live) != entry["owner"]["uid"]:
                 if present:
-                    self.failures.append(f"Secret {name}: {_taken(entry)}")
+                    self.failures.append(f"Secret {name}: {_name_conflict_message(entry)}")
             elif present:
                 self._write(entry, live)
             elif live:
@@ -136,7 +136,7 @@ class Secrets:
         self.removed.append(name)
 
 
-def _taken(entry: Mapping[str, Any]) -> str:
+def _name_conflict_message(entry: Mapping[str, Any]) -> str:
     owner = entry["owner"]
     return (
         f"it does not belong to {owner['kind']} {owner['name']}, so it stays as it is. "
@@ -144,7 +144,7 @@ def _taken(entry: Mapping[str, Any]) -> str:
     )
 
 
-def _kept(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
+def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
     secrets = Secrets(kubernetes_cluster.parse(parameters["cluster"]), check=check)
     for entry in parameters["secrets"]:
         secrets.keep(entry)
@@ -176,7 +176,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    kubernetes_api.finish(module, _kept)
+    kubernetes_api.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -110,24 +110,24 @@ class Keeper:
     def present(self, service: Mapping[str, Any]) -> None:
         name, record = str(service["name"]), str(service.get("record") or "")
         if name == kubernetes_csi.NAME:
-            self._clients(record)
+            self._publish_mon_addresses(record)
             return
         if name == kubernetes_budgets.NAME:
-            self._budgets(service.get("about") or {}, record)
+            self._ensure_osd_budgets(service.get("about") or {}, record)
             return
         if name == kubernetes_monitors.NAME:
             for one in kubernetes_monitors.monitors(self._cluster, record):
-                self._kept(one)
+                self._ensure_object(one)
             return
         if name == kubernetes_pruner.NAME:
             version = self._api.newest(kubernetes_cluster.CRON_JOB)
-            self._kept(kubernetes_pruner.job(self._cluster, version, record))
+            self._ensure_object(kubernetes_pruner.job(self._cluster, version, record))
             return
         made = kubernetes_services.deployment(self._cluster, name, self._node, record)
         for wanted in (made, *kubernetes_services.services(self._cluster, name)):
-            self._kept(wanted)
+            self._ensure_object(wanted)
 
-    def _clients(self, record: str) -> None:
+    def _publish_mon_addresses(self, record: str) -> None:
         """Publish the mon addresses in the EndpointSlices, the CSI resources and the CSI ConfigMap.
 
         The ConfigMap is written last, because its `record` annotation marks the work as done. So
@@ -138,17 +138,17 @@ class Keeper:
         version = self._api.newest(kubernetes_slices.KIND)
         wanted = kubernetes_slices.slices(self._cluster, mons, version)
         for one in wanted:
-            self._kept(one)
+            self._ensure_object(one)
         for name in set(kubernetes_slices.names()) - {one["metadata"]["name"] for one in wanted}:
-            self._gone(kubernetes_slices.KIND, name)
+            self._delete_object(kubernetes_slices.KIND, name)
         listed = kubernetes_identity.mon_endpoints(mons)
         self.actions += kubernetes_csi_objects.write(
             self._api, self._cluster, listed, check=self._check
         )
         live = self._api.get("ConfigMap", kubernetes_csi.CONFIG)
-        self._kept(kubernetes_csi.config(self._cluster, listed, record, live))
+        self._ensure_object(kubernetes_csi.config(self._cluster, listed, record, live))
 
-    def _budgets(self, asked: Mapping[str, Any], record: str) -> None:
+    def _ensure_osd_budgets(self, asked: Mapping[str, Any], record: str) -> None:
         """Write the wanted PodDisruptionBudgets for OSDs, then delete the obsolete ones.
 
         The drain state ConfigMap is written last, because its `record` annotation marks the work as
@@ -157,19 +157,19 @@ class Keeper:
         version = self._api.newest(kubernetes_cluster.BUDGET)
         wanted = kubernetes_budgets.budgets(self._cluster, version, asked)
         for one in wanted:
-            self._kept(one)
-        self._no_budgets({one["metadata"]["name"] for one in wanted})
+            self._ensure_object(one)
+        self._delete_osd_budgets({one["metadata"]["name"] for one in wanted})
         live = self._api.get("ConfigMap", kubernetes_budgets.STATE)
         now = datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
-        self._kept(kubernetes_budgets.state(self._cluster, asked, record, live, now))
+        self._ensure_object(kubernetes_budgets.state(self._cluster, asked, record, live, now))
 
-    def _no_budgets(self, but: set[str]) -> None:
+    def _delete_osd_budgets(self, but: set[str]) -> None:
         found = self._api.list(kubernetes_cluster.BUDGET, f"rook_cluster={self._cluster.namespace}")
         names = {one["metadata"]["name"] for one in found}
         for name in sorted(filter(kubernetes_budgets.is_of_osds, names - but)):
-            self._gone(kubernetes_cluster.BUDGET, name)
+            self._delete_object(kubernetes_cluster.BUDGET, name)
 
-    def _kept(self, wanted: dict[str, Any]) -> None:
+    def _ensure_object(self, wanted: dict[str, Any]) -> None:
         kind, name = wanted["kind"], wanted["metadata"]["name"]
         live = self._api.get(kind, name)
         if kubernetes_cluster.is_left_alone(live):
@@ -190,29 +190,29 @@ class Keeper:
         them deletes the Service.
         """
         if name == kubernetes_budgets.NAME:
-            self._no_budgets(set())
-            self._gone("ConfigMap", kubernetes_budgets.STATE)
+            self._delete_osd_budgets(set())
+            self._delete_object("ConfigMap", kubernetes_budgets.STATE)
             return
         if name == kubernetes_monitors.NAME:
             for monitor in kubernetes_monitors.PORTS:
-                self._gone(kubernetes_monitors.KIND, monitor)
+                self._delete_object(kubernetes_monitors.KIND, monitor)
             return
         if name == kubernetes_pruner.NAME:
-            self._gone(kubernetes_cluster.CRON_JOB, kubernetes_pruner.OBJECT)
+            self._delete_object(kubernetes_cluster.CRON_JOB, kubernetes_pruner.OBJECT)
             return
         own = kubernetes_services.deployment_name(name, self._node)
-        self._gone("Deployment", own)
-        if not self._elsewhere(name, own):
+        self._delete_object("Deployment", own)
+        if not self._runs_on_other_nodes(name, own):
             for one in kubernetes_services.services(self._cluster, name):
-                self._gone(one["kind"], one["metadata"]["name"])
+                self._delete_object(one["kind"], one["metadata"]["name"])
 
-    def _gone(self, kind: str, name: str) -> None:
+    def _delete_object(self, kind: str, name: str) -> None:
         if self._api.get(kind, name) is not None:
             self.actions.append(f"delete {kind} {name}")
             if not self._check:
                 self._api.delete(kind, name)
 
-    def _elsewhere(self, name: str, own: str) -> bool:
+    def _runs_on_other_nodes(self, name: str, own: str) -> bool:
         selector = f"app={kubernetes_services.APPS[name]},rook_cluster={self._cluster.namespace}"
         found = self._api.list("Deployment", selector)
         return any(one["metadata"]["name"] != own for one in found)
@@ -221,7 +221,7 @@ class Keeper:
 _KEPT = {"Deployment": ("selector",), "Service": kubernetes_api.SERVICE_KEEPS}
 
 
-def _kept(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
+def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     keeper = Keeper(parameters, check=check)
     for one in parameters["services"]:
         if one.get("state", "present") == "present":
@@ -244,7 +244,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    kubernetes_api.finish(module, _kept)
+    kubernetes_api.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -117,15 +117,15 @@ class Locks:
         if self._store:
             holder = claims.take(self._store, self.mine, time.time, time.sleep)
         if holder:
-            self._release_here()
+            self._release_host_lock()
         return holder
 
     def release(self) -> None:
-        self._release_here()
+        self._release_host_lock()
         if self._store:
             self._store.remove(self.mine.id)
 
-    def _release_here(self) -> None:
+    def _release_host_lock(self) -> None:
         if self._here.claim() is None:
             return
         with self._here.alone():
@@ -162,7 +162,7 @@ def difference(seen: Mapping[str, Claim], mine: Claim, state: str, now: float) -
     return {"before": ours, "after": mine.owner if state == "present" else ""}
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted, now = module.params["state"], time.time()
     with opened(module.params, check=module.check_mode) as places:
         seen, mine = places.observe(), places.mine
@@ -173,7 +173,11 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
             pass
         elif wanted == "absent" and ours:
             places.release()
-        elif wanted == "present" and not _held(holder) and (ours or not module.params["renew"]):
+        elif (
+            wanted == "present"
+            and not _has_acquired_lock(holder)
+            and (ours or not module.params["renew"])
+        ):
             holder = places.take()
     return {
         "changed": diff["before"] != diff["after"] and not holder,
@@ -182,7 +186,7 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
     }
 
 
-def _held(holder: Claim | None) -> bool:
+def _has_acquired_lock(holder: Claim | None) -> bool:
     """Whether the other run has acquired the lock. False if it has only requested the lock."""
     return holder is not None and holder.held
 
@@ -200,7 +204,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconciled)
+    cluster.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -153,10 +153,10 @@ def _must_restart(current: Modules, module: Mapping[str, Any]) -> bool:
     url, place = current.services.get(module["name"], ""), module["serves"] or {}
     if module["restart"]:
         return current.available
-    return bool(url) and not _is_at(url, place)
+    return bool(url) and not _url_matches(url, place)
 
 
-def _is_at(url: str, place: Mapping[str, Any]) -> bool:
+def _url_matches(url: str, place: Mapping[str, Any]) -> bool:
     parts = urlsplit(url)
     found = {"port": parts.port, "scheme": parts.scheme, "path": parts.path}
     return all(str(found[part]) == str(place[part]) for part in found if place.get(part))
@@ -169,13 +169,13 @@ def settled(client: CephClient, wanted: Sequence[Mapping[str, Any]]) -> Modules:
     """
     until = time.monotonic() + _MOVING_SECONDS
     current = observe(client)
-    while time.monotonic() < until and misplaced(current, _moving(wanted)):
+    while time.monotonic() < until and misplaced(current, _without_forced_restart(wanted)):
         time.sleep(_PAUSE)
         current = observe(client)
     return current
 
 
-def _moving(wanted: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
+def _without_forced_restart(wanted: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
     return [module for module in wanted if not module["restart"]]
 
 
@@ -184,22 +184,22 @@ def restart(client: CephClient, names: Sequence[str], before: Modules, *, patien
     for name in names:
         client.command("mgr module disable", module=name)
     until = time.monotonic() + _MOVING_SECONDS
-    while time.monotonic() < until and _unnoticed(client, names, before):
+    while time.monotonic() < until and _is_disable_pending(client, names, before):
         time.sleep(_PAUSE / 4)
     for name in names:
-        _force(client, name)
+        _force_enable(client, name)
     until = time.monotonic() + patience
-    while names and time.monotonic() < until and not _back(client, names, before):
+    while names and time.monotonic() < until and not _are_modules_serving(client, names, before):
         time.sleep(_PAUSE)
 
 
-def _back(client: CephClient, names: Sequence[str], before: Modules) -> bool:
+def _are_modules_serving(client: CephClient, names: Sequence[str], before: Modules) -> bool:
     """Whether a mgr is active and the restarted modules publish their URLs again."""
     now = observe(client)
     return now.available and all(name in now.services for name in names if name in before.services)
 
 
-def _unnoticed(client: CephClient, names: Sequence[str], before: Modules) -> bool:
+def _is_disable_pending(client: CephClient, names: Sequence[str], before: Modules) -> bool:
     """Whether the mgr still runs the modules that were turned off.
 
     When the mgr notices the change, it restarts with a new id.
@@ -215,12 +215,12 @@ def apply(client: CephClient, changes: Mapping[str, bool], *, force: bool, patie
         if not enabled:
             client.command("mgr module disable", module=name)
         elif force:
-            _force(client, name)
+            _force_enable(client, name)
         else:
             _enable(client, name, until)
 
 
-def _force(client: CephClient, name: str) -> None:
+def _force_enable(client: CephClient, name: str) -> None:
     try:
         client.command("mgr module enable", module=name, force=True)
     except CephError as error:
@@ -231,11 +231,11 @@ def _force(client: CephClient, name: str) -> None:
 
 
 def _enable(client: CephClient, name: str, until: float) -> None:
-    while not _known(client, name, last=time.monotonic() > until):
+    while not _try_enable(client, name, last=time.monotonic() > until):
         time.sleep(_PAUSE)
 
 
-def _known(client: CephClient, name: str, *, last: bool) -> bool:
+def _try_enable(client: CephClient, name: str, *, last: bool) -> bool:
     """Try to enable a mgr module. Return False if the mgr does not know the module yet.
 
     On the last attempt, raise CephError instead of returning False.
@@ -249,7 +249,7 @@ def _known(client: CephClient, name: str, *, last: bool) -> bool:
     return True
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["modules"]
     current = Modules(available=False, enabled=frozenset(), always_on=frozenset())
     if module.check_mode and cluster.is_unknown():
@@ -290,7 +290,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconciled)
+    cluster.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -160,10 +160,10 @@ def difference(current: Members, mons: Sequence[Mapping[str, Any]]) -> Changes:
 
 def refusal(current: Members, changes: Changes) -> str:
     """Return why the changes are not allowed, or "" if they are."""
-    return _refused_removal(current, changes.removals) or _refused_restart(current, changes)
+    return _removal_refusal(current, changes.removals) or _address_change_refusal(current, changes)
 
 
-def _refused_removal(current: Members, removals: Sequence[str]) -> str:
+def _removal_refusal(current: Members, removals: Sequence[str]) -> str:
     if not removals:
         return ""
     staying = [name for name in current.all if name not in removals]
@@ -179,7 +179,7 @@ def _refused_removal(current: Members, removals: Sequence[str]) -> str:
     return ""
 
 
-def _refused_restart(current: Members, changes: Changes) -> str:
+def _address_change_refusal(current: Members, changes: Changes) -> str:
     """Return why the mons' addresses must not change now. Return "" if they may change.
 
     A mon restarts when its addresses change, so all mons must be in quorum before that.
@@ -202,17 +202,17 @@ def apply(
     staying, done = set(current.quorum), []
     for name in changes.removals:
         staying.discard(name)
-        _settled(client, "mon rm", {"name": name}, staying, seconds)
+        _change_monmap(client, "mon rm", {"name": name}, staying, seconds)
     for name, addrs in changes.addresses.items():
         arguments = {"name": name, "addrs": addrs}
-        epoch = _settled(client, "mon set-addrs", arguments, staying - {name}, seconds)
+        epoch = _change_monmap(client, "mon set-addrs", arguments, staying - {name}, seconds)
         done.append(name)
-        if _missing(client, epoch, {name}, min(seconds, _REJOIN_SECONDS)):
+        if _wait_for_quorum(client, epoch, {name}, min(seconds, _REJOIN_SECONDS)):
             return done, [name]
     return done, []
 
 
-def _settled(
+def _change_monmap(
     client: CephClient, command: str, arguments: dict[str, Any], voters: set[str], seconds: float
 ) -> int:
     """Change the monmap, and wait until the given mons are in the new quorum.
@@ -226,13 +226,15 @@ def _settled(
         # The mon may join the election before it answers. The new quorum shows whether it worked.
         if error.errno != errno.ETIMEDOUT:
             raise
-    missing = _missing(client, before, voters, seconds)
+    missing = _wait_for_quorum(client, before, voters, seconds)
     if missing:
         raise CephError(0, f"after {command} {arguments['name']} not in quorum: {missing}")
     return before
 
 
-def _missing(client: CephClient, before: int, voters: set[str], seconds: float) -> list[str]:
+def _wait_for_quorum(
+    client: CephClient, before: int, voters: set[str], seconds: float
+) -> list[str]:
     """Wait until a new election has ended with the given mons in quorum.
 
     The parameter `before` is the old election epoch. Return [] on success. After a timeout, return
@@ -252,7 +254,7 @@ def _missing(client: CephClient, before: int, voters: set[str], seconds: float) 
     return readiness.until_ready(look, seconds)[0].missing
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connected(module.params) as client:
         current = observe(client)
         changes = difference(current, module.params["mons"])
@@ -266,14 +268,14 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
             done, outside = apply(client, changes, current, module.params["wait"])
     staying = [name for name in current.all if name not in removals]
     diff = {
-        "before": {"mons": current.all, **_shown(current, addresses)},
+        "before": {"mons": current.all, **_format_addresses(current, addresses)},
         "after": {"mons": staying, **addresses},
     }
     found = {"removed": removals, "readdressed": done, "outside": outside}
     return {"changed": any(changes), **found, "diff": diff}
 
 
-def _shown(current: Members, names: Mapping[str, str]) -> dict[str, str]:
+def _format_addresses(current: Members, names: Mapping[str, str]) -> dict[str, str]:
     return {name: f"[{','.join(sorted(current.addrs[name], reverse=True))}]" for name in names}
 
 
@@ -291,7 +293,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconciled)
+    cluster.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

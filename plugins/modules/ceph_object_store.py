@@ -106,32 +106,32 @@ _STORE: dict[str, dict[str, Any]] = {
 _REMOVED = {name: _STORE[name] for name in ("name", "pools")}
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["stores"]
     if module.check_mode and cluster.is_unknown():
-        return commands.result([line for store in wanted for line in _new(store)])
+        return commands.result([line for store in wanted for line in _creation_commands(store)])
     done: list[str] = []
     with cluster.connected(module.params) as client:
         there = {str(pool["pool_name"]) for pool in client.command("osd dump")["pools"]}
         failures = [
             failure
             for store in wanted
-            for failure in _kept(store, there, done, check=module.check_mode)
+            for failure in _ensure_store(store, there, done, check=module.check_mode)
         ]
         failures += [
             failure
             for store in module.params["removed"]
-            for failure in _removed(client, store, done, check=module.check_mode)
+            for failure in _remove_store(client, store, done, check=module.check_mode)
         ]
     return commands.checked(module, done, failures)
 
 
-def _new(store: Mapping[str, Any]) -> Iterator[str]:
+def _creation_commands(store: Mapping[str, Any]) -> Iterator[str]:
     found = object_stores.Found()
-    yield from (_shown(store, words) for words in object_stores.commands(store, found))
+    yield from (_format_command(store, words) for words in object_stores.commands(store, found))
 
 
-def _kept(
+def _ensure_store(
     store: Mapping[str, Any], there: Collection[str], done: list[str], *, check: bool
 ) -> Iterator[str]:
     """Create or update an object store's realm, zone group and zone.
@@ -142,7 +142,7 @@ def _kept(
     name = store["name"]
     missing = object_stores.missing_pools(store, there)
     if missing and check:
-        done.extend(_new(store))
+        done.extend(_creation_commands(store))
         return
     if missing:
         yield f"object store {name}: the pools {', '.join(missing)} are not there"
@@ -151,12 +151,12 @@ def _kept(
         for words in object_stores.commands(store, object_stores.observe(name)):
             if not check:
                 object_stores.send(name, words)
-            done.append(_shown(store, words))
+            done.append(_format_command(store, words))
     except HostError as error:
         yield f"object store {name}: {error}"
 
 
-def _removed(
+def _remove_store(
     client: CephClient, store: Mapping[str, Any], done: list[str], *, check: bool
 ) -> Iterator[str]:
     """Remove an object store unless it has buckets.
@@ -175,7 +175,7 @@ def _removed(
         for words in object_store_removal.realm_commands(name, found):
             if not check:
                 object_stores.send(name, words)
-            done.append(_shown(store, words))
+            done.append(_format_command(store, words))
         last = object_store_removal.is_last(name, found)
         for command in object_store_removal.pool_commands(store, there, last=last):
             if not check:
@@ -185,7 +185,7 @@ def _removed(
         yield f"object store {name}: {error}"
 
 
-def _shown(store: Mapping[str, Any], words: Collection[str]) -> str:
+def _format_command(store: Mapping[str, Any], words: Collection[str]) -> str:
     return f"{store['name']}: {' '.join(words)}"
 
 
@@ -198,7 +198,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconciled)
+    cluster.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -145,10 +145,14 @@ _USER: dict[str, dict[str, Any]] = {
 _REMOVED = {name: _USER[name] for name in ("name", "store")}
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["users"]
     if module.check_mode and cluster.is_unknown():
-        new = (_shown(one, words) for one in wanted for words in object_users.commands(one, None))
+        new = (
+            _format_command(one, words)
+            for one in wanted
+            for words in object_users.commands(one, None)
+        )
         return commands.result(list(new))
     done: list[str] = []
     failures: list[str] = []
@@ -159,7 +163,7 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
         }
         for user in wanted:
             try:
-                failures += _kept(client, user, pools, done, check=module.check_mode)
+                failures += _ensure_user(client, user, pools, done, check=module.check_mode)
             except (CephError, HostError) as error:  # noqa: PERF203 - the others go on
                 failures.append(f"user {user['name']} of object store {user['store']}: {error}")
                 if isinstance(error, made_objects.ForeignError):
@@ -167,12 +171,12 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
         failures += [
             failure
             for user in module.params["removed"]
-            for failure in _removed(client, user, pools, done, check=module.check_mode)
+            for failure in _remove_user(client, user, pools, done, check=module.check_mode)
         ]
     return commands.checked(module, done, failures, foreign=foreign)
 
 
-def _kept(
+def _ensure_user(
     client: CephClient,
     user: Mapping[str, Any],
     pools: Mapping[str, int],
@@ -190,7 +194,7 @@ def _kept(
     if there is None and not check:
         yield f"user {name}: there is no object store {store}"
         return
-    found = None if there is None else _found(user)
+    found = None if there is None else _read_user(user)
     record = made_objects.Record(client, KIND, f"{store}/{name}", there or 0, check=check)
     if user["record"]:
         differing = object_users.differences(user, found) if found and not user["take_over"] else []
@@ -198,12 +202,12 @@ def _kept(
     for words in object_users.commands(user, found):
         if not check:
             object_stores.send(store, words)
-        done.append(_shown(user, words))
+        done.append(_format_command(user, words))
     if user["record"]:
         record.write(user["record"])
 
 
-def _removed(
+def _remove_user(
     client: CephClient,
     user: Mapping[str, Any],
     pools: Collection[str],
@@ -218,7 +222,7 @@ def _removed(
     """
     name, store = user["name"], user["store"]
     try:
-        if f"{store}.rgw.meta" in pools and _found(user) is not None:
+        if f"{store}.rgw.meta" in pools and _read_user(user) is not None:
             if buckets := _buckets(store, name):
                 left = f"buckets: {pool_removal.some(buckets)}"
                 yield f"user {name} of object store {store}: it {pool_removal.NOT_EMPTY}: {left}"
@@ -226,7 +230,7 @@ def _removed(
             words = ("user", "rm", f"--uid={name}")
             if not check:
                 object_stores.send(store, words)
-            done.append(_shown(user, words))
+            done.append(_format_command(user, words))
         if not check:
             made_objects.forget(client, KIND, f"{store}/{name}")
     except (CephError, HostError) as error:
@@ -241,7 +245,7 @@ def _buckets(store: str, name: str) -> list[str]:
     return [str(one) for one in listed]
 
 
-def _found(user: Mapping[str, Any]) -> Mapping[str, Any] | None:
+def _read_user(user: Mapping[str, Any]) -> Mapping[str, Any] | None:
     """Read the user's current settings, or None if the user does not exist.
 
     The result contains the user's secret keys. Pass it only to functions of the module
@@ -258,7 +262,7 @@ def _found(user: Mapping[str, Any]) -> Mapping[str, Any] | None:
     return found
 
 
-def _shown(user: Mapping[str, Any], words: Collection[str]) -> str:
+def _format_command(user: Mapping[str, Any], words: Collection[str]) -> str:
     return f"{user['store']}: {' '.join(words)}"
 
 
@@ -271,7 +275,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconciled)
+    cluster.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -234,7 +234,7 @@ def difference(
     return Plan(tuple(prepare.values()), tuple(refused))
 
 
-def _on_volumes(seen: Mapping[str, blank.Look]) -> list[lvm_list.LvmOsd]:
+def _lvm_osds(seen: Mapping[str, blank.Look]) -> list[lvm_list.LvmOsd]:
     """List the OSDs on logical volumes.
 
     This is slow, so ceph-volume is asked only if a wanted device has logical volumes.
@@ -245,20 +245,20 @@ def _on_volumes(seen: Mapping[str, blank.Look]) -> list[lvm_list.LvmOsd]:
     return []
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     parameters = module.params
     program.require(["ceph-volume", "ceph-osd", "ceph-bluestore-tool"])
     with osd_prepare.alone() as lock:
-        settled = [] if module.check_mode else _settled(parameters)
+        settled = [] if module.check_mode else _recover_unfinished_osds(parameters)
         seen = observe(parameters["devices"])
         plan = difference(
             seen,
             parameters["devices"],
             parameters["fsid"],
             allow_loop=parameters["allow_loop_devices"],
-            on_volumes=_on_volumes(seen),
+            on_volumes=_lvm_osds(seen),
         )
-        attempts = [] if module.check_mode else _prepared(plan, parameters, lock)
+        attempts = [] if module.check_mode else _prepare_devices(plan, parameters, lock)
         new = [attempt.path for attempt in attempts if not attempt.reason]
         listed = osd_listing.collect(parameters, new)
     result = _result(parameters["fsid"], plan, attempts)
@@ -266,7 +266,7 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
     return {"changed": changed, **result, "osds": listed, "settled": settled}
 
 
-def _settled(parameters: Mapping[str, Any]) -> list[str]:
+def _recover_unfinished_osds(parameters: Mapping[str, Any]) -> list[str]:
     osd_prepare.sweep()
     records = prepare_records.all_records()
     if not records:
@@ -275,7 +275,9 @@ def _settled(parameters: Mapping[str, Any]) -> list[str]:
         return prepare_recovery.recover(parameters["fsid"], osds, records)
 
 
-def _prepared(plan: Plan, parameters: Mapping[str, Any], lock: int) -> list[osd_prepare.Attempt]:
+def _prepare_devices(
+    plan: Plan, parameters: Mapping[str, Any], lock: int
+) -> list[osd_prepare.Attempt]:
     if not plan.prepare:
         return []
     if not (parameters["bootstrap_key"] and parameters["cleaner_key"]):
@@ -326,7 +328,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        module.exit_json(**_reconciled(module))
+        module.exit_json(**_reconcile(module))
     except (HostError, devices.DeviceError) as error:
         module.fail_json(msg=str(error))
 

@@ -83,7 +83,7 @@ def apply(client: CephClient, current: Mapping[int, str], changes: Mapping[int, 
         client.command("osd crush set-device-class", **arguments)
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     osds = module.params["osds"]
     if module.check_mode and cluster.is_unknown():
         return {"changed": False, "classes": {}}
@@ -114,7 +114,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconciled)
+    cluster.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

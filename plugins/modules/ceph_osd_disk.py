@@ -152,10 +152,10 @@ def apply(
 ) -> list[Done]:
     """Wipe the disks that passed the safety check, in parallel because large disks are slow."""
     with ThreadPoolExecutor(max_workers=_AT_ONCE) as pool:
-        return list(pool.map(lambda verdict: _cleared(verdict, owner, way), verdicts))
+        return list(pool.map(lambda verdict: _wipe_disk(verdict, owner, way), verdicts))
 
 
-def _cleared(verdict: sanitize.Verdict, owner: sanitize.Owner, way: sanitize.Way) -> Done:
+def _wipe_disk(verdict: sanitize.Verdict, owner: sanitize.Owner, way: sanitize.Way) -> Done:
     if not verdict.clear:
         return Done(verdict.path, reason=verdict.refusal)
     try:
@@ -165,7 +165,7 @@ def _cleared(verdict: sanitize.Verdict, owner: sanitize.Owner, way: sanitize.Way
     return Done(verdict.path, changed=True)
 
 
-def _zapped(osd: lvm_list.LvmOsd, way: sanitize.Way) -> Done:
+def _zap_lvm_osd(osd: lvm_list.LvmOsd, way: sanitize.Way) -> Done:
     """Remove an OSD's logical volumes.
 
     The OSD is named by its uuid, because two clusters may have the same OSD number. An encrypted
@@ -173,7 +173,7 @@ def _zapped(osd: lvm_list.LvmOsd, way: sanitize.Way) -> Done:
     """
     command = ["ceph-volume", "lvm", "zap", "--destroy", "--osd-fsid", osd.uuid]
     try:
-        _refuse_running(osd)
+        _raise_if_running(osd)
         if way.method == sanitize.COMPLETE and blank.look(osd.path).label:
             sanitize.clear(osd.path, sanitize.Owner(osd.fsid), way)
         program.run(command, _ZAP_SECONDS)
@@ -182,7 +182,7 @@ def _zapped(osd: lvm_list.LvmOsd, way: sanitize.Way) -> Done:
     return Done(osd.uuid, changed=True)
 
 
-def _refuse_running(osd: lvm_list.LvmOsd) -> None:
+def _raise_if_running(osd: lvm_list.LvmOsd) -> None:
     """Raise HostError if the OSD is running.
 
     ceph-volume checks this only when it gets an OSD id, and we pass the uuid. This check also works
@@ -197,11 +197,11 @@ def _refuse_running(osd: lvm_list.LvmOsd) -> None:
         raise HostError(f"an OSD runs on {', '.join(running)}, so it is left alone")
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     given = module.params
     owner = owner_of(given["fsid"])
     verdicts = observe(owner, given["devices"])
-    known = _listed(module) if given["osds"] else []
+    known = _list_lvm_osds(module) if given["osds"] else []
     volumes = of_volumes(given["osds"], given["fsid"], known)
     if module.check_mode:
         done = [Done(one.path, one.clear, one.refusal) for one in verdicts] + volumes
@@ -209,8 +209,8 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
         way = sanitize.Way(given["method"], given["data_source"], given["iteration"])
         ready = {one.path for one in volumes if one.changed}
         done = apply(verdicts, owner, way) + [one for one in volumes if not one.changed]
-        done += [_zapped(osd, way) for osd in known if osd.uuid in ready]
-        _settle([one.device for one in verdicts if one.clear])
+        done += [_zap_lvm_osd(osd, way) for osd in known if osd.uuid in ready]
+        _rescan_devices([one.device for one in verdicts if one.clear])
     return {
         "changed": any(one.changed for one in done),
         "cleared": [one.path for one in done if one.changed],
@@ -218,7 +218,7 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
     }
 
 
-def _listed(module: AnsibleModule) -> list[lvm_list.LvmOsd]:
+def _list_lvm_osds(module: AnsibleModule) -> list[lvm_list.LvmOsd]:
     errors: list[str] = []
     known = lvm_list.ask(_LIST_SECONDS, errors)
     if errors:
@@ -226,7 +226,7 @@ def _listed(module: AnsibleModule) -> list[lvm_list.LvmOsd]:
     return known
 
 
-def _settle(devices: Sequence[str]) -> None:
+def _rescan_devices(devices: Sequence[str]) -> None:
     """Make udev rescan the devices, because the next disk listing uses udev's data."""
     if devices:
         systemctl.triggered(devices, _LIST_SECONDS)
@@ -244,7 +244,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    managed_file.finish(module, _reconciled)
+    managed_file.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -87,7 +87,7 @@ def apply(client: CephClient, kinds: list[str], wanted: Mapping[str, float]) -> 
         client.command(f"osd set-{kind}-ratio", ratio=wanted[kind])
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     given = {kind: module.params[kind] for kind in full_ratios.KINDS}
     wanted = {kind: full_ratios.exact(value) for kind, value in given.items() if value is not None}
     if module.check_mode and cluster.is_unknown():
@@ -120,7 +120,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconciled)
+    cluster.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

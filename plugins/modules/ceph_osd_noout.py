@@ -88,7 +88,7 @@ def apply(client: CephClient, changes: Changes) -> None:
         client.command("osd set-group", flags=_FLAG, who=changes.set)
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connected(module.params) as client:
         current = observe(client)
         changes = difference(current, module.params["present"], module.params["absent"])
@@ -110,7 +110,7 @@ def main() -> None:
         argument_spec={**cluster.ARGUMENTS, "present": names, "absent": names},
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconciled)
+    cluster.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -63,15 +63,15 @@ if TYPE_CHECKING:
 
 def observe(client: CephClient, osds: Sequence[int]) -> dict[str, Any]:
     found = stoppable.ask(client, osds)
-    return {"ok": found.ok, "reason": found.reason, "booted": _booted(client, osds)}
+    return {"ok": found.ok, "reason": found.reason, "booted": _boot_epochs(client, osds)}
 
 
-def _booted(client: CephClient, osds: Sequence[int]) -> Mapping[str, int]:
+def _boot_epochs(client: CephClient, osds: Sequence[int]) -> Mapping[str, int]:
     dump = client.command("osd dump")["osds"]
     return {str(one["osd"]): int(one["up_from"]) for one in dump if one["osd"] in osds}
 
 
-def _answer(module: AnsibleModule) -> dict[str, Any]:
+def _check_ok_to_stop(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connected(module.params) as client:
         return {"changed": False, **observe(client, module.params["osds"])}
 
@@ -84,7 +84,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _answer)
+    cluster.finish(module, _check_ok_to_stop)
 
 
 if __name__ == "__main__":

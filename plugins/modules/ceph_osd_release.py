@@ -66,7 +66,7 @@ def apply(client: CephClient, release: str) -> None:
     client.command("osd require-osd-release", release=release)
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = str(module.params["release"])
     with cluster.connected(module.params) as client:
         current = observe(client)
@@ -82,7 +82,7 @@ def main() -> None:
         argument_spec={**cluster.ARGUMENTS, "release": {"type": "str", "required": True}},
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconciled)
+    cluster.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -173,7 +173,7 @@ def apply(client: CephClient, changes: Changes, crush_location: str) -> None:
         client.command("osd primary-affinity", id=osd_id, weight=affinity)
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     if module.check_mode and cluster.is_unknown():
         return {"changed": False, "weights": {}, "affinities": {}}
     with cluster.connected(module.params) as client:
@@ -213,7 +213,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        module.exit_json(**_reconciled(module))
+        module.exit_json(**_reconcile(module))
     except CephError as error:
         module.fail_json(msg=error.message, errno=error.errno)
     except ValueError as error:

@@ -212,18 +212,18 @@ def send(client: CephClient, wave: Mapping[str, commands.Command]) -> dict[str, 
     new = [pool for pool, command in wave.items() if command.prefix == pool_setup.INIT]
     others = {pool: command for pool, command in wave.items() if pool not in new}
     answers = client.together([(one.prefix, one.arguments) for one in others.values()])
-    pairs = (*zip(others, answers), *zip(new, _initialised(new)))
+    pairs = (*zip(others, answers), *zip(new, _init_rbd_pools(new)))
     return {pool: answer for pool, answer in pairs if isinstance(answer, Exception)}
 
 
-def _initialised(pools: Sequence[str]) -> list[HostError | None]:
+def _init_rbd_pools(pools: Sequence[str]) -> list[HostError | None]:
     if not pools:
         return []
     with ThreadPoolExecutor(min(len(pools), _PROGRAMS_AT_ONCE)) as threads:
-        return list(threads.map(_initialise, pools))
+        return list(threads.map(_init_rbd_pool, pools))
 
 
-def _initialise(pool: str) -> HostError | None:
+def _init_rbd_pool(pool: str) -> HostError | None:
     """Run `rbd pool init`, which mostly waits for the mons. Return the error if it fails."""
     try:
         program.run(["rbd", "pool", "init", pool], _INIT_SECONDS)
@@ -232,7 +232,7 @@ def _initialise(pool: str) -> HostError | None:
     return None
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["pools"]
     if module.check_mode and cluster.is_unknown():
         new = (one for pool in wanted for one in pool_setup.commands(pool, None, ()))
@@ -246,18 +246,20 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
             pool["name"]: list(pool_setup.commands(pool, found.get(pool["name"]), rules, begun))
             for pool in wanted
         }
-        failures = list(_ruled(client, due, done, check=module.check_mode))
-        failures += _sent(client, due, done, check=module.check_mode)
+        failures = list(_add_crush_rules(client, due, done, check=module.check_mode))
+        failures += _send_commands(client, due, done, check=module.check_mode)
         if not module.check_mode:
-            failures += _emptied(client, set(module.params["emptied"]) & found.keys())
-        failures += _removed(client, module.params["removed"], found, done, check=module.check_mode)
+            failures += _start_emptying_pools(client, set(module.params["emptied"]) & found.keys())
+        failures += _remove_pools(
+            client, module.params["removed"], found, done, check=module.check_mode
+        )
         stay = {one.partition(": ")[0] for one in failures}
         gone = [name for name in module.params["removed"] if f"pool {name}" not in stay]
-        failures += _counted(client, wanted, gone, done, check=module.check_mode)
+        failures += _set_rbd_statistics(client, wanted, gone, done, check=module.check_mode)
     return commands.checked(module, done, failures)
 
 
-def _ruled(
+def _add_crush_rules(
     client: CephClient,
     due: dict[str, list[commands.Command]],
     done: list[str],
@@ -284,7 +286,7 @@ def _ruled(
             yield f"pool {pool}: {error}"
 
 
-def _emptied(client: CephClient, names: Iterable[str]) -> Iterator[str]:
+def _start_emptying_pools(client: CephClient, names: Iterable[str]) -> Iterator[str]:
     """Start deleting the RBD images in the named pools. Yield a message for each failure."""
     for name in names:
         try:
@@ -293,7 +295,7 @@ def _emptied(client: CephClient, names: Iterable[str]) -> Iterator[str]:
             yield f"pool {name}: {error}"
 
 
-def _removed(
+def _remove_pools(
     client: CephClient,
     names: Iterable[str],
     found: Mapping[str, Mapping[str, Any]],
@@ -305,7 +307,7 @@ def _removed(
     for name in names:
         used = {str(pool["rule"]) for pool in found.values() if pool["name"] != name}
         try:
-            left = _left(found[name]) if name in found else ""
+            left = _rbd_contents(found[name]) if name in found else ""
         except (CephError, HostError) as error:
             yield f"pool {name}: {error}"
             continue
@@ -313,10 +315,10 @@ def _removed(
             yield f"pool {name}: it {pool_removal.NOT_EMPTY}: {left}"
         else:
             due = {name: list(pool_removal.commands(name, found.get(name), used))}
-            yield from _sent(client, due, done, check=check)
+            yield from _send_commands(client, due, done, check=check)
 
 
-def _counted(
+def _set_rbd_statistics(
     client: CephClient,
     pools: Iterable[Mapping[str, Any]],
     gone: Iterable[str],
@@ -330,10 +332,10 @@ def _counted(
     wanted.update(dict.fromkeys(gone, False))
     if wanted:
         due = list(pool_statistics.commands(pool_statistics.current(client), wanted))
-        yield from _sent(client, {", ".join(wanted): due}, done, check=check)
+        yield from _send_commands(client, {", ".join(wanted): due}, done, check=check)
 
 
-def _left(pool: Mapping[str, Any]) -> str:
+def _rbd_contents(pool: Mapping[str, Any]) -> str:
     """Describe the pool's RBD content. Return "" if there is none.
 
     Only a replicated pool can contain images. But any pool can be the data pool of an image.
@@ -342,7 +344,7 @@ def _left(pool: Mapping[str, Any]) -> str:
     return listed or pool_removal.data(pool["name"])
 
 
-def _sent(
+def _send_commands(
     client: CephClient,
     due: Mapping[str, Sequence[commands.Command]],
     done: list[str],
@@ -382,7 +384,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconciled)
+    cluster.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

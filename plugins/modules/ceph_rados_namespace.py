@@ -123,7 +123,7 @@ class Namespaces:
                 raise HostError("there is no such pool")
             self._run("create", pool, name)
             return
-        key, exists = f"{pool}/{name}", name in _names(pool)
+        key, exists = f"{pool}/{name}", name in _namespace_names(pool)
         record = made_objects.Record(self._client, KIND, key, self._pools[pool], check=self._check)
         record.claim(exists=exists)
         if not exists:
@@ -132,12 +132,12 @@ class Namespaces:
 
     def empty(self, pool: str, name: str) -> None:
         """Start deleting the RBD images in a RADOS namespace."""
-        if pool in self._pools and name in _names(pool):
+        if pool in self._pools and name in _namespace_names(pool):
             pool_emptying.begin_part(self._client, f"{pool}/{name}")
 
     def remove(self, pool: str, name: str) -> None:
         """Remove a RADOS namespace and our record of it. Raise HostError if it has images."""
-        if pool in self._pools and name in _names(pool):
+        if pool in self._pools and name in _namespace_names(pool):
             if left := pool_removal.namespace_contents(pool, name):
                 raise HostError(f"it {pool_removal.NOT_EMPTY}: {left}")
             self._run("remove", pool, name)
@@ -146,40 +146,42 @@ class Namespaces:
 
     def _run(self, verb: str, pool: str, name: str) -> None:
         if not self._check:
-            program.run(_words(verb, pool, name), _SECONDS)
-        self.done.append(_shown(verb, pool, name))
+            program.run(_rbd_command(verb, pool, name), _SECONDS)
+        self.done.append(_format_command(verb, pool, name))
 
 
-def _words(verb: str, pool: str, name: str) -> list[str]:
+def _rbd_command(verb: str, pool: str, name: str) -> list[str]:
     return ["rbd", "namespace", verb, "--pool", pool, "--namespace", name]
 
 
-def _shown(verb: str, pool: str, name: str) -> str:
-    return " ".join(_words(verb, pool, name))
+def _format_command(verb: str, pool: str, name: str) -> str:
+    return " ".join(_rbd_command(verb, pool, name))
 
 
-def _names(pool: str) -> set[str]:
+def _namespace_names(pool: str) -> set[str]:
     words = ["rbd", "namespace", "ls", "--pool", pool, "--format", "json"]
     return {str(one["name"]) for one in json.loads(program.run(words, _SECONDS) or "[]")}
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted, removed = module.params["namespaces"], module.params["removed"]
     if module.check_mode and cluster.is_unknown():
-        return commands.result([_shown("create", one["pool"], one["name"]) for one in wanted])
+        return commands.result(
+            [_format_command("create", one["pool"], one["name"]) for one in wanted]
+        )
     with cluster.connected(module.params) as client:
         pools = {one["pool_name"]: one["pool"] for one in client.command("osd dump")["pools"]}
         work = Namespaces(client, pools, check=module.check_mode)
         forced = [one for one in removed if one["emptied"] and not module.check_mode]
         failures = [
-            *_failures(work.keep, wanted),
-            *_failures(work.empty, forced),
-            *_failures(work.remove, removed),
+            *_apply_to_each(work.keep, wanted),
+            *_apply_to_each(work.empty, forced),
+            *_apply_to_each(work.remove, removed),
         ]
     return commands.checked(module, work.done, failures)
 
 
-def _failures(act: Any, places: list[dict[str, str]]) -> Iterator[str]:  # noqa: ANN401 - a method
+def _apply_to_each(act: Any, places: list[dict[str, str]]) -> Iterator[str]:  # noqa: ANN401 - a method
     for one in places:
         try:
             act(one["pool"], one["name"])
@@ -195,7 +197,7 @@ def main() -> None:
         argument_spec={**cluster.ARGUMENTS, "namespaces": places, "removed": removed},
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconciled)
+    cluster.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -153,7 +153,7 @@ def observe(client: CephClient, parameters: Mapping[str, Any]) -> Look:
     return Look([name for look in looks for name in look.missing], found)
 
 
-def _local_mons(parameters: Mapping[str, Any]) -> Callable[[], Look]:
+def _local_quorum_check(parameters: Mapping[str, Any]) -> Callable[[], Look]:
     hastener = readiness.Hastener()
 
     def look() -> Look:
@@ -165,7 +165,7 @@ def _local_mons(parameters: Mapping[str, Any]) -> Callable[[], Look]:
 
 
 @contextlib.contextmanager
-def _connected(parameters: Mapping[str, Any], seconds: float) -> Iterator[CephClient]:
+def _connect_with_retries(parameters: Mapping[str, Any], seconds: float) -> Iterator[CephClient]:
     """Yield a connected Ceph client. If the task waits for mons, retry until the timeout.
 
     Mons on other hosts don't answer before there is a quorum.
@@ -188,11 +188,11 @@ def _connected(parameters: Mapping[str, Any], seconds: float) -> Iterator[CephCl
 def _wait(parameters: Mapping[str, Any], seconds: float) -> tuple[Look, float]:
     waited = 0.0
     if parameters["mons"] and mon_store.local_ids():
-        look, waited = readiness.until_ready(_local_mons(parameters), seconds)
+        look, waited = readiness.until_ready(_local_quorum_check(parameters), seconds)
         if look.missing:
             return look, waited
     start = time.monotonic()
-    with _connected(parameters, seconds) as client:
+    with _connect_with_retries(parameters, seconds) as client:
         waited += time.monotonic() - start
         left = max(0.0, seconds - waited)
         look, longer = readiness.until_ready(lambda: observe(client, parameters), left)

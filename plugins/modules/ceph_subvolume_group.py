@@ -156,7 +156,7 @@ def observe(client: CephClient, group: Mapping[str, Any]) -> Mapping[str, Any] |
     return found
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted, check = module.params["groups"], module.check_mode
     if check and cluster.is_unknown():
         return commands.result(
@@ -167,16 +167,18 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
         ids = {
             one["mdsmap"]["fs_name"]: one["id"] for one in client.command("fs dump")["filesystems"]
         }
-        failures = [one for each in wanted for one in _kept(client, each, ids, done, check=check)]
+        failures = [
+            one for each in wanted for one in _ensure_group(client, each, ids, done, check=check)
+        ]
         failures += [
             failure
             for group in module.params["removed"]
-            for failure in _removed(client, group, ids, done, check=check)
+            for failure in _remove_group(client, group, ids, done, check=check)
         ]
     return commands.checked(module, done, failures)
 
 
-def _kept(
+def _ensure_group(
     client: CephClient,
     group: Mapping[str, Any],
     ids: Mapping[str, int],
@@ -212,7 +214,7 @@ def _kept(
         yield f"group {group['name']} of filesystem {group['filesystem']}: {error}"
 
 
-def _removed(
+def _remove_group(
     client: CephClient,
     group: Mapping[str, Any],
     filesystems: Collection[str],
@@ -249,7 +251,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconciled)
+    cluster.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -163,15 +163,15 @@ _DAEMON: dict[str, dict[str, Any]] = {
 }
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     files = [daemon_description.file(entry) for entry in module.params["files"]]
     entries = module.params["daemons"]
     gone = [daemon_description.parse(entry) for entry in entries if entry["state"] == "absent"]
     given = [
         daemon_description.parse(entry, files) for entry in entries if entry["state"] == "present"
     ]
-    taken = _taken_away(module, gone) if gone else {}
-    kept = _kept(module, given) if given or not gone else {}
+    taken = _remove_daemons(module, gone) if gone else {}
+    kept = _ensure_daemons(module, given) if given or not gone else {}
     return {
         "changed": any(part.get("changed", False) for part in (taken, kept)),
         **{key: [*taken.get(key, ()), *kept.get(key, ())] for key in _LISTS},
@@ -179,7 +179,9 @@ def _reconciled(module: AnsibleModule) -> dict[str, Any]:
     }
 
 
-def _taken_away(module: AnsibleModule, daemons: list[daemon_description.Daemon]) -> dict[str, Any]:
+def _remove_daemons(
+    module: AnsibleModule, daemons: list[daemon_description.Daemon]
+) -> dict[str, Any]:
     removal.check(daemons, module.params["fsid"])
     state = removal.observe(daemons)
     changes = removal.difference(state, daemons)
@@ -197,7 +199,9 @@ def _taken_away(module: AnsibleModule, daemons: list[daemon_description.Daemon])
     }
 
 
-def _kept(module: AnsibleModule, given: list[daemon_description.Daemon]) -> dict[str, Any]:
+def _ensure_daemons(
+    module: AnsibleModule, given: list[daemon_description.Daemon]
+) -> dict[str, Any]:
     known = [daemon_setup.keeping_record(one) for one in given]
     waiting = daemon_setup.waiting(known)
     daemons = [one for one in known if one not in waiting]
@@ -241,7 +245,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    managed_file.finish(module, _reconciled)
+    managed_file.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

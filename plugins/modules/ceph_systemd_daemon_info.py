@@ -62,7 +62,7 @@ def explanation(units: Mapping[str, systemctl.Unit]) -> str:
     )
 
 
-def _answer(module: AnsibleModule) -> dict[str, Any]:
+def _explain_daemons(module: AnsibleModule) -> dict[str, Any]:
     units = observe(module.params["daemons"])
     found = [
         {"unit": name, "active": unit.active, "sub": unit.sub, "restarts": unit.restarts}
@@ -82,7 +82,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    managed_file.finish(module, _answer)
+    managed_file.finish(module, _explain_daemons)
 
 
 if __name__ == "__main__":

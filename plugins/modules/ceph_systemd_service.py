@@ -131,7 +131,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon impo
 )
 
 
-def _reconciled(module: AnsibleModule) -> dict[str, Any]:
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     entries = module.params["services"]
     services = [service_setup.parse(entry) for entry in entries]
     wanted = {one["program"] for one in entries if one["state"] == "present" and one["program"]}
@@ -170,7 +170,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    managed_file.finish(module, _reconciled)
+    managed_file.finish(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -30,10 +30,14 @@ def action(name: str) -> type[Normal]:
 
     If CEPH_ORCHESTRATOR_IN_PROCESS is not set, the plugin runs the module in Ansible's usual way.
     """
-    return type("ActionModule", (_Action,), {"code": _code(name) if _is_wanted() else None})
+    return type(
+        "ActionModule",
+        (_Action,),
+        {"code": _import_module(name) if _is_in_process_enabled() else None},
+    )
 
 
-def _is_wanted() -> bool:
+def _is_in_process_enabled() -> bool:
     """Whether modules should run inside Ansible's worker process.
 
     This needs CEPH_ORCHESTRATOR_IN_PROCESS and Ansible 2.19 or later. Earlier versions pass module
@@ -42,7 +46,7 @@ def _is_wanted() -> bool:
     return bool(os.environ.get(VARIABLE)) and hasattr(basic, "_ANSIBLE_PROFILE")
 
 
-def _code(name: str) -> Any:  # noqa: ANN401 - a module
+def _import_module(name: str) -> Any:  # noqa: ANN401 - a module
     with contextlib.suppress(ImportError):  # the module itself reports a missing package
         importlib.import_module(_CLIENTS[name.startswith("ceph_kubernetes_")])
     return importlib.import_module(f"{_MODULES}.{name}")
@@ -58,13 +62,13 @@ class _Action(Normal):  # type: ignore[misc]  # Ansible has no types
             return found
         given = dict(self._task.args)
         self._update_module_args(self._task.action, given, options.get("task_vars") or {})
-        answer = {"stdout": self._output_of(given), "stderr": ""}
+        answer = {"stdout": self._run_in_process(given), "stderr": ""}
         result: Any = self._parse_returned_data(answer, _PROFILE)
         if hasattr(result, "as_result_dict"):  # since Ansible 2.21
             result = result.as_result_dict(for_round_trip=True)
         return dict(result)
 
-    def _output_of(self, given: dict[str, Any]) -> str:
+    def _run_in_process(self, given: dict[str, Any]) -> str:
         """Run the module in this process with the given arguments, and return its stdout.
 
         Changing global state is safe here: this process is a fork that ends with the task.

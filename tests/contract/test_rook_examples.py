@@ -116,7 +116,7 @@ def check(leaf: Leaf, value: object) -> validation.Checked[CephClusterSpec]:
 
 def model_paths(annotation: object, path: tuple[str, ...] = ()) -> Iterator[tuple[str, ...]]:
     """Walk the models as the CRD is walked."""
-    bare = fields._bare(annotation)
+    bare = fields._unwrap_type(annotation)
     if fields._is_model(bare):
         for name, child in fields._fields(bare):
             yield from model_paths(child, (*path, name))

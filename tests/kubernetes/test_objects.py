@@ -75,7 +75,7 @@ def api(raw: dict[str, Any]) -> kubernetes_api.Api:
 def identity(raw: dict[str, Any], **more: Any) -> dict[str, Any]:
     mons = [{"name": name, "host": f"node-{name}", "address": ""} for name in "abc"]
     parameters = {"cluster": raw, "fsid": FSID, **KEYS, "mons": mons, **more}
-    return ceph_kubernetes_identity._written(parameters, check=False)
+    return ceph_kubernetes_identity._write_identity(parameters, check=False)
 
 
 def daemons(raw: dict[str, Any], *wanted: dict[str, Any], node: str = "node-a") -> dict[str, Any]:
@@ -88,7 +88,7 @@ def daemons(raw: dict[str, Any], *wanted: dict[str, Any], node: str = "node-a") 
         "files": [{"path": "/x/activate", "content": "print()"}],
         "wait": 0.0,
     }
-    return ceph_kubernetes_daemon._kept(parameters, check=False)
+    return ceph_kubernetes_daemon._reconcile(parameters, check=False)
 
 
 MON = {"type": "mon", "id": "a", "record": "r1", "settings": {"public_addr": "10.96.0.9"}}
@@ -142,9 +142,9 @@ def test_a_lost_service_comes_back_with_its_address(
 
 def test_a_quorum_is_noted_and_stays_so(raw: dict[str, Any], api: kubernetes_api.Api) -> None:
     identity(raw)
-    noted = ceph_kubernetes_quorum._noted({"cluster": raw, "mons": ["a", "c"]}, check=False)
+    noted = ceph_kubernetes_quorum._record_quorum({"cluster": raw, "mons": ["a", "c"]}, check=False)
     assert (noted["changed"], noted["highest"]) == (True, 2)
-    less = ceph_kubernetes_quorum._noted({"cluster": raw, "mons": ["a"]}, check=False)
+    less = ceph_kubernetes_quorum._record_quorum({"cluster": raw, "mons": ["a"]}, check=False)
     assert (less["changed"], less["highest"]) == (False, 2)
     stored = api.get("ConfigMap", "rook-ceph-mon-endpoints") or {}
     assert kubernetes_identity.read_map(stored["data"]).formed
@@ -281,7 +281,7 @@ def test_the_dashboards_service_goes_with_the_dashboard(
 def services(raw: dict[str, Any], node: str, state: str = "present") -> list[str]:
     wanted = [{"name": name, "state": state, "record": "r"} for name in ("crash", "exporter")]
     parameters = {"cluster": raw, "node": node, "services": wanted}
-    found: list[str] = ceph_kubernetes_service._kept(parameters, check=False)["actions"]
+    found: list[str] = ceph_kubernetes_service._reconcile(parameters, check=False)["actions"]
     return found
 
 
@@ -327,7 +327,9 @@ def test_a_deleted_clusters_services_go_with_its_daemons(
 
 
 def keyrings(raw: dict[str, Any], *entries: dict[str, str]) -> dict[str, Any]:
-    return ceph_kubernetes_keyring._kept({"cluster": raw, "keyrings": list(entries)}, check=False)
+    return ceph_kubernetes_keyring._reconcile(
+        {"cluster": raw, "keyrings": list(entries)}, check=False
+    )
 
 
 def test_drivers_find_their_users_and_the_mons(
@@ -340,14 +342,14 @@ def test_drivers_find_their_users_and_the_mons(
     stored = api.get("Secret", "rook-csi-rbd-node")
     assert kubernetes_identity.values(stored) == {"userID": "csi-rbd-node", "userKey": "S0VZ"}
     csi = {"cluster": raw, "node": "node-a", "services": [{"name": "csi", "record": "r"}]}
-    made = ceph_kubernetes_service._kept(csi, check=False)
+    made = ceph_kubernetes_service._reconcile(csi, check=False)
     assert made["actions"] == [
         "create EndpointSlice rook-ceph-active-mons-ipv4",
         "create ConfigMap rook-ceph-csi-config",
     ]
     slices = api.get("EndpointSlice", "rook-ceph-active-mons-ipv4") or {}
     assert [one["addresses"] for one in slices["endpoints"]] == [[one] for one in addresses]
-    assert ceph_kubernetes_service._kept(csi, check=False)["actions"] == []
+    assert ceph_kubernetes_service._reconcile(csi, check=False)["actions"] == []
     found = api.get("ConfigMap", "rook-ceph-csi-config") or {}
     (entry,) = json.loads(found["data"]["csi-cluster-config-json"])
     assert entry["monitors"] == [f"{address}:6789" for address in addresses]
@@ -357,7 +359,7 @@ def test_drivers_find_their_users_and_the_mons(
 def budgets(raw: dict[str, Any], state: str = "present", **about: Any) -> list[str]:
     asked = {"name": "budgets", "state": state, "record": "r", "about": {"level": "host", **about}}
     parameters = {"cluster": raw, "node": "node-a", "services": [asked]}
-    found: list[str] = ceph_kubernetes_service._kept(parameters, check=False)["actions"]
+    found: list[str] = ceph_kubernetes_service._reconcile(parameters, check=False)["actions"]
     return found
 
 
@@ -397,10 +399,10 @@ def test_a_daemon_starts_again_by_a_new_pod(raw: dict[str, Any], api: kubernetes
         metadata = {"name": name, "labels": own}
         api.create({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": pod})
     asked = {"cluster": raw, "daemons": [{"type": "mon", "id": "a"}], "wait": 0.0}
-    told = ceph_kubernetes_restart._restarted(asked, check=True)
+    told = ceph_kubernetes_restart._restart_daemons(asked, check=True)
     assert told["actions"][0] == "delete Pod mine"
     assert api.get("Pod", "mine")
-    ceph_kubernetes_restart._restarted(asked, check=False)
+    ceph_kubernetes_restart._restart_daemons(asked, check=False)
     assert api.get("Pod", "mine") is None
     assert api.get("Pod", "other")
 

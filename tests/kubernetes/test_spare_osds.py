@@ -58,7 +58,7 @@ def daemon(raw: dict[str, Any], node: str, **more: Any) -> dict[str, Any]:
         "files": [],
         "wait": 0.0,
     }
-    return ceph_kubernetes_daemon._kept(parameters, check=False)
+    return ceph_kubernetes_daemon._reconcile(parameters, check=False)
 
 
 def reports(raw: dict[str, Any], *nodes: str, later: float = 0.0) -> dict[str, Any]:

@@ -28,13 +28,13 @@ class Api:
         self._client, self._namespace = client, namespace
 
     def nodes(self) -> list[Object]:
-        return list(self._ask("GET", "/api/v1/nodes").get("items") or ())
+        return list(self._send_request("GET", "/api/v1/nodes").get("items") or ())
 
     def pods(self, selector: str) -> list[Object]:
-        return self._list(f"{self._home('/api/v1')}/pods", selector)
+        return self._list(f"{self._namespace_path('/api/v1')}/pods", selector)
 
     def jobs(self, selector: str) -> list[Object]:
-        return self._list(f"{self._home('/apis/batch/v1')}/jobs", selector)
+        return self._list(f"{self._namespace_path('/apis/batch/v1')}/jobs", selector)
 
     def create_job(
         self, body: Object, seconds: float, canceled: Callable[[], bool] = lambda: False
@@ -46,66 +46,72 @@ class Api:
         until = time.monotonic() + seconds
         while True:
             try:
-                return self._ask("POST", f"{self._home('/apis/batch/v1')}/jobs", body)
+                return self._send_request(
+                    "POST", f"{self._namespace_path('/apis/batch/v1')}/jobs", body
+                )
             except ApiError as error:
-                if _status(error) != CONFLICT or time.monotonic() > until or canceled():
+                if _http_status(error) != CONFLICT or time.monotonic() > until or canceled():
                     raise
             time.sleep(PAUSE_SECONDS)
 
     def delete_job(self, name: str) -> None:
         options = {"propagationPolicy": "Background", "gracePeriodSeconds": 0}
-        self._gone(f"{self._home('/apis/batch/v1')}/jobs/{name}", options)
+        self._delete_if_exists(f"{self._namespace_path('/apis/batch/v1')}/jobs/{name}", options)
 
     def delete_pod(self, name: str) -> None:
-        self._gone(f"{self._home('/api/v1')}/pods/{name}", {"gracePeriodSeconds": 1})
+        self._delete_if_exists(
+            f"{self._namespace_path('/api/v1')}/pods/{name}", {"gracePeriodSeconds": 1}
+        )
 
     def config_maps(self, selector: str) -> list[Object]:
-        return self._list(f"{self._home('/api/v1')}/configmaps", selector)
+        return self._list(f"{self._namespace_path('/api/v1')}/configmaps", selector)
 
     def config_map(self, name: str) -> Object | None:
-        return self._maybe(f"{self._home('/api/v1')}/configmaps/{name}")
+        return self._get_or_none(f"{self._namespace_path('/api/v1')}/configmaps/{name}")
 
     def secret(self, name: str) -> Object | None:
-        return self._maybe(f"{self._home('/api/v1')}/secrets/{name}")
+        return self._get_or_none(f"{self._namespace_path('/api/v1')}/secrets/{name}")
 
     def delete_config_map(self, name: str) -> None:
-        self._gone(f"{self._home('/api/v1')}/configmaps/{name}", {})
+        self._delete_if_exists(f"{self._namespace_path('/api/v1')}/configmaps/{name}", {})
 
     def put_config_map(self, body: Object) -> None:
         """Create a ConfigMap, or replace the old one with the same name.
 
         Only the operator writes these ConfigMaps, so no change by somebody else gets lost.
         """
-        home, name = f"{self._home('/api/v1')}/configmaps", body["metadata"]["name"]
+        home, name = f"{self._namespace_path('/api/v1')}/configmaps", body["metadata"]["name"]
         try:
-            self._ask("PUT", f"{home}/{name}", body)
+            self._send_request("PUT", f"{home}/{name}", body)
         except ApiError as error:
-            if _status(error) != NOT_FOUND:
+            if _http_status(error) != NOT_FOUND:
                 raise
-            self._ask("POST", home, body)
+            self._send_request("POST", home, body)
 
-    def _home(self, group: str) -> str:
+    def _namespace_path(self, group: str) -> str:
         return f"{group}/namespaces/{self._namespace}"
 
     def _list(self, path: str, selector: str) -> list[Object]:
-        return list(self._ask("GET", path, query={"labelSelector": selector}).get("items") or ())
+        return list(
+            self._send_request("GET", path, query={"labelSelector": selector}).get("items") or ()
+        )
 
-    def _maybe(self, path: str) -> Object | None:
+    def _get_or_none(self, path: str) -> Object | None:
         try:
-            return self._ask("GET", path)
+            return self._send_request("GET", path)
         except ApiError as error:
-            if _status(error) == NOT_FOUND:
+            if _http_status(error) == NOT_FOUND:
                 return None
             raise
 
-    def _gone(self, path: str, options: Mapping[str, Any]) -> None:
+    def _delete_if_exists(self, path: str, options: Mapping[str, Any]) -> None:
         try:
-            self._ask("DELETE", path, dict(options))
+            self._send_request("DELETE", path, dict(options))
         except ApiError as error:
-            if _status(error) != NOT_FOUND:
+            if _http_status(error) != NOT_FOUND:
                 raise
 
-    def _ask(
+    def _send_request(
         self,
         method: str,
         path: str,
@@ -130,6 +136,6 @@ class Api:
         return found if isinstance(found, dict) else {}
 
 
-def _status(error: ApiError) -> int:
+def _http_status(error: ApiError) -> int:
     cause = error.__cause__
     return int(getattr(cause, "status", 0) or 0)

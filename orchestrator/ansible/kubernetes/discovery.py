@@ -35,7 +35,7 @@ class Discovered:
 
 def parse(text: str) -> Discovered:
     """Parse the JSON that `Discovered.text()` returns. Invalid input gives an empty report."""
-    found = _read(text)
+    found = _parse_json(text)
     devices = found if isinstance(found, dict) else {}
     return Discovered({str(name): bool(empty) for name, empty in devices.items()})
 
@@ -45,19 +45,21 @@ def of_rook(text: str) -> Discovered:
 
     Invalid input gives an empty report.
     """
-    return Discovered({_name(one): bool(one.get("empty")) for one in _objects(_read(text))})
+    return Discovered(
+        {_device_identity(one): bool(one.get("empty")) for one in _dict_items(_parse_json(text))}
+    )
 
 
-def _read(text: str) -> object:
+def _parse_json(text: str) -> object:
     try:
         return json.loads(text)
     except ValueError:
         return None
 
 
-def _objects(found: object) -> Iterable[Mapping[str, Any]]:
+def _dict_items(found: object) -> Iterable[Mapping[str, Any]]:
     return [one for one in found if isinstance(one, dict)] if isinstance(found, list) else []
 
 
-def _name(device: Mapping[str, Any]) -> str:
+def _device_identity(device: Mapping[str, Any]) -> str:
     return " ".join(str(device.get(name) or "-") for name in _IDENTITY)

@@ -28,11 +28,11 @@ def of_node(spec: Raw, node: HostName) -> dict[str, Any]:
         "wipe": bool(policy.get("wipeDevicesFromOtherClusters")),
         "all": everywhere,
         "cluster": _selection(storage),
-        "own": [_selection(one) for one in nodes if _may_mean(one, node)],
+        "own": [_selection(one) for one in nodes if _matches_node(one, node)],
     }
 
 
-def _may_mean(entry: Raw, node: HostName) -> bool:
+def _matches_node(entry: Raw, node: HostName) -> bool:
     """Whether an entry of `storage.nodes` matches the node's name.
 
     Upper and lower case don't matter, and a short name matches its full name.

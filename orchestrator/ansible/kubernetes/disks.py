@@ -82,7 +82,7 @@ class Disks:
         """
         pods = dict[HostName, str]()
         try:
-            pods = self._joined(list(dict.fromkeys(wanted)), purpose)
+            pods = self._reuse_or_start_pods(list(dict.fromkeys(wanted)), purpose)
             yield pods
         finally:
             if self._staying and pods:
@@ -104,7 +104,7 @@ class Disks:
             yield {}
             return
         try:
-            yield self._still_there(names, purpose) or self._started(names, purpose)
+            yield self._reusable_pods(names, purpose) or self._start_pods(names, purpose)
         finally:
             self.sweep()
 
@@ -117,16 +117,19 @@ class Disks:
         found = ((name, words.get(pod)) for name, pod in pods.items())
         return {name: folders for name, folders in found if folders is not None}
 
-    def _joined(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
+    def _reuse_or_start_pods(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
         """Return a running pod for each given node. Pods of the last disk scan are reused."""
         known = [name for name in names if name in self._stayed]
-        left = self._still_there(known, purpose) if known else {}
+        left = self._reusable_pods(known, purpose) if known else {}
         if not left:
-            return self._started(names, purpose)
+            return self._start_pods(names, purpose)
         rest = [name for name in names if name not in left]
-        return {**left, **(self._come(self._made(rest, purpose), purpose) if rest else {})}
+        return {
+            **left,
+            **(self._wait_for_pods(self._create_jobs(rest, purpose), purpose) if rest else {}),
+        }
 
-    def _still_there(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
+    def _reusable_pods(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
         """Return the pods of the last disk scan that can be reused on the given nodes.
 
         The result is empty if any of the nodes has no running pod, or if the purpose is not
@@ -135,7 +138,7 @@ class Disks:
         left = {name: self._stayed[name] for name in names if name in self._stayed}
         if purpose is not jobs.PREPARE or len(left) < len(names):
             return {}
-        alive = {str(pod["metadata"]["name"]) for pod in self._pods() if _runs(pod)}
+        alive = {str(pod["metadata"]["name"]) for pod in self._pods() if _is_running(pod)}
         return left if alive.issuperset(left.values()) else {}
 
     def sweep(self) -> None:
@@ -161,11 +164,11 @@ class Disks:
     def _namespace(self) -> str:
         return str(self._cluster()["metadata"]["namespace"])
 
-    def _started(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
+    def _start_pods(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
         self.sweep()
-        return self._come(self._made(names, purpose), purpose)
+        return self._wait_for_pods(self._create_jobs(names, purpose), purpose)
 
-    def _made(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
+    def _create_jobs(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
         """Create a Job for each node. Returns the uids of the Jobs."""
         api, cluster = self._api(), self._cluster()
         bodies = {name: jobs.job(cluster, name, purpose) for name in names}
@@ -175,7 +178,7 @@ class Disks:
         }
         return {name: str(job["metadata"]["uid"]) for name, job in made.items()}
 
-    def _come(self, uids: Mapping[HostName, str], purpose: Purpose) -> dict[HostName, str]:
+    def _wait_for_pods(self, uids: Mapping[HostName, str], purpose: Purpose) -> dict[HostName, str]:
         """Wait until the pods of the given Jobs are running. Returns each node's pod name.
 
         The wait ends early if all nodes that still lack a pod are NotReady.
@@ -183,16 +186,16 @@ class Disks:
         began = time.monotonic()
         while True:
             pods = self._pods()
-            found = _running(pods, uids)
+            found = _running_pods(pods, uids)
             missing = set(uids) - set(found)
-            coming = purpose.looks_for_mons and missing <= _coming(pods, uids)
+            coming = purpose.looks_for_mons and missing <= _nodes_with_starting_pod(pods, uids)
             patience = IMAGE_SECONDS if coming else START_SECONDS
             late = time.monotonic() - began >= patience
-            if not missing or late or self._canceled() or not self._awaited(missing):
+            if not missing or late or self._canceled() or not self._is_any_node_ready(missing):
                 return found
             time.sleep(PAUSE_SECONDS)
 
-    def _awaited(self, names: set[HostName]) -> bool:
+    def _is_any_node_ready(self, names: set[HostName]) -> bool:
         """Whether at least one of the nodes is Ready, so that its pod may still start."""
         found = nodes.read(self._api().nodes(), self._settings)
         ready = {one.member.name for one in found if not one.trouble}
@@ -249,7 +252,7 @@ class Disks:
         """
         found = self._discovery().config_maps("app=rook-discover")
         return {
-            _node(one): discovery.of_rook(str((one.get("data") or {}).get("devices", "")))
+            _node_name(one): discovery.of_rook(str((one.get("data") or {}).get("devices", "")))
             for one in found
         }
 
@@ -257,23 +260,25 @@ class Disks:
 _APP = "ceph-orchestrator-devices"
 
 
-def _node(raw: Raw) -> str:
+def _node_name(raw: Raw) -> str:
     metadata = raw["metadata"]
     named = (metadata.get("labels") or {}).get("rook.io/node")
     return str(named or str(metadata["name"]).removeprefix("local-device-"))
 
 
-def _running(pods: Iterable[Raw], uids: Mapping[HostName, str]) -> dict[HostName, str]:
-    found = _by_node(pods, uids)
-    return {node: str(pod["metadata"]["name"]) for node, pod in found if _runs(pod)}
+def _running_pods(pods: Iterable[Raw], uids: Mapping[HostName, str]) -> dict[HostName, str]:
+    found = _pods_by_node(pods, uids)
+    return {node: str(pod["metadata"]["name"]) for node, pod in found if _is_running(pod)}
 
 
-def _coming(pods: Iterable[Raw], uids: Mapping[HostName, str]) -> set[HostName]:
+def _nodes_with_starting_pod(pods: Iterable[Raw], uids: Mapping[HostName, str]) -> set[HostName]:
     """Return the nodes whose pod is still starting and has reported no error so far."""
-    return {node for node, pod in _by_node(pods, uids) if _is_made(pod)}
+    return {node for node, pod in _pods_by_node(pods, uids) if _is_starting(pod)}
 
 
-def _by_node(pods: Iterable[Raw], uids: Mapping[HostName, str]) -> Iterator[tuple[HostName, Raw]]:
+def _pods_by_node(
+    pods: Iterable[Raw], uids: Mapping[HostName, str]
+) -> Iterator[tuple[HostName, Raw]]:
     owned = {uid: name for name, uid in uids.items()}
     for pod in pods:
         owners = pod["metadata"].get("ownerReferences") or [{}]
@@ -282,7 +287,7 @@ def _by_node(pods: Iterable[Raw], uids: Mapping[HostName, str]) -> Iterator[tupl
             yield node, pod
 
 
-def _is_made(pod: Raw) -> bool:
+def _is_starting(pod: Raw) -> bool:
     status = pod.get("status") or {}
     states = (
         *(status.get("initContainerStatuses") or ()),
@@ -293,7 +298,7 @@ def _is_made(pod: Raw) -> bool:
     return bool(reasons) and reasons <= {"ContainerCreating", "PodInitializing"}
 
 
-def _runs(pod: Raw) -> bool:
+def _is_running(pod: Raw) -> bool:
     """Whether tasks can run in the pod: its container runs, and it isn't being deleted."""
     states = (pod.get("status") or {}).get("containerStatuses") or ()
     going = "deletionTimestamp" in pod["metadata"]

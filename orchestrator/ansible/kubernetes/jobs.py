@@ -78,8 +78,8 @@ def job(cluster: Mapping[str, Any], node: str, purpose: Purpose = PREPARE) -> Ob
     """
     metadata, spec = cluster["metadata"], cluster.get("spec") or {}
     own = {**purpose.labels, "rook_cluster": metadata["namespace"]}
-    labels = {**_given(spec, "labels", purpose), **own}
-    notes = _given(spec, "annotations", purpose)
+    labels = {**_metadata_from_spec(spec, "labels", purpose), **own}
+    notes = _metadata_from_spec(spec, "annotations", purpose)
     return {
         "apiVersion": "batch/v1",
         "kind": "Job",
@@ -97,19 +97,19 @@ def job(cluster: Mapping[str, Any], node: str, purpose: Purpose = PREPARE) -> Ob
                 "metadata": {"labels": labels, **({"annotations": notes} if notes else {})},
                 "spec": {
                     **_pod(metadata, spec, purpose),
-                    "nodeSelector": {_label(cluster): node},
+                    "nodeSelector": {_hostname_label(cluster): node},
                 },
             },
         },
     }
 
 
-def _given(spec: Mapping[str, Any], section: str, purpose: Purpose) -> dict[str, str]:
+def _metadata_from_spec(spec: Mapping[str, Any], section: str, purpose: Purpose) -> dict[str, str]:
     found = spec.get(section) or {}
     return {**(found.get("all") or {}), **(found.get(purpose.key) or {})}
 
 
-def _label(cluster: Mapping[str, Any]) -> str:
+def _hostname_label(cluster: Mapping[str, Any]) -> str:
     return str((cluster.get("operator") or {}).get("hostnameLabel") or HOSTNAME)
 
 
@@ -136,7 +136,9 @@ def _pod(metadata: Mapping[str, Any], spec: Mapping[str, Any], purpose: Purpose)
         **({"priorityClassName": priority} if priority else {}),
         **({"hostNetwork": True, "dnsPolicy": "ClusterFirstWithHostNet"} if on_host else {}),
         **(
-            {"initContainers": [_looking_for_mons(spec, purpose)]} if purpose.looks_for_mons else {}
+            {"initContainers": [_mon_search_container(spec, purpose)]}
+            if purpose.looks_for_mons
+            else {}
         ),
         "containers": [
             {
@@ -175,7 +177,7 @@ def _resources(spec: Mapping[str, Any], purpose: Purpose) -> Object:
     return (spec.get("resources") or {}).get(purpose.key) or {}
 
 
-def _looking_for_mons(spec: Mapping[str, Any], purpose: Purpose) -> Object:
+def _mon_search_container(spec: Mapping[str, Any], purpose: Purpose) -> Object:
     """Build the init container that searches the node for mon data, on a read-only mount."""
     return {
         "name": mon_folders.STEP,

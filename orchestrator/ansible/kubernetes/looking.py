@@ -47,9 +47,9 @@ class Looker:
         This may take long if the mons don't answer. It ends early if `canceled` returns true.
         """
         seconds = 3 * float(parameters.get("timeout") or 10.0) + GRACE_SECONDS
-        with self._started(parameters) as process:
+        with self._start_process(parameters) as process:
             try:
-                told, said = _ended(process, seconds, canceled)
+                told, said = _wait_for_output(process, seconds, canceled)
             except BaseException:
                 process.kill()
                 raise
@@ -60,7 +60,7 @@ class Looker:
             raise LookError(str(answer["error"]))
         return answer
 
-    def _started(self, parameters: Mapping[str, Any]) -> "subprocess.Popen[str]":
+    def _start_process(self, parameters: Mapping[str, Any]) -> "subprocess.Popen[str]":
         """Start the process. It reads its parameters from a file.
 
         A pipe can't be used, because `communicate` stops writing to a pipe after its first timeout.
@@ -80,7 +80,7 @@ class Looker:
             )
 
 
-def _ended(
+def _wait_for_output(
     process: "subprocess.Popen[str]", seconds: float, canceled: Callable[[], bool]
 ) -> tuple[str, str]:
     """Wait for the process and return its output. Raises LookError after a timeout or a cancel."""

@@ -31,13 +31,15 @@ def read(spec: Raw, secret: Callable[[str], Raw | None]) -> Values:
     """
     stored = {name: (secret(name) or {}).get("data") or {} for name in names(spec)}
     return {
-        name: {str(key): text for key, raw in data.items() if (text := _text(raw)) is not None}
+        name: {
+            str(key): text for key, raw in data.items() if (text := _decode_text(raw)) is not None
+        }
         for name, data in stored.items()
         if data
     }
 
 
-def _text(raw: object) -> str | None:
+def _decode_text(raw: object) -> str | None:
     try:
         return base64.b64decode(str(raw), validate=True).decode()
     except (binascii.Error, UnicodeDecodeError):

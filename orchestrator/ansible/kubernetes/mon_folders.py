@@ -61,7 +61,7 @@ class Folder:
 def told(pod: Raw) -> tuple[Folder, ...] | None:
     """Return the mon data directories that a pod reported. None if its search did not finish."""
     statuses = (pod.get("status") or {}).get("initContainerStatuses") or ()
-    words = [_last_word(one) for one in statuses if one.get("name") == STEP]
+    words = [_termination_message(one) for one in statuses if one.get("name") == STEP]
     *lines, end = (words[0] if words else "").split("\n")
     if end != "done":
         return None
@@ -71,7 +71,7 @@ def told(pod: Raw) -> tuple[Folder, ...] | None:
     )
 
 
-def _last_word(status: Raw) -> str:
+def _termination_message(status: Raw) -> str:
     ended = (status.get("state") or {}).get("terminated") or {}
     return str(ended.get("message") or "").strip()
 
@@ -82,7 +82,7 @@ def others(found: tuple[Folder, ...], secret: Raw | None, data_dir: str) -> list
     The Secret holds the fsid and the mon key of our own cluster. A directory with this fsid or this
     key is left out, because it remains from an interrupted attempt to create our own cluster.
     """
-    fsid, key = _own(secret)
+    fsid, key = _own_fsid_and_key_digest(secret)
     return [
         {"id": one.mon, "fsid": one.fsid, "path": f"{data_dir}/mon-{one.mon}"}
         for one in found
@@ -90,13 +90,13 @@ def others(found: tuple[Folder, ...], secret: Raw | None, data_dir: str) -> list
     ]
 
 
-def _own(secret: Raw | None) -> tuple[str, str]:
+def _own_fsid_and_key_digest(secret: Raw | None) -> tuple[str, str]:
     data = (secret or {}).get("data") or {}
-    fsid, key = (_decoded(data.get(name)) for name in ("fsid", "mon-secret"))
+    fsid, key = (_decode_base64(data.get(name)) for name in ("fsid", "mon-secret"))
     return fsid.decode("utf-8", "replace"), hashlib.sha256(key).hexdigest() if key else ""
 
 
-def _decoded(value: object) -> bytes:
+def _decode_base64(value: object) -> bytes:
     try:
         return base64.b64decode(str(value or ""), validate=True).strip()
     except binascii.Error:

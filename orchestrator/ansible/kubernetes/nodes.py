@@ -59,8 +59,8 @@ def _node(raw: Raw, settings: OperatorSettings) -> Node:
             pods=True,
         ),
         object_name=str(metadata["name"]),
-        trouble=_trouble(status),
-        memory_bytes=_bytes(str((status.get("capacity") or {}).get("memory") or "0")),
+        trouble=_not_ready_reason(status),
+        memory_bytes=_quantity_to_bytes(str((status.get("capacity") or {}).get("memory") or "0")),
         boot=f"{metadata.get('uid', '')} {info.get('bootID', '')}",
     )
 
@@ -80,7 +80,7 @@ def _taints(raw: Raw) -> tuple[Taint, ...]:
     )
 
 
-def _trouble(status: Raw) -> str:
+def _not_ready_reason(status: Raw) -> str:
     ready = [one for one in status.get("conditions") or () if one.get("type") == "Ready"]
     if not ready:
         return "the node's kubelet has not told yet whether it is ready"
@@ -90,7 +90,7 @@ def _trouble(status: Raw) -> str:
     return f"the node is not ready: {why}"
 
 
-def _bytes(quantity: str) -> int:
+def _quantity_to_bytes(quantity: str) -> int:
     number, unit = quantity[:-2], quantity[-2:]
     if unit in _UNITS and number.isdigit():
         return int(number) * _UNITS[unit]

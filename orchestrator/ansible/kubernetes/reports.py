@@ -33,7 +33,7 @@ def told(found: Sequence[nodes.Node], answer: Raw, notes: Mapping[HostName, Note
         HostName(name): {
             "host": {
                 **host,
-                **_known(notes.get(HostName(name), NO_NOTE)),
+                **_cached_disk_fields(notes.get(HostName(name), NO_NOTE)),
                 "secrets": answer["digests"],
             },
             "cluster": answer["cluster"] if name == up[0].member.name else None,
@@ -44,7 +44,7 @@ def told(found: Sequence[nodes.Node], answer: Raw, notes: Mapping[HostName, Note
     return Outcome(ok=not failures, run="", playbook=LOOK, reports=reports, failures=failures)
 
 
-def _known(note: Note) -> dict[str, Any]:
+def _cached_disk_fields(note: Note) -> dict[str, Any]:
     return noted(note.report)
 
 
@@ -89,7 +89,7 @@ def with_doubts(outcome: Outcome, failures: Sequence[Failure]) -> Outcome:
     Otherwise the plan would treat these disks as empty.
     """
     doubtful = {
-        failure.host: _doubtful(outcome.reports[failure.host], failure)
+        failure.host: _mark_unreachable(outcome.reports[failure.host], failure)
         for failure in failures
         if failure.host in outcome.reports
     }
@@ -98,7 +98,7 @@ def with_doubts(outcome: Outcome, failures: Sequence[Failure]) -> Outcome:
     return replace(outcome, ok=not said, failures=said, reports=reports)
 
 
-def _doubtful(report: Raw, failure: Failure) -> dict[str, Any]:
+def _mark_unreachable(report: Raw, failure: Failure) -> dict[str, Any]:
     refused = {
         "reachable": False,
         "error": f"its disks are not known: {failure.message}",

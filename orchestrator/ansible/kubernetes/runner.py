@@ -105,9 +105,9 @@ class ClusterRunner:
         )
         self._soon: list[HostName] = []
         self._disks = Disks(
-            lambda: self._api, self._object, canceled, settings, lambda: self._discovery
+            lambda: self._api, self._cluster_object, canceled, settings, lambda: self._discovery_api
         )
-        self._images = Detector(lambda: self._api, self._object, canceled, on_detection)
+        self._images = Detector(lambda: self._api, self._cluster_object, canceled, on_detection)
 
     def members(self) -> tuple[Member, ...]:
         return tuple(node.member for node in self._nodes())
@@ -121,12 +121,12 @@ class ClusterRunner:
         try:
             if self._alone():
                 self._disks.sweep()
-                trouble = self._image_trouble()
+                trouble = self._image_error()
                 if trouble:
-                    return self._lost(LOOK, trouble)
-            outcome = self._complete(restarts)
+                    return self._failed_outcome(LOOK, trouble)
+            outcome = self._read_full_state(restarts)
         except OSError as error:
-            outcome = self._lost(LOOK, str(error))
+            outcome = self._failed_outcome(LOOK, str(error))
         return replace(outcome, seconds=time.monotonic() - started)
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
@@ -138,19 +138,19 @@ class ClusterRunner:
             with self._disks.reached(needed, purpose or jobs.PREPARE) as pods:
                 lost = [name for name in needed if name not in pods]
                 if lost:
-                    return self._podless(variables.playbook, lost)
-                made_on = self._bases(self._nodes()) if pods else {}
-                with self._looking_into(soon):
-                    outcome = self._ran(variables, pods, check=check)
+                    return self._missing_pod_outcome(variables.playbook, lost)
+                made_on = self._node_states(self._nodes()) if pods else {}
+                with self._scan_in_background(soon):
+                    outcome = self._run_playbook(variables, pods, check=check)
             if not outcome.ok and not check:
                 self._disks.forget(needed)
             if outcome.canceled or check:
                 return outcome
-            return self._reported(outcome, variables, made_on)
+            return self._refresh_reports(outcome, variables, made_on)
         except OSError as error:
-            return self._lost(variables.playbook, str(error))
+            return self._failed_outcome(variables.playbook, str(error))
 
-    def _lost(self, playbook: str, why: str) -> Outcome:
+    def _failed_outcome(self, playbook: str, why: str) -> Outcome:
         """Return the Outcome for a run that failed completely, with the given error message.
 
         If the run was cancelled, the outcome says so.
@@ -163,13 +163,13 @@ class ClusterRunner:
         The state of the disks comes from the cached scans, even if they are outdated.
         """
         found = self._nodes()
-        answer = self._answer(found, NO_RESTARTS, canceled)
+        answer = self._query_cluster(found, NO_RESTARTS, canceled)
         return reports.told(found, answer, self._disks.notes())
 
     def beside(self, variables: Variables, canceled: Callable[[], bool]) -> Outcome:
         """Run a playbook that needs no disks. Another playbook may run at the same time."""
         try:
-            return self._ran(variables, {}, silent(canceled))
+            return self._run_playbook(variables, {}, silent(canceled))
         except OSError as error:
             return replace(reports.lost(variables.playbook, str(error)), canceled=canceled())
 
@@ -177,12 +177,12 @@ class ClusterRunner:
         """Within this block, steps share the pods that give access to the disks."""
         return self._disks.staying()
 
-    def _image_trouble(self) -> str:
+    def _image_error(self) -> str:
         """Say why the image in the manifest may not be used. Returns "" if it may be used.
 
         The image isn't checked while the cluster is being deleted.
         """
-        deleting = "deletionTimestamp" in self._object()["metadata"]
+        deleting = "deletionTimestamp" in self._cluster_object()["metadata"]
         return "" if deleting else self._images.trouble()
 
     def release(self, variables: Variables) -> Outcome:
@@ -216,7 +216,7 @@ class ClusterRunner:
         return None
 
     @contextmanager
-    def _looking_into(self, names: list[HostName]) -> Iterator[None]:
+    def _scan_in_background(self, names: list[HostName]) -> Iterator[None]:
         """Scan the disks of the given nodes in the background while the block runs.
 
         Errors are ignored, because a failed scan is repeated later.
@@ -225,12 +225,12 @@ class ClusterRunner:
             yield
             return
         with ThreadPoolExecutor(max_workers=1) as pool:
-            looked = pool.submit(self._look_into, names, silent(self._canceled))
+            looked = pool.submit(self._scan_disks, names, silent(self._canceled))
             yield
         with suppress(OSError):
             looked.result()
 
-    def _ran(
+    def _run_playbook(
         self,
         variables: Variables,
         pods: Mapping[HostName, str],
@@ -240,7 +240,7 @@ class ClusterRunner:
     ) -> Outcome:
         overlay = inventory.hosts(
             variables,
-            read_affinity.applied(self._object(), self._images.found().version),
+            read_affinity.applied(self._cluster_object(), self._images.found().version),
             pods,
             allow_loop_devices=self._settings.allow_loop_devices,
             secrets=self._secrets(),
@@ -254,70 +254,77 @@ class ClusterRunner:
         )
         return self._runner.run(order, callbacks)
 
-    def _reported(
+    def _refresh_reports(
         self, outcome: Outcome, variables: Variables, made_on: Mapping[HostName, Basis]
     ) -> Outcome:
         """Cache the disk reports of a playbook run, then read the cluster's state again.
 
         Returns the run's outcome with the new state.
         """
-        self._note(outcome, made_on)
+        self._cache_disk_scans(outcome, made_on)
         restarts = Restarts(
             waiting=tuple(variables.extra.get("facts_restarting_osds") or ()),
             at_once=int(variables.extra.get("facts_restarting_at_once") or 1),
         )
-        seen = self._complete(restarts)
+        seen = self._read_full_state(restarts)
         if not seen.reports:
             failures = (*outcome.failures, *seen.failures)
             return replace(outcome, ok=False, failures=failures, reports={})
         return replace(outcome, reports=seen.reports)
 
-    def _complete(self, restarts: Restarts) -> Outcome:
+    def _read_full_state(self, restarts: Restarts) -> Outcome:
         """Read the state of the whole cluster, and repeat each disk scan that is outdated."""
         found = self._nodes()
-        answer, began = self._answer(found, restarts), time.monotonic()
+        answer, began = self._query_cluster(found, restarts), time.monotonic()
         outcome = reports.told(found, answer, self._disks.notes())
         asked = answers.cluster_of(outcome) is not None
         if not asked and self._alone():
-            outcome = self._before_mons(found, outcome)
-        stale = self._outdated(found, outcome, asked=asked) if self._alone() else []
+            outcome = self._find_foreign_mons(found, outcome)
+        stale = self._nodes_to_rescan(found, outcome, asked=asked) if self._alone() else []
         new = not asked and not stale and self._alone()
-        self._soon = self._outdated(found, outcome, asked=True) if new else []
+        self._soon = self._nodes_to_rescan(found, outcome, asked=True) if new else []
         if not stale:
             return outcome
-        failures = self._look_into(stale)
+        failures = self._scan_disks(stale)
         if failures or time.monotonic() - began > LASTING_SECONDS:
             found = self._nodes()
-            answer = self._answer(found, restarts)
+            answer = self._query_cluster(found, restarts)
         outcome = reports.told(found, answer, self._disks.notes())
         return reports.with_doubts(outcome, failures)
 
-    def _before_mons(self, found: Sequence[nodes.Node], outcome: Outcome) -> Outcome:
+    def _find_foreign_mons(self, found: Sequence[nodes.Node], outcome: Outcome) -> Outcome:
         """Check the nodes chosen for the first mons for mon data of other clusters.
 
         The results are added to the reports of these nodes.
         """
-        names = () if self._is_lost() else disk_notes.first_mons(self._object(), found, outcome)
+        names = (
+            ()
+            if self._is_secret_lost()
+            else disk_notes.first_mons(self._cluster_object(), found, outcome)
+        )
         if not names:
             return outcome
         with self._disks.looked_into(names, jobs.BEGIN) as pods:
             seen = self._disks.mons(pods)
-        secret, folder = self._api.secret(mon_objects.SECRET), jobs.data_dir(self._object()["spec"])
+        secret, folder = (
+            self._api.secret(mon_objects.SECRET),
+            jobs.data_dir(self._cluster_object()["spec"]),
+        )
         others = {name: mon_folders.others(one, secret, folder) for name, one in seen.items()}
         return reports.with_mons(outcome, names, others)
 
-    def _is_lost(self) -> bool:
+    def _is_secret_lost(self) -> bool:
         """Whether the cluster's Secret is lost, and the user hasn't agreed to a new cluster."""
         raw = self._cluster()
         fsid = ((raw.get("status") or {}).get("ceph") or {}).get("fsid")
         despite = consent.despite(raw["metadata"].get("annotations") or {})
         return bool(fsid) and fsid not in despite and self._api.secret(mon_objects.SECRET) is None
 
-    def _note(self, outcome: Outcome, made_on: Mapping[HostName, Basis]) -> None:
+    def _cache_disk_scans(self, outcome: Outcome, made_on: Mapping[HostName, Basis]) -> None:
         for name, report in outcome.reports.items():
             self._disks.note(name, made_on.get(name, Basis()), report["host"])
 
-    def _answer(
+    def _query_cluster(
         self,
         found: Sequence[nodes.Node],
         restarts: Restarts,
@@ -328,7 +335,7 @@ class ClusterRunner:
         digests, image = manifest_secrets.digests(self._secrets()), self._images.found()
         answer = self._looker.look(
             {
-                "cluster": read_affinity.applied(self._object(), image.version),
+                "cluster": read_affinity.applied(self._cluster_object(), image.version),
                 "nodes": {
                     str(node.member.name): {
                         "memory_bytes": node.memory_bytes,
@@ -339,7 +346,7 @@ class ClusterRunner:
                 "timeout": self._settings.command_seconds,
                 "restarting_osds": list(restarts.waiting),
                 "restarting_at_once": restarts.at_once,
-                "grown_osds": _asks_for_sizes(self._object()),
+                "grown_osds": _needs_osd_sizes(self._cluster_object()),
                 "digests": digests,
                 "image": asdict(image),
             },
@@ -347,14 +354,18 @@ class ClusterRunner:
         )
         return {**answer, "digests": digests}
 
-    def _outdated(
+    def _nodes_to_rescan(
         self, found: Sequence[nodes.Node], outcome: Outcome, *, asked: bool
     ) -> list[HostName]:
         """Return the nodes that may hold OSDs and need a new disk scan."""
-        hosts = disk_notes.possible_osd_nodes(self._object(), found, outcome, asked=asked)
-        return disk_notes.outdated(hosts, self._bases(found), self._disks.notes()) if hosts else []
+        hosts = disk_notes.possible_osd_nodes(self._cluster_object(), found, outcome, asked=asked)
+        return (
+            disk_notes.outdated(hosts, self._node_states(found), self._disks.notes())
+            if hosts
+            else []
+        )
 
-    def _look_into(
+    def _scan_disks(
         self, names: list[HostName], callbacks: Callbacks | None = None
     ) -> tuple[Failure, ...]:
         """Scan the disks of the given nodes with Ansible, and cache the results.
@@ -362,31 +373,31 @@ class ClusterRunner:
         Returns a failure for each node that gave no report.
         """
         with self._disks.looked_into(names) as pods:
-            made_on = self._bases(self._nodes())
+            made_on = self._node_states(self._nodes())
             there = [name for name in names if name in pods]
-            outcome = self._podless(LOOK, [name for name in names if name not in pods])
+            outcome = self._missing_pod_outcome(LOOK, [name for name in names if name not in pods])
             if there:
                 hosts: dict[HostName, dict[str, Any]] = {name: {} for name in there}
                 wanted = Variables(playbook=LOOK, targets=(), hosts=hosts, extra={})
-                looked = self._ran(wanted, pods, callbacks)
+                looked = self._run_playbook(wanted, pods, callbacks)
                 outcome = replace(looked, failures=(*outcome.failures, *looked.failures))
-        self._note(outcome, made_on)
+        self._cache_disk_scans(outcome, made_on)
         return reports.unseen(names, outcome)
 
-    def _podless(self, playbook: str, names: list[HostName]) -> Outcome:
+    def _missing_pod_outcome(self, playbook: str, names: list[HostName]) -> Outcome:
         return reports.podless(playbook, names, canceled=self._canceled())
 
-    def _bases(self, found: Sequence[nodes.Node]) -> dict[HostName, Basis]:
-        return disk_notes.bases(found, self._object()["spec"], self._disks.discovered())
+    def _node_states(self, found: Sequence[nodes.Node]) -> dict[HostName, Basis]:
+        return disk_notes.bases(found, self._cluster_object()["spec"], self._disks.discovered())
 
     def _secrets(self) -> manifest_secrets.Values:
-        return manifest_secrets.read(self._object()["spec"], self._api.secret)
+        return manifest_secrets.read(self._cluster_object()["spec"], self._api.secret)
 
     def _nodes(self) -> tuple[nodes.Node, ...]:
         return nodes.read(self._api.nodes(), self._settings)
 
     @property
-    def _discovery(self) -> Api:
+    def _discovery_api(self) -> Api:
         """The API for the discovery daemon's reports.
 
         As in Rook, these reports are in the operator's namespace.
@@ -396,9 +407,9 @@ class ClusterRunner:
 
     @property
     def _api(self) -> Api:
-        return Api(self._dynamic(), str(self._object()["metadata"]["namespace"]))
+        return Api(self._dynamic(), str(self._cluster_object()["metadata"]["namespace"]))
 
-    def _object(self) -> dict[str, Any]:
+    def _cluster_object(self) -> dict[str, Any]:
         """Return the CephCluster without its status.
 
         The key `operator` has the operator's settings.
@@ -416,5 +427,5 @@ class ClusterRunner:
         }
 
 
-def _asks_for_sizes(cluster: Raw) -> bool:
+def _needs_osd_sizes(cluster: Raw) -> bool:
     return bool((cluster["spec"].get("storage") or {}).get("allowOsdCrushWeightUpdate"))

@@ -48,7 +48,7 @@ def version_of(told: str) -> str:
     return ".".join(found.groups()) if found else ""
 
 
-def _line(told: str) -> str:
+def _version_line(told: str) -> str:
     """Extract the line with the Ceph version from the output of the detection Job."""
     return next((line for line in told.splitlines() if _VERSION.search(line)), told)
 
@@ -170,57 +170,57 @@ class Detector:
 
         If the image is new, a Job asks it for its version first.
         """
-        version = self._wanted()
+        version = self._ceph_version_spec()
         image = str(version.get("image") or "")
         if not image:
             return "spec.cephVersion.image is empty; name an image of Ceph"
-        known = self._remembered(image)
+        known = self._cached_result(image)
         told = str(known.get("stdout", "")) if "programs" in known else ""
-        told = told or self._asked(image)
+        told = told or self._run_detection_job(image)
         return trouble(told, image, allow_unsupported=bool(version.get("allowUnsupported")))
 
     def found(self) -> Image:
         """Return the cached version and programs of the manifest's image. This starts no Job."""
-        known = self._remembered(str(self._wanted().get("image") or ""))
+        known = self._cached_result(str(self._ceph_version_spec().get("image") or ""))
         programs = known.get("programs")
         return Image(
             version=version_of(str(known.get("stdout", ""))),
             programs=None if programs is None else tuple(programs.split()),
         )
 
-    def _wanted(self) -> Raw:
+    def _ceph_version_spec(self) -> Raw:
         return (self._cluster().get("spec") or {}).get("cephVersion") or {}
 
-    def _remembered(self, image: str) -> Raw:
+    def _cached_result(self, image: str) -> Raw:
         """Return the cached detection result for `image`. Empty if another image is cached."""
         known = (self._api().config_map(NAME) or {}).get("data") or {}
         return known if known.get("image") == image else {}
 
-    def _asked(self, image: str) -> str:
+    def _run_detection_job(self, image: str) -> str:
         api, cluster = self._api(), self._cluster()
         self._begun()
-        self._removed(api)
+        self._delete_job_and_pods(api)
         try:
             api.create_job(job(cluster), SECONDS, self._canceled)
-            told = self._answer(api)
+            told = self._wait_for_output(api)
         finally:
-            self._removed(api)
+            self._delete_job_and_pods(api)
         if _VERSION.search(told):
-            self._remember(api, image, told)
+            self._cache_result(api, image, told)
         return told
 
-    def _answer(self, api: Api) -> str:
+    def _wait_for_output(self, api: Api) -> str:
         until, last = time.monotonic() + SECONDS, "its pod did not come up"
         while time.monotonic() < until and not self._canceled():
             for pod in api.pods(self._selector):
-                told, ended = _words(pod)
+                told, ended = _pod_message(pod)
                 if ended:
                     return told
                 last = told or last
             time.sleep(PAUSE_SECONDS)
         return last
 
-    def _removed(self, api: Api) -> None:
+    def _delete_job_and_pods(self, api: Api) -> None:
         api.delete_job(NAME)
         for pod in api.pods(self._selector):
             api.delete_pod(pod["metadata"]["name"])
@@ -229,7 +229,7 @@ class Detector:
     def _selector(self) -> str:
         return f"app={NAME},rook_cluster={self._cluster()['metadata']['namespace']}"
 
-    def _remember(self, api: Api, image: str, told: str) -> None:
+    def _cache_result(self, api: Api, image: str, told: str) -> None:
         metadata = self._cluster()["metadata"]
         api.put_config_map(
             {
@@ -243,7 +243,7 @@ class Detector:
                 },
                 "data": {
                     "image": image,
-                    "stdout": _line(told),
+                    "stdout": _version_line(told),
                     "stderr": "",
                     "retcode": "0",
                     "programs": " ".join(programs_of(told)),
@@ -252,7 +252,7 @@ class Detector:
         )
 
 
-def _words(pod: Raw) -> tuple[str, bool]:
+def _pod_message(pod: Raw) -> tuple[str, bool]:
     """Return the message in a pod's status, and whether the pod has ended."""
     for one in (pod.get("status") or {}).get("containerStatuses") or ():
         state = one.get("state") or {}

@@ -30,7 +30,7 @@ def of_pool(child: Child[Any], wanted: Objects, facts: Facts) -> Access:
     """
     del facts
     pool = child.spec.name or child.key.name
-    user = next((entity(one) for one in wanted.of(KIND) if _uses(one.spec, pool)), "")
+    user = next((entity(one) for one in wanted.of(KIND) if _caps_name_pool(one.spec, pool)), "")
     if not user:
         text = (
             f"no CephClient of the manifest may use the pool {pool}; add one with the caps "
@@ -41,6 +41,6 @@ def of_pool(child: Child[Any], wanted: Objects, facts: Facts) -> Access:
     return Access(user=user, values={"pool": pool}, example=example)
 
 
-def _uses(spec: ClientSpec, pool: str) -> bool:
+def _caps_name_pool(spec: ClientSpec, pool: str) -> bool:
     named = rf"\bpool[= ]{re.escape(pool)}(?![\w.-])"
     return bool(re.search(named, spec.caps.get("osd", "")))

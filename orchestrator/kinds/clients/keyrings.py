@@ -43,13 +43,15 @@ def of(client: Child[ClientSpec], entity: str, found: AuthEntity | None, facts: 
     if names and not _is_file(path):
         text = f"CephClient {client.key.name}: {PATH} must be the absolute path of a file: {path}"
         return Files(blocked=(Reason(code="KeyringNotWritten", message=text),))
-    usable = {name: facts.hosts[name] for name in names if _answers(name, facts)}
+    usable = {name: facts.hosts[name] for name in names if _is_reachable(name, facts)}
     return Files(
         path=path,
         changes=tuple(
             change for host in usable.values() for change in _changes(host, path, entity, found)
         ),
-        blocked=tuple(_unwritten(name, path, facts) for name in names if name not in usable),
+        blocked=tuple(
+            _not_written_reason(name, path, facts) for name in names if name not in usable
+        ),
     )
 
 
@@ -58,11 +60,11 @@ def _is_file(path: str) -> bool:
     return path.startswith("/") and not path.endswith("/") and ".." not in parts
 
 
-def _answers(name: HostName, facts: Facts) -> bool:
+def _is_reachable(name: HostName, facts: Facts) -> bool:
     return name in facts.hosts and facts.hosts[name].reachable
 
 
-def _unwritten(name: HostName, path: str, facts: Facts) -> Reason:
+def _not_written_reason(name: HostName, path: str, facts: Facts) -> Reason:
     why = "it does not answer" if name in facts.hosts else "the inventory has no such host"
     return Reason(code="KeyringNotWritten", host=name, message=f"{path} is not written: {why}")
 

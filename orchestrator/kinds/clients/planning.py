@@ -46,17 +46,21 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     if facts.cluster is not None and not facts.cluster.auth:
         return ObjectPlan(blocked=(UNKNOWN,))
     named = Counter(access.entity(one) for one in (*clients, *wanted.peers))
-    refused = {client.key: _refusal(client, named, facts.cluster) for client in clients}
+    refused = {client.key: _refusal_text(client, named, facts.cluster) for client in clients}
     users = {one.entity: one for one in (facts.cluster.auth if facts.cluster else ())}
-    found = [_planned(client, users, facts) for client in clients if not refused[client.key]]
+    found = [_plan_client(client, users, facts) for client in clients if not refused[client.key]]
     due = [one for one in found if one.changes]
-    files = _by_host(due)
+    files = _keyrings_by_host(due)
     return ObjectPlan(
         changes=tuple(change for one in due for change in one.changes),
         roles={"clients": _variables(due)} if due else {},
         hosts={host: {"clients_keyrings": entries} for host, entries in files.items()},
         blocked=(
-            *(_refused(client, refused[client.key]) for client in clients if refused[client.key]),
+            *(
+                _refusal_reason(client, refused[client.key])
+                for client in clients
+                if refused[client.key]
+            ),
             *(reason for one in found for reason in (*one.blocked, *one.files.blocked)),
         ),
         notices=tuple(reason for one in found for reason in one.notices),
@@ -79,7 +83,7 @@ def _variables(due: list[_Client]) -> dict[str, Any]:
     return {**users, "clients_secrets": entries} if entries else users
 
 
-def _refusal(client: Child[ClientSpec], named: Counter[str], cluster: Cluster | None) -> str:
+def _refusal_text(client: Child[ClientSpec], named: Counter[str], cluster: Cluster | None) -> str:
     """The reason to refuse and skip the CephClient. Empty if it is valid."""
     entity, cipher = access.entity(client), client.spec.security.cephx.key_type
     if message := rules.refusal(entity.removeprefix("client.")):
@@ -94,11 +98,13 @@ def _refusal(client: Child[ClientSpec], named: Counter[str], cluster: Cluster | 
     return ""
 
 
-def _refused(client: Child[ClientSpec], why: str) -> Reason:
+def _refusal_reason(client: Child[ClientSpec], why: str) -> Reason:
     return Reason(code="ClientRefused", message=f"CephClient {client.key.name}: {why}")
 
 
-def _planned(client: Child[ClientSpec], users: Mapping[str, AuthEntity], facts: Facts) -> _Client:
+def _plan_client(
+    client: Child[ClientSpec], users: Mapping[str, AuthEntity], facts: Facts
+) -> _Client:
     entity, spec = access.entity(client), client.spec
     found = users.get(entity)
     own = tuple(_changes(spec, entity, found))
@@ -110,7 +116,7 @@ def _planned(client: Child[ClientSpec], users: Mapping[str, AuthEntity], facts: 
         entry["taken_over"] = True
     if key_type := spec.security.cephx.key_type:
         entry["key_type"] = key_type
-    notices = tuple(_left_out(spec, entity))
+    notices = tuple(_ignored_field_notices(spec, entity))
     if facts.in_kubernetes:
         work = secrets.work(client, found, facts)
         changes, more = (*own, *work.changes), secrets.left_out(client)
@@ -137,7 +143,7 @@ def _changes(spec: ClientSpec, entity: str, found: AuthEntity | None) -> Iterato
         yield Change(action=Action.SET, subject=f"caps of user {entity}", reason=reason)
 
 
-def _left_out(spec: ClientSpec, entity: str) -> Iterator[Reason]:
+def _ignored_field_notices(spec: ClientSpec, entity: str) -> Iterator[Reason]:
     if spec.security.cephx.key_rotation_policy == "KeyGeneration":
         text = (
             f"{entity} keeps its key: spec.security.cephx.keyGeneration has no effect yet; "
@@ -146,7 +152,7 @@ def _left_out(spec: ClientSpec, entity: str) -> Iterator[Reason]:
         yield Reason(code="ClientKeepsKey", message=text)
 
 
-def _by_host(clients: list[_Client]) -> dict[HostName, list[dict[str, str]]]:
+def _keyrings_by_host(clients: list[_Client]) -> dict[HostName, list[dict[str, str]]]:
     found: dict[HostName, list[dict[str, str]]] = {}
     for client in clients:
         for host in client.files.hosts:

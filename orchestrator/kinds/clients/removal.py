@@ -29,7 +29,7 @@ def plan(child: Child[ClientSpec], facts: Facts) -> ObjectPlan:
     if not there and not keyrings:
         return ObjectPlan()
     return ObjectPlan(
-        changes=(*([_user(entity)] if there else []), *_files(keyrings)),
+        changes=(*([_user_removal(entity)] if there else []), *_keyring_removals(keyrings)),
         roles={"clients": {"clients_removed": [entity]}},
         hosts={
             host: {"clients_keyrings_removed": [{"entity": entity, "path": path} for path in paths]}
@@ -62,12 +62,12 @@ def _keyrings(entity: str, facts: Facts) -> Iterator[tuple[HostName, list[str]]]
             yield host.name, paths
 
 
-def _user(entity: str) -> Change:
+def _user_removal(entity: str) -> Change:
     reason = "applications with its key lose their access"
     return Change(action=Action.REMOVE, subject=f"user {entity}", reason=reason)
 
 
-def _files(keyrings: dict[HostName, list[str]]) -> Iterator[Change]:
+def _keyring_removals(keyrings: dict[HostName, list[str]]) -> Iterator[Change]:
     for host, paths in keyrings.items():
         for path in paths:
             reason = "its key is of no use any more"

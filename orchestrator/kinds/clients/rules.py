@@ -33,12 +33,12 @@ def refusal(name: str) -> str:
     return ""
 
 
-def _name(spec: ClientSpec) -> Iterator[Finding]:
+def _check_name(spec: ClientSpec) -> Iterator[Finding]:
     if spec.name and (message := refusal(spec.name)):
         yield Finding(("name",), message, "use another name", spec.name)
 
 
-def _caps(spec: ClientSpec) -> Iterator[Finding]:
+def _check_caps(spec: ClientSpec) -> Iterator[Finding]:
     if not spec.caps:
         yield Finding(("caps",), "gives the user no rights", "add mon: profile rbd, or others")
     for service, cap in spec.caps.items():
@@ -50,7 +50,7 @@ def _caps(spec: ClientSpec) -> Iterator[Finding]:
             yield Finding(path, "must not be empty", "write the rights, or remove the line", cap)
 
 
-def _secret(spec: ClientSpec) -> Iterator[Finding]:
+def _check_secret_name(spec: ClientSpec) -> Iterator[Finding]:
     name = spec.secret_name
     if name and not (len(name) <= _LONGEST and kube_names.VALID.fullmatch(name)):
         message = "is no name for a Secret: it may only have small letters, digits, - and ."
@@ -58,7 +58,7 @@ def _secret(spec: ClientSpec) -> Iterator[Finding]:
 
 
 REFUSALS: tuple[Rule[Any], ...] = (
-    Rule(_name, ("name",)),
-    Rule(_caps, ("caps.**",)),
-    Rule(_secret, ("secretName",)),
+    Rule(_check_name, ("name",)),
+    Rule(_check_caps, ("caps.**",)),
+    Rule(_check_secret_name, ("secretName",)),
 )

@@ -50,11 +50,11 @@ class GroupStatus(Section):
     phase: str = ""
 
 
-def _one_way(spec: GroupSpec) -> Iterator[Finding]:
+def _check_single_pinning(spec: GroupSpec) -> Iterator[Finding]:
     chosen = [way for way, _ in spec.pinning.chosen]
     if len(chosen) > 1:
         message = f"has {' and '.join(chosen)}, and only one is possible"
         yield Finding(("pinning",), message, "keep one of them")
 
 
-REFUSALS: tuple[Rule[GroupSpec], ...] = (Rule(_one_way, ("pinning.**",)),)
+REFUSALS: tuple[Rule[GroupSpec], ...] = (Rule(_check_single_pinning, ("pinning.**",)),)

@@ -44,13 +44,17 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     ]
     return ObjectPlan(
         changes=tuple(_change(child, known) for child in due),
-        roles={"subvolume_groups": {"subvolume_groups_wanted": [_order(one, facts) for one in due]}}
+        roles={
+            "subvolume_groups": {
+                "subvolume_groups_wanted": [_entry_with_takeover(one, facts) for one in due]
+            }
+        }
         if due
         else {},
-        blocked=tuple(_waits(child, wanted) for child in waiting),
+        blocked=tuple(_wait_reason(child, wanted) for child in waiting),
         notices=()
         if facts.in_kubernetes
-        else tuple(reason for child in children for reason in _left_out(child)),
+        else tuple(reason for child in children for reason in _ignored_field_notices(child)),
     )
 
 
@@ -100,7 +104,10 @@ def reported(child: Child[GroupSpec], facts: Facts) -> Mapping[str, Any]:
 
 
 def _change(child: Child[GroupSpec], made_before: Mapping[str, str]) -> Change:
-    known, size = made_before.get(key_of(child), takeover.NEW) != takeover.NEW, _size(child.spec)
+    known, size = (
+        made_before.get(key_of(child), takeover.NEW) != takeover.NEW,
+        _quota_bytes(child.spec),
+    )
     limit = f"at most {wording.size(size)}" if size else "no limit"
     outlook = (
         ""
@@ -114,7 +121,7 @@ def _change(child: Child[GroupSpec], made_before: Mapping[str, str]) -> Change:
     )
 
 
-def _waits(child: Child[GroupSpec], wanted: Objects) -> Reason:
+def _wait_reason(child: Child[GroupSpec], wanted: Objects) -> Reason:
     filesystem = child.spec.filesystem_name
     text = f"group {name_of(child)} waits for filesystem {filesystem}"
     if any(one.key.name == filesystem for one in wanted.of(planning.KIND)):
@@ -125,7 +132,7 @@ def _waits(child: Child[GroupSpec], wanted: Objects) -> Reason:
     return Reason(code="SubVolumeGroupWaits", message=text)
 
 
-def _left_out(child: Child[GroupSpec]) -> Iterator[Reason]:
+def _ignored_field_notices(child: Child[GroupSpec]) -> Iterator[Reason]:
     """Report the fields that have no effect on hosts. Only CSI drivers in Kubernetes use them."""
     fields = {
         "clusterID": child.spec.cluster_id,
@@ -137,11 +144,11 @@ def _left_out(child: Child[GroupSpec]) -> Iterator[Reason]:
         yield Reason(code="FilesystemIncomplete", message=text)
 
 
-def _size(spec: GroupSpec) -> int:
+def _quota_bytes(spec: GroupSpec) -> int:
     return quantities.whole(str(spec.quota)) if spec.quota is not None else 0
 
 
-def _order(child: Child[GroupSpec], facts: Facts) -> dict[str, Any]:
+def _entry_with_takeover(child: Child[GroupSpec], facts: Facts) -> dict[str, Any]:
     """The input for the module `ceph_subvolume_group`, including the takeover options.
 
     These options say what the module does if the group exists already.
@@ -159,7 +166,7 @@ def entry(child: Child[GroupSpec]) -> dict[str, Any]:
     given = {
         "filesystem": spec.filesystem_name,
         "name": name_of(child),
-        "size": _size(spec),
+        "size": _quota_bytes(spec),
         "pool": spec.data_pool_name,
         "pinning": way,
         "pinned": f"{value:g}",

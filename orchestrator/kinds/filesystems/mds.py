@@ -154,7 +154,7 @@ class Daemons:
         daemon. If a restarted daemon is still down, the remaining restarts wait.
         """
         if not self.restarts_one:
-            yield from self._without_restart
+            yield from self._work_without_restart
             return
         first, *later = self._restarts
         more = f"; next to restart: {subjects(later)}" if later else ""
@@ -163,10 +163,12 @@ class Daemons:
     @property
     def restarts_one(self) -> bool:
         """Whether the next step restarts a running MDS on a host."""
-        return bool(self._restarts) and not self._without_restart and not self._not_back
+        return (
+            bool(self._restarts) and not self._work_without_restart and not self._down_after_restart
+        )
 
     @cached_property
-    def _without_restart(self) -> tuple[Work, ...]:
+    def _work_without_restart(self) -> tuple[Work, ...]:
         repairs = (work for repair, work in self._repairs() if not repair.restarts)
         return (*self._creations(), *repairs)
 
@@ -179,7 +181,7 @@ class Daemons:
         return tuple(sorted(found, key=lambda work: work.daemon["id"] in active))
 
     @cached_property
-    def _not_back(self) -> tuple[tuple[Host, Daemon], ...]:
+    def _down_after_restart(self) -> tuple[tuple[Host, Daemon], ...]:
         """The daemons that have their new configuration, but are not running."""
         return tuple(
             (host, one)
@@ -221,7 +223,7 @@ class Daemons:
 
     def settings(self) -> Iterator[tuple[str, str, str]]:
         """Yield (section, name, value) for each Ceph option that the wanted MDS daemons need."""
-        cache = self._cache()
+        cache = self._cache_limit_bytes()
         for daemon_id in self.wanted:
             section = DaemonType.MDS.about.entity(daemon_id)
             yield section, "mds_join_fs", self.name
@@ -244,7 +246,7 @@ class Daemons:
             if one.section in entities and is_of(self.name, one.section.partition(".")[2]):
                 yield {"section": one.section, "name": one.name}
 
-    def _cache(self) -> int:
+    def _cache_limit_bytes(self) -> int:
         server, given = self.spec.metadata_server, self.limits
         if given.memory_limit:
             share = server.cache_memory_limit_factor
@@ -258,7 +260,7 @@ class Daemons:
             text = f"filesystem {self.name} wants {len(self.wanted)} MDS, and {self.lacking} of "
             text += "them have no place; add hosts, or lower metadataServer.activeCount"
             yield Reason(code="MdsPlacement", message=text)
-            yield from self._unplaced()
+            yield from self._placement_problems()
         hosts = [host.name for host, _ in self.present.values()]
         hosts += [host.name for host in self.new.values()]
         shared = sorted({str(name) for name in hosts if hosts.count(name) > 1})
@@ -270,7 +272,7 @@ class Daemons:
         yield from self._delayed_restarts()
 
     def _delayed_restarts(self) -> Iterator[Reason]:
-        for host, daemon in self._not_back if self._restarts else ():
+        for host, daemon in self._down_after_restart if self._restarts else ():
             text = f"{daemon.name} is not running with its new configuration; the restart of "
             text += f"{subjects(self._restarts)} waits until it is"
             yield Reason(code="MdsNotBack", host=host.name, message=text)
@@ -281,7 +283,7 @@ class Daemons:
             text += "one is down. Set metadataServer.activeStandby to true"
             yield Reason(code="MdsNoStandby", message=text)
 
-    def _unplaced(self) -> Iterator[Reason]:
+    def _placement_problems(self) -> Iterator[Reason]:
         program = DaemonType.MDS.about.program
         for host in self.candidates:
             if host.reachable and program not in host.binaries:

@@ -37,7 +37,7 @@ class PodDaemons(Daemons):
     @cached_property
     def is_upgrade(self) -> bool:
         """Whether the MDS daemons are being upgraded. Ceph then requires a single active MDS."""
-        return upgrades.is_unfinished(self.facts, (DaemonType.MDS,)) and not self._delayed
+        return upgrades.is_unfinished(self.facts, (DaemonType.MDS,)) and not self._delayed_changes
 
     def work(self) -> Iterator[Work]:
         """The MDS Deployments to write. `ceph_kubernetes_daemon` rolls them out one at a time.
@@ -46,40 +46,48 @@ class PodDaemons(Daemons):
         """
         if self.waits:
             return
-        yield from (one for one in self._differing() if one not in self._delayed)
-        reason = f"its pod is not running; the restart of {subjects(self._delayed)} waits for it"
-        for name in self._down if self._delayed else ():
+        yield from (one for one in self._deployment_changes() if one not in self._delayed_changes)
+        reason = (
+            f"its pod is not running; the restart of {subjects(self._delayed_changes)} waits for it"
+        )
+        for name in self._down_daemon_ids if self._delayed_changes else ():
             change = Change(action=Action.START, subject=f"mds.{name}", reason=reason)
-            yield Work(change=change, host=self._delayed[0].host, daemon=self._described(name))
+            yield Work(
+                change=change,
+                host=self._delayed_changes[0].host,
+                daemon=self._daemon_description(name),
+            )
 
     @cached_property
-    def _down(self) -> tuple[str, ...]:
+    def _down_daemon_ids(self) -> tuple[str, ...]:
         """The ids of daemons whose Deployment is up to date, but whose pod is not running."""
-        current = set(self.wanted) - {one.daemon["id"] for one in self._differing()}
+        current = set(self.wanted) - {one.daemon["id"] for one in self._deployment_changes()}
         kept = (name for name, (_, one) in self.present.items() if not one.left_alone)
-        return tuple(name for name in kept if name in current and not self._runs(name))
+        return tuple(name for name in kept if name in current and not self._is_running(name))
 
     @cached_property
-    def _delayed(self) -> tuple[Work, ...]:
+    def _delayed_changes(self) -> tuple[Work, ...]:
         """The changes to running daemons that must wait, because another daemon is down."""
-        running = (one for one in self._differing() if self._runs(one.daemon["id"]))
-        return tuple(running) if self._down else ()
+        running = (one for one in self._deployment_changes() if self._is_running(one.daemon["id"]))
+        return tuple(running) if self._down_daemon_ids else ()
 
-    def _runs(self, daemon_id: str) -> bool:
+    def _is_running(self, daemon_id: str) -> bool:
         return daemon_id in self.present and self.present[daemon_id][1].running_seconds >= 0
 
-    def _differing(self) -> Iterator[Work]:
+    def _deployment_changes(self) -> Iterator[Work]:
         """Yield a change for each MDS Deployment that is missing or outdated.
 
         Stopped daemons come first, then standby daemons, and then active daemons.
         """
         place = pod_daemons.place(self.facts)
-        for daemon_id in sorted(self.wanted, key=lambda one: (self._runs(one), one in self.active)):
-            daemon = self._described(daemon_id)
+        for daemon_id in sorted(
+            self.wanted, key=lambda one: (self._is_running(one), one in self.active)
+        ):
+            daemon = self._daemon_description(daemon_id)
             for change in pod_daemons.change(DaemonType.MDS, daemon, self.facts, self.reason):
                 yield Work(change=change, host=place, daemon=daemon)
 
-    def _described(self, daemon_id: str) -> dict[str, Any]:
+    def _daemon_description(self, daemon_id: str) -> dict[str, Any]:
         server = self.spec.metadata_server
         staying = server.active_count - (0 if server.active_standby else 1)
         owner = pod_daemons.owner(self.child, server, staying)

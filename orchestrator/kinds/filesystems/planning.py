@@ -41,7 +41,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
             *(change for one in due for change in one.changes),
         ),
         roles=_roles(due),
-        hosts=_hosts(due),
+        hosts=_host_variables(due),
         blocked=tuple(
             dict.fromkeys(reason for one in found for reason in (*one.stored.blocked, *one.blocked))
         ),
@@ -108,7 +108,7 @@ class _Judged:
         self.is_ours = bool(self.found and facts.cluster and is_managed(self.found, facts.cluster))
         self.renamed = Renamed(self.name, self.pools, self.found, facts.cluster)
         self.stored = self._pool_plan(facts.cluster)
-        self._refused = () if takeover.is_allowed(child) else self._refusal()
+        self._refused = () if takeover.is_allowed(child) else self._takeover_refusal()
         self.mds = _mds(child, wanted, facts, self.found)
         self.in_pods = facts.in_kubernetes
         self.work = tuple(self.mds.work())
@@ -123,7 +123,7 @@ class _Judged:
             return ObjectPlan(blocked=self.renamed.blocked or moved)
         return pools.of(self.renamed.made(self.pools), cluster)
 
-    def _refusal(self) -> tuple[Reason, ...]:
+    def _takeover_refusal(self) -> tuple[Reason, ...]:
         """The reason to refuse the takeover of a filesystem that somebody else created.
 
         Empty if the filesystem matches the manifest. `standbys_wanted` is not compared, because it
@@ -131,12 +131,12 @@ class _Judged:
         """
         if self.found is None or self.is_ours:
             return ()
-        changed = self._changed(self.found, "max_mds", "standby_replay")
-        kept = _kept(self.name, self.pools, self.found)
+        changed = self._setting_changes(self.found, "max_mds", "standby_replay")
+        kept = _metadata_pool_notices(self.name, self.pools, self.found)
         return takeover.refusal(f"filesystem {self.name}", changed, kept)
 
     @property
-    def _is_served(self) -> bool:
+    def _has_enough_active_mds(self) -> bool:
         """Whether the filesystem has enough active MDS daemons.
 
         Always true for a new filesystem. Also always true outside Kubernetes, where the plan checks
@@ -159,9 +159,9 @@ class _Judged:
 
         This check is needed because Ceph would accept a filesystem that nobody can use.
         """
-        return tuple(self._blocked())
+        return tuple(self._blocking_reasons())
 
-    def _blocked(self) -> Iterator[Reason]:
+    def _blocking_reasons(self) -> Iterator[Reason]:
         yield from self._refused
         yield from self.renamed.blocked
         active = self.spec.metadata_server.active_count
@@ -198,12 +198,12 @@ class _Judged:
             return
         if not self.is_ours:
             yield takeover.change(subject)
-        yield from self._changed(found, "max_mds", "standby_replay", "standbys_wanted")
-        if not self._is_served:
+        yield from self._setting_changes(found, "max_mds", "standby_replay", "standbys_wanted")
+        if not self._has_enough_active_mds:
             reason = f"{len(found.active)} of {self.entry['max_mds']} MDS are active"
             yield Change(action=Action.START, subject=subject, reason=reason)
 
-    def _changed(self, found: Filesystem, *settings: str) -> Iterator[Change]:
+    def _setting_changes(self, found: Filesystem, *settings: str) -> Iterator[Change]:
         subject, entry = f"filesystem {self.name}", self.entry
         for pool in entry["data_pools"]:
             if pool not in found.data_pools:
@@ -246,13 +246,15 @@ class _Judged:
     def notices(self) -> Iterator[Reason]:
         yield from self.stored.notices
         yield from self.mds.notices()
-        yield from _kept(self.name, self.pools, self.found)
+        yield from _metadata_pool_notices(self.name, self.pools, self.found)
         if self.spec.mirroring and self.spec.mirroring.enabled:
             text = f"filesystem {self.name} is made without spec.mirroring, which has no effect yet"
             yield Reason(code="FilesystemIncomplete", message=text)
 
 
-def _kept(name: str, wanted: list[WantedPool], found: Filesystem | None) -> Iterator[Reason]:
+def _metadata_pool_notices(
+    name: str, wanted: list[WantedPool], found: Filesystem | None
+) -> Iterator[Reason]:
     if found and wanted and found.metadata_pool != wanted[0].name:
         text = (
             f"filesystem {name} keeps its metadata in the pool {found.metadata_pool}, and not in "
@@ -300,7 +302,7 @@ def _roles(due: list[_Judged]) -> dict[str, dict[str, Any]]:
         for section, name, value in one.settings
     ]
     changed = [one.entry for one in due if one.differences or one.surplus or one.is_shaken]
-    stored = [pool for one in due for pool in _stored(one)]
+    stored = [pool for one in due for pool in _pool_entries(one)]
     roles: dict[str, dict[str, Any]] = {}
     if stored:
         roles[pools.ROLE] = {pools.VARIABLE: stored}
@@ -308,11 +310,15 @@ def _roles(due: list[_Judged]) -> dict[str, dict[str, Any]]:
         alone = [one.reduced for one in due if one.reduced]
         roles["mds"] = {"mds_settings": settings, **({"mds_alone": alone} if alone else {})}
     if changed:
-        roles["filesystems"] = {"filesystems_wanted": changed, **_pods(due), **_removals(due)}
+        roles["filesystems"] = {
+            "filesystems_wanted": changed,
+            **_mds_pods_variable(due),
+            **_removal_variables(due),
+        }
     return roles
 
 
-def _pods(due: list[_Judged]) -> dict[str, Any]:
+def _mds_pods_variable(due: list[_Judged]) -> dict[str, Any]:
     """The role variable that lists the MDS pods. Empty on hosts.
 
     If a filesystem does not become active, the role gets the cause from these pods.
@@ -321,12 +327,12 @@ def _pods(due: list[_Judged]) -> dict[str, Any]:
     return {"filesystems_mds": [{"type": "mds", "id": name} for name in names]} if names else {}
 
 
-def _stored(one: _Judged) -> list[dict[str, Any]]:
+def _pool_entries(one: _Judged) -> list[dict[str, Any]]:
     made: list[dict[str, Any]] = one.stored.roles.get(pools.ROLE, {}).get(pools.VARIABLE, [])
     return made
 
 
-def _removals(due: list[_Judged]) -> dict[str, Any]:
+def _removal_variables(due: list[_Judged]) -> dict[str, Any]:
     """The role variables that remove the Ceph users and options of surplus MDS daemons."""
     users = [work.change.subject for one in due for work in one.surplus]
     settings = [setting for one in due for setting in one.mds.left_settings(users)]
@@ -334,15 +340,15 @@ def _removals(due: list[_Judged]) -> dict[str, Any]:
     return {name: value for name, value in found.items() if value}
 
 
-def _hosts(due: list[_Judged]) -> Mapping[HostName, Mapping[str, Any]]:
+def _host_variables(due: list[_Judged]) -> Mapping[HostName, Mapping[str, Any]]:
     found: dict[HostName, dict[str, Any]] = {}
     for one in due:
         for work in one.work:
-            _add(found, work, "mds_daemons")
+            _add_host_daemon(found, work, "mds_daemons")
         for work in one.surplus:
-            _add(found, work, "mds_removed")
+            _add_host_daemon(found, work, "mds_removed")
     return found
 
 
-def _add(found: dict[HostName, dict[str, Any]], work: Work, name: str) -> None:
+def _add_host_daemon(found: dict[HostName, dict[str, Any]], work: Work, name: str) -> None:
     found.setdefault(work.host, {}).setdefault(name, []).append(dict(work.daemon))

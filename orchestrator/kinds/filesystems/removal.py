@@ -34,7 +34,7 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
     name, spec = child.key.name, child.spec
     asked = spec.preserve_filesystem_on_delete or spec.preserve_pools_on_delete
     stays = asked or not spec.data_pools
-    data = () if stays else tuple(_data(child, facts, cluster))
+    data = () if stays else tuple(_storage_to_delete(child, facts, cluster))
     there = next((one for one in cluster.filesystems if one.name == name), None)
     if facts.in_kubernetes and there and not planning.is_managed(there, cluster):
         return takeover.left_alone(cluster, planning.UNKNOWN)
@@ -42,7 +42,7 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
         "name": name if data or there else "",
         "preserve": stays,
         "pools": [one.removeprefix(_POOL) for one in data if one.startswith(_POOL)],
-        **_daemons(name, facts, cluster),
+        **_mds_leftovers(name, facts, cluster),
     }
     options = (one["section"] for one in entry["settings"])
     subjects = (*data, *(f"mds.{one['id']}" for one in entry["mds"]), *entry["users"], *options)
@@ -89,7 +89,9 @@ def made(facts: Facts) -> Iterator[Child[FilesystemSpec]]:
             yield child
 
 
-def _data(child: Child[FilesystemSpec], facts: Facts, cluster: Cluster) -> Iterator[str]:
+def _storage_to_delete(
+    child: Child[FilesystemSpec], facts: Facts, cluster: Cluster
+) -> Iterator[str]:
     """Yield `filesystem <name>` and `pool <name>` for the filesystem and pools to delete.
 
     A pool is deleted only if the CephFilesystem owns it and nothing else uses it. On hosts, a pool
@@ -118,18 +120,18 @@ def _pools(found: Filesystem | None) -> tuple[str, ...]:
     return (found.metadata_pool, *found.data_pools) if found else ()
 
 
-def _daemons(name: str, facts: Facts, cluster: Cluster) -> dict[str, list[Any]]:
+def _mds_leftovers(name: str, facts: Facts, cluster: Cluster) -> dict[str, list[Any]]:
     """The MDS ids, Ceph users and Ceph options that still exist for a filesystem."""
     prefix = DaemonType.MDS.about.entity("")
     ids = [{"id": one.id} for _, one in facts.daemons(DaemonType.MDS) if mds.is_of(name, one.id)]
-    users = [one.entity for one in cluster.auth if _is_user(name, one.entity, prefix)]
+    users = [one.entity for one in cluster.auth if _is_mds_entity(name, one.entity, prefix)]
     settings = [
         {"section": one.section, "name": one.name}
         for one in cluster.config
-        if _is_user(name, one.section, prefix)
+        if _is_mds_entity(name, one.section, prefix)
     ]
     return {"mds": ids, "users": users, "settings": settings}
 
 
-def _is_user(name: str, entity: str, prefix: str) -> bool:
+def _is_mds_entity(name: str, entity: str, prefix: str) -> bool:
     return entity.startswith(prefix) and mds.is_of(name, entity.removeprefix(prefix))

@@ -15,7 +15,7 @@ from orchestrator.model.manifest.rule import Rule
 from orchestrator.model.spec import CephClusterSpec
 
 
-def _every(spec: FilesystemSpec) -> Iterator[tuple[Path, NamedPool]]:
+def _pools_with_paths(spec: FilesystemSpec) -> Iterator[tuple[Path, NamedPool]]:
     """Yield the field path and the spec of each pool in the manifest.
 
     Yield nothing if `data_pools` is empty. In that case the filesystem must exist already.
@@ -26,30 +26,30 @@ def _every(spec: FilesystemSpec) -> Iterator[tuple[Path, NamedPool]]:
             yield ("dataPools", index), pool
 
 
-def _below(path: Path, found: Finding) -> Finding:
+def _prefix_path(path: Path, found: Finding) -> Finding:
     return Finding((*path, *found.path), found.message, found.remedy, found.value)
 
 
-def _pools(spec: FilesystemSpec) -> Iterator[Finding]:
-    for path, pool in _every(spec):
+def _check_pools(spec: FilesystemSpec) -> Iterator[Finding]:
+    for path, pool in _pools_with_paths(spec):
         for rule in pools.POOL_REFUSALS:
-            yield from (_below(path, found) for found in rule.check(pool))
+            yield from (_prefix_path(path, found) for found in rule.check(pool))
 
 
-def _replicated(spec: FilesystemSpec) -> Iterator[Finding]:
+def _check_replicated_pools(spec: FilesystemSpec) -> Iterator[Finding]:
     """Refuses erasure coding for the metadata pool and for the first data pool.
 
     Ceph stores metadata, and the inode of each file, only in replicated pools.
     """
-    for path, pool in tuple(_every(spec))[:2]:
+    for path, pool in tuple(_pools_with_paths(spec))[:2]:
         if pool.is_erasure_coded:
             remedy = "use replicated here; further dataPools may be erasure coded"
             yield Finding((*path, "erasureCoded"), "is not possible for this pool", remedy)
 
 
-def _names(spec: FilesystemSpec) -> Iterator[Finding]:
-    counts = Counter(pool.name for _, pool in _every(spec) if pool.name)
-    for path, pool in _every(spec):
+def _check_pool_names(spec: FilesystemSpec) -> Iterator[Finding]:
+    counts = Counter(pool.name for _, pool in _pools_with_paths(spec) if pool.name)
+    for path, pool in _pools_with_paths(spec):
         if counts[pool.name] > 1:
             message = "is the name of several pools"
             yield Finding((*path, "name"), message, "give each pool its own name", pool.name)
@@ -58,17 +58,17 @@ def _names(spec: FilesystemSpec) -> Iterator[Finding]:
             yield Finding((*path, "name"), message, "add the pool's name")
 
 
-def _resources(spec: FilesystemSpec) -> Iterator[Finding]:
+def _check_resources(spec: FilesystemSpec) -> Iterator[Finding]:
     path = ("metadataServer", "resources")
     return resource_rules.of_daemon(path, DaemonType.MDS, spec.metadata_server.resources)
 
 
 def fits(spec: FilesystemSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
-    for path, pool in _every(spec):
-        yield from (_below(path, found) for found in pools.fits(pool, cluster))
+    for path, pool in _pools_with_paths(spec):
+        yield from (_prefix_path(path, found) for found in pools.fits(pool, cluster))
 
 
-def _unnamed(spec: FilesystemSpec) -> Iterator[Finding]:
+def _warn_unnamed_pools(spec: FilesystemSpec) -> Iterator[Finding]:
     """Warns about unnamed data pools, if there are several data pools.
 
     An unnamed pool is named after its list index, such as `data1`. Its name therefore changes if
@@ -84,16 +84,19 @@ def _unnamed(spec: FilesystemSpec) -> Iterator[Finding]:
 def _pool_warnings(spec: FilesystemSpec) -> Iterator[Finding]:
     if not spec.data_pools and spec.metadata_pool.model_fields_set:
         yield Finding(("metadataPool",), "has no effect without dataPools", "add dataPools")
-    for path, pool in _every(spec):
+    for path, pool in _pools_with_paths(spec):
         for rule in pools.WARNINGS:
-            yield from (_below(path, found) for found in rule.check(pool))
+            yield from (_prefix_path(path, found) for found in rule.check(pool))
 
 
 _POOLS = ("metadataPool.**", "dataPools.**")
 REFUSALS: tuple[Rule[FilesystemSpec], ...] = (
-    Rule(_pools, _POOLS),
-    Rule(_replicated, _POOLS),
-    Rule(_resources, ("metadataServer.resources.**",)),
-    Rule(_names, (*_POOLS, "preservePoolNames")),
+    Rule(_check_pools, _POOLS),
+    Rule(_check_replicated_pools, _POOLS),
+    Rule(_check_resources, ("metadataServer.resources.**",)),
+    Rule(_check_pool_names, (*_POOLS, "preservePoolNames")),
 )
-WARNINGS: tuple[Rule[FilesystemSpec], ...] = (Rule(_unnamed), Rule(_pool_warnings, _POOLS))
+WARNINGS: tuple[Rule[FilesystemSpec], ...] = (
+    Rule(_warn_unnamed_pools),
+    Rule(_pool_warnings, _POOLS),
+)

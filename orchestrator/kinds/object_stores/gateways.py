@@ -57,17 +57,17 @@ class Gateways:
         return tuple(present(self.store, self.facts))
 
     @cached_property
-    def _unseen(self) -> frozenset[str]:
+    def _unreachable_ids(self) -> frozenset[str]:
         """The ids of gateways that may be on an unreachable host.
 
         They have a key in Ceph, but no reachable host has them.
         """
         if all(host.reachable for host in self.facts.hosts.values()):
             return frozenset()
-        return self._keys - {daemon.id for _, daemon in self.present}
+        return self._ids_with_keys - {daemon.id for _, daemon in self.present}
 
     @cached_property
-    def _keys(self) -> frozenset[str]:
+    def _ids_with_keys(self) -> frozenset[str]:
         users = self.facts.cluster.auth if self.facts.cluster else ()
         ids = (one.entity.removeprefix(RGW.about.entity("")) for one in users)
         return frozenset(name for name in ids if is_of(self.store, name))
@@ -80,7 +80,7 @@ class Gateways:
         )
 
     @cached_property
-    def _leaving(self) -> frozenset[str]:
+    def _evicted_ids(self) -> frozenset[str]:
         """The ids of gateways that the placement rules evict from their host.
 
         They are removed after their replacements exist.
@@ -88,12 +88,12 @@ class Gateways:
         return frozenset(daemon.id for host, daemon in self.present if self._rules.eviction(host))
 
     @cached_property
-    def _places(self) -> tuple[Host, ...]:
+    def _new_gateway_hosts(self) -> tuple[Host, ...]:
         """The hosts that get a new gateway."""
         taken = {host.name for host, _ in self.present} | set(self.busy)
         free = [host for host in self._candidates if host.name not in taken]
         return host_choice.choose(
-            self.count - len(self.present) + len(self._leaving) - len(self._unseen),
+            self.count - len(self.present) + len(self._evicted_ids) - len(self._unreachable_ids),
             [host for host in free if RGW.about.program in host.binaries],
             load=lambda _host: 0,
             per_host=1,
@@ -106,8 +106,8 @@ class Gateways:
 
     @property
     def lacking(self) -> int:
-        staying = len(self.present) - len(self._leaving) + len(self._unseen)
-        return max(0, self.count - staying - len(self._places))
+        staying = len(self.present) - len(self._evicted_ids) + len(self._unreachable_ids)
+        return max(0, self.count - staying - len(self._new_gateway_hosts))
 
     @property
     def hosts(self) -> frozenset[HostName]:
@@ -116,7 +116,7 @@ class Gateways:
 
     @property
     def _hosts_of_new(self) -> Iterator[HostName]:
-        yield from (host.name for host in self._places)
+        yield from (host.name for host in self._new_gateway_hosts)
 
     @cached_property
     def work(self) -> tuple[Work, ...]:
@@ -128,12 +128,12 @@ class Gateways:
         repairs = list(self._repairs())
         idle = [work for repair, work in repairs if not repair.restarts]
         running = [work for repair, work in repairs if repair.restarts]
-        found = (*self._new(), *idle)
-        return found or tuple(running[:1]) or tuple(self._openings())
+        found = (*self._gateway_creations(), *idle)
+        return found or tuple(running[:1]) or tuple(self._firewall_changes())
 
-    def _openings(self) -> Iterator[Work]:
+    def _firewall_changes(self) -> Iterator[Work]:
         for host, daemon in self.present:
-            if change := firewall.opening(host, daemon.name, self._closed(host)):
+            if change := firewall.opening(host, daemon.name, self._closed_ports(host)):
                 yield Work(change=change, id=daemon.id, host=host.name)
 
     @property
@@ -142,15 +142,15 @@ class Gateways:
         gateway = self.spec.gateway
         return None if options.FRONTENDS in gateway.rgw_config else gateway.port
 
-    def _closed(self, host: Host) -> tuple[str, ...]:
+    def _closed_ports(self, host: Host) -> tuple[str, ...]:
         return firewall.closed(host, [f"{self._port}/tcp"] if self._port else [])
 
-    def _new(self) -> Iterator[Work]:
-        used = {daemon.id for _, daemon in self.present} | self._keys
+    def _gateway_creations(self) -> Iterator[Work]:
+        used = {daemon.id for _, daemon in self.present} | self._ids_with_keys
         taken = [name.removeprefix(f"{self.store}.") for name in used]
-        names = host_choice.next_names(len(self._places), taken)
+        names = host_choice.next_names(len(self._new_gateway_hosts), taken)
         reason = f"{self.count} wanted, {len(self.present)} exist"
-        for letter, host in zip(names, self._places, strict=True):
+        for letter, host in zip(names, self._new_gateway_hosts, strict=True):
             yield self._work(Action.CREATE, f"{self.store}.{letter}", host, reason)
 
     def _repairs(self) -> Iterator[tuple[Repair, Work]]:
@@ -176,7 +176,7 @@ class Gateways:
         if extra <= 0 or self.work:
             return ()
         first = sorted(self.present, key=lambda one: one[1].id, reverse=True)
-        first.sort(key=lambda one: one[1].id not in self._leaving)
+        first.sort(key=lambda one: one[1].id not in self._evicted_ids)
         reason = f"{self.count} wanted, {len(self.present)} exist"
         return tuple(
             self._work(Action.REMOVE, daemon.id, host, reason)
@@ -216,12 +216,12 @@ class Gateways:
 
     def shortfall(self) -> Iterator[Reason]:
         """Report why gateways are missing or unreachable: too few hosts, or a closed port."""
-        yield from self._unplaced()
-        for host in (*(host for host, _ in self.present), *self._places):
-            if not host.firewall_managed and (ports := self._closed(host)):
+        yield from self._placement_problems()
+        for host in (*(host for host, _ in self.present), *self._new_gateway_hosts):
+            if not host.firewall_managed and (ports := self._closed_ports(host)):
                 yield firewall.notice(host, ports, f"object store {self.store} is served")
 
-    def _unplaced(self) -> Iterator[Reason]:
+    def _placement_problems(self) -> Iterator[Reason]:
         if not self.lacking:
             return
         for host in self._candidates:
@@ -241,7 +241,7 @@ class Gateways:
         )
         yield Reason(code="GatewayPlacement", message=text)
         free = [host for host in self.facts.hosts.values() if host.name not in self.hosts]
-        yield from host_rules.excluded(self._rules, free, self._places)
+        yield from host_rules.excluded(self._rules, free, self._new_gateway_hosts)
 
 
 def is_of(store: str, name: str) -> bool:

@@ -22,7 +22,7 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
     names = [pool.name for pool in own if pool.name != planning.ROOT]  # all stores share ROOT
     pools = [] if spec.preserve_pools_on_delete else names
     running = {daemon.id: host.name for host, daemon in gateways.present(store, facts)}
-    ids = sorted({*running, *_users(store, cluster)})
+    ids = sorted({*running, *_gateway_ids_with_keys(store, cluster)})
     if not pools and not ids:
         return ObjectPlan()
     reason = removal.lost(pools, cluster) if pools else "its pools stay with their data"
@@ -34,13 +34,13 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
         "gateways": [{"id": one, "settings": settings} for one in ids],
     }
     return ObjectPlan(
-        changes=(change, *_stopped(store, running)),
+        changes=(change, *_gateway_removals(store, running)),
         roles={planning.ROLE: {"object_stores_removed": [entry]}},
         hosts={host: {} for host in running.values()},
     )
 
 
-def _users(store: str, cluster: Cluster) -> Iterator[str]:
+def _gateway_ids_with_keys(store: str, cluster: Cluster) -> Iterator[str]:
     """The ids of gateways that have a key in Ceph."""
     prefix = RGW.about.entity("")
     for one in cluster.auth:
@@ -49,7 +49,7 @@ def _users(store: str, cluster: Cluster) -> Iterator[str]:
             yield name
 
 
-def _stopped(store: str, running: dict[str, HostName]) -> Iterator[Change]:
+def _gateway_removals(store: str, running: dict[str, HostName]) -> Iterator[Change]:
     for name, host in running.items():
         reason = f"object store {store} goes"
         yield Change(action=Action.REMOVE, subject=f"{RGW}.{name}", host=host, reason=reason)

@@ -25,22 +25,30 @@ _RECORDED = {
 def of(store: str, spec: ObjectStoreSpec) -> dict[str, str]:
     """The ceph.conf options for gateways on hosts. The manifest overrides our defaults."""
     gateway = spec.gateway
-    given = _named({**gateway.rgw_config, **gateway.rgw_command_flags})
+    given = _normalize_names({**gateway.rgw_config, **gateway.rgw_command_flags})
     frontends = {FRONTENDS: f"beast port={gateway.port}"}
-    return {**frontends, **dict(_served(store, spec, _names(spec))), **dict(_swift(spec)), **given}
+    return {
+        **frontends,
+        **dict(_zone_and_api_options(store, spec, _dns_names(spec))),
+        **dict(_swift_options(spec)),
+        **given,
+    }
 
 
 def arguments(store: ObjectKey, spec: ObjectStoreSpec) -> dict[str, str]:
     """The options that gateways in Kubernetes get as command-line arguments."""
-    names = list(_names(spec))
+    names = list(_dns_names(spec))
     if names:
         names.append(service(store))
-    return {**dict(_served(store.name, spec, names)), **_named(spec.gateway.rgw_command_flags)}
+    return {
+        **dict(_zone_and_api_options(store.name, spec, names)),
+        **_normalize_names(spec.gateway.rgw_command_flags),
+    }
 
 
 def live(spec: ObjectStoreSpec) -> dict[str, str]:
     """The options that gateways in Kubernetes read from the mon config database."""
-    return {**_RECORDED, **dict(_swift(spec)), **_named(spec.gateway.rgw_config)}
+    return {**_RECORDED, **dict(_swift_options(spec)), **_normalize_names(spec.gateway.rgw_config)}
 
 
 def service(store: ObjectKey) -> str:
@@ -63,12 +71,12 @@ def probed_path(spec: ObjectStoreSpec) -> str:
     return f"/{prefix.strip('/')}/info" if "swift" in served else ""
 
 
-def _named(given: Mapping[str, str]) -> dict[str, str]:
+def _normalize_names(given: Mapping[str, str]) -> dict[str, str]:
     """Normalize the names of Ceph options: `rgw-enable-apis` becomes `rgw_enable_apis`."""
     return {name.replace("-", "_").replace(" ", "_"): value for name, value in given.items()}
 
 
-def _served(
+def _zone_and_api_options(
     store: str, spec: ObjectStoreSpec, names: Iterator[str] | list[str]
 ) -> Iterator[tuple[str, str]]:
     yield from ((name, store) for name in ("rgw_realm", "rgw_zonegroup", "rgw_zone"))
@@ -78,7 +86,7 @@ def _served(
         yield "rgw_dns_name", listed
 
 
-def _swift(spec: ObjectStoreSpec) -> Iterator[tuple[str, str]]:
+def _swift_options(spec: ObjectStoreSpec) -> Iterator[tuple[str, str]]:
     swift = spec.protocols.swift
     if swift and swift.account_in_url is not None:
         yield "rgw_swift_account_in_url", str(swift.account_in_url).lower()
@@ -88,7 +96,7 @@ def _swift(spec: ObjectStoreSpec) -> Iterator[tuple[str, str]]:
         yield "rgw_swift_versioning_enabled", str(swift.versioning_enabled).lower()
 
 
-def _names(spec: ObjectStoreSpec) -> Iterator[str]:
+def _dns_names(spec: ObjectStoreSpec) -> Iterator[str]:
     if spec.hosting and spec.hosting.advertise_endpoint:
         yield spec.hosting.advertise_endpoint.dns_name
     if spec.hosting:

@@ -32,12 +32,12 @@ APPLICATION = "rgw"
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     """The plan for all CephObjectStores."""
     children = [one for one in wanted.of(KIND) if not one.deleting]
-    found = list(_judged(children, wanted, facts))
+    found = list(_compare_stores(children, wanted, facts))
     due = [one for one in found if one.changes and not one.blocked]
     return ObjectPlan(
         changes=tuple(change for one in due for change in one.changes),
         roles=_roles(due),
-        hosts=_hosts(due),
+        hosts=_host_variables(due),
         blocked=tuple(reason for one in found for reason in one.blocked),
         notices=tuple(reason for one in found for reason in one.notices),
     )
@@ -46,10 +46,10 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 def usable(wanted: Objects, facts: Facts) -> Mapping[str, bool]:
     """Map the name of each store in the manifest to whether it will exist after this run."""
     children = [one for one in wanted.of(KIND) if not one.deleting]
-    return {one.name: not one.blocked for one in _judged(children, wanted, facts)}
+    return {one.name: not one.blocked for one in _compare_stores(children, wanted, facts)}
 
 
-def _judged(
+def _compare_stores(
     children: list[Child[ObjectStoreSpec]], wanted: Objects, facts: Facts
 ) -> Iterator["_Store"]:
     """Compares each CephObjectStore with its current state in the cluster.
@@ -125,9 +125,9 @@ class _Store:
 
     @cached_property
     def blocked(self) -> tuple[Reason, ...]:
-        return tuple(self._blocked())
+        return tuple(self._blocking_reasons())
 
-    def _blocked(self) -> Iterator[Reason]:
+    def _blocking_reasons(self) -> Iterator[Reason]:
         yield from unbuilt.refused(self.name, self.spec, pods=self._pods)
         yield from self.stored.blocked
         if missing := self._missing_pools():
@@ -218,7 +218,7 @@ def _roles(due: list[_Store]) -> Mapping[str, Mapping[str, Any]]:
     return roles
 
 
-def _hosts(due: list[_Store]) -> Mapping[HostName, Mapping[str, Any]]:
+def _host_variables(due: list[_Store]) -> Mapping[HostName, Mapping[str, Any]]:
     found: dict[HostName, dict[str, Any]] = {}
     for one in due:
         for work in one.gateways.work:

@@ -89,11 +89,15 @@ class PodGateways:
         """The gateways as input for the Ansible role `rgw`."""
         owner = pod_daemons.owner(self.child, self.spec.gateway, self.count - 1)
         probes = self.spec.health_check.model_dump(mode="json", by_alias=True, exclude_unset=True)
-        pods = {**owner, "settings": {**owner["settings"], **probes}, "gateway": self._gateway()}
+        pods = {
+            **owner,
+            "settings": {**owner["settings"], **probes},
+            "gateway": self._gateway_settings(),
+        }
         settings = options.arguments(self.child.key, self.spec)
         return pod_daemons.description(RGW, name, settings=settings, object=pods)
 
-    def _gateway(self) -> dict[str, Any]:
+    def _gateway_settings(self) -> dict[str, Any]:
         """The settings from which the Deployment and the Service of the gateways are built."""
         gateway = self.spec.gateway
         service = gateway.service.model_dump(mode="json", by_alias=True, exclude_unset=True)

@@ -30,11 +30,11 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
     there = any(pool.name in described for pool in cluster.pools)
     if there and not owners.managed(planning.KIND, store, cluster):
         return takeover.left_alone(cluster, UNKNOWN)
-    pools = [] if spec.preserve_pools_on_delete else _deletable(store, described, cluster)
-    if not _left(store, pools, cluster):
+    pools = [] if spec.preserve_pools_on_delete else _pools_to_delete(store, described, cluster)
+    if not _has_leftovers(store, pools, cluster):
         return ObjectPlan()
     if spec.zone.name or shares_pools(spec):
-        return ObjectPlan(blocked=(_elsewhere(store),))
+        return ObjectPlan(blocked=(_unsupported_store_reason(store),))
     reason = f"{child.key} was deleted"
     change = Change(action=Action.REMOVE, subject=f"object store {store}", reason=reason)
     user = RGW.about.entity(daemon_id(store))
@@ -51,7 +51,7 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
     return ObjectPlan(changes=(change,), roles={planning.ROLE: {"object_stores_removed": [entry]}})
 
 
-def _deletable(store: str, described: list[str], cluster: Cluster) -> list[str]:
+def _pools_to_delete(store: str, described: list[str], cluster: Cluster) -> list[str]:
     """The names of the pools to delete together with an object store.
 
     `described` has the store's pools from the manifest. A pool that no longer exists is included,
@@ -69,7 +69,7 @@ def _deletable(store: str, described: list[str], cluster: Cluster) -> list[str]:
     return [name for name in described if name in own or name not in there]
 
 
-def _elsewhere(store: str) -> Reason:
+def _unsupported_store_reason(store: str) -> Reason:
     """The reason not to delete a store that uses `spec.zone` or `spec.sharedPools`.
 
     Only Rook creates stores with these fields. We cannot check whether they still have buckets.
@@ -81,7 +81,7 @@ def _elsewhere(store: str) -> Reason:
     return Reason(code="ObjectStoreNotBuilt", message=text)
 
 
-def _left(store: str, pools: list[str], cluster: Cluster) -> bool:
+def _has_leftovers(store: str, pools: list[str], cluster: Cluster) -> bool:
     """Whether the gateways' Ceph user or any of the given pools still exists.
 
     The removal of a store deletes this user last.

@@ -33,7 +33,7 @@ def endpoints(child: Child[ObjectStoreSpec]) -> tuple[list[str], list[str]]:
     """
     gateway = child.spec.gateway
     others = [one.hostname or one.ip for one in gateway.external_rgw_endpoints]
-    names = [_in_url(one) for one in others] or [options.service(child.key)]
+    names = [_bracket_ipv6(one) for one in others] or [options.service(child.key)]
     plain = [f"http://{name}:{gateway.port}" for name in names if gateway.port]
     secure = [f"https://{name}:{gateway.secure_port}" for name in names if gateway.secure_port]
     told = child.spec.hosting and child.spec.hosting.advertise_endpoint
@@ -44,7 +44,7 @@ def endpoints(child: Child[ObjectStoreSpec]) -> tuple[list[str], list[str]]:
     return plain, secure
 
 
-def _in_url(address: str) -> str:
+def _bracket_ipv6(address: str) -> str:
     return f"[{address}]" if ":" in address else address
 
 

@@ -27,17 +27,17 @@ def own_pools(spec: ObjectStoreSpec) -> Iterator[tuple[str, PoolSpec]]:
             yield name, pool
 
 
-def _below(name: str, found: Finding) -> Finding:
+def _prefix_path(name: str, found: Finding) -> Finding:
     return Finding((name, *found.path), found.message, found.remedy, found.value)
 
 
-def _pools(spec: ObjectStoreSpec) -> Iterator[Finding]:
+def _check_pools(spec: ObjectStoreSpec) -> Iterator[Finding]:
     for name, pool in own_pools(spec):
         for rule in pools.POOL_REFUSALS:
-            yield from (_below(name, found) for found in rule.check(pool))
+            yield from (_prefix_path(name, found) for found in rule.check(pool))
 
 
-def _metadata(spec: ObjectStoreSpec) -> Iterator[Finding]:
+def _check_metadata_pool(spec: ObjectStoreSpec) -> Iterator[Finding]:
     """Refuses erasure coding for metadata.
 
     Metadata includes indexes, which Ceph cannot store in erasure coded pools.
@@ -47,7 +47,7 @@ def _metadata(spec: ObjectStoreSpec) -> Iterator[Finding]:
         yield Finding(path, "is not possible for metadata", "use replicated here")
 
 
-def _ports(spec: ObjectStoreSpec) -> Iterator[Finding]:
+def _check_ports(spec: ObjectStoreSpec) -> Iterator[Finding]:
     gateway = spec.gateway
     if not 0 <= gateway.port <= _HIGHEST_PORT:
         path = ("gateway", "port")
@@ -56,35 +56,35 @@ def _ports(spec: ObjectStoreSpec) -> Iterator[Finding]:
         yield Finding(("gateway", "port"), "is required without securePort", "add port: 80")
 
 
-def _instances(spec: ObjectStoreSpec) -> Iterator[Finding]:
+def _check_instances(spec: ObjectStoreSpec) -> Iterator[Finding]:
     wanted = spec.gateway.instances
     if wanted < 0:
         path = ("gateway", "instances")
         yield Finding(path, "must not be negative", "use 1 or more", wanted)
 
 
-def _realm(spec: ObjectStoreSpec) -> Iterator[Finding]:
+def _check_default_realm(spec: ObjectStoreSpec) -> Iterator[Finding]:
     if spec.default_realm and spec.zone.name:
         yield Finding(("defaultRealm",), "cannot stand beside zone", "keep one of them")
 
 
-def _resources(spec: ObjectStoreSpec) -> Iterator[Finding]:
+def _check_resources(spec: ObjectStoreSpec) -> Iterator[Finding]:
     path = ("gateway", "resources")
     return resource_rules.of_daemon(path, DaemonType.RGW, spec.gateway.resources)
 
 
 def fits(spec: ObjectStoreSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
     for name, pool in own_pools(spec):
-        yield from (_below(name, found) for found in pools.fits(pool, cluster))
+        yield from (_prefix_path(name, found) for found in pools.fits(pool, cluster))
 
 
 def _pool_warnings(spec: ObjectStoreSpec) -> Iterator[Finding]:
     for name, pool in own_pools(spec):
         for rule in pools.WARNINGS:
-            yield from (_below(name, found) for found in rule.check(pool))
+            yield from (_prefix_path(name, found) for found in rule.check(pool))
 
 
-def _dashboard(spec: ObjectStoreSpec) -> Iterator[Finding]:
+def _warn_dashboard_enabled(spec: ObjectStoreSpec) -> Iterator[Finding]:
     """Warn that `dashboardEnabled` has no effect, even if the manifest sets the default value."""
     if "dashboard_enabled" in spec.gateway.model_fields_set:
         message = "has no effect: this release creates no RGW user for the dashboard"
@@ -92,11 +92,11 @@ def _dashboard(spec: ObjectStoreSpec) -> Iterator[Finding]:
 
 
 REFUSALS: tuple[Rule[ObjectStoreSpec], ...] = (
-    Rule(_pools, ("metadataPool.**", "dataPool.**")),
-    Rule(_metadata, ("metadataPool.**",)),
-    Rule(_ports, ("gateway.**",)),
-    Rule(_instances, ("gateway.**",)),
-    Rule(_resources, ("gateway.resources.**",)),
-    Rule(_realm, ("defaultRealm", "zone.**")),
+    Rule(_check_pools, ("metadataPool.**", "dataPool.**")),
+    Rule(_check_metadata_pool, ("metadataPool.**",)),
+    Rule(_check_ports, ("gateway.**",)),
+    Rule(_check_instances, ("gateway.**",)),
+    Rule(_check_resources, ("gateway.resources.**",)),
+    Rule(_check_default_realm, ("defaultRealm", "zone.**")),
 )
-WARNINGS: tuple[Rule[ObjectStoreSpec], ...] = (Rule(_pool_warnings), Rule(_dashboard))
+WARNINGS: tuple[Rule[ObjectStoreSpec], ...] = (Rule(_pool_warnings), Rule(_warn_dashboard_enabled))

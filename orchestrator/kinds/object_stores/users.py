@@ -37,7 +37,8 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     usable = planning.usable(wanted, facts)
     stores = {one.key.name: one for one in wanted.of(planning.KIND) if one.key.name in usable}
     blocked = {
-        one.key.name: tuple(_blocked(one, stores.get(one.spec.store), usable)) for one in children
+        one.key.name: tuple(_blocking_reasons(one, stores.get(one.spec.store), usable))
+        for one in children
     }
     free = [one for one in children if not blocked[one.key.name]]
     due = [one for one in free if known.get(name_of(one)) != entry(one)["record"]]
@@ -104,7 +105,7 @@ def _change(child: Child[ObjectStoreUserSpec], made_before: Mapping[str, str]) -
     )
 
 
-def _blocked(
+def _blocking_reasons(
     child: Child[ObjectStoreUserSpec],
     store: Child[ObjectStoreSpec] | None,
     usable: Mapping[str, bool],
@@ -116,7 +117,7 @@ def _blocked(
     elif not usable[spec.store]:
         text = f"{user} waits for its object store {spec.store}"
         yield Reason(code="ObjectUserWaits", message=text, transient=True)
-    elif not _is_allowed(child, store):
+    elif not _is_namespace_allowed(child, store):
         text = f"{user}: object store {spec.store} takes no users from the namespace "
         text += f"{child.key.namespace}; add it to allowUsersInNamespaces of the store"
         yield Reason(code="ObjectUserImpossible", message=text)
@@ -131,7 +132,7 @@ def _blocked(
             yield Reason(code="ObjectUserNotBuilt", message=text)
 
 
-def _is_allowed(child: Child[ObjectStoreUserSpec], store: Child[ObjectStoreSpec]) -> bool:
+def _is_namespace_allowed(child: Child[ObjectStoreUserSpec], store: Child[ObjectStoreSpec]) -> bool:
     allowed = store.spec.allow_users_in_namespaces
     own = child.key.namespace
     return own == store.key.namespace or own in allowed or ANY_NAMESPACE in allowed

@@ -20,14 +20,14 @@ def of(
 ) -> Iterator[Change]:
     subject = f"pool {name}"
     if found is None:
-        yield Change(action=Action.CREATE, subject=subject, reason=_described(spec))
+        yield Change(action=Action.CREATE, subject=subject, reason=_describe_redundancy(spec))
         return
     for what, reason in (
-        *_size(spec, found),
-        *_rule(spec, found, cluster),
-        *_parameters(spec, found),
-        *_application(application, found),
-        *_limits(spec, found),
+        *_size_change(spec, found),
+        *_rule_change(spec, found, cluster),
+        *_parameter_changes(spec, found),
+        *_application_change(application, found),
+        *_quota_changes(spec, found),
     ):
         yield Change(action=Action.SET, subject=f"{what} of {subject}", reason=reason)
 
@@ -44,7 +44,7 @@ def noted(owner: str, found: Pool, cluster: Cluster) -> Iterator[Change]:
         yield Change(action=Action.SET, subject=f"our note about {subject}", reason=reason)
 
 
-def _described(spec: PoolSpec) -> str:
+def _describe_redundancy(spec: PoolSpec) -> str:
     disks = f" on disks of the class {spec.device_class}" if spec.device_class else ""
     if spec.is_erasure_coded:
         coded = spec.erasure_coded
@@ -64,7 +64,7 @@ def _described(spec: PoolSpec) -> str:
     return f"{copies}{spread}{disks}"
 
 
-def _size(spec: PoolSpec, found: Pool) -> Iterator[tuple[str, str]]:
+def _size_change(spec: PoolSpec, found: Pool) -> Iterator[tuple[str, str]]:
     """Yield the change of the replica count, with the amount of data that it copies or frees."""
     wanted = spec.replicated.size
     if spec.is_erasure_coded or found.erasure_coded or wanted == found.size:
@@ -74,7 +74,7 @@ def _size(spec: PoolSpec, found: Pool) -> Iterator[tuple[str, str]]:
     yield "size", f"{wanted} copies instead of {found.size}; about {effect}"
 
 
-def _rule(spec: PoolSpec, found: Pool, cluster: Cluster | None) -> Iterator[tuple[str, str]]:
+def _rule_change(spec: PoolSpec, found: Pool, cluster: Cluster | None) -> Iterator[tuple[str, str]]:
     if cluster and (wanted := next_rule(spec, found, cluster)):
         data = wording.size(found.size * found.stored)
         yield "CRUSH rule", f"{wanted} instead of {found.rule}; up to {data} move"
@@ -87,11 +87,11 @@ def next_rule(spec: PoolSpec, found: Pool, cluster: Cluster) -> str:
     This happens, for example, after a change of `crushRoot`.
     """
     can_move = spec.enable_crush_updates and not (found.erasure_coded or spec.is_erasure_coded)
-    if not can_move or _follows(spec, _rule_of(found, cluster)):
+    if not can_move or _rule_matches_spec(spec, _rule_of(found, cluster)):
         return ""
     parts = (found.name, spec.failure_domain, spec.device_class, crush_steps.mark(spec))
     usual = "_".join(part for part in parts if part)
-    others = {rule.name for rule in cluster.crush_rules if not _follows(spec, rule)}
+    others = {rule.name for rule in cluster.crush_rules if not _rule_matches_spec(spec, rule)}
     names = (f"{usual}_{number}" if number > 1 else usual for number in count(1))
     return next(name for name in names if name not in others)
 
@@ -101,7 +101,7 @@ def _rule_of(pool: Pool, cluster: Cluster | None) -> CrushRule | None:
     return next((rule for rule in rules if rule.name == pool.rule), None)
 
 
-def _follows(spec: PoolSpec, rule: CrushRule | None) -> bool:
+def _rule_matches_spec(spec: PoolSpec, rule: CrushRule | None) -> bool:
     """Whether a CRUSH rule does what the manifest asks for.
 
     Also true if `rule` is None (unknown), so that the pool's rule is not replaced.
@@ -125,38 +125,41 @@ def parameters(spec: PoolSpec) -> Mapping[str, str]:
     return {**{name: value for name, value in older.items() if value}, **spec.parameters}
 
 
-def _parameters(spec: PoolSpec, found: Pool) -> Iterator[tuple[str, str]]:
+def _parameter_changes(spec: PoolSpec, found: Pool) -> Iterator[tuple[str, str]]:
     for name, value in sorted(parameters(spec).items()):
         current = found.parameters.get(name, "0")
         if not option_values.same(current, value):
-            moved = _moved(found, name, value)
+            moved = _data_movement_text(found, name, value)
             yield name, f"{value} instead of {found.parameters.get(name) or 'nothing'}{moved}"
 
 
-def _moved(found: Pool, parameter: str, value: str) -> str:
+def _data_movement_text(found: Pool, parameter: str, value: str) -> str:
     if parameter in {"pg_num", "pgp_num"}:
         return f"; about {wording.size(placement_groups.moved(found, parameter, value))} move"
     everything = wording.size(found.size * found.stored)
     return f"; up to {everything} move" if parameter == "crush_rule" else ""
 
 
-def _application(application: str, found: Pool) -> Iterator[tuple[str, str]]:
+def _application_change(application: str, found: Pool) -> Iterator[tuple[str, str]]:
     if application and application not in found.applications:
         others = f" beside {', '.join(found.applications)}" if found.applications else ""
         yield "application", f"{application}{others}"
 
 
-def _limits(spec: PoolSpec, found: Pool) -> Iterator[tuple[str, str]]:
+def _quota_changes(spec: PoolSpec, found: Pool) -> Iterator[tuple[str, str]]:
     """Yield the changes to the pool's quotas.
 
     If the manifest omits a quota, that quota is not changed. The value 0 removes the quota.
     """
     most = most_bytes(spec)
     if most is not None and most != found.max_bytes:
-        yield "quota", f"{_limit(most)} instead of {_limit(found.max_bytes)}"
+        yield "quota", f"{_byte_quota_text(most)} instead of {_byte_quota_text(found.max_bytes)}"
     objects = spec.quotas.max_objects
     if objects is not None and objects != found.max_objects:
-        yield "quota", f"{_number(objects)} instead of {_number(found.max_objects)}"
+        yield (
+            "quota",
+            f"{_object_quota_text(objects)} instead of {_object_quota_text(found.max_objects)}",
+        )
 
 
 def most_bytes(spec: PoolSpec) -> int | None:
@@ -165,11 +168,11 @@ def most_bytes(spec: PoolSpec) -> int | None:
     return spec.quotas.max_bytes
 
 
-def _limit(size: int) -> str:
+def _byte_quota_text(size: int) -> str:
     return wording.size(size) if size else "no limit"
 
 
-def _number(objects: int) -> str:
+def _object_quota_text(objects: int) -> str:
     return f"{objects} objects" if objects else "no limit of objects"
 
 
@@ -177,22 +180,24 @@ def kept(name: str, spec: PoolSpec, found: Pool, cluster: Cluster) -> Iterator[R
     """Report the settings of the manifest that will not be applied to the existing pool."""
     if spec.is_erasure_coded != found.erasure_coded:
         now = "chunks" if found.erasure_coded else "whole copies"
-        yield _differs(name, f"it has {now}, and that of an existing pool never changes")
+        yield _difference_notice(name, f"it has {now}, and that of an existing pool never changes")
     chunks = spec.erasure_coded.data_chunks + spec.erasure_coded.coding_chunks
     if spec.is_erasure_coded and found.erasure_coded and chunks != found.size:
-        yield _differs(name, f"it has {found.size} chunks, and their number never changes")
+        yield _difference_notice(
+            name, f"it has {found.size} chunks, and their number never changes"
+        )
     rule, can_move = _rule_of(found, cluster), not found.erasure_coded
-    if rule and not _follows(spec, rule) and not (can_move and spec.enable_crush_updates):
+    if rule and not _rule_matches_spec(spec, rule) and not (can_move and spec.enable_crush_updates):
         disks = f", class {rule.device_class}" if rule.device_class else ""
         remedy = ". Set spec.enableCrushUpdates to true to move them" if can_move else ""
-        yield _differs(
+        yield _difference_notice(
             name,
             f"its {'copies' if can_move else 'chunks'} stay where they are (root {rule.root}, "
             f"failure domain {rule.failure_domain}{disks}){remedy}",
         )
 
 
-def _differs(name: str, why: str) -> Reason:
+def _difference_notice(name: str, why: str) -> Reason:
     return Reason(code="PoolDiffers", message=f"pool {name} is not as the manifest says: {why}")
 
 

@@ -22,11 +22,14 @@ def judged(name: str, spec: PoolSpec, cluster: Cluster) -> tuple[Reasons, Reason
 
     Returns two tuples of reasons: why the pool cannot work, and why it would be undersized.
     """
-    never, late = zip(*(_judged(name, part, cluster) for part in _parts(spec)), strict=True)
+    never, late = zip(
+        *(_check_failure_domains(name, part, cluster) for part in _split_by_device_class(spec)),
+        strict=True,
+    )
     return tuple(dict.fromkeys(chain(*never))), tuple(dict.fromkeys(chain(*late)))
 
 
-def _parts(spec: PoolSpec) -> Iterator[PoolSpec]:
+def _split_by_device_class(spec: PoolSpec) -> Iterator[PoolSpec]:
     """Split a pool spec with `hybridStorage` into one spec for each device class.
 
     Any other spec is yielded unchanged.
@@ -44,11 +47,11 @@ def _parts(spec: PoolSpec) -> Iterator[PoolSpec]:
             yield spec.model_copy(update=part)
 
 
-def _judged(name: str, spec: PoolSpec, cluster: Cluster) -> tuple[Reasons, Reasons]:
+def _check_failure_domains(name: str, spec: PoolSpec, cluster: Cluster) -> tuple[Reasons, Reasons]:
     if not cluster.crush_hosts:
         return (), ()  # Ceph did not report where its OSDs are
-    domains = _domains(spec, cluster)
-    wanted, least = _places(spec)
+    domains = _usable_domains(spec, cluster)
+    wanted, least = _required_domain_counts(spec)
     disks = f" with OSDs of the class {spec.device_class}" if spec.device_class else " with OSDs"
     noun = "OSD" if spec.failure_domain == OSD else spec.failure_domain
     there = f"{wording.counted(len(domains), noun)}{'' if noun == 'OSD' else disks}"
@@ -68,7 +71,7 @@ def _judged(name: str, spec: PoolSpec, cluster: Cluster) -> tuple[Reasons, Reaso
     return (), ()
 
 
-def _places(spec: PoolSpec) -> tuple[int, int]:
+def _required_domain_counts(spec: PoolSpec) -> tuple[int, int]:
     """How many failure domains the pool needs, as (for full redundancy, minimum for I/O)."""
     if spec.is_erasure_coded:
         coded = spec.erasure_coded
@@ -80,7 +83,7 @@ def _places(spec: PoolSpec) -> tuple[int, int]:
     return -(-size // each), -(-(size - size // 2) // each)
 
 
-def _domains(spec: PoolSpec, cluster: Cluster) -> frozenset[str]:
+def _usable_domains(spec: PoolSpec, cluster: Cluster) -> frozenset[str]:
     """The names of the failure domains that have usable OSDs for the pool.
 
     With `replicasPerFailureDomain: N`, a failure domain counts only if it has at least N sub

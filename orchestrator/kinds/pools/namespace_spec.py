@@ -44,10 +44,10 @@ class NamespaceStatus(Section):
     snapshot_schedule_status: Schedules = Schedules()
 
 
-def _name(spec: NamespaceSpec) -> Iterator[Finding]:
+def _check_name(spec: NamespaceSpec) -> Iterator[Finding]:
     """Refuses a name with `/` or `@`, because `rbd` uses these characters as separators."""
     if spec.name != IMPLICIT and set(spec.name) & set("/@"):
         yield Finding(("name",), "must not have / or @", "use another name", spec.name)
 
 
-REFUSALS: tuple[Rule[Any], ...] = (Rule(_name, ("name",)),)
+REFUSALS: tuple[Rule[Any], ...] = (Rule(_check_name, ("name",)),)

@@ -35,8 +35,8 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         return ObjectPlan()
     if facts.cluster and None in (facts.cluster.made, facts.cluster.pools):
         return ObjectPlan(blocked=(UNKNOWN,))
-    blocked = {child.key: tuple(_blocked(child, wanted, facts)) for child in children}
-    there = _there(facts.cluster) if facts.cluster else frozenset()
+    blocked = {child.key: tuple(_blocking_reasons(child, wanted, facts)) for child in children}
+    there = _managed_namespaces(facts.cluster) if facts.cluster else frozenset()
     due = {
         place_of(child): child
         for child in children
@@ -47,7 +47,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         changes=tuple(_change(pool, name) for pool, name in due),
         roles={ROLE: {"rados_namespaces_wanted": entries}} if due else {},
         blocked=tuple(reason for reasons in blocked.values() for reason in reasons),
-        notices=tuple(reason for child in children for reason in _left_out(child)),
+        notices=tuple(reason for child in children for reason in _ignored_field_notices(child)),
     )
 
 
@@ -61,7 +61,7 @@ def removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
     if cluster is None or None in (cluster.made, cluster.pools):
         return ObjectPlan(blocked=(UNKNOWN,))
     pool, name = place = place_of(child)
-    if not _is_named(child) or place not in _there(cluster, unfinished=True):
+    if not _is_named(child) or place not in _managed_namespaces(cluster, unfinished=True):
         return ObjectPlan()
     subject, reason = _subject(pool, name), "one with images stays"
     emptied = {"emptied": True} if is_forced(child, facts) else {}
@@ -83,7 +83,9 @@ def called(child: Child[NamespaceSpec]) -> str:
 
 def made(facts: Facts) -> Iterator[Child[NamespaceSpec]]:
     """Yield a CephBlockPoolRadosNamespace for each RADOS namespace that we created."""
-    for pool, name in sorted(_there(facts.cluster, unfinished=True)) if facts.cluster else ():
+    for pool, name in (
+        sorted(_managed_namespaces(facts.cluster, unfinished=True)) if facts.cluster else ()
+    ):
         key = ObjectKey(KIND, facts.namespace, name)
         if not takeover.was_taken(f"{KIND}/{pool}/{name}", facts.cluster):
             yield Child(key=key, spec=NamespaceSpec(block_pool_name=pool))
@@ -101,7 +103,9 @@ def _is_named(child: Child[NamespaceSpec]) -> bool:
     return child.spec.name != client_profiles.IMPLICIT
 
 
-def _there(cluster: Cluster, *, unfinished: bool = False) -> frozenset[tuple[str, str]]:
+def _managed_namespaces(
+    cluster: Cluster, *, unfinished: bool = False
+) -> frozenset[tuple[str, str]]:
     """The RADOS namespaces that we created or took over, each as (pool, name).
 
     If `unfinished` is true, the result includes namespaces whose creation was interrupted.
@@ -121,7 +125,9 @@ def _there(cluster: Cluster, *, unfinished: bool = False) -> frozenset[tuple[str
     )
 
 
-def _blocked(child: Child[NamespaceSpec], wanted: Objects, facts: Facts) -> Iterator[Reason]:
+def _blocking_reasons(
+    child: Child[NamespaceSpec], wanted: Objects, facts: Facts
+) -> Iterator[Reason]:
     pool, name = place_of(child)
     parent = next((one for one in wanted.of(planning.KIND) if one.key.name == pool), None)
     pools = (facts.cluster.pools if facts.cluster else None) or ()
@@ -134,12 +140,12 @@ def _blocked(child: Child[NamespaceSpec], wanted: Objects, facts: Facts) -> Iter
     elif parent.spec.name or parent.spec.is_erasure_coded or (found and found.erasure_coded):
         text = f"{_subject(pool, name)}: its pool cannot hold images. Name a replicated pool"
         yield Reason(code="RadosNamespaceImpossible", message=text)
-    elif found is None and _is_blocked(parent, wanted, facts):
+    elif found is None and _is_pool_blocked(parent, wanted, facts):
         text = f"{_subject(pool, name)} waits for its pool"
         yield Reason(code="RadosNamespaceWaits", message=text, transient=True)
 
 
-def _is_blocked(parent: Child[BlockPoolSpec], wanted: Objects, facts: Facts) -> bool:
+def _is_pool_blocked(parent: Child[BlockPoolSpec], wanted: Objects, facts: Facts) -> bool:
     """Whether something blocks the creation of the RADOS namespace's pool."""
     return bool(planning.plan(replace(wanted, children=(parent,)), facts).blocked)
 
@@ -153,7 +159,7 @@ def _change(pool: str, name: str) -> Change:
     return Change(action=Action.CREATE, subject=_subject(pool, name), reason=reason)
 
 
-def _left_out(child: Child[NamespaceSpec]) -> Iterator[Reason]:
+def _ignored_field_notices(child: Child[NamespaceSpec]) -> Iterator[Reason]:
     if child.spec.mirroring:
         text = f"{_subject(*place_of(child))} is not mirrored: spec.mirroring has no effect yet"
         yield Reason(code="RadosNamespaceIncomplete", message=text)

@@ -37,7 +37,7 @@ def tag(pool: Pool, cluster: Cluster) -> str:
     A pool that was renamed by hand no longer belongs to its CephBlockPool.
     """
     found = pool.owner or unfinished(pool, cluster)
-    kind, name = _owner(found)
+    kind, name = _parse_owner(found)
     return "" if kind == "CephBlockPool" and name != pool.name else found
 
 
@@ -48,7 +48,9 @@ def is_foreign(wanted: str, pool: Pool, cluster: Cluster) -> bool:
 
     Ceph's own pools, such as `.mgr`, are never foreign: any resource may configure them.
     """
-    return not pool.name.startswith(".") and _owner(tag(pool, cluster)) != _owner(wanted)
+    return not pool.name.startswith(".") and _parse_owner(tag(pool, cluster)) != _parse_owner(
+        wanted
+    )
 
 
 def next_tag(wanted: str, pool: Pool, cluster: Cluster) -> str:
@@ -58,14 +60,16 @@ def next_tag(wanted: str, pool: Pool, cluster: Cluster) -> str:
     the current tag is kept.
     """
     found, taken = tag(pool, cluster), f"{wanted}={_TAKEN}"
-    if _owner(found) == _owner(wanted):
-        return taken if _has(found, _TAKEN) else wanted
+    if _parse_owner(found) == _parse_owner(wanted):
+        return taken if _has_flag(found, _TAKEN) else wanted
     return taken if not found and is_foreign(wanted, pool, cluster) else found
 
 
 def managed(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
     """The pools that the given resource created or took over."""
-    return tuple(one for one in cluster.pools or () if _owner(tag(one, cluster)) == (kind, name))
+    return tuple(
+        one for one in cluster.pools or () if _parse_owner(tag(one, cluster)) == (kind, name)
+    )
 
 
 def pools_of(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
@@ -75,7 +79,7 @@ def pools_of(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
 
 def was_taken(pool: Pool) -> bool:
     """Whether somebody else created the pool, and a resource took it over."""
-    return _has(pool.owner, _TAKEN)
+    return _has_flag(pool.owner, _TAKEN)
 
 
 def is_disposable(pool: Pool, cluster: Cluster) -> bool:
@@ -89,19 +93,21 @@ def is_disposable(pool: Pool, cluster: Cluster) -> bool:
 
 def names(kind: str, cluster: Cluster) -> Iterator[str]:
     """The names of the resources of one kind for which we created at least one pool."""
-    found = (_owner(tag(pool, cluster)) for pool in cluster.pools or () if not was_taken(pool))
+    found = (
+        _parse_owner(tag(pool, cluster)) for pool in cluster.pools or () if not was_taken(pool)
+    )
     yield from dict.fromkeys(name for owner, name in found if owner == kind)
 
 
 def stay(pools: tuple[Pool, ...]) -> bool:
     """Whether these pools must be preserved when the resource that owns them is deleted."""
-    return any(_has(pool.owner, _STAYS) for pool in pools)
+    return any(_has_flag(pool.owner, _STAYS) for pool in pools)
 
 
-def _owner(text: str) -> tuple[str, str]:
+def _parse_owner(text: str) -> tuple[str, str]:
     kind, _, rest = text.partition("=")
     return kind, rest.partition("=")[0]
 
 
-def _has(text: str, flag: str) -> bool:
+def _has_flag(text: str, flag: str) -> bool:
     return flag in text.split("=")[2:]

@@ -31,10 +31,12 @@ class Budget:
         If the total would exceed `mon_max_pg_per_osd`, add nothing and return a blocking reason. A
         lower `pg_num` does not reduce the total, because merging placement groups takes time.
         """
-        pgs = _number(spec.parameters.get("pg_num"), found.pg_num if found else self._first(spec))
+        pgs = _int_or_default(
+            spec.parameters.get("pg_num"), found.pg_num if found else self._initial_pg_num(spec)
+        )
         more = max(0, pgs * _copies(spec, found) - (found.pg_num * found.size if found else 0))
         each = (self._used + more) // self._osds
-        limit = _number(self._options.get("mon_max_pg_per_osd"), MOST_PGS)
+        limit = _int_or_default(self._options.get("mon_max_pg_per_osd"), MOST_PGS)
         if more and each > limit:
             text = (
                 f"with pool {name} (pg_num {pgs}) each OSD would have {each} placement groups, and "
@@ -44,12 +46,12 @@ class Budget:
         self._used += more
         return ()
 
-    def _first(self, spec: PoolSpec) -> int:
+    def _initial_pg_num(self, spec: PoolSpec) -> int:
         """The `pg_num` that Ceph gives a new pool. With the autoscaler, a pool starts with 1."""
         usual = self._options.get("osd_pool_default_pg_autoscale_mode", "on")
         if spec.parameters.get("pg_autoscale_mode", usual) == "on":
             return 1
-        return _number(self._options.get("osd_pool_default_pg_num"), DEFAULT_PGS)
+        return _int_or_default(self._options.get("osd_pool_default_pg_num"), DEFAULT_PGS)
 
 
 def moved(found: Pool, parameter: str, value: str) -> int:
@@ -57,8 +59,8 @@ def moved(found: Pool, parameter: str, value: str) -> int:
 
     Doubling or halving the number moves half of the data. Coding chunks are not counted.
     """
-    now = _number(found.parameters.get(parameter), found.pg_num)
-    fewer, more = sorted((now, _number(value, now)))
+    now = _int_or_default(found.parameters.get(parameter), found.pg_num)
+    fewer, more = sorted((now, _int_or_default(value, now)))
     data = found.stored * (1 if found.erasure_coded else found.size)
     return data * (more - fewer) // max(more, 1)
 
@@ -69,5 +71,5 @@ def _copies(spec: PoolSpec, found: Pool | None) -> int:
     return spec.erasure_coded.data_chunks + spec.erasure_coded.coding_chunks or spec.replicated.size
 
 
-def _number(text: str | None, default: int) -> int:
+def _int_or_default(text: str | None, default: int) -> int:
     return int(text) if text and text.isdecimal() else default

@@ -49,7 +49,7 @@ class WantedPool:
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     """The plan for all CephBlockPools."""
-    return of([_wanted(child, facts.cluster) for child in wanted.of(KIND)], facts.cluster)
+    return of([_wanted_pool(child, facts.cluster) for child in wanted.of(KIND)], facts.cluster)
 
 
 def name_of(child: Child[BlockPoolSpec]) -> str:
@@ -57,7 +57,7 @@ def name_of(child: Child[BlockPoolSpec]) -> str:
     return child.spec.name or child.key.name
 
 
-def _wanted(child: Child[BlockPoolSpec], cluster: Cluster | None) -> WantedPool:
+def _wanted_pool(child: Child[BlockPoolSpec], cluster: Cluster | None) -> WantedPool:
     name = name_of(child)
     own = {".mgr": "mgr", ".nfs": "nfs", ".rgw.root": "rgw"}.get(name, "rbd")
     return WantedPool(

@@ -34,7 +34,7 @@ def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
     name = planning.name_of(child)
     if facts.cluster is None or facts.cluster.pools is None:
         return ObjectPlan(blocked=(planning.UNKNOWN,))
-    if not _left(name, facts.cluster):
+    if not _has_leftovers(name, facts.cluster):
         return ObjectPlan()
     there = any(pool.name == name for pool in facts.cluster.pools)
     if facts.in_kubernetes and there and not owners.managed(planning.KIND, name, facts.cluster):
@@ -68,7 +68,7 @@ def made(facts: Facts) -> Iterator[Child[BlockPoolSpec]]:
             yield Child(key=key, spec=BlockPoolSpec())
 
 
-def _left(name: str, cluster: Cluster) -> bool:
+def _has_leftovers(name: str, cluster: Cluster) -> bool:
     """Whether the pool or its CRUSH rule still exists. The rule is removed last.
 
     If another pool uses the rule, the rule stays and does not count.

@@ -16,7 +16,7 @@ _LEAST_DATA, _LEAST_CODING = 2, 1
 _STRETCH_SIZE = 4
 
 
-def _one_way(spec: PoolSpec) -> Iterator[Finding]:
+def _check_pool_type(spec: PoolSpec) -> Iterator[Finding]:
     """Requires that a pool is either replicated or erasure coded, but not both."""
     chunks = spec.is_erasure_coded or spec.erasure_coded.algorithm
     copies = spec.is_replicated or spec.replicated.target_size_ratio > 0
@@ -28,7 +28,7 @@ def _one_way(spec: PoolSpec) -> Iterator[Finding]:
         yield Finding((), "says neither how many copies nor how many chunks there are", remedy)
 
 
-def _chunks(spec: PoolSpec) -> Iterator[Finding]:
+def _check_chunk_counts(spec: PoolSpec) -> Iterator[Finding]:
     if not spec.is_erasure_coded:
         return
     coded = spec.erasure_coded
@@ -41,7 +41,7 @@ def _chunks(spec: PoolSpec) -> Iterator[Finding]:
             yield Finding(path, f"must be at least {least}", f"use {least} or more", value)
 
 
-def _spread(spec: PoolSpec) -> Iterator[Finding]:
+def _check_crush_field_pair(spec: PoolSpec) -> Iterator[Finding]:
     coded = spec.erasure_coded
     pair = {
         "crushNumFailureDomains": coded.crush_num_failure_domains,
@@ -54,7 +54,7 @@ def _spread(spec: PoolSpec) -> Iterator[Finding]:
         yield Finding(path, f"is required beside {other}", f"add it, or remove {other}")
 
 
-def _safe_size(spec: PoolSpec) -> Iterator[Finding]:
+def _check_safe_size(spec: PoolSpec) -> Iterator[Finding]:
     if spec.replicated.size == 1 and spec.replicated.require_safe_replica_size:
         yield Finding(
             ("replicated", "size"),
@@ -64,7 +64,7 @@ def _safe_size(spec: PoolSpec) -> Iterator[Finding]:
         )
 
 
-def _replicas(spec: PoolSpec) -> Iterator[Finding]:
+def _check_replicas_per_domain(spec: PoolSpec) -> Iterator[Finding]:
     size, each = spec.replicated.size, spec.replicated.replicas_per_failure_domain
     if size and each and (size <= each or size % each):
         yield Finding(
@@ -75,7 +75,7 @@ def _replicas(spec: PoolSpec) -> Iterator[Finding]:
         )
 
 
-def _domains(spec: PoolSpec) -> Iterator[Finding]:
+def _check_sub_failure_domain(spec: PoolSpec) -> Iterator[Finding]:
     """Refuses a `subFailureDomain` that is the same as `failureDomain`.
 
     Both fields default to `host`. So the check applies only if the manifest sets both fields, or if
@@ -96,14 +96,14 @@ def _domains(spec: PoolSpec) -> Iterator[Finding]:
         )
 
 
-def _compression(spec: PoolSpec) -> Iterator[Finding]:
+def _check_compression(spec: PoolSpec) -> Iterator[Finding]:
     mode = spec.parameters.get("compression_mode", "")
     if mode and mode not in COMPRESSION:
         path = ("parameters", "compression_mode")
         yield Finding(path, f"must be one of {', '.join(COMPRESSION)}", "use one of them", mode)
 
 
-def _mirroring(spec: PoolSpec) -> Iterator[Finding]:
+def _check_mirroring(spec: PoolSpec) -> Iterator[Finding]:
     mirroring = spec.mirroring
     if mirroring.enabled and mirroring.mode is None:
         path = ("mirroring", "mode")
@@ -117,7 +117,7 @@ def _mirroring(spec: PoolSpec) -> Iterator[Finding]:
             )
 
 
-def _own_pools(spec: BlockPoolSpec) -> Iterator[Finding]:
+def _check_builtin_pool(spec: BlockPoolSpec) -> Iterator[Finding]:
     if spec.name and spec.is_erasure_coded:
         message = "is a pool of Ceph's own, which cannot be erasure coded"
         yield Finding(("name",), message, "use replicated instead of erasureCoded", spec.name)
@@ -136,7 +136,7 @@ def fits(spec: PoolSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
         yield Finding(("replicated", "size"), message, f"use {_STRETCH_SIZE}", size)
 
 
-def _outranked(spec: PoolSpec) -> Iterator[Finding]:
+def _warn_overridden_fields(spec: PoolSpec) -> Iterator[Finding]:
     """Warns if a newer field overrides an older one, for example `maxSize` and `maxBytes`."""
     for path, parameter, value in (
         (("compressionMode",), "compression_mode", spec.compression_mode),
@@ -150,7 +150,7 @@ def _outranked(spec: PoolSpec) -> Iterator[Finding]:
         yield Finding(("quotas", "maxBytes"), message, "remove it", spec.quotas.max_bytes)
 
 
-def _without_effect(spec: PoolSpec) -> Iterator[Finding]:
+def _warn_ineffective_fields(spec: PoolSpec) -> Iterator[Finding]:
     mirroring, copies = spec.mirroring, spec.replicated
     if not mirroring.enabled and spec.status_check != StatusCheck():
         message = "has no effect, as mirroring is not enabled"
@@ -175,16 +175,22 @@ def _without_effect(spec: PoolSpec) -> Iterator[Finding]:
 
 
 POOL_REFUSALS: tuple[Rule[PoolSpec], ...] = (
-    Rule(_one_way, ("replicated.**", "erasureCoded.**")),
-    Rule(_chunks, ("erasureCoded.**",)),
-    Rule(_spread, ("erasureCoded.**",)),
-    Rule(_safe_size, ("replicated.**",)),
-    Rule(_replicas, ("replicated.**",)),
-    Rule(_domains, ("replicated.**", "failureDomain")),
-    Rule(_compression, ("parameters.**",)),
-    Rule(_mirroring, ("mirroring.**",)),
+    Rule(_check_pool_type, ("replicated.**", "erasureCoded.**")),
+    Rule(_check_chunk_counts, ("erasureCoded.**",)),
+    Rule(_check_crush_field_pair, ("erasureCoded.**",)),
+    Rule(_check_safe_size, ("replicated.**",)),
+    Rule(_check_replicas_per_domain, ("replicated.**",)),
+    Rule(_check_sub_failure_domain, ("replicated.**", "failureDomain")),
+    Rule(_check_compression, ("parameters.**",)),
+    Rule(_check_mirroring, ("mirroring.**",)),
 )
 """The rules for every pool. They also apply to the pools of filesystems and object stores."""
 
-REFUSALS: tuple[Rule[Any], ...] = (*POOL_REFUSALS, Rule(_own_pools, ("name", "erasureCoded.**")))
-WARNINGS: tuple[Rule[PoolSpec], ...] = (Rule(_outranked), Rule(_without_effect))
+REFUSALS: tuple[Rule[Any], ...] = (
+    *POOL_REFUSALS,
+    Rule(_check_builtin_pool, ("name", "erasureCoded.**")),
+)
+WARNINGS: tuple[Rule[PoolSpec], ...] = (
+    Rule(_warn_overridden_fields),
+    Rule(_warn_ineffective_fields),
+)

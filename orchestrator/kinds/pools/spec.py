@@ -24,35 +24,37 @@ def _empty_means(default: str) -> AfterValidator:
     return AfterValidator(lambda value: value or default)
 
 
-def _stripe_unit(value: str) -> str:
+def _check_stripe_unit(value: str) -> str:
     if value not in STRIPE_UNITS:
         raise refuse(f"must be one of {', '.join(STRIPE_UNITS)}", "use one of them, or remove it")
     return value
 
 
-def _amount(value: int) -> int:
+def _check_not_negative(value: int) -> int:
     if value < 0:
         raise refuse("must be at least 0", "use 0 for no limit")
     return value
 
 
-def _interval(value: str) -> str:
+def _check_interval(value: str) -> str:
     if value and not _INTERVAL.fullmatch(value):
         raise refuse("must be a number of minutes, hours or days", "write 30m, 24h or 7d")
     return value
 
 
-def _start(value: str) -> str:
-    if value and not any(_reads(value, read) for read in (time.fromisoformat, _moment)):
+def _check_start_time(value: str) -> str:
+    if value and not any(
+        _is_parsable(value, read) for read in (time.fromisoformat, _time_of_timestamp)
+    ):
         raise refuse("must be a time in the form of ISO 8601", "write it as 14:00:00-05:00")
     return value
 
 
-def _moment(value: str) -> time:
+def _time_of_timestamp(value: str) -> time:
     return datetime.fromisoformat(value).timetz()
 
 
-def _reads(value: str, read: Callable[[str], time]) -> bool:
+def _is_parsable(value: str, read: Callable[[str], time]) -> bool:
     try:
         read(value)
     except ValueError:
@@ -62,7 +64,7 @@ def _reads(value: str, read: Callable[[str], time]) -> bool:
 
 StripeUnit = Annotated[
     str,
-    AfterValidator(_stripe_unit),
+    AfterValidator(_check_stripe_unit),
     WithJsonSchema(
         {
             "anyOf": [{"type": "integer"}, {"type": "string"}],
@@ -71,7 +73,7 @@ StripeUnit = Annotated[
         }
     ),
 ]
-Amount = Annotated[Int64, AfterValidator(_amount)]
+Amount = Annotated[Int64, AfterValidator(_check_not_negative)]
 Chunks = Annotated[int, Field(ge=0)]
 SomeOrNone = Annotated[Int32, Field(ge=1)] | None
 
@@ -115,9 +117,9 @@ class Peers(Section):
 
 
 class SnapshotSchedule(Section):
-    interval: Annotated[str, AfterValidator(_interval)] = ""
+    interval: Annotated[str, AfterValidator(_check_interval)] = ""
     path: str = ""
-    start_time: Annotated[str, AfterValidator(_start)] = ""
+    start_time: Annotated[str, AfterValidator(_check_start_time)] = ""
 
 
 class Mirroring(Section):

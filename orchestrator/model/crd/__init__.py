@@ -66,13 +66,13 @@ def _version(kind: Kind) -> dict[str, Any]:
         "name": kind.version,
         "served": True,
         "storage": True,
-        "subresources": {"status": {}, **_scale(kind)},
+        "subresources": {"status": {}, **_scale_subresource(kind)},
         "additionalPrinterColumns": [_column(column) for column in kind.columns],
         "schema": {"openAPIV3Schema": _schema(kind)},
     }
 
 
-def _scale(kind: Kind) -> dict[str, Any]:
+def _scale_subresource(kind: Kind) -> dict[str, Any]:
     """The CRD's `scale` subresource. Empty if this resource kind cannot be scaled."""
     if not kind.replicas:
         return {}

@@ -50,48 +50,48 @@ class _Writer:
 
         In a path, `[]` means any element and `*` any key.
         """
-        raw = self._resolved(raw)
-        written = _bounded({key: raw[key] for key in _KEPT if key in raw})
+        raw = self._resolve_ref(raw)
+        written = _use_integer_format({key: raw[key] for key in _KEPT if key in raw})
         if "properties" in raw:
-            written |= self._fields(raw, path)
+            written |= self._convert_properties(raw, path)
         if "items" in raw:
             written["items"] = self.write(raw["items"], f"{path}[]")
-        for values in _values(raw):
+        for values in _map_value_schemas(raw):
             written["additionalProperties"] = self.write(values, f"{path}.*")
         if path in self._opened:
             written["x-kubernetes-preserve-unknown-fields"] = True
         return written
 
-    def _fields(self, raw: Mapping[str, Any], path: str) -> dict[str, Any]:
+    def _convert_properties(self, raw: Mapping[str, Any], path: str) -> dict[str, Any]:
         required = [name for name in raw["properties"] if name in raw.get("required", ())]
         fields = {}
         for name, child in sorted(raw["properties"].items()):
             written = self.write(child, f"{path}.{name}".lstrip("."))
-            fields[name] = written if name in required else _nullable(written)
+            fields[name] = written if name in required else _allow_null(written)
         return {**({"required": required} if required else {}), "properties": fields}
 
-    def _resolved(self, raw: Mapping[str, Any]) -> Mapping[str, Any]:
+    def _resolve_ref(self, raw: Mapping[str, Any]) -> Mapping[str, Any]:
         """Resolve the schema's `$ref`, and simplify `anyOf: [X, null]` to `X`."""
         choices = [one for one in raw.get("anyOf", ()) if one.get("type") != "null"]
         if len(choices) == 1:
-            return self._resolved({**raw, **choices[0], "anyOf": ()})
+            return self._resolve_ref({**raw, **choices[0], "anyOf": ()})
         if "$ref" in raw:
             name = raw["$ref"].rpartition("/")[2]
             # The docstring of a class is for developers, so it is left out.
             described = {key: raw[key] for key in ("description",) if key in raw}
             whole = {key: v for key, v in self._definitions[name].items() if key != "description"}
-            return self._resolved({**whole, **described})
+            return self._resolve_ref({**whole, **described})
         return raw
 
 
-def _values(raw: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
+def _map_value_schemas(raw: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
     """The schemas of a map's values. A structural schema cannot describe the keys."""
     if isinstance(raw.get("additionalProperties"), Mapping):
         yield raw["additionalProperties"]
     yield from raw.get("patternProperties", {}).values()
 
 
-def _bounded(written: dict[str, Any]) -> dict[str, Any]:
+def _use_integer_format(written: dict[str, Any]) -> dict[str, Any]:
     """Replace the limits of a 32-bit or 64-bit integer with `format: int32` or `int64`.
 
     Narrower limits stay as they are.
@@ -110,7 +110,7 @@ def _bounded(written: dict[str, Any]) -> dict[str, Any]:
     return written
 
 
-def _nullable(written: dict[str, Any]) -> dict[str, Any]:
+def _allow_null(written: dict[str, Any]) -> dict[str, Any]:
     """Allow null for an optional field, with the same meaning as a missing field.
 
     Null is not added to an `enum` list, because kubectl would refuse the CRD.

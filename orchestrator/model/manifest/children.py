@@ -85,13 +85,15 @@ def read(objects: Iterable[Object], cluster: CephCluster) -> Reading:
     refused: list[Problem] = []
     told: list[Problem] = []
     for one in objects:
-        child, errors, warnings = _read(one, cluster)
+        child, errors, warnings = _parse_resource(one, cluster)
         if child.key in children:
-            errors = (*errors, _again(child.key))
+            errors = (*errors, _duplicate_name_error(child.key))
         if not errors:
             children[child.key] = child
-        (refused if one.kind.plan else told).extend(one.place.problems(_weighed(errors, one.kind)))
-        told.extend(_warned(one, child, warnings))
+        (refused if one.kind.plan else told).extend(
+            one.place.problems(_mark_if_only_warning(errors, one.kind))
+        )
+        told.extend(_all_warnings(one, child, warnings))
     return Reading(children=tuple(children.values()), refused=tuple(refused), told=tuple(told))
 
 
@@ -99,12 +101,14 @@ def single(
     one: Object, cluster: CephCluster
 ) -> tuple[Child[Any], tuple[Problem, ...], tuple[Problem, ...]]:
     """Parse one resource. Return (resource with invalid values removed, errors, warnings)."""
-    child, errors, warnings = _read(one, cluster)
-    refused = tuple(one.place.problems(_weighed(errors, one.kind)))
-    return child, refused, tuple(_warned(one, child, warnings))
+    child, errors, warnings = _parse_resource(one, cluster)
+    refused = tuple(one.place.problems(_mark_if_only_warning(errors, one.kind)))
+    return child, refused, tuple(_all_warnings(one, child, warnings))
 
 
-def _warned(one: Object, child: Child[Any], warnings: Collection[Finding]) -> Iterator[Problem]:
+def _all_warnings(
+    one: Object, child: Child[Any], warnings: Collection[Finding]
+) -> Iterator[Problem]:
     """Yield the given warnings. Then add one warning for all other fields that have no effect."""
     yield from one.place.problems(warnings)
     found = one.kind.effects.unsupported(child.spec, one.platform) if one.kind.plan else ()
@@ -132,7 +136,7 @@ def astray(
             yield from place.of_text(one.node, source).problems([found])
 
 
-def _read(
+def _parse_resource(
     one: Object, cluster: CephCluster
 ) -> tuple[Child[Section], tuple[Finding, ...], tuple[Finding, ...]]:
     """Parse one resource. Return (resource with invalid values removed, errors, warnings)."""
@@ -146,45 +150,45 @@ def _read(
             *frame.header(raw, kind.api_version, kind.name),
             *frame.names(meta),
             *spec.refused,
-            *_judged(kind, spec, cluster),
+            *_cross_field_errors(kind, spec, cluster),
         ),
         texts.findings(raw),
     )
     strange = (*frame.strange(raw, kind.name, kind.spec), *spec.unknown)
     warnings = (
         *(replace(one, message=f"{one.message}: ignored") for one in strange),
-        *_below(rule.apply(kind.warnings, spec.model, _broken(spec))),
+        *_prefix_with_spec(rule.apply(kind.warnings, spec.model, _invalid_paths(spec))),
     )
     return _child(kind, meta.model, spec.model, one.place.source), tuple(errors), warnings
 
 
-def _judged(
+def _cross_field_errors(
     kind: Kind, spec: validation.Checked[Section], cluster: CephCluster
 ) -> Iterator[Finding]:
     """Yield the errors from the rules that compare several fields.
 
     If the resource's spec is valid, also check that it is compatible with the CephCluster.
     """
-    found = rule.apply(kind.refusals, spec.model, _broken(spec))
-    yield from _below(found)
+    found = rule.apply(kind.refusals, spec.model, _invalid_paths(spec))
+    yield from _prefix_with_spec(found)
     if not found and not spec.refused:
-        yield from _below(kind.fits(spec.model, cluster.spec))
+        yield from _prefix_with_spec(kind.fits(spec.model, cluster.spec))
 
 
-def _broken(spec: validation.Checked[Section]) -> tuple[tuple[str | int, ...], ...]:
+def _invalid_paths(spec: validation.Checked[Section]) -> tuple[tuple[str | int, ...], ...]:
     return tuple(finding.path[1:] for finding in spec.refused)
 
 
-def _below(findings: Iterable[Finding]) -> Iterator[Finding]:
+def _prefix_with_spec(findings: Iterable[Finding]) -> Iterator[Finding]:
     for finding in findings:
         yield replace(finding, path=("spec", *finding.path))
 
 
-def _again(key: names.ObjectKey) -> Finding:
+def _duplicate_name_error(key: names.ObjectKey) -> Finding:
     return Finding(("metadata", "name"), f"names a second {key.kind}", "keep one", key.name)
 
 
-def _weighed(errors: Iterable[Finding], kind: Kind) -> Iterator[Finding]:
+def _mark_if_only_warning(errors: Iterable[Finding], kind: Kind) -> Iterator[Finding]:
     """Add "only a warning" to each error if the resource kind is not implemented yet."""
     for error in errors:
         note = "" if kind.plan else f": only a warning, because {kind.plural} are not made yet"

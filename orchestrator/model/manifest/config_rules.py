@@ -39,21 +39,23 @@ def refusals(spec: CephClusterSpec) -> Iterator[Finding]:
         ("cephConfigFromSecret", spec.ceph_config_from_secret),
     ):
         for section, options in sections.items():
-            if not _SECTION.fullmatch(section) or _repaired(section) != section:
-                yield Finding((field, section), "is no section of Ceph's options", _meant(section))
-            yield from _not_stored(field, section, options)
+            if not _SECTION.fullmatch(section) or _corrected_section(section) != section:
+                yield Finding(
+                    (field, section), "is no section of Ceph's options", _suggest_section(section)
+                )
+            yield from _refuse_unstorable_options(field, section, options)
 
 
-def _repaired(section: str) -> str:
+def _corrected_section(section: str) -> str:
     """Correct the name of a config section so that its options take effect in Ceph.
 
     For example, Ceph stores `osd.*/store-1:host` but never applies it. `osd/host:store-1` works.
     """
     owner, *masks = section.split("/")
-    return "/".join((owner.removesuffix(".*"), *map(_mask, masks)))
+    return "/".join((owner.removesuffix(".*"), *map(_corrected_mask, masks)))
 
 
-def _mask(mask: str) -> str:
+def _corrected_mask(mask: str) -> str:
     """Correct a reversed or misspelt config mask: `store-1:host` becomes `host:store-1`.
 
     Users can define their own CRUSH bucket types. So an unknown type is changed only if it looks
@@ -67,8 +69,8 @@ def _mask(mask: str) -> str:
     return f"{fields.closest(kind, _LEVELS) or kind}:{value}"
 
 
-def _meant(section: str) -> str:
-    repaired = _repaired(section)
+def _suggest_section(section: str) -> str:
+    repaired = _corrected_section(section)
     if repaired != section and _SECTION.fullmatch(repaired):
         return f"did you mean {repaired}?"
     near = fields.closest(section, _TYPES)
@@ -76,7 +78,9 @@ def _meant(section: str) -> str:
     return f"did you mean {near}?" if near else forms
 
 
-def _not_stored(field: str, section: str, options: Mapping[str, object]) -> Iterator[Finding]:
+def _refuse_unstorable_options(
+    field: str, section: str, options: Mapping[str, object]
+) -> Iterator[Finding]:
     for name in options:
         if re.sub(r"[ -]", "_", name) in _NEVER_STORED:
             path = (field, section, name)

@@ -58,12 +58,14 @@ def unknown(spec: CephClusterSpec) -> Iterator[Finding]:
         ("priorityClassNames", spec.priority_class_names),
     )
     for field, values in named:
-        yield from _strangers(field, values, _KINDS)
+        yield from _unknown_key_warnings(field, values, _KINDS)
     others = [key for key in spec.resources if not key.startswith(_OF_A_CLASS)]
-    yield from _strangers("resources", others, _RESOURCES)
+    yield from _unknown_key_warnings("resources", others, _RESOURCES)
 
 
-def _strangers(field: str, keys: Collection[str], known: Collection[str]) -> Iterator[Finding]:
+def _unknown_key_warnings(
+    field: str, keys: Collection[str], known: Collection[str]
+) -> Iterator[Finding]:
     for key in keys:
         if key not in known:
             near = fields.closest(key, known)

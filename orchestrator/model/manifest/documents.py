@@ -23,11 +23,11 @@ class Document:
 
     @property
     def api_version(self) -> str:
-        return _text(self.raw.get("apiVersion"))
+        return _string_or_empty(self.raw.get("apiVersion"))
 
     @property
     def kind(self) -> str:
-        return _text(self.raw.get("kind"))
+        return _string_or_empty(self.raw.get("kind"))
 
     @property
     def is_cluster(self) -> bool:
@@ -37,8 +37,8 @@ class Document:
     def key(self) -> names.ClusterKey:
         found = self.raw.get("metadata")
         values = found if isinstance(found, Mapping) else {}
-        namespace = _text(values.get("namespace")) or metadata.DEFAULT_NAMESPACE
-        return names.ClusterKey(namespace, _text(values.get("name")))
+        namespace = _string_or_empty(values.get("namespace")) or metadata.DEFAULT_NAMESPACE
+        return names.ClusterKey(namespace, _string_or_empty(values.get("name")))
 
     def answers_to(self, name: str) -> bool:
         return name in {self.key.name, str(self.key)}
@@ -58,13 +58,13 @@ def split(
         if raw is None:
             continue
         if isinstance(raw, Mapping):
-            documents.extend(_members(Document(node, raw)))
+            documents.extend(_expand_list(Document(node, raw)))
         else:
-            problems.append(_no_object(node, raw, source))
+            problems.append(_not_an_object_error(node, raw, source))
     return tuple(documents), problems
 
 
-def _no_object(node: nodes.Node, raw: object, source: str) -> Problem:
+def _not_an_object_error(node: nodes.Node, raw: object, source: str) -> Problem:
     trace = traces.in_text(raw) if isinstance(raw, str) else None
     message, remedy = trace or _NO_OBJECT
     line, column = node.line, node.column
@@ -83,9 +83,9 @@ def choose(documents: tuple[Document, ...], *, source: str, name: str) -> Docume
         case [cluster]:
             return cluster
         case []:
-            raise SpecError([_none(documents, source=source, name=name)])
+            raise SpecError([_no_cluster_error(documents, source=source, name=name)])
         case _:
-            raise SpecError([_several(clusters, source)])
+            raise SpecError([_several_clusters_error(clusters, source)])
 
 
 def others(documents: Iterable[Document], source: str) -> Iterator[Problem]:
@@ -104,7 +104,7 @@ def others(documents: Iterable[Document], source: str) -> Iterator[Problem]:
         )
 
 
-def _members(document: Document) -> Iterator[Document]:
+def _expand_list(document: Document) -> Iterator[Document]:
     """Yield the items of a Kubernetes List. Yield any other document unchanged."""
     items = document.raw.get("items")
     node = document.node
@@ -118,7 +118,7 @@ def _members(document: Document) -> Iterator[Document]:
                 yield Document(item, raw)
 
 
-def _none(documents: tuple[Document, ...], *, source: str, name: str) -> Problem:
+def _no_cluster_error(documents: tuple[Document, ...], *, source: str, name: str) -> Problem:
     if not documents:
         return Problem(
             source=source,
@@ -129,24 +129,24 @@ def _none(documents: tuple[Document, ...], *, source: str, name: str) -> Problem
         return Problem(
             source=source,
             message=f"holds no CephCluster named {name}",
-            remedy=f"choose one of: {_listed(documents)}",
+            remedy=f"choose one of: {_format_cluster_list(documents)}",
         )
     return missing.problem([(one.node, one.raw) for one in documents], source)
 
 
-def _several(clusters: list[Document], source: str) -> Problem:
+def _several_clusters_error(clusters: list[Document], source: str) -> Problem:
     second = clusters[1]
     differ = len({cluster.key for cluster in clusters}) == len(clusters)
     return Problem(
         source=source,
         line=second.node.line,
         column=second.node.column,
-        message=f"holds {len(clusters)} CephClusters: {_listed(tuple(clusters))}",
+        message=f"holds {len(clusters)} CephClusters: {_format_cluster_list(tuple(clusters))}",
         remedy="choose one with --name" if differ else "keep one of them",
     )
 
 
-def _listed(documents: tuple[Document, ...]) -> str:
+def _format_cluster_list(documents: tuple[Document, ...]) -> str:
     return ", ".join(
         f"{document.key} (line {document.node.line})"
         for document in documents
@@ -154,5 +154,5 @@ def _listed(documents: tuple[Document, ...]) -> str:
     )
 
 
-def _text(value: object) -> str:
+def _string_or_empty(value: object) -> str:
     return value if isinstance(value, str) else ""

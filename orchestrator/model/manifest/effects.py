@@ -29,14 +29,14 @@ def matters(finding: Finding, platform: Platform) -> bool:
     """Whether a validation error is about a field that can have an effect on this platform."""
     if platform is Platform.KUBERNETES or finding.path[:1] != ("spec",):
         return True
-    return _acted_on(finding.path[1:], support.EFFECTS[platform] | _ALWAYS)
+    return _has_effect(finding.path[1:], support.EFFECTS[platform] | _ALWAYS)
 
 
 def told(finding: Finding) -> Finding:
     return replace(finding, message=f"{finding.message}{WITHOUT}")
 
 
-def _acted_on(path: Path, table: frozenset[str]) -> bool:
+def _has_effect(path: Path, table: frozenset[str]) -> bool:
     """Whether the field at this path can have an effect.
 
     True if the table of supported fields lists the field, or a parent or child of the field. Also
@@ -47,7 +47,7 @@ def _acted_on(path: Path, table: frozenset[str]) -> bool:
         known = fields.names_at(CephClusterSpec, path[:depth])
         if part == _SETTINGS or (known and part not in known):
             return True
-        pattern = _next(pattern, part, table)
+        pattern = _extend_pattern(pattern, part, table)
         if pattern in table:
             return True
         if not any(one.startswith((f"{pattern}.", f"{pattern}[")) for one in table):
@@ -55,7 +55,7 @@ def _acted_on(path: Path, table: frozenset[str]) -> bool:
     return True
 
 
-def _next(pattern: str, part: str | int, table: frozenset[str]) -> str:
+def _extend_pattern(pattern: str, part: str | int, table: frozenset[str]) -> str:
     """Append a key or a list index to a field pattern such as `storage.nodes[]`.
 
     A list index becomes `[]`. A key becomes `*` if the table of supported fields has a wildcard at

@@ -19,8 +19,8 @@ def names_at(model: type[BaseModel], path: Path) -> tuple[str, ...]:
     """
     annotation: object = model
     for part in path:
-        annotation = _step(_bare(annotation), part)
-    bare = _bare(annotation)
+        annotation = _child_type(_unwrap_type(annotation), part)
+    bare = _unwrap_type(annotation)
     return tuple(alias for alias, _ in _fields(bare)) if _is_model(bare) else ()
 
 
@@ -31,7 +31,7 @@ def closest(name: str, candidates: Collection[str]) -> str:
     return by_lower[found[0]] if found else ""
 
 
-def _step(annotation: object, part: str | int) -> object:
+def _child_type(annotation: object, part: str | int) -> object:
     if _is_model(annotation):
         return dict(_fields(annotation)).get(str(part))
     arguments = get_args(annotation)
@@ -43,13 +43,13 @@ def _step(annotation: object, part: str | int) -> object:
     return None
 
 
-def _bare(annotation: object) -> object:
+def _unwrap_type(annotation: object) -> object:
     """The type without `Annotated` and `| None`."""
     while hasattr(annotation, "__metadata__"):
         annotation = get_args(annotation)[0]
     if get_origin(annotation) is None or type(None) not in get_args(annotation):
         return annotation
-    return _bare(next(one for one in get_args(annotation) if one is not type(None)))
+    return _unwrap_type(next(one for one in get_args(annotation) if one is not type(None)))
 
 
 def _is_model(annotation: object) -> bool:

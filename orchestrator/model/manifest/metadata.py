@@ -32,7 +32,7 @@ class Metadata(Section):
 
 def names(metadata: Metadata) -> tuple[Finding, ...]:
     """Checks that name and namespace are valid DNS-1123 names. Other names are built from them."""
-    return (*_name(metadata.name), *_namespace(metadata.namespace))
+    return (*_check_name(metadata.name), *_check_namespace(metadata.namespace))
 
 
 def words(metadata: Metadata) -> tuple[Finding, ...]:
@@ -45,7 +45,7 @@ def words(metadata: Metadata) -> tuple[Finding, ...]:
     )
 
 
-def _name(name: str) -> tuple[Finding, ...]:
+def _check_name(name: str) -> tuple[Finding, ...]:
     path = ("metadata", "name")
     if not name:
         return (Finding(path, "is required", "add metadata.name", ABSENT),)
@@ -55,7 +55,7 @@ def _name(name: str) -> tuple[Finding, ...]:
     return ()
 
 
-def _namespace(namespace: str) -> tuple[Finding, ...]:
+def _check_namespace(namespace: str) -> tuple[Finding, ...]:
     valid = len(namespace) <= _NAMESPACE_LENGTH and re.fullmatch(_LABEL, namespace)
     if namespace and not valid:
         message = "must be at most 63 lower-case letters, digits and dashes"

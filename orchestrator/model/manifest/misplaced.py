@@ -33,13 +33,15 @@ _PLACEMENT = "placement"
 def remedy(model: type[BaseModel], loc: Path, value: object) -> str:
     """Suggest a fix for an unknown field: different indentation, or a similar name."""
     name, above = str(loc[-1]), loc[:-1]
-    if found := _further_up(model, loc) or _below(model, above, name, value):
+    if found := _suggest_outer_section(model, loc) or _suggest_inner_section(
+        model, above, name, value
+    ):
         return found
     near = fields.closest(name, fields.names_at(model, above))
     return f"did you mean {near}?" if near else "remove it, or correct its name"
 
 
-def _further_up(model: type[BaseModel], loc: Path) -> str:
+def _suggest_outer_section(model: type[BaseModel], loc: Path) -> str:
     """Suggest less indentation if an outer section has a field of this name. Otherwise empty."""
     for depth in range(len(loc) - 2, -1, -1):
         if loc[-1] in fields.names_at(model, loc[:depth]):
@@ -47,13 +49,15 @@ def _further_up(model: type[BaseModel], loc: Path) -> str:
     return ""
 
 
-def _below(model: type[BaseModel], above: Path, name: str, value: object) -> str:
+def _suggest_inner_section(model: type[BaseModel], above: Path, name: str, value: object) -> str:
     """Suggest more indentation if the unknown field is valid in a sibling section, else ""."""
-    found = tuple(_sections(model, above, name, value))
+    found = tuple(_sections_with_field(model, above, name, value))
     return wording.belongs_under(name, *found) if 0 < len(found) <= len(_PLACED) else ""
 
 
-def _sections(model: type[BaseModel], above: Path, name: str, value: object) -> Iterator[Path]:
+def _sections_with_field(
+    model: type[BaseModel], above: Path, name: str, value: object
+) -> Iterator[Path]:
     for section in fields.names_at(model, above):
         inside = fields.names_at(model, (*above, section))
         keyed = fields.names_at(model, (*above, section, name)) if not inside else ()
@@ -66,7 +70,7 @@ def of_the_top(key: str, value: object, kind: str, spec: type[BaseModel]) -> Fin
     found = Finding((key,), f"is not a field of {kind}", "", value)
     if key in fields.names_at(spec, ()):
         return replace(found, remedy=wording.belongs_under(key, ()))
-    return replace(found, remedy=_below(spec, (), key, value) or "remove it")
+    return replace(found, remedy=_suggest_inner_section(spec, (), key, value) or "remove it")
 
 
 def narrows(finding: Finding) -> bool:
@@ -75,23 +79,23 @@ def narrows(finding: Finding) -> bool:
     if path[0] == _STORAGE:
         return True
     if path[0] == _PLACEMENT and len(path) > 1:
-        return path[1] in _PLACED and _affine(path[2:])
+        return path[1] in _PLACED and _is_node_affinity_path(path[2:])
     if len(path) > 1:
         return False
     name = str(path[0])
     known = (*fields.names_at(CephClusterSpec, ()), *_CHOOSING)
-    return fields.closest(name, known) in _CHOOSING or _places(name, finding.value)
+    return fields.closest(name, known) in _CHOOSING or _sets_osd_node_affinity(name, finding.value)
 
 
-def _affine(path: Path) -> bool:
+def _is_node_affinity_path(path: Path) -> bool:
     """Whether an element of `path` is `nodeAffinity` or a misspelling of it."""
     return any(fields.closest(str(part), (_HOSTS, "podAffinity")) == _HOSTS for part in path)
 
 
-def _places(name: str, value: object) -> bool:
+def _sets_osd_node_affinity(name: str, value: object) -> bool:
     """Whether the given field sets a `nodeAffinity` for OSDs, directly or inside `placement`."""
     if not isinstance(value, Mapping):
         return False
     if fields.closest(name, (_PLACEMENT,)):
-        return any(_places(str(key), inner) for key, inner in value.items())
+        return any(_sets_osd_node_affinity(str(key), inner) for key, inner in value.items())
     return name in _PLACED and _HOSTS in value

@@ -29,33 +29,42 @@ def problem(objects: Sequence[Object], source: str) -> Problem:
 
     It points to the most likely cause in the file, such as a misspelt `kind` or Helm values.
     """
-    for judge in (_old, _mistyped, _values, _made_of):
+    for judge in (
+        _obsolete_kind_error,
+        _misspelt_kind_error,
+        _helm_values_error,
+        _unrendered_object_error,
+    ):
         for node, raw in objects:
             if found := judge(node, raw, source):
                 return found
-    return _other(*objects[0], source)
+    return _wrong_kind_error(*objects[0], source)
 
 
-def _old(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem | None:
+def _obsolete_kind_error(
+    node: nodes.Node, raw: Mapping[str, object], source: str
+) -> Problem | None:
     if raw.get("kind") != _OLD_KIND or _GROUP not in str(raw.get("apiVersion")):
         return None
     message = f"is what {KIND} was called before Rook 0.9"
-    return _of_kind(node, raw, source, message, f"write {EXPECTED}")
+    return _error_at_kind_field(node, raw, source, message, f"write {EXPECTED}")
 
 
-def _mistyped(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem | None:
+def _misspelt_kind_error(
+    node: nodes.Node, raw: Mapping[str, object], source: str
+) -> Problem | None:
     near = fields.closest(str(raw.get("kind", "")), (KIND,))
     if not near or _GROUP not in str(raw.get("apiVersion", _GROUP)):
         return None
-    return _of_kind(node, raw, source, f"is not a {KIND}", f"did you mean {near}?")
+    return _error_at_kind_field(node, raw, source, f"is not a {KIND}", f"did you mean {near}?")
 
 
-def _values(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem | None:
+def _helm_values_error(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem | None:
     """Return an error if the document has values for Rook's Helm chart, not a CephCluster.
 
     The document may be a values file, or an object that installs the chart.
     """
-    path = next(_places(raw, ()), None)
+    path = next(_helm_values_paths(raw, ()), None)
     if path is None:
         return None
     line, column = nodes.place(node, path)
@@ -63,36 +72,38 @@ def _values(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem
     return Problem(source=source, line=line, column=column, message=message, remedy=_RENDERED)
 
 
-def _places(value: object, path: Path) -> Iterator[Path]:
+def _helm_values_paths(value: object, path: Path) -> Iterator[Path]:
     """Yield the path of each Helm key `cephClusterSpec`, even if it is inside a string."""
     match value:
         case Mapping():
             if _VALUES in value:
                 yield (*path, _VALUES)
             for key, inner in value.items():
-                yield from _places(inner, (*path, str(key)))
+                yield from _helm_values_paths(inner, (*path, str(key)))
         case tuple():
             for index, inner in enumerate(value):
-                yield from _places(inner, (*path, index))
+                yield from _helm_values_paths(inner, (*path, index))
         case str() if f"{_VALUES}:" in value:
             yield path
 
 
-def _made_of(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem | None:
+def _unrendered_object_error(
+    node: nodes.Node, raw: Mapping[str, object], source: str
+) -> Problem | None:
     tool = _TOOLS.get(str(raw.get("kind")))
     if tool is None:
         return None
     message = f"is not a {KIND}, but a tool can make one of it"
-    return _of_kind(node, raw, source, message, f"give the output of {tool}")
+    return _error_at_kind_field(node, raw, source, message, f"give the output of {tool}")
 
 
-def _other(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem:
+def _wrong_kind_error(node: nodes.Node, raw: Mapping[str, object], source: str) -> Problem:
     named = isinstance(raw.get("kind"), str)
     message = f"is not a {KIND}" if named else "is required"
-    return _of_kind(node, raw, source, message, f"begin the manifest with {EXPECTED}")
+    return _error_at_kind_field(node, raw, source, message, f"begin the manifest with {EXPECTED}")
 
 
-def _of_kind(
+def _error_at_kind_field(
     node: nodes.Node, raw: Mapping[str, object], source: str, message: str, remedy: str
 ) -> Problem:
     line, column = nodes.place(node, ("kind",))

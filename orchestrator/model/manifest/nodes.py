@@ -87,13 +87,13 @@ def written(node: Node, path: Path) -> str:
 
 def without_nulls(value: object) -> dict[str, object]:
     """Return a copy of a Kubernetes object without its null fields, at any depth."""
-    cleaned = _cleaned(value)
+    cleaned = _remove_nulls(value)
     return cleaned if isinstance(cleaned, dict) else {}
 
 
-def _cleaned(value: object) -> object:
+def _remove_nulls(value: object) -> object:
     if isinstance(value, Mapping):
-        return {str(key): _cleaned(item) for key, item in value.items() if item is not None}
+        return {str(key): _remove_nulls(item) for key, item in value.items() if item is not None}
     if isinstance(value, list | tuple):
-        return tuple(_cleaned(item) for item in value)
+        return tuple(_remove_nulls(item) for item in value)
     return value

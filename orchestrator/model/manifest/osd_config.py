@@ -23,7 +23,11 @@ def refusals(spec: CephClusterSpec) -> Iterator[Finding]:
     for path, config in configs(spec):
         for key, value in config.items():
             # As in Rook, an empty value means that the key is not set.
-            if value and key in _known(path) and (message := _known(path)[key](value)):
+            if (
+                value
+                and key in _checks_by_key(path)
+                and (message := _checks_by_key(path)[key](value))
+            ):
                 remedy = f'write it as in {key}: "{_EXAMPLES[key]}", or remove it'
                 yield Finding((*path, key), message, remedy, value)
 
@@ -35,19 +39,19 @@ def unknown_keys(spec: CephClusterSpec) -> Iterator[Finding]:
     """
     for path, config in configs(spec):
         for key, value in config.items():
-            if key not in _known(path):
-                yield Finding((*path, key), *_unknown(path, key), value)
+            if key not in _checks_by_key(path):
+                yield Finding((*path, key), *_unknown_key_message(path, key), value)
 
 
-def _unknown(path: Path, key: str) -> tuple[str, str]:
+def _unknown_key_message(path: Path, key: str) -> tuple[str, str]:
     if key in _SELECTORS:
         where = "storage.config and in the config of nodes"
         return f"selects devices in {where} only: ignored", "move it there"
-    near = fields.closest(key, _known(path))
+    near = fields.closest(key, _checks_by_key(path))
     return "is not a setting of OSDs: ignored", f"did you mean {near}?" if near else "remove it"
 
 
-def _known(path: Path) -> Mapping[str, Callable[[str], str]]:
+def _checks_by_key(path: Path) -> Mapping[str, Callable[[str], str]]:
     """Return the allowed keys of one storage `config` map, each with its validation function.
 
     Device filters such as `size` are allowed for the cluster and for a node, but not for one
@@ -57,35 +61,35 @@ def _known(path: Path) -> Mapping[str, Callable[[str], str]]:
     return {**_CHECKS, **_SELECTORS} if narrows else _CHECKS
 
 
-def _count(value: str) -> str:
+def _check_count(value: str) -> str:
     if not _DIGITS.fullmatch(value):
         return "must be a whole number"
     return "" if int(value) else "must be at least 1"
 
 
-def _megabytes(value: str) -> str:
+def _check_megabytes(value: str) -> str:
     return "" if _DIGITS.fullmatch(value) else "must be a whole number of megabytes"
 
 
-def _flag(value: str) -> str:
+def _check_boolean(value: str) -> str:
     return "" if value in {"true", "false"} else "must be true or false"
 
 
-def _weight(value: str) -> str:
-    return "" if _number(value) >= 0 else "must be a number of at least 0"
+def _check_weight(value: str) -> str:
+    return "" if _parse_number(value) >= 0 else "must be a number of at least 0"
 
 
-def _share(value: str) -> str:
-    return "" if 0 <= _number(value) <= 1 else "must be a number from 0 to 1"
+def _check_fraction(value: str) -> str:
+    return "" if 0 <= _parse_number(value) <= 1 else "must be a number from 0 to 1"
 
 
-def _name(value: str) -> str:
+def _check_crush_name(value: str) -> str:
     if _CRUSH_NAME.fullmatch(value):
         return ""
     return "must be a CRUSH name: letters, digits, dots, dashes and underscores"
 
 
-def _size_range(value: str) -> str:
+def _check_size_range(value: str) -> str:
     try:
         sizes.parse(value)
     except sizes.SizeError as error:
@@ -93,15 +97,15 @@ def _size_range(value: str) -> str:
     return ""
 
 
-def _bit(value: str) -> str:
+def _check_zero_or_one(value: str) -> str:
     return "" if value in {"0", "1"} else 'must be "0" or "1"'
 
 
-def _anything(_: str) -> str:
+def _accept_any_value(_: str) -> str:
     return ""
 
 
-def _number(text: str) -> float:
+def _parse_number(text: str) -> float:
     """Parse `text` as a finite number. Return NaN if it is invalid, so that range checks fail."""
     try:
         number = float(text)
@@ -111,23 +115,23 @@ def _number(text: str) -> float:
 
 
 _CHECKS: Mapping[str, Callable[[str], str]] = {
-    "crushRoot": _name,
-    "databaseSizeMB": _megabytes,
-    "deviceClass": _name,
-    "encryptedDevice": _flag,
-    "initialWeight": _weight,
-    "metadataDevice": _anything,
-    "osdsPerDevice": _count,
-    "primaryAffinity": _share,
-    "walSizeMB": _megabytes,
+    "crushRoot": _check_crush_name,
+    "databaseSizeMB": _check_megabytes,
+    "deviceClass": _check_crush_name,
+    "encryptedDevice": _check_boolean,
+    "initialWeight": _check_weight,
+    "metadataDevice": _accept_any_value,
+    "osdsPerDevice": _check_count,
+    "primaryAffinity": _check_fraction,
+    "walSizeMB": _check_megabytes,
 }
 
 _SELECTORS: Mapping[str, Callable[[str], str]] = {
-    "limit": _count,
-    "model": _anything,
-    "rotational": _bit,
-    "size": _size_range,
-    "vendor": _anything,
+    "limit": _check_count,
+    "model": _accept_any_value,
+    "rotational": _check_zero_or_one,
+    "size": _check_size_range,
+    "vendor": _accept_any_value,
 }
 
 _EXAMPLES: Mapping[str, str] = {

@@ -32,9 +32,12 @@ def lost(document: Document, spec: CephClusterSpec, source: str) -> Iterator[Pro
     """
     line, column = nodes.place(document.node, _TEXT)
     name = document.key.name
-    for section, options in _sections(document).items():
-        target = _target(name, section)
-        held = {_plain(key): value for key, value in spec.ceph_config.get(target, {}).items()}
+    for section, options in _options_by_section(document).items():
+        target = _ceph_config_section(name, section)
+        held = {
+            _normalize_option_name(key): value
+            for key, value in spec.ceph_config.get(target, {}).items()
+        }
         missing = [key for key, value in options.items() if held.get(key) != value]
         if missing:
             yield Problem(
@@ -47,7 +50,7 @@ def lost(document: Document, spec: CephClusterSpec, source: str) -> Iterator[Pro
             )
 
 
-def _target(name: str, section: str) -> str:
+def _ceph_config_section(name: str, section: str) -> str:
     """Return the `cephConfig` section to use instead of a section of the override ConfigMap.
 
     For a per-node ConfigMap, this is `osd/host:<node>`.
@@ -56,7 +59,7 @@ def _target(name: str, section: str) -> str:
     return f"osd/host:{node}" if node else section
 
 
-def _sections(document: Document) -> Mapping[str, Mapping[str, str]]:
+def _options_by_section(document: Document) -> Mapping[str, Mapping[str, str]]:
     """The options in the ConfigMap, by section. As in Rook, an invalid text has no effect."""
     data = document.raw.get("data")
     text = str(data.get("config", "")) if isinstance(data, Mapping) else ""
@@ -68,7 +71,7 @@ def _sections(document: Document) -> Mapping[str, Mapping[str, str]]:
         strict=False,
         default_section="",
     )
-    reader.optionxform = _plain  # type: ignore[method-assign,assignment]
+    reader.optionxform = _normalize_option_name  # type: ignore[method-assign,assignment]
     try:
         reader.read_string("\n".join(("[global]", *lines)))
     except configparser.Error:
@@ -76,6 +79,6 @@ def _sections(document: Document) -> Mapping[str, Mapping[str, str]]:
     return {section: dict(reader.items(section)) for section in reader.sections()}
 
 
-def _plain(name: str) -> str:
+def _normalize_option_name(name: str) -> str:
     """Normalize the name of a Ceph option: `osd max-backfills` becomes `osd_max_backfills`."""
     return name.strip().lower().replace(" ", "_").replace("-", "_")

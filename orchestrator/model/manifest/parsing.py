@@ -82,12 +82,16 @@ def parse_manifest(
     clusters = [one for one in found if one.is_cluster]
     astray = children.astray(objects, clusters, chosen, source)
     others = documents.others((one for one in found if id(one) not in understood), source)
-    lost = () if platform is Platform.KUBERNETES else _lost(options, manifest.cluster.spec, source)
+    lost = (
+        ()
+        if platform is Platform.KUBERNETES
+        else _override_warnings(options, manifest.cluster.spec, source)
+    )
     warnings = in_order((*others, *astray, *lost, *beside.told, *manifest.warnings))
     return replace(manifest, children=beside.children, warnings=warnings)
 
 
-def _lost(
+def _override_warnings(
     options: Iterable[documents.Document], spec: CephClusterSpec, source: str
 ) -> Iterable[Problem]:
     for one in options:
@@ -117,7 +121,7 @@ class _Reader:
         errors = (
             *frame.header(raw, API_VERSION, KIND),
             *frame.names(meta),
-            *_refusals(spec, strange, self.platform),
+            *_spec_errors(spec, strange, self.platform),
         )
         costly = [error for error in errors if effects.matters(error, self.platform)]
         refused = (*earlier, *self.place.problems(texts.besides(costly, texts.findings(raw))))
@@ -130,11 +134,13 @@ class _Reader:
             cluster=_cluster(meta.model, spec.model),
             warnings=(
                 *self.place.problems(warned),
-                *self._unsupported(spec.model, ignored),
+                *self._no_effect_warnings(spec.model, ignored),
             ),
         )
 
-    def _unsupported(self, spec: CephClusterSpec, told: tuple[Path, ...]) -> tuple[Problem, ...]:
+    def _no_effect_warnings(
+        self, spec: CephClusterSpec, told: tuple[Path, ...]
+    ) -> tuple[Problem, ...]:
         """Warnings about fields that have no effect.
 
         Fields that already have a warning are skipped, and so are their children.
@@ -149,12 +155,14 @@ class _Reader:
         return (Problem(source=self.place.source, line=line, column=column, message=message),)
 
 
-def _refusals(
+def _spec_errors(
     spec: validation.Checked[CephClusterSpec], strange: Iterable[Finding], platform: Platform
 ) -> Iterable[Finding]:
     yield from spec.refused
     yield from (finding for finding in strange if misplaced.narrows(finding))
-    yield from _under_spec(rule.apply(rules.REFUSALS[platform], spec.model, _broken(spec)))
+    yield from _prefix_with_spec(
+        rule.apply(rules.REFUSALS[platform], spec.model, _invalid_paths(spec))
+    )
 
 
 def _warnings(
@@ -167,14 +175,14 @@ def _warnings(
     for finding in strange:
         if not misplaced.narrows(finding):
             yield replace(finding, message=f"{finding.message}: ignored")
-    yield from _under_spec(rule.apply(rules.WARNINGS, spec.model, ()))
+    yield from _prefix_with_spec(rule.apply(rules.WARNINGS, spec.model, ()))
 
 
-def _broken(spec: validation.Checked[CephClusterSpec]) -> tuple[Path, ...]:
+def _invalid_paths(spec: validation.Checked[CephClusterSpec]) -> tuple[Path, ...]:
     return tuple(finding.path[1:] for finding in spec.refused)
 
 
-def _under_spec(findings: Iterable[Finding]) -> Iterable[Finding]:
+def _prefix_with_spec(findings: Iterable[Finding]) -> Iterable[Finding]:
     for finding in findings:
         yield Finding(("spec", *finding.path), finding.message, finding.remedy, finding.value)
 

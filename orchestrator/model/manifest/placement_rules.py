@@ -37,44 +37,44 @@ _INTEGER = re.compile(r"[+-]?[0-9]{1,18}")
 def refusals(spec: CephClusterSpec) -> Iterator[Finding]:
     """Check every entry of `spec.placement`, even for daemon types that we do not deploy."""
     for kind, placement in spec.placement.items():
-        yield from _placement(("placement", kind), placement)
+        yield from _check_placement(("placement", kind), placement)
 
 
-def _placement(path: Path, placement: Placement) -> Iterator[Finding]:
+def _check_placement(path: Path, placement: Placement) -> Iterator[Finding]:
     if placement.node_affinity:
-        yield from _nodes((*path, "nodeAffinity"), placement.node_affinity)
+        yield from _check_node_affinity((*path, "nodeAffinity"), placement.node_affinity)
     for name, affinity in (
         ("podAffinity", placement.pod_affinity),
         ("podAntiAffinity", placement.pod_anti_affinity),
     ):
         if affinity:
-            yield from _pods((*path, name), affinity)
+            yield from _check_pod_affinity((*path, name), affinity)
     for index, toleration in enumerate(placement.tolerations):
-        yield from _toleration((*path, "tolerations", index), toleration)
+        yield from _check_toleration((*path, "tolerations", index), toleration)
     for index, constraint in enumerate(placement.topology_spread_constraints):
-        yield from _spread((*path, "topologySpreadConstraints", index), constraint)
+        yield from _check_topology_spread((*path, "topologySpreadConstraints", index), constraint)
 
 
-def _nodes(path: Path, affinity: NodeAffinity) -> Iterator[Finding]:
+def _check_node_affinity(path: Path, affinity: NodeAffinity) -> Iterator[Finding]:
     required = affinity.required_during_scheduling_ignored_during_execution
     for index, term in enumerate(required.node_selector_terms if required else ()):
-        yield from _term((*path, REQUIRED, "nodeSelectorTerms", index), term)
+        yield from _check_node_term((*path, REQUIRED, "nodeSelectorTerms", index), term)
     for index, one in enumerate(affinity.preferred_during_scheduling_ignored_during_execution):
-        yield from _weight((*path, PREFERRED, index), one.weight)
-        yield from _term((*path, PREFERRED, index, "preference"), one.preference)
+        yield from _check_weight((*path, PREFERRED, index), one.weight)
+        yield from _check_node_term((*path, PREFERRED, index, "preference"), one.preference)
 
 
-def _term(path: Path, term: NodeSelectorTerm) -> Iterator[Finding]:
+def _check_node_term(path: Path, term: NodeSelectorTerm) -> Iterator[Finding]:
     for index, one in enumerate(term.match_expressions):
-        yield from _requirement((*path, "matchExpressions", index), one, _NODE_OPERATORS)
+        yield from _check_requirement((*path, "matchExpressions", index), one, _NODE_OPERATORS)
     for index, one in enumerate(term.match_fields):
         here = (*path, "matchFields", index)
-        yield from _one_of((*here, "key"), one.key, ("metadata.name",))
-        yield from _requirement(here, one, _FIELD_OPERATORS)
+        yield from _check_one_of((*here, "key"), one.key, ("metadata.name",))
+        yield from _check_requirement(here, one, _FIELD_OPERATORS)
 
 
-def _requirement(path: Path, one: Requirement, operators: Sequence[str]) -> Iterator[Finding]:
-    yield from _one_of((*path, "operator"), one.operator, operators)
+def _check_requirement(path: Path, one: Requirement, operators: Sequence[str]) -> Iterator[Finding]:
+    yield from _check_one_of((*path, "operator"), one.operator, operators)
     values, name = (*path, "values"), one.operator
     if name in {"In", "NotIn"} and not one.values:
         yield Finding(values, f"must hold a value for the operator {name}", "add values")
@@ -85,28 +85,30 @@ def _requirement(path: Path, one: Requirement, operators: Sequence[str]) -> Iter
         yield Finding(values, message, 'write it as a text, such as ["5"]')
 
 
-def _pods(path: Path, affinity: PodAffinity) -> Iterator[Finding]:
+def _check_pod_affinity(path: Path, affinity: PodAffinity) -> Iterator[Finding]:
     for index, term in enumerate(affinity.required_during_scheduling_ignored_during_execution):
-        yield from _pod_term((*path, REQUIRED, index), term)
+        yield from _check_pod_term((*path, REQUIRED, index), term)
     for index, one in enumerate(affinity.preferred_during_scheduling_ignored_during_execution):
-        yield from _weight((*path, PREFERRED, index), one.weight)
-        yield from _pod_term((*path, PREFERRED, index, "podAffinityTerm"), one.pod_affinity_term)
+        yield from _check_weight((*path, PREFERRED, index), one.weight)
+        yield from _check_pod_term(
+            (*path, PREFERRED, index, "podAffinityTerm"), one.pod_affinity_term
+        )
 
 
-def _pod_term(path: Path, term: PodAffinityTerm) -> Iterator[Finding]:
-    yield from _topology_key(path, term.topology_key)
-    yield from _selector((*path, "labelSelector"), term.label_selector)
-    yield from _selector((*path, "namespaceSelector"), term.namespace_selector)
+def _check_pod_term(path: Path, term: PodAffinityTerm) -> Iterator[Finding]:
+    yield from _check_topology_key(path, term.topology_key)
+    yield from _check_label_selector((*path, "labelSelector"), term.label_selector)
+    yield from _check_label_selector((*path, "namespaceSelector"), term.namespace_selector)
 
 
-def _selector(path: Path, selector: LabelSelector | None) -> Iterator[Finding]:
+def _check_label_selector(path: Path, selector: LabelSelector | None) -> Iterator[Finding]:
     for index, one in enumerate(selector.match_expressions if selector else ()):
-        yield from _requirement((*path, "matchExpressions", index), one, _LABEL_OPERATORS)
+        yield from _check_requirement((*path, "matchExpressions", index), one, _LABEL_OPERATORS)
 
 
-def _toleration(path: Path, one: Toleration) -> Iterator[Finding]:
-    yield from _one_of((*path, "operator"), one.operator, ("", "Equal", "Exists"))
-    yield from _one_of((*path, "effect"), one.effect, ("", *_EFFECTS))
+def _check_toleration(path: Path, one: Toleration) -> Iterator[Finding]:
+    yield from _check_one_of((*path, "operator"), one.operator, ("", "Equal", "Exists"))
+    yield from _check_one_of((*path, "effect"), one.effect, ("", *_EFFECTS))
     if not one.key and one.operator in {"", "Equal"}:
         message = "must be Exists when no key is given"
         yield Finding((*path, "operator"), message, "add a key, or write operator: Exists")
@@ -115,30 +117,30 @@ def _toleration(path: Path, one: Toleration) -> Iterator[Finding]:
         yield Finding((*path, "value"), message, "remove it, or use Equal", one.value)
 
 
-def _spread(path: Path, one: TopologySpreadConstraint) -> Iterator[Finding]:
-    yield from _topology_key(path, one.topology_key)
+def _check_topology_spread(path: Path, one: TopologySpreadConstraint) -> Iterator[Finding]:
+    yield from _check_topology_key(path, one.topology_key)
     wanted = ("DoNotSchedule", "ScheduleAnyway")
-    yield from _one_of((*path, "whenUnsatisfiable"), one.when_unsatisfiable, wanted)
-    yield from _one_of((*path, "nodeAffinityPolicy"), one.node_affinity_policy, _POLICIES)
-    yield from _one_of((*path, "nodeTaintsPolicy"), one.node_taints_policy, _POLICIES)
+    yield from _check_one_of((*path, "whenUnsatisfiable"), one.when_unsatisfiable, wanted)
+    yield from _check_one_of((*path, "nodeAffinityPolicy"), one.node_affinity_policy, _POLICIES)
+    yield from _check_one_of((*path, "nodeTaintsPolicy"), one.node_taints_policy, _POLICIES)
     for name, number in (("maxSkew", one.max_skew), ("minDomains", one.min_domains)):
         if number is not None and number < 1:
             yield Finding((*path, name), "must be at least 1", "use 1 or more", number)
-    yield from _selector((*path, "labelSelector"), one.label_selector)
+    yield from _check_label_selector((*path, "labelSelector"), one.label_selector)
 
 
-def _topology_key(path: Path, key: str) -> Iterator[Finding]:
+def _check_topology_key(path: Path, key: str) -> Iterator[Finding]:
     if not key:
         yield Finding((*path, "topologyKey"), "is required", "name a label of hosts")
 
 
-def _weight(path: Path, weight: int) -> Iterator[Finding]:
+def _check_weight(path: Path, weight: int) -> Iterator[Finding]:
     if not 1 <= weight <= _HIGHEST_WEIGHT:
         message = f"must be from 1 to {_HIGHEST_WEIGHT}"
         yield Finding((*path, "weight"), message, "use a number from that range", weight)
 
 
-def _one_of(path: Path, value: str, known: Collection[str]) -> Iterator[Finding]:
+def _check_one_of(path: Path, value: str, known: Collection[str]) -> Iterator[Finding]:
     if value not in known:
         names = ", ".join(name for name in known if name)
         yield Finding(path, f"must be one of {names}", "use one of them", value or ABSENT)

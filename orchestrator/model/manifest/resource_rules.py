@@ -22,22 +22,24 @@ MIB = 1024**2
 def refusals(spec: CephClusterSpec) -> Iterator[Finding]:
     for kind, given in spec.resources.items():
         path = ("resources", kind)
-        yield from _deadly(path, daemon_types.with_resources(kind), given.limits)
-        yield from _below_requests(path, given, Resources())
+        yield from _check_minimum_memory(path, daemon_types.with_resources(kind), given.limits)
+        yield from _check_limits_vs_requests(path, given, Resources())
     common = spec.resources.get("osd", Resources())
     for index, node in enumerate(spec.storage.nodes):
         place: Path = ("storage", "nodes", index, "resources")
-        yield from _deadly(place, DaemonType.OSD.about, node.resources.limits)
-        yield from _below_requests(place, node.resources, common)
+        yield from _check_minimum_memory(place, DaemonType.OSD.about, node.resources.limits)
+        yield from _check_limits_vs_requests(place, node.resources, common)
 
 
 def of_daemon(path: Path, daemon: DaemonType, given: Resources) -> Iterator[Finding]:
     """Check the limits and requests of a child resource's daemon, such as a filesystem's MDS."""
-    yield from _deadly(path, daemon.about, given.limits)
-    yield from _below_requests(path, given, Resources())
+    yield from _check_minimum_memory(path, daemon.about, given.limits)
+    yield from _check_limits_vs_requests(path, given, Resources())
 
 
-def _deadly(path: Path, daemon: Description | None, limits: Amounts) -> Iterator[Finding]:
+def _check_minimum_memory(
+    path: Path, daemon: Description | None, limits: Amounts
+) -> Iterator[Finding]:
     limit = limits.get("memory", 0)
     if daemon and 0 < quantities.whole(limit) < daemon.least_memory * MIB:
         yield Finding(
@@ -48,7 +50,7 @@ def _deadly(path: Path, daemon: Description | None, limits: Amounts) -> Iterator
         )
 
 
-def _below_requests(path: Path, own: Resources, common: Resources) -> Iterator[Finding]:
+def _check_limits_vs_requests(path: Path, own: Resources, common: Resources) -> Iterator[Finding]:
     """Finds limits that are lower than the request. Kubernetes refuses pods with such limits.
 
     If a node does not set a limit or request, the cluster-wide value is used.

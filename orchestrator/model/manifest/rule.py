@@ -24,7 +24,7 @@ class Rule(Generic[Spec]):
     reads: tuple[str, ...] = ()
 
     def readable(self, refused: tuple[Path, ...]) -> bool:
-        return not any(_read(pattern, path) for pattern in self.reads for path in refused)
+        return not any(_affects_field(pattern, path) for pattern in self.reads for path in refused)
 
 
 def apply(
@@ -37,7 +37,7 @@ def apply(
     return tuple(found for rule in rules if rule.readable(refused) for found in rule.check(spec))
 
 
-def _read(pattern: str, path: Path) -> bool:
+def _affects_field(pattern: str, path: Path) -> bool:
     """Whether an invalid value at this path affects the field that the pattern describes.
 
     True for the field itself and for its parents. If the pattern ends with `**`, this is also true

@@ -29,7 +29,7 @@ _STRETCH_COUNTS = (3, 5)
 _RESERVED = frozenset({"/etc/ceph", "/rook", "/var/log/ceph"})
 
 
-def _stretch(spec: CephClusterSpec) -> Iterator[Finding]:
+def _check_stretch_cluster(spec: CephClusterSpec) -> Iterator[Finding]:
     stretch = spec.mon.stretch_cluster
     if stretch is None:
         return
@@ -72,7 +72,7 @@ def _missing_data_dir(spec: CephClusterSpec) -> Iterator[Finding]:
         )
 
 
-def _node_names(spec: CephClusterSpec) -> Iterator[Finding]:
+def _check_node_names(spec: CephClusterSpec) -> Iterator[Finding]:
     first: dict[str, int] = {}
     for index, node in enumerate(spec.storage.nodes):
         path: Path = ("storage", "nodes", index, "name")
@@ -85,7 +85,7 @@ def _node_names(spec: CephClusterSpec) -> Iterator[Finding]:
             yield Finding(path, message, "keep one of them", node.name)
 
 
-def _devices(spec: CephClusterSpec) -> Iterator[Finding]:
+def _check_device_names(spec: CephClusterSpec) -> Iterator[Finding]:
     for path, device in devices(spec):
         if not device.name and not device.fullpath:
             yield Finding(
@@ -95,14 +95,14 @@ def _devices(spec: CephClusterSpec) -> Iterator[Finding]:
             )
 
 
-def _modules(spec: CephClusterSpec) -> Iterator[Finding]:
+def _check_module_names(spec: CephClusterSpec) -> Iterator[Finding]:
     for index, module in enumerate(spec.mgr.modules):
         if not module.name:
             path: Path = ("mgr", "modules", index, "name")
             yield Finding(path, "is required", "add the module's name")
 
 
-def _ignored_nodes(spec: CephClusterSpec) -> Iterator[Finding]:
+def _warn_if_nodes_ignored(spec: CephClusterSpec) -> Iterator[Finding]:
     storage = spec.storage
     if storage.use_all_nodes and storage.nodes:
         yield Finding(
@@ -112,7 +112,7 @@ def _ignored_nodes(spec: CephClusterSpec) -> Iterator[Finding]:
         )
 
 
-def _no_nodes(spec: CephClusterSpec) -> Iterator[Finding]:
+def _warn_if_no_nodes(spec: CephClusterSpec) -> Iterator[Finding]:
     storage = spec.storage
     selected = storage.use_all_nodes or storage.nodes or storage.storage_class_device_sets
     if not selected and not spec.external.enable:
@@ -123,7 +123,7 @@ def _no_nodes(spec: CephClusterSpec) -> Iterator[Finding]:
         )
 
 
-def _pattern_names(spec: CephClusterSpec) -> Iterator[Finding]:
+def _warn_if_name_is_regex(spec: CephClusterSpec) -> Iterator[Finding]:
     for path, device in devices(spec):
         if patterns.resembles(device.name):
             yield Finding(
@@ -134,7 +134,7 @@ def _pattern_names(spec: CephClusterSpec) -> Iterator[Finding]:
             )
 
 
-def _filter_with_path(spec: CephClusterSpec) -> Iterator[Finding]:
+def _warn_if_filter_is_path(spec: CephClusterSpec) -> Iterator[Finding]:
     for path, selection in selections(spec):
         if "/" in selection.device_filter:
             yield Finding(
@@ -154,16 +154,16 @@ _EVERYWHERE = (
         mon_rules.mons_share_a_host,
         ("network.provider", "network.hostNetwork", "mon.allowMultiplePerNode", "mon.count"),
     ),
-    Rule(_node_names, ("storage.nodes.*.name",)),
+    Rule(_check_node_names, ("storage.nodes.*.name",)),
     Rule(
-        _devices,
+        _check_device_names,
         tuple(
             f"storage.{devices}.*.{field}"
             for devices in ("devices", "nodes.*.devices")
             for field in ("name", "fullpath")
         ),
     ),
-    Rule(_modules, ("mgr.modules.*.name",)),
+    Rule(_check_module_names, ("mgr.modules.*.name",)),
     Rule(osd_config.refusals),
     Rule(
         storage_rules.full_ratios,
@@ -176,7 +176,7 @@ _EVERYWHERE = (
 # Rules for fields that only Kubernetes uses. On hosts, these fields only cause a warning.
 _IN_PODS = (
     Rule(mon_rules.zones, ("mon.zones", "mon.count")),
-    Rule(_stretch, ("mon.stretchCluster.**", "mon.count")),
+    Rule(_check_stretch_cluster, ("mon.stretchCluster.**", "mon.count")),
     Rule(mon_rules.network, ("network.provider", "network.selectors.**", "network.hostNetwork")),
     Rule(_reserved_data_dir, ("dataDirHostPath",)),
     Rule(_missing_data_dir, ("dataDirHostPath", "storage.useAllNodes")),
@@ -189,11 +189,11 @@ REFUSALS: Mapping[Platform, tuple[Rule[CephClusterSpec], ...]] = {
 WARNINGS = (
     Rule(mon_rules.even_mons),
     Rule(mon_rules.timeouts),
-    Rule(_ignored_nodes),
-    Rule(_no_nodes),
+    Rule(_warn_if_nodes_ignored),
+    Rule(_warn_if_no_nodes),
     Rule(storage_rules.outranked),
-    Rule(_pattern_names),
-    Rule(_filter_with_path),
+    Rule(_warn_if_name_is_regex),
+    Rule(_warn_if_filter_is_path),
     Rule(mgr_rules.well_known_modules),
     Rule(mgr_rules.low_port),
     Rule(mgr_rules.shared_ports),

@@ -22,24 +22,24 @@ _MAX_DIGITS = 64
 def resolve(text: str) -> Value:
     if text in _NULLS:
         return None
-    boolean = _boolean(text)
-    return boolean if boolean is not None else _number(text)
+    boolean = _parse_boolean(text)
+    return boolean if boolean is not None else _parse_number(text)
 
 
-def _boolean(text: str) -> bool | None:
+def _parse_boolean(text: str) -> bool | None:
     if text not in {text.lower(), text.upper(), text.capitalize()}:
         return None
     word = text.lower()
     return True if word in _TRUE else False if word in _FALSE else None
 
 
-def _number(text: str) -> Value:
+def _parse_number(text: str) -> Value:
     if len(text) > _MAX_DIGITS:
         return text
     if _INTEGER.fullmatch(text):
         return int(text.replace("_", ""))
     if _BASED.fullmatch(text):
-        return _based(text.replace("_", ""), text)
+        return _parse_non_decimal(text.replace("_", ""), text)
     if _SPECIAL.fullmatch(text):
         return float(text.replace(".", ""))
     if _FLOAT.fullmatch(text):
@@ -47,7 +47,7 @@ def _number(text: str) -> Value:
     return text
 
 
-def _based(digits: str, text: str) -> Value:
+def _parse_non_decimal(digits: str, text: str) -> Value:
     sign = "-" if digits.startswith("-") else ""
     body = digits.lstrip("+-")
     if body[1:2].isdigit():

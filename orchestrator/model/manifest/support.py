@@ -216,14 +216,14 @@ class FieldEffects:
     given: Mapping[str, object] = field(default_factory=dict)
 
     def acts_on(self, path: str, platform: Platform) -> bool:
-        return path in self._acted_on(platform)
+        return path in self._supported_fields(platform)
 
     def unsupported(self, spec: Section, platform: Platform) -> tuple[Path, ...]:
         """The fields that are set in `spec` and need a warning."""
-        silent = frozenset((*self._acted_on(platform), *self.in_plan))
+        silent = frozenset((*self._supported_fields(platform), *self.in_plan))
         return tuple(_Search(silent, self.given).section((), "", spec))
 
-    def _acted_on(self, platform: Platform) -> tuple[str, ...]:
+    def _supported_fields(self, platform: Platform) -> tuple[str, ...]:
         return (*self.everywhere, *(self.in_pods if platform is Platform.KUBERNETES else ()))
 
 
@@ -242,10 +242,12 @@ class _Search:
         for name, info in type(section).model_fields.items():
             value = getattr(section, name)
             alias = info.alias or name
-            if value != info.get_default(call_default_factory=True) and not _empty(value):
-                yield from self._value((*path, alias), f"{pattern}.{alias}".lstrip("."), value)
+            if value != info.get_default(call_default_factory=True) and not _is_empty(value):
+                yield from self._search_value(
+                    (*path, alias), f"{pattern}.{alias}".lstrip("."), value
+                )
 
-    def _value(self, path: Path, pattern: str, value: object) -> Iterator[Path]:
+    def _search_value(self, path: Path, pattern: str, value: object) -> Iterator[Path]:
         if pattern in self.acted_on or self.given.get(pattern) == value:
             return
         match value:
@@ -253,12 +255,14 @@ class _Search:
                 yield path
             case Section():
                 yield from self.section(path, pattern, value)
-            case Mapping() if self._acted_below(pattern + "."):
+            case Mapping() if self._has_supported_child(pattern + "."):
                 for key, item in value.items():
-                    yield from self._value((*path, key), self._key_pattern(pattern, key), item)
-            case tuple() if self._acted_below(pattern + "["):
+                    yield from self._search_value(
+                        (*path, key), self._key_pattern(pattern, key), item
+                    )
+            case tuple() if self._has_supported_child(pattern + "["):
                 for index, item in enumerate(value):
-                    yield from self._value((*path, index), f"{pattern}[]", item)
+                    yield from self._search_value((*path, index), f"{pattern}[]", item)
             case _:
                 yield path
 
@@ -268,29 +272,29 @@ class _Search:
         known = any(one == exact or one.startswith(f"{exact}.") for one in self.acted_on)
         return exact if known else f"{pattern}.*"
 
-    def _acted_below(self, prefix: str) -> bool:
+    def _has_supported_child(self, prefix: str) -> bool:
         return any(acted.startswith(prefix) for acted in self.acted_on)
 
 
-def _empty(value: object) -> bool:
+def _is_empty(value: object) -> bool:
     """Whether the value is an empty text or list, or an object in which all values are empty."""
     match value:
         case "":
             return True
         case Section():
-            return not any(True for _ in _set_fields(value))
+            return not any(True for _ in _non_default_fields(value))
         case Mapping():
-            return all(_empty(item) for item in value.values())
+            return all(_is_empty(item) for item in value.values())
         case tuple():
             return not value
         case _:
             return False
 
 
-def _set_fields(section: Section) -> Iterator[str]:
+def _non_default_fields(section: Section) -> Iterator[str]:
     for name, info in type(section).model_fields.items():
         value = getattr(section, name)
-        if value != info.get_default(call_default_factory=True) and not _empty(value):
+        if value != info.get_default(call_default_factory=True) and not _is_empty(value):
             yield name
 
 

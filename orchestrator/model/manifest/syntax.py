@@ -43,14 +43,14 @@ def unrendered(text: str, source: str) -> Problem | None:
 def problem(error: yaml.YAMLError, text: str, source: str) -> Problem:
     mark = getattr(error, "problem_mark", None) or getattr(error, "context_mark", None)
     line, column = (mark.line + 1, mark.column + 1) if mark else (0, 0)
-    cause = _cause(text.splitlines(), line)
+    cause = _find_common_mistake(text.splitlines(), line)
     if cause and cause[0] != line:
         column = 0
-    line, message, remedy = cause or (line, *_in_yamls_words(error))
+    line, message, remedy = cause or (line, *_parser_error_message(error))
     return Problem(source=source, line=line, column=column, message=message, remedy=remedy)
 
 
-def _cause(lines: list[str], line: int) -> tuple[int, str, str] | None:
+def _find_common_mistake(lines: list[str], line: int) -> tuple[int, str, str] | None:
     """Return (line, message, remedy) if a common mistake explains a YAML syntax error."""
     if not 0 < line <= len(lines):
         return None
@@ -61,7 +61,7 @@ def _cause(lines: list[str], line: int) -> tuple[int, str, str] | None:
     return traces.behind(lines, line)
 
 
-def _in_yamls_words(error: yaml.YAMLError) -> tuple[str, str]:
+def _parser_error_message(error: yaml.YAMLError) -> tuple[str, str]:
     mark = getattr(error, "problem_mark", None) or getattr(error, "context_mark", None)
     reason = getattr(error, "problem", None) or getattr(error, "reason", None) or str(error)
     context = getattr(error, "context", None)

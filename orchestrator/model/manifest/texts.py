@@ -30,7 +30,7 @@ _OPTIONS = ("spec", "cephConfig")
 
 def findings(raw: Mapping[str, object]) -> tuple[Finding, ...]:
     """Check all strings in a resource. Return at most one finding for each string."""
-    return tuple(_in(raw, ()))
+    return tuple(_check_nested_strings(raw, ()))
 
 
 def besides(errors: Iterable[Finding], found: tuple[Finding, ...]) -> Iterator[Finding]:
@@ -43,22 +43,22 @@ def besides(errors: Iterable[Finding], found: tuple[Finding, ...]) -> Iterator[F
     yield from (error for error in errors if error.path not in places)
 
 
-def _in(value: object, path: Path) -> Iterator[Finding]:
+def _check_nested_strings(value: object, path: Path) -> Iterator[Finding]:
     if path in _FREE:
         return
     match value:
         case str():
-            yield from _of(value, path)
+            yield from _check_string(value, path)
         case Mapping():
             for key, inner in value.items():
-                yield from _of(str(key), (*path, str(key)))
-                yield from _in(inner, (*path, str(key)))
+                yield from _check_string(str(key), (*path, str(key)))
+                yield from _check_nested_strings(inner, (*path, str(key)))
         case tuple():
             for index, inner in enumerate(value):
-                yield from _in(inner, (*path, index))
+                yield from _check_nested_strings(inner, (*path, index))
 
 
-def _of(text: str, path: Path) -> Iterator[Finding]:
+def _check_string(text: str, path: Path) -> Iterator[Finding]:
     if path[: len(_OPTIONS)] == _OPTIONS:
         if wrong := unfilled.in_option(text):
             yield Finding(path, *wrong)

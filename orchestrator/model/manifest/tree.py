@@ -80,22 +80,22 @@ class _Builder:
             case yaml.DocumentStartEvent():
                 self._anchors = {}
             case yaml.ScalarEvent():
-                self._complete(self._scalar(event), event.anchor)
+                self._finish_node(self._scalar(event), event.anchor)
             case yaml.AliasEvent():
-                self._add(self._alias(event))
+                self._add_to_parent(self._resolve_alias(event))
             case yaml.MappingStartEvent() | yaml.SequenceStartEvent():
-                self._open(event)
+                self._start_collection(event)
             case yaml.MappingEndEvent() | yaml.SequenceEndEvent():
                 frame = self._stack.pop()
-                self._merge(frame.node)
-                self._complete(frame.node, frame.anchor)
+                self._apply_merge_keys(frame.node)
+                self._finish_node(frame.node, frame.anchor)
 
     def _problem(self, where: tuple[int, int], message: str, remedy: str) -> Problem:
         line, column = where
         return Problem(source=self.source, line=line, column=column, message=message, remedy=remedy)
 
     def _scalar(self, event: yaml.ScalarEvent) -> Scalar:
-        line, column = _where(event)
+        line, column = _line_and_column(event)
         is_plain = event.implicit[0] and event.tag is None
         if is_plain or event.tag in _CORE_TAGS:
             value = scalars.resolve(event.value)
@@ -113,19 +113,19 @@ class _Builder:
             )
         )
 
-    def _alias(self, event: yaml.AliasEvent) -> Node:
+    def _resolve_alias(self, event: yaml.AliasEvent) -> Node:
         if event.anchor not in self._anchors:
             raise _StopReading(
                 self._problem(
-                    _where(event),
+                    _line_and_column(event),
                     f"refers to *{event.anchor}, which is not complete or does not exist before",
                     f"put &{event.anchor} on a value further up",
                 )
             )
         return self._anchors[event.anchor]
 
-    def _open(self, event: yaml.MappingStartEvent | yaml.SequenceStartEvent) -> None:
-        line, column = _where(event)
+    def _start_collection(self, event: yaml.MappingStartEvent | yaml.SequenceStartEvent) -> None:
+        line, column = _line_and_column(event)
         if len(self._stack) >= MAX_DEPTH:
             raise _StopReading(
                 self._problem(
@@ -137,12 +137,12 @@ class _Builder:
         kind = Fields if isinstance(event, yaml.MappingStartEvent) else Items
         self._stack.append(_Frame(kind(line=line, column=column), event.anchor))
 
-    def _complete(self, node: Node, anchor: str | None) -> None:
+    def _finish_node(self, node: Node, anchor: str | None) -> None:
         if anchor is not None:
             self._anchors[anchor] = node
-        self._add(node)
+        self._add_to_parent(node)
 
-    def _add(self, node: Node) -> None:
+    def _add_to_parent(self, node: Node) -> None:
         if not self._stack:
             self.documents.append(node)
             return
@@ -191,9 +191,9 @@ class _Builder:
             fields.values[key.text] = node
             fields.keys[key.text] = (key.line, key.column)
 
-    def _merge(self, node: Node) -> None:
+    def _apply_merge_keys(self, node: Node) -> None:
         """Apply the YAML merge key `<<` to a mapping. The mapping's own keys take precedence."""
-        for source in _merged(node):
+        for source in _merge_sources(node):
             if not isinstance(source, Fields):
                 self.problems.append(
                     self._problem(
@@ -207,11 +207,11 @@ class _Builder:
                     node.keys[key] = source.keys[key]
 
 
-def _merged(node: Node) -> Iterator[Node]:
+def _merge_sources(node: Node) -> Iterator[Node]:
     if isinstance(node, Fields):
         yield from node.merged
 
 
-def _where(event: yaml.Event) -> tuple[int, int]:
+def _line_and_column(event: yaml.Event) -> tuple[int, int]:
     mark = event.start_mark
     return (mark.line + 1, mark.column + 1) if mark else (0, 0)

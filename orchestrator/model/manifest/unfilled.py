@@ -23,15 +23,15 @@ Words = tuple[str, str]
 
 def in_text(text: str) -> Words | None:
     """Return (message, remedy) if the string has an unreplaced placeholder, or None."""
-    return _told(text, _VARIABLE)
+    return _placeholder_message(text, _VARIABLE)
 
 
 def in_option(text: str) -> Words | None:
     """Return (message, remedy) if a Ceph option has an unreplaced placeholder, or None."""
-    return _told(text, _NOT_CEPHS)
+    return _placeholder_message(text, _NOT_CEPHS)
 
 
-def _told(text: str, variable: re.Pattern[str]) -> Words | None:
+def _placeholder_message(text: str, variable: re.Pattern[str]) -> Words | None:
     if _TEMPLATE.search(text):
         return IS_TEMPLATE
     names = ", ".join(dict.fromkeys(variable.findall(text)))

@@ -42,39 +42,45 @@ def check(model: type[Model], raw: object, root: Path, kind: str = KIND) -> Chec
             round_ = error.errors(include_url=False)
             strange = [one for one in round_ if one["type"] == "extra_forbidden"]
             known = [one for one in round_ if one["type"] != "extra_forbidden"]
-            found = [_unknown(model, details, root, kind) for details in strange]
+            found = [_unknown_field_finding(model, details, root, kind) for details in strange]
             unknown.extend(one for one in found if one not in unknown)
-            refused.extend(_new((wording.finding(details, root) for details in known), refused))
+            refused.extend(
+                _drop_repeated_errors(
+                    (wording.finding(details, root) for details in known), refused
+                )
+            )
             if any(one["type"] == "missing" and len(one["loc"]) == 1 for one in round_):
-                model = _lenient(model)  # there is no enclosing section that could be removed
+                model = _with_optional_fields(
+                    model
+                )  # there is no enclosing section that could be removed
             else:
-                raw = _stripped(raw, round_)
+                raw = _remove_invalid_values(raw, round_)
         else:
             return Checked(valid, tuple(refused), tuple(unknown))
 
 
-def _lenient(model: type[Model]) -> type[Model]:
+def _with_optional_fields(model: type[Model]) -> type[Model]:
     """Return a subclass of the model in which each required field has an empty default.
 
     This lets us read the valid fields of an invalid resource. We may need them to delete it.
     """
     fields: dict[str, Any] = {
-        name: (info.rebuild_annotation(), _blank(info.annotation))
+        name: (info.rebuild_annotation(), _empty_value(info.annotation))
         for name, info in model.model_fields.items()
         if info.is_required()
     }
     return create_model(model.__name__, __base__=model, **fields)
 
 
-def _blank(annotation: Any) -> Any:  # noqa: ANN401 - any type of field
+def _empty_value(annotation: Any) -> Any:  # noqa: ANN401 - any type of field
     """The empty value of a type, such as "" or 0. It is not validated."""
     base = get_origin(annotation) or annotation
     if issubclass(base, BaseModel):
-        return _lenient(base)()
+        return _with_optional_fields(base)()
     return {} if issubclass(base, Mapping) else base()
 
 
-def _new(findings: Iterable[Finding], earlier: Iterable[Finding]) -> list[Finding]:
+def _drop_repeated_errors(findings: Iterable[Finding], earlier: Iterable[Finding]) -> list[Finding]:
     """Remove errors that were already reported, and remove follow-up errors.
 
     A follow-up error is about a whole section in which a field is already reported.
@@ -86,22 +92,24 @@ def _new(findings: Iterable[Finding], earlier: Iterable[Finding]) -> list[Findin
     return [finding for finding in found if finding.path not in above | below]
 
 
-def _stripped(raw: object, errors: Iterable[ErrorDetails]) -> object:
+def _remove_invalid_values(raw: object, errors: Iterable[ErrorDetails]) -> object:
     left = raw
     for details in errors:
-        left = _without(left, _removable(details))
+        left = _without_path(left, _path_to_remove(details))
     if left == raw:
         raise AssertionError(f"nothing to take out for {errors}")
     return left
 
 
-def _unknown(model: type[BaseModel], details: ErrorDetails, root: Path, kind: str) -> Finding:
+def _unknown_field_finding(
+    model: type[BaseModel], details: ErrorDetails, root: Path, kind: str
+) -> Finding:
     loc, value = details["loc"], details["input"]
     remedy = misplaced.remedy(model, loc, value)
     return Finding((*root, *loc), f"is not a field of {kind}", remedy, value)
 
 
-def _removable(details: ErrorDetails) -> Path:
+def _path_to_remove(details: ErrorDetails) -> Path:
     """Return the path to remove after a validation error, so that the rest can be validated.
 
     If the value is an entry of a list, the whole list is removed. If only the entry were removed,
@@ -115,13 +123,13 @@ def _removable(details: ErrorDetails) -> Path:
     return loc
 
 
-def _without(raw: object, path: Path) -> object:
+def _without_path(raw: object, path: Path) -> object:
     if not path:
         return {}
     head, rest = path[0], path[1:]
     if isinstance(raw, Mapping) and head in raw:
         kept = {key: value for key, value in raw.items() if key != head}
-        return kept if not rest else {**kept, head: _without(raw[head], rest)}
+        return kept if not rest else {**kept, head: _without_path(raw[head], rest)}
     if isinstance(raw, tuple) and isinstance(head, int) and head < len(raw):
-        return (*raw[:head], _without(raw[head], rest), *raw[head + 1 :])
+        return (*raw[:head], _without_path(raw[head], rest), *raw[head + 1 :])
     return raw

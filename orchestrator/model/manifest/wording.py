@@ -57,7 +57,7 @@ def belongs_under(name: str, *parents: Path) -> str:
 
 
 def _message(details: ErrorDetails) -> str:
-    context = _context(details)
+    context = _error_context(details)
     if details["type"] == "refused":
         return str(context["message"])
     template = _MESSAGES.get(details["type"])
@@ -65,28 +65,28 @@ def _message(details: ErrorDetails) -> str:
 
 
 def _remedy(details: ErrorDetails, loc: Path) -> str:
-    context = _context(details)
+    context = _error_context(details)
     match details["type"]:
         case "refused":
             return str(context["remedy"])
         case "missing":
             return f"add {loc[-1]}"
         case "string_type":
-            return _string(details["input"], loc)
-        case "model_type" if _is_named(loc) and isinstance(details["input"], str):
+            return _string_remedy(details["input"], loc)
+        case "model_type" if _is_named_list_entry(loc) and isinstance(details["input"], str):
             return f"write it as - name: {details['input']}"
         case "literal_error":
-            return _choice(details["input"], str(context["expected"]))
+            return _enum_remedy(details["input"], str(context["expected"]))
         case known:
             return _REMEDIES.get(known, "correct the value").format(**context)
 
 
-def _is_named(loc: Path) -> bool:
+def _is_named_list_entry(loc: Path) -> bool:
     """Whether the path points to an entry of the list `devices`, `modules` or `nodes`."""
     return len(loc) > 1 and isinstance(loc[-1], int) and loc[-2] in _NAMED
 
 
-def _context(details: ErrorDetails) -> dict[str, object]:
+def _error_context(details: ErrorDetails) -> dict[str, object]:
     """The context values of a pydantic error, with whole floats as integers: 1.0 becomes 1."""
     context = details.get("ctx", {})
     return {
@@ -95,7 +95,7 @@ def _context(details: ErrorDetails) -> dict[str, object]:
     }
 
 
-def _string(value: object, loc: Path) -> str:
+def _string_remedy(value: object, loc: Path) -> str:
     if isinstance(value, bool | int | float):
         return IN_QUOTES
     if loc[:2] == _STORAGE_CONFIG and len(loc) > len(_STORAGE_CONFIG):
@@ -103,7 +103,7 @@ def _string(value: object, loc: Path) -> str:
     return "write one text"
 
 
-def _choice(value: object, expected: str) -> str:
+def _enum_remedy(value: object, expected: str) -> str:
     choices = expected.replace("'", "").replace(" or ", ", ").split(", ")
     near = fields.closest(str(value), choices)
     return f"did you mean {near}?" if near else "use one of them, or remove the field"

@@ -118,7 +118,7 @@ def confirming(word: str) -> Matching:
     return matching(f"({word})?", f"must be empty or {word}", remedy)
 
 
-def _pattern(value: str) -> str:
+def _validate_regex(value: str) -> str:
     try:
         patterns.check(value)
     except patterns.PatternError as error:
@@ -129,20 +129,20 @@ def _pattern(value: str) -> str:
     return value
 
 
-def _quantity(value: object) -> int | str:
-    number = _int_or_string(value)
+def _validate_quantity(value: object) -> int | str:
+    number = _validate_int_or_string(value)
     if not _QUANTITY.fullmatch(str(number)):
         raise refuse("must be a quantity", "write a number with an optional suffix, such as 500M")
     return number
 
 
-def _int_or_string(value: object) -> int | str:
+def _validate_int_or_string(value: object) -> int | str:
     if isinstance(value, bool) or not isinstance(value, int | str):
         raise refuse("must be an integer or a string", "write one number or one text")
     return value
 
 
-def _duration(value: str) -> str:
+def _validate_duration(value: str) -> str:
     if value and not _DURATION.fullmatch(value):
         raise refuse("must be a duration", "write numbers with units, such as 45s or 1h30m")
     return value
@@ -166,12 +166,16 @@ _INT_OR_STRING = {
     "anyOf": [{"type": "integer"}, {"type": "string"}],
     "x-kubernetes-int-or-string": True,
 }
-IntOrString = Annotated[int | str, PlainValidator(_int_or_string), WithJsonSchema(_INT_OR_STRING)]
+IntOrString = Annotated[
+    int | str, PlainValidator(_validate_int_or_string), WithJsonSchema(_INT_OR_STRING)
+]
 Quantity = Annotated[
     int | str,
-    PlainValidator(_quantity),
+    PlainValidator(_validate_quantity),
     WithJsonSchema({**_INT_OR_STRING, "pattern": f"^({_QUANTITY.pattern})$"}),
 ]
-Duration = Annotated[str, BeforeValidator(judged_bare(_duration)), AfterValidator(_duration)]
-Pattern = Annotated[str, AfterValidator(_pattern)]
+Duration = Annotated[
+    str, BeforeValidator(judged_bare(_validate_duration)), AfterValidator(_validate_duration)
+]
+Pattern = Annotated[str, AfterValidator(_validate_regex)]
 StringMap = Mapping[str, str]

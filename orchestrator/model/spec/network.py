@@ -11,7 +11,7 @@ from orchestrator.model.spec.base import Section, StringMap, judged_bare, refuse
 _CIDR = re.compile(r"[0-9a-fA-F:.]{2,}/[0-9]{1,3}")
 
 
-def _cidr(value: str) -> str:
+def _validate_cidr(value: str) -> str:
     try:
         ipaddress.ip_network(value, strict=False)
     except ValueError:
@@ -25,8 +25,8 @@ def _cidr(value: str) -> str:
 
 Cidr = Annotated[
     str,
-    BeforeValidator(judged_bare(_cidr)),
-    AfterValidator(_cidr),
+    BeforeValidator(judged_bare(_validate_cidr)),
+    AfterValidator(_validate_cidr),
     Field(json_schema_extra={"pattern": f"^{_CIDR.pattern}$"}),
 ]
 

@@ -24,12 +24,12 @@ class PatternError(ValueError):
 
 def check(pattern: str) -> None:
     """Raises PatternError if RE2 refuses the pattern."""
-    _compiled(pattern)
+    _compile_pattern(pattern)
 
 
 def search(pattern: str, text: str) -> bool:
     """Whether the pattern occurs anywhere in the text. It need not match the whole text."""
-    return _compiled(pattern).search(text) is not None
+    return _compile_pattern(pattern).search(text) is not None
 
 
 def resembles(text: str) -> bool:
@@ -38,16 +38,16 @@ def resembles(text: str) -> bool:
 
 
 @lru_cache(maxsize=1024)
-def _compiled(pattern: str) -> _Compiled:
+def _compile_pattern(pattern: str) -> _Compiled:
     options = re2.Options()
     options.log_errors = False
     try:
         compiled: _Compiled = re2.compile(pattern, options)
     except re2.error as error:
-        raise PatternError(_reason(error)) from None
+        raise PatternError(_error_text(error)) from None
     return compiled
 
 
-def _reason(error: Exception) -> str:
+def _error_text(error: Exception) -> str:
     reason = error.args[0] if error.args else "cannot be compiled"
     return reason.decode(errors="replace") if isinstance(reason, bytes) else str(reason)

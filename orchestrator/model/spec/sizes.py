@@ -33,8 +33,8 @@ def parse(text: str) -> SizeRange:
     """Parse a size or a range of sizes. Raise SizeError with the reason if it is invalid."""
     low, colon, high = text.partition(":")
     if not colon:
-        return _about(text)
-    found = SizeRange(_bytes(low) if low else None, _bytes(high) if high else None)
+        return _rounding_range(text)
+    found = SizeRange(_parse_bytes(low) if low else None, _parse_bytes(high) if high else None)
     if found.low is None and found.high is None:
         raise SizeError("has neither a lowest nor a highest size")
     if found.low is not None and found.high is not None and found.low > found.high:
@@ -42,22 +42,22 @@ def parse(text: str) -> SizeRange:
     return found
 
 
-def _about(text: str) -> SizeRange:
+def _rounding_range(text: str) -> SizeRange:
     """The range of all sizes that round to the size in the text.
 
     For example, `480G` gives 479.5 to 480.5 GB, and `1.8T` gives 1.75 to 1.85 TB.
     """
-    value, match = _bytes(text), _matched(text)
+    value, match = _parse_bytes(text), _match_size(text)
     half = Decimal(_UNITS[match[3]]) / (2 * 10 ** len(match[2] or ""))
     return SizeRange(value - half, value + half)
 
 
-def _bytes(text: str) -> Decimal:
-    match = _matched(text)
+def _parse_bytes(text: str) -> Decimal:
+    match = _match_size(text)
     return Decimal(f"{match[1]}.{match[2] or 0}") * _UNITS[match[3]]
 
 
-def _matched(text: str) -> re.Match[str]:
+def _match_size(text: str) -> re.Match[str]:
     match = _SIZE.fullmatch(text)
     if match is None:
         raise SizeError("is not a size")

@@ -77,7 +77,7 @@ def wanted(
     for section, options in spec.ceph_config.items():
         for name, value in options.items():
             found[option_key(section, name)] = value
-    return _sorted(_setting(key, value) for key, value in found.items())
+    return _sort_settings(_setting(key, value) for key, value in found.items())
 
 
 def for_new_cluster(
@@ -98,14 +98,14 @@ def for_new_cluster(
         for name, value in NEW_CLUSTER.items()
         if ("global", name) not in named
     )
-    return _sorted((*defaults, *own))
+    return _sort_settings((*defaults, *own))
 
 
 def _setting(key: Key, value: str) -> ConfigSetting:
     return ConfigSetting(section=key[0], name=key[1], value=value)
 
 
-def _sorted(settings: Iterable[ConfigSetting]) -> tuple[ConfigSetting, ...]:
+def _sort_settings(settings: Iterable[ConfigSetting]) -> tuple[ConfigSetting, ...]:
     return tuple(sorted(settings, key=_key))
 
 
@@ -119,11 +119,11 @@ def steps(context: Context) -> Iterator[ConfigStep]:
     if cluster and "config" in cluster.unanswered:
         return
     owned = cluster.owned if cluster else Owned()
-    current = _current(cluster)
-    differing = tuple(_differing(context, current, owned))
+    current = _current_values(cluster)
+    differing = tuple(_differing_settings(context, current, owned))
     files = overruled.lines(context, differing)
-    left, released = _gone(context, current, owned)
-    restored = tuple(_restored(left, owned))
+    left, released = _dropped_options(context, current, owned)
+    restored = tuple(_settings_to_restore(left, owned))
     removed = tuple(one for one in left if _key(one) not in {_key(back) for back in restored})
     # For a new cluster, the step that creates the mons also mutes the health warnings.
     expected = csi_users.muted(context.spec, context.facts)
@@ -131,15 +131,15 @@ def steps(context: Context) -> Iterator[ConfigStep]:
     collects = not context.spec.crash_collector.disable
     repaired = tuple(caps.drifted(context.facts, crashes=collects))
     changed = {one.name for one in differing} | {one.name for one in left}
-    restarts = _restarts(context, changed)
+    restarts = _modules_to_restart(context, changed)
     ratios = full_ratios.differing(context.spec, cluster) if cluster else {}
     release = osd_release.due(cluster)
     updates = osd_updates.Updates(context=context)
     changes = (
         *(_set(setting, current, files) for setting in differing),
-        *(_put_back(setting, current) for setting in restored),
+        *(_restore_change(setting, current) for setting in restored),
         *(_unset(option, current) for option in removed),
-        *(_released(option, current) for option in released),
+        *(_release_change(option, current) for option in released),
         *(_restart(name) for name in restarts),
         *muting.changes,
         *full_ratios.changes(ratios, cluster),
@@ -175,21 +175,27 @@ def blocked(context: Context) -> Iterator[Reason]:
 
 def notices(context: Context) -> Iterator[Reason]:
     """Reports options of the manifest that have no effect, and says why."""
-    yield from overruled.notices(overruled.lines(context, _due(context)))
+    yield from overruled.notices(overruled.lines(context, _required_settings(context)))
     yield from mon_release.notices(context)
     cluster = context.facts.cluster
-    yield from mclock.notices(mclock.taken_back(_due(context), cluster, _current(cluster)))
+    yield from mclock.notices(
+        mclock.taken_back(_required_settings(context), cluster, _current_values(cluster))
+    )
 
 
-def _differing(context: Context, current: Current, owned: Owned) -> Iterator[ConfigSetting]:
-    due = _due(context)
+def _differing_settings(
+    context: Context, current: Current, owned: Owned
+) -> Iterator[ConfigSetting]:
+    due = _required_settings(context)
     futile = mclock.taken_back(due, context.facts.cluster, current)
     for setting in due:
-        if setting not in futile and not _same(current.get(_key(setting)), setting, owned):
+        if setting not in futile and not _has_wanted_value(
+            current.get(_key(setting)), setting, owned
+        ):
             yield setting
 
 
-def _due(context: Context) -> tuple[ConfigSetting, ...]:
+def _required_settings(context: Context) -> tuple[ConfigSetting, ...]:
     """The options that the config database must contain once the mons have a quorum.
 
     A new cluster is created with all non-secret options, so only secret options are returned for
@@ -200,19 +206,19 @@ def _due(context: Context) -> tuple[ConfigSetting, ...]:
     named = {_key(setting) for setting in own}
     found = (one for one in secrets.resolved(context).settings if _key(one) not in named)
     if cluster is None:
-        return _sorted((*(one for one in own if option_values.is_secret(one.name)), *found))
+        return _sort_settings((*(one for one in own if option_values.is_secret(one.name)), *found))
     begun = cluster.osds or context.facts.daemons(DaemonType.MGR)
     lacked = mon_release.unknown_options(context)
     first = () if begun else for_new_cluster(context.spec, context.mons, context.mgrs, lacked)
     defaults = (one for one in first if not one.owned)
-    return _sorted((*defaults, *own, *found, *osd_faults.settings(context)))
+    return _sort_settings((*defaults, *own, *found, *osd_faults.settings(context)))
 
 
-def _current(cluster: Cluster | None) -> Current:
+def _current_values(cluster: Cluster | None) -> Current:
     return {(one.who, one.name): one.value for one in cluster.config} if cluster else {}
 
 
-def _same(current: str | None, setting: ConfigSetting, owned: Owned) -> bool:
+def _has_wanted_value(current: str | None, setting: ConfigSetting, owned: Owned) -> bool:
     """Whether the option already has the wanted value.
 
     `current` is the present value in Ceph. Secrets are compared by digest. Ceph may normalize a
@@ -227,7 +233,7 @@ def _same(current: str | None, setting: ConfigSetting, owned: Owned) -> bool:
     return option_values.same(current, setting.value)
 
 
-def _gone(
+def _dropped_options(
     context: Context, current: Current, owned: Owned
 ) -> tuple[tuple[ConfigOption, ...], tuple[ConfigOption, ...]]:
     """The options that we set earlier and that are no longer in the manifest, in two groups.
@@ -241,7 +247,7 @@ def _gone(
     found = secrets.resolved(context)
     wished = {_key(setting) for setting in (*all_wanted(context), *found.settings)}
     wished |= {key for key, _ in found.missing}
-    left = {key: value for key, value in _recorded(owned) if key not in wished}
+    left = {key: value for key, value in _recorded_values(owned) if key not in wished}
     ours = {
         key
         for key, value in left.items()
@@ -250,7 +256,7 @@ def _gone(
     return _options(ours), _options(set(left) - ours)
 
 
-def _restored(left: Iterable[ConfigOption], owned: Owned) -> Iterator[ConfigSetting]:
+def _settings_to_restore(left: Iterable[ConfigOption], owned: Owned) -> Iterator[ConfigSetting]:
     """Settings that restore the original values of options that were removed from the manifest.
 
     An option is left out if it had no value before the manifest set it.
@@ -261,7 +267,7 @@ def _restored(left: Iterable[ConfigOption], owned: Owned) -> Iterator[ConfigSett
             yield ConfigSetting(section=one.section, name=one.name, value=before, owned=False)
 
 
-def _recorded(owned: Owned) -> Iterator[tuple[Key, str]]:
+def _recorded_values(owned: Owned) -> Iterator[tuple[Key, str]]:
     for section, options in owned.settings.items():
         for name, value in options.items():
             yield (section, name), value
@@ -274,7 +280,7 @@ def _options(keys: set[Key]) -> tuple[ConfigOption, ...]:
     return tuple(ConfigOption(section=section, name=name) for section, name in sorted(keys))
 
 
-def _restarts(context: Context, names: set[str]) -> tuple[str, ...]:
+def _modules_to_restart(context: Context, names: set[str]) -> tuple[str, ...]:
     """The mgr modules that must restart because the given options have changed.
 
     These modules read their options only when they start.
@@ -299,7 +305,7 @@ def _set(setting: ConfigSetting, current: Current, files: overruled.Lines) -> Ch
     return Change(action=Action.SET, subject=_subject(setting), reason=reason)
 
 
-def _put_back(setting: ConfigSetting, current: Current) -> Change:
+def _restore_change(setting: ConfigSetting, current: Current) -> Change:
     was = option_values.shown(setting.name, current[_key(setting)])
     reason = f"{shown(setting)} again instead of {was}: the manifest no longer sets it"
     return Change(action=Action.SET, subject=_subject(setting), reason=reason)
@@ -311,7 +317,7 @@ def _unset(option: ConfigOption, current: Current) -> Change:
     return Change(action=Action.UNSET, subject=_subject(option), reason=reason)
 
 
-def _released(option: ConfigOption, current: Current) -> Change:
+def _release_change(option: ConfigOption, current: Current) -> Change:
     """The plan entry which says that the orchestrator no longer manages `option`.
 
     Nothing is changed in Ceph: somebody else has set or unset the option, or an interrupted run has

@@ -28,12 +28,14 @@ def taken_back(
     named |= {one.name: one.value for one in settings}
     if named.get(mclock.OVERRIDE) == "true" or named.get("osd_op_queue") == "wpq":
         return ()
-    if not _all_have_it(cluster):
+    if not _all_osds_have_mclock(cluster):
         return ()
-    return tuple(one for one in settings if one.name in mclock.LIMITS and _is_theirs(one.section))
+    return tuple(
+        one for one in settings if one.name in mclock.LIMITS and _is_plain_osd_section(one.section)
+    )
 
 
-def _is_theirs(section: str) -> bool:
+def _is_plain_osd_section(section: str) -> bool:
     """Whether OSDs remove custom recovery limits from `section` of the config database.
 
     True for `osd` and `osd.3`. False for a section with a mask, such as `osd/class:ssd`.
@@ -51,7 +53,7 @@ def notices(settings: Sequence[ConfigSetting]) -> Iterator[Reason]:
         yield Reason(code="OptionTakenBack", message=text)
 
 
-def _all_have_it(cluster: Cluster | None) -> bool:
+def _all_osds_have_mclock(cluster: Cluster | None) -> bool:
     running = cluster.versions.get("osd") if cluster else None
     found = [version(str(one)) for one in running] if isinstance(running, Mapping) else []
     return bool(found) and all(one is not None and one[0] >= SINCE for one in found)

@@ -40,46 +40,56 @@ def lines(context: Context, wanted: Sequence[ConfigSetting]) -> Lines:
     """Finds ceph.conf options that override the manifest's settings, and the hosts of each."""
     found: dict[Line, list[HostName]] = {}
     for host in context.facts.hosts.values():
-        for line in dict.fromkeys(_of_host(host, wanted)):
+        for line in dict.fromkeys(_overrides_on_host(host, wanted)):
             found.setdefault(line, []).append(host.name)
     return found
 
 
-def _of_host(host: Host, wanted: Sequence[ConfigSetting]) -> Iterator[Line]:
+def _overrides_on_host(host: Host, wanted: Sequence[ConfigSetting]) -> Iterator[Line]:
     sections = host.conf.sections
     named = {name for options in sections.values() for name in options}
     here = [one for one in wanted if one.name in named]
-    for places in _readers(host, here):
+    for places in _sections_per_reader(host, here):
         for name in {one.name for one in here}:
             section = next((place for place in places if name in sections.get(place, {})), "")
-            meant = [one for one in here if one.name == name and _base(one) in places]
+            meant = [
+                one for one in here if one.name == name and _section_without_mask(one) in places
+            ]
             if section and meant:
-                yield _line(section, sections[section][name], meant, places)
+                yield _pair_with_setting(section, sections[section][name], meant, places)
 
 
-def _line(section: str, value: str, meant: Sequence[ConfigSetting], places: Sequence[str]) -> Line:
+def _pair_with_setting(
+    section: str, value: str, meant: Sequence[ConfigSetting], places: Sequence[str]
+) -> Line:
     """Pairs an option from ceph.conf with one of the manifest's settings for that option.
 
     A setting with the same value is preferred, so that no difference is reported. Otherwise the
     result has the setting that the daemon would use without ceph.conf.
     """
-    found = sorted(meant, key=lambda one: (places.index(_base(one)), "/" not in one.section))
+    found = sorted(
+        meant, key=lambda one: (places.index(_section_without_mask(one)), "/" not in one.section)
+    )
     same = (one for one in found if option_values.same(value, one.value))
     return Line(section=section, value=value, setting=next(same, found[0]))
 
 
-def _readers(host: Host, wanted: Iterable[ConfigSetting]) -> Iterator[tuple[str, ...]]:
+def _sections_per_reader(host: Host, wanted: Iterable[ConfigSetting]) -> Iterator[tuple[str, ...]]:
     """The ceph.conf sections that each daemon or client reads, highest priority first.
 
     A client is included only if one of the given settings is for that client.
     """
     for daemon in host.daemons:
         yield daemon.name, str(daemon.type), "global"
-    for base in {_base(one) for one in wanted if _base(one).startswith("client")}:
+    for base in {
+        _section_without_mask(one)
+        for one in wanted
+        if _section_without_mask(one).startswith("client")
+    }:
         yield base, "client"
 
 
-def _base(setting: ConfigSetting) -> str:
+def _section_without_mask(setting: ConfigSetting) -> str:
     return setting.section.partition("/")[0]
 
 
@@ -91,7 +101,8 @@ def notices(found: Lines) -> Iterator[Reason]:
             value = option_values.shown(name, line.value)
             wanted = option_values.shown(name, line.setting.value)
             text = (
-                f"ceph.conf on {_listed(hosts)} sets {name} = {value} in [{line.section}], which "
+                f"ceph.conf on {_format_hosts(hosts)} sets "
+                f"{name} = {value} in [{line.section}], which "
                 f"wins over the manifest's {wanted}; remove it there, and start the daemons again"
             )
             yield Reason(code="OverruledByFile", message=text)
@@ -104,10 +115,10 @@ def beside(setting: ConfigSetting, found: Lines) -> str:
         if line.setting == setting:
             value = option_values.shown(setting.name, line.value)
             fate = "already" if line.agrees else "which wins"
-            parts.append(f"; ceph.conf on {_listed(hosts)} has {value}, {fate}")
+            parts.append(f"; ceph.conf on {_format_hosts(hosts)} has {value}, {fate}")
     return "".join(parts)
 
 
-def _listed(hosts: Sequence[HostName]) -> str:
+def _format_hosts(hosts: Sequence[HostName]) -> str:
     more = f" and {len(hosts) - SHOWN} more" if len(hosts) > SHOWN else ""
     return ", ".join(map(str, hosts[:SHOWN])) + more

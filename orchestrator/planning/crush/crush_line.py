@@ -28,17 +28,25 @@ def wanted(spec: CephClusterSpec, buckets: Buckets, host: Host) -> str:
     if _is_map_unknown(buckets.facts):
         return ""
     line, places = host.conf.crush_location or "", buckets.places(host)
-    if not places and line and not topology.labelled(host) and buckets.is_called(host, _host(line)):
+    if (
+        not places
+        and line
+        and not topology.labelled(host)
+        and buckets.is_called(host, _host_in_location(line))
+    ):
         return line
     if len(places) > 1 or not all(places) or (_is_place_set(buckets, host) and not line):
         return ""
     bucket = next(iter(places), "")
-    if bucket and (bucket == (_host(line) or _by_default(host)) or _is_place_fixed(buckets, host)):
+    if bucket and (
+        bucket == (_host_in_location(line) or _default_bucket(host))
+        or _is_place_fixed(buckets, host)
+    ):
         return line
     return topology.location(spec, buckets, host, bucket)
 
 
-def _by_default(host: Host) -> str:
+def _default_bucket(host: Host) -> str:
     """Ceph's default CRUSH bucket for the OSDs of `host`: the short hostname."""
     return host.hostname.split(".")[0]
 
@@ -52,7 +60,7 @@ def arrival(spec: CephClusterSpec, buckets: Buckets, host: Host, osd: OsdId) -> 
     if not before or before in buckets.places(host) or _is_place_fixed(buckets, host):
         return ""
     line = wanted(spec, buckets, host) or host.conf.crush_location or ""
-    after = _host(line) or _by_default(host)
+    after = _host_in_location(line) or _default_bucket(host)
     size = topology.amount(buckets.facts, [osd])
     return f"; in the CRUSH map it goes from host {before} to {after}, with {size}"
 
@@ -61,7 +69,7 @@ def _is_map_unknown(facts: Facts) -> bool:
     return bool(facts.cluster and {"osds", "config"} & set(facts.cluster.unanswered))
 
 
-def _host(line: str) -> str:
+def _host_in_location(line: str) -> str:
     """The host in a `crush_location` such as `root=default host=a`. Empty if there is none."""
     words = (word.partition("=") for word in line.replace(",", " ").split())
     return next((name.strip("\"'") for level, _, name in words if level == "host"), "")
@@ -70,7 +78,7 @@ def _host(line: str) -> str:
 def _is_place_set(buckets: Buckets, host: Host) -> bool:
     return any(
         name != UPDATE or value in option_values.FALSE
-        for name, value in _options_of_others(buckets, host)
+        for name, value in _admin_location_options(buckets, host)
     )
 
 
@@ -78,22 +86,22 @@ def _is_place_fixed(buckets: Buckets, host: Host) -> bool:
     """Whether `osd_crush_update_on_start` is off for any OSD of `host`."""
     return any(
         name == UPDATE and value in option_values.FALSE
-        for name, value in _options_of_others(buckets, host)
+        for name, value in _admin_location_options(buckets, host)
     )
 
 
-def _options_of_others(buckets: Buckets, host: Host) -> Iterator[tuple[str, str]]:
+def _admin_location_options(buckets: Buckets, host: Host) -> Iterator[tuple[str, str]]:
     """The CRUSH location options that an admin has set for the host's OSDs, as (name, value)."""
     own = {f"osd.{daemon.id}" for daemon in host.daemons_of(DaemonType.OSD)}
     for section, options in host.conf.sections.items():
         if section in {"global", "osd", *own}:
-            yield from _deciding(options, but=LOCATION if section == "osd" else "")
+            yield from _location_options(options, but=LOCATION if section == "osd" else "")
     for one in buckets.options:
         if one.section in {"global", "osd", *own}:
-            yield from _deciding({one.name: one.value})
+            yield from _location_options({one.name: one.value})
 
 
-def _deciding(options: Mapping[str, str], but: str = "") -> Iterator[tuple[str, str]]:
+def _location_options(options: Mapping[str, str], but: str = "") -> Iterator[tuple[str, str]]:
     for name, value in options.items():
         if name in DECIDING and name != but and value:
             yield name, value.lower()
@@ -111,10 +119,12 @@ def notices(buckets: Buckets) -> Iterator[Reason]:
         line = host.conf.crush_location or ""
         places = buckets.places(host)
         if (len(places) > 1 or not all(places)) and (line or not _is_place_set(buckets, host)):
-            yield from _leaving(buckets, host, _host(line) or _by_default(host))
+            yield from _osd_move_notices(
+                buckets, host, _host_in_location(line) or _default_bucket(host)
+            )
 
 
-def _leaving(buckets: Buckets, host: Host, target: str) -> Iterator[Reason]:
+def _osd_move_notices(buckets: Buckets, host: Host, target: str) -> Iterator[Reason]:
     leaving = dict[str, list[OsdId]]()
     for osd, bucket in buckets.osds(host).items():
         own = host.conf.sections.get(f"osd.{osd}", {})

@@ -40,23 +40,23 @@ class Buckets:
         If the host has no bucket yet, this is the name of the bucket that its first OSD will
         create.
         """
-        return self.known.get(host.name) or self._new(host)
+        return self.known.get(host.name) or self._new_bucket_name(host)
 
-    def _new(self, host: Host) -> str:
-        short = _short(host)
-        alone = short not in self._owners and self._shorts[short.lower()] == 1
-        fits = self._are_short and alone and not host.pods
+    def _new_bucket_name(self, host: Host) -> str:
+        short = _short_name(host)
+        alone = short not in self._owners and self._short_name_counts[short.lower()] == 1
+        fits = self._uses_short_names and alone and not host.pods
         return short if fits else crush_name(str(host.name))
 
     @cached_property
-    def _shorts(self) -> Counter[str]:
-        return Counter(_short(host).lower() for host in self.facts.hosts.values())
+    def _short_name_counts(self) -> Counter[str]:
+        return Counter(_short_name(host).lower() for host in self.facts.hosts.values())
 
     @cached_property
-    def _are_short(self) -> bool:
+    def _uses_short_names(self) -> bool:
         """Whether existing buckets use short names, such as `a` for the host `a.example.com`."""
         names = [
-            (bucket == _short(host), bucket == crush_name(str(host.name)))
+            (bucket == _short_name(host), bucket == crush_name(str(host.name)))
             for host in self.facts.hosts.values()
             if (bucket := self.known.get(host.name))
         ]
@@ -76,8 +76,8 @@ class Buckets:
         If a disk came from another host and its OSD does not run yet, the bucket of that OSD is
         left out.
         """
-        own = {name.lower() for name in _names(host)}
-        idle = self._held[host.name] - self._running[host.name]
+        own = {name.lower() for name in _possible_bucket_names(host)}
+        idle = self._disk_bucket_counts[host.name] - self._running[host.name]
         settled = {
             name
             for name in idle
@@ -89,11 +89,15 @@ class Buckets:
         """The OSDs whose disks are in this host, each with its bucket."""
         labels: list[OsdLabel | LvmOsd] = [disk.osd for disk in host.devices if disk.osd]
         found = {one.id: one.uuid for one in (*labels, *host.osds_lvm)}
-        return {osd: self._placed[uuid] for osd, uuid in found.items() if uuid in self._placed}
+        return {
+            osd: self._bucket_by_osd_uuid[uuid]
+            for osd, uuid in found.items()
+            if uuid in self._bucket_by_osd_uuid
+        }
 
     def is_called(self, host: Host, bucket: str) -> bool:
         """Whether the bucket is named after this host and does not belong to another host."""
-        names = {name.lower() for name in _names(host)}
+        names = {name.lower() for name in _possible_bucket_names(host)}
         return bucket.lower() in names and self._owners.get(bucket, host.name) == host.name
 
     @cached_property
@@ -115,23 +119,23 @@ class Buckets:
         """
         owners: dict[str, HostName] = {}
         free = {host.name: host for host in self.facts.hosts.values()}
-        for claims in (self._by_osds, self._by_disks, self._by_name):
+        for claims in (self._match_by_osds, self._match_by_disks, self._match_by_name):
             for name, bucket in claims(free):
                 if name in free and bucket not in owners:
                     owners[bucket] = name
                     del free[name]
         return {name: bucket for bucket, name in owners.items()}
 
-    def _by_osds(self, free: Mapping[HostName, Host]) -> list[tuple[HostName, str]]:
+    def _match_by_osds(self, free: Mapping[HostName, Host]) -> list[tuple[HostName, str]]:
         claims = [
-            (bucket not in _names(host), -count, name, bucket)
+            (bucket not in _possible_bucket_names(host), -count, name, bucket)
             for name, host in free.items()
             for bucket, count in self._running[name].items()
             if bucket != NO_HOST and not host.pods
         ]
         return [(name, bucket) for *_, name, bucket in sorted(claims, key=lambda one: one[:2])]
 
-    def _by_disks(self, free: Mapping[HostName, Host]) -> list[tuple[HostName, str]]:
+    def _match_by_disks(self, free: Mapping[HostName, Host]) -> list[tuple[HostName, str]]:
         """Pairs each unmatched host with the CRUSH buckets that contain the OSDs on its disks.
 
         A disk may have come from another host. So a bucket that is named after another host is left
@@ -142,26 +146,29 @@ class Buckets:
             for name, host in free.items()
             if not host.pods
             for bucket, _ in sorted(
-                self._held[name].items(), key=lambda one: (one[0] not in self._called, -one[1])
+                self._disk_bucket_counts[name].items(),
+                key=lambda one: (one[0] not in self._host_by_bucket_name, -one[1]),
             )
-            if bucket != NO_HOST and self._called.get(bucket, name) == name
+            if bucket != NO_HOST and self._host_by_bucket_name.get(bucket, name) == name
         ]
 
-    def _by_name(self, free: Mapping[HostName, Host]) -> list[tuple[HostName, str]]:
-        return [(name, bucket) for bucket, name in self._called.items() if name in free]
+    def _match_by_name(self, free: Mapping[HostName, Host]) -> list[tuple[HostName, str]]:
+        return [
+            (name, bucket) for bucket, name in self._host_by_bucket_name.items() if name in free
+        ]
 
     @cached_property
-    def _called(self) -> Mapping[str, HostName]:
+    def _host_by_bucket_name(self) -> Mapping[str, HostName]:
         """Maps each CRUSH bucket to the host that it is named after. Ambiguous names are left out.
 
         A match with a host's full name has priority over a match with a short name.
         """
         cluster = self.facts.cluster
-        listed = (*cluster.crush_hosts, *self._placed.values()) if cluster else ()
+        listed = (*cluster.crush_hosts, *self._bucket_by_osd_uuid.values()) if cluster else ()
         present = {name.lower(): name for name in listed if name}
         meant: dict[str, list[tuple[int, HostName]]] = {}
         for host in self.facts.hosts.values():
-            for rank, name in enumerate(_names(host)):
+            for rank, name in enumerate(_possible_bucket_names(host)):
                 if name.lower() in present:
                     meant.setdefault(present[name.lower()], []).append((min(rank, 1), host.name))
         found: dict[str, HostName] = {}
@@ -172,7 +179,7 @@ class Buckets:
         return found
 
     @cached_property
-    def _placed(self) -> Mapping[str, str]:
+    def _bucket_by_osd_uuid(self) -> Mapping[str, str]:
         """The bucket of each OSD in the CRUSH map, by the OSD's uuid."""
         cluster = self.facts.cluster
         if cluster is None or "osds" in cluster.unanswered:
@@ -188,14 +195,16 @@ class Buckets:
         }
 
     @cached_property
-    def _held(self) -> Mapping[HostName, Counter[str]]:
+    def _disk_bucket_counts(self) -> Mapping[HostName, Counter[str]]:
         return {
-            host.name: Counter(self._buckets(set(_disks(host))))
+            host.name: Counter(self._buckets(set(_osd_uuids_on_disks(host))))
             for host in self.facts.hosts.values()
         }
 
     def _buckets(self, uuids: set[str]) -> Iterator[str]:
-        return (self._placed[uuid] for uuid in uuids if uuid in self._placed)
+        return (
+            self._bucket_by_osd_uuid[uuid] for uuid in uuids if uuid in self._bucket_by_osd_uuid
+        )
 
     @cached_property
     def shared(self) -> Mapping[HostName, str]:
@@ -225,7 +234,7 @@ def _remedy(host: Host, place: str) -> str:
     return f"`ceph osd crush set osd.N WEIGHT root=default host={name}` gives each another place"
 
 
-def _names(host: Host) -> tuple[str, ...]:
+def _possible_bucket_names(host: Host) -> tuple[str, ...]:
     """All possible names of the CRUSH bucket of `host`.
 
     The first is the inventory name, which the orchestrator uses. Ceph or an admin may have used one
@@ -234,10 +243,10 @@ def _names(host: Host) -> tuple[str, ...]:
     if host.pods:
         return (crush_name(str(host.name)),)
     machine = (host.hostname.split(".")[0], crush_name(host.fqdn), crush_name(host.hostname))
-    return tuple(name for name in (crush_name(str(host.name)), _short(host), *machine) if name)
+    return tuple(name for name in (crush_name(str(host.name)), _short_name(host), *machine) if name)
 
 
-def _short(host: Host) -> str:
+def _short_name(host: Host) -> str:
     name = str(host.name)
     return crush_name(name) if endpoints.is_address(name) else name.split(".", maxsplit=1)[0]
 
@@ -246,6 +255,6 @@ def _running(host: Host) -> Iterator[str]:
     return (one.osd_uuid for one in host.daemons_of(DaemonType.OSD) if one.running and one.osd_uuid)
 
 
-def _disks(host: Host) -> Iterator[str]:
+def _osd_uuids_on_disks(host: Host) -> Iterator[str]:
     yield from (disk.osd.uuid for disk in host.devices if disk.osd)
     yield from (osd.uuid for osd in host.osds_lvm)

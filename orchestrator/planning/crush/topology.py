@@ -62,10 +62,10 @@ def notices(spec: CephClusterSpec, buckets: Buckets) -> Iterator[Reason]:
         top = spec.storage.config.get("crushRoot") or present.get("root", ROOT)
         wanted = {"root": top, **labelled(host)}
         if wanted.items() - {"root": top, **present}.items():
-            yield _differs(buckets, host, wanted)
+            yield _wrong_location_notice(buckets, host, wanted)
 
 
-def _differs(buckets: Buckets, host: Host, wanted: Mapping[str, str]) -> Reason:
+def _wrong_location_notice(buckets: Buckets, host: Host, wanted: Mapping[str, str]) -> Reason:
     """Reports a host that is not at its desired CRUSH location. The host is not moved.
 
     The message has the command that moves the host, and the amount of data that would move.
@@ -103,7 +103,7 @@ def conflicts(spec: CephClusterSpec, buckets: Buckets) -> dict[HostName, str]:
     types = {root(spec): "root", **{buckets.of(host): "host" for host in hosts}}
     above: dict[str, dict[str, str]] = {}
     found: dict[HostName, str] = {}
-    for host, present in _present_first(buckets):
+    for host, present in _hosts_with_locations(buckets):
         levels = labelled(host) if present is None else present
         why = next(_conflicts(levels, types, above), "") if present is None else ""
         if why:
@@ -111,11 +111,11 @@ def conflicts(spec: CephClusterSpec, buckets: Buckets) -> dict[HostName, str]:
             continue
         for level, name in levels.items():
             types[name] = level
-            above.setdefault(name, {}).update(_wider(levels, level))
+            above.setdefault(name, {}).update(_wider_levels(levels, level))
     return found
 
 
-def _present_first(buckets: Buckets) -> list[tuple[Host, dict[str, str] | None]]:
+def _hosts_with_locations(buckets: Buckets) -> list[tuple[Host, dict[str, str] | None]]:
     """All hosts, each with the buckets above it in the CRUSH map.
 
     Hosts that are not in the map have None instead, and come last.
@@ -135,13 +135,13 @@ def _conflicts(
         users = (types.get(name, level), *(one for one in buckets if buckets[one] == name))
         if other := next((one for one in users if one != level), ""):
             yield f"its labels call a {level} {name}, and that is the name of a {other} already"
-        for wider, parent in _wider(buckets, level).items():
+        for wider, parent in _wider_levels(buckets, level).items():
             known = above.get(name, {}).get(wider, parent)
             if known != parent:
                 text = f"its labels put {level} {name} into {wider} {parent}"
                 yield f"{text}, and others into {known}"
 
 
-def _wider(buckets: Mapping[str, str], level: str) -> dict[str, str]:
+def _wider_levels(buckets: Mapping[str, str], level: str) -> dict[str, str]:
     order = list(LEVELS)
     return {one: name for one, name in buckets.items() if order.index(one) < order.index(level)}

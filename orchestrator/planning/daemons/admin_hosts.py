@@ -19,11 +19,11 @@ def admin_host(facts: Facts, mons: Sequence[PlacedMon]) -> HostName:
     addresses = {mon.address for mon in mons}
     return min(
         best or reachable_hosts(facts, mons),
-        key=lambda name: _damage(facts.hosts[name], facts, addresses),
+        key=lambda name: _conf_and_key_faults(facts.hosts[name], facts, addresses),
     )
 
 
-def _damage(host: Host, facts: Facts, mons: set[str]) -> tuple[bool, bool]:
+def _conf_and_key_faults(host: Host, facts: Facts, mons: set[str]) -> tuple[bool, bool]:
     """Whether the host's ceph.conf is damaged, and whether the admin's key is missing.
 
     An intact ceph.conf names this cluster and at least one of the addresses in `mons`.
@@ -35,9 +35,9 @@ def _damage(host: Host, facts: Facts, mons: set[str]) -> tuple[bool, bool]:
 
 def reachable_hosts(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[HostName, ...]:
     """The hosts of the given mons. Unreachable hosts are left out."""
-    return tuple(mon.host for mon in mons if mon.host and _reachable(facts, mon.host))
+    return tuple(mon.host for mon in mons if mon.host and _is_reachable(facts, mon.host))
 
 
-def _reachable(facts: Facts, name: HostName) -> bool:
+def _is_reachable(facts: Facts, name: HostName) -> bool:
     host = facts.hosts.get(name)
     return host is not None and host.reachable

@@ -45,15 +45,17 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     """
     if daemon.store:
         return None  # its store is unusable, so every repair would fail to start it
-    own = None if daemon.left_alone else _unit(daemon) or _files(daemon, record)
-    found = own or _conf(host, daemon, fsid, mons) or _location(host, location)
+    own = None if daemon.left_alone else _unit_fault(daemon) or _file_fault(daemon, record)
+    found = (
+        own or _ceph_conf_fault(host, daemon, fsid, mons) or _crush_location_fault(host, location)
+    )
     if found is None:
         return None
     action, reason = found
     subject = daemon.name if own else CONF
     return Repair(
         change=Change(action=action, subject=subject, host=host.name, reason=reason),
-        restarts=own is not None and daemon.running and _differs(daemon, record),
+        restarts=own is not None and daemon.running and _has_config_changed(daemon, record),
         conf_only=own is None,
     )
 
@@ -74,7 +76,7 @@ def shared_lines(changes: Sequence[Change]) -> Iterator[Change]:
             yield replace(change, reason="; ".join(found))
 
 
-def _differs(daemon: Daemon, record: str) -> bool:
+def _has_config_changed(daemon: Daemon, record: str) -> bool:
     return bool(daemon.drifted) or daemon.record != record
 
 
@@ -89,7 +91,7 @@ def did_not_come_back(daemon: Daemon, record: str) -> bool:
     return tried and bool(daemon.record) and not daemon.running and not daemon.left_alone
 
 
-def _unit(daemon: Daemon) -> tuple[Action, str] | None:
+def _unit_fault(daemon: Daemon) -> tuple[Action, str] | None:
     unit = daemon.type.about.unit(daemon.id)
     if not daemon.running:
         return Action.START, f"{unit} is {daemon.active or 'not loaded'}"
@@ -98,7 +100,7 @@ def _unit(daemon: Daemon) -> tuple[Action, str] | None:
     return None
 
 
-def _files(daemon: Daemon, record: str) -> tuple[Action, str] | None:
+def _file_fault(daemon: Daemon, record: str) -> tuple[Action, str] | None:
     if not daemon.keyring:
         return Action.REPAIR, "its keyring is missing"
     if daemon.drifted:
@@ -110,20 +112,20 @@ def _files(daemon: Daemon, record: str) -> tuple[Action, str] | None:
     return None
 
 
-def _conf(
+def _ceph_conf_fault(
     host: Host, daemon: Daemon, fsid: Fsid | None, mons: Sequence[PlacedMon]
 ) -> tuple[Action, str] | None:
-    if daemon.type is not _first_kind(host):
+    if daemon.type is not _conf_writer_type(host):
         return None
     if not host.conf.present:
         return Action.REPAIR, "it is missing"
     if host.conf.fsid != (fsid or ""):
         return Action.REPAIR, "it does not name the cluster"
-    difference = _difference(listed_mons(host.conf.mon_host), _listable(mons))
+    difference = _difference(listed_mons(host.conf.mon_host), _wanted_mon_addresses(mons))
     return (Action.REPAIR, f"it {difference}") if difference else None
 
 
-def _location(host: Host, wanted: str) -> tuple[Action, str] | None:
+def _crush_location_fault(host: Host, wanted: str) -> tuple[Action, str] | None:
     """What is wrong with the line `crush_location` in ceph.conf. None if it is right.
 
     Only the step for OSDs writes this line. For other daemons, the desired location is empty, and
@@ -135,7 +137,7 @@ def _location(host: Host, wanted: str) -> tuple[Action, str] | None:
     return Action.REPAIR, f"its crush_location is {found or 'missing'}, and should be {wanted}"
 
 
-def _first_kind(host: Host) -> DaemonType:
+def _conf_writer_type(host: Host) -> DaemonType:
     """The type of daemon whose step writes the host's ceph.conf.
 
     Only one step writes this file, even if the host has daemons of several types.
@@ -154,7 +156,7 @@ def _difference(listed: set[Listed], wanted: set[Listed]) -> str:
     return " and ".join(part for part in parts if part)
 
 
-def _listable(mons: Sequence[PlacedMon]) -> set[Listed]:
+def _wanted_mon_addresses(mons: Sequence[PlacedMon]) -> set[Listed]:
     return {part for mon in mons for part in endpoints.parts(mon.addrs) if mon.address}
 
 

@@ -17,24 +17,24 @@ def starting(context: Context) -> Iterator[Reason]:
     cluster = context.facts.cluster
     if cluster is None:
         return
-    mgrs = () if "mgr" in cluster.unanswered else sorted(_mgrs(context.facts, cluster))
+    mgrs = () if "mgr" in cluster.unanswered else sorted(_starting_mgrs(context.facts, cluster))
     if mgrs:
         text = f"running, but Ceph does not list them as active or standby yet: {', '.join(mgrs)}"
         yield Reason(code="MgrStarting", message=text, transient=True)
-    osds = () if "osds" in cluster.unanswered else sorted(_osds(context.facts, cluster))
+    osds = () if "osds" in cluster.unanswered else sorted(_starting_osds(context.facts, cluster))
     if osds:
         text = f"running, but Ceph does not list them as up yet: {', '.join(osds)}"
         yield Reason(code="OsdStarting", message=text, transient=True)
 
 
-def _mgrs(facts: Facts, cluster: Cluster) -> Iterator[str]:
+def _starting_mgrs(facts: Facts, cluster: Cluster) -> Iterator[str]:
     listed = {cluster.mgr.active if cluster.mgr.available else "", *cluster.mgr.standbys}
     for host, mgr in facts.daemons(DaemonType.MGR):
         if mgr.running and mgr.id not in listed:
             yield f"{mgr.name} on {host.name}"
 
 
-def _osds(facts: Facts, cluster: Cluster) -> Iterator[str]:
+def _starting_osds(facts: Facts, cluster: Cluster) -> Iterator[str]:
     down = {(str(osd.id), osd.uuid) for osd in cluster.osds if not osd.up}
     for host, osd in facts.daemons(DaemonType.OSD) if down else ():
         if osd.running and (osd.id, osd.osd_uuid) in down:

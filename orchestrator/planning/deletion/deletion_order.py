@@ -47,8 +47,8 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Plan:
     if doubt:
         return Plan(blocked=(doubt,))
     fsid = cluster_parts.fsid_of(facts)
-    destroy = _sanitizing(spec)
-    silent = tuple(_silent(facts, destroy))
+    destroy = _sanitize_settings(spec)
+    silent = tuple(_unreachable_host_reasons(facts, destroy))
     if fsid is None:
         return Plan(blocked=silent)
     found = [cluster_parts.of(host, fsid) for host in facts.hosts.values() if host.reachable]
@@ -56,22 +56,24 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Plan:
     if holding:
         return Plan(blocked=(*holding, *silent), fsid=fsid)
     steps: tuple[Step, ...] = (
-        *_stopping(found, fsid, tuple(kind for kind in DaemonType if kind is not DaemonType.MON)),
-        *_stopping(found, fsid, (DaemonType.MON,)),
-        *_cleaning(found, fsid, destroy),
+        *_stop_steps(found, fsid, tuple(kind for kind in DaemonType if kind is not DaemonType.MON)),
+        *_stop_steps(found, fsid, (DaemonType.MON,)),
+        *_cleanup_steps(found, fsid, destroy),
     )
-    return Plan(steps=steps, blocked=silent, notices=tuple(_others(facts)), fsid=fsid)
+    return Plan(
+        steps=steps, blocked=silent, notices=tuple(_foreign_daemon_notices(facts)), fsid=fsid
+    )
 
 
-def _others(facts: Facts) -> Iterator[Reason]:
+def _foreign_daemon_notices(facts: Facts) -> Iterator[Reason]:
     """Reports daemons that the deletion does not stop, because somebody else has set them up."""
-    names = sorted(_served(facts)) if not facts.in_kubernetes else ()
+    names = sorted(_foreign_daemons(facts)) if not facts.in_kubernetes else ()
     if names:
         text = f"{', '.join(names)}: set up by others; they are not stopped, and lose their cluster"
         yield Reason(code="OthersStay", message=text)
 
 
-def _served(facts: Facts) -> Iterator[str]:
+def _foreign_daemons(facts: Facts) -> Iterator[str]:
     """Daemons that `ceph status` lists but no inventory host has, such as MDS and RGW."""
     held = [daemon for host in facts.hosts.values() for daemon in host.daemons]
     names = {daemon.name for daemon in held}
@@ -84,7 +86,7 @@ def _served(facts: Facts) -> Iterator[str]:
     yield from (str(name) for name in services if name not in types)
 
 
-def _sanitizing(spec: CephClusterSpec) -> Sanitizing | None:
+def _sanitize_settings(spec: CephClusterSpec) -> Sanitizing | None:
     policy = spec.cleanup_policy
     if policy.confirmation != DESTROY:
         return None
@@ -92,7 +94,7 @@ def _sanitizing(spec: CephClusterSpec) -> Sanitizing | None:
     return Sanitizing(method=disks.method, data_source=disks.data_source, iteration=disks.iteration)
 
 
-def _silent(facts: Facts, destroy: Sanitizing | None) -> Iterator[Reason]:
+def _unreachable_host_reasons(facts: Facts, destroy: Sanitizing | None) -> Iterator[Reason]:
     """Reports hosts that must answer before the deletion can end.
 
     The deletion does not wait for a lost node of Kubernetes, because Kubernetes itself removes the
@@ -110,7 +112,7 @@ def _silent(facts: Facts, destroy: Sanitizing | None) -> Iterator[Reason]:
             yield osd_reasons.volumes_unknown(host)
 
 
-def _stopping(
+def _stop_steps(
     found: Sequence[ClusterParts], fsid: Fsid, kinds: tuple[DaemonType, ...]
 ) -> Iterator[AbsentStep]:
     """One step that stops and removes all daemons of these `kinds`. No step if there are none."""
@@ -132,22 +134,24 @@ def _removal(host: Host, daemon: Daemon) -> Change:
     return Change(action=Action.REMOVE, subject=daemon.name, host=host.name, reason=DELETED)
 
 
-def _cleaning(
+def _cleanup_steps(
     found: Sequence[ClusterParts], fsid: Fsid, destroy: Sanitizing | None
 ) -> Iterator[CleanupStep]:
     work = [one for one in found if one.configured or (destroy and one.holds_data)]
     if work:
         yield CleanupStep(
-            changes=tuple(line for one in work for line in _lines(one, destroy)),
+            changes=tuple(line for one in work for line in _cleanup_changes(one, destroy)),
             fsid=fsid,
             mons=(),
             admin_host=work[0].host.name,
-            hosts=tuple(_clean_host(one) if destroy else _bare(one) for one in work),
+            hosts=tuple(
+                _clean_host(one) if destroy else _services_only_cleanup(one) for one in work
+            ),
             destroy=destroy,
         )
 
 
-def _bare(one: ClusterParts) -> CleanHost:
+def _services_only_cleanup(one: ClusterParts) -> CleanHost:
     return CleanHost(host=one.host.name, services=one.services)
 
 
@@ -161,10 +165,10 @@ def _clean_host(one: ClusterParts) -> CleanHost:
     )
 
 
-def _lines(one: ClusterParts, destroy: Sanitizing | None) -> Iterator[Change]:
+def _cleanup_changes(one: ClusterParts, destroy: Sanitizing | None) -> Iterator[Change]:
     name = one.host.name
     if destroy:
-        how = f"{CONFIRMED}, {_how(destroy)}"
+        how = f"{CONFIRMED}, {_describe_wipe(destroy)}"
         for path, osd in one.disks:
             yield _change(Action.DESTROY, f"osd.{osd} on {path}", name, how)
         for daemon in one.with_data:
@@ -188,7 +192,7 @@ def _lines(one: ClusterParts, destroy: Sanitizing | None) -> Iterator[Change]:
         yield _change(Action.REMOVE, subject, name, why)
 
 
-def _how(destroy: Sanitizing) -> str:
+def _describe_wipe(destroy: Sanitizing) -> str:
     if destroy.method == "quick":
         return "labels and signatures are cleared"
     times = "once" if destroy.iteration <= 1 else f"{destroy.iteration} times"

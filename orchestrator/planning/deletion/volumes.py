@@ -27,19 +27,19 @@ def blocked(spec: CephClusterSpec, facts: Facts, found: Sequence[ClusterParts]) 
         return
     pools = facts.cluster.df.get("pools") if facts.cluster else None
     if isinstance(pools, dict):
-        yield from _filled(pools)
+        yield from _nonempty_pool_reasons(pools)
     elif cluster_parts.set_up(found, DaemonType.OSD) and _may_quorum_return(facts, found):
-        yield _unknown(facts)
+        yield _pools_unknown_reason(facts)
 
 
-def _filled(pools: Mapping[str, int]) -> Iterator[Reason]:
+def _nonempty_pool_reasons(pools: Mapping[str, int]) -> Iterator[Reason]:
     if pools:
         names = ", ".join(f"{name} ({count} objects)" for name, count in sorted(pools.items()))
         text = f"pools of the cluster hold data that would be destroyed: {names}; remove them, or "
         yield Reason(code="VolumesExist", message=f"{text}{REMEDY}")
 
 
-def _unknown(facts: Facts) -> Reason:
+def _pools_unknown_reason(facts: Facts) -> Reason:
     why = "the mons have no quorum"
     if facts.cluster:
         why = "; ".join(facts.cluster.errors) or "Ceph did not say"

@@ -55,31 +55,31 @@ def applied(
 
     A disk is skipped if its metadata device cannot be used. The decision then has the reason.
     """
-    missing = next(_missing(metadata, drafts), "")
+    missing = next(_missing_device_names(metadata, drafts), "")
     conflicts = _conflicts(metadata, drafts)
     for decision, wanted in drafts:
         found = metadata.disks.get(wanted.metadata_device)
         if missing:
             text = f"metadataDevice {missing} is not on this host, so nothing is prepared here"
-            yield _stopped(decision, ("MetadataDeviceMissing", text))
+            yield _mark_skipped(decision, ("MetadataDeviceMissing", text))
         elif found is None:
             yield replace(decision, wanted=wanted.wanted(decision.disk, ""))
         elif problem := conflicts.get(found.name) or next(
             _problems(found, wanted, tree, fsid), None
         ):
-            yield _stopped(decision, problem)
+            yield _mark_skipped(decision, problem)
         else:
             yield replace(decision, wanted=wanted.wanted(decision.disk, found.stable_path))
 
 
-def _missing(metadata: Metadata, drafts: Sequence[Draft]) -> Iterator[str]:
+def _missing_device_names(metadata: Metadata, drafts: Sequence[Draft]) -> Iterator[str]:
     for _, wanted in drafts:
         name = wanted.metadata_device
         if name and metadata.disks.get(name) is None:
             yield name
 
 
-def _stopped(decision: Decision, finding: Finding) -> Decision:
+def _mark_skipped(decision: Decision, finding: Finding) -> Decision:
     code, reason = finding
     return replace(
         decision, state=State.SKIPPED, code=code, reason=reason, missed=True, mistaken=True
@@ -119,12 +119,12 @@ def _problems(disk: Disk, wanted: OsdSettings, tree: Tree, fsid: Fsid | None) ->
         kind = "a partition" if disk.type == "part" else "a logical volume"
         only = "which only one devices entry can name"
         yield "MetadataPartition", f"metadataDevice {wanted.metadata_device} is {kind}, {only}"
-    reason = next(_unusable(disk, tree, fsid), "")
+    reason = next(_unusable_reasons(disk, tree, fsid), "")
     if reason:
         yield "MetadataDeviceUnusable", f"metadataDevice {wanted.metadata_device} {reason}"
 
 
-def _unusable(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[str]:
+def _unusable_reasons(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[str]:
     if disk.osd and disk.osd.id >= 0:
         yield f"holds osd.{disk.osd.id}"
     if disk.error:
@@ -133,7 +133,7 @@ def _unusable(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[str]:
         yield "is read-only, removable or without a medium"
     if any(disk.mountpoints):
         yield f"is mounted on {', '.join(disk.mountpoints)}"
-    foreign = {one.fsid for one in tree.host.osds_lvm if _below(disk, one)} - {fsid}
+    foreign = {one.fsid for one in tree.host.osds_lvm if _holds_db_of(disk, one)} - {fsid}
     if foreign:
         yield f"holds databases of cluster {', '.join(sorted(foreign)) or 'unknown'}"
     volumes = _holds_our_volumes(disk, tree)
@@ -146,7 +146,7 @@ def _unusable(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[str]:
         yield f"is used by {', '.join((*disk.children, *disk.holders))}"
 
 
-def _below(disk: Disk, osd: LvmOsd) -> bool:
+def _holds_db_of(disk: Disk, osd: LvmOsd) -> bool:
     return any(name in osd.db_devices for name in names(disk))
 
 

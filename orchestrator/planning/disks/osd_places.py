@@ -39,7 +39,7 @@ def places(facts: Facts, fsid: Fsid | None) -> Places:
             if disk.osd and disk.osd.fsid == fsid and disk.osd.id >= 0:
                 seen.setdefault(disk.osd.uuid, []).append(disk)
         for uuid, disks in seen.items():
-            found.setdefault(uuid, []).extend(_distinct(host.name, disks))
+            found.setdefault(uuid, []).extend(_distinct_places(host.name, disks))
         for osd in host.osds_lvm:
             if osd.fsid == fsid and osd.uuid not in seen:
                 place = Place(host=host.name, osd=osd.id, path=osd.path)
@@ -47,7 +47,7 @@ def places(facts: Facts, fsid: Fsid | None) -> Places:
     return found
 
 
-def _distinct(host: HostName, disks: Sequence[Device]) -> Iterator[Place]:
+def _distinct_places(host: HostName, disks: Sequence[Device]) -> Iterator[Place]:
     """The OSD's location on each physical disk. Several paths to one disk count once.
 
     A child device, such as a logical volume, is skipped if its parent is in the list too.
@@ -89,12 +89,12 @@ class Moved:
 def moved(facts: Facts, found: Places) -> Iterator[Moved]:
     for host in facts.hosts.values():
         for daemon in host.daemons_of(DaemonType.OSD):
-            place = _elsewhere(host, daemon, found)
+            place = _place_on_other_host(host, daemon, found)
             if place:
                 yield Moved(daemon=daemon, old=host.name, new=place)
 
 
-def _elsewhere(host: Host, daemon: Daemon, found: Places) -> Place | None:
+def _place_on_other_host(host: Host, daemon: Daemon, found: Places) -> Place | None:
     where = found.get(daemon.osd_uuid, ())
     if len(where) != 1 or where[0].host == host.name:
         return None

@@ -94,19 +94,26 @@ class Narrowing:
 
     def mismatch(self, disk: Disk) -> str:
         """The reason why a filter, such as `size`, excludes `disk`. Empty if `disk` passes."""
-        return next(chain(self._size(disk), self._words(disk), self._kind(disk)), "")
+        return next(
+            chain(
+                self._size_mismatch(disk),
+                self._model_vendor_mismatch(disk),
+                self._rotational_mismatch(disk),
+            ),
+            "",
+        )
 
-    def _size(self, disk: Disk) -> Iterator[str]:
+    def _size_mismatch(self, disk: Disk) -> Iterator[str]:
         if self.size and not sizes.parse(self.size).holds(disk.size):
             yield f"its size of {disk.size / 10**9:.1f} GB is not within {self.size}"
 
-    def _words(self, disk: Disk) -> Iterator[str]:
+    def _model_vendor_mismatch(self, disk: Disk) -> Iterator[str]:
         if self.model not in disk.model:
             yield f"its model {disk.model or '(unknown)'} does not contain {self.model}"
         if self.vendor not in disk.vendor:
             yield f"its vendor {disk.vendor or '(unknown)'} does not contain {self.vendor}"
 
-    def _kind(self, disk: Disk) -> Iterator[str]:
+    def _rotational_mismatch(self, disk: Disk) -> Iterator[str]:
         if self.rotational and disk.rotational != (self.rotational == "1"):
             yield "it rotates" if disk.rotational else "it does not rotate"
 

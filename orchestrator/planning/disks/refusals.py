@@ -95,19 +95,19 @@ class Tree:
 
 def refusals(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Finding]:
     """All reasons why a device cannot be used. The most important reason comes first."""
-    yield from _owned(disk, tree, fsid)
-    yield from _unfit(disk)
+    yield from _osd_data_refusals(disk, tree, fsid)
+    yield from _hardware_refusals(disk)
     if disk.error:
         yield "Unreadable", disk.error
-    yield from _around(disk, tree)
-    yield from _content(disk, tree)
+    yield from _parent_disk_refusals(disk, tree)
+    yield from _content_refusals(disk, tree)
 
 
-def _owned(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Finding]:
+def _osd_data_refusals(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Finding]:
     parent = tree.parent(disk)
     served = tree.served(disk)
     if served:
-        yield _serving(served, fsid)
+        yield _database_refusal(served, fsid)
     elif disk.osd and disk.osd.id < 0 and disk.osd.fsid in {"", fsid}:
         if not disk.unfinished:
             yield (
@@ -126,7 +126,7 @@ def _owned(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Finding]:
         yield "PhantomPartition", text
 
 
-def _serving(served: Sequence[LvmOsd], fsid: Fsid | None) -> Finding:
+def _database_refusal(served: Sequence[LvmOsd], fsid: Fsid | None) -> Finding:
     foreign = [one for one in served if one.fsid != fsid]
     text = f"holds the database of {', '.join(f'osd.{one.id}' for one in foreign or served)}"
     if foreign:
@@ -134,7 +134,7 @@ def _serving(served: Sequence[LvmOsd], fsid: Fsid | None) -> Finding:
     return "OsdDatabase", text
 
 
-def _unfit(disk: Disk) -> Iterator[Finding]:
+def _hardware_refusals(disk: Disk) -> Iterator[Finding]:
     if disk.type not in DATA_TYPES:
         yield "TypeNotSupported", f"type {disk.type or 'unknown'} cannot hold an OSD"
     if disk.name.startswith(VOLATILE):
@@ -147,7 +147,7 @@ def _unfit(disk: Disk) -> Iterator[Finding]:
         yield "Removable", "is a removable medium"
 
 
-def _around(disk: Disk, tree: Tree) -> Iterator[Finding]:
+def _parent_disk_refusals(disk: Disk, tree: Tree) -> Iterator[Finding]:
     """Reasons why a partition cannot be used, because its whole disk is already in use.
 
     For example, a disk that is part of a RAID may seem to have partitions. In fact, these are
@@ -172,7 +172,7 @@ def _around(disk: Disk, tree: Tree) -> Iterator[Finding]:
         yield "InUse", f"{whole.stable_path}, the disk around it, is used by {text}"
 
 
-def _content(disk: Disk, tree: Tree) -> Iterator[Finding]:
+def _content_refusals(disk: Disk, tree: Tree) -> Iterator[Finding]:
     if any(disk.mountpoints):
         yield "Mounted", f"is mounted on {', '.join(disk.mountpoints)}"
     if disk.multipath_member or disk.filesystem == "mpath_member":
@@ -213,10 +213,10 @@ def limits(disk: Disk, host: Host, request: Request) -> Iterator[Finding]:
     if each < MINIMUM_BYTES:
         text = f"{each} bytes are less than the 5 GiB that an OSD needs"
         yield "TooSmall", text
-    yield from _not_possible(disk, request)
+    yield from _settings_refusals(disk, request)
 
 
-def _not_possible(disk: Disk, request: Request) -> Iterator[Finding]:
+def _settings_refusals(disk: Disk, request: Request) -> Iterator[Finding]:
     wanted = request.settings
     kind = {"lvm": "a logical volume", "part": "a partition"}.get(disk.type)
     if kind and wanted.encrypted:

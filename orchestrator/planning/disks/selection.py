@@ -31,16 +31,16 @@ def decide(
     and the text `unasked` explains why. The list `cloned` has the uuids of OSDs that were found on
     more than one device.
     """
-    judge = replace(_judge(host, selector, fsid, cloned), unasked=unasked)
+    judge = replace(_build_judge(host, selector, fsid, cloned), unasked=unasked)
     verdicts = [judge.verdict(disk) for disk in host.devices]
     if selector is None or not any(one.state is State.SELECTED for one in verdicts):
         return tuple(verdicts)
     verdicts = _without_second_paths(verdicts)
     verdicts = _with_metadata(judge, verdicts)
-    return tuple(_within_limit(selector.narrowing, verdicts))
+    return tuple(_apply_host_limit(selector.narrowing, verdicts))
 
 
-def _judge(
+def _build_judge(
     host: Host, selector: Selector | None, fsid: Fsid | None, cloned: Collection[str]
 ) -> DeviceJudge:
     tree = Tree(host=host)
@@ -64,17 +64,19 @@ def _without_second_paths(verdicts: Sequence[Decision]) -> list[Decision]:
     """Makes sure that a multipath disk is selected only once, not once for each path."""
     first: dict[tuple[str, int], str] = {}
     for one in verdicts:
-        if one.state is not State.SKIPPED and _is_whole(one.disk):
+        if one.state is not State.SKIPPED and _is_whole_disk_with_wwn(one.disk):
             first.setdefault((one.disk.wwn, one.disk.size), one.disk.name)
-    return [_once(one, first.get((one.disk.wwn, one.disk.size), "")) for one in verdicts]
+    return [
+        _skip_if_second_path(one, first.get((one.disk.wwn, one.disk.size), "")) for one in verdicts
+    ]
 
 
-def _is_whole(disk: Disk) -> bool:
+def _is_whole_disk_with_wwn(disk: Disk) -> bool:
     return bool(disk.wwn) and disk.type == "disk"
 
 
-def _once(decision: Decision, first: str) -> Decision:
-    again = _is_whole(decision.disk) and first not in {"", decision.disk.name}
+def _skip_if_second_path(decision: Decision, first: str) -> Decision:
+    again = _is_whole_disk_with_wwn(decision.disk) and first not in {"", decision.disk.name}
     if decision.state is not State.SELECTED or not again:
         return decision
     return skipped(
@@ -95,7 +97,7 @@ def _with_metadata(judge: DeviceJudge, verdicts: Sequence[Decision]) -> list[Dec
     return [settled.get(one.disk.name, one) for one in verdicts]
 
 
-def _within_limit(narrowing: Narrowing, verdicts: Sequence[Decision]) -> Iterator[Decision]:
+def _apply_host_limit(narrowing: Narrowing, verdicts: Sequence[Decision]) -> Iterator[Decision]:
     """Skips selected devices that exceed the manifest's per-host limit.
 
     Disks that already have OSDs count towards the limit. The other devices are sorted by path, and

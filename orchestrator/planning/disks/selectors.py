@@ -51,8 +51,8 @@ class Selector:
     def request(self, disk: Disk) -> Request | None:
         """The manifest's request to use this device for OSDs. None if it is not selected."""
         if self.entries:
-            return self._by_name(disk)
-        rule = self._rule(disk)
+            return self._request_by_name(disk)
+        rule = self._selecting_field(disk)
         return Request(asked_by=rule, settings=self.settings) if rule else None
 
     def unmet(self, disks: Sequence[Disk]) -> tuple[str, ...]:
@@ -62,7 +62,7 @@ class Selector:
         present = {name for disk in disks for name in names(disk)}
         return tuple(name for name in self.entries if name not in present)
 
-    def _by_name(self, disk: Disk) -> Request | None:
+    def _request_by_name(self, disk: Disk) -> Request | None:
         """The OSD request from the manifest's `devices` list. None if the device is not listed.
 
         As in Rook, the first entry that matches the device is used.
@@ -74,7 +74,7 @@ class Selector:
         asked_by = f"devices entry {entry.name}"
         return Request(asked_by=asked_by, settings=entry.settings, name=entry.name)
 
-    def _rule(self, disk: Disk) -> str:
+    def _selecting_field(self, disk: Disk) -> str:
         """The manifest field that selects `disk`. Empty if `disk` is not selected.
 
         Only the first of these fields that is set counts: `deviceFilter`, `devicePathFilter`,
@@ -96,9 +96,9 @@ class Selector:
         """
         if self.entries or not self.device_filter:
             return ""
-        return next((one for one in disk.links if self._finds(one)), "")
+        return next((one for one in disk.links if self._filter_matches_link(one)), "")
 
-    def _finds(self, link: str) -> bool:
+    def _filter_matches_link(self, link: str) -> bool:
         names = (link.removeprefix("/dev/"), link.rpartition("/")[2])
         return any(patterns.search(self.device_filter, name) for name in names)
 

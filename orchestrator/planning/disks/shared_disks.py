@@ -27,8 +27,8 @@ Identity = tuple[str, str, str, int]
 def without_shared(facts: Facts, decided: Decided) -> Decided:
     """Updates the disk decisions: a disk is skipped if several hosts have selected it."""
     refused = {
-        (one.host, one.disk.name): _refused(one, reached)
-        for reached in _by_identity(facts, decided).values()
+        (one.host, one.disk.name): _skip_shared_disk(one, reached)
+        for reached in _group_by_identity(facts, decided).values()
         if len({one.host for one in reached}) > 1
         for one in reached
     }
@@ -40,7 +40,7 @@ def without_shared(facts: Facts, decided: Decided) -> Decided:
     }
 
 
-def _by_identity(facts: Facts, decided: Decided) -> Mapping[Identity, Sequence[Decision]]:
+def _group_by_identity(facts: Facts, decided: Decided) -> Mapping[Identity, Sequence[Decision]]:
     found: dict[Identity, list[Decision]] = {}
     for host, decisions in decided.items():
         tree = Tree(host=facts.hosts[host])
@@ -70,7 +70,7 @@ def _identity(disk: Disk, tree: Tree) -> Identity | None:
     return disk.wwn, disk.serial, disk.model, disk.size
 
 
-def _refused(decision: Decision, reached: Sequence[Decision]) -> Decision:
+def _skip_shared_disk(decision: Decision, reached: Sequence[Decision]) -> Decision:
     others = sorted({one.host for one in reached} - {decision.host})
     text = (
         f"{', '.join(others)} would use the same disk, as its WWN shows; name it only for "

@@ -41,14 +41,14 @@ def assign(spec: CephClusterSpec, hosts: Sequence[Host]) -> Assignment:
         return Assignment(selectors={host.name: common for host in hosts})
     nodes = spec.storage.nodes
     found = tuple(zip(nodes, matching_hosts([node.name for node in nodes], hosts), strict=True))
-    ambiguous = tuple(_ambiguous(found))
+    ambiguous = tuple(_ambiguous_entries(found))
     doubted = {name for _, names in ambiguous for name in names}
     chosen = {names[0]: node for node, names in found if names and names[0] not in doubted}
     return Assignment(
         selectors={name: selector(spec, node) for name, node in chosen.items()},
         nodes=chosen,
         refused=tuple(reason for reason, _ in ambiguous),
-        unknown=tuple(_unknown(node, hosts) for node, names in found if not names),
+        unknown=tuple(_unknown_node_reason(node, hosts) for node, names in found if not names),
     )
 
 
@@ -61,22 +61,22 @@ def matching_hosts(names: Iterable[str], hosts: Sequence[Host]) -> Iterator[tupl
     short: dict[str, list[HostName]] = {}
     for name, host in full.items():
         if not endpoints.is_address(name):
-            short.setdefault(_first(name), []).append(host)
+            short.setdefault(_short_name(name), []).append(host)
     for given in names:
         wanted = given.lower()
         if wanted in full:
             yield (full[wanted],)
         elif "." in wanted:
-            yield tuple(full[name] for name in [_first(wanted)] if name in full)
+            yield tuple(full[name] for name in [_short_name(wanted)] if name in full)
         else:
             yield tuple(short.get(wanted, ()))
 
 
-def _first(name: str) -> str:
+def _short_name(name: str) -> str:
     return name.split(".", 1)[0]
 
 
-def _ambiguous(
+def _ambiguous_entries(
     found: Sequence[tuple[Node, tuple[HostName, ...]]],
 ) -> Iterator[tuple[Reason, tuple[HostName, ...]]]:
     taken: dict[HostName, str] = {}
@@ -97,7 +97,7 @@ def _refusal(message: str) -> Reason:
     )
 
 
-def _unknown(node: Node, hosts: Sequence[Host]) -> Reason:
+def _unknown_node_reason(node: Node, hosts: Sequence[Host]) -> Reason:
     known = ", ".join(str(host.name) for host in hosts[:SHOWN])
     more = f" and {len(hosts) - SHOWN} more" if len(hosts) > SHOWN else ""
     text = f"storage.nodes names {node.name}, and the inventory has no such host for OSDs"

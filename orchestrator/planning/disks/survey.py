@@ -55,7 +55,9 @@ class Survey:
     def decisions(self) -> Mapping[HostName, tuple[Decision, ...]]:
         """The disk decisions of each reachable host. Each says whether a device becomes an OSD."""
         alone = {
-            host.name: self._decided(host) for host in self.facts.hosts.values() if host.reachable
+            host.name: self._decide_disks(host)
+            for host in self.facts.hosts.values()
+            if host.reachable
         }
         return shared_disks.without_shared(self.facts, alone)
 
@@ -63,7 +65,7 @@ class Survey:
     def devices(self) -> tuple[Decision, ...]:
         return tuple(one for decisions in self.decisions.values() for one in decisions)
 
-    def _decided(self, host: Host) -> tuple[Decision, ...]:
+    def _decide_disks(self, host: Host) -> tuple[Decision, ...]:
         why = self.exclusion(host)
         return selection.decide(host, self.selector(host), self.fsid, self.cloned, why)
 
@@ -114,9 +116,9 @@ class Survey:
         Each value is a message that explains the conflict.
         """
         shared = self.buckets.shared
-        return {name: why for name, why in shared.items() if self._would_get(name, why)}
+        return {name: why for name, why in shared.items() if self._would_get_osd(name, why)}
 
-    def _would_get(self, name: HostName, why: str) -> bool:
+    def _would_get_osd(self, name: HostName, why: str) -> bool:
         host, selector = self.facts.hosts[name], self.assignment.selectors.get(name)
         if not host.reachable or selector is None or self.excluded.get(name) != why:
             return False

@@ -32,7 +32,7 @@ def devices(host: Host, selector: Selector, decisions: Sequence[Decision]) -> It
     """
     missed = [one for one in decisions if one.missed and not one.mistaken]
     if decisions and all(one.state is State.SKIPPED for one in decisions):
-        yield _none_used(host, _reasons(decisions))
+        yield _no_devices_reason(host, _reasons(decisions))
     elif missed:
         text = f"not used: {_reasons(missed)}"
         yield Reason(code="DevicesSkipped", host=host.name, message=text)
@@ -42,11 +42,11 @@ def devices(host: Host, selector: Selector, decisions: Sequence[Decision]) -> It
 def absent(host: Host, selector: Selector) -> Iterator[Reason]:
     """Says that the host has no devices at all, or lacks devices that the manifest names."""
     if not host.devices:
-        yield _none_used(host, "it has no block devices")
-    yield from _unmet(host, selector)
+        yield _no_devices_reason(host, "it has no block devices")
+    yield from _missing_device_reasons(host, selector)
 
 
-def _none_used(host: Host, why: str) -> Reason:
+def _no_devices_reason(host: Host, why: str) -> Reason:
     text = f"no device of this host is used: {why}"
     return Reason(code="NoDevices", host=host.name, message=text)
 
@@ -57,7 +57,7 @@ def _reasons(decisions: Sequence[Decision]) -> str:
     return f"{why}{more}"
 
 
-def _unmet(host: Host, selector: Selector) -> Iterator[Reason]:
+def _missing_device_reasons(host: Host, selector: Selector) -> Iterator[Reason]:
     """Reports `devices` entries for which the host has no device.
 
     A common mistake is a pattern in `name`. Patterns do not work there, so the message explains
@@ -65,13 +65,13 @@ def _unmet(host: Host, selector: Selector) -> Iterator[Reason]:
     """
     unmet = selector.unmet(host.devices)
     if unmet:
-        text = f"no device of this host is named {_listed(unmet)}"
+        text = f"no device of this host is named {_format_names(unmet)}"
         if any(patterns.resembles(name) for name in unmet):
             text += "; a name is taken literally, deviceFilter is the field for a pattern"
         yield Reason(code="DeviceNotFound", host=host.name, message=text)
 
 
-def _listed(names: Sequence[str]) -> str:
+def _format_names(names: Sequence[str]) -> str:
     more = f" and {len(names) - SHOWN} more" if len(names) > SHOWN else ""
     return f"{', '.join(names[:SHOWN])}{more}"
 
@@ -86,7 +86,10 @@ def kept(host: Host, decisions: Sequence[Decision], excluded: str = "") -> Itera
     present = {osd for one in decisions for osd in one.osds}
     names = [f"osd.{osd}" for osd in sorted(present - asked)]
     if names:
-        text = f"the manifest does not ask for the devices of {_listed(names)}; they keep running, "
+        text = (
+            "the manifest does not ask for the devices of "
+            f"{_format_names(names)}; they keep running, "
+        )
         text += "for an OSD is never removed because it is not mentioned"
         text += f". No new one is made here: {excluded}" if excluded else ""
         yield Reason(code="OsdNotInManifest", host=host.name, message=text)

@@ -94,23 +94,23 @@ class DeviceJudge:
         request = self.requests.get(disk.name)
         osds = self.tree.ours(disk, self.fsid)
         if osds and not disk.unfinished and not disk.multipath_member:
-            return self._existing(disk, osds, request)
+            return self._existing_osd_verdict(disk, osds, request)
         found = self._refusal(disk)
         if request is None or self.selector is None:
-            return self._verdict(disk, found or self._not_selected(disk))
+            return self._verdict(disk, found or self._not_selected_reason(disk))
         mismatch = self.selector.narrowing.mismatch(disk)
         found = found or (("NotMatched", mismatch) if mismatch else None)
         found = found or next(limits(disk, self.tree.host, request), None)
         if found is None:
-            return self._selected(disk, request)
-        return self._refused(disk, request, found, meant=not mismatch)
+            return self._selected_verdict(disk, request)
+        return self._refused_verdict(disk, request, found, meant=not mismatch)
 
     def _refusal(self, disk: Disk) -> Finding | None:
         if self.metadata.disks and self.metadata.is_one(disk):
             return "MetadataDevice", "is the metadataDevice of other disks"
         return next(refusals(disk, self.tree, self.fsid), None)
 
-    def _not_selected(self, disk: Disk) -> Finding:
+    def _not_selected_reason(self, disk: Disk) -> Finding:
         if self.selector is None:
             return "HostNotSelected", self.unasked or "this host is not in storage.nodes"
         link = "" if self.requests else self.selector.filtered_link(disk)
@@ -125,13 +125,15 @@ class DeviceJudge:
             host=self.tree.host.name, disk=disk, state=State.SKIPPED, code=code, reason=reason
         )
 
-    def _selected(self, disk: Disk, request: Request) -> Decision:
+    def _selected_verdict(self, disk: Disk, request: Request) -> Decision:
         before = "its preparation was interrupted; " if disk.unfinished else ""
         code = "Unfinished" if disk.unfinished else "Selected"
         found = self._verdict(disk, (code, f"{before}matched by {request.asked_by}"))
         return replace(found, state=State.SELECTED, asked_by=request.asked_by)
 
-    def _refused(self, disk: Disk, request: Request, finding: Finding, *, meant: bool) -> Decision:
+    def _refused_verdict(
+        self, disk: Disk, request: Request, finding: Finding, *, meant: bool
+    ) -> Decision:
         named = bool(request.name)
         code, _ = finding
         obvious = OBVIOUS if request.asked_by == EVERY else STRUCTURAL
@@ -142,13 +144,15 @@ class DeviceJudge:
             mistaken=named and code in IMPOSSIBLE,
         )
 
-    def _existing(self, disk: Disk, osds: tuple[OsdId, ...], request: Request | None) -> Decision:
+    def _existing_osd_verdict(
+        self, disk: Disk, osds: tuple[OsdId, ...], request: Request | None
+    ) -> Decision:
         """The verdict on a device that already has OSDs of this cluster.
 
         If the manifest asks for more OSDs on the device, the missing ones may be created.
         """
         labels = [label for label in self.tree.labels(disk) if label.id in osds]
-        asked = request or self._asked_above(disk)
+        asked = request or self._parent_request(disk)
         code, reason = self._identity(labels)
         decision = replace(
             self._verdict(disk, (code, reason)),
@@ -169,7 +173,7 @@ class DeviceJudge:
             return "DuplicateOsd", f"{text}: another device shows the same, so neither is started"
         return "ExistingOsd", text
 
-    def _asked_above(self, disk: Disk) -> Request | None:
+    def _parent_request(self, disk: Disk) -> Request | None:
         """The OSD request that a volume inherits from a parent device.
 
         None if the manifest selects none of the volume's parent devices.

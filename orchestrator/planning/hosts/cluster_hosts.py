@@ -29,16 +29,16 @@ def of(facts: Facts, *, deleting: bool = False) -> Facts:
     A machine with two names in the inventory is kept once. If no host belongs to the cluster, all
     hosts are kept.
     """
-    own = _own(facts, deleting=deleting)
+    own = _keep_cluster_hosts(facts, deleting=deleting)
     return same_machine.merged(own, same_machine.doubled(own))
 
 
 def doubled(facts: Facts) -> tuple[Reason, ...]:
     """Reports machines of the cluster that have two names in the inventory."""
-    return tuple(same_machine.reasons(same_machine.doubled(_own(facts))))
+    return tuple(same_machine.reasons(same_machine.doubled(_keep_cluster_hosts(facts))))
 
 
-def _own(facts: Facts, *, deleting: bool = False) -> Facts:
+def _keep_cluster_hosts(facts: Facts, *, deleting: bool = False) -> Facts:
     inventory = _Inventory(facts=facts)
     has = inventory.may_hold_remains if deleting else inventory.includes
     kept = {name: inventory.identified(host) for name, host in facts.hosts.items() if has(host)}
@@ -62,7 +62,9 @@ class _Inventory:
             return True
         if host.reachable:
             return not is_localhost(host.name) or self._has_cluster_data(host)
-        return self._has_unseen_daemons or not (is_localhost(host.name) or self._is_grouped)
+        return self._has_unseen_daemons or not (
+            is_localhost(host.name) or self._has_mon_and_osd_groups
+        )
 
     def may_hold_remains(self, host: Host) -> bool:
         """Whether a deletion must look for parts of the cluster on this host.
@@ -78,7 +80,13 @@ class _Inventory:
         The name `localhost` is ambiguous: it means a different machine on each workstation.
         """
         named = is_localhost(host.hostname) or not host.hostname
-        if host.pods or not host.reachable or not is_localhost(host.name) or named or self._alone:
+        if (
+            host.pods
+            or not host.reachable
+            or not is_localhost(host.name)
+            or named
+            or self._is_localhost_only
+        ):
             return host
         text = (
             f"localhost is another machine on every workstation, and this one calls itself "
@@ -99,25 +107,27 @@ class _Inventory:
         return inventory_groups.existing(self.facts.hosts.values())
 
     @cached_property
-    def _of_kinds(self) -> Mapping[DaemonType, frozenset[str]]:
+    def _groups_by_daemon_type(self) -> Mapping[DaemonType, frozenset[str]]:
         """For each type of daemon, the groups whose hosts get new daemons of this type."""
         return {
             kind: frozenset(inventory_groups.restricting(kind, self._groups)) for kind in DaemonType
         }
 
     def _is_member(self, host: Host) -> bool:
-        return any(groups & set(host.groups) for groups in self._of_kinds.values())
+        return any(groups & set(host.groups) for groups in self._groups_by_daemon_type.values())
 
     @property
-    def _is_grouped(self) -> bool:
+    def _has_mon_and_osd_groups(self) -> bool:
         """Whether the inventory has groups for mons and for OSDs."""
-        return all(self._of_kinds[kind] for kind in (DaemonType.MON, DaemonType.OSD))
+        return all(self._groups_by_daemon_type[kind] for kind in (DaemonType.MON, DaemonType.OSD))
 
     @property
-    def _alone(self) -> bool:
+    def _is_localhost_only(self) -> bool:
         """Whether `localhost` is the only host that may have daemons."""
         others = [host for host in self.facts.hosts.values() if not is_localhost(host.name)]
-        return not others or (self._is_grouped and not any(map(self._is_member, others)))
+        return not others or (
+            self._has_mon_and_osd_groups and not any(map(self._is_member, others))
+        )
 
     def _has_cluster_data(self, host: Host) -> bool:
         """Whether the host has daemons or disks of this cluster.
@@ -149,9 +159,9 @@ class _Inventory:
             if host.reachable
             for daemon in host.daemons
         }
-        return not seen.issuperset(self._known())
+        return not seen.issuperset(self._known_daemon_names())
 
-    def _known(self) -> Iterator[str]:
+    def _known_daemon_names(self) -> Iterator[str]:
         for _, mon in self.facts.daemons(DaemonType.MON):
             yield from (f"mon.{member.name}" for member in mon.monmap)
         cluster = self.facts.cluster
@@ -165,7 +175,7 @@ class _Inventory:
 
 def left_out(facts: Facts) -> Iterator[tuple[HostName, str]]:
     """The hosts of the inventory that do not belong to the cluster, each with the reason."""
-    kept = _own(facts).hosts
+    kept = _keep_cluster_hosts(facts).hosts
     for name in facts.hosts:
         if name not in kept:
             yield name, WORKSTATION if is_localhost(name) else OUTSIDER

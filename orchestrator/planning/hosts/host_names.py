@@ -30,13 +30,13 @@ def resolved(spec: CephClusterSpec, facts: Facts) -> CephClusterSpec:
     if not spec.placement or any(host.pods or HOSTNAME in host.labels for host in hosts):
         return spec
     placement = {
-        kind: _placement(asked, hosts, frozenset(_holders(kind, hosts)))
+        kind: _resolve_placement(asked, hosts, frozenset(_hosts_with_daemon(kind, hosts)))
         for kind, asked in spec.placement.items()
     }
     return spec.model_copy(update={"placement": placement})
 
 
-def _holders(kind: str, hosts: Sequence[Host]) -> Iterator[HostName]:
+def _hosts_with_daemon(kind: str, hosts: Sequence[Host]) -> Iterator[HostName]:
     """The hosts that already have a daemon of this type. The type `all` matches every type.
 
     A short name in `NotIn` must not exclude these hosts, because that would evict their daemons.
@@ -47,7 +47,9 @@ def _holders(kind: str, hosts: Sequence[Host]) -> Iterator[HostName]:
                 yield host.name
 
 
-def _placement(asked: Placement, hosts: Sequence[Host], holders: Collection[HostName]) -> Placement:
+def _resolve_placement(
+    asked: Placement, hosts: Sequence[Host], holders: Collection[HostName]
+) -> Placement:
     affinity = asked.node_affinity
     if affinity is None:
         return asked
@@ -55,10 +57,11 @@ def _placement(asked: Placement, hosts: Sequence[Host], holders: Collection[Host
     def term(one: NodeSelectorTerm) -> NodeSelectorTerm:
         return NodeSelectorTerm(
             match_expressions=tuple(
-                _requirement(each, HOSTNAME, hosts, holders) for each in one.match_expressions
+                _resolve_requirement(each, HOSTNAME, hosts, holders)
+                for each in one.match_expressions
             ),
             match_fields=tuple(
-                _requirement(each, NAME_FIELD, hosts, holders) for each in one.match_fields
+                _resolve_requirement(each, NAME_FIELD, hosts, holders) for each in one.match_fields
             ),
         )
 
@@ -74,7 +77,7 @@ def _placement(asked: Placement, hosts: Sequence[Host], holders: Collection[Host
     return asked.model_copy(update={"node_affinity": found})
 
 
-def _requirement(
+def _resolve_requirement(
     asked: Requirement, key: str, hosts: Sequence[Host], holders: Collection[HostName]
 ) -> Requirement:
     """Replaces the host names in a node selector requirement with inventory names.

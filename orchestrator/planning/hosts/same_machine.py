@@ -39,13 +39,13 @@ def merged(facts: Facts, found: Doubled) -> Facts:
     """
     if not found:
         return facts
-    first = {hosts[0].name: _joined(hosts) for hosts in found}
+    first = {hosts[0].name: _merge_hosts(hosts) for hosts in found}
     others = {host.name for hosts in found for host in hosts[1:]}
     kept = {name: first.get(name, one) for name, one in facts.hosts.items() if name not in others}
     return replace(facts, hosts=MappingProxyType(kept))
 
 
-def _joined(hosts: Sequence[Host]) -> Host:
+def _merge_hosts(hosts: Sequence[Host]) -> Host:
     groups = dict.fromkeys(group for host in hosts for group in host.groups)
     labels = {key: value for host in reversed(hosts) for key, value in host.labels.items()}
     return replace(hosts[0], groups=tuple(groups), labels=labels)

@@ -22,22 +22,23 @@ Foreign = Mapping[HostName, Sequence[Claim]]
 
 def exclude(facts: Facts) -> tuple[Facts, tuple[Reason, ...]]:
     """Marks hosts of other clusters as unreachable. Returns the new facts and a reason per host."""
-    ours = _ours(facts)
-    found = _foreign(facts, ours) if ours else {}
-    if facts.cluster is None and _alive(found):
+    ours = _our_fsid(facts)
+    found = _foreign_fsids_by_host(facts, ours) if ours else {}
+    if facts.cluster is None and _has_running_daemon(found):
         return facts, ()
     reasons = {name: _reason(name, ours, claims) for name, claims in found.items()}
     if facts.cluster is not None:
-        reasons |= _taken_over(facts, ours)
+        reasons |= _hosts_of_other_tools(facts, ours)
     if not reasons:
         return facts, ()
     hosts = {
-        name: _without(host) if name in reasons else host for name, host in facts.hosts.items()
+        name: _mark_unreachable(host) if name in reasons else host
+        for name, host in facts.hosts.items()
     }
     return replace(facts, hosts=MappingProxyType(hosts)), tuple(reasons.values())
 
 
-def _taken_over(facts: Facts, ours: Fsid) -> dict[HostName, Reason]:
+def _hosts_of_other_tools(facts: Facts, ours: Fsid) -> dict[HostName, Reason]:
     """Hosts on which another tool runs daemons of our cluster, each with a reason.
 
     A new mon would be in conflict with these daemons, so such hosts are left out.
@@ -49,14 +50,14 @@ def _taken_over(facts: Facts, ours: Fsid) -> dict[HostName, Reason]:
     }
 
 
-def _ours(facts: Facts) -> Fsid:
+def _our_fsid(facts: Facts) -> Fsid:
     """The fsid of our cluster if it is certain, else empty."""
     seen = facts.cluster.fsid if facts.cluster else Fsid("")
     stored = facts.identity.fsid if facts.identity else Fsid("")
     return Fsid("") if seen and stored and seen != stored else seen or stored
 
 
-def _foreign(facts: Facts, ours: Fsid) -> Foreign:
+def _foreign_fsids_by_host(facts: Facts, ours: Fsid) -> Foreign:
     claims = {
         host.name: tuple(claim for claim in claims_of(host) if claim.fsid != ours)
         for host in facts.hosts.values()
@@ -64,11 +65,11 @@ def _foreign(facts: Facts, ours: Fsid) -> Foreign:
     return {name: found for name, found in claims.items() if found}
 
 
-def _alive(found: Foreign) -> bool:
+def _has_running_daemon(found: Foreign) -> bool:
     return any(claim.alive for claims in found.values() for claim in claims)
 
 
-def _without(host: Host) -> Host:
+def _mark_unreachable(host: Host) -> Host:
     return Host(
         name=host.name, groups=host.groups, reachable=False, error="holds another Ceph cluster"
     )

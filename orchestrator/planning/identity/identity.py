@@ -58,7 +58,7 @@ def identify(facts: Facts, mon_hosts: Sequence[Host], despite: Collection[Fsid] 
     `mon_hosts` are all hosts that may have a mon. Other clusters on the hosts do not block a new
     cluster if their fsids are in the list `despite`.
     """
-    contained = tuple(_contained(facts))
+    contained = tuple(_containerized_reasons(facts))
     if contained:
         return Unknown(reasons=contained)
     claims = tuple(_claims(facts))
@@ -66,10 +66,10 @@ def identify(facts: Facts, mon_hosts: Sequence[Host], despite: Collection[Fsid] 
         return Unknown(reasons=(_mismatch(claims),))
     if claims and _was_in_quorum(facts):
         return Known(fsid=claims[0].fsid)  # this holds even if one mon cannot be read
-    unreadable = tuple(_unreadable(facts))
+    unreadable = tuple(_unreadable_mon_reasons(facts))
     if unreadable:
         return Unknown(reasons=unreadable)
-    return _beginning(facts, mon_hosts, claims, despite)
+    return _identify_new_cluster(facts, mon_hosts, claims, despite)
 
 
 def doubtful(facts: Facts) -> Reason | None:
@@ -146,7 +146,7 @@ def listed(wheres: Sequence[str]) -> str:
     return ", ".join(wheres[:SHOWN]) + more
 
 
-def _unreadable(facts: Facts) -> Iterator[Reason]:
+def _unreadable_mon_reasons(facts: Facts) -> Iterator[Reason]:
     for host, mon in facts.daemons(DaemonType.MON):
         if mon.data and not mon.fsid:
             cause = mon.problem.removeprefix(f"{mon.name}: ")
@@ -161,13 +161,13 @@ def _unreadable(facts: Facts) -> Iterator[Reason]:
             )
 
 
-def _contained(facts: Facts) -> Iterator[Reason]:
+def _containerized_reasons(facts: Facts) -> Iterator[Reason]:
     for host in facts.hosts.values():
         if other := other_clusters.contained(host):
             yield other_clusters.unmanaged(host, other)
 
 
-def _beginning(
+def _identify_new_cluster(
     facts: Facts, mon_hosts: Sequence[Host], claims: Sequence[Claim], despite: Collection[Fsid]
 ) -> Identity:
     if facts.identity and facts.identity.established and facts.identity.fsid in despite:
@@ -181,15 +181,15 @@ def _beginning(
         return Unknown(reasons=others)
     silent = tuple(host for host in mon_hosts if not host.reachable)
     if silent:
-        return Unknown(reasons=tuple(_cannot_tell(host) for host in silent))
+        return Unknown(reasons=tuple(_unreachable_host_reason(host) for host in silent))
     if facts.identity and facts.identity.established:
         in_pods = facts.in_kubernetes
-        lost = _without_secret if in_pods else _lost
+        lost = _secret_lost_reason if in_pods else _mons_lost_reason
         return Unknown(reasons=(lost(facts.identity.fsid),))
     if claims and (where := next(_osds_of(facts, claims[0].fsid), "")):
-        return Unknown(reasons=(_outlived(claims[0].fsid, where),))
+        return Unknown(reasons=(_osds_without_mons_reason(claims[0].fsid, where),))
     if claims and not begun:
-        return Unknown(reasons=(_orphaned(claims[0]),))
+        return Unknown(reasons=(_orphaned_fsid_reason(claims[0]),))
     return Fresh(fsid=claims[0].fsid if claims else None)
 
 
@@ -206,46 +206,46 @@ def _osds_of(facts: Facts, fsid: Fsid) -> Iterator[str]:
         yield from (f"{name} on {host.name}" for name in (*daemons, *disks))
 
 
-def _cannot_tell(host: Host) -> Reason:
+def _unreachable_host_reason(host: Host) -> Reason:
     return Reason(
         code="ClusterStateUnknown",
         host=host.name,
         message=f"cluster state unknown: this host may hold a mon of an existing cluster, and it "
         f"did not tell ({host.error or 'no answer'}); no new cluster is begun before every mon "
-        f"host has answered{'' if _is_meant(host) else NO_MEMBER}",
+        f"host has answered{'' if _is_declared_mon_host(host) else NO_MEMBER}",
     )
 
 
-def _is_meant(host: Host) -> bool:
+def _is_declared_mon_host(host: Host) -> bool:
     """Whether the host is a node of Kubernetes, or is in the inventory's group for mons."""
     return host.pods or GROUPS[DaemonType.MON] in host.groups
 
 
-def _without_secret(fsid: Fsid) -> Reason:
+def _secret_lost_reason(fsid: Fsid) -> Reason:
     return Reason(
         code="MonsLost",
         message=f"this CephCluster had the cluster {fsid}, and nothing of its mons is left in the "
         "namespace. Restore the Secret rook-ceph-mon and the ConfigMap rook-ceph-mon-endpoints; "
-        f"the mons' data is still on their nodes. {_words(fsid)}",
+        f"the mons' data is still on their nodes. {_annotation_hint(fsid)}",
     )
 
 
-def _words(fsid: Fsid) -> str:
+def _annotation_hint(fsid: Fsid) -> str:
     return (
         "If it is gone and a new cluster is meant, say so in the manifest: metadata.annotations "
         f"{DESPITE}: {fsid}"
     )
 
 
-def _lost(fsid: Fsid) -> Reason:
+def _mons_lost_reason(fsid: Fsid) -> Reason:
     return Reason(
         code="MonsLost",
         message=f"cluster {fsid} had mons in quorum, yet no host holds any of its data now. "
-        f"Restore a mon, or add its host to the inventory. {_words(fsid)}",
+        f"Restore a mon, or add its host to the inventory. {_annotation_hint(fsid)}",
     )
 
 
-def _outlived(fsid: Fsid, where: str) -> Reason:
+def _osds_without_mons_reason(fsid: Fsid, where: str) -> Reason:
     return Reason(
         code="MonsLost",
         message=f"cluster {fsid} had mons in quorum, as it has OSDs ({where}), yet no host holds "
@@ -254,7 +254,7 @@ def _outlived(fsid: Fsid, where: str) -> Reason:
     )
 
 
-def _orphaned(claim: Claim) -> Reason:
+def _orphaned_fsid_reason(claim: Claim) -> Reason:
     return Reason(
         code="MonsLost",
         message=f"{claim.where} names cluster {claim.fsid}, yet no host holds one of its mons. "

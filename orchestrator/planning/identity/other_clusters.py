@@ -50,7 +50,7 @@ def refused(
             counts = bool(sign.keeper) if ours else sign.running or not begun
             if counts and sign.fsid not in despite:
                 found.setdefault(sign.fsid, []).append(sign)
-    left = tuple(_left_enabled(facts)) if begun else ()
+    left = tuple(_enabled_unformed_mons(facts)) if begun else ()
     return tuple(_reason(fsid, signs, left) for fsid, signs in found.items())
 
 
@@ -71,7 +71,7 @@ def taken_over(host: Host, fsid: Fsid) -> OtherCluster | None:
 
 def unmanaged(host: Host, other: OtherCluster) -> Reason:
     text = (
-        f"{_kept(other.keeper)}: {other.fsid or 'its fsid is not known'} "
+        f"{_describe_cluster(other.keeper)}: {other.fsid or 'its fsid is not known'} "
         f"({host.name}:{other.path}); this tool does not manage it"
     )
     return Reason(code="OtherCluster", host=host.name, message=text)
@@ -82,7 +82,7 @@ def busy_ports(facts: Facts, mons: Sequence[PlacedMon]) -> Iterator[Reason]:
     for mon in mons:
         host = facts.hosts.get(mon.host) if mon.host else None
         for one in host.mon_ports if host else ():
-            if _collides(mon, one):
+            if _has_port_conflict(mon, one):
                 text = (
                     f"{one.program or 'another program'} listens on port {one.port}, which "
                     f"mon.{mon.name} needs; stop it, or keep mons off this host with "
@@ -91,7 +91,7 @@ def busy_ports(facts: Facts, mons: Sequence[PlacedMon]) -> Iterator[Reason]:
                 yield Reason(code="PortInUse", host=mon.host, message=text)
 
 
-def _collides(mon: PlacedMon, one: Listener) -> bool:
+def _has_port_conflict(mon: PlacedMon, one: Listener) -> bool:
     ports = {port for _, _, port in endpoints.parts(mon.addrs)}
     return one.port in ports and one.address in (*ANYWHERE, mon.address)
 
@@ -116,8 +116,8 @@ def _reason(fsid: Fsid, signs: Sequence[Sign], left: Sequence[str]) -> Reason:
     keeper = next((sign.keeper for sign in signs if sign.keeper), "")
     running = any(sign.running for sign in signs)
     telling = [sign for sign in signs if sign.keeper == keeper]  # omit disks if a tool is known
-    places = "; ".join(_places(telling))
-    what = _kept(keeper) if keeper or running else "disks hold OSDs of another cluster"
+    places = "; ".join(_format_locations(telling))
+    what = _describe_cluster(keeper) if keeper or running else "disks hold OSDs of another cluster"
     name = fsid or "its fsid is not known"
     remains = f". {', '.join(left)} would take its ports after a reboot" if left else ""
     return Reason(
@@ -126,7 +126,7 @@ def _reason(fsid: Fsid, signs: Sequence[Sign], left: Sequence[str]) -> Reason:
     )
 
 
-def _places(signs: Sequence[Sign]) -> Iterator[str]:
+def _format_locations(signs: Sequence[Sign]) -> Iterator[str]:
     """Describes where traces of another cluster were found, such as `host1: osd.0`.
 
     Hosts with the same traces share one string.
@@ -140,7 +140,7 @@ def _places(signs: Sequence[Sign]) -> Iterator[str]:
     return (f"{some(hosts, SHOWN)}: {what}" for what, hosts in alike.items())
 
 
-def _kept(keeper: str) -> str:
+def _describe_cluster(keeper: str) -> str:
     if keeper == CONTAINERS:
         return "a cluster that ceph-ansible runs in containers"
     if keeper == ANOTHER_NAME:
@@ -161,7 +161,7 @@ def _remedy(fsid: Fsid, keeper: str, *, running: bool) -> str:
     return f"{first}. If {new}, say so in the manifest: metadata.annotations {DESPITE}: {fsid}"
 
 
-def _left_enabled(facts: Facts) -> Iterator[str]:
+def _enabled_unformed_mons(facts: Facts) -> Iterator[str]:
     """Mons that never had a quorum, but whose systemd units are still enabled."""
     for host, mon in facts.daemons(DaemonType.MON):
         if mon.enabled and mon.monmap_epoch == 0:

@@ -28,11 +28,11 @@ def planned(context: Context) -> tuple[DashboardSetup | None, tuple[Change, ...]
     """
     if not modules.is_wanted(context, NAME):
         return None, ()
-    seen = _seen(context.facts.cluster)
+    seen = _current_state(context.facts.cluster)
     if seen is None:
         return None, ()
     given = secrets.digest(context, PASSWORD)
-    changes = (*_certificate(context, seen), *_admin(seen, given))
+    changes = (*_certificate_changes(context, seen), *_admin_user_changes(seen, given))
     if not changes:
         return None, ()
     setup = DashboardSetup(
@@ -41,7 +41,7 @@ def planned(context: Context) -> tuple[DashboardSetup | None, tuple[Change, ...]
     return setup, changes
 
 
-def _seen(cluster: Cluster | None) -> Seen | None:
+def _current_state(cluster: Cluster | None) -> Seen | None:
     """The certificate and the users that the dashboard has now. None if Ceph did not answer.
 
     The result has no certificate and no users while the dashboard is off.
@@ -53,7 +53,7 @@ def _seen(cluster: Cluster | None) -> Seen | None:
     return Seen()
 
 
-def _certificate(context: Context, seen: Seen) -> Iterator[Change]:
+def _certificate_changes(context: Context, seen: Seen) -> Iterator[Change]:
     cluster = context.facts.cluster
     files = cluster and any(one.name == "mgr/dashboard/crt_file" for one in cluster.config)
     if context.spec.dashboard.ssl and not seen.certificate and not files:
@@ -61,7 +61,7 @@ def _certificate(context: Context, seen: Seen) -> Iterator[Change]:
         yield Change(action=Action.CREATE, subject="dashboard certificate", reason=reason)
 
 
-def _admin(seen: Seen, given: str) -> Iterator[Change]:
+def _admin_user_changes(seen: Seen, given: str) -> Iterator[Change]:
     """The change that creates the dashboard user `admin`, or updates its password.
 
     The argument `given` is the digest of the password in the Secret. If it is empty, an existing
@@ -80,7 +80,7 @@ def _admin(seen: Seen, given: str) -> Iterator[Change]:
 def starting(context: Context) -> Iterator[Reason]:
     """Says that the dashboard is set up, but is still starting."""
     cluster = context.facts.cluster
-    if cluster is None or not _awaited(context, cluster) or modules.faults(cluster):
+    if cluster is None or not _is_not_yet_served(context, cluster) or modules.faults(cluster):
         return
     text = "the dashboard is on, and the active mgr does not serve it yet"
     yield Reason(code="MgrModuleStarting", message=text, transient=True)
@@ -89,14 +89,14 @@ def starting(context: Context) -> Iterator[Reason]:
 def notices(context: Context) -> Iterator[Reason]:
     """Says that the dashboard does not work because its mgr module has a fault."""
     cluster = context.facts.cluster
-    if cluster is None or not _awaited(context, cluster):
+    if cluster is None or not _is_not_yet_served(context, cluster):
         return
     fault = modules.faults(cluster)
     if fault:
         yield Reason(code="MgrModuleFailed", message=f"the dashboard is not served: {fault}")
 
 
-def _awaited(context: Context, cluster: Cluster) -> bool:
+def _is_not_yet_served(context: Context, cluster: Cluster) -> bool:
     return (
         modules.is_wanted(context, NAME)
         and NAME in cluster.mgr_modules.enabled

@@ -19,17 +19,20 @@ def mgr_steps(context: Context) -> Iterator[AbsentStep]:
     if cluster is None or "mgr" in cluster.unanswered or mgrs.on_silent_hosts(context):
         return
     count = context.spec.mgr.count
-    found = sorted(mgrs.existing(context), key=lambda one: _worth(context, one[1]))
+    found = sorted(mgrs.existing(context), key=lambda one: _keep_priority(context, one[1]))
     gone = [(host, mgr) for host, mgr in found[count:] if not host.skipped]
     staying = {mgr.name for host, mgr in found if (host, mgr) not in gone}
     yield from daemon_removal.steps(
         context,
-        [(_change(context, host, mgr, len(found)), _removed(host, mgr)) for host, mgr in gone],
+        [
+            (_change(context, host, mgr, len(found)), _daemon_to_remove(host, mgr))
+            for host, mgr in gone
+        ],
         users=[mgr.name for _, mgr in gone if mgr.name not in staying],
     )
 
 
-def _worth(context: Context, mgr: Daemon) -> tuple[bool, bool, bool, int, str]:
+def _keep_priority(context: Context, mgr: Daemon) -> tuple[bool, bool, bool, int, str]:
     """The sort key that puts the mgrs to keep first, and the mgrs to remove last.
 
     The order is: the active mgr, other running mgrs, stopped mgrs, evicted mgrs.
@@ -44,7 +47,7 @@ def _change(context: Context, host: Host, mgr: Daemon, existing: int) -> Change:
     return Change(action=Action.REMOVE, subject=mgr.name, host=host.name, reason=reason)
 
 
-def _removed(host: Host, mgr: Daemon) -> RemovedDaemon:
+def _daemon_to_remove(host: Host, mgr: Daemon) -> RemovedDaemon:
     """Describes the removal of a mgr and its data.
 
     Nothing of value is lost: the data is only the mgr's key, which is deleted from Ceph too.

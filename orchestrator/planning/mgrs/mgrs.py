@@ -49,7 +49,7 @@ def steps(context: Context) -> Iterator[MgrStep]:
     """
     work = [*_new_mgrs(context), *_repairs(context)]
     together = [item for item in work if not item.alone]
-    found = () if _active(context) else tuple(modules.planned(context))
+    found = () if _has_active_mgr(context) else tuple(modules.planned(context))
     if together or found:
         yield _step(context, together, found)
     for item in work if not _failed_restarts(context) else ():
@@ -73,7 +73,7 @@ def delayed_restarts(context: Context) -> Iterator[Reason]:
 def _failed_restarts(context: Context) -> tuple[tuple[Host, Daemon], ...]:
     return tuple(
         (host, mgr)
-        for host, mgr in _existing(context.facts)
+        for host, mgr in _existing_mgrs(context.facts)
         if did_not_come_back(mgr, _target(context, mgr.id, host.name).record)
     )
 
@@ -84,14 +84,14 @@ def last_steps(context: Context, restarted: Collection[str]) -> Iterator[MgrStep
     It comes last, so that no other step waits for it. Modules that an earlier step restarts
     (`restarted`) are not restarted again.
     """
-    found = tuple(modules.planned(context, restarted)) if _active(context) else ()
+    found = tuple(modules.planned(context, restarted)) if _has_active_mgr(context) else ()
     setup, changes = dashboard.planned(context)
     if found or setup:
         step = _step(context, [], found)
         yield replace(step, dashboard=setup, changes=(*step.changes, *changes))
 
 
-def _active(context: Context) -> bool:
+def _has_active_mgr(context: Context) -> bool:
     cluster = context.facts.cluster
     return bool(cluster and cluster.mgr.available)
 
@@ -125,13 +125,13 @@ def _target(context: Context, name: str, host: HostName) -> PlacedDaemon:
     )
 
 
-def _existing(facts: Facts) -> tuple[tuple[Host, Daemon], ...]:
+def _existing_mgrs(facts: Facts) -> tuple[tuple[Host, Daemon], ...]:
     return tuple((host, mgr) for host, mgr in facts.daemons(DaemonType.MGR) if _exists(mgr))
 
 
 def existing(context: Context) -> tuple[tuple[Host, Daemon], ...]:
     """The existing mgrs on hosts that answered."""
-    return _existing(context.facts)
+    return _existing_mgrs(context.facts)
 
 
 def places(context: Context) -> dict[str, HostName]:
@@ -147,7 +147,9 @@ def on_silent_hosts(context: Context) -> set[str]:
     They may be on hosts that did not answer. The result is empty if all hosts answered.
     """
     facts = context.facts
-    return _known(facts) - _names(facts) if _someone_is_silent(facts) else set()
+    return (
+        _ids_known_to_ceph(facts) - _existing_ids(facts) if _has_unreachable_host(facts) else set()
+    )
 
 
 def _exists(mgr: Daemon) -> bool:
@@ -160,17 +162,17 @@ def _exists(mgr: Daemon) -> bool:
 
 
 def _new_mgrs(context: Context) -> Iterator[Work]:
-    existing = _existing(context.facts)
+    existing = _existing_mgrs(context.facts)
     places = host_choice.choose(
         _missing_count(context),
-        _ready(context),
+        _hosts_with_mgr_package(context),
         load=lambda host: sum(map(_exists, host.daemons_of(DaemonType.MGR))),
         per_host=_limit(context),
         rules=rules(context),
     )
-    letters = host_choice.next_names(len(places), _taken(context.facts))
+    letters = host_choice.next_names(len(places), _ids_in_use(context.facts))
     leavers = [f"mgr.{name} leaves {place}" for name, (place, _) in evicted(context).items()]
-    lost = sorted(on_silent_hosts(context) - _alive_on_silent_hosts(context.facts))
+    lost = sorted(on_silent_hosts(context) - _live_unreachable_mgrs(context.facts))
     losses = [f"Ceph does not hear mgr.{name} any more" for name in lost]
     exist = ", ".join([f"{len(existing)} exist", *leavers, *losses])
     for letter, host in zip(letters, places, strict=True):
@@ -189,8 +191,8 @@ def _missing_count(context: Context) -> int:
     cluster = context.facts.cluster
     if cluster and "mgr" in cluster.unanswered:
         return 0
-    staying = _names(context.facts) - set(evicted(context))
-    return context.spec.mgr.count - len(staying) - len(_alive_on_silent_hosts(context.facts))
+    staying = _existing_ids(context.facts) - set(evicted(context))
+    return context.spec.mgr.count - len(staying) - len(_live_unreachable_mgrs(context.facts))
 
 
 def evicted(context: Context) -> dict[str, tuple[HostName, str]]:
@@ -199,29 +201,29 @@ def evicted(context: Context) -> dict[str, tuple[HostName, str]]:
     They are removed after other mgrs have replaced them.
     """
     existing = (
-        (host, mgr, rules(context).eviction(host)) for host, mgr in _existing(context.facts)
+        (host, mgr, rules(context).eviction(host)) for host, mgr in _existing_mgrs(context.facts)
     )
     return {mgr.id: (host.name, why) for host, mgr, why in existing if why and host.reachable}
 
 
-def _ready(context: Context) -> tuple[Host, ...]:
+def _hosts_with_mgr_package(context: Context) -> tuple[Host, ...]:
     return tuple(host for host in candidates(context) if "ceph-mgr" in host.binaries)
 
 
-def _names(facts: Facts) -> set[str]:
-    return {mgr.id for _, mgr in _existing(facts)}
+def _existing_ids(facts: Facts) -> set[str]:
+    return {mgr.id for _, mgr in _existing_mgrs(facts)}
 
 
-def _someone_is_silent(facts: Facts) -> bool:
+def _has_unreachable_host(facts: Facts) -> bool:
     return not all(host.reachable for host in facts.hosts.values())
 
 
-def _in_map(facts: Facts) -> set[str]:
+def _ids_in_mgr_map(facts: Facts) -> set[str]:
     found = facts.cluster.mgr if facts.cluster else Mgr()
     return {name for name in (found.active, *found.standbys) if name}
 
 
-def _alive_on_silent_hosts(facts: Facts) -> set[str]:
+def _live_unreachable_mgrs(facts: Facts) -> set[str]:
     """Ids of mgrs that are still in the mgr map, although their host is unreachable.
 
     These mgrs are not replaced. Ceph drops a mgr from the map after 30 seconds without a beacon,
@@ -231,24 +233,24 @@ def _alive_on_silent_hosts(facts: Facts) -> set[str]:
     In Kubernetes, a mgr counts as long as its key exists, because Kubernetes reschedules the pod.
     """
     moved = facts.in_kubernetes
-    found = _known(facts) if moved else _in_map(facts)
-    return found - _names(facts) if _someone_is_silent(facts) else set()
+    found = _ids_known_to_ceph(facts) if moved else _ids_in_mgr_map(facts)
+    return found - _existing_ids(facts) if _has_unreachable_host(facts) else set()
 
 
-def _known(facts: Facts) -> set[str]:
+def _ids_known_to_ceph(facts: Facts) -> set[str]:
     """Ids of all mgrs that Ceph lists or that have a key in Ceph.
 
     The keys are needed to find stopped mgrs, because Ceph lists only mgrs that run.
     """
-    return _in_map(facts) | _with_key(facts)
+    return _ids_in_mgr_map(facts) | _ids_with_key(facts)
 
 
-def _with_key(facts: Facts) -> set[str]:
+def _ids_with_key(facts: Facts) -> set[str]:
     users = facts.cluster.auth if facts.cluster else ()
     return {one.entity.removeprefix("mgr.") for one in users if _is_mgr(one.entity)}
 
 
-def _taken(facts: Facts) -> set[str]:
+def _ids_in_use(facts: Facts) -> set[str]:
     """The mgr ids that are in use. A new mgr must not get one of them.
 
     This includes mgrs on hosts that are unreachable or not in the inventory, because they may come
@@ -256,8 +258,8 @@ def _taken(facts: Facts) -> set[str]:
     seconds. An id is free again if all hosts answered and only its systemd unit name is left.
     """
     seen = {mgr.id for _, mgr in facts.daemons(DaemonType.MGR)}
-    remains = set() if _someone_is_silent(facts) else seen - _names(facts)
-    return _names(facts) | (_with_key(facts) or _in_map(facts)) - remains
+    remains = set() if _has_unreachable_host(facts) else seen - _existing_ids(facts)
+    return _existing_ids(facts) | (_ids_with_key(facts) or _ids_in_mgr_map(facts)) - remains
 
 
 def _is_mgr(entity: str) -> bool:
@@ -277,7 +279,7 @@ def candidates(context: Context) -> tuple[Host, ...]:
 
 
 def _repairs(context: Context) -> Iterator[Work]:
-    for host, mgr in _existing(context.facts):
+    for host, mgr in _existing_mgrs(context.facts):
         if host.skipped:
             continue
         target = _target(context, mgr.id, host.name)
@@ -312,12 +314,12 @@ def _shortfall(context: Context) -> Iterator[Reason]:
     rule = ", at most one on a host" if _limit(context) else ""
     text = f"{count} mgrs are wanted and {count - lacking} have a place{rule}; "
     yield Reason(code="MgrPlacement", message=f"{text}add hosts or lower spec.mgr.count")
-    yield from _excluded(context, places)
+    yield from _excluded_host_reasons(context, places)
 
 
-def _excluded(context: Context, places: Sequence[HostName]) -> Iterator[Reason]:
+def _excluded_host_reasons(context: Context, places: Sequence[HostName]) -> Iterator[Reason]:
     staying = [
-        host.name for host, one in _existing(context.facts) if one.id not in evicted(context)
+        host.name for host, one in _existing_mgrs(context.facts) if one.id not in evicted(context)
     ]
     taken = {*places, *staying}
     hosts = context.facts.hosts

@@ -48,15 +48,17 @@ def planned(context: Context, restarted: Collection[str] = ()) -> Iterator[Modul
         return
     known = cluster.mgr_modules if cluster else MgrModules()
     for name, on in sorted(wanted(context.spec).items()):
-        if name in known.always_on or (on and _is_unknown(context.facts, name)):
+        if name in known.always_on or (on and _is_not_installed(context.facts, name)):
             continue
         if on != (name in known.enabled):
             yield ModuleSetting(name=name, enabled=on)
         elif cluster and on and name not in restarted:
-            yield from _elsewhere(context, cluster, name)
+            yield from _restart_if_url_differs(context, cluster, name)
 
 
-def _elsewhere(context: Context, cluster: Cluster, name: str) -> Iterator[ModuleSetting]:
+def _restart_if_url_differs(
+    context: Context, cluster: Cluster, name: str
+) -> Iterator[ModuleSetting]:
     """Restarts a module whose web server does not use the wanted port or path yet.
 
     A module reads these options only when it starts.
@@ -92,7 +94,7 @@ def is_at(url: str, place: Service) -> bool:
     )
 
 
-def _is_unknown(facts: Facts, name: str) -> bool:
+def _is_not_installed(facts: Facts, name: str) -> bool:
     """Whether the mgr module `name` is not installed.
 
     A running mgr lists its modules. Before the first mgr runs, the modules that are installed on
@@ -117,7 +119,7 @@ def change(context: Context, module: ModuleSetting) -> Change:
     subject = f"mgr module {module.name}"
     if module.serves and cluster:
         url = cluster.mgr.services.get(module.name, "")
-        reason = f"it serves at {url}, and {field} wants {_text(module.serves)}"
+        reason = f"it serves at {url}, and {field} wants {_format_endpoint(module.serves)}"
         return Change(action=Action.RESTART, subject=subject, reason=reason)
     restarting = RESTARTING if cluster and cluster.mgr.available else ""
     return Change(
@@ -127,7 +129,7 @@ def change(context: Context, module: ModuleSetting) -> Change:
     )
 
 
-def _text(place: Service) -> str:
+def _format_endpoint(place: Service) -> str:
     scheme = f"{place.scheme}, " if place.scheme else ""
     path = f" and {place.path}" if place.path not in ("", "/") else ""
     return f"{scheme}port {place.port}{path}"
@@ -144,14 +146,14 @@ def notices(context: Context) -> Iterator[Reason]:
             if not on and name != module_options.BALANCER:
                 text = f"spec.mgr.modules has {name} off, but Ceph always runs it"
                 yield Reason(code="MgrModuleAlwaysOn", message=text)
-        elif on and _is_unknown(context.facts, name):
+        elif on and _is_not_installed(context.facts, name):
             text = f"the mgr has no module named {name}; its package may not be installed"
             yield Reason(code="UnknownMgrModule", message=text)
 
 
 def is_wanted(context: Context, name: str) -> bool:
     """Whether the manifest asks for the module and the mgrs have it."""
-    return wanted(context.spec).get(name, False) and not _is_unknown(context.facts, name)
+    return wanted(context.spec).get(name, False) and not _is_not_installed(context.facts, name)
 
 
 def faults(cluster: Cluster) -> str:

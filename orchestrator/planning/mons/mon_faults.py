@@ -13,7 +13,7 @@ DEFAULT_TIMEOUT = 600.0
 """Rook's default. A mon that is out of quorum for longer is replaced."""
 
 
-def _is_spared(facts: Facts, mon: PlacedMon) -> bool:
+def _has_host_failed_in_run(facts: Facts, mon: PlacedMon) -> bool:
     """Whether the mon's host is skipped in this run, because a task failed there."""
     return any(
         host.failed_in_run and mon_members.is_data_of(one, mon)
@@ -44,14 +44,14 @@ class Judge:
     def faults(self, mons: Sequence[PlacedMon]) -> dict[str, str]:
         """The mons that must be replaced, by name, each with the reason."""
         found = {mon.name: self._fault(mon) for mon in mons}
-        for mon in self._doubled(mons, found):
+        for mon in self._mons_sharing_a_host(mons, found):
             found[mon.name] = f"mon.{mon.name} shares its host, and allowMultiplePerNode is false"
         return {name: why for name, why in found.items() if why}
 
     def _fault(self, mon: PlacedMon) -> str:
-        return self._misplaced(mon) or self._misaddressed(mon) or self._timed_out(mon)
+        return self._placement_fault(mon) or self._address_fault(mon) or self._timeout_fault(mon)
 
-    def _misplaced(self, mon: PlacedMon) -> str:
+    def _placement_fault(self, mon: PlacedMon) -> str:
         silent = any(not host.reachable for host in self.facts.hosts.values())
         if mon.host is not None:
             return self.evicted(self.facts.hosts[mon.host])
@@ -60,7 +60,7 @@ class Judge:
             return self.evicted(at)
         return "" if silent or not mon.address else f"no host of the inventory has {mon.address}"
 
-    def _misaddressed(self, mon: PlacedMon) -> str:
+    def _address_fault(self, mon: PlacedMon) -> str:
         family = self.spec.network.ip_family
         if mon.address and not addresses.fits(mon.address, (), family):
             return f"its address {mon.address} is not of the family {family}"
@@ -71,38 +71,40 @@ class Judge:
             return f"its address {mon.address} is outside {ranges}"
         if mon.address and not addresses.is_reachable(mon.address):
             return f"no other host can reach its address {mon.address}"
-        return self._unhomed(mon)
+        return self._lost_address_fault(mon)
 
-    def _unhomed(self, mon: PlacedMon) -> str:
+    def _lost_address_fault(self, mon: PlacedMon) -> str:
         quorum = self.facts.cluster.quorum_names if self.facts.cluster else ()
         host = self.facts.hosts.get(mon.host) if mon.host else None
         if host is None or mon.name in quorum or mon.address in addresses.of_host(host):
             return ""
         return f"its host does not have the address {mon.address} any more"
 
-    def _timed_out(self, mon: PlacedMon) -> str:
+    def _timeout_fault(self, mon: PlacedMon) -> str:
         """The reason to replace a mon that was out of quorum for too long. Empty if it stays.
 
         As in Rook, a timeout of 0 turns this failover off. A mon is not replaced if it only needs
         to be started.
         """
         limit, outage = timeout(self.spec), self.facts.outages.get(mon.name)
-        if not limit or outage is None or outage.seconds <= limit or self._is_maintained():
+        if not limit or outage is None or outage.seconds <= limit or self._is_any_in_maintenance():
             return ""
         if mon_members.can_be_mended(self.facts, mon) and not _start_failed(self.facts, mon):
             return ""
-        if _is_spared(self.facts, mon):
+        if _has_host_failed_in_run(self.facts, mon):
             return ""
         return f"out of quorum for {outage.seconds:.0f} s, longer than {limit:.0f} s"
 
-    def _is_maintained(self) -> bool:
+    def _is_any_in_maintenance(self) -> bool:
         """Whether any mon is under maintenance: it has Rook's label that forbids changes.
 
         Then no mon is replaced, because the quorum may depend on the mon with the label.
         """
         return any(mon.left_alone for _, mon in self.facts.daemons(DaemonType.MON))
 
-    def _doubled(self, mons: Sequence[PlacedMon], faults: Mapping[str, str]) -> Iterator[PlacedMon]:
+    def _mons_sharing_a_host(
+        self, mons: Sequence[PlacedMon], faults: Mapping[str, str]
+    ) -> Iterator[PlacedMon]:
         """Mons that share a host with another mon, although `allowMultiplePerNode` is false.
 
         Mons that already have another fault do not count, because they are replaced anyway.

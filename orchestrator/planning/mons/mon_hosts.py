@@ -68,7 +68,7 @@ class Places:
         return tuple(host_rules.unlabelled(self.rules().placement, hosts))
 
     def unfit(self) -> tuple[Reason, ...]:
-        found = tuple(reason for host in self.candidates if (reason := self._unfit(host)))
+        found = tuple(reason for host in self.candidates if (reason := self._unfit_reason(host)))
         return (self.doubt, *found) if self.doubt else found
 
     def address(self, host: Host) -> str | None:
@@ -127,7 +127,7 @@ class Places:
         the names of mons that are already created. The argument `only` restricts the choice to one
         host.
         """
-        ready = [host for host in self.candidates if self._unfit(host) is None]
+        ready = [host for host in self.candidates if self._unfit_reason(host) is None]
         ready.sort(key=self.networks.is_on_other_network)
         if only is not None:
             ready = [host for host in ready if host.name == only.name]
@@ -163,7 +163,7 @@ class Places:
         old = 0 if network_options.requires_msgr2(self.spec) else MSGR1_PORT + step
         return Ports(v2=MSGR2_PORT + step, v1=old)
 
-    def _unfit(self, host: Host) -> Reason | None:
+    def _unfit_reason(self, host: Host) -> Reason | None:
         if not host.reachable:
             return None  # unreachable hosts are reported elsewhere in the plan
         if not _has_programs(host):

@@ -12,23 +12,23 @@ from orchestrator.planning.network import addresses
 
 def members(facts: Facts) -> tuple[PlacedMon, ...]:
     """The mons in the monmap, each with its host. The host is None if it is unknown."""
-    homes = _homes(facts)
-    found = _from_monmap(facts) if facts.cluster else _from_hosts(facts)
+    homes = _hosts_by_address(facts)
+    found = _members_from_quorum(facts) if facts.cluster else _members_from_disks(facts)
     served = any(host.mon_services for host in facts.hosts.values())
     return tuple(
-        replace(mon, host=_home(facts, homes, mon), served=served and mon.address not in homes)
+        replace(mon, host=_find_host(facts, homes, mon), served=served and mon.address not in homes)
         for mon in found
     )
 
 
-def _from_monmap(facts: Facts) -> Iterator[PlacedMon]:
+def _members_from_quorum(facts: Facts) -> Iterator[PlacedMon]:
     """The mons in the monmap, as the mons in quorum report them."""
     for member in facts.cluster.mons if facts.cluster else ():
         address, ports = endpoints.read(member.addrs)
         yield PlacedMon(name=member.name, host=None, address=address, ports=ports)
 
 
-def _from_hosts(facts: Facts) -> Iterator[PlacedMon]:
+def _members_from_disks(facts: Facts) -> Iterator[PlacedMon]:
     """The mons in the newest monmap that was found on a host's disk.
 
     It is used if there is no quorum that could report the monmap.
@@ -41,7 +41,7 @@ def _from_hosts(facts: Facts) -> Iterator[PlacedMon]:
         yield PlacedMon(name=member.name, host=None, address=member.addr, ports=known)
 
 
-def _homes(facts: Facts) -> Mapping[str, HostName]:
+def _hosts_by_address(facts: Facts) -> Mapping[str, HostName]:
     """For each address, the host that has it. Addresses that several hosts have are left out."""
     ambiguous = addresses.shared(facts.hosts.values())
     return {
@@ -52,7 +52,7 @@ def _homes(facts: Facts) -> Mapping[str, HostName]:
     }
 
 
-def _home(facts: Facts, homes: Mapping[str, HostName], mon: PlacedMon) -> HostName | None:
+def _find_host(facts: Facts, homes: Mapping[str, HostName], mon: PlacedMon) -> HostName | None:
     """The host of the mon. None if the host is unknown or does not answer.
 
     The host is found by the mon's address, even if another host has mon data with the same name. If
@@ -62,11 +62,13 @@ def _home(facts: Facts, homes: Mapping[str, HostName], mon: PlacedMon) -> HostNa
     host = facts.hosts.get(homes[mon.address]) if mon.address in homes else None
     if host is not None:
         return host.name if host.reachable else None
-    holders = [at.name for at, daemon in facts.daemons(DaemonType.MON) if _knows(daemon, mon)]
+    holders = [
+        at.name for at, daemon in facts.daemons(DaemonType.MON) if _data_matches_member(daemon, mon)
+    ]
     return holders[0] if len(holders) == 1 else None
 
 
-def _knows(daemon: Daemon, mon: PlacedMon) -> bool:
+def _data_matches_member(daemon: Daemon, mon: PlacedMon) -> bool:
     """Whether the daemon's data directory belongs to this member of the monmap.
 
     An older mon may have had the same name. So the monmap in the data must have the mon's address

@@ -44,17 +44,18 @@ class MonNetworks:
         """The IP for a mon on this host. None if the other mons could probably not reach it."""
         if self.is_doubtful:
             return None
-        own = self._own(host)
+        own = self._usable_addresses(host)
         found = next(
-            (one for one in own if _is_on(one, self.common)), self._only_address(host, own)
+            (one for one in own if _is_in_networks(one, self.common)),
+            self._fallback_address(host, own),
         )
         return str(found.ip) if found else None
 
     def is_on_other_network(self, host: Host) -> bool:
         """Whether `host` is outside the mons' network, and so is the last choice for a mon."""
-        if not self.common or len(self.mons) != self._count(self.mons, self.common[0]):
+        if not self.common or len(self.mons) != self._count_mons_in(self.mons, self.common[0]):
             return False
-        return not any(_is_on(one, self.common) for one in self._own(host))
+        return not any(_is_in_networks(one, self.common) for one in self._usable_addresses(host))
 
     def accepts(self, address: str) -> bool:
         """Whether a mon with this address can find the other mons."""
@@ -75,21 +76,21 @@ class MonNetworks:
         the user must choose one of them.
         """
         every = tuple(sorted(self._networks, key=_order))
-        if found := _most(every, lambda one: self._count(self.mons, one)):
+        if found := _highest_rated(every, lambda one: self._count_mons_in(self.mons, one)):
             return found[:1]
         fewest = max(self.needed, min(2, len(self.hosts)))
         found = tuple(one for one in every if len(self._networks[one]) >= fewest)
-        if not self._is_ipv6_meant:
+        if not self._is_ipv6_considered:
             found = tuple(one for one in found if one.version == IPV4) or found
         for count in (
-            lambda one: self._count(self.begun, one),
-            self._reached_on,
+            lambda one: self._count_mons_in(self.begun, one),
+            self._count_hosts_reached,
             lambda one: len(self._networks[one]),
         ):
-            found = _most(found, count) or found
-        return found if self._compete(found) else found[:1]
+            found = _highest_rated(found, count) or found
+        return found if self._is_choice_ambiguous(found) else found[:1]
 
-    def _compete(self, networks: Sequence[Network]) -> bool:
+    def _is_choice_ambiguous(self, networks: Sequence[Network]) -> bool:
         """Whether the user must choose between these networks, because a host is in several.
 
         There is nothing to choose if there is only one host, or if the manifest sets
@@ -102,8 +103,11 @@ class MonNetworks:
 
     def lacking(self, host: Host) -> str:
         """A message that says why `host` has no address for a mon, and how to fix that."""
-        if own := self._own(host):
-            text = f"has several addresses ({_listed([one.ip for one in own])}) and no network in "
+        if own := self._usable_addresses(host):
+            text = (
+                "has several addresses "
+                f"({_join_with_commas([one.ip for one in own])}) and no network in "
+            )
             return f"{text}common with the other hosts; {REMEDY}, or set ansible_host to an IP"
         kind = f"{self.family} address" if self.family else "address"
         where = f" inside {', '.join(self.ranges)}" if self.ranges else ""
@@ -116,7 +120,8 @@ class MonNetworks:
     def doubt(self) -> str:
         """A message that lists the possible mon networks and asks the user to choose one."""
         text = (
-            f"the hosts have several networks in common ({_listed(self.common)}), and a mon keeps "
+            "the hosts have several networks in common "
+            f"({_join_with_commas(self.common)}), and a mon keeps "
         )
         return f"{text}its address for life; {REMEDY}"
 
@@ -126,27 +131,31 @@ class MonNetworks:
 
         If two networks give every host the same address, only one is kept.
         """
-        named = {one.network for own in self._owned.values() for one in own}
+        named = {one.network for own in self._addresses_by_host.values() for one in own}
         lengths = {(network.version, network.prefixlen) for network in named}
         found: dict[Network, dict[HostName, Interface]] = {network: {} for network in named}
-        for host, own in self._owned.items():
+        for host, own in self._addresses_by_host.items():
             for one in own:
                 for version, length in lengths:
-                    network = _widened(one, length) if version == one.version else None
+                    network = _enclosing_network(one, length) if version == one.version else None
                     if network in found:
                         found[network].setdefault(host, one)
         distinct = {tuple(there.items()): network for network, there in found.items()}
         return {network: found[network] for network in distinct.values()}
 
     @cached_property
-    def _owned(self) -> Mapping[HostName, tuple[Interface, ...]]:
-        return {host.name: self._read(host) for host in self.hosts}
+    def _addresses_by_host(self) -> Mapping[HostName, tuple[Interface, ...]]:
+        return {host.name: self._find_usable_addresses(host) for host in self.hosts}
 
-    def _own(self, host: Host) -> tuple[Interface, ...]:
+    def _usable_addresses(self, host: Host) -> tuple[Interface, ...]:
         """The addresses that a mon on this host could use, best first."""
-        return self._owned[host.name] if host.name in self._owned else self._read(host)
+        return (
+            self._addresses_by_host[host.name]
+            if host.name in self._addresses_by_host
+            else self._find_usable_addresses(host)
+        )
 
-    def _read(self, host: Host) -> tuple[Interface, ...]:
+    def _find_usable_addresses(self, host: Host) -> tuple[Interface, ...]:
         return tuple(
             one
             for one in addresses.lasting(host)
@@ -154,18 +163,18 @@ class MonNetworks:
             and addresses.fits(str(one.ip), self.ranges, self.family)
         )
 
-    def _only_address(self, host: Host, own: tuple[Interface, ...]) -> Interface | None:
+    def _fallback_address(self, host: Host, own: tuple[Interface, ...]) -> Interface | None:
         """The address for a mon on a host that is not in the common network.
 
         None if the host has several addresses and it is unclear which one to use.
         """
-        if not self._is_ipv6_meant:
+        if not self._is_ipv6_considered:
             own = tuple(one for one in own if one.version == IPV4) or own
         reached = [one for one in own if str(one.ip) in {host.address, host.reached_at}]
         return own[0] if reached or len(own) == 1 or (own and self.ranges) else None
 
     @cached_property
-    def _is_ipv6_meant(self) -> bool:
+    def _is_ipv6_considered(self) -> bool:
         """Whether IPv6 addresses are considered for the mons of dual-stack hosts.
 
         True if the manifest sets an IP family, or if an inventory host or an already created mon
@@ -174,19 +183,19 @@ class MonNetworks:
         named = (*self.begun, *(host.address for host in self.hosts))
         return self.family is not None or "IPv6" in map(addresses.family_of, named)
 
-    def _reached_on(self, network: Network) -> int:
+    def _count_hosts_reached(self, network: Network) -> int:
         """The number of hosts that Ansible reaches through this network."""
         return sum(1 for host in self.hosts if addresses.is_reached_on(host, network))
 
-    def _count(self, mons: Collection[str], network: Network) -> int:
+    def _count_mons_in(self, mons: Collection[str], network: Network) -> int:
         return sum(1 for text in mons if addresses.fits(text, (str(network),), None))
 
 
-def _is_on(one: Interface, networks: Collection[Network]) -> bool:
+def _is_in_networks(one: Interface, networks: Collection[Network]) -> bool:
     return any(addresses.inside(one.ip, network) for network in networks)
 
 
-def _widened(one: Interface, length: int) -> Network:
+def _enclosing_network(one: Interface, length: int) -> Network:
     """The network of this prefix length that contains the address."""
     return ipaddress.ip_network(f"{one.ip}/{length}", strict=False)
 
@@ -195,12 +204,14 @@ def _order(network: Network) -> tuple[int, int, int]:
     return network.version, int(network.network_address), network.prefixlen
 
 
-def _most(networks: tuple[Network, ...], count: Callable[[Network], int]) -> tuple[Network, ...]:
+def _highest_rated(
+    networks: tuple[Network, ...], count: Callable[[Network], int]
+) -> tuple[Network, ...]:
     """The networks that the function `count` rates highest. Empty if all ratings are 0."""
     counts = [count(one) for one in networks]
     best = max(counts, default=0)
     return tuple(one for one, own in zip(networks, counts, strict=True) if own == best and best)
 
 
-def _listed(found: Sequence[object]) -> str:
+def _join_with_commas(found: Sequence[object]) -> str:
     return ", ".join(map(str, found))

@@ -64,7 +64,11 @@ def kept_out(facts: Facts, members: Sequence[PlacedMon], faulty: Collection[str]
     if age is None:
         return None
     older = (mon for mon, one in voters if one.running_seconds > age)
-    mons = (mon for mon in members if mon.name not in faulty and _is_out(facts, mon, age))
+    mons = (
+        mon
+        for mon in members
+        if mon.name not in faulty and _is_out_since_map_change(facts, mon, age)
+    )
     mon = next(mons, None)
     cut = {name for one in (_daemon(facts, mon) if mon else ()) for name in one.unreached}
     heard = [peer for peer in older if peer.name not in cut]
@@ -76,16 +80,16 @@ def kept_out(facts: Facts, members: Sequence[PlacedMon], faulty: Collection[str]
     return KeptOut(mon=mon, peers=peers, certain=certain)
 
 
-def _is_out(facts: Facts, mon: PlacedMon, age: float) -> bool:
+def _is_out_since_map_change(facts: Facts, mon: PlacedMon, age: float) -> bool:
     """Whether the mon is running, but left the quorum around the time of the last monmap change."""
     outage = facts.outages.get(mon.name)
     running = any(one.running and one.mon_state in OUTSIDE for one in _daemon(facts, mon))
-    if outage is None or outage.seconds < _patience(facts, mon):
+    if outage is None or outage.seconds < _min_outage_seconds(facts, mon):
         return False
     return running and outage.seconds + SOON >= age
 
 
-def _patience(facts: Facts, mon: PlacedMon) -> float:
+def _min_outage_seconds(facts: Facts, mon: PlacedMon) -> float:
     host = facts.hosts.get(mon.host) if mon.host else None
     return SURE if host is not None and host.pods else 0.0
 

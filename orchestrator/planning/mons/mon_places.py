@@ -68,16 +68,22 @@ class Mons:
 def locate(spec: CephClusterSpec, facts: Facts, identity: Known | Fresh) -> Mons:
     """Finds the hosts of existing mons, and chooses hosts for new ones."""
     places = Places(spec=spec, facts=facts)
-    found = _forming(places) if isinstance(identity, Fresh) else _existing(places)
+    found = (
+        _mons_of_new_cluster(places)
+        if isinstance(identity, Fresh)
+        else _mons_of_existing_cluster(places)
+    )
     return replace(found, limits=resources.of(spec, DaemonType.MON))
 
 
-def _existing(places: Places) -> Mons:
+def _mons_of_existing_cluster(places: Places) -> Mons:
     facts, found = places.facts, mon_members.members(places.facts)
-    return _split(facts, _moved(places, found) if facts.cluster else Mons(placed=found))
+    return _mark_mons_without_data(
+        facts, _plan_monmap_changes(places, found) if facts.cluster else Mons(placed=found)
+    )
 
 
-def _split(facts: Facts, found: Mons) -> Mons:
+def _mark_mons_without_data(facts: Facts, found: Mons) -> Mons:
     """Marks mons that have lost their data, so that they are created again.
 
     They move from the list `Mons.placed` to the list `Mons.remade`.
@@ -88,7 +94,7 @@ def _split(facts: Facts, found: Mons) -> Mons:
     )
 
 
-def _forming(places: Places) -> Mons:
+def _mons_of_new_cluster(places: Places) -> Mons:
     """The mons of a new cluster.
 
     An interrupted run may have created some mons already. Placement ignores these mons, so that it
@@ -101,10 +107,10 @@ def _forming(places: Places) -> Mons:
     for name in host_choice.next_names(count, ()):
         mon = places.place(name, found)
         if mon is None:
-            why = (_too_few(places.spec, len(found)), *places.excluded(found, ()))
+            why = (_too_few_hosts_reason(places.spec, len(found)), *places.excluded(found, ()))
             return Mons(blocked=places.unlabelled() or why)
-        found.append(_as_begun(places, mon))
-    stray = (*_strays(places, found), *_mixed(places.spec, found))
+        found.append(_reuse_earlier_address(places, mon))
+    stray = (*_stray_mon_reasons(places, found), *_mixed_family_reasons(places.spec, found))
     if stray:
         return Mons(blocked=stray, notices=places.unfit())
     made = {mon.id for _, mon in places.facts.daemons(DaemonType.MON) if mon.data}
@@ -116,7 +122,7 @@ def _forming(places: Places) -> Mons:
     )
 
 
-def _as_begun(places: Places, mon: PlacedMon) -> PlacedMon:
+def _reuse_earlier_address(places: Places, mon: PlacedMon) -> PlacedMon:
     """Gives the mon the address that an interrupted run chose, if that is still usable.
 
     Other mons from that run look for the mon at this address.
@@ -126,7 +132,7 @@ def _as_begun(places: Places, mon: PlacedMon) -> PlacedMon:
     return replace(mon, address=known) if host and places.may_keep(host, known) else mon
 
 
-def _strays(places: Places, found: Sequence[PlacedMon]) -> Iterator[Reason]:
+def _stray_mon_reasons(places: Places, found: Sequence[PlacedMon]) -> Iterator[Reason]:
     expected = {(mon.name, mon.host): mon.address for mon in found}
     for host, mon in places.facts.daemons(DaemonType.MON):
         address = expected.get((mon.id, host.name))
@@ -140,7 +146,7 @@ def _strays(places: Places, found: Sequence[PlacedMon]) -> Iterator[Reason]:
             )
 
 
-def _mixed(spec: CephClusterSpec, mons: Sequence[PlacedMon]) -> Iterator[Reason]:
+def _mixed_family_reasons(spec: CephClusterSpec, mons: Sequence[PlacedMon]) -> Iterator[Reason]:
     """Says that some mons would have IPv4 addresses, and others IPv6 addresses.
 
     By default a daemon uses only one of these families, so it would reach only some of the mons.
@@ -152,20 +158,22 @@ def _mixed(spec: CephClusterSpec, mons: Sequence[PlacedMon]) -> Iterator[Reason]
         yield Reason(code="MixedFamilies", message=text)
 
 
-def _moved(places: Places, members: tuple[PlacedMon, ...]) -> Mons:
+def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons:
     """Plans which mons to add, remove or change, so that the monmap matches the manifest."""
     spec, facts = places.spec, places.facts
     unread = tuple(mon.name for mon in members if not mon.address)
     if 2 * len(unread) > len(members):
-        return Mons(blocked=(_unread(unread),))
+        return Mons(blocked=(_unreadable_monmap_reason(unread),))
     if unread:
         return Mons(placed=members)  # a monmap that cannot be read is not changed
     judge = mon_faults.Judge(spec=spec, facts=facts, evicted=places.evicted)
     faults = judge.faults(members)
-    seats = Seats(members=members, quorum=_quorum(facts, members, faults), faults=faults)
-    names = iter(host_choice.next_names(2 * MOST_MONS, _taken(facts, members)))
-    begun = _begun(facts, members)
-    found = tuple(transitions(seats, spec.mon.count, lambda now: _next(places, now, begun, names)))
+    seats = Seats(members=members, quorum=_expected_quorum(facts, members, faults), faults=faults)
+    names = iter(host_choice.next_names(2 * MOST_MONS, _used_ids(facts, members)))
+    begun = _unjoined_mons(facts, members)
+    found = tuple(
+        transitions(seats, spec.mon.count, lambda now: _place_next_mon(places, now, begun, names))
+    )
     moves = tuple(one for one in found if not isinstance(one, Reason))
     reasons = tuple(one for one in found if isinstance(one, Reason))
     gone = {move.mon.name for move in moves if isinstance(move, Remove)}
@@ -178,7 +186,7 @@ def _moved(places: Places, members: tuple[PlacedMon, ...]) -> Mons:
     short = len(members) + len(added) < spec.mon.count and not reasons
     stuck = short or any(reason.code == "MonNotReplaced" for reason in reasons)
     why = places.unlabelled() if stuck else ()
-    blocked = (_too_few(spec, len(members) + len(added)),) if short and not why else ()
+    blocked = (_too_few_hosts_reason(spec, len(members) + len(added)),) if short and not why else ()
     if stuck and not why:
         why = places.excluded((*members, *added), places.members)
     return Mons(
@@ -191,7 +199,7 @@ def _moved(places: Places, members: tuple[PlacedMon, ...]) -> Mons:
         blocked=(
             *blocked,
             *(one for one in reasons if one.code != "MonSurplus"),
-            *_waiting(spec, seats, staying, kept_out),
+            *_quorum_wait_reasons(spec, seats, staying, kept_out),
             *why,
         ),
         notices=(
@@ -202,7 +210,7 @@ def _moved(places: Places, members: tuple[PlacedMon, ...]) -> Mons:
     )
 
 
-def _unread(names: Sequence[str]) -> Reason:
+def _unreadable_monmap_reason(names: Sequence[str]) -> Reason:
     """Says that nothing is changed, because the monmap has no readable address for these mons.
 
     Every step writes the addresses of the mons into ceph.conf. Without these addresses, nobody
@@ -223,7 +231,7 @@ def _with_wanted_ports(spec: CephClusterSpec, mon: PlacedMon) -> PlacedMon:
     return replace(mon, ports=Ports(v2=MSGR2_PORT + step, v1=old))
 
 
-def _waiting(
+def _quorum_wait_reasons(
     spec: CephClusterSpec, seats: Seats, mons: Sequence[PlacedMon], kept_out: KeptOut | None
 ) -> Iterator[Reason]:
     """Says which changes must wait until a mon is in quorum again."""
@@ -243,7 +251,7 @@ def _may_change_ports(seats: Seats, mon: PlacedMon) -> bool:
     return mon.host is not None and bool(mon.address) and not seats.outside and not seats.faults
 
 
-def _next(
+def _place_next_mon(
     places: Places, seats: Seats, begun: Iterator[tuple[str, Host]], names: Iterator[str]
 ) -> PlacedMon | None:
     """The name, host and address of the next new mon. None if no host is left.
@@ -259,7 +267,7 @@ def _next(
     return replace(found, name=next(names)) if found else None
 
 
-def _begun(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[tuple[str, Host]]:
+def _unjoined_mons(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[tuple[str, Host]]:
     """Mons of this cluster that were created, but never joined the other mons."""
     known = {mon.name for mon in members}
     for host, mon in facts.daemons(DaemonType.MON):
@@ -275,21 +283,23 @@ def _frees_its_host(places: Places, seats: Seats, mon: PlacedMon) -> bool:
     return mon.name in seats.faults and host is not None and places.address(host) != mon.address
 
 
-def _quorum(facts: Facts, members: Sequence[PlacedMon], faults: Collection[str]) -> frozenset[str]:
+def _expected_quorum(
+    facts: Facts, members: Sequence[PlacedMon], faults: Collection[str]
+) -> frozenset[str]:
     """Names of mons that are in quorum, or will be after they are started or created again."""
     present = set(facts.cluster.quorum_names if facts.cluster else ())
     mended = {mon.name for mon in members if mon_members.can_be_mended(facts, mon)}
     return frozenset(present | mended - set(faults))
 
 
-def _taken(facts: Facts, members: Sequence[PlacedMon]) -> tuple[str, ...]:
+def _used_ids(facts: Facts, members: Sequence[PlacedMon]) -> tuple[str, ...]:
     """All mon ids that are known to be in use, or that were in use before."""
     seen = [mon.id for _, mon in facts.daemons(DaemonType.MON)]
     aside = [name for host in facts.hosts.values() for name in host.removed_mons]
     return (*(mon.name for mon in members), *seen, *aside)
 
 
-def _too_few(spec: CephClusterSpec, possible: int) -> Reason:
+def _too_few_hosts_reason(spec: CephClusterSpec, possible: int) -> Reason:
     why = (
         "no other host is fit"
         if spec.mon.allow_multiple_per_node

@@ -27,18 +27,18 @@ def step(
     """Removes one mon from the monmap, and then stops its daemon if its host answers."""
     mon = move.mon
     host = facts.hosts.get(mon.host) if mon.host else None
-    here = host is not None and host.reachable and _has(host, mon)
+    here = host is not None and host.reachable and _has_mon(host, mon)
     return AbsentStep(
         changes=(_change(mon.name, mon.host, move.reason),),
         fsid=fsid,
         mons=mons.wanted,
         admin_host=admin_host,
-        daemons=(_aside(mon.name, host.name),) if host and here else (),
+        daemons=(_removal_keeping_data(mon.name, host.name),) if host and here else (),
         unmapped=(mon.name,),
     )
 
 
-def _has(host: Host, mon: PlacedMon) -> bool:
+def _has_mon(host: Host, mon: PlacedMon) -> bool:
     return any(one.id == mon.name for one in host.daemons_of(DaemonType.MON))
 
 
@@ -56,7 +56,7 @@ def leftovers(
     found = [
         (host, mon)
         for host, mon in facts.daemons(DaemonType.MON)
-        if host.reachable and _is_left(mons, host, mon, fsid)
+        if host.reachable and _is_leftover(mons, host, mon, fsid)
     ]
     if found:
         yield AbsentStep(
@@ -66,12 +66,12 @@ def leftovers(
             fsid=fsid,
             mons=mons.wanted,
             admin_host=admin_host,
-            daemons=tuple(_aside(mon.id, host.name) for host, mon in found),
+            daemons=tuple(_removal_keeping_data(mon.id, host.name) for host, mon in found),
             unmapped=tuple(mon.id for _, mon in found if mon.id not in members),
         )
 
 
-def _is_left(mons: Mons, host: Host, mon: Daemon, fsid: Fsid | None) -> bool:
+def _is_leftover(mons: Mons, host: Host, mon: Daemon, fsid: Fsid | None) -> bool:
     """Whether `mon` on `host` is a leftover that must be removed.
 
     False if the cluster has a mon with the same name on an unknown host: both may be the same mon.
@@ -82,7 +82,7 @@ def _is_left(mons: Mons, host: Host, mon: Daemon, fsid: Fsid | None) -> bool:
     return not mon.fsid or mon.fsid == fsid
 
 
-def _aside(name: str, host: HostName) -> RemovedDaemon:
+def _removal_keeping_data(name: str, host: HostName) -> RemovedDaemon:
     return RemovedDaemon(type=DaemonType.MON, id=name, host=host, data=Remains.ASIDE)
 
 

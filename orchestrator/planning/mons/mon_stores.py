@@ -28,18 +28,18 @@ def treated(facts: Facts) -> Facts:
 
     So the other rules see that these mons have no data, and create them again.
     """
-    if not any(_is_replaced(facts, mon) for _, mon in facts.daemons(DaemonType.MON)):
+    if not any(_needs_recreation(facts, mon) for _, mon in facts.daemons(DaemonType.MON)):
         return facts
     hosts = {
         name: replace(
-            host, daemons=tuple(one for one in host.daemons if not _is_replaced(facts, one))
+            host, daemons=tuple(one for one in host.daemons if not _needs_recreation(facts, one))
         )
         for name, host in facts.hosts.items()
     }
     return replace(facts, hosts=MappingProxyType(hosts))
 
 
-def _is_replaced(facts: Facts, mon: Daemon) -> bool:
+def _needs_recreation(facts: Facts, mon: Daemon) -> bool:
     """Whether the mon must be created again, because its data is damaged.
 
     This is done only if the mon is in the monmap and the other mons have a quorum.
@@ -54,7 +54,9 @@ def steps(
     facts: Facts, fsid: Fsid | None, mons: Mons, admin_host: HostName
 ) -> Iterator[AbsentStep]:
     """One step that moves damaged data of mons aside. Later steps create these mons again."""
-    found = [(host, mon) for host, mon in facts.daemons(DaemonType.MON) if _is_replaced(facts, mon)]
+    found = [
+        (host, mon) for host, mon in facts.daemons(DaemonType.MON) if _needs_recreation(facts, mon)
+    ]
     if found:
         yield AbsentStep(
             changes=tuple(
@@ -80,7 +82,7 @@ def troubled(facts: Facts) -> Iterator[Reason]:
     """Reports mons that cannot start or do not answer, each with the cause."""
     quorum = facts.cluster.quorum_names if facts.cluster else ()
     for host, mon in facts.daemons(DaemonType.MON):
-        if not mon.problem or mon.id in quorum or _is_replaced(facts, mon):
+        if not mon.problem or mon.id in quorum or _needs_recreation(facts, mon):
             continue
         if mon.store:
             text = f"{mon.name} cannot start: {_cause(mon)}. All other work continues"

@@ -74,7 +74,7 @@ def transitions(seats: Seats, count: int, place: Place) -> Iterator[Transition |
     If that is impossible, the last item is the reason.
     """
     while True:
-        found = _next(seats, count, place)
+        found = _next_transition(seats, count, place)
         if found is None:
             return
         yield found
@@ -87,7 +87,7 @@ def transitions(seats: Seats, count: int, place: Place) -> Iterator[Transition |
                 seats = seats.without(found.mon)
 
 
-def _next(seats: Seats, count: int, place: Place) -> Transition | Reason | None:
+def _next_transition(seats: Seats, count: int, place: Place) -> Transition | Reason | None:
     if len(seats.members) > count:
         return _removal(seats, count)
     if len(seats.good) < count:
@@ -97,13 +97,13 @@ def _next(seats: Seats, count: int, place: Place) -> Transition | Reason | None:
 
 def _addition(seats: Seats, count: int, place: Place) -> Transition | Reason | None:
     if len(seats.members) == 1 and count == 1:
-        return _alone(seats)
+        return _single_mon_reason(seats)
     if seats.outside:
         return out_of_quorum(seats, "no mon is added")
     mon = place(seats)
     if mon is not None:
         return Add(mon=mon, seats=seats)
-    return _unreplaced(seats) if len(seats.members) >= count else None
+    return _no_replacement_reason(seats) if len(seats.members) >= count else None
 
 
 def _removal(seats: Seats, count: int) -> Transition | Reason:
@@ -113,7 +113,7 @@ def _removal(seats: Seats, count: int) -> Transition | Reason:
             "that fails halfway leaves no majority"
         )
         return Reason(code="MonSurplus", message=text)
-    victim = _victim(seats)
+    victim = _mon_to_remove(seats)
     rest = seats.without(victim)
     others = {mon.name for mon in rest.members}
     if victim.name in seats.quorum and not others <= seats.quorum:
@@ -124,7 +124,7 @@ def _removal(seats: Seats, count: int) -> Transition | Reason:
     return Remove(mon=victim, reason=seats.faults.get(victim.name, surplus), seats=seats)
 
 
-def _victim(seats: Seats) -> PlacedMon:
+def _mon_to_remove(seats: Seats) -> PlacedMon:
     """The mon to remove first.
 
     Mons with a fault are removed first, then mons that are out of quorum, then mons that share
@@ -141,7 +141,7 @@ def _victim(seats: Seats) -> PlacedMon:
     return max(candidates, key=order)
 
 
-def _alone(seats: Seats) -> Reason | None:
+def _single_mon_reason(seats: Seats) -> Reason | None:
     mon = seats.members[0]
     text = (
         f"mon.{mon.name} should be replaced ({seats.faults[mon.name]}), but a single mon "
@@ -150,7 +150,7 @@ def _alone(seats: Seats) -> Reason | None:
     return Reason(code="MonNotReplaced", message=text, host=mon.host)
 
 
-def _unreplaced(seats: Seats) -> Reason:
+def _no_replacement_reason(seats: Seats) -> Reason:
     faulty = [f"mon.{name} ({why})" for name, why in list(seats.faults.items())[:SHOWN]]
     text = f"no other host may hold a mon in place of {', '.join(faulty)}; add a host"
     return Reason(code="MonNotReplaced", message=text)

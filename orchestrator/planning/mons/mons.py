@@ -54,15 +54,15 @@ def steps(
     beginning: Beginning,
 ) -> Iterator[MonStep | AbsentStep]:
     if mons.forming:
-        yield from _begin(facts, fsid, mons, beginning)
+        yield from _new_cluster_steps(facts, fsid, mons, beginning)
         return
     heard = mon_messengers.with_present_ports(facts, mons.wanted)
     late = mon_messengers.listed_later(heard)
     batches = _repairs(facts, fsid, mons)
     earlier: list[MonStep | AbsentStep] = [
-        *(_mend(facts, fsid, mons, batch) for batch in batches.first),
+        *(_repair_step(facts, fsid, mons, batch) for batch in batches.first),
         *(
-            _changes(facts, fsid, mons)
+            _steps_needing_quorum(facts, fsid, mons)
             if facts.cluster
             else _restarts_of_deadlocked(facts, fsid, mons)
         ),
@@ -73,19 +73,21 @@ def steps(
         if mons.kept_out is not None:
             return  # first all mons must be in quorum
         if left := [(change, mon) for change, mon in batch if mon.host not in written]:
-            yield _mend(facts, fsid, mons, left)
+            yield _repair_step(facts, fsid, mons, left)
 
 
 def _targets(step: MonStep | AbsentStep) -> tuple[PlacedDaemon, ...]:
     return step.targets if isinstance(step, MonStep) else ()
 
 
-def _changes(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[MonStep | AbsentStep]:
+def _steps_needing_quorum(
+    facts: Facts, fsid: Fsid | None, mons: Mons
+) -> Iterator[MonStep | AbsentStep]:
     """The steps that need a quorum: they add, remove and change mons."""
     yield from _restart_of_peer(fsid, mons)
-    yield from (_remake(facts, fsid, mons, mon) for mon in mons.remade)
-    yield from (_move(facts, fsid, mons, move) for move in mons.moves)
-    yield from _readdress(facts, fsid, mons)
+    yield from (_recreate_step(facts, fsid, mons, mon) for mon in mons.remade)
+    yield from (_monmap_change_step(facts, fsid, mons, move) for move in mons.moves)
+    yield from _port_change_steps(facts, fsid, mons)
     yield from mon_removal_steps.leftovers(facts, fsid, mons, admin_host(facts, mons.contacts))
 
 
@@ -106,7 +108,9 @@ class Batches:
     waiting: tuple[str, ...] = ()
 
 
-def _begin(facts: Facts, fsid: Fsid | None, mons: Mons, beginning: Beginning) -> Iterator[MonStep]:
+def _new_cluster_steps(
+    facts: Facts, fsid: Fsid | None, mons: Mons, beginning: Beginning
+) -> Iterator[MonStep]:
     ordered = sorted(mons.wanted, key=lambda mon: (len(mon.name), mon.name))
     begun = {mon.name for mon in mons.placed}
     creates = tuple(
@@ -115,7 +119,7 @@ def _begin(facts: Facts, fsid: Fsid | None, mons: Mons, beginning: Beginning) ->
             subject=f"mon.{mon.name}",
             host=mon.host,
             reason=f"{'begun earlier, never in quorum' if mon.name in begun else 'new cluster'}, "
-            f"{_where(mon)}",
+            f"{_format_address(mon)}",
         )
         for mon in ordered
     )
@@ -155,7 +159,7 @@ def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
     alone: list[Batch] = []
     conf: Batch = []
     waiting: list[str] = []
-    lost = any(_is_lost(facts, mons, mon) for mon in mons.placed)
+    lost = any(_has_failed_restart(facts, mons, mon) for mon in mons.placed)
     for mon in mons.placed:
         for host, daemon in _daemon(facts, mon):
             need = needed_repair(
@@ -176,7 +180,7 @@ def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
     )
 
 
-def _is_lost(facts: Facts, mons: Mons, mon: PlacedMon) -> bool:
+def _has_failed_restart(facts: Facts, mons: Mons, mon: PlacedMon) -> bool:
     """Whether `mon` failed to come back after a restart.
 
     This is also checked on hosts where a task has failed in this run.
@@ -216,7 +220,7 @@ def postponed(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[Reason]:
         yield Reason(code="MonOutOfQuorum", message=text, transient=True)
 
 
-def _mend(facts: Facts, fsid: Fsid | None, mons: Mons, batch: Batch) -> MonStep:
+def _repair_step(facts: Facts, fsid: Fsid | None, mons: Mons, batch: Batch) -> MonStep:
     return MonStep(
         changes=tuple(shared_lines([change for change, _ in batch])),
         fsid=fsid,
@@ -233,18 +237,20 @@ def _daemon(facts: Facts, mon: PlacedMon) -> Iterator[tuple[Host, Daemon]]:
             yield host, daemon
 
 
-def _remake(facts: Facts, fsid: Fsid | None, mons: Mons, mon: PlacedMon) -> MonStep:
+def _recreate_step(facts: Facts, fsid: Fsid | None, mons: Mons, mon: PlacedMon) -> MonStep:
     change = _change(Action.CREATE, mon, f"its data is gone, {mon.address}")
     return _step(facts, fsid, mons, mon, change)
 
 
-def _move(facts: Facts, fsid: Fsid | None, mons: Mons, move: Transition) -> MonStep | AbsentStep:
+def _monmap_change_step(
+    facts: Facts, fsid: Fsid | None, mons: Mons, move: Transition
+) -> MonStep | AbsentStep:
     if isinstance(move, Remove):
         return mon_removal_steps.step(facts, fsid, mons, move, admin_host(facts, mons.contacts))
     count, wanted = len(move.seats.members), len(mons.wanted)
     why = next(iter(move.seats.faults.values()), "")
     reason = f"{count} of {wanted} mons exist" if count < wanted else f"a mon goes: {why}"
-    change = _change(Action.CREATE, move.mon, f"{reason}, {_where(move.mon)}")
+    change = _change(Action.CREATE, move.mon, f"{reason}, {_format_address(move.mon)}")
     return _step(facts, fsid, mons, move.mon, change)
 
 
@@ -255,7 +261,7 @@ def _restart_of_peer(fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
     """
     if mons.kept_out is not None and mons.kept_out.certain:
         why = f"mon.{mons.kept_out.mon.name} is kept out"
-        yield _again(fsid, mons, mons.kept_out.peers[:1], why)
+        yield _restart_step(fsid, mons, mons.kept_out.peers[:1], why)
 
 
 def _restarts_of_deadlocked(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
@@ -264,10 +270,10 @@ def _restarts_of_deadlocked(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iter
     There is no quorum that a restart could break, so they restart together.
     """
     if found := mon_peers.deadlocked(facts, mons.wanted):
-        yield _again(fsid, mons, found, "the mons do not find each other")
+        yield _restart_step(fsid, mons, found, "the mons do not find each other")
 
 
-def _again(fsid: Fsid | None, mons: Mons, found: Sequence[PlacedMon], why: str) -> MonStep:
+def _restart_step(fsid: Fsid | None, mons: Mons, found: Sequence[PlacedMon], why: str) -> MonStep:
     reason = f"it has run since before the monmap changed, and {why}"
     targets = tuple(_target(mons, mon) for mon in found)
     return MonStep(
@@ -281,14 +287,14 @@ def _again(fsid: Fsid | None, mons: Mons, found: Sequence[PlacedMon], why: str) 
     )
 
 
-def _where(mon: PlacedMon) -> str:
+def _format_address(mon: PlacedMon) -> str:
     """The mon's address, with its ports if they are not the defaults."""
     if not mon.address:
         return "with an address of its own"
     return mon.address if mon.ports == BOTH else mon.addrs
 
 
-def _readdress(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
+def _port_change_steps(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[MonStep]:
     """One step for each mon whose ports must change to match the manifest."""
     for mon in mons.readdressed:
         change = _change(Action.UPDATE, mon, f"its addresses become {mon.addrs}")

@@ -38,7 +38,7 @@ def lasting(host: Host) -> tuple[Interface, ...]:
     if host.pods:
         return tuple(found)
     moving = {one.ip for one in map(_interface, host.moving_addresses) if one}
-    own = [one for one in found if one.ip not in moving and not _is_added(one, found)]
+    own = [one for one in found if one.ip not in moving and not _is_virtual_ip(one, found)]
     return tuple(sorted(own, key=lambda one: _rank(host, one)))
 
 
@@ -58,7 +58,7 @@ def _rank(host: Host, one: Interface) -> int:
     return known.index(str(one.ip)) if str(one.ip) in known else len(known)
 
 
-def _is_added(one: Interface, others: Iterable[Interface]) -> bool:
+def _is_virtual_ip(one: Interface, others: Iterable[Interface]) -> bool:
     """Whether the address looks like a virtual IP of a service.
 
     That is a /32 or /128 address inside the network of another address of the host, such as

@@ -32,7 +32,7 @@ def differing(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, float
     asked = wanted(spec)
     if cluster is None:
         return asked
-    if not cluster.full_ratios or _out_of_order(asked, cluster.full_ratios):
+    if not cluster.full_ratios or _misordered_pairs(asked, cluster.full_ratios):
         return {}
     return {kind: value for kind, value in asked.items() if cluster.full_ratios[kind] != value}
 
@@ -50,7 +50,7 @@ def blocked(spec: CephClusterSpec, cluster: Cluster | None) -> Iterator[Reason]:
 
     For example, `nearfull` must not be above `full`.
     """
-    found = _out_of_order(wanted(spec), cluster.full_ratios) if cluster else ()
+    found = _misordered_pairs(wanted(spec), cluster.full_ratios) if cluster else ()
     for lower, higher, values in found:
         text = (
             f"the {lower} ratio would be {values[lower]:g} and the {higher} ratio "
@@ -59,7 +59,7 @@ def blocked(spec: CephClusterSpec, cluster: Cluster | None) -> Iterator[Reason]:
         yield Reason(code="RatiosOutOfOrder", message=text)
 
 
-def _out_of_order(asked: Ratios, current: Ratios) -> list[tuple[str, str, Ratios]]:
+def _misordered_pairs(asked: Ratios, current: Ratios) -> list[tuple[str, str, Ratios]]:
     """Pairs of ratios that would be in the wrong order, such as `nearfull` above `full`.
 
     A pair counts only if the manifest sets at least one of its ratios. Each item has the two names,

@@ -37,13 +37,13 @@ def wanted(spec: CephClusterSpec, places: Places) -> dict[tuple[str, str], str]:
     """
     ports = module_options.ports(spec)
     return {
-        (module_options.SECTION, f"mgr/{module}/{mgr}/{option}"): str(_next(port, index))
-        for mgr, index in _later(places)
+        (module_options.SECTION, f"mgr/{module}/{mgr}/{option}"): str(_offset_port(port, index))
+        for mgr, index in _additional_mgrs(places)
         for module, (option, port) in ports.items()
     }
 
 
-def _later(places: Places) -> Iterator[tuple[str, int]]:
+def _additional_mgrs(places: Places) -> Iterator[tuple[str, int]]:
     met: dict[HostName, int] = {}
     for mgr in sorted(places, key=lambda name: (len(name), name)):
         index = met.get(places[mgr], 0)
@@ -52,6 +52,6 @@ def _later(places: Places) -> Iterator[tuple[str, int]]:
             yield mgr, index
 
 
-def _next(port: int, index: int) -> int:
+def _offset_port(port: int, index: int) -> int:
     """Returns `port + index`, or `port - index` if the sum is above 65535."""
     return port + index if port + index <= HIGHEST_PORT else port - index

@@ -54,13 +54,13 @@ def _dashboard(spec: CephClusterSpec) -> Iterator[tuple[str, str]]:
     dashboard = spec.dashboard
     if not dashboard.enabled:
         return
-    yield "dashboard/ssl", _switch(on=dashboard.ssl)
+    yield "dashboard/ssl", _format_bool(on=dashboard.ssl)
     yield f"dashboard/{_port_option(spec)}", str(dashboard_port(spec))
     if dashboard.url_prefix:
         yield "dashboard/url_prefix", dashboard.url_prefix
     if dashboard.prometheus_endpoint:
         yield "dashboard/PROMETHEUS_API_HOST", dashboard.prometheus_endpoint
-        verify = _switch(on=dashboard.prometheus_endpoint_ssl_verify)
+        verify = _format_bool(on=dashboard.prometheus_endpoint_ssl_verify)
         yield "dashboard/PROMETHEUS_API_SSL_VERIFY", verify
 
 
@@ -90,12 +90,12 @@ def _balancer(spec: CephClusterSpec) -> Iterator[tuple[str, str]]:
     """
     for module in spec.mgr.modules:
         if module.name == BALANCER:
-            yield "balancer/active", _switch(on=module.enabled)
+            yield "balancer/active", _format_bool(on=module.enabled)
             if module.enabled:
                 yield "balancer/mode", module.settings.balancer_mode or BALANCER_MODE
 
 
-def _switch(*, on: bool) -> str:
+def _format_bool(*, on: bool) -> str:
     return "true" if on else "false"
 
 

@@ -48,17 +48,17 @@ def planned(
     return Mutes(
         on=tuple(sorted(on)),
         off=tuple(sorted(asked | left)),
-        changes=(*_muted(on, set(policies)), *_unmuted(asked | left, asked, present)),
+        changes=(*_mute_changes(on, set(policies)), *_unmute_changes(asked | left, asked, present)),
     )
 
 
-def _muted(codes: set[str], asked: set[str]) -> Iterator[Change]:
+def _mute_changes(codes: set[str], asked: set[str]) -> Iterator[Change]:
     for code in sorted(codes):
         reason = f"{FIELD} mutes it" if code in asked else EXPECTED
         yield Change(action=Action.MUTE, subject=f"health {code}", reason=reason)
 
 
-def _unmuted(codes: set[str], asked: set[str], present: set[str]) -> Iterator[Change]:
+def _unmute_changes(codes: set[str], asked: set[str], present: set[str]) -> Iterator[Change]:
     for code in sorted(codes):
         subject = f"health {code}"
         if code not in present:

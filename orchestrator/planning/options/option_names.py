@@ -6,10 +6,10 @@ def option_key(section: str, name: str) -> tuple[str, str]:
 
     For example, the name `osd max-backfills` becomes `osd_max_backfills`.
     """
-    return _section(section), name.strip().replace(" ", "_").replace("-", "_")
+    return _normalize_section(section), name.strip().replace(" ", "_").replace("-", "_")
 
 
-def _section(section: str) -> str:
+def _normalize_section(section: str) -> str:
     """The section in Ceph's own form: the device class comes last.
 
     For example, `osd/class:ssd/rack:r1` becomes `osd/rack:r1/class:ssd`.

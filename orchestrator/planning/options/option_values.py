@@ -58,10 +58,15 @@ def _digest(value: str) -> str:
 
 def _meanings(value: str) -> set[str | Decimal]:
     text = value.strip()
-    return {*_switch(text.lower()), *_numbers(text), *_duration(text.lower()), *_levels(text)}
+    return {
+        *_parse_bool(text.lower()),
+        *_numbers(text),
+        *_duration(text.lower()),
+        *_parse_log_level(text),
+    }
 
 
-def _switch(text: str) -> list[str]:
+def _parse_bool(text: str) -> list[str]:
     return [answer for answer, words in (("true", TRUE), ("false", FALSE)) if text in words]
 
 
@@ -79,7 +84,7 @@ def _duration(text: str) -> list[Decimal]:
     return [Decimal(found[1]) * SECONDS[found[2][0]]] if found else []
 
 
-def _levels(text: str) -> list[str]:
+def _parse_log_level(text: str) -> list[str]:
     """A log level as Ceph writes it, such as `1/5`. Empty if the text is not a log level.
 
     The first number is for the log file, and the second one for the log in memory. A single number

@@ -130,7 +130,11 @@ class _Drain:
             return ""
         domains = {self.domain(one) for one in self.down} - {""}
         if not domains:
-            return self.noted if self.noted and not self.clean and not self._over else ""
+            return (
+                self.noted
+                if self.noted and not self.clean and not self._has_pg_wait_timed_out
+                else ""
+            )
         likely = sorted(self.cordoned - {""}) or sorted(domains)
         found = self.noted if self.noted in domains else likely[0]
         settled = found == self.noted and self.seconds >= SETTLING
@@ -139,7 +143,7 @@ class _Drain:
         return found
 
     @property
-    def _over(self) -> bool:
+    def _has_pg_wait_timed_out(self) -> bool:
         """Whether the wait for healthy placement groups has exceeded `pgHealthCheckTimeout`."""
         minutes = self.context.spec.disruption_management.pg_health_check_timeout
         return minutes > 0 and self.seconds >= 60 * minutes
@@ -195,7 +199,7 @@ def wanted(context: Context, notes: Mapping[str, str]) -> Wanted | None:
         draining=draining,
         noout=noout,
         most=drain.most(draining),
-        domains=tuple(_others(drain, draining)),
+        domains=tuple(_other_domains(drain, draining)),
         released=(set_before,) if set_before and not (noout and set_before == draining) else (),
     )
 
@@ -217,7 +221,7 @@ def narrowest(domains: tuple[str, ...]) -> str:
     return next((level for level in LEVELS if level in domains), HOST)
 
 
-def _others(drain: _Drain, draining: str) -> Iterator[str]:
+def _other_domains(drain: _Drain, draining: str) -> Iterator[str]:
     if draining:
         names = {drain.domain(one) for one in drain.cluster.osds}
         yield from sorted(names - {"", draining})

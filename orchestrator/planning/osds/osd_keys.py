@@ -26,7 +26,7 @@ def changed(context: Context, host: Host) -> Mapping[OsdId, bool]:
     found = {
         OsdId(int(one.id)): one
         for one in host.daemons_of(DaemonType.OSD)
-        if one.id.isdecimal() and _differs(one, keys.get(one.name, ""))
+        if one.id.isdecimal() and _has_outdated_key(one, keys.get(one.name, ""))
     }
     return {osd: one.running and not known[osd].up for osd, one in found.items() if osd in known}
 
@@ -39,7 +39,7 @@ def needs_consent(context: Context, host: Host, osd: OsdId) -> bool:
     return host.pods and (context.known_osds or {})[osd].up
 
 
-def _differs(daemon: Daemon, key: str) -> bool:
+def _has_outdated_key(daemon: Daemon, key: str) -> bool:
     return bool(key and daemon.key_digest) and key != daemon.key_digest and not daemon.left_alone
 
 

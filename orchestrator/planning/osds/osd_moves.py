@@ -16,7 +16,9 @@ from orchestrator.planning.disks import osd_places
 
 def steps(context: Context) -> Iterator[AbsentStep]:
     gone = [one for one in context.survey.moved if is_obsolete(context, one)]
-    yield from daemon_removal.steps(context, [(_change(one), _removed(one)) for one in gone])
+    yield from daemon_removal.steps(
+        context, [(_change(one), _daemon_to_remove(one)) for one in gone]
+    )
 
 
 def is_obsolete(context: Context, one: osd_places.Moved) -> bool:
@@ -27,19 +29,19 @@ def is_obsolete(context: Context, one: osd_places.Moved) -> bool:
     OSD is down, and all disks of the old host can be read.
     """
     if not one.daemon.running:
-        return _runs_there(context, one)
+        return _runs_on_new_host(context, one)
     host = context.facts.hosts[one.old]
-    osd = _known(context, one)
+    osd = _osd_map_entry(context, one)
     unread = any(device.error for device in host.devices)
     return osd is not None and osd.uuid == one.daemon.osd_uuid and not osd.up and not unread
 
 
-def _runs_there(context: Context, one: osd_places.Moved) -> bool:
+def _runs_on_new_host(context: Context, one: osd_places.Moved) -> bool:
     daemons = context.facts.hosts[one.new.host].daemons
     return any(each.running and each.osd_uuid == one.daemon.osd_uuid for each in daemons)
 
 
-def _known(context: Context, one: osd_places.Moved) -> Osd | None:
+def _osd_map_entry(context: Context, one: osd_places.Moved) -> Osd | None:
     known = context.known_osds or {}
     return next((osd for osd in known.values() if str(osd.id) == one.daemon.id), None)
 
@@ -49,6 +51,6 @@ def _change(one: osd_places.Moved) -> Change:
     return Change(action=Action.REMOVE, subject=one.daemon.name, host=one.old, reason=reason)
 
 
-def _removed(one: osd_places.Moved) -> RemovedDaemon:
+def _daemon_to_remove(one: osd_places.Moved) -> RemovedDaemon:
     data = Remains.ASIDE
     return RemovedDaemon(type=one.daemon.type, id=one.daemon.id, host=one.old, data=data)

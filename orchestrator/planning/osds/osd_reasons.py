@@ -76,19 +76,19 @@ def notices(context: Context, known: Mapping[OsdId, Osd] | None) -> Iterator[Rea
     """Reports unused devices, OSDs that Ceph does not know, and OSDs without a disk."""
     survey = context.survey
     yield from survey.assignment.unknown
-    yield from _excluded(context)
+    yield from _excluded_host_notices(context)
     yield from topology.notices(context.spec, survey.buckets)
     yield from crush_line.notices(survey.buckets)
     yield from (osd_places.advice(one) for one in _needed_units(context) if not one.daemon.running)
     gone = {one.daemon.osd_uuid for one in survey.moved}
     for host in survey.hosts:
         if host.reachable:
-            yield from _unused(context, host)
+            yield from _unused_disk_notices(context, host)
             yield from _orphans(context, host, known)
             yield from _lost_disks(host, gone)
 
 
-def _excluded(context: Context) -> Iterator[Reason]:
+def _excluded_host_notices(context: Context) -> Iterator[Reason]:
     """Reports hosts that `spec.storage` selects but the placement rules exclude.
 
     If the manifest uses all nodes, this is reported only if no host is left.
@@ -108,7 +108,7 @@ def _excluded(context: Context) -> Iterator[Reason]:
         yield Reason(code="HostExcluded", message=f"no OSD is made on {', '.join(names)}: {why}")
 
 
-def _unused(context: Context, host: Host) -> Iterator[Reason]:
+def _unused_disk_notices(context: Context, host: Host) -> Iterator[Reason]:
     selector = context.survey.selector(host)
     decisions = context.survey.decisions[host.name]
     if selector and set(host.binaries) >= PROGRAMS:

@@ -39,18 +39,18 @@ def spare(context: Context) -> Mapping[OsdId, Osd]:
     Empty on bare hosts, and if `spec.removeOSDsIfOutAndSafeToRemove` is not set.
     """
     cluster = context.facts.cluster
-    if cluster is None or not _asked(context):
+    if cluster is None or not _is_removal_enabled(context):
         return {}
     safe = set(cluster.safe_to_destroy or ())
-    return {one.id: one for one in cluster.osds if _idle(one) and one.id in safe}
+    return {one.id: one for one in cluster.osds if _is_down_and_out(one) and one.id in safe}
 
 
-def _asked(context: Context) -> bool:
+def _is_removal_enabled(context: Context) -> bool:
     wanted = context.spec.remove_osds_if_out_and_safe_to_remove
     return wanted and context.facts.in_kubernetes
 
 
-def _idle(osd: Osd) -> bool:
+def _is_down_and_out(osd: Osd) -> bool:
     return not osd.up and not osd.in_
 
 
@@ -62,21 +62,21 @@ def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> d
     stays, but a missing Deployment is not created.
     """
     found = spare(context)
-    idle = _doubtful(context, present) | set(found)
+    idle = _osds_of_unknown_safety(context, present) | set(found)
     kept = {
         daemon.id for daemon in host.daemons_of(DaemonType.OSD) if not _is_removable(daemon, found)
     }
     return {osd: uuid for osd, uuid in present.items() if osd not in idle or str(osd) in kept}
 
 
-def _doubtful(context: Context, present: Mapping[OsdId, str]) -> set[OsdId]:
+def _osds_of_unknown_safety(context: Context, present: Mapping[OsdId, str]) -> set[OsdId]:
     cluster = context.facts.cluster
-    if cluster is None or not _asked(context):
+    if cluster is None or not _is_removal_enabled(context):
         return set()
     if "osds" in cluster.unanswered:
         return set(present)
     told = cluster.safe_to_destroy is not None
-    return set() if told else {one.id for one in cluster.osds if _idle(one)}
+    return set() if told else {one.id for one in cluster.osds if _is_down_and_out(one)}
 
 
 def steps(context: Context) -> Iterator[AbsentStep]:
@@ -85,7 +85,7 @@ def steps(context: Context) -> Iterator[AbsentStep]:
     Only Deployments that are older than an hour are removed.
     """
     yield from daemon_removal.steps(
-        context, [(_change(one), _removed(one)) for one in _gone(context)]
+        context, [(_change(one), _daemon_to_remove(one)) for one in _osds_to_remove(context)]
     )
 
 
@@ -102,7 +102,7 @@ def notices(context: Context) -> Iterator[Reason]:
             yield Reason(code="SpareOsd", message=text)
 
 
-def _gone(context: Context) -> Iterator[_Spare]:
+def _osds_to_remove(context: Context) -> Iterator[_Spare]:
     found = spare(context)
     for host in context.facts.hosts.values():
         for daemon in host.daemons_of(DaemonType.OSD):
@@ -133,5 +133,5 @@ def _change(one: _Spare) -> Change:
     )
 
 
-def _removed(one: _Spare) -> RemovedDaemon:
+def _daemon_to_remove(one: _Spare) -> RemovedDaemon:
     return RemovedDaemon(type=one.daemon.type, id=one.daemon.id, host=one.host.name)

@@ -53,14 +53,14 @@ def planned(
     how = stop_consent.consent(context.spec, osds)
     order = stop_consent.asking_order(waiting, answers)
     restarts = _restarts(context, order, how.most)
-    obstacle = trials.obstacle(waiting) or _unhealthy_pgs(context, waiting)
+    obstacle = trials.obstacle(waiting) or _pg_wait_reason(context, waiting)
     if obstacle:
         return Round(restarts=restarts, blocked=(obstacle,))
     batch = stop_consent.next_batch(order, answers, how, restarts.refused_seconds)
     batch = replace(batch, osds=trials.first(batch.osds))
     restarts = replace(restarts, refused=bool(batch.refused) and not batch.consented)
     rest = [osd for osd in order if osd not in batch.osds]
-    reason = _reason(restarts, batch, rest, how)
+    reason = _progress_reason(restarts, batch, rest, how)
     return Round(
         batch=batch,
         restarts=restarts,
@@ -76,7 +76,7 @@ def _restarts(context: Context, order: Sequence[OsdId], most: int) -> Restarts:
     return Restarts(waiting=tuple(order), begun=tuple(begun), at_once=most, refused_seconds=seconds)
 
 
-def _unhealthy_pgs(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
+def _pg_wait_reason(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
     """The reason why all restarts must wait for healthy placement groups.
 
     None if the restarts need not wait.
@@ -88,11 +88,11 @@ def _unhealthy_pgs(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
     return Reason(code="PgsNotClean", message=text, transient=True)
 
 
-def _reason(
+def _progress_reason(
     restarts: Restarts, batch: stop_consent.Batch, rest: Sequence[OsdId], how: stop_consent.Consent
 ) -> Reason:
     """Reports how many OSDs have restarted, and why the remaining OSDs must wait."""
-    said = list(_answers(batch, rest))
+    said = list(_wait_messages(batch, rest))
     more = f" and {len(said) - SHOWN} more" if len(said) > SHOWN else ""
     text = f"OSDs restarted so far: {restarts.progress}; {'; '.join(said[:SHOWN])}{more}"
     if batch.osds:
@@ -111,7 +111,7 @@ def _remedy(restarts: Restarts, how: stop_consent.Consent) -> str:
     )
 
 
-def _answers(batch: stop_consent.Batch, rest: Sequence[OsdId]) -> Iterator[str]:
+def _wait_messages(batch: stop_consent.Batch, rest: Sequence[OsdId]) -> Iterator[str]:
     yield from (f"osd.{osd}: {batch.refused[osd]}" for osd in rest if osd in batch.refused)
     others = [osd for osd in rest if osd not in batch.refused]
     if others and batch.osds:

@@ -58,12 +58,12 @@ class Trials:
         more = f", and {len(self.lost) - 1} more are not either" if len(self.lost) > 1 else ""
         text = (
             f"osd.{osd} was started with its new description and is not up{more}; "
-            f"{len(waiting)} running OSDs are not restarted until it is. {_where(osd, host)}"
+            f"{len(waiting)} running OSDs are not restarted until it is. {_log_hint(osd, host)}"
         )
         return Reason(code="OsdNotBack", host=host.name, message=text, transient=True)
 
 
-def _where(osd: OsdId, host: Host) -> str:
+def _log_hint(osd: OsdId, host: Host) -> str:
     if host.pods:
         return f"`kubectl logs deployment/rook-ceph-osd-{osd}` says why"
     return f"`journalctl -u ceph-osd@{osd}` on {host.name} says why"

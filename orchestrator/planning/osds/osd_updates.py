@@ -50,7 +50,7 @@ class Updates:
     def classes(self) -> dict[OsdId, str]:
         """The classes to set, by the id of the OSD."""
         allowed = self.context.spec.storage.allow_device_class_update
-        return {one.osd: one.wanted for one in self._differing} if allowed else {}
+        return {one.osd: one.wanted for one in self._differing_classes} if allowed else {}
 
     @cached_property
     def weights(self) -> dict[OsdId, float]:
@@ -58,18 +58,18 @@ class Updates:
 
         The weight of an OSD follows from its size. Weights only become larger.
         """
-        return {one.id: round(one.size, DIGITS) for one in self._grown}
+        return {one.id: round(one.size, DIGITS) for one in self._grown_osds}
 
     @property
-    def _grown(self) -> tuple[GrownOsd, ...]:
+    def _grown_osds(self) -> tuple[GrownOsd, ...]:
         cluster = self.context.facts.cluster
         allowed = self.context.spec.storage.allow_osd_crush_weight_update
         return cluster.grown_osds if cluster and allowed else ()
 
     @property
     def changes(self) -> Iterator[Change]:
-        yield from self._reclassed
-        for one in self._grown:
+        yield from self._class_changes
+        for one in self._grown_osds:
             reason = (
                 f"{self.weights[one.id]:g} instead of {one.weight:g}, by its size, as "
                 "storage.allowOsdCrushWeightUpdate allows"
@@ -77,8 +77,8 @@ class Updates:
             yield Change(action=Action.SET, subject=f"CRUSH weight of osd.{one.id}", reason=reason)
 
     @property
-    def _reclassed(self) -> Iterator[Change]:
-        for one in self._differing if self.classes else ():
+    def _class_changes(self) -> Iterator[Change]:
+        for one in self._differing_classes if self.classes else ():
             was = f"instead of {one.current}" if one.current else "and it has none"
             reason = f"{one.wanted} {was}, as storage.allowDeviceClassUpdate allows"
             yield Change(
@@ -95,7 +95,7 @@ class Updates:
         OSDs with the same present class and the same wanted class share a message.
         """
         found: dict[tuple[str, str], list[str]] = {}
-        for one in () if self.classes else self._differing:
+        for one in () if self.classes else self._differing_classes:
             found.setdefault((one.wanted, one.current), []).append(f"osd.{one.osd}")
         for (wanted, current), osds in sorted(found.items()):
             text = (
@@ -106,7 +106,7 @@ class Updates:
             yield Reason(code="DeviceClassDiffers", message=text)
 
     @cached_property
-    def _differing(self) -> tuple[Class, ...]:
+    def _differing_classes(self) -> tuple[Class, ...]:
         found = {one.osd: one for one in self._classes()}
         return tuple(one for _, one in sorted(found.items()) if one.current != one.wanted)
 
@@ -114,16 +114,16 @@ class Updates:
         """The current and the wanted device class of each OSD that has a class in the manifest."""
         for name, decisions in self.context.survey.decisions.items():
             uuids = _uuids(self.context.facts.hosts[name])
-            yield from _of_host(decisions, self._placed, uuids)
+            yield from _classes_on_host(decisions, self._osds_in_crush_map, uuids)
 
     @cached_property
-    def _placed(self) -> dict[OsdId, Osd]:
+    def _osds_in_crush_map(self) -> dict[OsdId, Osd]:
         """The OSDs in the CRUSH map by id. Empty while Ceph does not answer."""
         known = self.context.known_osds or {}
         return {number: osd for number, osd in known.items() if osd.host}
 
 
-def _of_host(
+def _classes_on_host(
     decisions: Iterable[Decision], placed: dict[OsdId, Osd], uuids: set[str]
 ) -> Iterator[Class]:
     for one in decisions:

@@ -97,7 +97,9 @@ def planned(context: Context) -> Part:
     known = context.known_osds
     works = [_work(context, host) for host in osd_reasons.ready(context.survey.hosts)]
     waiting = sorted(osd for work in works for osd in work.restarts)
-    trials = osd_trials.seen(context, lambda host, daemon: _expected(context, host, daemon))
+    trials = osd_trials.seen(
+        context, lambda host, daemon: _expected_config_hash(context, host, daemon)
+    )
     found = osd_restarts.planned(context, waiting, None if known is None else len(known), trials)
     return Part(
         steps=tuple(_steps(context, works, found)),
@@ -124,13 +126,13 @@ def _steps(
     if quiet:
         yield _step(context, quiet)
     batch = frozenset(found.batch.osds)
-    restarts = [_restarting(work, batch) for work in works if batch & set(work.restarts)]
+    restarts = [_restart_work(work, batch) for work in works if batch & set(work.restarts)]
     if restarts:
         step = _step(context, restarts)
         yield replace(step, need_consent=found.batch.consented, next=found.next)
 
 
-def _restarting(work: HostWork, batch: frozenset[OsdId]) -> Work:
+def _restart_work(work: HostWork, batch: frozenset[OsdId]) -> Work:
     """The work that restarts the OSDs in `batch` on one host.
 
     OSDs outside `batch` are not touched, even if they need a restart.
@@ -218,16 +220,18 @@ def restart_on(spec: CephClusterSpec) -> str:
 
 def _work(context: Context, host: Host) -> HostWork:
     decisions = context.survey.decisions[host.name]
-    present = osd_removal.needed_osds(context, host, _present(context, host))
+    present = osd_removal.needed_osds(context, host, _osd_uuids_on_host(context, host))
     needs = list(_needs(context, host, present))
     blocked = {present[one.osd] for one in needs if one.blocked}
     restarts = {one.osd: one.change for one in needs if one.change and one.restarts}
-    never = {label.uuid for label in _ours(context, host)} - set(present.values()) | blocked
+    never = {label.uuid for label in _our_osd_labels(context, host)} - set(
+        present.values()
+    ) | blocked
     return HostWork(
         quiet=Work(
             host=host,
             devices=tuple((_prepare(host, one), one.wanted) for one in decisions if one.wanted),
-            cleaning=tuple(_cleaning(context, host, decisions)),
+            cleaning=tuple(_cleanup_changes(context, host, decisions)),
             osds=tuple((one.change, one.osd) for one in needs if one.change and not one.restarts),
             ignored=tuple(sorted(never | {present[osd] for osd in restarts})),
         ),
@@ -249,7 +253,9 @@ def _prepare(host: Host, decision: Decision) -> Change:
     )
 
 
-def _cleaning(context: Context, host: Host, decisions: Sequence[Decision]) -> Iterator[Change]:
+def _cleanup_changes(
+    context: Context, host: Host, decisions: Sequence[Decision]
+) -> Iterator[Change]:
     """The changes that clean up devices after an interrupted OSD preparation.
 
     Devices that are selected now are left out, because they are prepared again.
@@ -287,7 +293,7 @@ def _needs(context: Context, host: Host, present: Mapping[OsdId, str]) -> Iterat
             elsewhere = osd_reasons.runs_elsewhere(context, host, osd, uuid, known.get(osd))
             yield Need(osd=osd, blocked=elsewhere) if elsewhere else _activation(context, host, osd)
             continue
-        expected = _expected(context, host, daemon)
+        expected = _expected_config_hash(context, host, daemon)
         need = needed_repair(
             host,
             daemon,
@@ -296,7 +302,7 @@ def _needs(context: Context, host: Host, present: Mapping[OsdId, str]) -> Iterat
             mons=context.mons,
             location=location,
         )
-        restarts = _is_outdated(daemon, expected)
+        restarts = _needs_restart(daemon, expected)
         if restarts and context.survey.selector(host) is None:
             continue  # as in Rook, do not change or remove an OSD that the manifest omits
         if osd in rekeyed:
@@ -307,7 +313,7 @@ def _needs(context: Context, host: Host, present: Mapping[OsdId, str]) -> Iterat
             yield Need(osd=osd, change=need.change, restarts=restarts)
 
 
-def _expected(context: Context, host: Host, daemon: Daemon) -> str:
+def _expected_config_hash(context: Context, host: Host, daemon: Daemon) -> str:
     """The configuration hash that this OSD should have.
 
     If the OSD's stored hash differs, the OSD is set up again.
@@ -317,7 +323,7 @@ def _expected(context: Context, host: Host, daemon: Daemon) -> str:
     return daemon.record or found if osd_classes.unknown(context) else found
 
 
-def _is_outdated(daemon: Daemon, expected: str) -> bool:
+def _needs_restart(daemon: Daemon, expected: str) -> bool:
     """Whether the running OSD must restart, because its start options have changed."""
     known, wanted = map(osd_trials.read_at_start, (daemon.record, expected))
     changed = bool(daemon.record) and known != wanted
@@ -335,7 +341,7 @@ def _activation(context: Context, host: Host, osd: OsdId) -> Need:
     return Need(osd=osd, change=change)
 
 
-def _present(context: Context, host: Host) -> dict[OsdId, str]:
+def _osd_uuids_on_host(context: Context, host: Host) -> dict[OsdId, str]:
     """The uuids of this cluster's OSDs on the host, by id.
 
     OSDs that Ceph does not know and OSDs that are on two devices are left out.
@@ -343,13 +349,13 @@ def _present(context: Context, host: Host) -> dict[OsdId, str]:
     known = context.known_osds
     return {
         label.id: label.uuid
-        for label in _ours(context, host)
+        for label in _our_osd_labels(context, host)
         if label.uuid not in context.survey.cloned
         and (known is None or osd_reasons.same(known.get(label.id), label.uuid))
     }
 
 
-def _ours(context: Context, host: Host) -> list[OsdLabel | LvmOsd]:
+def _our_osd_labels(context: Context, host: Host) -> list[OsdLabel | LvmOsd]:
     seen = (disk.osd for disk in host.devices if disk.osd)
     labels: list[OsdLabel | LvmOsd] = [*seen, *host.osds_lvm]
     return [label for label in labels if label.fsid == context.fsid and label.id >= 0]

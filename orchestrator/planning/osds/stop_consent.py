@@ -137,14 +137,14 @@ def next_batch(
     refused = {one.osd: one.reason for one in found if not one.ok}
     allowed = next((one for one in found if one.ok), None)
     if allowed:
-        osds = _together(allowed, waiting, how.most)
+        osds = _restart_group(allowed, waiting, how.most)
         return Batch(osds=osds, consented=True, refused=refused)
     over = how.patience is not None and refused_seconds >= how.patience
     alone = (found[0].osd,) if over else ()
     return Batch(osds=alone, refused=refused)
 
 
-def _together(allowed: StopAnswer, waiting: Sequence[OsdId], most: int) -> tuple[OsdId, ...]:
+def _restart_group(allowed: StopAnswer, waiting: Sequence[OsdId], most: int) -> tuple[OsdId, ...]:
     others = (osd for osd in waiting if osd in allowed.osds and osd != allowed.osd)
     return (allowed.osd, *others)[: max(1, most)]
 

@@ -41,32 +41,36 @@ def choose(
     places: list[Host] = []
     usable = [host for host in candidates if host.reachable]
     while len(places) < count:
-        free = [host for host in usable if per_host is None or _used(host, places, load) < per_host]
+        free = [
+            host
+            for host in usable
+            if per_host is None or _daemon_count(host, places, load) < per_host
+        ]
         if rules:
             free = [host for host in free if not rules.refusal(host, places)]
         if not free:
             break
-        places.append(_best(free, places, load, rules))
+        places.append(_best_host(free, places, load, rules))
     return tuple(places)
 
 
-def _best(
+def _best_host(
     free: Sequence[Host], places: Sequence[Host], load: Callable[[Host], int], rules: Rules | None
 ) -> Host:
     if rules is None:
-        return min(free, key=lambda host: _used(host, places, load))
+        return min(free, key=lambda host: _daemon_count(host, places, load))
     scores = dict(zip((host.name for host in free), rules.scores(free, places), strict=True))
     return min(
         free,
         key=lambda host: (
-            _used(host, places, load),
+            _daemon_count(host, places, load),
             -scores[host.name],
             rules.is_unusual(host),
         ),
     )
 
 
-def _used(host: Host, places: Sequence[Host], load: Callable[[Host], int]) -> int:
+def _daemon_count(host: Host, places: Sequence[Host], load: Callable[[Host], int]) -> int:
     return load(host) + sum(1 for place in places if place.name == host.name)
 
 
@@ -75,11 +79,11 @@ def next_names(count: int, taken: Collection[str]) -> tuple[str, ...]:
 
     So an id is never used again.
     """
-    highest = max((names.letter_index(name) for name in taken if _is_letter(name)), default=-1)
+    highest = max((names.letter_index(name) for name in taken if _is_letter_id(name)), default=-1)
     return tuple(names.daemon_letter(highest + 1 + step) for step in range(count))
 
 
-def _is_letter(name: str) -> bool:
+def _is_letter_id(name: str) -> bool:
     """Whether `name` is a daemon id of one or two lowercase letters, such as `a` or `ab`.
 
     A longer id, such as `store`, is the name of a host.

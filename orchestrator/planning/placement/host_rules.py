@@ -82,10 +82,10 @@ class Rules:
         """
         if self.kind is not DaemonType.MGR or self.group or self.alike:
             return False
-        return bool(inventory_groups.outside(host, self._of_mons))
+        return bool(inventory_groups.outside(host, self._mon_groups))
 
     @cached_property
-    def _of_mons(self) -> tuple[str, ...]:
+    def _mon_groups(self) -> tuple[str, ...]:
         return inventory_groups.restricting(DaemonType.MON, self._groups)
 
     @cached_property
@@ -97,7 +97,7 @@ class Rules:
         return (
             inventory_groups.outside(host, self.group)
             or node_affinity.refusal(host, self.placement.node_affinity)
-            or _tainted(tolerations.evicting(host.taints, self.placement.tolerations))
+            or _taint_refusal(tolerations.evicting(host.taints, self.placement.tolerations))
         )
 
     def refusal(self, host: Host, added: Sequence[Host] = ()) -> str:
@@ -105,7 +105,7 @@ class Rules:
 
         The list `added` has the hosts that were just chosen for other new daemons.
         """
-        return self.unfit(host) or self._crowded(host, added)
+        return self.unfit(host) or self._inter_pod_refusal(host, added)
 
     def unfit(self, host: Host) -> str:
         """The reason why this host may not get a new daemon. Empty if it may.
@@ -115,16 +115,16 @@ class Rules:
         return (
             self.eviction(host)
             or inventory_groups.outside(host, self.alike)
-            or _tainted(tolerations.refusing(host.taints, self.placement.tolerations))
+            or _taint_refusal(tolerations.refusing(host.taints, self.placement.tolerations))
         )
 
-    def _crowded(self, host: Host, added: Sequence[Host]) -> str:
-        if not self._among_others:
+    def _inter_pod_refusal(self, host: Host, added: Sequence[Host]) -> str:
+        if not self._has_inter_pod_rules:
             return ""
         return self._neighbours(added).refusal(host) or self._spread(added).refusal(host)
 
     @cached_property
-    def _among_others(self) -> bool:
+    def _has_inter_pod_rules(self) -> bool:
         """Whether the manifest has pod affinity, pod anti-affinity or spread constraints."""
         return any(
             one.pod_affinity or one.pod_anti_affinity or one.topology_spread_constraints
@@ -132,13 +132,13 @@ class Rules:
         )
 
     def _neighbours(self, added: Sequence[Host]) -> Neighbours:
-        return Neighbours(pod=self.pod, others=self._all(added), namespace=self.namespace)
+        return Neighbours(pod=self.pod, others=self._all_pods(added), namespace=self.namespace)
 
     def _spread(self, added: Sequence[Host]) -> Spread:
         hosts = tuple(self.facts.hosts.values())
-        return Spread(pod=self.pod, others=self._all(added), hosts=hosts)
+        return Spread(pod=self.pod, others=self._all_pods(added), hosts=hosts)
 
-    def _all(self, added: Sequence[Host]) -> tuple[Placed, ...]:
+    def _all_pods(self, added: Sequence[Host]) -> tuple[Placed, ...]:
         return (
             *self.others,
             *(Placed(pod=self.pod, host=host) for host in (*self.joining, *added)),
@@ -152,29 +152,29 @@ class Rules:
         taints = [tolerations.avoided(host.taints, placement.tolerations) for host in hosts]
         nodes = [node_affinity.score(host, placement.node_affinity) for host in hosts]
         parts = [
-            (TAINTS, [BEST - one for one in _of_highest(taints)]),
-            (NODES, _of_highest(nodes)),
+            (TAINTS, [BEST - one for one in _scale_to_max(taints)]),
+            (NODES, _scale_to_max(nodes)),
         ]
-        if self._among_others:
+        if self._has_inter_pod_rules:
             neighbours = self._neighbours(added)
             parts += [
                 (SPREAD, self._spread(added).scores(hosts)),
-                (PODS, _between([neighbours.score(host) for host in hosts])),
+                (PODS, _scale_min_max([neighbours.score(host) for host in hosts])),
             ]
         return [sum(weight * part[at] for weight, part in parts) for at in range(len(hosts))]
 
 
-def _tainted(taints: Collection[object]) -> str:
+def _taint_refusal(taints: Collection[object]) -> str:
     names = ", ".join(str(one) for one in taints)
     return f"nothing tolerates its taint{'s' if len(taints) > 1 else ''} {names}" if names else ""
 
 
-def _of_highest(values: Sequence[int]) -> list[int]:
+def _scale_to_max(values: Sequence[int]) -> list[int]:
     highest = max(values)
     return [BEST * value // highest if highest else value for value in values]
 
 
-def _between(values: Sequence[int]) -> list[int]:
+def _scale_min_max(values: Sequence[int]) -> list[int]:
     low, high = min(values), max(values)
     return [BEST * (value - low) // (high - low) if high > low else 0 for value in values]
 
@@ -195,7 +195,7 @@ def osd_refusal(spec: CephClusterSpec, host: Host) -> str:
         ("osd", placing.of(spec, DaemonType.OSD)),
         ("prepareosd", placing.of_preparation(spec)),
     ):
-        why = node_affinity.refusal(host, placement.node_affinity) or _tainted(
+        why = node_affinity.refusal(host, placement.node_affinity) or _taint_refusal(
             tolerations.refusing(taints, placement.tolerations)
         )
         if why:

@@ -33,12 +33,12 @@ def matches(requirement: Requirement, labels: Labels) -> bool:
         case "DoesNotExist":
             return not present
         case "Gt" | "Lt":
-            return present and _ordered(requirement, value)
+            return present and _matches_gt_or_lt(requirement, value)
         case _:
             return False
 
 
-def _ordered(requirement: Requirement, value: str) -> bool:
+def _matches_gt_or_lt(requirement: Requirement, value: str) -> bool:
     if len(requirement.values) != 1:
         return False
     ours, limit = _integer(value), _integer(requirement.values[0])

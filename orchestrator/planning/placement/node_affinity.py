@@ -19,17 +19,19 @@ def refusal(host: Host, affinity: NodeAffinity | None) -> str:
     terms, labels = required.node_selector_terms, node_labels(host)
     if any(label_selectors.matches_term(term, labels, str(host.name)) for term in terms):
         return ""
-    texts = [text for term in terms if (text := _unmet(term, host))]
+    texts = [text for term in terms if (text := _describe_unmet_term(term, host))]
     return f"nodeAffinity asks for {', or for '.join(texts)}" if texts else "nodeAffinity is empty"
 
 
-def _unmet(term: NodeSelectorTerm, host: Host) -> str:
+def _describe_unmet_term(term: NodeSelectorTerm, host: Host) -> str:
     labels = node_labels(host)
     found = label_selectors.unmet(term, labels, str(host.name)) or ()
-    return " and ".join(f"{label_selectors.shown(one)} ({_has(one, host)})" for one in found)
+    return " and ".join(
+        f"{label_selectors.shown(one)} ({_describe_host_value(one, host)})" for one in found
+    )
 
 
-def _has(requirement: Requirement, host: Host) -> str:
+def _describe_host_value(requirement: Requirement, host: Host) -> str:
     key = requirement.key
     if key == label_selectors.NAME_FIELD:
         return f"it is {host.name}"

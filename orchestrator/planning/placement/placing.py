@@ -33,19 +33,23 @@ def of(spec: CephClusterSpec, kind: DaemonType) -> Placement:
     own = spec.placement.get(str(kind), NONE)
     if not kind.about.placement:
         return own
-    return _added(_base(spec), own) if kind is DaemonType.OSD else merged(_base_of_all(spec), own)
+    return (
+        _merge_for_osds(_osd_base_placement(spec), own)
+        if kind is DaemonType.OSD
+        else merged(_base_of_all(spec), own)
+    )
 
 
 def of_preparation(spec: CephClusterSpec) -> Placement:
     """The placement of the jobs that create OSDs on disks."""
-    return _added(_base(spec), spec.placement.get(PREPARE, NONE))
+    return _merge_for_osds(_osd_base_placement(spec), spec.placement.get(PREPARE, NONE))
 
 
 def _base_of_all(spec: CephClusterSpec) -> Placement:
     return spec.placement.get(ALL, NONE)
 
 
-def _base(spec: CephClusterSpec) -> Placement:
+def _osd_base_placement(spec: CephClusterSpec) -> Placement:
     return NONE if spec.storage.only_apply_osd_placement else _base_of_all(spec)
 
 
@@ -56,27 +60,27 @@ def merged(base: Placement, own: Placement) -> Placement:
     kept.
     """
     return Placement(
-        node_affinity=_first(own.node_affinity, base.node_affinity),
-        pod_affinity=_first(own.pod_affinity, base.pod_affinity),
-        pod_anti_affinity=_first(own.pod_anti_affinity, base.pod_anti_affinity),
+        node_affinity=_own_or_base(own.node_affinity, base.node_affinity),
+        pod_affinity=_own_or_base(own.pod_affinity, base.pod_affinity),
+        pod_anti_affinity=_own_or_base(own.pod_anti_affinity, base.pod_anti_affinity),
         tolerations=_tolerations(base, own),
         topology_spread_constraints=own.topology_spread_constraints
         or base.topology_spread_constraints,
     )
 
 
-def _first(own: T | None, base: T | None) -> T | None:
+def _own_or_base(own: T | None, base: T | None) -> T | None:
     return base if own is None else own
 
 
-def _added(base: Placement, own: Placement) -> Placement:
+def _merge_for_osds(base: Placement, own: Placement) -> Placement:
     both = merged(base, own)
     return both.model_copy(
-        update={"node_affinity": _affinities(base.node_affinity, own.node_affinity)}
+        update={"node_affinity": _merge_affinities(base.node_affinity, own.node_affinity)}
     )
 
 
-def _affinities(base: NodeAffinity | None, own: NodeAffinity | None) -> NodeAffinity | None:
+def _merge_affinities(base: NodeAffinity | None, own: NodeAffinity | None) -> NodeAffinity | None:
     if base is None or own is None:
         return base if own is None else own
     return NodeAffinity(
@@ -84,14 +88,16 @@ def _affinities(base: NodeAffinity | None, own: NodeAffinity | None) -> NodeAffi
             *base.preferred_during_scheduling_ignored_during_execution,
             *own.preferred_during_scheduling_ignored_during_execution,
         ),
-        required_during_scheduling_ignored_during_execution=_required(
+        required_during_scheduling_ignored_during_execution=_merge_required_terms(
             base.required_during_scheduling_ignored_during_execution,
             own.required_during_scheduling_ignored_during_execution,
         ),
     )
 
 
-def _required(base: NodeSelector | None, own: NodeSelector | None) -> NodeSelector | None:
+def _merge_required_terms(
+    base: NodeSelector | None, own: NodeSelector | None
+) -> NodeSelector | None:
     """Merges two required node affinities: a host must match the first term of each.
 
     Further terms of the daemon's own affinity are kept as alternatives. Further terms of the base

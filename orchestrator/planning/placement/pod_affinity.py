@@ -33,12 +33,12 @@ class Neighbours:
         """The reason why the new pod may not be on this host. Empty if it may."""
         labels = node_labels(host)
         return (
-            self._missing_neighbour(labels)
+            self._affinity_refusal(labels)
             or next(self._unwanted_neighbour(labels), "")
             or next(self._unwanted_by_neighbour(labels), "")
         )
 
-    def _missing_neighbour(self, labels: Labels) -> str:
+    def _affinity_refusal(self, labels: Labels) -> str:
         """Why a host with these labels fails the required podAffinity. Empty if it passes.
 
         Only daemons that match all terms count. If no daemon matches yet, a pod that matches its
@@ -51,7 +51,9 @@ class Neighbours:
         if lacking:
             return f"podAffinity uses the label {lacking}, which it does not have"
         meant = [one for one in self.others if self._match_all(terms, one.pod)]
-        apart = [one for one in terms if not _joined(one.topology_key, labels, meant)]
+        apart = [
+            one for one in terms if not _shares_domain_with_any(one.topology_key, labels, meant)
+        ]
         if not apart or (not meant and self._match_all(terms, self.pod)):
             return ""
         key = apart[0].topology_key
@@ -66,7 +68,7 @@ class Neighbours:
                 if _same_domain(term.topology_key, labels, other.host) and term_selects(
                     term, self.pod, other.pod, self.namespace
                 ):
-                    yield _apart(other, term, labels, "podAntiAffinity")
+                    yield _anti_affinity_message(other, term, labels, "podAntiAffinity")
 
     def _unwanted_by_neighbour(self, labels: Labels) -> Iterator[str]:
         for other in self.others:
@@ -74,7 +76,7 @@ class Neighbours:
                 if _same_domain(term.topology_key, labels, other.host) and term_selects(
                     term, other.pod, self.pod, self.namespace
                 ):
-                    yield _apart(other, term, labels, "its podAntiAffinity")
+                    yield _anti_affinity_message(other, term, labels, "its podAntiAffinity")
 
     def score(self, host: Host) -> int:
         """How well the host fits the preferences of the new pod and of existing pods.
@@ -89,19 +91,19 @@ class Neighbours:
     def weights(self) -> Counter[Domain]:
         found: Counter[Domain] = Counter()
         for other in self.others:
-            for term, weight in self._wishes(other.pod):
+            for term, weight in self._weighted_terms(other.pod):
                 value = node_labels(other.host).get(term.topology_key)
                 if value is not None:
                     found[term.topology_key, value] += weight
         return found
 
-    def _wishes(self, other: Pod) -> Iterator[tuple[PodAffinityTerm, int]]:
+    def _weighted_terms(self, other: Pod) -> Iterator[tuple[PodAffinityTerm, int]]:
         """The weighted affinity terms that apply between the new pod and an existing pod.
 
         The terms of both pods count. Anti-affinity terms have negative weights.
         """
         for of, meant in ((self.pod, other), (other, self.pod)):
-            for preferred, sign in _preferred(of.placement):
+            for preferred, sign in _preferred_terms(of.placement):
                 term = preferred.pod_affinity_term
                 if term_selects(term, of, meant, self.namespace):
                     yield term, sign * preferred.weight
@@ -120,7 +122,7 @@ def required_apart(placement: Placement) -> tuple[PodAffinityTerm, ...]:
     return found.required_during_scheduling_ignored_during_execution if found else ()
 
 
-def _preferred(placement: Placement) -> Iterator[tuple[PreferredPod, int]]:
+def _preferred_terms(placement: Placement) -> Iterator[tuple[PreferredPod, int]]:
     for affinity, sign in ((placement.pod_affinity, 1), (placement.pod_anti_affinity, -1)):
         if affinity:
             for one in affinity.preferred_during_scheduling_ignored_during_execution:
@@ -131,10 +133,10 @@ def _same_domain(key: str, labels: Labels, other: Host) -> bool:
     return key in labels and node_labels(other).get(key) == labels[key]
 
 
-def _joined(key: str, labels: Labels, meant: Sequence[Placed]) -> bool:
+def _shares_domain_with_any(key: str, labels: Labels, meant: Sequence[Placed]) -> bool:
     return any(_same_domain(key, labels, one.host) for one in meant)
 
 
-def _apart(other: Placed, term: PodAffinityTerm, labels: Labels, what: str) -> str:
+def _anti_affinity_message(other: Placed, term: PodAffinityTerm, labels: Labels, what: str) -> str:
     key = term.topology_key
     return f"{other.pod.name} is in the same {key} ({labels[key]}), and {what} keeps them apart"

@@ -44,8 +44,8 @@ def pod(spec: CephClusterSpec, kind: DaemonType, daemon_id: str, namespace: str)
     return Pod(
         name=f"{kind}.{daemon_id}" if daemon_id else f"a new {kind}",
         labels={
-            **_common(kind, namespace),
-            **(_own(kind, daemon_id) if daemon_id else {}),
+            **_common_labels(kind, namespace),
+            **(_instance_labels(kind, daemon_id) if daemon_id else {}),
             **spec.labels.get(placing.ALL, {}),
             **spec.labels.get(str(kind), {}),
         },
@@ -53,7 +53,7 @@ def pod(spec: CephClusterSpec, kind: DaemonType, daemon_id: str, namespace: str)
     )
 
 
-def _common(kind: DaemonType, namespace: str) -> dict[str, str]:
+def _common_labels(kind: DaemonType, namespace: str) -> dict[str, str]:
     mon = {"mon_cluster": namespace, "mon_daemon": "true"} if kind is DaemonType.MON else {}
     return {
         "app": f"rook-ceph-{kind}",
@@ -67,7 +67,7 @@ def _common(kind: DaemonType, namespace: str) -> dict[str, str]:
     }
 
 
-def _own(kind: DaemonType, daemon_id: str) -> dict[str, str]:
+def _instance_labels(kind: DaemonType, daemon_id: str) -> dict[str, str]:
     extra = {DaemonType.MGR: "instance", DaemonType.OSD: "ceph-osd-id"}
     names = ("ceph_daemon_id", "app.kubernetes.io/instance", str(kind))
     served = {FILESYSTEM: daemon_id.rpartition("-")[0]} if kind is DaemonType.MDS else {}

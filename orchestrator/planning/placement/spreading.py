@@ -31,23 +31,23 @@ class Spread:
 
     def _refusals(self, host: Host) -> Iterator[str]:
         labels = node_labels(host)
-        for one in self._of("DoNotSchedule"):
+        for one in self._constraints_with_policy("DoNotSchedule"):
             key = one.topology_key
             if key not in labels:
                 yield f"topologySpreadConstraints use the label {key}, which it does not have"
                 continue
             counts = self._counts(one, "DoNotSchedule")
-            own = int(self._means(one, self.pod))
-            skew = counts.get(labels[key], 0) + own - _least(one, counts)
+            own = int(self._selects_pod(one, self.pod))
+            skew = counts.get(labels[key], 0) + own - _min_domain_count(one, counts)
             if skew > one.max_skew:
                 text = f"{key} {labels[key]} would have {skew} more than another"
                 yield f"{text}, and maxSkew is {one.max_skew}"
 
-    def _of(self, wanted: str) -> list[TopologySpreadConstraint]:
+    def _constraints_with_policy(self, wanted: str) -> list[TopologySpreadConstraint]:
         every = self.pod.placement.topology_spread_constraints
         return [one for one in every if one.when_unsatisfiable == wanted]
 
-    def _means(self, constraint: TopologySpreadConstraint, other: Pod) -> bool:
+    def _selects_pod(self, constraint: TopologySpreadConstraint, other: Pod) -> bool:
         selector = constraint.label_selector
         if selector is not None:
             selector = narrowed(selector, self.pod.labels, constraint.match_label_keys)
@@ -60,22 +60,22 @@ class Spread:
         """
         key = constraint.topology_key
         found: Counter[str] = Counter()
-        counted = list(self._eligible(constraint, wanted))
+        counted = list(self._eligible_hosts(constraint, wanted))
         for host in counted:
             found[node_labels(host)[key]] += 0
         names = {host.name for host in counted}
         for one in self.others:
-            if one.host.name in names and self._means(constraint, one.pod):
+            if one.host.name in names and self._selects_pod(constraint, one.pod):
                 found[node_labels(one.host)[key]] += 1
         return found
 
-    def _eligible(self, constraint: TopologySpreadConstraint, wanted: str) -> Iterable[Host]:
+    def _eligible_hosts(self, constraint: TopologySpreadConstraint, wanted: str) -> Iterable[Host]:
         """The hosts that count for the constraint.
 
         They have a label for every topology key, and the policies of the constraint do not exclude
         them.
         """
-        keys = {one.topology_key for one in self._of(wanted)}
+        keys = {one.topology_key for one in self._constraints_with_policy(wanted)}
         placement = self.pod.placement
         for host in self.hosts:
             fit = constraint.node_affinity_policy == "Ignore" or not node_affinity.refusal(
@@ -89,7 +89,7 @@ class Spread:
 
     def scores(self, feasible: Sequence[Host]) -> list[int]:
         """A score from 0 to 100 for each host. A higher score means that pods are spread better."""
-        soft = self._of("ScheduleAnyway")
+        soft = self._constraints_with_policy("ScheduleAnyway")
         if not soft:
             return [0] * len(feasible)
         keys = {one.topology_key for one in soft}
@@ -112,7 +112,7 @@ class Spread:
         ]
 
 
-def _least(constraint: TopologySpreadConstraint, counts: Counter[str]) -> int:
+def _min_domain_count(constraint: TopologySpreadConstraint, counts: Counter[str]) -> int:
     if len(counts) < (constraint.min_domains or 1):
         return 0
     return min(counts.values(), default=0)

@@ -67,8 +67,12 @@ def notices(context: Context, steps: Sequence[Step]) -> Iterator[Reason]:
     """Reports required ports that will still be closed after the planned steps."""
     for host in context.facts.hosts.values():
         if host.closed_ports:
-            opened = set(_opened(context, host, steps)) if host.firewall_managed else set()
-            if ports := closed(host, set(_needed(context, host)) - opened):
+            opened = (
+                set(_ports_opened_by_steps(context, host, steps))
+                if host.firewall_managed
+                else set()
+            )
+            if ports := closed(host, set(_needed_ports(context, host)) - opened):
                 yield notice(host, ports, "Ceph's daemons listen")
 
 
@@ -84,7 +88,7 @@ def notice(host: Host, ports: Sequence[str], use: str) -> Reason:
     return Reason(code="PortsClosed", host=host.name, message=text)
 
 
-def _needed(context: Context, host: Host) -> Iterator[str]:
+def _needed_ports(context: Context, host: Host) -> Iterator[str]:
     """The ports of the daemons that the host has or will get, except for gateways."""
     yield from _mon_ports(context, host)
     for daemon in host.daemons:
@@ -103,7 +107,7 @@ def _mon_ports(context: Context, host: Host) -> Iterator[str]:
             yield from (f"{port}/tcp" for port in (mon.ports.v2, mon.ports.v1) if port)
 
 
-def _opened(context: Context, host: Host, steps: Sequence[Step]) -> Iterator[str]:
+def _ports_opened_by_steps(context: Context, host: Host, steps: Sequence[Step]) -> Iterator[str]:
     """The ports that the planned steps will open on a host with a managed firewall."""
     for step in steps:
         if isinstance(step, MonStep) and any(one.host == host.name for one in step.targets):

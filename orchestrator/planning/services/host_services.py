@@ -67,7 +67,7 @@ def added(context: Context, steps: Sequence[Step]) -> tuple[Step, ...]:
     If the last step creates OSDs, it also sets up the services. Otherwise the services get a
     separate step.
     """
-    found = list(_needed(context, steps))
+    found = list(_work_by_host(context, steps))
     if not found:
         return tuple(steps)
     changes = tuple(change for _, work in found for change, _ in work)
@@ -88,7 +88,9 @@ def added(context: Context, steps: Sequence[Step]) -> tuple[Step, ...]:
     return (*steps, own)
 
 
-def _needed(context: Context, steps: Sequence[Step]) -> Iterator[tuple[HostName, tuple[Work, ...]]]:
+def _work_by_host(
+    context: Context, steps: Sequence[Step]
+) -> Iterator[tuple[HostName, tuple[Work, ...]]]:
     busy, off = _hosts_with_daemons(context, steps), context.spec.crash_collector.disable
     for host in context.facts.hosts.values():
         if host.skipped:
@@ -97,28 +99,28 @@ def _needed(context: Context, steps: Sequence[Step]) -> Iterator[tuple[HostName,
             (change, one)
             for service in host.services
             for here in [host.name in busy or service.name in NAMESPACED]
-            for one in _asked(context, service, present=here)
+            for one in _wanted_state(context, service, present=here)
             if (change := _change(host, service, one, forbidden=off and host.name in busy))
         )
         if work:
             yield host.name, work
 
 
-def _asked(context: Context, service: Service, *, present: bool) -> Iterator[WantedService]:
+def _wanted_state(context: Context, service: Service, *, present: bool) -> Iterator[WantedService]:
     """The state that the manifest wants for this service.
 
     The PodDisruptionBudgets also depend on the state of the cluster. If that state is unknown,
     there is no result.
     """
     if service.name == CSI:
-        yield _drivers(context, present=present)
+        yield _wanted_csi_state(context, present=present)
     elif service.name != BUDGETS or not context.spec.disruption_management.manage_pod_budgets:
         yield wanted(context.spec, service.name, present=present)
     elif drain := drains.wanted(context, service.notes):
-        yield _budgets(drain)
+        yield _wanted_budget_state(drain)
 
 
-def _drivers(context: Context, *, present: bool) -> WantedService:
+def _wanted_csi_state(context: Context, *, present: bool) -> WantedService:
     """The wanted state of the service that creates Ceph users for CSI drivers.
 
     The service's configuration hash omits the key type for new users. So a change of that type
@@ -149,7 +151,7 @@ def next_look(context: Context) -> float | None:
     return drains.pause(context.spec) if any(one and one.is_temporary for one in found) else None
 
 
-def _budgets(drain: drains.Wanted) -> WantedService:
+def _wanted_budget_state(drain: drains.Wanted) -> WantedService:
     """The wanted state of the PodDisruptionBudgets.
 
     The configuration hash omits the failure domains whose `noout` flag must be unset, because that
@@ -262,14 +264,18 @@ def _limits(spec: CephClusterSpec, name: str) -> dict[str, object]:
 
 
 def _change(host: Host, service: Service, one: WantedService, *, forbidden: bool) -> Change | None:
-    found = _present(service, one) if one.present else _absent(service, forbidden=forbidden)
+    found = (
+        _setup_action(service, one)
+        if one.present
+        else _removal_action(service, forbidden=forbidden)
+    )
     if found is None:
         return None
     action, reason = found
     return Change(action=action, subject=service.name, host=host.name, reason=reason)
 
 
-def _present(service: Service, one: WantedService) -> tuple[Action, str] | None:
+def _setup_action(service: Service, one: WantedService) -> tuple[Action, str] | None:
     if not service.installed:
         return None
     if not service.record:
@@ -292,7 +298,7 @@ def _difference(service: Service, one: WantedService) -> tuple[Action, str] | No
     return Action.UPDATE, one.reason or "its description changed"
 
 
-def _absent(service: Service, *, forbidden: bool) -> tuple[Action, str] | None:
+def _removal_action(service: Service, *, forbidden: bool) -> tuple[Action, str] | None:
     """What must be done to remove or disable a service. None if nothing must be done.
 
     A service that the orchestrator has set up is removed. The `ceph-crash` unit from Ceph's package

@@ -60,20 +60,20 @@ def drifted(facts: Facts, *, crashes: bool = False) -> Iterator[tuple[Change, Us
     """
     if facts.cluster is None:
         return
-    ours = {**_ours(facts), **({CRASH: CAPS[CRASH]} if crashes else {})}
+    ours = {**_wanted_caps_by_user(facts), **({CRASH: CAPS[CRASH]} if crashes else {})}
     for one in facts.cluster.auth:
         wanted = ours.get(one.entity)
-        if wanted and not _is_enough(one, wanted):
+        if wanted and not _has_acceptable_caps(one, wanted):
             yield _change(one.entity, one.caps, wanted), User(entity=one.entity, caps=dict(wanted))
 
 
-def _is_enough(one: AuthEntity, wanted: Mapping[str, str]) -> bool:
+def _has_acceptable_caps(one: AuthEntity, wanted: Mapping[str, str]) -> bool:
     """Whether the Ceph user has acceptable caps.
 
     Most users must have exactly the desired caps. For `client.crash`, each cap may also be `profile
     crash` (as in Ceph's manual) or `allow *`.
     """
-    has, needs = _normal(one.caps), _normal(wanted)
+    has, needs = _normalize_caps(one.caps), _normalize_caps(wanted)
     if one.entity != CRASH:
         return has == needs
     return all(has.get(service) in {cap, *HANDING_IN} for service, cap in needs.items())
@@ -83,7 +83,7 @@ HANDING_IN = ("profile crash", "allow *")
 """A user with one of these caps can report crashes."""
 
 
-def _ours(facts: Facts) -> dict[str, Mapping[str, str]]:
+def _wanted_caps_by_user(facts: Facts) -> dict[str, Mapping[str, str]]:
     """The wanted caps of each Ceph user that the orchestrator manages.
 
     The result covers `client.admin`, the daemons on the hosts, and the services that we set up.
@@ -106,7 +106,7 @@ def _ours(facts: Facts) -> dict[str, Mapping[str, str]]:
     return {ADMIN: CAPS[ADMIN], **collectors, **daemons}
 
 
-def _normal(caps: Mapping[str, str]) -> dict[str, str]:
+def _normalize_caps(caps: Mapping[str, str]) -> dict[str, str]:
     """The caps in a form that can be compared.
 
     For example, Ceph treats `profile osd` and `allow profile osd` as equal.
@@ -124,7 +124,7 @@ def _change(entity: str, caps: Mapping[str, str], wanted: Mapping[str, str]) -> 
         f"{service} has {caps.get(service) or 'nothing'} instead of "
         f"{wanted.get(service) or 'nothing'}"
         for service in services
-        if _normal(caps).get(service) != _normal(wanted).get(service)
+        if _normalize_caps(caps).get(service) != _normalize_caps(wanted).get(service)
     ]
     reason = f"its caps differ: {', '.join(parts)}; its key stays"
     return Change(action=Action.REPAIR, subject=f"user {entity}", reason=reason)

@@ -69,27 +69,28 @@ def _ciphers(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
     never removed, because existing keys may use it.
     """
     listed = spec.security.cephx.allowed_ciphers or ()
-    if not listed and not _makes_keys(spec, cluster):
+    if not listed and not _needs_new_key(spec, cluster):
         return []
     found = {*(listed or TYPES), key_type(spec), *(cluster.ciphers if cluster else ())}
     return [one for one in TYPES if one in found]
 
 
-def _makes_keys(spec: CephClusterSpec, cluster: Cluster | None) -> bool:
+def _needs_new_key(spec: CephClusterSpec, cluster: Cluster | None) -> bool:
     """Whether a new key is needed: a CSI user is missing, or needs a key of another type."""
     if cluster is None or not cluster.auth:
         return cluster is None
-    return len(_users(cluster)) < len(ENTITIES) or bool(_wrong(spec, cluster))
+    return len(_users(cluster)) < len(ENTITIES) or bool(_users_with_wrong_key(spec, cluster))
 
 
 def reason(spec: CephClusterSpec, cluster: Cluster | None) -> str:
     """Says how existing CSI users differ from the manifest. Empty if they do not differ."""
     if cluster is None or not cluster.ciphers or spec.csi.skip_user_creation:
         return ""
-    wrong = _wrong(spec, cluster)
+    wrong = _users_with_wrong_key(spec, cluster)
     if wrong:
         return (
-            f"{FIELD} is {key_type(spec)}, and {_listed(wrong)} {wrong[0].key_type}: new users "
+            f"{FIELD} is {key_type(spec)}, and "
+            f"{_describe_users(wrong)} {wrong[0].key_type}: new users "
             "with the wanted type are created, and the old ones stay for mounted volumes"
         )
     listed = spec.security.cephx.allowed_ciphers or ()
@@ -103,12 +104,12 @@ def _users(cluster: Cluster) -> list[AuthEntity]:
     return [known[name] for name in names if name in known]
 
 
-def _wrong(spec: CephClusterSpec, cluster: Cluster) -> list[AuthEntity]:
+def _users_with_wrong_key(spec: CephClusterSpec, cluster: Cluster) -> list[AuthEntity]:
     asked = spec.security.cephx.csi.key_type
     return [one for one in _users(cluster) if asked and one.key_type not in {"", asked}]
 
 
-def _listed(users: Collection[AuthEntity]) -> str:
+def _describe_users(users: Collection[AuthEntity]) -> str:
     first = next(iter(users)).entity
     more = f" and {len(users) - 1} more have keys" if len(users) > 1 else " has a key"
     return f"{first}{more} of the type"
@@ -121,7 +122,7 @@ def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     """
     listed = spec.security.cephx.allowed_ciphers
     cluster = facts.cluster
-    if not listed or cluster is None or not any(map(_has_drivers, facts.hosts.values())):
+    if not listed or cluster is None or not any(map(_can_have_csi_drivers, facts.hosts.values())):
         return
     surplus = [one for one in cluster.ciphers if one not in {*listed, key_type(spec)}]
     if surplus:
@@ -142,20 +143,24 @@ def muted(spec: CephClusterSpec, facts: Facts) -> tuple[str, ...]:
     earlier, the warnings stay visible.
     """
     hosts, cluster = facts.hosts.values(), facts.cluster
-    if spec.csi.skip_user_creation or key_type(spec) != AES or not any(map(_has_drivers, hosts)):
+    if (
+        spec.csi.skip_user_creation
+        or key_type(spec) != AES
+        or not any(map(_can_have_csi_drivers, hosts))
+    ):
         return ()
     if cluster is None:
-        return WARNINGS if any(_knows_types(host.ceph_version) for host in hosts) else ()
+        return WARNINGS if any(_supports_key_types(host.ceph_version) for host in hosts) else ()
     if cluster.ciphers and AES not in cluster.ciphers and AES in _ciphers(spec, cluster):
         return WARNINGS
     return tuple(code for code in WARNINGS if code in cluster.owned.mutes)
 
 
-def _has_drivers(host: Host) -> bool:
+def _can_have_csi_drivers(host: Host) -> bool:
     """Whether the host can have CSI drivers. Only nodes of Kubernetes have them."""
     return host.pods
 
 
-def _knows_types(version: str) -> bool:
+def _supports_key_types(version: str) -> bool:
     numbers = tuple(int(one) for one in re.findall(r"\d+", version)[:3])
     return numbers >= (20, 2, 4) or (19, 2, 6) <= numbers < (20,)

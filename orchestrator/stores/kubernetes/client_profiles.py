@@ -52,42 +52,42 @@ class ClientProfiles:
         Returns "" on success, or the message UNSERVED or LEAVING if CSI drivers cannot use it yet.
         Raises StoreError if its clusterID is invalid or already taken.
         """
-        if not self._is_served:
+        if not self._is_crd_installed:
             return UNSERVED
         if wanted.cluster_id == namespace:
-            raise _taken(wanted)
+            raise _cluster_id_taken_error(wanted)
         if not kube_names.VALID.fullmatch(wanted.cluster_id):
             raise StoreError(
                 f'spec.clusterID: "{wanted.cluster_id}": cannot be the name of a ClientProfile; '
                 "make the object again with small letters, digits and hyphens"
             )
-        found = retried(lambda: self._kept(namespace, wanted)) or {}
+        found = retried(lambda: self._ensure_profile(namespace, wanted)) or {}
         return LEAVING if deleting(found) else ""
 
     def held(self, namespace: str) -> Mapping[str, Object] | None:
         """Return all ClientProfiles by their names. None if the server doesn't have this kind."""
-        if not self._is_served:
+        if not self._is_crd_installed:
             return None
         found = self.connection.list(CLIENT_PROFILE, self.home or namespace)
         return {str(metadata(one).get("name")): one for one in found}
 
     def connect(self, namespace: str, specs: Mapping[Kind, Mapping[str, Any]]) -> None:
         """Create or update the CephConnection and ClientProfile of the cluster in `namespace`."""
-        for kind, spec in specs.items() if self._is_served else ():
-            retried(partial(self._put, kind, self.home or namespace, namespace, spec))
+        for kind, spec in specs.items() if self._is_crd_installed else ():
+            retried(partial(self._create_or_merge, kind, self.home or namespace, namespace, spec))
 
-    def _kept(self, namespace: str, wanted: ClientProfile) -> Object:
+    def _ensure_profile(self, namespace: str, wanted: ClientProfile) -> Object:
         home = self.home or namespace
         live = self.connection.get(CLIENT_PROFILE, home, wanted.cluster_id)
-        if live and not _is_of(live.get("spec") or {}, namespace, wanted):
-            raise _taken(wanted)
+        if live and not _has_same_target(live.get("spec") or {}, namespace, wanted):
+            raise _cluster_id_taken_error(wanted)
         if live and deleting(live):
             return live
         whole = self.connection.get(CLIENT_PROFILE, home, namespace)
         spec = built(namespace, wanted, (whole or {}).get("spec") or {})
-        return self._put(CLIENT_PROFILE, home, wanted.cluster_id, spec)
+        return self._create_or_merge(CLIENT_PROFILE, home, wanted.cluster_id, spec)
 
-    def _put(self, kind: Kind, home: str, name: str, spec: Mapping[str, Any]) -> Object:
+    def _create_or_merge(self, kind: Kind, home: str, name: str, spec: Mapping[str, Any]) -> Object:
         """Create the Kubernetes object, or merge the given fields into its spec.
 
         A field with the value None is removed.
@@ -97,9 +97,9 @@ class ClientProfiles:
             head = {"apiVersion": kind.api_version, "kind": kind.name}
             meta = {"name": name, "namespace": home}
             return self.connection.create(
-                kind, {**head, "metadata": meta, "spec": _joined({}, spec)}
+                kind, {**head, "metadata": meta, "spec": _deep_merge({}, spec)}
             )
-        whole = _joined(live.get("spec") or {}, spec)
+        whole = _deep_merge(live.get("spec") or {}, spec)
         if whole == live.get("spec"):
             return live
         return self.connection.replace(kind, {**live, "spec": whole})
@@ -110,7 +110,7 @@ class ClientProfiles:
         This never deletes the cluster-wide ClientProfile or a ClientProfile of another cluster.
         """
         home = self.home or namespace
-        if not cluster_id or cluster_id == namespace or not self._is_served:
+        if not cluster_id or cluster_id == namespace or not self._is_crd_installed:
             return
         live = self.connection.get(CLIENT_PROFILE, home, cluster_id)
         if live and _cluster_of(live) == namespace:
@@ -124,17 +124,17 @@ class ClientProfiles:
         uses it.
         """
         home = self.home or namespace
-        if not self._is_served:
+        if not self._is_crd_installed:
             return True
         self.connection.delete(CLIENT_PROFILE, home, namespace)
         found = self.connection.list(CLIENT_PROFILE, home)
         using = [one for one in found if _cluster_of(one) == namespace]
         if not using:
             self.connection.delete(CEPH_CONNECTION, home, namespace)
-        return not any(_is_leaving(one, now) for one in using)
+        return not any(_is_recently_deleted(one, now) for one in using)
 
     @property
-    def _is_served(self) -> bool:
+    def _is_crd_installed(self) -> bool:
         return CLIENT_PROFILE in self.connection.served(CLIENT_PROFILE.api_version)
 
 
@@ -148,7 +148,7 @@ def is_kept(held: Mapping[str, Object], namespace: str, wanted: ClientProfile) -
         return False
     spec = live.get("spec") or {}
     ours = built(namespace, wanted, whole.get("spec") or {})
-    return _is_of(spec, namespace, wanted) and _joined(spec, ours) == spec
+    return _has_same_target(spec, namespace, wanted) and _deep_merge(spec, ours) == spec
 
 
 def built(namespace: str, wanted: ClientProfile, whole: Mapping[str, Any]) -> dict[str, Any]:
@@ -169,14 +169,14 @@ def secrets(namespace: str, section: str) -> dict[str, Any]:
     return {"cephCsiSecrets": {"controllerPublishSecret": secret}}
 
 
-def _taken(wanted: ClientProfile) -> StoreError:
+def _cluster_id_taken_error(wanted: ClientProfile) -> StoreError:
     return StoreError(
         f'spec.clusterID: "{wanted.cluster_id}": is the clusterID of something else; make the '
         "object again with another one, or without the field"
     )
 
 
-def _is_of(held: Mapping[str, Any], namespace: str, wanted: ClientProfile) -> bool:
+def _has_same_target(held: Mapping[str, Any], namespace: str, wanted: ClientProfile) -> bool:
     """Whether an existing ClientProfile points to the same storage as the desired one.
 
     It must refer to the same cluster, and must not name a different RADOS namespace or subvolume
@@ -193,15 +193,15 @@ def _cluster_of(live: Mapping[str, Any]) -> str:
     return str((spec.get("cephConnectionRef") or {}).get("name") or "")
 
 
-def _is_leaving(live: Mapping[str, Any], now: datetime) -> bool:
+def _is_recently_deleted(live: Mapping[str, Any], now: datetime) -> bool:
     """Whether the ClientProfile is being deleted, and the timeout `PATIENCE` has not expired."""
     since = metadata(live).get("deletionTimestamp")
     return bool(since) and now - datetime.fromisoformat(str(since)) < PATIENCE
 
 
-def _joined(held: Any, ours: Any) -> Any:  # noqa: ANN401 - JSON
+def _deep_merge(held: Any, ours: Any) -> Any:  # noqa: ANN401 - JSON
     """Merge two JSON values recursively. The second one wins, and None removes a field."""
     if not isinstance(held, Mapping) or not isinstance(ours, Mapping):
         return ours
-    joined = {**held, **{name: _joined(held.get(name), value) for name, value in ours.items()}}
+    joined = {**held, **{name: _deep_merge(held.get(name), value) for name, value in ours.items()}}
     return {name: value for name, value in joined.items() if value is not None}

@@ -86,13 +86,13 @@ class OneCluster:
 
     def hold(self) -> None:
         """Set the finalizer, so that the object stays until its cluster is removed."""
-        self._finalizers(lambda names: names if FINALIZER in names else [*names, FINALIZER])
+        self._update_finalizers(lambda names: names if FINALIZER in names else [*names, FINALIZER])
 
     def release(self) -> None:
         """Remove the finalizer, so that Kubernetes can delete the object."""
-        self._finalizers(lambda names: [name for name in names if name != FINALIZER])
+        self._update_finalizers(lambda names: [name for name in names if name != FINALIZER])
 
-    def _finalizers(self, change: Finalizers) -> None:
+    def _update_finalizers(self, change: Finalizers) -> None:
         change_finalizers(self.connection, CEPH_CLUSTER, self.read, change)
 
 

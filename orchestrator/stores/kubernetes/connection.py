@@ -130,9 +130,9 @@ class Connection:
 
         `namespace` is empty for kinds that have no namespaces, such as Node.
         """
-        with told(f"cannot read {_where(kind, namespace, name)}"):
+        with told(f"cannot read {_object_label(kind, namespace, name)}"):
             try:
-                return self._ask(kind, "get", name=name, namespace=namespace or None)
+                return self._send_request(kind, "get", name=name, namespace=namespace or None)
             except (DynamicApiError, ApiException) as error:
                 if error.status == NOT_FOUND:
                     return None
@@ -141,19 +141,19 @@ class Connection:
     def list(self, kind: Kind, namespace: str = "", *, labels: str = "") -> list[Object]:
         """Return all objects of a kind, in one namespace or in all namespaces."""
         wanted: Object = {"namespace": namespace or None, "label_selector": labels or None}
-        with told(f"cannot list {_where(kind, namespace, '')}"):
-            found = pages.whole(partial(self._ask, kind, "get", **wanted))
+        with told(f"cannot list {_object_label(kind, namespace, '')}"):
+            found = pages.whole(partial(self._send_request, kind, "get", **wanted))
             return list(found.get("items") or ())
 
     def create(self, kind: Kind, body: Mapping[str, Any]) -> Object:
         """Create the object. Raises ConflictError if an object with this name exists."""
-        with told(f"cannot create {_named(kind, body)}"):
-            return self._ask(kind, "create", body=dict(body), namespace=_namespace(body))
+        with told(f"cannot create {_label_from_body(kind, body)}"):
+            return self._send_request(kind, "create", body=dict(body), namespace=_namespace(body))
 
     def replace(self, kind: Kind, body: Mapping[str, Any], *, subresource: str = "") -> Object:
         """Replace the object. Raises ConflictError if it was changed since it was read."""
-        with told(f"cannot write {_named(kind, body)}"):
-            return self._ask(
+        with told(f"cannot write {_label_from_body(kind, body)}"):
+            return self._send_request(
                 kind,
                 "replace",
                 subresource=subresource,
@@ -164,8 +164,8 @@ class Connection:
 
     def patch(self, kind: Kind, namespace: str, name: str, body: Mapping[str, Any]) -> Object:
         """Apply a JSON merge patch (RFC 7396) to the object. A null removes a field."""
-        with told(f"cannot change {_where(kind, namespace, name)}"):
-            return self._ask(
+        with told(f"cannot change {_object_label(kind, namespace, name)}"):
+            return self._send_request(
                 kind,
                 "patch",
                 body=dict(body),
@@ -180,14 +180,23 @@ class Connection:
         If `uid` is given, only the object with this uid is deleted.
         """
         body = {"preconditions": {"uid": uid}} if uid else {}
-        with told(f"cannot delete {_where(kind, namespace, name)}"):
+        with told(f"cannot delete {_object_label(kind, namespace, name)}"):
             try:
-                self._ask(kind, "delete", name=name, namespace=namespace or None, body=body)
+                self._send_request(
+                    kind, "delete", name=name, namespace=namespace or None, body=body
+                )
             except (DynamicApiError, ApiException) as error:
                 if error.status != NOT_FOUND:
                     raise
 
-    def _ask(self, kind: Kind, verb: str, *, subresource: str = "", **arguments: Any) -> Object:  # noqa: ANN401
+    def _send_request(
+        self,
+        kind: Kind,
+        verb: str,
+        *,
+        subresource: str = "",
+        **arguments: Any,  # noqa: ANN401
+    ) -> Object:
         found = self.resource(kind)
         target = getattr(found, subresource) if subresource else found
         response = getattr(target, verb)(
@@ -215,10 +224,10 @@ def connect(kubeconfig: Path | None = None, context: str = "") -> Connection:
             )
     except (ConfigException, OSError, ValueError) as error:
         text = _first_line(error).removesuffix(f" in {kubeconfig}")
-        raise AccessError(_unusable(kubeconfig, text)) from error
+        raise AccessError(_bad_kubeconfig_message(kubeconfig, text)) from error
     except (AttributeError, KeyError, TypeError, YAMLError) as error:
         # The client raises these for a file that isn't a kubeconfig.
-        raise AccessError(_unusable(kubeconfig, "it is no kubeconfig")) from error
+        raise AccessError(_bad_kubeconfig_message(kubeconfig, "it is no kubeconfig")) from error
     settings.connection_pool_maxsize = MOST_CONNECTIONS
     settings.tcp_keepalive = True
     api = client.ApiClient(settings)
@@ -240,7 +249,7 @@ def limited(request: Callable[..., Any]) -> Callable[..., Any]:
     return asked
 
 
-def _unusable(kubeconfig: Path | None, reason: str) -> str:
+def _bad_kubeconfig_message(kubeconfig: Path | None, reason: str) -> str:
     return (
         f"cannot use {kubeconfig or 'the kubeconfig'}: {reason}; "
         "remedy: name one that `kubectl --kubeconfig` takes"
@@ -256,16 +265,16 @@ def told(what: str) -> Iterator[None]:
     try:
         yield
     except (DynamicApiError, ApiException) as error:
-        raise _kind(error)(f"{what}: {_cause(error)}") from error
+        raise _error_class(error)(f"{what}: {_cause(error)}") from error
     except MaxRetryError as error:
-        raise SilentError(f"{what}: {_silence(error)}") from error
+        raise SilentError(f"{what}: {_no_answer_message(error)}") from error
     except (HTTPError, OSError) as error:
         raise SilentError(f"{what}: {_first_line(error)}") from error
     except ValueError as error:
         raise StoreError(f"{what}: {_first_line(error)}") from error
 
 
-def _kind(error: Any) -> type[StoreError]:  # noqa: ANN401 - two classes without types
+def _error_class(error: Any) -> type[StoreError]:  # noqa: ANN401 - two classes without types
     """Choose the class of StoreError that fits an error of the client.
 
     The status 0 means that the certificate was refused.
@@ -296,7 +305,7 @@ def _cause(error: Any) -> str:  # noqa: ANN401 - two classes without types
     return f"{error.status} {error.reason}" + (f": {told_by_server}" if told_by_server else "")
 
 
-def _silence(error: MaxRetryError) -> str:
+def _no_answer_message(error: MaxRetryError) -> str:
     """An error message that says which server did not answer and why.
 
     The names of Python classes are left out.
@@ -314,11 +323,11 @@ def _namespace(body: Mapping[str, Any]) -> str | None:
     return body["metadata"].get("namespace") or None
 
 
-def _named(kind: Kind, body: Mapping[str, Any]) -> str:
+def _label_from_body(kind: Kind, body: Mapping[str, Any]) -> str:
     meta = body.get("metadata") or {}
-    return _where(kind, meta.get("namespace", ""), meta.get("name", ""))
+    return _object_label(kind, meta.get("namespace", ""), meta.get("name", ""))
 
 
-def _where(kind: Kind, namespace: str, name: str) -> str:
+def _object_label(kind: Kind, namespace: str, name: str) -> str:
     place = "/".join(part for part in (namespace, name) if part)
     return f"{kind.name} {place}".strip()

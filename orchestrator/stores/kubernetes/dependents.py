@@ -37,11 +37,13 @@ def volumes(connection: Connection, namespace: str) -> tuple[str, ...]:
     """The names of the PersistentVolumes that are stored in the namespace's Ceph cluster."""
     found = connection.list(PERSISTENT_VOLUME)
     return tuple(
-        sorted(str(metadata(one).get("name")) for one in found if _stands_on(one, namespace))
+        sorted(
+            str(metadata(one).get("name")) for one in found if _is_stored_in_cluster(one, namespace)
+        )
     )
 
 
-def _stands_on(volume: Mapping[str, Any], namespace: str) -> bool:
+def _is_stored_in_cluster(volume: Mapping[str, Any], namespace: str) -> bool:
     """Whether a PersistentVolume is stored in the namespace's Ceph cluster.
 
     Usually the volume's clusterID equals `namespace`. A volume in a RADOS namespace or subvolume

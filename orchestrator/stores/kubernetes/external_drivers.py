@@ -25,19 +25,19 @@ def connection(cluster: CephCluster, seen: Cluster) -> dict[str, Any]:
     labels = list(asked.crush_location_labels or usual)
     wanted = asked.enabled and not read_affinity.is_unsafe(seen)
     return {
-        "monitors": list(_mons(seen, new=_is_new_alone(cluster.spec, seen))),
+        "monitors": list(_mon_addresses(seen, new=_requires_msgr2(cluster.spec, seen))),
         "readAffinity": {"crushLocationLabels": labels} if wanted else None,
     }
 
 
-def _mons(seen: Cluster, *, new: bool) -> Iterator[str]:
+def _mon_addresses(seen: Cluster, *, new: bool) -> Iterator[str]:
     for mon in sorted(seen.mons, key=lambda one: one.name):
         address, ports = endpoints.read(mon.addrs)
         port = ports.v2 if new else ports.v1 or ports.v2
         yield f"{endpoints.bracketed(address)}:{port}"
 
 
-def _is_new_alone(spec: CephClusterSpec, seen: Cluster) -> bool:
+def _requires_msgr2(spec: CephClusterSpec, seen: Cluster) -> bool:
     """Whether clients must use the protocol msgr2."""
     asked = spec.network.connections
     wanted = asked.require_msgr2 or asked.encryption.enabled or asked.compression.enabled
@@ -48,12 +48,12 @@ def profile(cluster: CephCluster, seen: Cluster) -> dict[str, Any]:
     """The spec of the ClientProfile for the whole cluster."""
     spec, namespace = cluster.spec, cluster.key.namespace
     kernel = spec.csi.cephfs.kernel_mount_options
-    if not kernel and _is_new_alone(spec, seen):
+    if not kernel and _requires_msgr2(spec, seen):
         encrypted = spec.network.connections.encryption.enabled
         kernel = f"ms_mode={'secure' if encrypted else 'prefer-crc'}"
     given = zip(MOUNTING, (kernel, spec.csi.cephfs.fuse_mount_options), strict=True)
     sections = {name: secrets(namespace, name) for name in SECRETS}
-    mounting = {name: _options(text) for name, text in given if text}
+    mounting = {name: _parse_mount_options(text) for name, text in given if text}
     return {
         "cephConnectionRef": {"name": namespace},
         **sections,
@@ -61,6 +61,6 @@ def profile(cluster: CephCluster, seen: Cluster) -> dict[str, Any]:
     }
 
 
-def _options(text: str) -> dict[str, str]:
+def _parse_mount_options(text: str) -> dict[str, str]:
     words = (word.partition("=") for word in text.split(","))
     return {name.strip(): value.strip() for name, sign, value in words if sign}

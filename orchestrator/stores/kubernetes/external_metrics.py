@@ -45,13 +45,13 @@ class Metrics:
         asked = cluster.spec.monitoring
         wanted = asked.enabled and not asked.metrics_disabled
         named = wanted and bool(asked.external_mgr_endpoints)
-        self._kept(SERVICE, service(cluster), present=wanted)
-        self._kept(ENDPOINTS, endpoints(cluster, seen.mgr.address), present=named)
+        self._ensure_object(SERVICE, service(cluster), present=wanted)
+        self._ensure_object(ENDPOINTS, endpoints(cluster, seen.mgr.address), present=named)
         if served:
-            self._kept(SERVICE_MONITOR, monitor(cluster), present=wanted)
+            self._ensure_object(SERVICE_MONITOR, monitor(cluster), present=wanted)
         return served or not wanted
 
-    def _kept(self, kind: Kind, body: Object, *, present: bool) -> None:
+    def _ensure_object(self, kind: Kind, body: Object, *, present: bool) -> None:
         """Create or update a Kubernetes object, or delete it if `present` is False.
 
         It is deleted only if this CephCluster owns it.
@@ -67,7 +67,7 @@ class Metrics:
             whole = {"apiVersion": kind.api_version, "kind": kind.name, **body}
             whole["metadata"]["namespace"] = namespace
             self.connection.create(kind, whole)
-        elif not _holds(live, body):
+        elif not _has_wanted_values(live, body):
             self.connection.patch(kind, namespace, name, body)
 
 
@@ -76,14 +76,16 @@ def _is_ours(live: Mapping[str, Any], uid: str) -> bool:
     return any(one.get("uid") == uid for one in owners)
 
 
-def _holds(live: Any, wanted: Any) -> bool:  # noqa: ANN401 - JSON
+def _has_wanted_values(live: Any, wanted: Any) -> bool:  # noqa: ANN401 - JSON
     """Whether the existing object has all the desired values. It may have more fields."""
     if isinstance(wanted, Mapping):
         held = live if isinstance(live, Mapping) else {}
-        return all(_holds(held.get(key), value) for key, value in wanted.items())
+        return all(_has_wanted_values(held.get(key), value) for key, value in wanted.items())
     if isinstance(wanted, list):
         same = isinstance(live, list) and len(live) == len(wanted)
-        return same and all(_holds(one, two) for one, two in zip(live, wanted, strict=True))
+        return same and all(
+            _has_wanted_values(one, two) for one, two in zip(live, wanted, strict=True)
+        )
     return bool(live == wanted)
 
 

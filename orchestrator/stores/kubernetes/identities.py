@@ -41,10 +41,10 @@ class IdentityObjects:
 
         Raises StoreError if the fsid in the Secret isn't a UUID.
         """
-        fsid = self._stored(key)
+        fsid = self._fsid_from_secret(key)
         if fsid is not None:
             return StoredIdentity(fsid=fsid, established=self._had_quorum(key))
-        lost = self._reported(key)
+        lost = self._fsid_from_status(key)
         return StoredIdentity(fsid=lost, established=True) if lost else None
 
     def begin(self, key: ClusterKey, fsid: Fsid | None) -> Fsid:
@@ -53,7 +53,7 @@ class IdentityObjects:
         The order of preference is the given fsid, the stored fsid, a new UUID. The role `mon`
         stores the fsid.
         """
-        return fsid or self._stored(key) or Fsid(str(uuid.uuid4()))
+        return fsid or self._fsid_from_secret(key) or Fsid(str(uuid.uuid4()))
 
     def establish(self, key: ClusterKey, fsid: Fsid) -> None:
         """Do nothing: the role `mon` has already stored the fact that the mons were in quorum."""
@@ -64,13 +64,13 @@ class IdentityObjects:
         Kubernetes then deletes both together with the CephCluster.
         """
         for kind, name in ((SECRET, mon_objects.SECRET), (CONFIG_MAP, mon_objects.ENDPOINTS)):
-            self._unprotect(kind, key.namespace, name)
+            self._remove_finalizer(kind, key.namespace, name)
 
-    def _stored(self, key: ClusterKey) -> Fsid | None:
+    def _fsid_from_secret(self, key: ClusterKey) -> Fsid | None:
         secret = self.connection.get(SECRET, key.namespace, mon_objects.SECRET)
         return _fsid(secret, key) if secret else None
 
-    def _reported(self, key: ClusterKey) -> Fsid | None:
+    def _fsid_from_status(self, key: ClusterKey) -> Fsid | None:
         """Return the fsid in the status of the CephCluster, or None.
 
         Returns None for a cluster that is being deleted, because it needs no identity any more.
@@ -85,7 +85,7 @@ class IdentityObjects:
         found = self.connection.get(CONFIG_MAP, key.namespace, mon_objects.ENDPOINTS)
         return mon_objects.had_quorum(found)
 
-    def _unprotect(self, kind: Kind, namespace: str, name: str) -> None:
+    def _remove_finalizer(self, kind: Kind, namespace: str, name: str) -> None:
         clusters.change_finalizers(
             self.connection,
             kind,

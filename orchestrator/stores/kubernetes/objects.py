@@ -88,12 +88,12 @@ class Objects:
         """Return all child resources of a CephCluster, even invalid ones. Raises StoreError."""
         made = [kind for kind in CHILDREN if kind.is_kept_in_kubernetes]
         return tuple(
-            _read(kind, raw, cluster)
+            _parse_resource(kind, raw, cluster)
             for kind in made
-            for raw in self._listed(kind, cluster.key.namespace)
+            for raw in self._list_objects(kind, cluster.key.namespace)
         )
 
-    def _listed(self, kind: TableKind, namespace: str) -> list[Object]:
+    def _list_objects(self, kind: TableKind, namespace: str) -> list[Object]:
         asked = Kind(kind.api_version, kind.name)
         served = asked in self.connection.served(kind.api_version)
         return self.connection.list(asked, namespace) if served else []
@@ -111,11 +111,12 @@ class Objects:
     ) -> Iterator[tuple[str, tuple[str, ...]]]:
         for other in KINDS:
             field = kind.needed_by.get(other.name)
-            listed = self._listed(other, namespace) if field else []
+            listed = self._list_objects(other, namespace) if field else []
             names = [
                 str(metadata(one).get("name"))
                 for one in listed
-                if name in _named((immutable.restored(other, one).get("spec") or {}).get(field))
+                if name
+                in _referenced_names((immutable.restored(other, one).get("spec") or {}).get(field))
             ]
             if names:
                 yield other.plural, tuple(sorted(names))
@@ -132,7 +133,7 @@ class Objects:
 
         def read() -> Object | None:
             nonlocal there
-            current = self._again(found)
+            current = self._reread_if_unedited(found)
             there = current is not None and not deleting(current)
             return current if there else None
 
@@ -146,7 +147,7 @@ class Objects:
 
         Kubernetes can then delete the object.
         """
-        self._released(found.kind, found.raw)
+        self._release_object(found.kind, found.raw)
 
     def release_orphans(self, namespace: str) -> None:
         """Remove the finalizers of deleted child resources if the namespace has no CephCluster.
@@ -157,27 +158,27 @@ class Objects:
             return
         for kind in CHILDREN:
             if kind.is_kept_in_kubernetes and kind.remove:
-                for raw in filter(deleting, self._listed(kind, namespace)):
-                    self._released(kind, raw)
+                for raw in filter(deleting, self._list_objects(kind, namespace)):
+                    self._release_object(kind, raw)
 
-    def _released(self, kind: TableKind, raw: Object) -> None:
-        if kind.profile and not self._is_shared(raw):
+    def _release_object(self, kind: TableKind, raw: Object) -> None:
+        if kind.profile and not self._is_profile_shared(raw):
             self.profiles.drop(key_of(raw).namespace, _cluster_id(raw))
         asked = Kind(kind.api_version, kind.name)
         change_finalizers(
             self.connection,
             asked,
-            lambda: self._same(asked, raw),
+            lambda: self._reread_object(asked, raw),
             lambda names: [one for one in names if one != kind.finalizer],
         )
 
-    def _is_shared(self, raw: Object) -> bool:
+    def _is_profile_shared(self, raw: Object) -> bool:
         """Whether another resource has the same clusterID, and so uses the same ClientProfile.
 
         For example, two resources may name the same RADOS namespace.
         """
         kinds = (kind for kind in CHILDREN if kind.profile)
-        others = (one for kind in kinds for one in self._listed(kind, key_of(raw).namespace))
+        others = (one for kind in kinds for one in self._list_objects(kind, key_of(raw).namespace))
         return any(
             _cluster_id(one) == _cluster_id(raw) and uid_of(one) != uid_of(raw)
             for one in others
@@ -197,7 +198,7 @@ class Objects:
 
         def changed() -> Object | None:
             nonlocal written
-            current = self._again(found)
+            current = self._reread_if_unedited(found)
             if current is None:
                 return None
             before = current.get("status") or {}
@@ -223,13 +224,13 @@ class Objects:
             status["info"] = {**(status.get("info") or {}), **recorded}
         return status
 
-    def _again(self, found: Found) -> Object | None:
+    def _reread_if_unedited(self, found: Found) -> Object | None:
         """Read the object again. Returns None if it is gone or was edited."""
-        current = self._same(found.asked, found.raw)
+        current = self._reread_object(found.asked, found.raw)
         same = current and metadata(current).get("generation") == found.generation
         return current if same else None
 
-    def _same(self, asked: Kind, raw: Object) -> Object | None:
+    def _reread_object(self, asked: Kind, raw: Object) -> Object | None:
         """Read the object again. Returns None if it is gone.
 
         It also counts as gone if a new object with the same name and a different uid has replaced
@@ -240,7 +241,7 @@ class Objects:
         return current if current and uid_of(current) == uid_of(raw) else None
 
 
-def _named(value: Any) -> Iterator[str]:  # noqa: ANN401 - JSON
+def _referenced_names(value: Any) -> Iterator[str]:  # noqa: ANN401 - JSON
     """Yield the names of the resources that a field of a spec refers to.
 
     A string is itself the name. In a mapping or a list, the names are the values of the `*PoolName`
@@ -249,10 +250,16 @@ def _named(value: Any) -> Iterator[str]:  # noqa: ANN401 - JSON
     if isinstance(value, str):
         yield value
     elif isinstance(value, list):
-        yield from (name for one in value if isinstance(one, dict) for name in _named(one))
+        yield from (
+            name for one in value if isinstance(one, dict) for name in _referenced_names(one)
+        )
     elif isinstance(value, dict):
         for field, one in value.items():
-            yield from _named(one) if field.endswith("PoolName") or isinstance(one, list) else ()
+            yield from (
+                _referenced_names(one)
+                if field.endswith("PoolName") or isinstance(one, list)
+                else ()
+            )
 
 
 def _cluster_id(raw: Object) -> str:
@@ -260,7 +267,7 @@ def _cluster_id(raw: Object) -> str:
     return str(((raw.get("status") or {}).get("info") or {}).get("clusterID") or "")
 
 
-def _read(kind: TableKind, raw: Object, cluster: CephCluster) -> Found:
+def _parse_resource(kind: TableKind, raw: Object, cluster: CephCluster) -> Found:
     original = children.in_kubernetes(immutable.restored(kind, raw), kind)
     child, problems, warnings = children.single(original, cluster)
     refused = "; ".join((*immutable.refusals(kind, raw), *map(str, problems)))

@@ -30,7 +30,7 @@ class StatusSubresource:
         The result is empty if the object is gone.
         """
         found = self._read(key)
-        return self._completed(found) if found else {}
+        return self._full_status(found) if found else {}
 
     def put(self, key: ClusterKey, status: Status) -> None:
         self.change(key, lambda _: status)
@@ -41,33 +41,33 @@ class StatusSubresource:
         After a write conflict, the callback is called again. Nothing is written if the object is
         gone or has a different uid.
         """
-        retried(lambda: self._changed(key, change))
+        retried(lambda: self._apply_change(key, change))
 
     def forget(self, key: ClusterKey) -> None:
         """Do nothing: Kubernetes deletes the status with the object."""
 
-    def _changed(self, key: ClusterKey, change: Callable[[Status], Status]) -> Object | None:
+    def _apply_change(self, key: ClusterKey, change: Callable[[Status], Status]) -> Object | None:
         found = self._read(key)
         if found is None:
             return None
-        before = self._completed(found)
+        before = self._full_status(found)
         after = change(before)
         if after == before:
             return found
         written = self.connection.replace(
             CEPH_CLUSTER, {**found, "status": after}, subresource="status"
         )
-        self._dropped = _lacking(written, after) if written else {}
+        self._dropped = _dropped_fields(written, after) if written else {}
         return written
 
     def _read(self, key: ClusterKey) -> Object | None:
         found = self.connection.get(CEPH_CLUSTER, key.namespace, key.name)
         return found if found and uid_of(found) == self.uid else None
 
-    def _completed(self, found: Mapping[str, Any]) -> Status:
+    def _full_status(self, found: Mapping[str, Any]) -> Status:
         return {**self._dropped, **(found.get("status") or {})}
 
 
-def _lacking(written: Mapping[str, Any], put: Status) -> Status:
+def _dropped_fields(written: Mapping[str, Any], put: Status) -> Status:
     kept = written.get("status") or {}
     return {name: value for name, value in put.items() if name not in kept}

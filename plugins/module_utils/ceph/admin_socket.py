@@ -35,8 +35,8 @@ def ask(path: str, command: Mapping[str, Any], timeout: float = 2.0) -> Any:  # 
             connection.settimeout(timeout)
             connection.connect(path)
             connection.sendall(json.dumps({"format": "json", **command}).encode() + b"\0")
-            (length,) = _LENGTH.unpack(_exactly(connection, _LENGTH.size, until))
-            answer = _exactly(connection, length, until)
+            (length,) = _LENGTH.unpack(_receive_exactly(connection, _LENGTH.size, until))
+            answer = _receive_exactly(connection, length, until)
     except (TimeoutError, socket.timeout):  # two classes until Python 3.10
         raise CephError(errno.ETIMEDOUT, f"{path}: no answer within {timeout:g} s") from None
     except OSError as error:
@@ -46,7 +46,7 @@ def ask(path: str, command: Mapping[str, Any], timeout: float = 2.0) -> Any:  # 
     return decoded(answer)
 
 
-def _exactly(connection: socket.socket, count: int, until: float) -> bytes:
+def _receive_exactly(connection: socket.socket, count: int, until: float) -> bytes:
     received = bytearray()
     while len(received) < count:
         left = until - time.monotonic()

@@ -83,7 +83,7 @@ class CephClient:
         settings = self._settings
         self._child = child.Child(lambda channel: _serve(channel, settings))
         try:
-            self._answer()
+            self._receive_answer()
         except CephError:
             self.close()
             raise
@@ -129,31 +129,33 @@ class CephClient:
         Raise CephError if the connection is lost. Then nobody knows which commands were executed.
         """
         waves = (commands[at : at + _AT_ONCE] for at in range(0, len(commands), _AT_ONCE))
-        return [answer for wave in waves for answer in self._sent(wave)]
+        return [answer for wave in waves for answer in self._send_batch(wave)]
 
-    def _sent(self, commands: Sequence[tuple[str, Mapping[str, Any]]]) -> Iterator[Any]:
+    def _send_batch(self, commands: Sequence[tuple[str, Mapping[str, Any]]]) -> Iterator[Any]:
         if not self._child:
             raise CephError(errno.ENOTCONN, "not connected to the cluster")
         names = ", ".join(dict.fromkeys(prefix for prefix, _ in commands))
         try:
-            self._child.channel.send([_order(prefix, **given) for prefix, given in commands])
-            answers = self._answer()
+            self._child.channel.send(
+                [_encode_command(prefix, **given) for prefix, given in commands]
+            )
+            answers = self._receive_answer()
         except child.ChildGoneError as error:
             raise CephError(errno.EPIPE, f"{names}: {error}") from error
         except CephError as error:
-            raise _named(names, error) from error
+            raise _prefix_error(names, error) from error
         for (prefix, _), answer in zip(commands, answers):
             failed = isinstance(answer, CephError)
-            yield _named(prefix, answer) if failed else decoded(answer)
+            yield _prefix_error(prefix, answer) if failed else decoded(answer)
 
-    def _answer(self) -> Any:  # noqa: ANN401 - whatever the child sends
+    def _receive_answer(self) -> Any:  # noqa: ANN401 - whatever the child sends
         if not self._child:
             raise CephError(errno.ENOTCONN, "not connected to the cluster")
         try:
             answer = self._child.channel.receive(self._timeout + _GRACE_SECONDS)
         except TimeoutError:
             self.close()
-            raise CephError(errno.ETIMEDOUT, _no_answer(self._timeout)) from None
+            raise CephError(errno.ETIMEDOUT, _timeout_message(self._timeout)) from None
         except child.ChildGoneError as error:
             self.close()
             raise CephError(errno.EPIPE, f"librados failed: {error}") from error
@@ -162,11 +164,11 @@ class CephClient:
         return answer
 
 
-def _named(prefix: str, error: CephError) -> CephError:
+def _prefix_error(prefix: str, error: CephError) -> CephError:
     return CephError(error.errno, f"{prefix}: {error.message}", error.output)
 
 
-def _order(
+def _encode_command(
     prefix: str,
     inbuf: bytes = b"",
     target: str = "mon",
@@ -192,19 +194,19 @@ def _serve(channel: child.Channel, settings: dict[str, Any]) -> None:
         return
     channel.send(b"")
     while True:
-        channel.send(_results(cluster, channel.receive()))
+        channel.send(_execute_all(cluster, channel.receive()))
 
 
-def _results(cluster: Any, orders: Sequence[_Order]) -> list[bytes | CephError]:  # noqa: ANN401
+def _execute_all(cluster: Any, orders: Sequence[_Order]) -> list[bytes | CephError]:  # noqa: ANN401
     if len(orders) == 1:
-        return [_result(cluster, *orders[0])]
+        return [_execute_one(cluster, *orders[0])]
     from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - few modules need it
 
     with ThreadPoolExecutor(len(orders)) as threads:
-        return list(threads.map(lambda order: _result(cluster, *order), orders))
+        return list(threads.map(lambda order: _execute_one(cluster, *order), orders))
 
 
-def _result(
+def _execute_one(
     cluster: Any,  # noqa: ANN401 - rados.Rados
     target: str,
     text: str,
@@ -240,17 +242,17 @@ def _connect(settings: dict[str, Any]) -> Any:  # noqa: ANN401 - rados.Rados
         cluster.connect(timeout=max(1, round(settings["timeout"])))
     except Exception as error:  # noqa: BLE001 - rados' tree of errors is only known after its import
         number = abs(getattr(error, "errno", 0) or errno.EIO)
-        raise CephError(number, _why(number, str(error), settings)) from None
+        raise CephError(number, _explain_connect_error(number, str(error), settings)) from None
     return cluster
 
 
-def _why(number: int, text: str, settings: dict[str, Any]) -> str:
+def _explain_connect_error(number: int, text: str, settings: dict[str, Any]) -> str:
     """Return a message for the user that explains why librados could not connect."""
     name, conf = settings["name"], settings["conf"]
     if number == errno.ETIMEDOUT:
-        return _no_answer(settings["timeout"])
+        return _timeout_message(settings["timeout"])
     if number == errno.ENOENT:
-        lack = _lack(conf)
+        lack = _conf_problem(conf)
         if lack:
             return f"{conf} {lack}: copy the file from another host of the cluster, and run again"
         return f"no key found for {name} (keyring of {conf}), or no mon_host in it: {text}"
@@ -259,7 +261,7 @@ def _why(number: int, text: str, settings: dict[str, Any]) -> str:
     return text
 
 
-def _lack(conf: str) -> str:
+def _conf_problem(conf: str) -> str:
     """Describe what is wrong with a ceph.conf file: "is empty" or "names no mon".
 
     Return "" if the file has neither problem, or if it cannot be read.
@@ -274,5 +276,5 @@ def _lack(conf: str) -> str:
     return "" if _MONS.search(text) else "names no mon"
 
 
-def _no_answer(seconds: float) -> str:
+def _timeout_message(seconds: float) -> str:
     return f"the cluster did not answer within {seconds:g} s: no quorum of mons, or none reachable"

@@ -26,7 +26,7 @@ _MAJOR = re.compile(r"ceph version (17|18)\.")
 
 def ask(client: CephClient) -> list[dict[str, Any]]:
     dump: list[dict[str, Any]] = client.command(COMMAND)
-    if any(_is_of_module(one) for one in dump) and _may_shorten(client):
+    if any(_is_mgr_module_option(one) for one in dump) and _may_shorten_names(client):
         return restored(dump, client.command("config-key dump", key=_STORED + _MODULES))
     return dump
 
@@ -40,13 +40,13 @@ def restored(dump: list[dict[str, Any]], stored: Mapping[str, str]) -> list[dict
         {"section": _SECTION, "mask": "", "name": key[len(_STORED) :], "value": value}
         for key, value in sorted(stored.items())
     ]
-    return [one for one in dump if not _is_of_module(one)] + modules
+    return [one for one in dump if not _is_mgr_module_option(one)] + modules
 
 
-def _is_of_module(one: Mapping[str, Any]) -> bool:
+def _is_mgr_module_option(one: Mapping[str, Any]) -> bool:
     of_all = one["section"] == _SECTION and not one.get("mask")
     return of_all and str(one["name"]).startswith(_MODULES)
 
 
-def _may_shorten(client: CephClient) -> bool:
+def _may_shorten_names(client: CephClient) -> bool:
     return bool(_MAJOR.match(str(client.command("version").get("version"))))

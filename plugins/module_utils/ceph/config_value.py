@@ -21,10 +21,13 @@ def same(current: str, wanted: str) -> bool:
     """Return whether two option values mean the same to Ceph, such as `yes` and `true`."""
     if current == wanted:
         return True
-    return any(_normal(current, form) & _normal(wanted, form) for form in (1000, 1024))
+    return any(
+        _possible_meanings(current, form) & _possible_meanings(wanted, form)
+        for form in (1000, 1024)
+    )
 
 
-def _normal(value: str, base: int) -> set[object]:
+def _possible_meanings(value: str, base: int) -> set[object]:
     """Return all possible meanings of an option value: `1` can be a number or "true".
 
     `base` is the number that K stands for: 1000 or 1024.

@@ -27,10 +27,10 @@ def config(
     digest is listed in `secrets`.
     """
     names = owned.Owned(written).secret_names()
-    return [_setting(one, names, secrets) for one in dump]
+    return [_describe_setting(one, names, secrets) for one in dump]
 
 
-def _setting(
+def _describe_setting(
     one: Mapping[str, Any], names: Collection[tuple[str, str]], secrets: Collection[str]
 ) -> dict[str, str]:
     """Describe one setting.

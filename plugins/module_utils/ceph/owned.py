@@ -54,10 +54,10 @@ class Owned:
             "mutes": sorted(self.mutes),
             "secrets": copy.deepcopy(self.secrets),
             "settings": copy.deepcopy(self.settings),
-            **{name: copy.deepcopy(kept) for name, kept in self._more().items() if kept},
+            **{name: copy.deepcopy(kept) for name, kept in self._optional_fields().items() if kept},
         }
 
-    def _more(self) -> dict[str, Any]:
+    def _optional_fields(self) -> dict[str, Any]:
         return {"replaced": self.replaced, "users": self.users, "clients": sorted(self.clients)}
 
     def keep(self, section: str, name: str, value: str, before: str | None = None) -> None:

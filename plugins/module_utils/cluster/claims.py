@@ -105,37 +105,37 @@ def take(
     the lock at the same time, both wait for a short random time and try again.
     """
     for attempt in range(1, _TRIES + 1):
-        found = _attempt(store, mine, clock)
+        found = _try_acquire(store, mine, clock)
         if found is None or found.held:
             return found
         pause(random.uniform(0.1, 1.0) * attempt * _PAUSE_SECONDS)  # noqa: S311 - no secret
     return found
 
 
-def _attempt(store: Store, mine: Claim, clock: Callable[[], float]) -> Claim | None:
+def _try_acquire(store: Store, mine: Claim, clock: Callable[[], float]) -> Claim | None:
     seen = store.claims()
     before = seen.get(mine.id)
     held = before if before and before.held else None
-    found = _in_the_way(seen, mine.id, clock(), held)
+    found = _blocking_claim(seen, mine.id, clock(), held)
     if found:
         return found
-    store.put(_lasting(mine, clock(), held=_lives(held, clock())))
+    store.put(_claim_with_expiry(mine, clock(), held=_is_lock_valid(held, clock())))
     seen = store.claims()
-    found = _in_the_way(seen, mine.id, clock(), held)
+    found = _blocking_claim(seen, mine.id, clock(), held)
     if found:
         store.remove(mine.id)
         return found
     if mine.id not in seen:
-        return _attempt(store, mine, clock)  # a rival has removed our claim as expired
+        return _try_acquire(store, mine, clock)  # a rival has removed our claim as expired
     if not seen[mine.id].held:
-        store.put(_lasting(mine, clock(), held=True))
+        store.put(_claim_with_expiry(mine, clock(), held=True))
     for other in seen.values():
         if other.id != mine.id and not seconds_left(other, clock()):
             store.remove(other.id)
     return None
 
 
-def _in_the_way(
+def _blocking_claim(
     seen: Mapping[str, Claim], own_id: str, now: float, held: Claim | None
 ) -> Claim | None:
     """Return another owner's lock request that blocks us, or None if there is none.
@@ -143,11 +143,11 @@ def _in_the_way(
     The argument `held` is our own granted request, if we have one. While it is valid, we ignore
     pending requests, because their owners see that we hold the lock and wait.
     """
-    others = [one for one in seen.values() if one.held or not _lives(held, now)]
+    others = [one for one in seen.values() if one.held or not _is_lock_valid(held, now)]
     return rival(others, own_id, now)
 
 
-def _lives(held: Claim | None, now: float) -> bool:
+def _is_lock_valid(held: Claim | None, now: float) -> bool:
     """Return whether we hold the lock and it has not expired.
 
     Other owners respect our lock a little longer, because the hosts' clocks may differ.
@@ -155,6 +155,6 @@ def _lives(held: Claim | None, now: float) -> bool:
     return held is not None and 0.0 < held.expires - now <= held.seconds + SKEW_SECONDS
 
 
-def _lasting(mine: Claim, now: float, *, held: bool) -> Claim:
+def _claim_with_expiry(mine: Claim, now: float, *, held: bool) -> Claim:
     seconds = mine.seconds if held else min(mine.seconds, _ASKING_SECONDS)
     return replace(mine, seconds=seconds, expires=now + seconds, held=held)

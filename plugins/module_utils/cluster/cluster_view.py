@@ -188,11 +188,11 @@ def capacity(answer: Mapping[str, Any]) -> dict[str, Any]:
     no key `pools`. An empty value would wrongly say that the cluster has no data and may be
     deleted.
     """
-    pools = _filled_pools(answer.get("pools"))
+    pools = _pool_object_counts(answer.get("pools"))
     return {**document(answer["stats"]), **({} if pools is None else {"pools": pools})}
 
 
-def _filled_pools(pools: Any) -> dict[str, int] | None:  # noqa: ANN401 - whatever Ceph printed
+def _pool_object_counts(pools: Any) -> dict[str, int] | None:  # noqa: ANN401 - whatever Ceph printed
     """Map the name of each non-empty pool to its number of RADOS objects.
 
     Ceph's own pools are left out: their names begin with a dot. Return None if `pools` cannot be
@@ -243,7 +243,9 @@ def crush_hosts(tree: Mapping[str, Any]) -> dict[str, dict[str, str]]:
     """Map each host in the CRUSH map to the buckets above it, such as {"rack": "r1"}."""
     parents = {child: node for node in tree["nodes"] for child in node.get("children", ())}
     return {
-        str(node["name"]): {str(one["type"]): str(one["name"]) for one in _above(node, parents)}
+        str(node["name"]): {
+            str(one["type"]): str(one["name"]) for one in _ancestor_buckets(node, parents)
+        }
         for node in tree["nodes"]
         if node.get("type") == "host"
     }
@@ -258,7 +260,7 @@ def crush_weights(tree: Mapping[str, Any]) -> dict[str, float]:
     }
 
 
-def _above(
+def _ancestor_buckets(
     node: Mapping[str, Any], parents: Mapping[int, Mapping[str, Any]]
 ) -> Iterator[Mapping[str, Any]]:
     """Return all buckets above a node of the CRUSH map, the nearest first.
@@ -300,13 +302,13 @@ def mgr(dump: Mapping[str, Any]) -> dict[str, Any]:
     return {
         "available": bool(dump["available"]),
         "active": str(dump.get("active_name") or ""),
-        "address": _bare(str(dump.get("active_addr") or "")),
-        "standbys": [_standby(one) for one in dump.get("standbys") or ()],
+        "address": _ip_of(str(dump.get("active_addr") or "")),
+        "standbys": [_entry_name(one) for one in dump.get("standbys") or ()],
         "services": {str(name): str(url) for name, url in (dump.get("services") or {}).items()},
     }
 
 
-def _bare(address: str) -> str:
+def _ip_of(address: str) -> str:
     """Return the IP of a Ceph address: 10.1.2.3 for 10.1.2.3:6800/7."""
     found = address.rpartition(":")[0].strip("[]")
     return "" if found in _NO_ADDRESS else found
@@ -315,7 +317,7 @@ def _bare(address: str) -> str:
 _NO_ADDRESS = ("", ":", "-", "0.0.0.0", "::")  # noqa: S104 - Ceph's output without a mgr
 
 
-def _standby(one: Any) -> str:  # noqa: ANN401 - an object, or in some builds its name alone
+def _entry_name(one: Any) -> str:  # noqa: ANN401 - an object, or in some builds its name alone
     return str(one["name"]) if isinstance(one, dict) else str(one)
 
 
@@ -324,7 +326,7 @@ def mgr_modules(dump: Mapping[str, Any]) -> dict[str, Any]:
     return {
         "enabled": sorted(dump["modules"]),
         "always_on": sorted({name for names in always_on.values() for name in names}),
-        "available": sorted(_standby(one) for one in dump.get("available_modules") or ()),
+        "available": sorted(_entry_name(one) for one in dump.get("available_modules") or ()),
     }
 
 
@@ -344,14 +346,14 @@ def auth(listed: Mapping[str, Any]) -> list[dict[str, Any]]:
             "entity": str(one["entity"]),
             "caps": {k: str(v) for k, v in one["caps"].items()},
             **({"key_type": key_type} if key_type else {}),
-            **({"key_digest": owned.digest(str(one["key"]))} if _has_copies(one) else {}),
+            **({"key_digest": owned.digest(str(one["key"]))} if _may_have_key_copies(one) else {}),
         }
         for one in listed["auth_dump"]
         for key_type in [cephx_keys.type_of(str(one.get("key") or ""))]
     ]
 
 
-def _has_copies(one: Mapping[str, Any]) -> bool:
+def _may_have_key_copies(one: Mapping[str, Any]) -> bool:
     """Return whether hosts may have copies of this Ceph user's key.
 
     This is true for OSDs and clients that have a key. The caller reports a digest of such a key, so

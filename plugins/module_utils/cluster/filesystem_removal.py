@@ -28,10 +28,10 @@ def contents(client: CephClient, name: str) -> str:
     found = {"": client.command("fs subvolume ls", **volume)}
     for group in groups:
         found[group] = client.command("fs subvolume ls", **volume, group_name=group)
-    return ", ".join(_told(group, held) for group, held in found.items() if held)
+    return ", ".join(_describe_subvolumes(group, held) for group, held in found.items() if held)
 
 
-def _told(group: str, subvolumes: Collection[Mapping[str, Any]]) -> str:
+def _describe_subvolumes(group: str, subvolumes: Collection[Mapping[str, Any]]) -> str:
     names = [str(one["name"]) for one in subvolumes]
     more = ["…"] if len(names) > _NAMED else []
     place = f"in group {group}" if group else "outside of groups"

@@ -58,11 +58,11 @@ def commands(wanted: Filesystem, found: Filesystem | None) -> Iterator[Command]:
     for pool in pools:
         if pool not in there:
             yield Command("fs add_data_pool", {"fs_name": name, "pool": pool})
-    for variable, value in _settings(wanted, found or {}):
+    for variable, value in _settings_to_change(wanted, found or {}):
         yield Command("fs set", {"fs_name": name, "var": variable, "val": value})
 
 
-def _settings(wanted: Filesystem, found: Filesystem) -> Iterator[tuple[str, str]]:
+def _settings_to_change(wanted: Filesystem, found: Filesystem) -> Iterator[tuple[str, str]]:
     """List the settings that must change, with their new values.
 
     If the filesystem is new, its settings are compared with Ceph's defaults.

@@ -42,14 +42,14 @@ def buckets(name: str, pools: Pools, found: object_stores.Found) -> str:
     if f"{name}.rgw.meta" not in pools:
         return ""
     if name not in found.zones:
-        return pool_removal.some(_stored(name))
+        return pool_removal.some(_buckets_from_rados(name))
     asked = ("metadata", "list", "bucket", f"--max-entries={pool_removal.NAMED + 1}")
     answer = object_stores.ask(name, asked)
     listed = answer.get("keys") if isinstance(answer, dict) else answer
     return pool_removal.some([str(one) for one in listed or ()])
 
 
-def _stored(name: str) -> list[str]:
+def _buckets_from_rados(name: str) -> list[str]:
     """List an object store's buckets by reading its metadata pool directly with `rados`.
 
     `radosgw-admin` cannot list buckets if the zone is missing, as after an interrupted removal.

@@ -70,14 +70,14 @@ def observe(name: str) -> Found:
     groups = _names(ask(name, ("zonegroup", "list")), "zonegroups")
     zones = _names(ask(name, ("zone", "list")), "zones")
     complete = name in realms and name in groups and name in zones
-    return Found(realms, groups, zones, _in_period(name) if complete else frozenset())
+    return Found(realms, groups, zones, _zones_in_period(name) if complete else frozenset())
 
 
 def _names(answer: Any, key: str) -> frozenset[str]:  # noqa: ANN401 - JSON
     return frozenset(str(name) for name in answer.get(key) or ())
 
 
-def _in_period(name: str) -> frozenset[str]:
+def _zones_in_period(name: str) -> frozenset[str]:
     groups = (ask(name, ("period", "get")).get("period_map") or {}).get("zonegroups") or ()
     return frozenset(str(zone["name"]) for group in groups for zone in group.get("zones") or ())
 

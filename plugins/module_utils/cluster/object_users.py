@@ -24,25 +24,27 @@ def commands(wanted: Mapping[str, Any], found: Mapping[str, Any] | None) -> Iter
     Ceph generates the user's keys, so no command contains a key.
     """
     uid = f"--uid={wanted['name']}"
-    plain = _plain(wanted)
+    plain = _basic_options(wanted)
     if found is None:
         values = (f"--{name}={value}" for name, value in plain.items())
         yield ("user", "create", uid, *values)
-    elif changed := {name: value for name, value in plain.items() if _now(found, name) != value}:
+    elif changed := {
+        name: value for name, value in plain.items() if _current_value(found, name) != value
+    }:
         yield ("user", "modify", uid, *(f"--{name}={value}" for name, value in changed.items()))
-    yield from _caps(uid, wanted["caps"], found or {})
-    yield from _quota(uid, wanted, (found or {}).get("user_quota") or {})
+    yield from _caps_commands(uid, wanted["caps"], found or {})
+    yield from _quota_commands(uid, wanted, (found or {}).get("user_quota") or {})
 
 
 def differences(wanted: Mapping[str, Any], found: Mapping[str, Any]) -> list[str]:
     """Describe how the existing user differs from the manifest. The texts contain no keys."""
-    plain = _plain(wanted).items()
+    plain = _basic_options(wanted).items()
     told = [
-        f"{name} {value} instead of {_now(found, name)}"
+        f"{name} {value} instead of {_current_value(found, name)}"
         for name, value in plain
-        if _now(found, name) != value
+        if _current_value(found, name) != value
     ]
-    told += [" ".join(filter(None, words)) for words in _caps("", wanted["caps"], found)]
+    told += [" ".join(filter(None, words)) for words in _caps_commands("", wanted["caps"], found)]
     quota = found.get("user_quota") or {}
     for name in ("max_size", "max_objects"):
         present = max(-1, quota.get(name, -1)) if quota.get("enabled") else -1
@@ -51,7 +53,7 @@ def differences(wanted: Mapping[str, Any], found: Mapping[str, Any]) -> list[str
     return told
 
 
-def _plain(wanted: Mapping[str, Any]) -> dict[str, str]:
+def _basic_options(wanted: Mapping[str, Any]) -> dict[str, str]:
     return {
         "display-name": wanted["display_name"] or wanted["name"],
         "max-buckets": str(wanted["max_buckets"]),
@@ -59,11 +61,11 @@ def _plain(wanted: Mapping[str, Any]) -> dict[str, str]:
     }
 
 
-def _now(found: Mapping[str, Any], name: str) -> str:
+def _current_value(found: Mapping[str, Any], name: str) -> str:
     return str(found.get(name.replace("-", "_")))
 
 
-def _caps(uid: str, caps: Mapping[str, str], found: Mapping[str, Any]) -> Iterator[Words]:
+def _caps_commands(uid: str, caps: Mapping[str, str], found: Mapping[str, Any]) -> Iterator[Words]:
     """List the commands that first remove the user's wrong caps and then add the missing caps."""
     wanted = {name: "*" if perm in _BOTH else perm for name, perm in caps.items()}
     present = {str(one["type"]): str(one["perm"]) for one in found.get("caps") or ()}
@@ -73,7 +75,9 @@ def _caps(uid: str, caps: Mapping[str, str], found: Mapping[str, Any]) -> Iterat
             yield ("caps", verb, uid, f"--caps={';'.join(differing)}")
 
 
-def _quota(uid: str, wanted: Mapping[str, Any], found: Mapping[str, Any]) -> Iterator[Words]:
+def _quota_commands(
+    uid: str, wanted: Mapping[str, Any], found: Mapping[str, Any]
+) -> Iterator[Words]:
     """List the commands that set the user's quota. The value -1 means "no limit"."""
     scope = (uid, "--quota-scope=user")
     limits = {name: wanted[name] for name in ("max_size", "max_objects")}

@@ -42,21 +42,21 @@ def begin_part(client: CephClient, place: str) -> None:
         )
     for name in pool_removal.rbd("ls", place):
         image = f"{place}/{name}"
-        _cut_off(client, image)
-        _without_snapshots(image)
+        _blocklist_watchers(client, image)
+        _delete_snapshots(image)
         program.run(["rbd", "trash", "mv", image], _SECONDS)
     for one in pool_removal.rbd("trash", "ls", place):
         spec = f"{place}/{one['id']}"
         client.command("rbd task add trash remove", target="mgr", image_id_spec=spec)
 
 
-def _cut_off(client: CephClient, image: str) -> None:
+def _blocklist_watchers(client: CephClient, image: str) -> None:
     for watcher in pool_removal.rbd("status", image).get("watchers") or ():
         values = {"blocklistop": "add", "addr": watcher["address"], "expire": _BLOCKED_SECONDS}
         client.command("osd blocklist", **values)
 
 
-def _without_snapshots(image: str) -> None:
+def _delete_snapshots(image: str) -> None:
     for one in pool_removal.rbd("snap", "ls", image):
         if str(one.get("protected")) == "true":
             program.run(["rbd", "snap", "unprotect", f"{image}@{one['name']}"], _SECONDS)

@@ -52,12 +52,12 @@ def contents(name: str) -> str:
     """
     inner = (("--pool", name, "--namespace", one) for one in namespaces(name))
     places = [("--pool", name), *inner]
-    return ", ".join(text for place in places for text in _left(place))
+    return ", ".join(text for place in places for text in _describe_rbd_contents(place))
 
 
 def namespace_contents(pool: str, name: str) -> str:
     """Describe the images, snapshots and trash in a RADOS namespace. Return "" if it is empty."""
-    return ", ".join(_left(("--pool", pool, "--namespace", name)))
+    return ", ".join(_describe_rbd_contents(("--pool", pool, "--namespace", name)))
 
 
 def namespaces(name: str) -> list[str]:
@@ -78,7 +78,7 @@ def data(name: str) -> str:
     return f"{count} objects of images that are listed in other pools" if count else ""
 
 
-def _left(place: tuple[str, ...]) -> Iterator[str]:
+def _describe_rbd_contents(place: tuple[str, ...]) -> Iterator[str]:
     stats = rbd("pool", "stats", *place)
     images, trash = stats["images"], stats["trash"]
     within = f" in namespace {place[-1]}" if "--namespace" in place else ""

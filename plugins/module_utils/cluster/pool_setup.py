@@ -47,27 +47,27 @@ def commands(
     pools whose creation has not finished.
     """
     key = f"{NEW_POOL}{wanted['name']}"
-    new = found is None or (key in begun and _is_as_created(found))
+    new = found is None or (key in begun and _has_our_rule_or_profile(found))
     if found is None:
-        *preparation, creation = _creation(wanted, rules)
+        *preparation, creation = _creation_commands(wanted, rules)
         yield from preparation
         if wanted["owner"]:
             yield Command("config-key set", {"key": key, "val": wanted["owner"]})
         yield creation
     if new and (found["erasure_coded"] if found else wanted["data_chunks"]):
-        yield _set(wanted["name"], "allow_ec_overwrites", "true")
-    yield from _size(wanted, found)
-    yield from _rule(wanted, found, rules)
-    set_before = {} if found else _at_creation(wanted["parameters"])
-    yield from _parameters(wanted, found or {"parameters": set_before})
-    yield from _application(wanted, found or {})
-    yield from _quotas(wanted, found or {})
-    yield from _owner(wanted, found or {}, new=new)
+        yield _pool_set_command(wanted["name"], "allow_ec_overwrites", "true")
+    yield from _size_commands(wanted, found)
+    yield from _rule_commands(wanted, found, rules)
+    set_before = {} if found else _initial_parameters(wanted["parameters"])
+    yield from _parameter_commands(wanted, found or {"parameters": set_before})
+    yield from _application_commands(wanted, found or {})
+    yield from _quota_commands(wanted, found or {})
+    yield from _owner_tag_commands(wanted, found or {}, new=new)
     if key in begun or (new and wanted["owner"]):
         yield Command("config-key rm", {"key": key})
 
 
-def _is_as_created(found: Pool) -> bool:
+def _has_our_rule_or_profile(found: Pool) -> bool:
     """Return whether the pool has the CRUSH rule or erasure code profile that we give a new pool.
 
     If it does not, our attempt to create the pool failed, and somebody else has since created a
@@ -78,10 +78,10 @@ def _is_as_created(found: Pool) -> bool:
     return bool(found["rule"] == found["name"])
 
 
-def _creation(wanted: Pool, rules: Collection[str]) -> Iterator[Command]:
+def _creation_commands(wanted: Pool, rules: Collection[str]) -> Iterator[Command]:
     name = wanted["name"]
     sure = {"yes_i_really_mean_it": True} if name.startswith(".") or wanted["size"] == 1 else {}
-    given = _new(wanted["parameters"])
+    given = _creation_arguments(wanted["parameters"])
     if wanted["data_chunks"]:
         profile = f"{name}_ecprofile"
         values = {"name": profile, "profile": _profile(wanted), "force": True}
@@ -95,17 +95,17 @@ def _creation(wanted: Pool, rules: Collection[str]) -> Iterator[Command]:
     yield Command("osd pool create", {"pool": name, **kind, **given, **sure})
 
 
-def _new(parameters: Mapping[str, Any]) -> dict[str, Any]:
+def _creation_arguments(parameters: Mapping[str, Any]) -> dict[str, Any]:
     """Return the arguments for the command that creates a pool.
 
     They include the autoscale mode. If the mode were set later, the autoscaler could change the
     number of placement groups in between.
     """
     mode = parameters.get("pg_autoscale_mode")
-    return {**_at_creation(parameters), **({"autoscale_mode": str(mode)} if mode else {})}
+    return {**_initial_parameters(parameters), **({"autoscale_mode": str(mode)} if mode else {})}
 
 
-def _at_creation(parameters: Mapping[str, Any]) -> dict[str, Any]:
+def _initial_parameters(parameters: Mapping[str, Any]) -> dict[str, Any]:
     return {
         name: number(parameters[name])
         for name, number in _AT_CREATION.items()
@@ -136,21 +136,21 @@ def _new_rule(name: str, wanted: Pool) -> Command:
     return Command("osd crush rule create-replicated", {**place, **only})
 
 
-def _set(pool: str, name: str, value: str, **sure: bool) -> Command:
+def _pool_set_command(pool: str, name: str, value: str, **sure: bool) -> Command:
     return Command("osd pool set", {"pool": pool, "var": name, "val": value, **sure})
 
 
-def _size(wanted: Pool, found: Pool | None) -> Iterator[Command]:
+def _size_commands(wanted: Pool, found: Pool | None) -> Iterator[Command]:
     if (
         found
         and not (wanted["data_chunks"] or found["erasure_coded"])
         and found["size"] != wanted["size"]
     ):
         sure = {"yes_i_really_mean_it": True} if wanted["size"] == 1 else {}
-        yield _set(wanted["name"], "size", str(wanted["size"]), **sure)
+        yield _pool_set_command(wanted["name"], "size", str(wanted["size"]), **sure)
 
 
-def _rule(wanted: Pool, found: Pool | None, rules: Collection[str]) -> Iterator[Command]:
+def _rule_commands(wanted: Pool, found: Pool | None, rules: Collection[str]) -> Iterator[Command]:
     """List the commands that give an existing pool another CRUSH rule.
 
     This moves the pool's data, so it is done only if a rule is explicitly requested.
@@ -160,17 +160,17 @@ def _rule(wanted: Pool, found: Pool | None, rules: Collection[str]) -> Iterator[
         return
     if name not in rules:
         yield _new_rule(name, wanted)
-    yield _set(wanted["name"], "crush_rule", name)
+    yield _pool_set_command(wanted["name"], "crush_rule", name)
 
 
-def _parameters(wanted: Pool, found: Pool) -> Iterator[Command]:
+def _parameter_commands(wanted: Pool, found: Pool) -> Iterator[Command]:
     current = found.get("parameters", {})
     for name, value in wanted["parameters"].items():
         if not config_value.same(str(current.get(name, "0")), str(value)):
-            yield _set(wanted["name"], name, str(value))
+            yield _pool_set_command(wanted["name"], name, str(value))
 
 
-def _application(wanted: Pool, found: Pool) -> Iterator[Command]:
+def _application_commands(wanted: Pool, found: Pool) -> Iterator[Command]:
     pool, application = wanted["name"], wanted["application"]
     if application in found.get("applications", ()):
         return
@@ -181,7 +181,7 @@ def _application(wanted: Pool, found: Pool) -> Iterator[Command]:
         yield Command("osd pool application enable", {"pool": pool, "app": application, **sure})
 
 
-def _owner(wanted: Pool, found: Pool, *, new: bool) -> Iterator[Command]:
+def _owner_tag_commands(wanted: Pool, found: Pool, *, new: bool) -> Iterator[Command]:
     """Yield the command that stores the owner tag in the pool's application metadata.
 
     A pool that somebody else created only gets a tag that says it was taken over.
@@ -195,7 +195,7 @@ def _owner(wanted: Pool, found: Pool, *, new: bool) -> Iterator[Command]:
         yield Command("osd pool application set", {**place, "key": OWNER, "value": tag})
 
 
-def _quotas(wanted: Pool, found: Pool) -> Iterator[Command]:
+def _quota_commands(wanted: Pool, found: Pool) -> Iterator[Command]:
     for name in ("max_bytes", "max_objects"):
         value = wanted[name]
         if value is not None and value != found.get(name, 0):

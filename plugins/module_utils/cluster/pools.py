@@ -39,7 +39,7 @@ def pools(
 ) -> list[dict[str, Any]]:
     """List all pools. The field `stored` is the user data in bytes, before replication."""
     names = {rule["rule_id"]: str(rule["rule_name"]) for rule in rules}
-    stored = _stored(df)
+    stored = _stored_bytes(df)
     return [
         {
             "id": int(pool["pool"]),
@@ -69,7 +69,7 @@ def owner(applications: Mapping[str, Any]) -> str:
     return next((str(kept[OWNER]) for kept in applications.values() if OWNER in kept), "")
 
 
-def _stored(df: Mapping[str, Any]) -> dict[int, int]:
+def _stored_bytes(df: Mapping[str, Any]) -> dict[int, int]:
     """Map each pool's id to the size of its data in bytes.
 
     Return {} if `df` cannot be parsed. That is no error, because only estimates use the sizes.

@@ -53,10 +53,10 @@ class Channel:
     def receive(self, seconds: float | None = None) -> Any:  # noqa: ANN401 - whatever was sent
         """Wait for the next value and return it. Raise TimeoutError if none arrives in time."""
         until = None if seconds is None else time.monotonic() + seconds
-        (length,) = _LENGTH.unpack(self._exactly(_LENGTH.size, until))
-        return pickle.loads(self._exactly(length, until))  # noqa: S301 - sent by our own fork
+        (length,) = _LENGTH.unpack(self._receive_exactly(_LENGTH.size, until))
+        return pickle.loads(self._receive_exactly(length, until))  # noqa: S301 - sent by our own fork
 
-    def _exactly(self, count: int, until: float | None) -> bytes:
+    def _receive_exactly(self, count: int, until: float | None) -> bytes:
         received = bytearray()
         while len(received) < count:
             wait = None if until is None else max(0.0, until - time.monotonic())
@@ -91,7 +91,7 @@ class Child:
         self.pid = os.fork()
         if self.pid == 0:
             ours.close()
-            _become(work, Channel(theirs))
+            _run_and_exit(work, Channel(theirs))
         theirs.close()
         self.channel = Channel(ours)
 
@@ -106,7 +106,7 @@ class Child:
                 time.sleep(0.002)
 
 
-def _become(work: Callable[[Channel], None], channel: Channel) -> None:
+def _run_and_exit(work: Callable[[Channel], None], channel: Channel) -> None:
     """Run the given function in the newly forked child process, and then exit.
 
     This call never returns. Otherwise the child would continue with the parent's code.
@@ -183,31 +183,31 @@ class _Pool:
     def run(self) -> dict[str, Any]:
         try:
             while self._waiting or self._busy:
-                self._hand_out()
-                self._gather()
-                self._give_up()
+                self._assign_items()
+                self._collect_results()
+                self._stop_overdue_children()
         finally:
             for child in (*self._idle, *self._busy):
                 child.stop()
         return self._results
 
-    def _hand_out(self) -> None:
-        while self._waiting and (self._idle or self._may_grow()):
+    def _assign_items(self) -> None:
+        while self._waiting and (self._idle or self._may_add_child()):
             child = self._idle.pop() if self._idle else Child(self._serve)
             item = self._waiting.popleft()
             self._busy[child] = (item, time.monotonic())
             child.channel.send(item)
 
-    def _may_grow(self) -> bool:
+    def _may_add_child(self) -> bool:
         slow_since = time.monotonic() - _SLOW_SECONDS
         quick = sum(since > slow_since for _item, since in self._busy.values())
         return quick < self._at_once and len(self._busy) < _MOST_CHILDREN
 
     def _serve(self, channel: Channel) -> None:
         while True:
-            channel.send(_outcome(self._function, channel.receive()))
+            channel.send(_result_or_exception(self._function, channel.receive()))
 
-    def _gather(self) -> None:
+    def _collect_results(self) -> None:
         wait = _SLOW_SECONDS / 4 if self._waiting else self._seconds / 20
         by_end = {child.channel.end: child for child in self._busy}
         for end in select.select(list(by_end), [], [], wait)[0]:
@@ -220,7 +220,7 @@ class _Pool:
                 self._results[item] = error
                 child.stop()
 
-    def _give_up(self) -> None:
+    def _stop_overdue_children(self) -> None:
         oldest = time.monotonic() - self._seconds
         for child, (item, since) in list(self._busy.items()):
             if since <= oldest:
@@ -229,7 +229,7 @@ class _Pool:
                 child.stop()
 
 
-def _outcome(function: Callable[[str], Any], item: str) -> Any:  # noqa: ANN401 - or its exception
+def _result_or_exception(function: Callable[[str], Any], item: str) -> Any:  # noqa: ANN401 - or its exception
     try:
         return function(item)
     except Exception as error:  # noqa: BLE001 - an item's failure is its answer

@@ -129,14 +129,14 @@ def conf_file(
     """
     text = read(path)
     there = ceph_conf.parse(text)
-    wanted = ceph_conf.edit(text, _given(settings))
+    wanted = ceph_conf.edit(text, _non_empty_settings(settings))
     lacking = {
         section: {
             name: value
             for name, value in options.items()
             if ceph_conf.option_name(name) not in there.get(section, {})
         }
-        for section, options in _given(defaults or {}).items()
+        for section, options in _non_empty_settings(defaults or {}).items()
     }
     content = ceph_conf.edit(wanted, lacking)
     note = ManagedFile(conf_record.PATH, conf_record.noted(text, content))
@@ -154,7 +154,7 @@ def finish(module: AnsibleModule, reconciled: Callable[[AnsibleModule], dict[str
         module.fail_json(msg=str(error))
 
 
-def _given(settings: Mapping[str, Any]) -> dict[str, dict[str, str]]:
+def _non_empty_settings(settings: Mapping[str, Any]) -> dict[str, dict[str, str]]:
     return {
         section: {name: str(value) for name, value in (options or {}).items() if value}
         for section, options in settings.items()

@@ -48,14 +48,14 @@ def identities() -> set[tuple[str, str]]:
 def read(kind: str, daemon_id: str) -> Record:
     path = path_of(kind, daemon_id)
     try:
-        return _parsed(json.loads(path.read_bytes()))
+        return _parse_record(json.loads(path.read_bytes()))
     except FileNotFoundError:
         return Record()
     except (OSError, ValueError) as error:
         return Record(damage=f"{path}: unreadable ({error})")
 
 
-def _parsed(document: Any) -> Record:  # noqa: ANN401 - JSON
+def _parse_record(document: Any) -> Record:  # noqa: ANN401 - JSON
     if not isinstance(document, dict) or not isinstance(document.get("files", {}), dict):
         raise ValueError("not a record")  # noqa: TRY004 - the content is damaged, like broken JSON
     files = {str(path): str(digest) for path, digest in document.get("files", {}).items()}

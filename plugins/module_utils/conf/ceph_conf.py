@@ -54,13 +54,13 @@ def edit(text: str, settings: Mapping[str, Mapping[str, str | None]]) -> str:
     last_line: dict[str, int] = {}
     present: set[tuple[str, str]] = set()
     for entry in _entries(text):
-        line = _edited(entry, wanted.get(entry.section, {}))
+        line = _edit_entry(entry, wanted.get(entry.section, {}))
         present.add((entry.section, entry.name))
         if line:
             lines.append(line)
         if entry.section and entry.text.strip():
             last_line[entry.section] = len(lines)
-    return _with_missing(lines, last_line, _missing(wanted, present))
+    return _add_missing_lines(lines, last_line, _missing_lines(wanted, present))
 
 
 def without(text: str, settings: Mapping[str, Iterable[str]]) -> str:
@@ -89,7 +89,7 @@ def with_lines(text: str, settings: Mapping[str, Mapping[str, str | None]]) -> s
     )
     if shorter == text:
         return text
-    held = {entry.section for entry in _entries(shorter) if _says_something(entry)}
+    held = {entry.section for entry in _entries(shorter) if _has_content(entry)}
     left = [
         entry.text
         for entry in _entries(shorter)
@@ -102,14 +102,14 @@ def with_lines(text: str, settings: Mapping[str, Mapping[str, str | None]]) -> s
 
 def says_something(text: str) -> bool:
     """Return whether `text` contains anything besides section headers and blank lines."""
-    return any(_says_something(entry) for entry in _entries(text))
+    return any(_has_content(entry) for entry in _entries(text))
 
 
-def _says_something(entry: Entry) -> bool:
+def _has_content(entry: Entry) -> bool:
     return bool(entry.text.strip()) and not _SECTION.match(entry.text)
 
 
-def _edited(entry: Entry, options: Mapping[str, str | None]) -> str:
+def _edit_entry(entry: Entry, options: Mapping[str, str | None]) -> str:
     if not entry.name or entry.name not in options:
         return entry.text
     value = options[entry.name]
@@ -118,7 +118,7 @@ def _edited(entry: Entry, options: Mapping[str, str | None]) -> str:
     return entry.text if value == entry.value else f"{entry.name} = {value}\n"
 
 
-def _missing(
+def _missing_lines(
     wanted: Mapping[str, Mapping[str, str | None]], present: set[tuple[str, str]]
 ) -> dict[str, list[str]]:
     return {
@@ -131,7 +131,7 @@ def _missing(
     }
 
 
-def _with_missing(
+def _add_missing_lines(
     lines: list[str], last_line: Mapping[str, int], missing: Mapping[str, list[str]]
 ) -> str:
     if lines and not lines[-1].endswith("\n"):
@@ -167,10 +167,10 @@ def _entry(text: str, section: str) -> Entry:
     if not option:
         return Entry(text, section, "", "")
     value = _COMMENT.sub("", option.group(2)).strip()
-    return Entry(text, section, option_name(option.group(1)), _unquoted(value))
+    return Entry(text, section, option_name(option.group(1)), _strip_quotes(value))
 
 
-def _unquoted(value: str) -> str:
+def _strip_quotes(value: str) -> str:
     if len(value) > 1 and value[0] == value[-1] and value[0] in "\"'":
         return value[1:-1]
     return value

@@ -88,13 +88,13 @@ def _entries(text: str) -> Entries:
     try:
         found = json.loads(Path(PATH).read_bytes())
     except FileNotFoundError:
-        return _guessed(text)
+        return _guess_entries(text)
     except (OSError, ValueError):
         return {}  # without a readable record no line counts as ours
-    return _checked(found) if isinstance(found, dict) else {}
+    return _valid_entries(found) if isinstance(found, dict) else {}
 
 
-def _checked(found: Mapping[str, Any]) -> Entries:
+def _valid_entries(found: Mapping[str, Any]) -> Entries:
     return {
         str(section): {
             str(name): {"value": str(entry["value"]), "before": entry.get("before")}
@@ -106,7 +106,7 @@ def _checked(found: Mapping[str, Any]) -> Entries:
     }
 
 
-def _guessed(text: str) -> Entries:
+def _guess_entries(text: str) -> Entries:
     if not _WRITTEN_BY_US.match(text):
         return {}
     return {

@@ -115,7 +115,11 @@ class Daemon:
         if self.before_start:
             # Drop the package's own ExecStartPre check: it fails until our commands create the
             # data.
-            lines += [PATIENCE, "ExecStartPre=", *(_exec(step.argv) for step in self.before_start)]
+            lines += [
+                PATIENCE,
+                "ExecStartPre=",
+                *(_exec_start_pre_line(step.argv) for step in self.before_start),
+            ]
         path = f"{_UNITS}/{self.unit}.d/orchestrator.conf"
         return ManagedFile(path, _DROP_IN + "".join(f"{line}\n" for line in lines))
 
@@ -188,7 +192,7 @@ def pairs(values: Any) -> tuple[tuple[str, str], ...]:  # noqa: ANN401 - what a 
     return tuple(sorted((str(name), str(value)) for name, value in entries))
 
 
-def _exec(argv: tuple[str, ...]) -> str:
+def _exec_start_pre_line(argv: tuple[str, ...]) -> str:
     # systemd expands `$` in commands but not in Environment= values, so only commands escape it.
     return "ExecStartPre=" + " ".join('"' + quoted(word).replace("$", "$$") + '"' for word in argv)
 

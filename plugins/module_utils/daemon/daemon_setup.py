@@ -102,10 +102,10 @@ def _conf(conf: Conf, daemons: Sequence[daemon_description.Daemon]) -> ManagedFi
 
 
 def _recorded_process(one: daemon_description.Daemon) -> str:
-    return str(_recorded(one).get("process", ""))
+    return str(_read_record(one).get("process", ""))
 
 
-def _recorded(one: daemon_description.Daemon) -> dict[str, Any]:
+def _read_record(one: daemon_description.Daemon) -> dict[str, Any]:
     try:
         found = json.loads(managed_file.read(one.record_path))
     except ValueError:
@@ -135,7 +135,7 @@ def keeping_record(one: daemon_description.Daemon) -> daemon_description.Daemon:
     its description, is then empty. If the person changes no setting, the stored hash is kept.
     Otherwise the hash stays empty, so that the orchestrator notices the change.
     """
-    found = _recorded(one)
+    found = _read_record(one)
     if one.record or not found.get("record"):
         return one
     known = {
@@ -161,7 +161,7 @@ def difference(
         unit.stale for unit in state.units.values()
     )
     for one in daemons:
-        _add(changes, state, one)
+        _add_daemon_changes(changes, state, one)
         if state.units[one.unit].enabled != enabled:
             (changes.enable if enabled else changes.disable).append(one.unit)
     targets = [*sorted({one.target for one in daemons}), _ROOT_TARGET] if daemons else []
@@ -169,7 +169,7 @@ def difference(
     return changes
 
 
-def _add(changes: Changes, state: State, one: daemon_description.Daemon) -> None:
+def _add_daemon_changes(changes: Changes, state: State, one: daemon_description.Daemon) -> None:
     unit = state.units[one.unit]
     if one.data_dir in state.missing:
         changes.folders.append(one)
@@ -192,7 +192,7 @@ def apply(changes: Changes, daemons: Sequence[daemon_description.Daemon], second
     for one, step in changes.steps:
         if not os.path.lexists(step.creates):  # an earlier step may have made it
             _run(one, step)
-    _supervise(changes)
+    _apply_unit_changes(changes)
     if changes.start or changes.restart:
         _wait([one.unit for one in daemons], seconds)
     for file in changes.records:
@@ -208,13 +208,13 @@ def _run(one: daemon_description.Daemon, step: daemon_description.Step) -> None:
     program.run(step.argv, _INIT_SECONDS)
     _chown(step.staging, one.owner)
     target = Path(step.staging).parent
-    entries = sorted(Path(step.staging).iterdir(), key=lambda path: _is_last(path, step))
+    entries = sorted(Path(step.staging).iterdir(), key=lambda path: _is_step_marker(path, step))
     for entry in entries:
         entry.replace(target / entry.name)
     Path(step.staging).rmdir()
 
 
-def _is_last(path: Path, step: daemon_description.Step) -> bool:
+def _is_step_marker(path: Path, step: daemon_description.Step) -> bool:
     return path.name == Path(step.creates).name
 
 
@@ -224,7 +224,7 @@ def _chown(folder: str, owner: str) -> None:
             os.chown(Path(root) / name, *managed_file.ids(owner), follow_symlinks=False)
 
 
-def _supervise(changes: Changes) -> None:
+def _apply_unit_changes(changes: Changes) -> None:
     if changes.enable:
         _enable(changes.enable)  # it reloads the units as well
     elif changes.reload:

@@ -92,16 +92,18 @@ def data_dir(kind: str, daemon_id: str) -> Path:
 
 def collect(errors: list[str]) -> tuple[list[Daemon], dict[str, monmap.MonView]]:
     """Return all daemons of this host, and the status of each running mon by its id."""
-    known = _with_data() | records.identities()
+    known = _daemons_with_data() | records.identities()
     names = {unit_states.name(*identity) for identity in known} | unit_states.enabled_names()
     try:
         states: Mapping[str, unit_states.Unit] | None = _show_after_start(names)
     except unit_states.UnitsError as error:
         errors.append(str(error))
         states = None
-    daemons = [_daemon(kind, daemon_id, states) for kind, daemon_id in _all(known, states)]
-    idle = _idle(daemons, states)
-    views = {mon.id: _look(mon, idle, errors) for mon in daemons if isinstance(mon, Mon)}
+    daemons = [
+        _daemon(kind, daemon_id, states) for kind, daemon_id in _all_identities(known, states)
+    ]
+    idle = _stopped_mon_ids(daemons, states)
+    views = {mon.id: _fill_mon_status(mon, idle, errors) for mon in daemons if isinstance(mon, Mon)}
     return daemons, {mon_id: view for mon_id, view in views.items() if view.state}
 
 
@@ -131,7 +133,9 @@ def _is_starting(found: tuple[str, unit_states.Unit]) -> bool:
     return False
 
 
-def _idle(daemons: Iterable[Daemon], states: Mapping[str, unit_states.Unit] | None) -> set[str]:
+def _stopped_mon_ids(
+    daemons: Iterable[Daemon], states: Mapping[str, unit_states.Unit] | None
+) -> set[str]:
     """Return the ids of the mons that have no process.
 
     A mon's store may be opened only while the mon has no process.
@@ -145,13 +149,13 @@ def _idle(daemons: Iterable[Daemon], states: Mapping[str, unit_states.Unit] | No
     }
 
 
-def _with_data() -> set[tuple[str, str]]:
+def _daemons_with_data() -> set[tuple[str, str]]:
     return {
         (one.name, daemon_types.id_in(folder.name, pattern))
         for one in daemon_types.TYPES.values()
         for pattern in [one.data(daemon_types.ANY)]
         for folder in (DATA / one.folder).glob(pattern)
-        if _filled(folder)
+        if _has_content(folder)
     }
 
 
@@ -170,7 +174,7 @@ def put_aside() -> list[dict[str, str]]:
     return [{"type": kind, "id": name, "fsid": fsid} for kind, name, fsid in sorted(found)]
 
 
-def _filled(folder: Path) -> bool:
+def _has_content(folder: Path) -> bool:
     try:
         return any(folder.iterdir())
     except (FileNotFoundError, NotADirectoryError):
@@ -179,7 +183,7 @@ def _filled(folder: Path) -> bool:
         return True
 
 
-def _is_unmade(folder: Path) -> bool:
+def _is_mkfs_unfinished(folder: Path) -> bool:
     """Return whether `folder` holds a mon whose mkfs was interrupted.
 
     In that case the staging folder `.mkfs` exists, but `store.db` does not: it is moved in last.
@@ -187,7 +191,7 @@ def _is_unmade(folder: Path) -> bool:
     return (folder / ".mkfs").is_dir() and not (folder / "store.db").exists()
 
 
-def _all(
+def _all_identities(
     known: Iterable[tuple[str, str]], states: Mapping[str, unit_states.Unit] | None
 ) -> list[tuple[str, str]]:
     loaded = {unit_states.identity(name) for name, unit in (states or {}).items() if unit.wanted}
@@ -201,7 +205,7 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
     daemon = _MORE.get(kind, Daemon)(
         type=kind,
         id=daemon_id,
-        data=_filled(folder) and not _is_unmade(folder),
+        data=_has_content(folder) and not _is_mkfs_unfinished(folder),
         keyring=(folder / "keyring").is_file(),
         active=unit.active or _UNKNOWN,
         enabled=unit.enabled,
@@ -211,26 +215,26 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
     if isinstance(daemon, Mon):
         daemon.running_seconds = unit.running_seconds()
     if isinstance(daemon, Osd):
-        daemon.fsid, daemon.osd_uuid = _line(folder / "ceph_fsid"), _line(folder / "fsid")
-        key = keyring.key_of(_line(folder / "keyring"), f"osd.{daemon_id}")
+        daemon.fsid, daemon.osd_uuid = _read_text(folder / "ceph_fsid"), _read_text(folder / "fsid")
+        key = keyring.key_of(_read_text(folder / "keyring"), f"osd.{daemon_id}")
         daemon.key_digest = owned.digest(key) if key else ""
     return daemon
 
 
-def _line(path: Path) -> str:
+def _read_text(path: Path) -> str:
     try:
         return path.read_text("utf-8", "replace").strip()
     except OSError:
         return ""
 
 
-def _look(mon: Mon, idle: set[str], errors: list[str]) -> monmap.MonView:
+def _fill_mon_status(mon: Mon, idle: set[str], errors: list[str]) -> monmap.MonView:
     """Fill in a mon's status fields from its admin socket, or from its store if it is stopped.
 
     If neither is possible, the fields keep the values that mean "unknown".
     """
     try:
-        view = _view(mon, idle)
+        view = _read_mon_view(mon, idle)
     except CephError as error:
         errors.append(error.message)
         mon.problem, mon.store = error.message, store_problem.state(error.errno)
@@ -244,7 +248,7 @@ def _look(mon: Mon, idle: set[str], errors: list[str]) -> monmap.MonView:
     return view
 
 
-def _view(mon: Mon, idle: set[str]) -> monmap.MonView:
+def _read_mon_view(mon: Mon, idle: set[str]) -> monmap.MonView:
     try:
         return monmap.running(mon.id)
     except CephError as error:

@@ -57,7 +57,7 @@ def local_quorum(names: Sequence[str], fsid: str) -> Look:
 
     A mon answers this question even if there is no quorum.
     """
-    views = [view for view in map(_view, mon_store.local_ids()) if view]
+    views = [view for view in map(_read_mon_view, mon_store.local_ids()) if view]
     mine = [view for view in views if fsid in ("", view.fsid)]
     if not mine:
         return Look(["an answer of a mon on this host"], {})
@@ -65,7 +65,7 @@ def local_quorum(names: Sequence[str], fsid: str) -> Look:
     return Look([f"mon.{name}" for name in names if name not in ready], {})
 
 
-def _view(mon_id: str) -> monmap.MonView | None:
+def _read_mon_view(mon_id: str) -> monmap.MonView | None:
     with contextlib.suppress(CephError):
         return monmap.running(mon_id)
     return None
@@ -83,13 +83,13 @@ class Hastener:
 
     def look(self) -> None:
         for mon_id in mon_store.local_ids():
-            view = _view(mon_id)
+            view = _read_mon_view(mon_id)
             if view and view.state == "electing":
-                self._hasten(mon_id)
+                self._restart_stuck_election(mon_id)
             else:
                 self._since.pop(mon_id, None)
 
-    def _hasten(self, mon_id: str) -> None:
+    def _restart_stuck_election(self, mon_id: str) -> None:
         now = time.monotonic()
         if now - self._since.setdefault(mon_id, now) < _ELECTION_SECONDS:
             return

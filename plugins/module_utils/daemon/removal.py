@@ -103,17 +103,17 @@ def check(daemons: Sequence[daemon_description.Daemon], fsid: str) -> None:
     """Raise HostError if a daemon belongs to another cluster, or if a mon's cluster is unknown."""
     stores = {store.id: store for store in mon_store.observe()} if _has_mons(daemons) else {}
     for one in daemons:
-        found = _owner(one, stores)
+        found = _cluster_fsid(one, stores)
         if fsid and found and found != fsid:
             raise HostError(f"{one.name} belongs to the cluster {found}, not to {fsid}: refused")
         store = stores.get(one.id) if one.type == "mon" else None
-        if store and not found and one.data != KEEP and not _may_go(one, fsid):
+        if store and not found and one.data != KEEP and not _may_rename_mon_data(one, fsid):
             raise HostError(
                 f"{one.data_dir}: its fsid cannot be read ({store.problem}), so it is left alone"
             )
 
 
-def _may_go(one: daemon_description.Daemon, fsid: str) -> bool:
+def _may_rename_mon_data(one: daemon_description.Daemon, fsid: str) -> bool:
     """Return whether we may rename the data directory of a mon whose store is unreadable.
 
     The caller must have requested the renaming (`data: aside`), and the mon must belong to our
@@ -133,7 +133,7 @@ def _has_mons(daemons: Sequence[daemon_description.Daemon]) -> bool:
     return any(one.type == "mon" for one in daemons)
 
 
-def _owner(one: daemon_description.Daemon, stores: Mapping[str, mon_store.MonStore]) -> str:
+def _cluster_fsid(one: daemon_description.Daemon, stores: Mapping[str, mon_store.MonStore]) -> str:
     if one.type == "mon":
         return stores[one.id].fsid if one.id in stores else ""
     return managed_file.read(str(Path(one.data_dir) / "ceph_fsid")).strip()
@@ -172,7 +172,7 @@ def _add_data(changes: Changes, state: State, one: daemon_description.Daemon, pa
 
 def apply(changes: Changes, seconds: float, fsid: str = "") -> None:
     systemctl.tell("stop", changes.stop, seconds=seconds)
-    _make_sure(changes.stop)
+    _verify_stopped(changes.stop)
     systemctl.tell("disable", changes.disable)
     systemctl.tell("reset-failed", changes.reset)
     for path in changes.files:
@@ -184,14 +184,14 @@ def apply(changes: Changes, seconds: float, fsid: str = "") -> None:
     for path in changes.unmount:
         mounts.unmount(path)
     for path in changes.aside:
-        _put_aside(Path(path), fsid)
+        _rename_data_folder(Path(path), fsid)
     for path in changes.delete:
         delete_tree(Path(path))
     for path in changes.records:
         Path(path).unlink(missing_ok=True)
 
 
-def _make_sure(units: Sequence[str]) -> None:
+def _verify_stopped(units: Sequence[str]) -> None:
     states = systemctl.show(list(units))
     up = [name for name, unit in states.items() if unit.active not in ("inactive", "failed")]
     if up:
@@ -208,7 +208,7 @@ def _remove(path: Path) -> None:
         path.parent.rmdir()
 
 
-def _put_aside(path: Path, fsid: str) -> None:
+def _rename_data_folder(path: Path, fsid: str) -> None:
     """Rename a daemon's data folder, so that no daemon uses the data any more.
 
     The new name contains the cluster's fsid.

@@ -187,12 +187,14 @@ def observe(services: Sequence[Service]) -> State:
         units=systemctl.show([one.main for one in services]),
         files=managed_file.difference([file for one in kept for file in one.wanted()]),
         present=frozenset(path for path in paths if os.path.lexists(path)),
-        foreign=frozenset(path for one in kept for path in one.folders if not _is_cephs(path)),
+        foreign=frozenset(
+            path for one in kept for path in one.folders if not _is_owned_by_ceph(path)
+        ),
         was_on={one.name: records.read(KIND, one.name).was_on for one in services},
     )
 
 
-def _is_cephs(path: str) -> bool:
+def _is_owned_by_ceph(path: str) -> bool:
     try:
         found = Path(path).stat()
     except FileNotFoundError:
@@ -203,7 +205,7 @@ def _is_cephs(path: str) -> bool:
 def difference(state: State, services: Sequence[Service]) -> Changes:
     changes = Changes()
     for one in services:
-        (_kept if one.present else _gone)(changes, state, one)
+        (_add_setup_changes if one.present else _add_removal_changes)(changes, state, one)
     changed = {*(file.path for file in changes.files), *changes.remove}
     changes.reload = any(path.startswith(UNITS) for path in changed) or any(
         unit.stale for unit in state.units.values()
@@ -211,7 +213,7 @@ def difference(state: State, services: Sequence[Service]) -> Changes:
     return changes
 
 
-def _kept(changes: Changes, state: State, one: Service) -> None:
+def _add_setup_changes(changes: Changes, state: State, one: Service) -> None:
     unit = state.units.get(one.main, systemctl.Unit(one.main))
     differing = [file for file in state.files if file in one.wanted()]
     changes.files += differing
@@ -222,19 +224,19 @@ def _kept(changes: Changes, state: State, one: Service) -> None:
     if unit.active != "active" or f"{UNITS}/{one.main}" in {file.path for file in differing}:
         changes.restart.append(one.main)
     if one.unit and one.record_path not in state.present:
-        changes.notes.append(one.record_file(was_on=_is_on(unit)))
+        changes.notes.append(one.record_file(was_on=_is_enabled_or_active(unit)))
     else:
         record = one.record_file(was_on=state.was_on.get(one.name))
         changes.records += managed_file.difference([record])
 
 
-def _is_on(unit: systemctl.Unit) -> bool:
+def _is_enabled_or_active(unit: systemctl.Unit) -> bool:
     return unit.loaded and (unit.enabled or unit.active not in ("inactive", "failed"))
 
 
-def _gone(changes: Changes, state: State, one: Service) -> None:
+def _add_removal_changes(changes: Changes, state: State, one: Service) -> None:
     unit = state.units.get(one.main, systemctl.Unit(one.main))
-    if _is_on(unit) and not (one.as_found and state.was_on.get(one.name)):
+    if _is_enabled_or_active(unit) and not (one.as_found and state.was_on.get(one.name)):
         changes.stop.append(one.main)
     changes.remove += [path for path in one.unwanted() if path in state.present]
     changes.forget += [path for path in one.record_paths if path in state.present]

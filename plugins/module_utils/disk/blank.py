@@ -79,23 +79,23 @@ def look(path: str) -> Look:
 
 def looks(paths: Iterable[str]) -> dict[str, Look]:
     """Examine several devices at the same time. A device that hangs does not delay the others."""
-    seen = child.each(dict.fromkeys(paths), _look, _LOOK_SECONDS, _AT_ONCE)
-    return {path: _seen(path, one) for path, one in seen.items()}
+    seen = child.each(dict.fromkeys(paths), _inspect_device, _LOOK_SECONDS, _AT_ONCE)
+    return {path: _inspection_result(path, one) for path, one in seen.items()}
 
 
-def _seen(path: str, answer: Any) -> Look:  # noqa: ANN401 - what a child sent
+def _inspection_result(path: str, answer: Any) -> Look:  # noqa: ANN401 - what a child sent
     if isinstance(answer, Look):
         return answer
     why = str(answer) or type(answer).__name__
     return Look(path, resolve(path), problem=f"it cannot be read: {why}")
 
 
-def _look(path: str) -> Look:
+def _inspect_device(path: str) -> Look:
     device = resolve(path)
     try:
         if not stat.S_ISBLK(Path(device).stat().st_mode):
             return Look(path, device, problem="it is not a block device")
-        _forget(device)
+        _drop_cache(device)
         label = bluestore_label.read(device) or _label_of_disk(device)
         node = _lsblk(device)
         return Look(
@@ -104,9 +104,9 @@ def _look(path: str) -> Look:
             type=str(node.get("type") or ""),
             size=int(node.get("size") or 0),
             read_only=node.get("ro") in (True, "1"),
-            in_use=_in_use(device),
+            in_use=_is_in_use(device),
             signatures=_content(device, node),
-            around=_around(device),
+            around=_parent_disk_signatures(device),
             mountpoint=str(node.get("mountpoint") or ""),
             children=tuple(str(child["name"]) for child in node.get("children") or ()),
             label=label,
@@ -126,7 +126,7 @@ def refusal(seen: Look, *, allow_loop: bool) -> str:
     if seen.problem:
         return seen.problem
     if seen.label:
-        return _owner(seen.label)
+        return _describe_owner(seen.label)
     return next(_reasons(seen, allow_loop=allow_loop), "")
 
 
@@ -161,12 +161,12 @@ def _reasons(seen: Look, *, allow_loop: bool) -> Iterator[str]:
         yield "another program uses it"
 
 
-def _owner(label: bluestore_label.Label) -> str:
+def _describe_owner(label: bluestore_label.Label) -> str:
     whose = f"of the cluster {label.fsid}" if label.fsid else "of no cluster (an unfinished mkfs?)"
     return f"it holds the OSD {label.osd_uuid} {whose}"
 
 
-def _forget(device: str) -> None:
+def _drop_cache(device: str) -> None:
     descriptor = os.open(device, os.O_RDONLY | os.O_CLOEXEC)
     try:
         device_head.forget(descriptor)
@@ -183,7 +183,7 @@ def _label_of_disk(device: str) -> bluestore_label.Label | None:
     return bluestore_label.read(disk) if disk else None
 
 
-def _around(device: str) -> tuple[str, ...]:
+def _parent_disk_signatures(device: str) -> tuple[str, ...]:
     """Return the signatures on a partition's parent disk, except partition tables.
 
     A partition may look blank although its disk is a RAID member. This happens if the RAID
@@ -206,7 +206,7 @@ def _lsblk(device: str) -> Mapping[str, Any]:
 
 
 def _content(device: str, node: Mapping[str, Any]) -> tuple[str, ...]:
-    found = {*_signatures(device), *_named(node)}
+    found = {*_signatures(device), *_lsblk_signatures(node)}
     if found:
         return tuple(sorted(found))
     device_head.read_end(device)
@@ -215,7 +215,7 @@ def _content(device: str, node: Mapping[str, Any]) -> tuple[str, ...]:
     return ()
 
 
-def _named(node: Mapping[str, Any]) -> Iterator[str]:
+def _lsblk_signatures(node: Mapping[str, Any]) -> Iterator[str]:
     if node.get("fstype"):
         yield str(node["fstype"])
     # For a partition, lsblk reports the parent disk's partition table, which we ignore. An Atari
@@ -231,7 +231,7 @@ def _signatures(device: str) -> Iterator[str]:
         yield str(signature.get("type") or "an unknown signature")
 
 
-def _in_use(device: str) -> bool:
+def _is_in_use(device: str) -> bool:
     """Return whether a program uses the device.
 
     The test is an open with O_EXCL, which fails if another program has exclusive access. An OSD may

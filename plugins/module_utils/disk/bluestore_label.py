@@ -79,13 +79,13 @@ def parse(head: bytes) -> Label | None:
     cursor = _Cursor(head, len(MAGIC) + _UUID_TEXT + 1)
     try:
         label = _decode(cursor)
-        _check(cursor, head[: cursor.position])
+        _verify_checksum(cursor, head[: cursor.position])
     except (struct.error, UnicodeDecodeError, LabelError) as error:
         raise LabelError(f"the BlueStore label is damaged: {error}") from error
     return label
 
 
-def _check(cursor: _Cursor, summed: bytes) -> None:
+def _verify_checksum(cursor: _Cursor, summed: bytes) -> None:
     (stored,) = cursor.unpack("<I")
     if stored != _crc32c(summed):
         raise LabelError("its checksum is wrong")
@@ -118,10 +118,10 @@ def _decode(cursor: _Cursor) -> Label:
             if key not in _SECRETS:
                 meta[key] = value
     cursor.position = end
-    return Label(osd_uuid=_dashed(osd_uuid), size=size, description=description, meta=meta)
+    return Label(osd_uuid=_format_uuid(osd_uuid), size=size, description=description, meta=meta)
 
 
-def _dashed(digits: str) -> str:
+def _format_uuid(digits: str) -> str:
     return "-".join((digits[:8], digits[8:12], digits[12:16], digits[16:20], digits[20:]))
 
 

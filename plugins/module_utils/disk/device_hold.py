@@ -28,14 +28,14 @@ def unchanged(seen: Sequence[blank.Look]) -> Iterator[None]:
     because ceph-volume needs exclusive access.
     """
     with contextlib.ExitStack() as stack:
-        descriptors = [_opened(one.device, stack) for one in seen]
-        _make_sure(seen)
+        descriptors = [_open_device(one.device, stack) for one in seen]
+        _verify_unchanged(seen)
         for descriptor in descriptors:
             device_head.forget(descriptor)
         yield
 
 
-def _opened(device: str, stack: contextlib.ExitStack) -> int:
+def _open_device(device: str, stack: contextlib.ExitStack) -> int:
     try:
         descriptor = os.open(device, os.O_RDONLY | os.O_CLOEXEC)
     except OSError as error:
@@ -44,7 +44,7 @@ def _opened(device: str, stack: contextlib.ExitStack) -> int:
     return descriptor
 
 
-def _make_sure(seen: Sequence[blank.Look]) -> None:
+def _verify_unchanged(seen: Sequence[blank.Look]) -> None:
     now = blank.looks(one.path for one in seen)
     for before in seen:
         after = now[before.path]

@@ -41,7 +41,7 @@ def opened(device: str) -> int:
 def _lock(descriptor: int, device: str) -> None:
     """Take the locks that an OSD would need. Closing the descriptor releases them."""
     try:
-        fcntl.fcntl(descriptor, _SETLK, _whole_device())
+        fcntl.fcntl(descriptor, _SETLK, _whole_device_lock())
         fcntl.flock(descriptor, fcntl.LOCK_SH | fcntl.LOCK_NB)
     except OSError as error:
         if error.errno in _HELD:
@@ -51,7 +51,7 @@ def _lock(descriptor: int, device: str) -> None:
 
 def is_held(descriptor: int) -> bool:
     """Return whether another process holds BlueStore's locks on the open device."""
-    answer = fcntl.fcntl(descriptor, _GETLK, _whole_device())
+    answer = fcntl.fcntl(descriptor, _GETLK, _whole_device_lock())
     if _FLOCK.unpack(answer)[0] != fcntl.F_UNLCK:
         return True
     try:
@@ -73,5 +73,5 @@ def is_running(device: str) -> bool:
     return False
 
 
-def _whole_device() -> bytes:
+def _whole_device_lock() -> bytes:
     return _FLOCK.pack(fcntl.F_WRLCK, os.SEEK_SET, 0, 0, 0)

@@ -46,12 +46,12 @@ def collect(seconds: float, errors: list[str] | None = None) -> list[Device]:
     """List all block devices of this host. The timeout applies to each device separately."""
     devices = lsblk.collect([] if errors is None else errors)
     records = {device.name: udev.record(device.number) for device in devices}
-    _name(devices, records)
-    _look_inside(devices, seconds)
+    _add_udev_facts(devices, records)
+    _read_all_devices(devices, seconds)
     return devices
 
 
-def _name(devices: Sequence[Device], records: Mapping[str, udev.Record]) -> None:
+def _add_udev_facts(devices: Sequence[Device], records: Mapping[str, udev.Record]) -> None:
     links = udev.links_by_target(link for entry in records.values() for link in entry.links)
     unsafe = udev.contested(records.values())
     for device in devices:
@@ -69,7 +69,7 @@ def _name(devices: Sequence[Device], records: Mapping[str, udev.Record]) -> None
             device.udev_partition_scheme = scheme or device.udev_partition_scheme
 
 
-def _look_inside(devices: Sequence[Device], seconds: float) -> None:
+def _read_all_devices(devices: Sequence[Device], seconds: float) -> None:
     """Read the disks first, and then the partitions and volumes on them.
 
     The partitions of a disk that holds an OSD are not read. On such a disk the kernel may see
@@ -78,20 +78,20 @@ def _look_inside(devices: Sequence[Device], seconds: float) -> None:
     by_name = {device.name: device for device in devices}
     level = [device for device in devices if not device.parent]
     while level:
-        _read([one for one in level if _readable(one, by_name.get(one.parent))], seconds)
+        _read([one for one in level if _check_readable(one, by_name.get(one.parent))], seconds)
         above = {device.name for device in level}
         level = [device for device in devices if device.parent in above]
 
 
-def _readable(device: Device, parent: Device | None) -> bool:
+def _check_readable(device: Device, parent: Device | None) -> bool:
     if device.size == 0:
         device.error = "size 0: no medium, or not attached"
     elif parent and device.is_partition:
-        device.error = _closed(parent, device.udev_partition_scheme)
+        device.error = _partition_skip_reason(parent, device.udev_partition_scheme)
     return not device.error and device.type != "rom"
 
 
-def _closed(disk: Device, scheme: str) -> str:
+def _partition_skip_reason(disk: Device, scheme: str) -> str:
     """Return why a disk's partitions must not be read, or "" if they may be read."""
     if disk.osd or disk.filesystem == _BLUESTORE:
         return f"not looked at: {disk.path} as a whole holds an OSD"
@@ -106,16 +106,16 @@ def _closed(disk: Device, scheme: str) -> str:
 
 
 def _read(devices: Sequence[Device], seconds: float) -> None:
-    unknown = {device.path for device in devices if not _recognised(device)}
+    unknown = {device.path for device in devices if not _is_visibly_in_use(device)}
     paths = [device.path for device in devices]
     heads = child.each(
-        paths, lambda path: _looked(path, path in unknown, seconds), seconds, _AT_ONCE
+        paths, lambda path: _inspect_device(path, path in unknown, seconds), seconds, _AT_ONCE
     )
     for device in devices:
-        _note(device, heads[device.path])
+        _store_read_result(device, heads[device.path])
 
 
-def _recognised(device: Device) -> bool:
+def _is_visibly_in_use(device: Device) -> bool:
     """Return whether lsblk already shows that `device` is in use.
 
     For a device in use, the caller reads only the BlueStore label and does not probe signatures.
@@ -124,18 +124,18 @@ def _recognised(device: Device) -> bool:
     return bool(device.filesystem or device.partition_table or in_use)
 
 
-def _looked(path: str, probe_it: bool, seconds: float) -> Head:  # noqa: FBT001 - for the child alone
+def _inspect_device(path: str, probe_it: bool, seconds: float) -> Head:  # noqa: FBT001 - for the child alone
     """Read a device's label or signatures.
 
     If the BlueStore label is damaged, also ask ceph-volume, within the same time limit.
     """
     try:
-        return _head(path, probe_it)
+        return _read_head(path, probe_it)
     except bluestore_label.LabelError as error:
-        raise bluestore_label.LabelError(f"{error}; {_second_opinion(path, seconds)}") from error
+        raise bluestore_label.LabelError(f"{error}; {_ask_ceph_volume(path, seconds)}") from error
 
 
-def _second_opinion(path: str, seconds: float) -> str:
+def _ask_ceph_volume(path: str, seconds: float) -> str:
     """Ask ceph-volume which OSD it finds on a device whose label we cannot read.
 
     The answer is used only in an error message.
@@ -146,14 +146,14 @@ def _second_opinion(path: str, seconds: float) -> str:
         return str(error)
 
 
-def _head(path: str, probe_it: bool) -> Head:  # noqa: FBT001 - for the child alone
+def _read_head(path: str, probe_it: bool) -> Head:  # noqa: FBT001 - for the child alone
     label = bluestore_label.read(path)
     if label or not probe_it:
         return Head(label)
     return Head(None, probe.look(path), tuple(str(copy) for copy in label_copies.find(path)))
 
 
-def _note(device: Device, head: Any) -> None:  # noqa: ANN401 - what a child sent
+def _store_read_result(device: Device, head: Any) -> None:  # noqa: ANN401 - what a child sent
     if isinstance(head, Exception):
         device.error = str(head) or type(head).__name__
         if isinstance(head, bluestore_label.LabelError):

@@ -42,12 +42,12 @@ def find(path: str) -> Iterator[Copy]:
         for position in POSITIONS:
             block = os.pread(descriptor, bluestore_label.BLOCK, position)
             if block.startswith(bluestore_label.MAGIC):
-                yield Copy(position, _parsed(block), bluestore_label.uuid_of(block))
+                yield Copy(position, _parse_label(block), bluestore_label.uuid_of(block))
     finally:
         os.close(descriptor)
 
 
-def _parsed(block: bytes) -> bluestore_label.Label | None:
+def _parse_label(block: bytes) -> bluestore_label.Label | None:
     try:
         return bluestore_label.parse(block)
     except bluestore_label.LabelError:

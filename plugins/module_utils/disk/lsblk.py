@@ -135,15 +135,15 @@ def _walk(
         if not isinstance(node, dict):  # lsblk printed an empty entry
             continue
         yield node, parent
-        yield from _walk(_below(node), _text(node, "kname") or _text(node, "name"))
+        yield from _walk(_child_nodes(node), _text(node, "kname") or _text(node, "name"))
 
 
-def _below(node: Mapping[str, Any]) -> list[Mapping[str, Any]]:
+def _child_nodes(node: Mapping[str, Any]) -> list[Mapping[str, Any]]:
     return [child for child in node.get("children") or () if isinstance(child, dict)]
 
 
 def _device(node: Mapping[str, Any], name: str, parent: str) -> Device:
-    below = _below(node)
+    below = _child_nodes(node)
     kind, table = _text(node, "type"), _text(node, "pttype")
     is_partition = kind == "part"
     return Device(

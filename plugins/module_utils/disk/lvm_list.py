@@ -53,14 +53,14 @@ def may_hold_osds(devices: Iterable[lsblk.Device]) -> bool:
     return any(
         (
             device.type == "lvm"
-            and (device.osd or device.filesystem == _SEALED or _is_named(device.path))
+            and (device.osd or device.filesystem == _SEALED or _has_osd_volume_name(device.path))
         )
         or (device.filesystem == _MEMBER and not device.children)
         for device in devices
     )
 
 
-def _is_named(path: str) -> bool:
+def _has_osd_volume_name(path: str) -> bool:
     return any(name in path for name in _NAMES)
 
 

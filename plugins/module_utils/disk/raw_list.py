@@ -52,17 +52,17 @@ def ask(path: str, seconds: float) -> RawOsd | None:
     """
     until = time.monotonic() + seconds
     try:
-        return next(iter(_listed([path], seconds)), None)
+        return next(iter(_run_raw_list([path], seconds)), None)
     except RawListError:
         left = until - time.monotonic()
         if left <= 0:
             raise
         device = os.path.realpath(path)
-        every = _listed([], left)
+        every = _run_raw_list([], left)
         return next((osd for osd in every if os.path.realpath(osd.device) == device), None)
 
 
-def _listed(devices: list[str], seconds: float) -> list[RawOsd]:
+def _run_raw_list(devices: list[str], seconds: float) -> list[RawOsd]:
     command = ["ceph-volume", "raw", "list", "--format", "json", *devices]
     try:
         code, out, errors = child.output(command, seconds)

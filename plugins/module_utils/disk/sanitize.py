@@ -86,11 +86,11 @@ def judge(seen: blank.Look, owner: Owner) -> Verdict:
         held = blank.refusal(seen, allow_loop=True)
         refusal = f"it shows no OSD of the cluster {owner.fsid}: {held}" if held else ""
         return Verdict(seen.path, seen.device, refusal=refusal)
-    refusal = next(_hindrances(seen, owner), "")
+    refusal = next(_refusal_reasons(seen, owner), "")
     return Verdict(seen.path, seen.device, clear=not refusal, refusal=refusal)
 
 
-def _hindrances(seen: blank.Look, owner: Owner) -> Iterator[str]:
+def _refusal_reasons(seen: blank.Look, owner: Owner) -> Iterator[str]:
     if seen.label and not owner.owns(seen.label):
         whose = f"of the cluster {seen.label.fsid}" if seen.label.fsid else "of no cluster"
         yield f"it holds the OSD {seen.label.osd_uuid} {whose}, not of {owner.fsid}"
@@ -101,12 +101,12 @@ def clear(device: str, owner: Owner, way: Way) -> None:
     """Overwrite the device. Raise HostError if its label has changed or if a program uses it."""
     descriptor = device_lock.opened(device)
     try:
-        _make_sure(descriptor, device, owner)
+        _verify_owner(descriptor, device, owner)
         size = os.lseek(descriptor, 0, os.SEEK_END)
         if way.method == COMPLETE:
             for _turn in range(max(1, way.iteration)):
                 _fill(descriptor, bluestore_label.BLOCK, size, way.data_source)
-        for start, end in _marks(size):
+        for start, end in _signature_ranges(size):
             _fill(descriptor, start, end, ZERO)
         _fill(descriptor, 0, min(bluestore_label.BLOCK, size), ZERO)
     except OSError as error:
@@ -115,7 +115,7 @@ def clear(device: str, owner: Owner, way: Way) -> None:
         os.close(descriptor)
 
 
-def _make_sure(descriptor: int, device: str, owner: Owner) -> None:
+def _verify_owner(descriptor: int, device: str, owner: Owner) -> None:
     try:
         label = bluestore_label.parse(os.pread(descriptor, bluestore_label.BLOCK, 0))
     except bluestore_label.LabelError as error:
@@ -127,7 +127,7 @@ def _make_sure(descriptor: int, device: str, owner: Owner) -> None:
         )
 
 
-def _marks(size: int) -> Iterator[tuple[int, int]]:
+def _signature_ranges(size: int) -> Iterator[tuple[int, int]]:
     """Yield the start and end of each byte range that may contain labels or signatures.
 
     The label at offset 0 is left out, because it is wiped last.

@@ -28,7 +28,7 @@ def tree() -> list[dict[str, Any]]:
     nodes = {name: _node(name, mounts) for name in _names()}
     lower: set[str] = set()
     for name, node in nodes.items():
-        for upper in _above(name):
+        for upper in _partitions_and_holders(name):
             if upper in nodes:
                 node["children"].append(nodes[upper])
                 lower.add(upper)
@@ -42,7 +42,7 @@ def _names() -> list[str]:
         return []
 
 
-def _above(name: str) -> list[str]:
+def _partitions_and_holders(name: str) -> list[str]:
     """List the partitions and holders of a device."""
     folder = (BLOCK / name).resolve()
     partitions = [path.parent.name for path in sorted(folder.glob("*/partition"))]

@@ -58,7 +58,7 @@ def links_by_target(claimed: Iterable[str]) -> dict[str, tuple[str, ...]]:
     found: dict[str, set[str]] = {}
     for link in {*_disk_links(), *claimed}:
         target = os.path.realpath(link)
-        if _printable(link) and target != link:
+        if _is_printable(link) and target != link:
             found.setdefault(target, set()).add(link)
     return {target: tuple(sorted(links)) for target, links in found.items()}
 
@@ -72,7 +72,7 @@ def _disk_links() -> Iterator[str]:
         yield from (str(folder / name) for name in names)
 
 
-def _printable(link: str) -> bool:
+def _is_printable(link: str) -> bool:
     return link.isprintable()
 
 

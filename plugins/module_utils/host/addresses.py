@@ -92,7 +92,7 @@ def reached(known: Iterable[Address]) -> str:
     Return "" if no address is found.
     """
     own = {one.text.partition("/")[0]: one for one in known}
-    server = next((_server(connection) for connection in _connections()), "")
+    server = next((_ssh_server_address(connection) for connection in _ssh_connections()), "")
     if server in own:
         return server
     routes = ((4, _default_interface(_routes())), (6, _default_interface(_routes_of_ipv6())))
@@ -119,7 +119,7 @@ def boot_id() -> str:
         return ""
 
 
-def _connections() -> Iterator[str]:
+def _ssh_connections() -> Iterator[str]:
     """Yield the value of SSH_CONNECTION for this process and for its ancestors.
 
     The ancestors matter because sudo and su remove the variable.
@@ -131,12 +131,12 @@ def _connections() -> Iterator[str]:
                 name, _, value = entry.partition(b"=")
                 if name == b"SSH_CONNECTION":
                     yield value.decode(errors="replace")
-        process = _parent(process)
+        process = _parent_pid(process)
         if process <= 1:
             return
 
 
-def _parent(process: int) -> int:
+def _parent_pid(process: int) -> int:
     """Return the id of a process's parent. Return 0 if there is no parent.
 
     In /proc/PID/stat, the id follows the program's name, which may contain any character.
@@ -148,7 +148,7 @@ def _parent(process: int) -> int:
         return 0
 
 
-def _server(connection: str) -> str:
+def _ssh_server_address(connection: str) -> str:
     """Return the server's address from the variable SSH_CONNECTION.
 
     The address ::ffff:10.1.2.3 becomes 10.1.2.3, because the kernel lists it in this form.

@@ -50,13 +50,13 @@ def version(errors: list[str]) -> str:
         if found:
             return found.group(1).decode("ascii", "replace")
     try:
-        return _asked()
+        return _version_from_binary()
     except (OSError, child.ChildGoneError) as error:
         errors.append(f"version of Ceph: {error}")
         return ""
 
 
-def _asked() -> str:
+def _version_from_binary() -> str:
     for program in ("ceph-osd", "ceph-mon", "ceph-mgr"):
         path = shutil.which(program, path=_PATH)
         if path:
@@ -77,10 +77,10 @@ def conf(errors: list[str]) -> dict[str, Any]:
     except OSError as error:
         errors.append(f"{CONF}: {error.strerror}")
         return {**_conf({}, present=True), "crush_location": None}
-    return {**_conf(ceph_conf.parse(text), present=True), "ours": _ours(text)}
+    return {**_conf(ceph_conf.parse(text), present=True), "ours": _our_share_of_conf(text)}
 
 
-def _ours(text: str) -> str:
+def _our_share_of_conf(text: str) -> str:
     """Return how much of ceph.conf we wrote: "nothing", "lines" (a part of it) or "all"."""
     left = conf_record.without(text)
     return "nothing" if left == text else "lines" if left else "all"
@@ -94,11 +94,13 @@ def _conf(sections: Mapping[str, Mapping[str, str]], *, present: bool) -> dict[s
         "crush_location": sections.get("osd", {}).get("crush_location", ""),
         "present": present,
         "ours": "nothing",
-        "sections": {section: _shown(values) for section, values in sections.items() if values},
+        "sections": {
+            section: _hide_secrets(values) for section, values in sections.items() if values
+        },
     }
 
 
-def _shown(options: Mapping[str, str]) -> dict[str, str]:
+def _hide_secrets(options: Mapping[str, str]) -> dict[str, str]:
     """Return `options` with each secret value replaced by its digest, for later comparison."""
     return {
         name: owned.digest(value)

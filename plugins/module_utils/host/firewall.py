@@ -39,17 +39,19 @@ def runs() -> bool:
 
 def closed(errors: list[str], ports: Iterable[str]) -> list[str]:
     """Return the given ports that are closed in at least one active firewalld zone."""
-    zones = _active(errors)
+    zones = _read_active_zones(errors)
     return [port for port in ports if any(not _is_open(port, words) for words in zones)]
 
 
 def closed_ranges(errors: list[str]) -> list[str]:
     """List all TCP ports that are closed in at least one active zone, as ranges."""
-    everywhere_open = _gaps(gap for words in _active(errors) for gap in _gaps(_allowed(words)))
+    everywhere_open = _gaps(
+        gap for words in _read_active_zones(errors) for gap in _gaps(_allowed_ranges(words))
+    )
     return [f"{first}-{last}/tcp" for first, last in _gaps(everywhere_open)]
 
 
-def _active(errors: list[str]) -> list[list[str]]:
+def _read_active_zones(errors: list[str]) -> list[list[str]]:
     """List the ports and services of each active zone. Without firewalld there is no zone."""
     try:
         return list(_zones().values()) if runs() else []
@@ -96,10 +98,10 @@ def _is_open(port: str, words: Iterable[str]) -> bool:
     The second argument lists the ports and services that the zone allows.
     """
     first, last = _range(port)
-    return not any(low <= last and first <= high for low, high in _gaps(_allowed(words)))
+    return not any(low <= last and first <= high for low, high in _gaps(_allowed_ranges(words)))
 
 
-def _allowed(words: Iterable[str]) -> list[tuple[int, int]]:
+def _allowed_ranges(words: Iterable[str]) -> list[tuple[int, int]]:
     ports = (one for word in words for one in (word, *_SERVICES.get(word, ())))
     return [_range(one) for one in ports if _PORTS.fullmatch(one)]
 

@@ -58,7 +58,7 @@ def collect(errors: list[str]) -> list[dict[str, Any]]:
     return [asdict(_service(name, units.get(unit, {}))) for name, unit in UNITS.items()]
 
 
-def _has(program: str) -> bool:
+def _has_program(program: str) -> bool:
     return bool(shutil.which(program, path="/usr/sbin:/usr/bin:/sbin:/bin"))
 
 
@@ -68,7 +68,7 @@ def _service(name: str, unit: Mapping[str, str]) -> Service:
     others = keyring and keyring_record.without(name, str(CRASH_KEYRING)) is not None
     return Service(
         name=name,
-        installed=unit.get("LoadState") == "loaded" or _has(name),
+        installed=unit.get("LoadState") == "loaded" or _has_program(name),
         active=unit.get("ActiveState", ""),
         enabled=unit.get("UnitFileState", "").startswith("enabled"),
         keyring=keyring,

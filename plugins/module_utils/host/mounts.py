@@ -21,10 +21,10 @@ class Mount(NamedTuple):
 def observe() -> list[Mount]:
     """List all mounts, the oldest first."""
     lines = (line.split() for line in MOUNTS.read_text("utf-8", "surrogateescape").splitlines())
-    return [Mount(_plain(words[1]), words[2]) for words in lines if len(words) > 2]  # noqa: PLR2004
+    return [Mount(_unescape_path(words[1]), words[2]) for words in lines if len(words) > 2]  # noqa: PLR2004
 
 
-def _plain(text: str) -> str:
+def _unescape_path(text: str) -> str:
     return _ESCAPED.sub(lambda found: chr(int(found.group(1), 8)), text)
 
 

@@ -51,18 +51,23 @@ def collect(errors: list[str]) -> list[dict[str, Any]]:
 
     If there are none, only three folders are read and no process is started.
     """
-    found = (*_of_cephadm(errors), *_of_ceph_ansible(errors), *_of_rook(), *_of_other_names())
+    found = (
+        *_find_cephadm(errors),
+        *_find_ceph_ansible(errors),
+        *_find_rook(),
+        *_find_custom_named(),
+    )
     return [one.result() for one in found]
 
 
-def _of_cephadm(errors: list[str]) -> Iterator[OtherCluster]:
-    known = _folders()
+def _find_cephadm(errors: list[str]) -> Iterator[OtherCluster]:
+    known = _cephadm_daemons()
     for link in unit_states.ETC.glob("*.wants/ceph-*@*.service"):
-        _add(known, link.name)
+        _add_cephadm_unit(known, link.name)
     patterns = [f"ceph-{fsid}@*.service" for fsid in sorted(known)]
-    active = _active(patterns, errors)
+    active = _active_units(patterns, errors)
     for name in active:
-        _add(known, name)
+        _add_cephadm_unit(known, name)
     for fsid, daemons in sorted(known.items()):
         if daemons:
             running = any(name.startswith(f"ceph-{fsid}@") for name in active)
@@ -70,33 +75,33 @@ def _of_cephadm(errors: list[str]) -> Iterator[OtherCluster]:
             yield OtherCluster(fsid, "cephadm", path, tuple(sorted(daemons)), running)
 
 
-def _folders() -> dict[str, set[str]]:
+def _cephadm_daemons() -> dict[str, set[str]]:
     """Map the fsid of each cephadm cluster to its daemons that have data on this host."""
     return {
         folder.name: {
             one.name
-            for one in _inside(folder)
+            for one in _list_folder(folder)
             if _CEPHADM_DAEMON.fullmatch(one.name) and one.is_dir()
         }
-        for folder in _inside(DATA)
+        for folder in _list_folder(DATA)
         if _CEPHADM_FOLDER.fullmatch(folder.name)
     }
 
 
-def _inside(folder: Path) -> list[Path]:
+def _list_folder(folder: Path) -> list[Path]:
     try:
         return sorted(folder.iterdir())
     except OSError:
         return []
 
 
-def _add(known: dict[str, set[str]], unit: str) -> None:
+def _add_cephadm_unit(known: dict[str, set[str]], unit: str) -> None:
     match = _CEPHADM_UNIT.fullmatch(unit)
     if match:
         known.setdefault(match[1], set()).add(match[2])
 
 
-def _active(patterns: list[str], errors: list[str]) -> list[str]:
+def _active_units(patterns: list[str], errors: list[str]) -> list[str]:
     if not patterns:
         return []
     try:
@@ -106,7 +111,7 @@ def _active(patterns: list[str], errors: list[str]) -> list[str]:
         return []
 
 
-def _of_ceph_ansible(errors: list[str]) -> Iterator[OtherCluster]:
+def _find_ceph_ansible(errors: list[str]) -> Iterator[OtherCluster]:
     """Find the cluster that ceph-ansible runs in containers.
 
     Its units start containers, although they have the same names as the units of Ceph's packages.
@@ -118,12 +123,12 @@ def _of_ceph_ansible(errors: list[str]) -> Iterator[OtherCluster]:
     daemons = {
         f"{one.name}.{daemon_id}"
         for one in types
-        for folder in _inside(DATA / one.folder)
+        for folder in _list_folder(DATA / one.folder)
         if (daemon_id := daemon_types.id_in(folder.name, one.data(daemon_types.ANY)))
-        and _inside(folder)
+        and _list_folder(folder)
     }
     if daemons:
-        running = bool(_active([one.unit(daemon_types.ANY) for one in types], errors))
+        running = bool(_active_units([one.unit(daemon_types.ANY) for one in types], errors))
         path = str(unit_states.ETC / types[0].template)
         yield OtherCluster(_fsid_of(CONF), "ceph-ansible", path, tuple(sorted(daemons)), running)
 
@@ -132,20 +137,20 @@ def _starts_container(unit: Path) -> bool:
     return _CONTAINER.search(_read(unit)) is not None
 
 
-def _of_rook() -> Iterator[OtherCluster]:
+def _find_rook() -> Iterator[OtherCluster]:
     """Find Rook's clusters by the mons' data in Rook's folder.
 
     `running` is always false, because only Kubernetes knows whether the pods run.
     """
-    mons = [folder for folder in _inside(ROOK) if (folder / "data" / "store.db").is_dir()]
+    mons = [folder for folder in _list_folder(ROOK) if (folder / "data" / "store.db").is_dir()]
     if not mons:
         return
-    namespaces = [folder for folder in _inside(ROOK) if folder not in mons]
+    namespaces = [folder for folder in _list_folder(ROOK) if folder not in mons]
     fsids = [_fsid_of(folder / f"{folder.name}.config") for folder in namespaces]
     fsids += [
         match[1]
         for folder in namespaces
-        for one in _inside(folder)
+        for one in _list_folder(folder)
         if (match := _ROOK_OSD.fullmatch(one.name))
     ]
     daemons = tuple(folder.name.replace("mon-", "mon.", 1) for folder in mons)
@@ -153,7 +158,7 @@ def _of_rook() -> Iterator[OtherCluster]:
         yield OtherCluster(fsid, "Rook", str(ROOK), daemons)
 
 
-def _of_other_names() -> Iterator[OtherCluster]:
+def _find_custom_named() -> Iterator[OtherCluster]:
     """Find the mons of clusters that are not called `ceph`.
 
     The name of a mon's folder begins with the name of its cluster.

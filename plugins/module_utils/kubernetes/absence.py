@@ -52,7 +52,7 @@ def take_away(
         return done
     for kind, name in there:
         api.delete(kind, name)
-    gone = [str(one["id"]) for one in daemons if one["type"] == "mon" and not _is_kept(one)]
+    gone = [str(one["id"]) for one in daemons if one["type"] == "mon" and not _keeps_data(one)]
     if gone:
         done += _forget_mons(api, cluster, gone)
     kubernetes_api.until(lambda: not _pods(api, cluster, daemons), wait)
@@ -74,7 +74,7 @@ def beside(api: Api, cluster: Cluster, node: str, *, check: bool = False) -> lis
     return [f"delete Deployment {name}" for name in there]
 
 
-def _is_kept(daemon: Mapping[str, Any]) -> bool:
+def _keeps_data(daemon: Mapping[str, Any]) -> bool:
     return str(daemon.get("data") or _KEPT) == _KEPT
 
 
@@ -82,7 +82,7 @@ def _objects(daemon: Mapping[str, Any]) -> list[tuple[str, str]]:
     kind, daemon_id = str(daemon["type"]), str(daemon["id"])
     name = kubernetes_cluster.deployment_name(kind, daemon_id)
     found = [("Deployment", name)]
-    if kind == "mon" and not _is_kept(daemon):
+    if kind == "mon" and not _keeps_data(daemon):
         found.append(("Service", name))
     if secret := daemon_types.of(kind).secret(daemon_id):
         found.append(("Secret", secret))

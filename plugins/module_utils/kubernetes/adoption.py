@@ -59,11 +59,14 @@ def adopted(live: Mapping[str, Any], wanted: Object, kind: str) -> Object:
     marked = kubernetes_drift.marked({**kept, "metadata": {"annotations": notes}})
     return {
         **kept,
-        "metadata": {**metadata, "annotations": {**metadata["annotations"], **_note(marked)}},
+        "metadata": {
+            **metadata,
+            "annotations": {**metadata["annotations"], **_last_applied_annotation(marked)},
+        },
     }
 
 
-def _note(marked: Object) -> Object:
+def _last_applied_annotation(marked: Object) -> Object:
     name = kubernetes_cluster.APPLIED
     return {name: marked["metadata"]["annotations"][name]}
 
@@ -81,7 +84,7 @@ def differences(live: Mapping[str, Any], wanted: Object, kind: str) -> list[str]
         **{name: (daemons[0].get(name), daemons[1].get(name)) for name in _CONTAINER},
         "nodeAffinity": (affinity[0], affinity[1]),
     }
-    missing = [one for one in asked.get("tolerations") or [] if one not in _tolerated(held)]
+    missing = [one for one in asked.get("tolerations") or [] if one not in _tolerations(held)]
     found = [name for name, (one, other) in pairs.items() if _differ(one, other)]
     return found + (["tolerations"] if missing else [])
 
@@ -90,7 +93,7 @@ def _container(spec: Mapping[str, Any], kind: str) -> Mapping[str, Any]:
     return next((one for one in spec["containers"] if one["name"] == kind), {})
 
 
-def _tolerated(spec: Mapping[str, Any]) -> list[Any]:
+def _tolerations(spec: Mapping[str, Any]) -> list[Any]:
     return spec.get("tolerations") or []
 
 

@@ -82,8 +82,8 @@ class Api:
         except Exception as error:
             if _status(error) == _GONE:
                 return None
-            raise _failed(f"get {kind} {name}", error) from error
-        return _plain(found)
+            raise _api_error(f"get {kind} {name}", error) from error
+        return _as_dict(found)
 
     def list(self, kind: str, selector: str = "", fields: str = "") -> Objects:
         """List the objects of one kind, optionally filtered by a label and a field selector.
@@ -93,9 +93,9 @@ class Api:
         asked = {"label_selector": selector, "field_selector": fields}
         given = {name: value for name, value in asked.items() if value}
         try:
-            return _paged(self._resource(kind).get, namespace=self._namespace, **given)
+            return _fetch_all_pages(self._resource(kind).get, namespace=self._namespace, **given)
         except Exception as error:
-            raise _failed(f"list {kind}", error) from error
+            raise _api_error(f"list {kind}", error) from error
 
     def custom(self, version: str, plural: str, selector: str) -> Objects | None:
         """List custom resources.
@@ -109,7 +109,7 @@ class Api:
         except Exception as error:
             if _status(error) in (_REFUSED, _GONE):
                 return None
-            raise _failed(f"list {plural}", error) from error
+            raise _api_error(f"list {plural}", error) from error
         return list(json.loads(answer.data).get("items") or ())
 
     def nodes(self, label: str) -> dict[str, str]:
@@ -118,27 +118,29 @@ class Api:
         The host name is read from the given node label.
         """
         try:
-            found = _paged(self._resource("Node").get)
+            found = _fetch_all_pages(self._resource("Node").get)
         except Exception as error:
-            raise _failed("list Node", error) from error
+            raise _api_error("list Node", error) from error
         return {hostname(node, label): internal_address(node) for node in found}
 
     def create(self, body: Object) -> Object:
         kind, name = body["kind"], body["metadata"]["name"]
         try:
-            return _plain(self._resource(kind).create(body=body, **self._writing))
+            return _as_dict(self._resource(kind).create(body=body, **self._write_options))
         except Exception as error:
-            raise _failed(f"create {kind} {name}", error) from error
+            raise _api_error(f"create {kind} {name}", error) from error
 
     def replace(self, body: Object) -> Object:
         kind, name = body["kind"], body["metadata"]["name"]
         try:
-            return _plain(self._resource(kind).replace(body=body, name=name, **self._writing))
+            return _as_dict(
+                self._resource(kind).replace(body=body, name=name, **self._write_options)
+            )
         except Exception as error:
-            raise _failed(f"replace {kind} {name}", error) from error
+            raise _api_error(f"replace {kind} {name}", error) from error
 
     @property
-    def _writing(self) -> dict[str, str]:
+    def _write_options(self) -> dict[str, str]:
         return {"namespace": self._namespace, "field_manager": FIELD_MANAGER}
 
     def delete(self, kind: str, name: str, uid: str = "") -> bool:
@@ -151,7 +153,7 @@ class Api:
         except Exception as error:
             if _status(error) == _GONE:
                 return False
-            raise _failed(f"delete {kind} {name}", error) from error
+            raise _api_error(f"delete {kind} {name}", error) from error
         return True
 
     def ensure(self, wanted: Object, *, keep: Iterable[str] = (), check: bool = False) -> str:
@@ -164,14 +166,14 @@ class Api:
         for attempt in range(_TRIES):
             live = self.get(wanted["kind"], wanted["metadata"]["name"])
             try:
-                return self._ensured(live, marked, keep, check=check)
+                return self._create_or_replace(live, marked, keep, check=check)
             except KubernetesError as error:
                 conflict = _status(error.__cause__) == _CONFLICT
                 if not conflict or attempt == _TRIES - 1:
                     raise
         raise AssertionError("the last attempt returns or raises")
 
-    def _ensured(
+    def _create_or_replace(
         self, live: Object | None, marked: Object, keep: Iterable[str], *, check: bool
     ) -> str:
         if live is None:
@@ -224,7 +226,7 @@ def internal_address(node: Mapping[str, Any]) -> str:
     return found.get("InternalIP") or found.get("ExternalIP") or ""
 
 
-def _paged(get: Callable[..., Any], **given: Any) -> Objects:  # noqa: ANN401 - the client's own
+def _fetch_all_pages(get: Callable[..., Any], **given: Any) -> Objects:  # noqa: ANN401 - the client's own
     """Fetch a list from the API server page by page, and return all items.
 
     If the continue token expires, read the whole list again in a single request.
@@ -234,11 +236,11 @@ def _paged(get: Callable[..., Any], **given: Any) -> Objects:  # noqa: ANN401 - 
     while True:
         try:
             more = {"_continue": mark} if mark else {}
-            answer = _plain(get(limit=_PAGE, **more, **given))
+            answer = _as_dict(get(limit=_PAGE, **more, **given))
         except Exception as error:
             if _status(error) != _EXPIRED or not mark:
                 raise
-            return list(_plain(get(**given))["items"])
+            return list(_as_dict(get(**given))["items"])
         found += answer["items"]
         mark = str((answer.get("metadata") or {}).get("continue") or "")
         if not mark:
@@ -302,7 +304,7 @@ def limited(request: Callable[..., Any]) -> Callable[..., Any]:
     return asked
 
 
-def _plain(found: Any) -> Object:  # noqa: ANN401 - kubernetes.dynamic's
+def _as_dict(found: Any) -> Object:  # noqa: ANN401 - kubernetes.dynamic's
     return dict(found.to_dict())
 
 
@@ -310,7 +312,7 @@ def _status(error: object) -> int:
     return int(getattr(error, "status", 0) or 0)
 
 
-def _failed(what: str, error: Exception) -> KubernetesError:
+def _api_error(what: str, error: Exception) -> KubernetesError:
     text = getattr(error, "summary", None)
     reason = text() if callable(text) else str(error)
     return KubernetesError(f"{what}: {reason}")

@@ -52,7 +52,9 @@ def budgets(cluster: Cluster, version: str, asked: Mapping[str, Any]) -> list[Ob
         most = int(asked.get("most") or 0)
         return [kubernetes_mon.disruption_budget(cluster, version, "osd", most)]
     level = str(asked["level"])
-    return [_blocking(cluster, version, level, str(one)) for one in asked.get("domains") or ()]
+    return [
+        _blocking_budget(cluster, version, level, str(one)) for one in asked.get("domains") or ()
+    ]
 
 
 def of_object(cluster: Cluster, version: str, daemon: Mapping[str, Any]) -> Object:
@@ -72,7 +74,7 @@ def of_object(cluster: Cluster, version: str, daemon: Mapping[str, Any]) -> Obje
     }
 
 
-def _blocking(cluster: Cluster, version: str, level: str, domain: str) -> Object:
+def _blocking_budget(cluster: Cluster, version: str, level: str, domain: str) -> Object:
     labels = {"app": DEFAULT, f"topology-location-{level}": domain}
     return {
         "apiVersion": version,

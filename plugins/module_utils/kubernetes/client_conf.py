@@ -38,25 +38,25 @@ def write(fsid: str, hosts: str, user: str, key: str, namespace: str = "") -> st
     path = os.environ.get(_VARIABLE, "")
     if not path or not (fsid and key):
         return ""
-    _written(Path(path), Path(path).with_name("keyring"), (fsid, hosts, user, key))
+    _write_conf_and_keyring(Path(path), Path(path).with_name("keyring"), (fsid, hosts, user, key))
     tools = os.environ.get(_TOOLS, "")
     if tools and namespace:
         folder = Path(tools) / namespace
         keys = folder / "client.admin.keyring"
-        _written(folder / f"{namespace}.config", keys, (fsid, hosts, user, key))
+        _write_conf_and_keyring(folder / f"{namespace}.config", keys, (fsid, hosts, user, key))
     return path
 
 
-def _written(path: Path, keys: Path, told: tuple[str, str, str, str]) -> None:
+def _write_conf_and_keyring(path: Path, keys: Path, told: tuple[str, str, str, str]) -> None:
     fsid, hosts, user, key = told
     path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     text = kubernetes_identity.conf(fsid, hosts, str(keys))
     for target, content in ((keys, keyring.render(user, key)), (path, text)):
         if managed_file.read(str(target)) != content:
-            _put(target, content)
+            _write_private_file(target, content)
 
 
-def _put(path: Path, content: str) -> None:
+def _write_private_file(path: Path, content: str) -> None:
     """Replace the file atomically, with mode 0600.
 
     The mode matters because an existing folder may be readable by other users.

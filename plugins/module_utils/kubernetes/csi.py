@@ -121,7 +121,9 @@ def mounting(cluster: Cluster) -> dict[str, str]:
     return {name: value for name, value in found.items() if value}
 
 
-def _with_others(cluster: Cluster, mons: Sequence[str], live: Mapping[str, Any] | None) -> str:
+def _merged_config_json(
+    cluster: Cluster, mons: Sequence[str], live: Mapping[str, Any] | None
+) -> str:
     """Return the CSI config as JSON: our entry, plus the other entries that already exist.
 
     Rook adds entries, for example for RADOS namespaces. A volume can only be mounted while the
@@ -131,13 +133,13 @@ def _with_others(cluster: Cluster, mons: Sequence[str], live: Mapping[str, Any] 
     own = json.loads(entries(cluster, mons))
     others = [
         {**one, "monitors": list(mons)} if one.get("namespace") == cluster.namespace else one
-        for one in _read((live or {}).get("data") or {})
+        for one in _parse_entries((live or {}).get("data") or {})
         if one.get("clusterID") != cluster.namespace
     ]
     return json.dumps([*own, *others], separators=(",", ":"), sort_keys=True)
 
 
-def _read(data: Mapping[str, str]) -> list[Object]:
+def _parse_entries(data: Mapping[str, str]) -> list[Object]:
     try:
         found = json.loads(data.get(KEY) or "[]")
     except ValueError:
@@ -157,7 +159,7 @@ def config(
         "apiVersion": "v1",
         "kind": "ConfigMap",
         "metadata": cluster.metadata(CONFIG, annotations=notes),
-        "data": {KEY: _with_others(cluster, mons, live)},
+        "data": {KEY: _merged_config_json(cluster, mons, live)},
     }
 
 

@@ -99,7 +99,7 @@ def differing(cluster: Cluster, mons: Sequence[str], there: Held) -> list[Object
             continue
         name = wanted["metadata"]["name"]
         live = next((one for one in listed if one["metadata"]["name"] == name), None)
-        body = _over(live, wanted) if live else wanted
+        body = _merge_spec(live, wanted) if live else wanted
         if live is None or body["spec"] != live.get("spec"):
             found.append(body)
     return found
@@ -108,12 +108,12 @@ def differing(cluster: Cluster, mons: Sequence[str], there: Held) -> list[Object
 def told(cluster: Cluster, mons: Sequence[str], there: Held) -> list[str]:
     """Return a message for each missing or outdated CephConnection or ClientProfile."""
     return [
-        f"{one['kind']} {one['metadata']['name']}: {_how(one, there)}"
+        f"{one['kind']} {one['metadata']['name']}: {_describe_drift(one, there)}"
         for one in differing(cluster, mons, there)
     ]
 
 
-def _how(wanted: Object, there: Held) -> str:
+def _describe_drift(wanted: Object, there: Held) -> str:
     name = wanted["metadata"]["name"]
     live = [one for one in there[wanted["kind"]] or () if one["metadata"]["name"] == name]
     if not live:
@@ -122,7 +122,7 @@ def _how(wanted: Object, there: Held) -> str:
     return f"differs: {kubernetes_drift.told(kubernetes_drift.differences(*specs) or ['spec'])}"
 
 
-def _over(live: Mapping[str, Any], wanted: Object) -> Object:
+def _merge_spec(live: Mapping[str, Any], wanted: Object) -> Object:
     """Merge the desired spec into the existing resource, and return the result.
 
     `readAffinity` is replaced as a whole. All other existing fields stay, even a single mount
@@ -130,13 +130,13 @@ def _over(live: Mapping[str, Any], wanted: Object) -> Object:
     """
     before = {key: value for key, value in (live.get("spec") or {}).items() if key != _AFFINITY}
     metadata = {key: one for key, one in live["metadata"].items() if key != "managedFields"}
-    return {**wanted, "metadata": metadata, "spec": _joined(before, wanted["spec"])}
+    return {**wanted, "metadata": metadata, "spec": _deep_merge(before, wanted["spec"])}
 
 
-def _joined(before: Any, ours: Any) -> Any:  # noqa: ANN401 - JSON
+def _deep_merge(before: Any, ours: Any) -> Any:  # noqa: ANN401 - JSON
     if not (hasattr(before, "items") and hasattr(ours, "items")):
         return ours
-    mine = {key: _joined(before.get(key), value) for key, value in ours.items()}
+    mine = {key: _deep_merge(before.get(key), value) for key, value in ours.items()}
     return {**before, **mine}
 
 
@@ -163,7 +163,9 @@ def _profile(cluster: Cluster) -> Object:
         }
         for kind, name in _PROVISIONERS.items()
     }
-    mounting = {name: _options(text) for name, text in kubernetes_csi.mounting(cluster).items()}
+    mounting = {
+        name: _parse_mount_options(text) for name, text in kubernetes_csi.mounting(cluster).items()
+    }
     spec = {
         "cephConnectionRef": {"name": cluster.namespace},
         **secrets,
@@ -172,7 +174,7 @@ def _profile(cluster: Cluster) -> Object:
     return _object(cluster, PROFILE, spec)
 
 
-def _options(text: str) -> dict[str, str]:
+def _parse_mount_options(text: str) -> dict[str, str]:
     """Read mount options such as `a=b,c=d`. As in Rook, options without a value are left out."""
     words = (word.partition("=") for word in text.split(","))
     return {name.strip(): value.strip() for name, sign, value in words if sign}

@@ -113,20 +113,24 @@ class Known:
 def of_node(known: Known, node: str, *, first: bool) -> list[Object]:
     """List the daemons on a node. For the first node, also list the daemons that have no node."""
     found = [
-        _daemon(known, kind, one)
+        _daemon_report(known, kind, one)
         for one in known.daemons
         for kind in [kind_of(one)]
         if kind and (_node(known, one, kind) or (node if first else "")) == node
     ]
     there = {(one["type"], one["id"]) for one in found}
-    found += [one for one in _lost_mons(known, node) if ("mon", one["id"]) not in there]
+    found += [
+        one for one in _mons_without_deployment(known, node) if ("mon", one["id"]) not in there
+    ]
     return sorted(found, key=lambda one: (one["type"], len(one["id"]), one["id"]))
 
 
 def stranded(known: Known, nodes: Collection[str]) -> list[Object]:
     """List the OSDs that are on none of the given nodes, and so appear in no node's report."""
     found = [one for one in known.daemons if kind_of(one) == "osd"]
-    return [_daemon(known, "osd", one) for one in found if _node(known, one, "osd") not in nodes]
+    return [
+        _daemon_report(known, "osd", one) for one in found if _node(known, one, "osd") not in nodes
+    ]
 
 
 def data_dirs(known: Known) -> list[str]:
@@ -152,17 +156,17 @@ def _node(known: Known, deployment: Mapping[str, Any], kind: str) -> str:
         mon = known.mons.mons.get(id_of(deployment))
         return mon.node if mon else ""
     wanted = deployment["spec"]["selector"]["matchLabels"]
-    placed = [one for one in known.pods if _matches(one, wanted) and _placed(one)]
-    running = sorted(placed, key=_is_going)
+    placed = [one for one in known.pods if _matches(one, wanted) and _pod_node_name(one)]
+    running = sorted(placed, key=_is_terminating)
     if kind in kubernetes_cluster.OF_OBJECTS:
         # If its node is gone, report the daemon with the first node, so it does not seem missing.
-        found = _placed(running[0]) if running else ""
+        found = _pod_node_name(running[0]) if running else ""
         return found if found in known.nodes else ""
     notes = deployment["metadata"].get("annotations") or {}
-    return _placed(running[0]) if running else str(notes.get(kubernetes_cluster.HOST) or "")
+    return _pod_node_name(running[0]) if running else str(notes.get(kubernetes_cluster.HOST) or "")
 
 
-def _is_going(pod: Mapping[str, Any]) -> bool:
+def _is_terminating(pod: Mapping[str, Any]) -> bool:
     """Whether the pod is terminating.
 
     On an unreachable node, a pod stays in this state even after its replacement has started.
@@ -170,7 +174,7 @@ def _is_going(pod: Mapping[str, Any]) -> bool:
     return "deletionTimestamp" in pod["metadata"]
 
 
-def _placed(pod: Mapping[str, Any]) -> str:
+def _pod_node_name(pod: Mapping[str, Any]) -> str:
     return str((pod.get("spec") or {}).get("nodeName") or "")
 
 
@@ -184,7 +188,7 @@ def _pod_spec(deployment: Mapping[str, Any]) -> Mapping[str, Any]:
     return found if isinstance(found, dict) else {}
 
 
-def _lost_mons(known: Known, node: str) -> Iterator[Object]:
+def _mons_without_deployment(known: Known, node: str) -> Iterator[Object]:
     """Report the node's mons that are in the endpoints ConfigMap but have no Deployment.
 
     Skip mons that were never in quorum. Exception: report them during cluster deletion, because
@@ -192,12 +196,14 @@ def _lost_mons(known: Known, node: str) -> Iterator[Object]:
     """
     made = {id_of(one) for one in known.deployments if kind_of(one) == "mon"}
     for mon in known.mons.mons.values():
-        counted = known.cluster.deleting or _has_been(known, mon.name)
+        counted = known.cluster.deleting or _was_ever_in_quorum(known, mon.name)
         if mon.node == node and mon.name not in made and counted:
-            yield _mon({**_empty("mon", mon.name), "data": True, "active": MISSING}, known)
+            yield _mon_report(
+                {**_empty_report("mon", mon.name), "data": True, "active": MISSING}, known
+            )
 
 
-def _has_been(known: Known, mon: str) -> bool:
+def _was_ever_in_quorum(known: Known, mon: str) -> bool:
     """Whether a mon was ever in quorum, or may have been.
 
     An entry in the endpoints ConfigMap is no proof, because mons are listed there before they are
@@ -213,7 +219,7 @@ def _is_member(known: Known, mon: str) -> bool:
     return any(one["name"] == mon for one in known.members)
 
 
-def _unnoted(known: Known, mon: str) -> list[str]:
+def _max_mon_id_drift(known: Known, mon: str) -> list[str]:
     """Return a drift message if the mon is in Ceph's monmap but its id is above maxMonId.
 
     This happens after an interrupted run. Unless maxMonId is corrected, a new mon could reuse the
@@ -225,7 +231,7 @@ def _unnoted(known: Known, mon: str) -> list[str]:
     return [f"ConfigMap {kubernetes_identity.ENDPOINTS}: mon.{mon} is above maxMonId"]
 
 
-def _daemon(known: Known, kind: str, deployment: Mapping[str, Any]) -> Object:
+def _daemon_report(known: Known, kind: str, deployment: Mapping[str, Any]) -> Object:
     name = id_of(deployment)
     notes = deployment["metadata"].get("annotations") or {}
     edited = kubernetes_drift.edited(deployment)
@@ -234,30 +240,32 @@ def _daemon(known: Known, kind: str, deployment: Mapping[str, Any]) -> Object:
     outdated = settings is not None and settings != wanted
     alone = known.has_alone(kind, name)
     found = {
-        **_empty(kind, name),
+        **_empty_report(kind, name),
         "data": True,
-        "keyring": _keyring(known, kind, name),
+        "keyring": _has_keyrings(known, kind, name),
         "active": "active",
         "enabled": True,
         "record": kubernetes_cluster.record(deployment),
         "drifted": [
-            *_told(deployment, edited),
-            *_shared(known, kind, name),
-            *_beside(known, str(notes.get(kubernetes_cluster.BESIDE) or "")),
+            *_edit_messages(deployment, edited),
+            *_shared_object_drift(known, kind, name),
+            *_supporting_object_drift(known, str(notes.get(kubernetes_cluster.BESIDE) or "")),
         ],
         "left_alone": alone,
         "running_seconds": -1.0 if alone else _running_seconds(known, kind, deployment),
-        "made_seconds": _made_seconds(known, deployment),
+        "made_seconds": _deployment_age(known, deployment),
     }
     if kind == "mon":
-        return _mon(_restarting(found, outdated=outdated), known)
+        return _mon_report(_mark_if_outdated(found, outdated=outdated), known)
     if kind == "osd":
-        stale = outdated or _inside(edited) or _other_conf(known, deployment)
-        return _osd(found, known, deployment, stale=stale)
-    return _restarting(found, outdated=outdated)
+        stale = (
+            outdated or _is_pod_template_edited(edited) or _has_conf_map_changed(known, deployment)
+        )
+        return _osd_report(found, known, deployment, stale=stale)
+    return _mark_if_outdated(found, outdated=outdated)
 
 
-def _empty(kind: str, name: str) -> Object:
+def _empty_report(kind: str, name: str) -> Object:
     return {
         "type": kind,
         "id": name,
@@ -272,7 +280,7 @@ def _empty(kind: str, name: str) -> Object:
     }
 
 
-def _restarting(found: Object, *, outdated: bool) -> Object:
+def _mark_if_outdated(found: Object, *, outdated: bool) -> Object:
     """Return the daemon's report, marked as needing a restart if the daemon is outdated.
 
     The mark is the suffix `.stale` in the field `record`.
@@ -280,7 +288,7 @@ def _restarting(found: Object, *, outdated: bool) -> Object:
     return {**found, "record": f"{found['record']}.{STALE}"} if outdated else found
 
 
-def _mon(found: Object, known: Known) -> Object:
+def _mon_report(found: Object, known: Known) -> Object:
     return {
         **found,
         "fsid": known.identity.fsid,
@@ -298,7 +306,7 @@ def _may_have_joined(known: Known, mon: str) -> bool:
 
     If Ceph does not answer, this is true for every mon of a cluster that had a quorum.
     """
-    return known.formed and (not known.members or _has_been(known, mon))
+    return known.formed and (not known.members or _was_ever_in_quorum(known, mon))
 
 
 def _mon_state(known: Known, name: str, *, runs: bool) -> str:
@@ -311,7 +319,7 @@ def _mon_state(known: Known, name: str, *, runs: bool) -> str:
 def _running_seconds(known: Known, kind: str, deployment: Mapping[str, Any]) -> float:
     """Return how long the daemon's process has run, or -1 if it does not run."""
     wanted = deployment["spec"]["selector"]["matchLabels"]
-    pods = (one for one in known.pods if _matches(one, wanted) and not _is_going(one))
+    pods = (one for one in known.pods if _matches(one, wanted) and not _is_terminating(one))
     statuses = (
         one for pod in pods for one in (pod.get("status") or {}).get("containerStatuses") or []
     )
@@ -325,7 +333,7 @@ def _running_seconds(known: Known, kind: str, deployment: Mapping[str, Any]) -> 
     return max(0.0, min(ages)) if ages else -1.0
 
 
-def _made_seconds(known: Known, deployment: Mapping[str, Any]) -> float:
+def _deployment_age(known: Known, deployment: Mapping[str, Any]) -> float:
     """Return the age of the Deployment in seconds, or -1 if it is unknown."""
     made = kubernetes_cluster.moment(deployment["metadata"].get("creationTimestamp"))
     return max(0.0, known.now - made) if made else -1.0
@@ -337,7 +345,7 @@ def _monmap(known: Known) -> list[Object]:
         return [
             {
                 "name": str(one["name"]),
-                "addr": _bare(one["addrs"]),
+                "addr": _ip_address(one["addrs"]),
                 "addrs": list(one["addrs"]),
             }
             for one in known.members
@@ -348,12 +356,14 @@ def _monmap(known: Known) -> list[Object]:
     ]
 
 
-def _bare(addrs: Sequence[str]) -> str:
+def _ip_address(addrs: Sequence[str]) -> str:
     text = str(addrs[0]) if addrs else ""
     return text.split(":", 1)[-1].rpartition(":")[0].strip("[]")
 
 
-def _osd(found: Object, known: Known, deployment: Mapping[str, Any], *, stale: bool) -> Object:
+def _osd_report(
+    found: Object, known: Known, deployment: Mapping[str, Any], *, stale: bool
+) -> Object:
     """Return the daemon's report with the OSD-specific fields added.
 
     If `stale` is true, the `record` field gets the suffix `.stale`: the OSD needs only a restart.
@@ -377,7 +387,7 @@ def _key_digest(known: Known, deployment: Mapping[str, Any]) -> str:
     an earlier release of this operator lack the message.
     """
     wanted = deployment["spec"]["selector"]["matchLabels"]
-    pods = [one for one in known.pods if _matches(one, wanted) and not _is_going(one)]
+    pods = [one for one in known.pods if _matches(one, wanted) and not _is_terminating(one)]
     ended = [
         (one.get("state") or {}).get("terminated") or {}
         for pod in pods
@@ -398,32 +408,32 @@ def environment_of(deployment: Mapping[str, Any]) -> dict[str, str]:
     return {str(one["name"]): str(one["value"]) for one in listed if "value" in one}
 
 
-def _other_conf(known: Known, deployment: Mapping[str, Any]) -> bool:
+def _has_conf_map_changed(known: Known, deployment: Mapping[str, Any]) -> bool:
     """Whether a node-specific ceph.conf ConfigMap was added or removed since the OSD started."""
     pod = _pod_spec(deployment)
     node, mounted = kubernetes_cluster.pinned(pod), kubernetes_pod.mounted_conf(pod)
     return bool(mounted and node) and mounted != kubernetes_pod.conf_map(node, known.overrides)
 
 
-def _inside(edited: Sequence[str]) -> bool:
+def _is_pod_template_edited(edited: Sequence[str]) -> bool:
     return any(path.startswith(".spec.template") for path in edited)
 
 
-def _told(deployment: Mapping[str, Any], edited: list[str]) -> list[str]:
+def _edit_messages(deployment: Mapping[str, Any], edited: list[str]) -> list[str]:
     name = f"Deployment {deployment['metadata']['name']}"
     return [f"{name} was edited: {kubernetes_drift.told(edited)}"] if edited else []
 
 
-def _keyring(known: Known, kind: str, name: str) -> bool:
+def _has_keyrings(known: Known, kind: str, name: str) -> bool:
     shared = [kubernetes_mon.KEYRING, kubernetes_identity.ADMIN_KEYRING] if kind == "mon" else []
     own = daemon_types.of(kind).secret(name)
     return all(one in known.keyrings for one in (*shared, *([own] if own else [])))
 
 
-def _shared(known: Known, kind: str, name: str) -> list[str]:
+def _shared_object_drift(known: Known, kind: str, name: str) -> list[str]:
     """List the missing or edited Services, disruption budgets and ConfigMaps of a daemon."""
     wanted: list[str] = []
-    noted = _unnoted(known, name) if kind == "mon" else []
+    noted = _max_mon_id_drift(known, name) if kind == "mon" else []
     if kind == "mon" and not known.cluster.host_network:
         mon = known.mons.mons.get(name)
         own = kubernetes_cluster.deployment_name("mon", name)
@@ -431,12 +441,12 @@ def _shared(known: Known, kind: str, name: str) -> list[str]:
     if kind == "mgr":
         wanted = [one["metadata"]["name"] for one in kubernetes_mgr.services(known.cluster)]
     found = [*noted, *kubernetes_drift.complaints("Service", wanted, known.services)]
-    if name != _first(known, kind):
+    if name != _lowest_daemon_id(known, kind):
         return found
     budgets = kubernetes_desired.budgets(known.cluster, {kind}, "")
     names = [one["metadata"]["name"] for one in budgets]
     wrong = kubernetes_drift.complaints(kubernetes_cluster.BUDGET, names, known.budgets)
-    return [*found, *wrong, *_lost(known, kind)]
+    return [*found, *wrong, *_missing_config_maps(known, kind)]
 
 
 def shared_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
@@ -450,7 +460,7 @@ def shared_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
     return [name for kind, _, name in pairs if kind == "ConfigMap"]
 
 
-def _beside(known: Known, listed: str) -> list[str]:
+def _supporting_object_drift(known: Known, listed: str) -> list[str]:
     """Return a message for each of a daemon's supporting objects that is missing or edited.
 
     The objects are given as the text of a Deployment annotation, such as
@@ -469,7 +479,7 @@ def _beside(known: Known, listed: str) -> list[str]:
     ]
 
 
-def _first(known: Known, kind: str) -> str:
+def _lowest_daemon_id(known: Known, kind: str) -> str:
     """Return the lowest id among the daemons of one type. Skip those marked `do-not-reconcile`.
 
     Problems with shared budgets and ConfigMaps are reported only once, with this daemon.
@@ -479,7 +489,7 @@ def _first(known: Known, kind: str) -> str:
     return min(ids, key=lambda one: (len(one), one), default="")
 
 
-def _lost(known: Known, kind: str) -> list[str]:
+def _missing_config_maps(known: Known, kind: str) -> list[str]:
     """Report whether the mon endpoints ConfigMap or the ceph.conf ConfigMap is missing.
 
     Return one message per missing ConfigMap. All daemons need both, but they are created together

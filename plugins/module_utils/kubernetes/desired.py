@@ -60,7 +60,7 @@ class Daemons:
     def deployment(self, daemon: Mapping[str, Any]) -> Object:
         """Build a daemon's Deployment from the description that an Ansible role provides."""
         if daemon["type"] in kubernetes_cluster.OF_OBJECTS:
-            built = self._of_object(self.cluster.seen_by(daemon), daemon)
+            built = self._mds_or_rgw_deployment(self.cluster.seen_by(daemon), daemon)
             beside = [f"{one['kind']}/{one['metadata']['name']}" for one in self.beside(daemon)]
             built["metadata"]["annotations"][kubernetes_cluster.BESIDE] = ",".join(beside)
             return built
@@ -71,11 +71,13 @@ class Daemons:
             watch = self.programs.get(WATCHER, "")
             return kubernetes_mgr.deployment(self.cluster, daemon, self.fsid, self.node, watch)
         if daemon["type"] == "osd":
-            told, programs = self._told(daemon), self.programs
+            told, programs = self._osd_description(daemon), self.programs
             return kubernetes_osd.deployment(self.cluster, told, self.fsid, self.node, programs)
-        raise _unknown(daemon)
+        raise _unknown_type_error(daemon)
 
-    def _of_object(self, cluster: kubernetes_cluster.Cluster, daemon: Mapping[str, Any]) -> Object:
+    def _mds_or_rgw_deployment(
+        self, cluster: kubernetes_cluster.Cluster, daemon: Mapping[str, Any]
+    ) -> Object:
         """Return the Deployment for an MDS or for RGW gateways.
 
         `cluster` must come from `Cluster.seen_by(daemon)`.
@@ -84,7 +86,7 @@ class Daemons:
             return kubernetes_mds.deployment(cluster, daemon, self.fsid)
         if daemon["type"] == "rgw":
             return kubernetes_rgw.deployment(cluster, daemon, self.fsid)
-        raise _unknown(daemon)
+        raise _unknown_type_error(daemon)
 
     def beside(self, daemon: Mapping[str, Any], version: str = "") -> list[Object]:
         """Return the Kubernetes objects that an MDS or RGW daemon needs besides its Deployment.
@@ -103,10 +105,10 @@ class Daemons:
 
         Return None if there is no OSD.
         """
-        osds = [self._told(one) for one in daemons if one["type"] == "osd"]
+        osds = [self._osd_description(one) for one in daemons if one["type"] == "osd"]
         return kubernetes_osd.status_map(self.cluster, self.node, osds) if osds else None
 
-    def _told(self, daemon: Mapping[str, Any]) -> Object:
+    def _osd_description(self, daemon: Mapping[str, Any]) -> Object:
         about = daemon.get("about") or {}
         known = {"osd_uuid": about.get("uuid") or "", "crush_location": self._location()}
         return {**daemon, **about, **known, "conf_map": self.override}
@@ -118,7 +120,7 @@ class Daemons:
 WATCHER = "watch-active"
 
 
-def _unknown(daemon: Mapping[str, Any]) -> HostError:
+def _unknown_type_error(daemon: Mapping[str, Any]) -> HostError:
     return HostError(f"{daemon['type']}.{daemon['id']}: no Deployment is made of this type yet")
 
 
@@ -173,12 +175,12 @@ def refusals(pods: Sequence[Mapping[str, Any]]) -> list[str]:
         f"{pod['metadata']['name']}: {ended.get('message') or 'refused'}".strip()
         for pod in pods
         for one in (pod.get("status") or {}).get("initContainerStatuses") or []
-        for ended in [_ended(one)]
+        for ended in [_terminated_state(one)]
         if ended.get("exitCode") == kubernetes_mon.REFUSED
     ]
 
 
-def _ended(status: Mapping[str, Any]) -> Mapping[str, Any]:
+def _terminated_state(status: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return a container's latest `terminated` state, even if it has restarted since then."""
     now, last = (status.get(name) or {} for name in ("state", "lastState"))
     return now.get("terminated") or last.get("terminated") or {}

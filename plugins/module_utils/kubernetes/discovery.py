@@ -69,17 +69,17 @@ def _names() -> list[str]:
 
 def devices() -> list[Object]:
     """List the block devices in the form of Rook's discovery daemon."""
-    return sorted(_listed(sysfs.tree(), ""), key=lambda one: str(one["name"]))
+    return sorted(_walk_devices(sysfs.tree(), ""), key=lambda one: str(one["name"]))
 
 
-def _listed(nodes: Sequence[Mapping[str, Any]], parent: str) -> Iterator[Object]:
+def _walk_devices(nodes: Sequence[Mapping[str, Any]], parent: str) -> Iterator[Object]:
     for node in nodes:
         if node["type"] not in _IGNORED and node["size"]:
-            yield _told(node, parent)
-        yield from _listed(node["children"], node["kname"])
+            yield _device_entry(node, parent)
+        yield from _walk_devices(node["children"], node["kname"])
 
 
-def _told(node: Mapping[str, Any], parent: str) -> Object:
+def _device_entry(node: Mapping[str, Any], parent: str) -> Object:
     known = udev.record(node["maj:min"])
     said = known.properties
     content = next((said[name] for name in _CONTENT if said.get(name)), "")

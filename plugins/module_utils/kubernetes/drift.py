@@ -34,12 +34,12 @@ def marked(wanted: Object) -> Object:
     if wanted["kind"] == "Secret":
         return wanted
     metadata = dict(wanted["metadata"])
-    text = json.dumps(_noted(wanted), sort_keys=True, separators=(",", ":"))
+    text = json.dumps(_without_cluster_ip(wanted), sort_keys=True, separators=(",", ":"))
     own = {**(metadata.get("annotations") or {}), APPLIED: text}
     return {**wanted, "metadata": {**metadata, "annotations": own}}
 
 
-def _noted(wanted: Object) -> Object:
+def _without_cluster_ip(wanted: Object) -> Object:
     """Return the object as it is stored in the `last-applied` annotation: without clusterIP.
 
     clusterIP is only set to restore a lost address, so a later run must not compare it.
@@ -122,12 +122,12 @@ def _differences(live: Any, wanted: Any, path: str) -> Iterator[str]:  # noqa: A
         for key, value in wanted.items():
             yield from _differences(held.get(key), value, f"{path}.{key}")
     elif isinstance(wanted, (list, tuple)):
-        yield from _listed(live, wanted, path)
-    elif not _same(live, wanted):
+        yield from _list_differences(live, wanted, path)
+    elif not _is_same_value(live, wanted):
         yield path
 
 
-def _listed(live: Any, wanted: Any, path: str) -> Iterator[str]:  # noqa: ANN401 - JSON
+def _list_differences(live: Any, wanted: Any, path: str) -> Iterator[str]:  # noqa: ANN401 - JSON
     held = live or []
     if len(held) != len(wanted):
         yield path
@@ -136,7 +136,7 @@ def _listed(live: Any, wanted: Any, path: str) -> Iterator[str]:  # noqa: ANN401
         yield from _differences(one, other, f"{path}[{place}]")
 
 
-def _same(live: Any, wanted: Any) -> bool:  # noqa: ANN401 - JSON
+def _is_same_value(live: Any, wanted: Any) -> bool:  # noqa: ANN401 - JSON
     if live == wanted or (live is None and wanted in ("", False, 0)):
         return True
     if wanted is None or live is None:

@@ -114,9 +114,9 @@ def read_map(data: Mapping[str, str] | None) -> MonMap:
             )
     return MonMap(
         mons=mons,
-        highest=_number(given.get("maxMonId")),
-        out=_listed(given.get("outOfQuorum")),
-        external=_listed(given.get("externalMons")),
+        highest=_parse_max_mon_id(given.get("maxMonId")),
+        out=_split_commas(given.get("outOfQuorum")),
+        external=_split_commas(given.get("externalMons")),
     )
 
 
@@ -125,12 +125,12 @@ def recovered(deployments: Sequence[Mapping[str, Any]]) -> MonMap:
 
     maxMonId cannot be recovered, so it is set to the highest id of the existing mons.
     """
-    found = (_deployed(one) for one in deployments)
+    found = (_mon_from_deployment(one) for one in deployments)
     mons = {mon.name: mon for mon in found if mon.name and mon.address}
     return MonMap(mons=mons, highest=max(map(letters.place, mons), default=letters.NO_PLACE))
 
 
-def _deployed(deployment: Mapping[str, Any]) -> Mon:
+def _mon_from_deployment(deployment: Mapping[str, Any]) -> Mon:
     pod = deployment["spec"]["template"]["spec"]
     own = (one for one in pod["containers"] if one["name"] == "mon")
     container: Mapping[str, Any] = next(own, {})
@@ -153,14 +153,14 @@ def _nodes(text: str) -> Mapping[str, Mapping[str, Any]]:
     return found if isinstance(found, dict) else {}
 
 
-def _number(text: str | None) -> int:
+def _parse_max_mon_id(text: str | None) -> int:
     try:
         return int(text or letters.NO_PLACE)
     except ValueError:
         return letters.NO_PLACE
 
 
-def _listed(text: str | None) -> tuple[str, ...]:
+def _split_commas(text: str | None) -> tuple[str, ...]:
     return tuple(word for word in (text or "").split(",") if word)
 
 
@@ -169,9 +169,9 @@ def endpoints(cluster: Cluster, found: MonMap) -> Object:
 
     The lists in it are sorted, so that the same mons always give the same text.
     """
-    mons = _ordered(found)
+    mons = _sorted_mons(found)
     listed = mon_endpoints(found)
-    places = {mon.name: _place(mon) for mon in mons}
+    places = {mon.name: _node_entry(mon) for mon in mons}
     metadata = cluster.metadata(ENDPOINTS)
     return {
         "apiVersion": "v1",
@@ -190,21 +190,21 @@ def endpoints(cluster: Cluster, found: MonMap) -> Object:
 
 def mon_endpoints(found: MonMap) -> list[str]:
     """Return the mons as `host:port`, in the order of their ids."""
-    return [f"{_bracketed(mon.address)}:{mon.port}" for mon in _ordered(found)]
+    return [f"{_bracket_ipv6(mon.address)}:{mon.port}" for mon in _sorted_mons(found)]
 
 
-def _ordered(found: MonMap) -> list[Mon]:
+def _sorted_mons(found: MonMap) -> list[Mon]:
     return [found.mons[name] for name in sorted(found.mons, key=lambda one: (len(one), one))]
 
 
-def _place(mon: Mon) -> Object | None:
+def _node_entry(mon: Mon) -> Object | None:
     if not mon.node:
         return None
     zone = {"zone": mon.zone} if mon.zone else {}
     return {"Name": mon.node, "Hostname": mon.node, "Address": mon.node_address, **zone}
 
 
-def _bracketed(address: str) -> str:
+def _bracket_ipv6(address: str) -> str:
     return f"[{address}]" if ":" in address else address
 
 
@@ -286,11 +286,11 @@ def secret(cluster: Cluster, name: str, values: Mapping[str, str]) -> Object:
         "kind": "Secret",
         "metadata": cluster.metadata(name),
         "type": kubernetes_cluster.SECRET_TYPE,
-        "data": {key: _encoded(value) for key, value in values.items()},
+        "data": {key: _encode_base64(value) for key, value in values.items()},
     }
 
 
-def _encoded(text: str) -> str:
+def _encode_base64(text: str) -> str:
     return base64.b64encode(text.encode()).decode()
 
 

@@ -58,12 +58,12 @@ def daemons(deployments: Iterable[Object]) -> list[Object]:
     found: dict[tuple[str, str], Object] = {}
     for one in deployments:
         name = kind_of(one), id_of(one)
-        if name[0] and (name not in found or _is_own(one, *name)):
+        if name[0] and (name not in found or _is_regular_deployment(one, *name)):
             found[name] = one
     return list(found.values())
 
 
-def _is_own(deployment: Object, kind: str, daemon_id: str) -> bool:
+def _is_regular_deployment(deployment: Object, kind: str, daemon_id: str) -> bool:
     return kubernetes_cluster.deployment_name(kind, daemon_id) == str(
         deployment["metadata"]["name"]
     )

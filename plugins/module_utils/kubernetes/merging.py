@@ -31,7 +31,7 @@ def merged(live: Mapping[str, Any], wanted: Object, keep: Iterable[str] = ()) ->
         **theirs,
         **ours,
         **{
-            part: _joined(theirs.get(part), noted.get(part), ours.get(part))
+            part: _merge_mapping(theirs.get(part), noted.get(part), ours.get(part))
             for part in ("labels", "annotations")
         },
         "finalizers": list(
@@ -42,13 +42,13 @@ def merged(live: Mapping[str, Any], wanted: Object, keep: Iterable[str] = ()) ->
     metadata.pop("managedFields", None)
     body = {**wanted, "metadata": metadata}
     if "data" in wanted:
-        body["data"] = _joined(live.get("data"), before.get("data"), wanted["data"])
+        body["data"] = _merge_mapping(live.get("data"), before.get("data"), wanted["data"])
     held = live.get("spec") or {}
     kept = {name: held[name] for name in keep if name in held}
     return {**body, "spec": {**wanted["spec"], **kept}} if kept else body
 
 
-def _joined(theirs: Any, before: Any, ours: Any) -> Object:  # noqa: ANN401 - JSON
+def _merge_mapping(theirs: Any, before: Any, ours: Any) -> Object:  # noqa: ANN401 - JSON
     """Merge our desired entries into the existing mapping (a three-way merge).
 
     The arguments are the existing, the last applied and the desired mapping. A key that we applied

@@ -61,7 +61,11 @@ def deployment(
         ],
         "containers": [
             _container(cluster, mgr, fsid, mounted),
-            *([_watcher(cluster, mgr, fsid, mounted, watch)] if several and watch else []),
+            *(
+                [_watch_active_sidecar(cluster, mgr, fsid, mounted, watch)]
+                if several and watch
+                else []
+            ),
             *kubernetes_pod.log_collector(cluster, "mgr", mgr, mounted),
         ],
         "volumes": [
@@ -77,7 +81,7 @@ def deployment(
         pod=kubernetes_scheduling.apart(cluster, pod, "mgr", required=alone),
         record=str(daemon.get("record") or ""),
         annotations={kubernetes_cluster.HOST: node},
-        pod_annotations=_scraping(cluster),
+        pod_annotations=_prometheus_annotations(cluster),
     )
     # Each pod starts with this label. The sidecar `watch-active` corrects it on the active mgr.
     role = {"mgr_role": "standby" if several else "active"}
@@ -88,7 +92,7 @@ def deployment(
 _DATA = "ceph-daemon-data"
 
 
-def _scraping(cluster: Cluster) -> dict[str, str]:
+def _prometheus_annotations(cluster: Cluster) -> dict[str, str]:
     """Return the annotations for Prometheus, unless the manifest has its own annotations."""
     if kubernetes_cluster.given(cluster, "annotations", "mgr"):
         return {}
@@ -117,7 +121,9 @@ def _container(cluster: Cluster, mgr: str, fsid: str, mounted: list[Object]) -> 
     }
 
 
-def _watcher(cluster: Cluster, mgr: str, fsid: str, mounted: list[Object], program: str) -> Object:
+def _watch_active_sidecar(
+    cluster: Cluster, mgr: str, fsid: str, mounted: list[Object], program: str
+) -> Object:
     return {
         **kubernetes_pod.container(cluster, "watch-active", mounted),
         "command": ["python3", "-c", program],

@@ -137,8 +137,8 @@ def deployment(
                 "args": [
                     *arguments,
                     "--foreground",
-                    *_addresses(cluster, daemon, address),
-                    _match(data),
+                    *_address_arguments(cluster, daemon, address),
+                    _setuser_match_argument(data),
                 ],
                 "ports": _ports(cluster),
                 "resources": kubernetes_pod.resources(cluster, "mon"),
@@ -175,7 +175,7 @@ def _arguments(cluster: Cluster, mon: str, fsid: str, address: str) -> list[str]
     ]
 
 
-def _addresses(cluster: Cluster, daemon: Mapping[str, Any], address: str) -> list[str]:
+def _address_arguments(cluster: Cluster, daemon: Mapping[str, Any], address: str) -> list[str]:
     """Return the command-line arguments that set the mon's addresses.
 
     On the host network, the mon has one address. On the pod network, it advertises its Service IP
@@ -186,12 +186,12 @@ def _addresses(cluster: Cluster, daemon: Mapping[str, Any], address: str) -> lis
     if cluster.host_network:
         return [own]
     bound = "$(ROOK_POD_IP)"
-    if _speaks_new_alone(cluster, daemon) and not cluster.section("network").get("dualStack"):
+    if _is_msgr2_only(cluster, daemon) and not cluster.section("network").get("dualStack"):
         bound = f"[{bound}]:{MSGR2}" if ":" in address else f"{bound}:{MSGR2}"
     return [own, f"--public-bind-addr={bound}"]
 
 
-def _speaks_new_alone(cluster: Cluster, daemon: Mapping[str, Any]) -> bool:
+def _is_msgr2_only(cluster: Cluster, daemon: Mapping[str, Any]) -> bool:
     """Whether the mon uses only msgr2.
 
     False if the monmap still has a v1 address for the mon, even if the manifest requires msgr2.
@@ -200,7 +200,7 @@ def _speaks_new_alone(cluster: Cluster, daemon: Mapping[str, Any]) -> bool:
     return cluster.msgr2_only and "v1:" not in known
 
 
-def _match(data: str) -> str:
+def _setuser_match_argument(data: str) -> str:
     return f"--setuser-match-path={data}/store.db"
 
 

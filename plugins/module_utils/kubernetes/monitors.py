@@ -81,11 +81,13 @@ def told(cluster: Cluster, live: Sequence[Mapping[str, Any]] | None) -> Object:
     held = {one["metadata"]["name"]: one for one in live or ()}
     made = held.get(MGR)
     record = kubernetes_cluster.record(made)
-    drifted = _drifted(cluster, held, record) if record else []
+    drifted = _drift_messages(cluster, held, record) if record else []
     return kubernetes_report.service(NAME, made, drifted, installed=live is not None)
 
 
-def _drifted(cluster: Cluster, held: Mapping[str, Mapping[str, Any]], record: str) -> list[str]:
+def _drift_messages(
+    cluster: Cluster, held: Mapping[str, Mapping[str, Any]], record: str
+) -> list[str]:
     """List the ServiceMonitors that are missing or do not match the manifest."""
     found = []
     for wanted in monitors(cluster, record):

@@ -75,10 +75,10 @@ def deployment(
         "nodeSelector": {cluster.hostname_label: node},
         "initContainers": [
             *(
-                _step(cluster, daemon, step, mounted, programs, node)
+                _init_container(cluster, daemon, step, mounted, programs, node)
                 for step in daemon["before_start"]
             ),
-            {**_expand(cluster, mounted, data), "resources": amounts},
+            {**_expand_bluefs_container(cluster, mounted, data), "resources": amounts},
             kubernetes_pod.chown(cluster, mounted, [data], amounts),
         ],
         "containers": [
@@ -102,11 +102,11 @@ def deployment(
         pod=pod,
         record=str(daemon.get("record") or ""),
         labels=_labels(cluster, daemon),
-        pod_annotations=_restarted_on(daemon),
+        pod_annotations=_restart_annotation(daemon),
     )
 
 
-def _restarted_on(daemon: Mapping[str, Any]) -> dict[str, str]:
+def _restart_annotation(daemon: Mapping[str, Any]) -> dict[str, str]:
     """Return an annotation with the settings that the OSD reads only at its start.
 
     If these settings change, the annotation changes too, and Kubernetes creates a new pod.
@@ -129,21 +129,21 @@ def _labels(cluster: Cluster, daemon: Mapping[str, Any]) -> dict[str, str]:
     return {
         "failure-domain": levels.get("host", ""),
         "portable": "false",
-        "device-class": _class(daemon),
-        "device-type": _type(daemon),
+        "device-class": _device_class(daemon),
+        "device-type": _device_type(daemon),
         "osd-store": str(store),
         "encrypted": "true" if _is_encrypted(daemon) else "false",
         **{f"topology-location-{level}": name for level, name in levels.items()},
     }
 
 
-def _type(daemon: Mapping[str, Any]) -> str:
+def _device_type(daemon: Mapping[str, Any]) -> str:
     return str(daemon.get("device_type") or daemon.get("device_class") or "")
 
 
-def _class(daemon: Mapping[str, Any]) -> str:
+def _device_class(daemon: Mapping[str, Any]) -> str:
     """Return the OSD's device class. The default is the disk type, as in Ceph and Rook."""
-    return str(daemon.get("device_class") or _type(daemon))
+    return str(daemon.get("device_class") or _device_type(daemon))
 
 
 def _is_encrypted(daemon: Mapping[str, Any]) -> bool:
@@ -156,7 +156,7 @@ def location(daemon: Mapping[str, Any]) -> dict[str, str]:
     return dict(word.split("=", 1) for word in text.split() if "=" in word)
 
 
-def _step(  # noqa: PLR0913, PLR0917 - what an init container is made of
+def _init_container(  # noqa: PLR0913, PLR0917 - what an init container is made of
     cluster: Cluster,
     daemon: Mapping[str, Any],
     step: Mapping[str, Any],
@@ -172,7 +172,7 @@ def _step(  # noqa: PLR0913, PLR0917 - what an init container is made of
     text = programs.get(argv[0])
     command = ["python3", "-c", text] if text else argv[:1]
     return {
-        **_privileged(cluster, ACTIVATION, [*mounted, _admin_mount()]),
+        **_privileged_container(cluster, ACTIVATION, [*mounted, _admin_mount()]),
         "envFrom": [ENVIRONMENT],
         "command": command,
         "args": argv[1:],
@@ -188,15 +188,15 @@ def _admin_mount() -> Object:
     return {"name": _ADMIN, "mountPath": "/etc/ceph/admin-keyring-store/", "readOnly": True}
 
 
-def _expand(cluster: Cluster, mounted: Sequence[Object], data: str) -> Object:
+def _expand_bluefs_container(cluster: Cluster, mounted: Sequence[Object], data: str) -> Object:
     return {
-        **_privileged(cluster, "expand-bluefs", mounted),
+        **_privileged_container(cluster, "expand-bluefs", mounted),
         "command": ["ceph-bluestore-tool"],
         "args": ["bluefs-bdev-expand", "--path", data],
     }
 
 
-def _privileged(cluster: Cluster, name: str, mounted: Sequence[Object]) -> Object:
+def _privileged_container(cluster: Cluster, name: str, mounted: Sequence[Object]) -> Object:
     built = kubernetes_pod.container(cluster, name, mounted)
     return {**built, "securityContext": {"privileged": True, "runAsUser": 0}}
 
@@ -208,7 +208,7 @@ def _resources(cluster: Cluster, daemon: Mapping[str, Any], node: str) -> Object
     override that entry, as in Rook.
     """
     kind = f"osd-{daemon.get('device_class') or ''}"
-    every, here = kubernetes_pod.resources(cluster, kind, "osd"), _of_node(cluster, node)
+    every, here = kubernetes_pod.resources(cluster, kind, "osd"), _node_resources(cluster, node)
     amounts = {
         part: {**(every.get(part) or {}), **(here.get(part) or {})}
         for part in ("limits", "requests")
@@ -216,7 +216,7 @@ def _resources(cluster: Cluster, daemon: Mapping[str, Any], node: str) -> Object
     return {**every, **here, **{part: found for part, found in amounts.items() if found}}
 
 
-def _of_node(cluster: Cluster, node: str) -> Object:
+def _node_resources(cluster: Cluster, node: str) -> Object:
     """Return the node's resource requests and limits from the manifest's `storage.nodes`.
 
     Both the short and the fully qualified node name match, ignoring case.
@@ -225,12 +225,12 @@ def _of_node(cluster: Cluster, node: str) -> Object:
     listed = [] if storage.get("useAllNodes") else storage.get("nodes") or []
     names = [(str(one.get("name") or ""), one) for one in listed]
     named = [one for name, one in names if name == node]
-    meant = [one for name, one in names if _short(name) == _short(node)]
+    meant = [one for name, one in names if _short_hostname(name) == _short_hostname(node)]
     found = (named or meant or [{}])[0]
     return dict(found.get("resources") or {})
 
 
-def _short(name: str) -> str:
+def _short_hostname(name: str) -> str:
     return name.lower().partition(".")[0]
 
 
@@ -242,10 +242,15 @@ def _container(
     node: str,
 ) -> Object:
     osd = str(daemon["id"])
-    built = _privileged(cluster, "osd", mounted)
+    built = _privileged_container(cluster, "osd", mounted)
     return {
         **built,
-        "env": [*built["env"], *_known(daemon, node), *_given(daemon), *_pause(cluster)],
+        "env": [
+            *built["env"],
+            *_rook_env(daemon, node),
+            *_custom_env(daemon),
+            *_flapping_pause_env(cluster),
+        ],
         "envFrom": [ENVIRONMENT],
         **_command(cluster),
         "args": [
@@ -265,15 +270,15 @@ def _container(
 
 def _command(cluster: Cluster) -> Object:
     flapping = ["sh", "-c", _FLAPPING, "ceph-osd"]
-    return {"command": flapping if _pause(cluster) else ["ceph-osd"]}
+    return {"command": flapping if _flapping_pause_env(cluster) else ["ceph-osd"]}
 
 
-def _pause(cluster: Cluster) -> list[Object]:
+def _flapping_pause_env(cluster: Cluster) -> list[Object]:
     hours = int(cluster.section("storage").get("flappingRestartIntervalHours") or 0)
     return [{"name": "FLAPPING_SECONDS", "value": str(3600 * hours)}] if hours > 0 else []
 
 
-def _known(daemon: Mapping[str, Any], node: str) -> list[Object]:
+def _rook_env(daemon: Mapping[str, Any], node: str) -> list[Object]:
     """Return the ROOK_* environment variables that Rook needs to identify and activate the OSD.
 
     Do not add ROOK_PVC_BACKED_OSD: with any value, Rook would look for the OSD on a PVC.
@@ -286,16 +291,16 @@ def _known(daemon: Mapping[str, Any], node: str) -> list[Object]:
         "ROOK_METADATA_DEVICE": daemon.get("metadata_device") or "",
         "ROOK_WAL_DEVICE": daemon.get("wal_device") or "",
         "ROOK_CV_MODE": daemon.get("mode") or "raw",
-        "ROOK_OSD_DEVICE_CLASS": _class(daemon),
+        "ROOK_OSD_DEVICE_CLASS": _device_class(daemon),
         "ROOK_OSD_PVC_SIZE": "",
         "ROOK_LV_BACKED_PV": "false",
         "ROOK_TOPOLOGY_AFFINITY": "",
-        "ROOK_OSD_CRUSH_DEVICE_CLASS": _class(daemon),
+        "ROOK_OSD_CRUSH_DEVICE_CLASS": _device_class(daemon),
     }
     return [{"name": name, "value": str(value)} for name, value in values.items()]
 
 
-def _given(daemon: Mapping[str, Any]) -> list[Object]:
+def _custom_env(daemon: Mapping[str, Any]) -> list[Object]:
     found = daemon.get("environment") or {}
     return [{"name": str(name), "value": str(value)} for name, value in sorted(found.items())]
 
@@ -305,7 +310,7 @@ def status_map(
 ) -> Object:
     """Return the ConfigMap that tells Rook's tools which OSDs were prepared on a node."""
     name = kubernetes_cluster.named("rook-ceph-osd-{}-status", node)
-    listed = [_told(one, node) for one in osds]
+    listed = [_status_entry(one, node) for one in osds]
     status = {
         "osds": listed,
         "status": "completed",
@@ -321,7 +326,7 @@ def status_map(
     }
 
 
-def _told(daemon: Mapping[str, Any], node: str) -> Object:
+def _status_entry(daemon: Mapping[str, Any], node: str) -> Object:
     return {
         "id": int(daemon["id"]),
         "cluster": "ceph",
@@ -341,5 +346,5 @@ def _told(daemon: Mapping[str, Any], node: str) -> Object:
         "exportService": False,
         "nodeName": node,
         "pvcName": "",
-        "device-type": _type(daemon),
+        "device-type": _device_type(daemon),
     }

@@ -175,11 +175,11 @@ def arguments(cluster: Cluster) -> list[str]:
 
     The daemons write log files only if the manifest enables logCollector.
     """
-    to_file = "true" if _collected(cluster) else "false"
+    to_file = "true" if _has_log_collector(cluster) else "false"
     return [*_ARGUMENTS, f"--default-log-to-file={to_file}"]
 
 
-def _collected(cluster: Cluster) -> bool:
+def _has_log_collector(cluster: Cluster) -> bool:
     return bool(cluster.section("logCollector").get("enabled"))
 
 
@@ -190,10 +190,10 @@ def log_collector(
 
     The list is empty if the manifest does not want this container.
     """
-    if not _collected(cluster):
+    if not _has_log_collector(cluster):
         return []
     name, socket = f"{kind}.{daemon_id}", f"/run/ceph/ceph-{kind}.{daemon_id}.asok"
-    told = (name, *_rotated(cluster), _ASK.replace("'", '"'), socket)
+    told = (name, *_logrotate_settings(cluster), _ASK.replace("'", '"'), socket)
     return [
         {
             **container(cluster, "log-collector", mounted),
@@ -203,7 +203,7 @@ def log_collector(
     ]
 
 
-def _rotated(cluster: Cluster) -> tuple[str, int, str]:
+def _logrotate_settings(cluster: Cluster) -> tuple[str, int, str]:
     """Return logrotate's settings: the period, the number of old files and the largest size.
 
     For logrotate, M means 1024 * 1024 bytes.
@@ -311,7 +311,7 @@ def settings(cluster: Cluster, kind: str, held: str = "") -> str:
     Deployment. Earlier releases computed the hash without normalizing quantities. If the existing
     hash was computed that way from the same settings, it is returned unchanged.
     """
-    shape = _shape(cluster, kind)
+    shape = _pod_settings(cluster, kind)
     return held if held == _hash(shape) else _hash(kubernetes_quantities.plain(shape))
 
 
@@ -320,13 +320,13 @@ def _hash(shape: Object) -> str:
     return hashlib.sha256(text.encode()).hexdigest()[:16]
 
 
-def _shape(cluster: Cluster, kind: str) -> Object:
+def _pod_settings(cluster: Cluster, kind: str) -> Object:
     network_ = cluster.section("network")
     shared = {
         "image": [cluster.image, cluster.section("cephVersion").get("imagePullPolicy")],
         "data": cluster.data_dir,
         "network": [network(cluster), cluster.msgr2_only, network_.get("dualStack")],
-        **_logged(cluster),
+        **_log_settings(cluster),
     }
     if kind in kubernetes_cluster.OF_OBJECTS:  # MDS and RGW pod settings are in the `record` hash
         budgets = cluster.section("disruptionManagement").get("managePodBudgets")
@@ -343,17 +343,17 @@ def _shape(cluster: Cluster, kind: str) -> Object:
             for key, value in cluster.section("resources").items()
             if key.split("-")[0] == kind
         },
-        "own": _own_settings(cluster, kind),
+        "own": _type_specific_settings(cluster, kind),
     }
 
 
-def _logged(cluster: Cluster) -> Object:
-    if not _collected(cluster):
+def _log_settings(cluster: Cluster) -> Object:
+    if not _has_log_collector(cluster):
         return {}
-    return {"log": [*_rotated(cluster), resources(cluster, "logcollector")]}
+    return {"log": [*_logrotate_settings(cluster), resources(cluster, "logcollector")]}
 
 
-def _own_settings(cluster: Cluster, kind: str) -> Object:
+def _type_specific_settings(cluster: Cluster, kind: str) -> Object:
     section = cluster.section(kind)
     found: Object = {"shared": bool(section.get("allowMultiplePerNode"))}
     hours = cluster.section("storage").get("flappingRestartIntervalHours")

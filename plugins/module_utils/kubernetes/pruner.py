@@ -101,11 +101,11 @@ def told(cluster: Cluster, live: Mapping[str, Any] | None) -> Object:
     """Report the state of the CronJob. `live` is the existing CronJob."""
     record = kubernetes_cluster.record(live)
     alone = kubernetes_cluster.is_left_alone(live)
-    drifted = _drifted(cluster, live, record) if live and record and not alone else []
+    drifted = _drift_messages(cluster, live, record) if live and record and not alone else []
     return kubernetes_report.service(NAME, live, drifted)
 
 
-def _drifted(cluster: Cluster, live: Mapping[str, Any], record: str) -> list[str]:
+def _drift_messages(cluster: Cluster, live: Mapping[str, Any], record: str) -> list[str]:
     """Report how the existing CronJob differs from the manifest. Return [] if it matches."""
     differing = kubernetes_drift.unlike(live, job(cluster, str(live["apiVersion"]), record))
     if not differing:

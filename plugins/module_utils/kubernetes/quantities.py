@@ -48,11 +48,14 @@ def shortest(value: Any) -> Any:  # noqa: ANN401 - JSON
 def plain(value: Any) -> Any:  # noqa: ANN401 - JSON
     """Return a copy of `value` with all limits and requests normalized: `4096Mi` becomes `4Gi`."""
     if hasattr(value, "items"):
-        return {key: _amounts(one) if key in _AMOUNTS else plain(one) for key, one in value.items()}
+        return {
+            key: _normalize_quantities(one) if key in _AMOUNTS else plain(one)
+            for key, one in value.items()
+        }
     return [plain(one) for one in value] if isinstance(value, (list, tuple)) else value
 
 
-def _amounts(value: Any) -> Any:  # noqa: ANN401 - JSON
+def _normalize_quantities(value: Any) -> Any:  # noqa: ANN401 - JSON
     if not hasattr(value, "items"):
         return value
     return {name: shortest(one) for name, one in value.items()}

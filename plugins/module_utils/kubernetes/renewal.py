@@ -51,7 +51,7 @@ def noted(live: Mapping[str, Any], wanted: Object, cluster: Cluster, kind: str) 
     difference must not restart the daemon.
     """
     metadata = wanted["metadata"]
-    found = kubernetes_pod.settings(cluster, kind, held=_settings(live))
+    found = kubernetes_pod.settings(cluster, kind, held=_settings_hash(live))
     notes = {**metadata["annotations"], kubernetes_cluster.SETTINGS: found}
     return {**wanted, "metadata": {**metadata, "annotations": notes}}
 
@@ -64,9 +64,9 @@ def is_asked(live: Mapping[str, Any], wanted: Object) -> bool:
     before = kubernetes_drift.applied(live)
     if before is None or any(path.startswith(_TEMPLATE) for path in kubernetes_drift.edited(live)):
         return True
-    if _settings(live) != _settings(wanted):
+    if _settings_hash(live) != _settings_hash(wanted):
         return True
-    one, other = (_essence(body["spec"]["template"]) for body in (before, wanted))
+    one, other = (_restart_relevant_parts(body["spec"]["template"]) for body in (before, wanted))
     return bool(kubernetes_drift.differences(one, other) + kubernetes_drift.differences(other, one))
 
 
@@ -76,12 +76,12 @@ def kept(live: Mapping[str, Any], wanted: Object) -> Object:
     return {**wanted, "spec": {**wanted["spec"], "template": before["spec"]["template"]}}
 
 
-def _settings(deployment: Mapping[str, Any]) -> str:
+def _settings_hash(deployment: Mapping[str, Any]) -> str:
     notes = deployment["metadata"].get("annotations") or {}
     return str(notes.get(kubernetes_cluster.SETTINGS) or "")
 
 
-def _essence(template: Mapping[str, Any]) -> Object:
+def _restart_relevant_parts(template: Mapping[str, Any]) -> Object:
     """Return the parts of a pod template that decide whether the daemon must restart.
 
     Those parts come from the manifest and the gathered facts. Parts that depend on the operator
@@ -94,7 +94,7 @@ def _essence(template: Mapping[str, Any]) -> Object:
         "annotations": metadata.get("annotations") or {},
         "spec": {
             **pod,
-            "volumes": _lasting(pod.get("volumes")),
+            "volumes": _without_admin_keyring(pod.get("volumes")),
             "initContainers": [
                 {**_container(one), "resources": {}} for one in pod.get("initContainers") or []
             ],
@@ -107,14 +107,14 @@ def _container(container: Mapping[str, Any]) -> Object:
     listed = container.get("env") or []
     arguments = container.get("args") or []
     return {
-        **_unscripted(container),
-        "volumeMounts": _lasting(container.get("volumeMounts")),
-        "env": [one for one in listed if not _is_rooks(one)],
-        "args": [_unscripted(one) for one in arguments if not one.startswith(_BOUND)],
+        **_mask_scripts(container),
+        "volumeMounts": _without_admin_keyring(container.get("volumeMounts")),
+        "env": [one for one in listed if not _is_rook_only_variable(one)],
+        "args": [_mask_scripts(one) for one in arguments if not one.startswith(_BOUND)],
     }
 
 
-def _lasting(named: Sequence[Mapping[str, Any]] | None) -> list[Mapping[str, Any]]:
+def _without_admin_keyring(named: Sequence[Mapping[str, Any]] | None) -> list[Mapping[str, Any]]:
     """Return a pod's volumes or mounts without the admin's keyring, so that pods can be compared.
 
     Older OSD pods lack this keyring, and that alone must not restart them. They get it when they
@@ -123,7 +123,7 @@ def _lasting(named: Sequence[Mapping[str, Any]] | None) -> list[Mapping[str, Any
     return [one for one in named or () if one["name"] != kubernetes_identity.ADMIN_KEYRING]
 
 
-def _is_rooks(variable: Mapping[str, Any]) -> bool:
+def _is_rook_only_variable(variable: Mapping[str, Any]) -> bool:
     """Whether this environment variable is only for Rook: a ROOK_* name with a literal value.
 
     The daemon itself gets the same information from its arguments.
@@ -131,12 +131,12 @@ def _is_rooks(variable: Mapping[str, Any]) -> bool:
     return str(variable["name"]).startswith("ROOK_") and not variable.get("valueFrom")
 
 
-def _unscripted(value: Any) -> Any:  # noqa: ANN401 - JSON
+def _mask_scripts(value: Any) -> Any:  # noqa: ANN401 - JSON
     """Replace each multi-line string with a placeholder, so that comparisons ignore scripts."""
     if isinstance(value, str):
         return "(a program)" if "\n" in value else value
     if hasattr(value, "items"):
-        return {key: _unscripted(one) for key, one in value.items()}
+        return {key: _mask_scripts(one) for key, one in value.items()}
     if isinstance(value, (list, tuple)):
-        return [_unscripted(one) for one in value]
+        return [_mask_scripts(one) for one in value]
     return value

@@ -96,7 +96,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
             *kubernetes_pod.volumes(cluster, keyring),
             {"name": _DATA, "emptyDir": {}},
             {"name": _MIME, "configMap": {"name": mime_types_name(cluster.name), "optional": True}},
-            *_certificates(gateway),
+            *_certificate_volumes(gateway),
         ],
     }
     built = kubernetes_pod.deployment(
@@ -122,7 +122,7 @@ def _container(
         {"name": _MIME, "mountPath": "/etc/ceph/rgw", "readOnly": True},
         *(
             [{"name": _TLS, "mountPath": _CERTIFICATES, "readOnly": True}]
-            if _secret(gateway)
+            if _tls_secret_name(gateway)
             else []
         ),
     ]
@@ -144,13 +144,13 @@ def _container(
             "--host=$(POD_NAME)",
             *(f"--{name.replace('_', '-')}={value}" for name, value in settings.items()),
         ],
-        **_taken(cluster, gateway, ports),
+        **_host_ports(cluster, gateway, ports),
         "resources": kubernetes_pod.resources(cluster, "rgw"),
         **_probes(cluster, gateway, ports),
     }
 
 
-def _taken(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str, int]) -> Object:
+def _host_ports(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str, int]) -> Object:
     """Return the container's `ports` field if the gateway uses the host network, else {}.
 
     With the ports declared, the Kubernetes scheduler avoids port conflicts on the node.
@@ -181,7 +181,7 @@ def _frontends(gateway: Mapping[str, Any], ports: Mapping[str, int]) -> str:
 
 def certificate(daemon: Mapping[str, Any]) -> str:
     """Return the name of the gateway's TLS Secret, or "" if the gateway does not use TLS."""
-    return _secret((daemon.get("object") or {}).get("gateway") or {})
+    return _tls_secret_name((daemon.get("object") or {}).get("gateway") or {})
 
 
 def certified(daemon: Mapping[str, Any], secret: Mapping[str, Any] | None) -> Object:
@@ -204,17 +204,17 @@ def certified(daemon: Mapping[str, Any], secret: Mapping[str, Any] | None) -> Ob
     return {**daemon, "object": {**owner, "gateway": gateway}}
 
 
-def _secret(gateway: Mapping[str, Any]) -> str:
+def _tls_secret_name(gateway: Mapping[str, Any]) -> str:
     return str(gateway.get("certificate") or "") if gateway.get("secure_port") else ""
 
 
-def _certificates(gateway: Mapping[str, Any]) -> list[Object]:
+def _certificate_volumes(gateway: Mapping[str, Any]) -> list[Object]:
     """Return the volume with the certificate and its key, as one file or as two files."""
     files = dict(zip(_TLS_KEYS, ("rgw-cert.pem", "rgw-key.pem")))
     if gateway.get("certificate_type") == CERTIFICATE_AND_KEY:
         files = {CERTIFICATE_AND_KEY: "rgw-cert.pem"}
     items = [{"key": key, "path": path} for key, path in files.items()]
-    name = _secret(gateway)
+    name = _tls_secret_name(gateway)
     return [{"name": _TLS, "secret": {"secretName": name, "items": items}}] if name else []
 
 
@@ -265,12 +265,12 @@ def service(cluster: Cluster, daemon: Mapping[str, Any]) -> Object:
         "spec": {
             "type": "ClusterIP",
             "selector": kubernetes_cluster.selector(cluster, "rgw", str(daemon["id"])),
-            "ports": list(_served(gateway, _ports(cluster, gateway))),
+            "ports": list(_service_ports(gateway, _ports(cluster, gateway))),
         },
     }
 
 
-def _served(gateway: Mapping[str, Any], ports: Mapping[str, int]) -> Iterator[Object]:
+def _service_ports(gateway: Mapping[str, Any], ports: Mapping[str, int]) -> Iterator[Object]:
     outside = {"http": gateway["port"], "https": gateway["secure_port"]}
     for name, port in ports.items():
         yield {"name": name, "port": int(outside[name]), "targetPort": port, "protocol": "TCP"}

@@ -53,7 +53,7 @@ def deployment(cluster: Cluster, name: str, node: str, record: str = "") -> Obje
     theirs = kubernetes_cluster.given(cluster, "labels", section)
     noted = kubernetes_cluster.given(cluster, "annotations", section)
     own = _labels(cluster, name, node)
-    inside = {**noted, **({} if noted else _scraping(cluster, name))}
+    inside = {**noted, **({} if noted else _prometheus_annotations(cluster, name))}
     keep = {**noted, kubernetes_cluster.RECORD: record}
     return {
         "apiVersion": "apps/v1",
@@ -93,7 +93,7 @@ def _labels(cluster: Cluster, name: str, node: str) -> dict[str, str]:
     }
 
 
-def _scraping(cluster: Cluster, name: str) -> dict[str, str]:
+def _prometheus_annotations(cluster: Cluster, name: str) -> dict[str, str]:
     """Return the annotations for Prometheus. Only the metrics exporter has them."""
     if name != EXPORTER:
         return {}
@@ -106,12 +106,12 @@ def _pod(cluster: Cluster, name: str, node: str) -> Object:
     limits = kubernetes_pod.resources(cluster, SECTIONS[name])
     init = [kubernetes_pod.chown(cluster, mounted, [])]
     if name == CRASH:
-        init.insert(0, _folder(cluster, mounted))
+        init.insert(0, _crash_dir_container(cluster, mounted))
     return {
         "restartPolicy": "Always",
         "nodeSelector": {cluster.hostname_label: node},
         **tolerations(cluster, name),
-        **kubernetes_pod.network(cluster, _own_network(cluster, name)),
+        **kubernetes_pod.network(cluster, _host_network_override(cluster, name)),
         **kubernetes_scheduling.priority(cluster, SECTIONS[name]),
         "serviceAccountName": "rook-ceph-default",
         "initContainers": [{**one, "resources": limits} for one in init],
@@ -133,13 +133,13 @@ def tolerations(cluster: Cluster, name: str) -> Object:
     return {"tolerations": found} if found else {}
 
 
-def _own_network(cluster: Cluster, name: str) -> Any:  # noqa: ANN401 - from the manifest
+def _host_network_override(cluster: Cluster, name: str) -> Any:  # noqa: ANN401 - from the manifest
     return (
         cluster.section("monitoring", "exporter").get("hostNetwork") if name == EXPORTER else None
     )
 
 
-def _folder(cluster: Cluster, mounted: list[Object]) -> Object:
+def _crash_dir_container(cluster: Cluster, mounted: list[Object]) -> Object:
     """Return the init container that creates the folder for posted crash reports."""
     return {
         **kubernetes_pod.container(cluster, "make-container-crash-dir", mounted),
@@ -170,8 +170,8 @@ def _options(cluster: Cluster) -> list[str]:
     values = {
         "--sock-dir": "/run/ceph",
         "--port": port(cluster),
-        "--prio-limit": _given(asked, "perfCountersPrioLimit", _PRIORITY),
-        "--stats-period": _given(asked, "statsPeriodSeconds", _PERIOD),
+        "--prio-limit": _int_option(asked, "perfCountersPrioLimit", _PRIORITY),
+        "--stats-period": _int_option(asked, "statsPeriodSeconds", _PERIOD),
     }
     found = [word for pair in values.items() for word in map(str, pair)]
     network = cluster.section("network")
@@ -179,7 +179,7 @@ def _options(cluster: Cluster) -> list[str]:
     return [*found, "--addrs", "::"] if six else found
 
 
-def _given(asked: Mapping[str, Any], name: str, default: int) -> int:
+def _int_option(asked: Mapping[str, Any], name: str, default: int) -> int:
     value = asked.get(name)
     return default if value is None else int(value)
 
@@ -228,13 +228,13 @@ def of_node(
         yield kubernetes_report.service(
             name,
             made,
-            _drifted(cluster, name, node, live) if known else [],
+            _drift_messages(cluster, name, node, live) if known else [],
             installed=programs is None or f"ceph-{name}" in programs,
             keyring=kubernetes_identity.keyring_name(USERS[name]) in keyrings,
         )
 
 
-def _drifted(
+def _drift_messages(
     cluster: Cluster, name: str, node: str, live: Mapping[tuple[str, str], Mapping[str, Any]]
 ) -> list[str]:
     """Report each missing or outdated Deployment or Service of a crash collector or exporter."""

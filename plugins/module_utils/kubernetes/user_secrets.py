@@ -76,10 +76,10 @@ def owner(live: Mapping[str, Any]) -> str:
 
 def told(secrets: Iterable[Mapping[str, Any]]) -> list[Object]:
     """Report the Secrets of users, with digests in place of their values."""
-    return [_told(one) for one in secrets if owner(one)]
+    return [_secret_report(one) for one in secrets if owner(one)]
 
 
-def _told(live: Mapping[str, Any]) -> Object:
+def _secret_report(live: Mapping[str, Any]) -> Object:
     values = kubernetes_identity.values(live)
     return {
         "name": str(live["metadata"]["name"]),

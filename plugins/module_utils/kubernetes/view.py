@@ -94,19 +94,21 @@ class Objects:
 
     @cached_property
     def deployments(self) -> list[Object]:
-        return self.api.list("Deployment", self._ours)
+        return self.api.list("Deployment", self._cluster_selector)
 
     @cached_property
     def pods(self) -> list[Object]:
-        return self.api.list("Pod", self._ours)
+        return self.api.list("Pod", self._cluster_selector)
 
     @cached_property
     def services(self) -> Mapping[str, Object]:
-        return {one["metadata"]["name"]: one for one in self.api.list("Service", self._ours)}
+        return {
+            one["metadata"]["name"]: one for one in self.api.list("Service", self._cluster_selector)
+        }
 
     @cached_property
     def budgets(self) -> Mapping[str, Object]:
-        found = self.api.list("PodDisruptionBudget", self._ours)
+        found = self.api.list("PodDisruptionBudget", self._cluster_selector)
         return {one["metadata"]["name"]: one for one in found}
 
     @cached_property
@@ -145,13 +147,13 @@ class Objects:
 
     @cached_property
     def slices(self) -> Mapping[str, Object]:
-        found = self.api.list(kubernetes_slices.KIND, self._ours)
+        found = self.api.list(kubernetes_slices.KIND, self._cluster_selector)
         return {one["metadata"]["name"]: one for one in found}
 
     @cached_property
     def monitors(self) -> list[Object] | None:
         version, plural = kubernetes_monitors.VERSION, kubernetes_monitors.PLURAL
-        return self.api.custom(version, plural, self._ours)
+        return self.api.custom(version, plural, self._cluster_selector)
 
     @cached_property
     def pruner(self) -> Object | None:
@@ -174,12 +176,14 @@ class Objects:
         therefore also read by their names.
         """
         found = {one["metadata"]["name"]: one for one in self.secrets}
-        asked = {name: self.api.get("Secret", name) for name in self._needed - set(found)}
+        asked = {
+            name: self.api.get("Secret", name) for name in self._needed_secret_names - set(found)
+        }
         found |= {name: one for name, one in asked.items() if one}
         return frozenset(name for name, one in found.items() if _has_keyring(one))
 
     @property
-    def _needed(self) -> set[str]:
+    def _needed_secret_names(self) -> set[str]:
         """The names of the Secrets that daemons and services need."""
         kinds = kubernetes_daemons
         daemons = ((kinds.kind_of(one), kinds.id_of(one)) for one in self.deployments)
@@ -194,7 +198,7 @@ class Objects:
         }
 
     @property
-    def _ours(self) -> str:
+    def _cluster_selector(self) -> str:
         return f"rook_cluster={self.cluster.namespace}"
 
 
@@ -211,10 +215,10 @@ def collect(parameters: Mapping[str, Any]) -> Object:
     """
     if "stored" in parameters:
         stored = kubernetes_client_conf.Stored(parameters["stored"])
-        return {"hosts": {}, "cluster": _asked(stored, parameters)[2].cluster}
+        return {"hosts": {}, "cluster": _query_cluster(stored, parameters)[2].cluster}
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
-    identity, found, asked = _asked(api, parameters)
+    identity, found, asked = _query_cluster(api, parameters)
     seen = asked.cluster
     objects = Objects(cluster, api)
     known = kubernetes_daemons.Known(
@@ -271,7 +275,7 @@ def stranded(
     }
 
 
-def _asked(
+def _query_cluster(
     api: kubernetes_api.Api | kubernetes_client_conf.Stored, parameters: Mapping[str, Any]
 ) -> tuple[kubernetes_identity.Identity, kubernetes_identity.MonMap, Asked]:
     identity, found = kubernetes_client_conf.from_secrets(api)

@@ -28,19 +28,19 @@ def unreached(mon_id: str, view: MonView) -> list[str]:
     """
     if view.state not in _SEARCHING:
         return []
-    return [one.name for one in view.members if one.name != mon_id and not _is_reached(one.addrs)]
+    return [one.name for one in view.members if one.name != mon_id and not _is_reachable(one.addrs)]
 
 
-def _is_reached(addrs: Sequence[str]) -> bool:
+def _is_reachable(addrs: Sequence[str]) -> bool:
     """Return whether a mon accepts a connection at one of its addresses.
 
     Also return True if an address cannot be parsed.
     """
     found = [_ADDRESS.match(address) for address in addrs]
-    return not all(found) or any(_connects(one[1], int(one[2])) for one in found if one)
+    return not all(found) or any(_can_connect(one[1], int(one[2])) for one in found if one)
 
 
-def _connects(host: str, port: int) -> bool:
+def _can_connect(host: str, port: int) -> bool:
     try:
         with socket.create_connection((host, port), _SECONDS):
             return True

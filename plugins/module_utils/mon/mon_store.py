@@ -41,20 +41,20 @@ def local_ids() -> list[str]:
 
 def observe() -> list[MonStore]:
     """Describe every mon that has data on this host."""
-    return [_look(mon_id) for mon_id in local_ids()]
+    return [_inspect_store(mon_id) for mon_id in local_ids()]
 
 
-def _look(mon_id: str) -> MonStore:
+def _inspect_store(mon_id: str) -> MonStore:
     path = str(DATA / f"{_PREFIX}{mon_id}")
     try:
-        view = _view(mon_id)
+        view = _read_monmap(mon_id)
     except CephError as error:
         return MonStore(mon_id, path, problem=error.message)
     members = tuple(member.name for member in view.members)
     return MonStore(mon_id, path, view.fsid, view.epoch, members)
 
 
-def _view(mon_id: str) -> monmap.MonView:
+def _read_monmap(mon_id: str) -> monmap.MonView:
     """Read the monmap from the mon's admin socket or, if that fails, from its store."""
     try:
         return monmap.running(mon_id)

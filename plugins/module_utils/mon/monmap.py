@@ -142,7 +142,9 @@ def stopped(mon_id: str) -> MonView:
     try:
         shutil.chown(folder, user.pw_uid, group.gr_gid)
         _extract(mon_id, folder / "monmap")
-        return parse_printed(_tool(["monmaptool", "--print", str(folder / "monmap")], mon_id))
+        return parse_printed(
+            _tool_output(["monmaptool", "--print", str(folder / "monmap")], mon_id)
+        )
     finally:
         shutil.rmtree(folder, ignore_errors=True)
 
@@ -153,7 +155,7 @@ def _extract(mon_id: str, target: Path) -> None:
     # Without this option, ceph-mon may exit on a busy host before it has printed its error.
     flush = "--log-flush-on-exit=true"
     command = ["ceph-mon", *who, *quiet, flush, "--extract-monmap", str(target)]
-    code, out, errors = _ran(command, mon_id)
+    code, out, errors = _run_tool(command, mon_id)
     if code:
         number, cause = store_problem.explained(
             errors or out or f"exit code {code}", f"{DATA}/ceph-{mon_id}"
@@ -161,15 +163,15 @@ def _extract(mon_id: str, target: Path) -> None:
         raise CephError(number, f"mon.{mon_id}: {cause}")
 
 
-def _ran(command: list[str], mon_id: str) -> tuple[int, str, str]:
+def _run_tool(command: list[str], mon_id: str) -> tuple[int, str, str]:
     try:
         return child.output(command, _EXTRACT_SECONDS)
     except (OSError, child.ChildGoneError) as error:
         raise CephError(errno.EIO, f"mon.{mon_id}: {command[0]}: {error}") from error
 
 
-def _tool(command: list[str], mon_id: str) -> str:
-    code, out, errors = _ran(command, mon_id)
+def _tool_output(command: list[str], mon_id: str) -> str:
+    code, out, errors = _run_tool(command, mon_id)
     if code:
         reason = (errors or out).strip()[-500:]
         raise CephError(errno.EIO, f"mon.{mon_id}: {command[0]} failed ({code}): {reason}")

@@ -25,7 +25,7 @@ def way_in() -> dict[str, str]:
 
     The addresses and the key come from a mon on this host. Return {} if nothing is missing.
     """
-    key = "" if _is_configured_elsewhere() or Path(ADMIN_KEYRING).exists() else _keyring()
+    key = "" if _has_ceph_conf_variable() or Path(ADMIN_KEYRING).exists() else _keyring()
     return {**mons(), **({"name": "mon.", "keyring": key} if key else {})}
 
 
@@ -34,16 +34,16 @@ def mons() -> dict[str, str]:
 
     If ceph.conf names them, or if no mon here is in a quorum, the result is empty.
     """
-    found = "" if _is_configured_elsewhere() or _names_mons() else _mon_host()
+    found = "" if _has_ceph_conf_variable() or _has_mon_host() else _mon_host()
     return {"mon_host": found} if found else {}
 
 
-def _is_configured_elsewhere() -> bool:
+def _has_ceph_conf_variable() -> bool:
     """Return whether the environment variable CEPH_CONF is set, as it is in a pod."""
     return bool(os.environ.get("CEPH_CONF"))
 
 
-def _names_mons() -> bool:
+def _has_mon_host() -> bool:
     options = ceph_conf.parse(managed_file.read(CONF))
     return bool(options.get("global", {}).get("mon_host"))
 
@@ -55,11 +55,11 @@ def _mon_host() -> str:
         except CephError:
             continue
         if view.quorum:
-            return ",".join(_vector(member.addrs) for member in view.members)
+            return ",".join(_address_vector(member.addrs) for member in view.members)
     return ""
 
 
-def _vector(addrs: tuple[str, ...]) -> str:
+def _address_vector(addrs: tuple[str, ...]) -> str:
     return f"[{','.join(address.partition('/')[0] for address in addrs)}]"
 
 

@@ -32,7 +32,7 @@ def state(number: int) -> str:
 def explained(said: str, folder: str) -> tuple[int, str]:
     """Derive an errno and an explanation from the output of a failed `ceph-mon`."""
     if _FULL.search(said):
-        return REFUSED, f"no space left on {folder}{_space(folder)}"
+        return REFUSED, f"no space left on {folder}{_free_space_text(folder)}"
     if _LOCKED.search(said):
         return errno.EBUSY, "another process has its store open"
     if _OPENING not in said:  # it failed earlier, perhaps because of its configuration
@@ -42,7 +42,7 @@ def explained(said: str, folder: str) -> tuple[int, str]:
     return (BROKEN if _DAMAGED.search(said) else REFUSED), text
 
 
-def _space(folder: str) -> str:
+def _free_space_text(folder: str) -> str:
     try:
         found = shutil.disk_usage(folder)
     except OSError:

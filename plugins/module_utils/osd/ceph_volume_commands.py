@@ -78,7 +78,7 @@ def problem(entry: Mapping[str, Any], kind: str, size: int) -> str:
 
 def raw(order: Order) -> list[str]:
     command = ["raw", "prepare", "--bluestore", "--data", order.device]
-    return command + _class(order)
+    return command + _device_class_arguments(order)
 
 
 def volume(order: Order) -> list[str]:
@@ -88,7 +88,7 @@ def volume(order: Order) -> list[str]:
     device, so ceph-volume's plan is not checked first.
     """
     command = ["lvm", "prepare", "--bluestore", "--data", order.volume or order.device]
-    command += _class(order) + (["--dmcrypt"] if order.encrypted else [])
+    command += _device_class_arguments(order) + (["--dmcrypt"] if order.encrypted else [])
     if order.metadata:
         command += ["--block.db", order.metadata]
         if order.database_bytes and not order.metadata_is_partition:
@@ -105,7 +105,7 @@ def batch(order: Order, *, report: bool) -> list[str]:
     """
     command = ["lvm", "batch", "--prepare", "--bluestore", "--no-auto"]
     command += ["--report", "--format", "json"] if report else ["--yes"]
-    command += ["--osds-per-device", str(order.total), *_class(order)]
+    command += ["--osds-per-device", str(order.total), *_device_class_arguments(order)]
     command += ["--dmcrypt"] if order.encrypted else []
     if order.database_bytes:
         command += ["--block-db-size", str(order.database_bytes)]
@@ -115,7 +115,7 @@ def batch(order: Order, *, report: bool) -> list[str]:
     return command + (["--db-devices", order.metadata] if order.metadata else [])
 
 
-def _class(order: Order) -> list[str]:
+def _device_class_arguments(order: Order) -> list[str]:
     return ["--crush-device-class", order.device_class] if order.device_class else []
 
 

@@ -63,7 +63,7 @@ def prepare(
     ceph-volume prints each action before it performs it. The argument `held` lists the file
     descriptors of our locks. ceph-volume inherits them, so the locks last until it exits.
     """
-    with _private_log() as folder, _no_mount_left(), output.open("ab") as stream:
+    with _private_log() as folder, _unmount_tmpfs_on_exit(), output.open("ab") as stream:
         output.chmod(0o600)
         code = _run(
             ["ceph-volume", "--log-path", str(folder), *arguments],
@@ -97,7 +97,7 @@ def _run(
     )
     until, written = time.monotonic() + _SECONDS, 0
     while running.poll() is None:
-        written = _synced(stream, written)
+        written = _fsync_if_changed(stream, written)
         if time.monotonic() > until:
             running.kill()
             with contextlib.suppress(subprocess.TimeoutExpired):
@@ -107,7 +107,7 @@ def _run(
     return running.returncode
 
 
-def _synced(stream: int, written: int) -> int:
+def _fsync_if_changed(stream: int, written: int) -> int:
     """Fsync ceph-volume's output file if its size has changed. Return the current size.
 
     After a power cut, the file then shows which OSD ceph-volume was creating.
@@ -152,7 +152,7 @@ def _append(text: str) -> None:
 
 
 @contextlib.contextmanager
-def _no_mount_left() -> Iterator[None]:
+def _unmount_tmpfs_on_exit() -> Iterator[None]:
     """On exit, unmount each tmpfs that ceph-volume has mounted on an OSD's folder.
 
     The folder then looks the same before and after a reboot. A tmpfs could hide files of an older

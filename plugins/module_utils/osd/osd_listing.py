@@ -39,14 +39,14 @@ def collect(parameters: Mapping[str, Any], prepared: Collection[str]) -> list[di
             initial_weight=entry.get("initial_weight") or "",
             primary_affinity=entry.get("primary_affinity") or "",
             rotational=bool(rotating.intersection(below)),
-            device_type=_type(below, rotates=bool(rotating.intersection(below))),
+            device_type=_disk_type(below, rotates=bool(rotating.intersection(below))),
             new=bool(new.intersection(below)),
             running=units[_unit(osd)].running and _folder_uuid(osd) == osd["uuid"],
         )
     return listed
 
 
-def _type(devices: Iterable[str], *, rotates: bool) -> str:
+def _disk_type(devices: Iterable[str], *, rotates: bool) -> str:
     """Return Rook's name for the type of the disk: hdd, ssd or nvme.
 
     The name does not depend on the OSD's device class.
@@ -74,7 +74,7 @@ def osds(
     """
     volumes = {osd.uuid: osd for osd in on_volumes}
     listed = {
-        osd.uuid: {"id": osd.id, "uuid": osd.uuid, "path": osd.path, **_made(osd)}
+        osd.uuid: {"id": osd.id, "uuid": osd.uuid, "path": osd.path, **_osd_layout(osd)}
         for osd in lvm_list.of_cluster(on_volumes, fsid)
     }
     for device in found:
@@ -82,12 +82,12 @@ def osds(
         if osd and osd["fsid"] == fsid and osd["id"] >= 0 and not device.holders:
             path = device.by_id or device.path
             uuid = osd["uuid"]
-            made = _made(volumes.get(uuid))
+            made = _osd_layout(volumes.get(uuid))
             listed[uuid] = {"id": osd["id"], "uuid": uuid, "path": path, **made}
     return sorted(listed.values(), key=lambda osd: int(osd["id"]))
 
 
-def _made(osd: lvm_list.LvmOsd | None) -> dict[str, Any]:
+def _osd_layout(osd: lvm_list.LvmOsd | None) -> dict[str, Any]:
     """Return an OSD's layout: its mode, disks, DB and WAL devices, and encryption.
 
     `osd` is None for an OSD in raw mode.

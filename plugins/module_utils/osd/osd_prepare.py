@@ -69,14 +69,14 @@ def alone() -> Iterator[int]:
     """
     with _LOCK.open("w", encoding="utf-8") as lock:
         until = time.monotonic() + _LOCK_SECONDS
-        while not _locked(lock.fileno()):
+        while not _try_lock(lock.fileno()):
             if time.monotonic() > until:
                 raise HostError("another preparation of OSDs still runs on this host")
             time.sleep(_LOCK_PAUSE)
         yield lock.fileno()
 
 
-def _locked(descriptor: int) -> bool:
+def _try_lock(descriptor: int) -> bool:
     try:
         fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except BlockingIOError:
@@ -135,10 +135,15 @@ def prepare_all(
     """Prepare the devices one after another. If one fails, continue with the next."""
     orders = prepare_orders.Orders(parameters)
     with _bootstrap_keyring(parameters["bootstrap_key"]):
-        return [Attempt(entry["path"], _failure(entry, orders, osds, lock)) for entry in entries]
+        return [
+            Attempt(entry["path"], _check_and_prepare(entry, orders, osds, lock))
+            for entry in entries
+        ]
 
 
-def _failure(entry: Mapping[str, Any], orders: prepare_orders.Orders, osds: Osds, lock: int) -> str:
+def _check_and_prepare(
+    entry: Mapping[str, Any], orders: prepare_orders.Orders, osds: Osds, lock: int
+) -> str:
     """Prepare one device. Return the reason if this failed, otherwise "".
 
     The device is checked again first, because it may have changed since it was chosen. The last
@@ -167,23 +172,29 @@ def _prepare(
         ceph_volume_run.prepare(plan.command, plan.environment, record.output, [lock])
     except ceph_volume_run.CephVolumeError as error:
         return str(error)
-    missing = _missing(plan, record, fsid)
+    missing = _describe_missing_osds(plan, record, fsid)
     return f"ceph-volume left {missing}" if missing else ""
 
 
-def _missing(plan: prepare_orders.Plan, record: prepare_records.Record, fsid: str) -> str:
+def _describe_missing_osds(
+    plan: prepare_orders.Plan, record: prepare_records.Record, fsid: str
+) -> str:
     """Describe the planned OSDs that ceph-volume did not create. Return "" if all exist.
 
     As in Rook, an OSD that cannot be found afterwards is a failure.
     """
     if plan.mode == "raw":
-        return "" if _is_whole(record.device, fsid) else "no finished OSD of this cluster on it"
+        return (
+            ""
+            if _has_finished_osd(record.device, fsid)
+            else "no finished OSD of this cluster on it"
+        )
     made = prepare_orders.on_device(prepare_orders.listed(), record.device, fsid)
     count = len([osd for osd in made if osd.uuid in record.uuids()])
     return "" if count == plan.count else f"{count} OSDs on it where {plan.count} were wanted"
 
 
-def _is_whole(device: str, fsid: str) -> bool:
+def _has_finished_osd(device: str, fsid: str) -> bool:
     try:
         return is_ours(bluestore_label.read(device), fsid)
     except (OSError, bluestore_label.LabelError):

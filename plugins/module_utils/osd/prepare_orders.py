@@ -76,7 +76,8 @@ class Orders:
         self._allow_loop: bool = parameters["allow_loop_devices"]
         self._entries: Sequence[Mapping[str, Any]] = parameters["devices"]
         self._conflicts = ceph_volume_commands.conflicts(
-            (entry, blank.resolve(entry["path"]), _metadata(entry)) for entry in self._entries
+            (entry, blank.resolve(entry["path"]), _metadata_device_path(entry))
+            for entry in self._entries
         )
         self._slots: dict[str, int] = {}
 
@@ -92,29 +93,29 @@ class Orders:
         mode = ceph_volume_commands.mode(entry, seen.type)
         environment = _LOOP if seen.type == "loop" else {}
         if mode == "raw":
-            self._refuse(seen)
+            self._require_blank(seen)
             order = ceph_volume_commands.Order(blank.called(seen.device), entry["device_class"])
             return Plan(mode, 1, tuple(ceph_volume_commands.raw(order)), environment, (seen,))
-        return self._with_lvm(entry, seen, mode, environment)
+        return self._plan_with_lvm(entry, seen, mode, environment)
 
-    def _refuse(self, seen: blank.Look) -> None:
+    def _require_blank(self, seen: blank.Look) -> None:
         reason = blank.refusal(seen, allow_loop=self._allow_loop)
         if reason:
             raise HostError(reason)
 
-    def _with_lvm(
+    def _plan_with_lvm(
         self, entry: Mapping[str, Any], seen: blank.Look, mode: str, environment: Mapping[str, str]
     ) -> Plan:
         osds = listed()
         total = entry.get("osds_per_device") or 1
         there = on_device(osds, seen.device, self.fsid)
         if there:
-            _refuse_others(seen, len(there))
+            _refuse_foreign_content(seen, len(there))
         else:
-            self._refuse(seen)
-        name = _metadata(entry)
+            self._require_blank(seen)
+        name = _metadata_device_path(entry)
         fast = blank.look(name) if name else None
-        order = self._order(entry, seen, fast, osds, total - len(there))
+        order = self._build_order(entry, seen, fast, osds, total - len(there))
         looks = (seen, fast) if fast else (seen,)
         if mode == "volume" or order.metadata_is_partition:
             return Plan("volume", 1, tuple(ceph_volume_commands.volume(order)), environment, looks)
@@ -123,7 +124,7 @@ class Orders:
         command = ceph_volume_commands.batch(order, report=False)
         return Plan(mode, order.count, tuple(command), environment, looks)
 
-    def _order(
+    def _build_order(
         self,
         entry: Mapping[str, Any],
         seen: blank.Look,
@@ -160,12 +161,12 @@ class Orders:
         there = on_device(osds, metadata, self.fsid, database=True)
         try:
             if there and seen.type != "part":
-                _refuse_others(seen, len(there))
+                _refuse_foreign_content(seen, len(there))
             else:
-                self._refuse(seen)
+                self._require_blank(seen)
         except HostError as error:
             raise HostError(f"{named}: {error}") from None
-        users = [one for one in self._entries if _metadata(one) == metadata]
+        users = [one for one in self._entries if _metadata_device_path(one) == metadata]
         if seen.type == "part" and (len(users) > 1 or (entry.get("osds_per_device") or 1) > 1):
             raise HostError(f"{named} is a partition, which can serve one OSD only")
         wanted = sum((one.get("osds_per_device") or 1) for one in users)
@@ -176,7 +177,7 @@ class Orders:
         return seen.type == "part"
 
 
-def _metadata(entry: Mapping[str, Any]) -> str:
+def _metadata_device_path(entry: Mapping[str, Any]) -> str:
     """Return the real path of the metadata device.
 
     Like Rook, accept a kernel name such as nvme0n1.
@@ -185,7 +186,7 @@ def _metadata(entry: Mapping[str, Any]) -> str:
     return blank.resolve(name if name.startswith("/") else f"/dev/{name}") if name else ""
 
 
-def _refuse_others(seen: blank.Look, ours: int) -> None:
+def _refuse_foreign_content(seen: blank.Look, ours: int) -> None:
     """Refuse a disk that holds anything besides the volumes of our OSDs."""
     if seen.problem:
         raise HostError(seen.problem)

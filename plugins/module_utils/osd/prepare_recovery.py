@@ -61,7 +61,7 @@ def settle(record: prepare_records.Record, osds: Map) -> str:
     """Complete or clean up one recorded OSD preparation. Return a message with the outcome."""
     uuids = record.uuids()
     _wait_for_processes(uuids)
-    known = _known(uuids, osds)
+    known = _read_osd_map(uuids, osds)
     if record.mode == "raw":
         verdict = prepare_verdict.decide(uuids, look(record), known)
     else:
@@ -76,7 +76,7 @@ def settle(record: prepare_records.Record, osds: Map) -> str:
     return verdict.why
 
 
-def _known(uuids: Collection[str], osds: Map) -> dict[str, prepare_verdict.Known]:
+def _read_osd_map(uuids: Collection[str], osds: Map) -> dict[str, prepare_verdict.Known]:
     """Return all OSDs in the OSD map, by uuid.
 
     If an expected OSD is missing, the map may be stale. It is then read again after one second.
@@ -99,7 +99,7 @@ def look(record: prepare_records.Record) -> prepare_verdict.Found:
             return prepare_verdict.Found(present=False)
     except FileNotFoundError:
         return prepare_verdict.Found(present=False)
-    uuid, finished = _label(device)
+    uuid, finished = _read_label_state(device)
     if uuid:
         return prepare_verdict.Found(uuid=uuid, finished=finished)
     seen = blank.look(device)
@@ -111,7 +111,7 @@ def _size(device: str) -> int:
         return stream.seek(0, os.SEEK_END)
 
 
-def _label(device: str) -> tuple[str, bool]:
+def _read_label_state(device: str) -> tuple[str, bool]:
     """Return the OSD uuid on `device`, and whether the OSD's mkfs has completed.
 
     The uuid comes from the BlueStore label or from a backup copy of the label.
@@ -163,11 +163,11 @@ def clear_folders(uuids: Collection[str], dead: Collection[str], device: str) ->
     """
     for folder in _folders():
         for _turn in range(ceph_volume_run.mounts()[str(folder)]):
-            if _is_of_attempt(folder, uuids, device):
+            if _belongs_to_attempt(folder, uuids, device):
                 with contextlib.suppress(HostError):
                     ceph_volume_run.unmount(str(folder))
     for folder in _folders():
-        if not os.path.ismount(folder) and dead and _is_of_attempt(folder, dead, device):
+        if not os.path.ismount(folder) and dead and _belongs_to_attempt(folder, dead, device):
             shutil.rmtree(folder)
 
 
@@ -175,7 +175,7 @@ def _folders() -> Iterator[Path]:
     return (path for path in sorted(OSDS.glob("ceph-*")) if path.is_dir() and not path.is_symlink())
 
 
-def _is_of_attempt(folder: Path, uuids: Collection[str], device: str) -> bool:
+def _belongs_to_attempt(folder: Path, uuids: Collection[str], device: str) -> bool:
     """Return whether an OSD folder belongs to the preparation attempt that created these uuids.
 
     If mkfs has not yet written a uuid into the folder, check instead whether the folder's `block`

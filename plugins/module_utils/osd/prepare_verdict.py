@@ -61,22 +61,24 @@ def decide(uuids: Sequence[str], found: Found, known: Mapping[str, Known]) -> Ve
     if not found.present:
         return Verdict(keep=True, why="its device is not here")
     if found.uuid in uuids:
-        return _with_our_label(uuids, found, known)
+        return _decide_with_our_label(uuids, found, known)
     if found.uuid:
         state = f"now holds the OSD {found.uuid}: left alone"
     else:
         state = "is blank" if found.blank else "holds something else: left alone"
-    return _without_label(uuids, known, state)
+    return _decide_without_label(uuids, known, state)
 
 
-def _without_label(uuids: Sequence[str], known: Mapping[str, Known], state: str) -> Verdict:
+def _decide_without_label(uuids: Sequence[str], known: Mapping[str, Known], state: str) -> Verdict:
     dead = tuple(uuid for uuid in uuids if uuid not in known or known[uuid].new)
     started = [f"osd.{known[uuid].id}" for uuid in uuids if uuid not in dead]
     also = f"; {', '.join(started)} has run since and is left alone" if started else ""
     return Verdict(purge=_new_ids(dead, known), dead=dead, why=f"its device {state}{also}")
 
 
-def _with_our_label(uuids: Sequence[str], found: Found, known: Mapping[str, Known]) -> Verdict:
+def _decide_with_our_label(
+    uuids: Sequence[str], found: Found, known: Mapping[str, Known]
+) -> Verdict:
     osd = known.get(found.uuid)
     others = tuple(uuid for uuid in uuids if uuid != found.uuid)
     if osd and (found.finished or not osd.new):

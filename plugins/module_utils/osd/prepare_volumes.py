@@ -29,7 +29,9 @@ def settled(
 ) -> prepare_verdict.Verdict:
     """Destroy the volumes of unfinished OSDs. The result lists the OSDs to purge from Ceph."""
     uuids = record.uuids()
-    finished = {osd.uuid: _finished(osd) for osd in prepare_orders.listed() if osd.uuid in uuids}
+    finished = {
+        osd.uuid: _is_mkfs_complete(osd) for osd in prepare_orders.listed() if osd.uuid in uuids
+    }
     destroy, purge = prepare_verdict.decide_volumes(uuids, finished, known)
     own_volume = record.mode == "volume"
     for uuid in destroy:
@@ -43,7 +45,7 @@ def settled(
     return prepare_verdict.Verdict(purge=purge, dead=destroy, why=words)
 
 
-def _finished(osd: lvm_list.LvmOsd) -> bool | None:
+def _is_mkfs_complete(osd: lvm_list.LvmOsd) -> bool | None:
     """Return whether the OSD's mkfs has completed, or None if its label cannot be read."""
     if osd.encrypted:
         return None
@@ -98,7 +100,7 @@ def leftovers(
     gone = [
         name
         for name in made
-        if name in existing_volumes and not _belongs(existing_volumes[name], kept)
+        if name in existing_volumes and not _belongs_to_kept_osd(existing_volumes[name], kept)
     ]
     commands = [["lvremove", "--yes", name] for name in gone]
     for group in groups:
@@ -109,6 +111,6 @@ def leftovers(
     return commands
 
 
-def _belongs(tags: Sequence[str], kept: Collection[str]) -> bool:
+def _belongs_to_kept_osd(tags: Sequence[str], kept: Collection[str]) -> bool:
     owners = {tag[len(_TAG) :] for tag in tags if tag.startswith(_TAG)}
     return bool(owners & set(kept))

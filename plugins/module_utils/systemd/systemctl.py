@@ -109,14 +109,14 @@ def wait_running(
         waiting = {name: unit for name, unit in state.items() if not unit.running}
         if any(unit.sub == _PREPARING for unit in waiting.values()):
             until = min(now, begun + _PREPARING_SECONDS) + seconds
-        hopeless = all(_gave_up(unit, first[name]) for name, unit in waiting.items())
+        hopeless = all(_has_failed(unit, first[name]) for name, unit in waiting.items())
         if hopeless or now > until:
             return waiting
         time.sleep(_PAUSE)
         state = dict(look(units))
 
 
-def _gave_up(unit: Unit, first: Unit) -> bool:
+def _has_failed(unit: Unit, first: Unit) -> bool:
     return unit.active == "failed" or unit.restarts - first.restarts >= _RESTARTS
 
 

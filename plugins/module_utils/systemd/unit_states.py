@@ -74,16 +74,16 @@ def enabled_names() -> set[str]:
 def show(names: Iterable[str]) -> dict[str, Unit]:
     """Return the states of the given units, and of all Ceph units that systemd has loaded."""
     patterns = [one.unit(daemon_types.ANY) for one in daemon_types.TYPES.values()]
-    return parse(_shown([*sorted(names), *patterns]))
+    return parse(_run_systemctl_show([*sorted(names), *patterns]))
 
 
 def active(patterns: Iterable[str]) -> list[str]:
     """List the running or starting units that match one of the name patterns."""
-    found = (_values(block) for block in _shown(patterns).split("\n\n"))
+    found = (_parse_properties(block) for block in _run_systemctl_show(patterns).split("\n\n"))
     return [one["Id"] for one in found if one.get("ActiveState") not in (None, *_IDLE, "failed")]
 
 
-def _shown(names: Iterable[str]) -> str:
+def _run_systemctl_show(names: Iterable[str]) -> str:
     command = ["systemctl", "show", "--property", _PROPERTIES, "--", *names]
     try:
         code, out, errors = child.output(command, _SECONDS)
@@ -94,14 +94,14 @@ def _shown(names: Iterable[str]) -> str:
     return out
 
 
-def _values(block: str) -> dict[str, str]:
+def _parse_properties(block: str) -> dict[str, str]:
     return dict(line.partition("=")[::2] for line in block.splitlines())
 
 
 def parse(text: str) -> dict[str, Unit]:
     units = {}
     for block in text.split("\n\n"):
-        values = _values(block)
+        values = _parse_properties(block)
         if identity(values.get("Id", "")):
             units[values["Id"]] = Unit(
                 active=values.get("ActiveState", ""),

@@ -91,7 +91,7 @@ def test_the_status_says_when_an_image_is_asked(site: Site) -> None:
     site.apply()
     meta = site.get()["metadata"]
     key = ClusterKey(site.namespace, "c1")
-    operator._detecting(StatusSubresource(site.connection, meta["uid"]), key)
+    operator._report_version_detection(StatusSubresource(site.connection, meta["uid"]), key)
 
     found = site.condition("Progressing")
     assert (found["status"], found["reason"]) == ("True", "ClusterProgressing")

@@ -37,7 +37,7 @@ def parent(run, **values):
 
 def orphaned(notes):
     """A run whose orchestrator was killed: its note names a process that is not there."""
-    run = notes._begin("20300102T030405.000-osd")
+    run = notes._register_run("20300102T030405.000-osd")
     parent(run, parent={"pid": os.getpid(), "started": 1})
     return run
 
@@ -54,7 +54,7 @@ def test_a_process_writes_down_its_pid_and_becomes_the_command(notes):
         done = subprocess.run(run.command(["echo", "a b", "$c"]), capture_output=True, check=True)
 
         assert done.stdout == b"a b $c\n"
-        assert run._main().started > 0
+        assert run._main_process().started > 0
     assert not run.folder.exists()
 
 
@@ -73,7 +73,7 @@ def test_the_private_directory_of_a_killed_run_is_removed_and_no_other(notes, tm
     private = tmp_path / name
     private.mkdir()
     (private / "extravars").touch()
-    run = notes._begin("20300102T030405.000-osd", private)
+    run = notes._register_run("20300102T030405.000-osd", private)
     parent(run, parent={"pid": os.getpid(), "started": 1})
 
     notes.end_leftovers()
@@ -120,7 +120,7 @@ def test_a_pid_of_an_earlier_boot_is_another_process(notes):
     child = begun(run)
     parent(run, boot="another")
 
-    assert run._main() is None
+    assert run._main_process() is None
     assert run.abandoned()
     run.end()
     assert ended(child)  # by its token, which no other process can have
@@ -149,10 +149,10 @@ def test_a_process_that_ended_and_was_not_waited_for_is_gone():
 
 @pytest.mark.parametrize("text", ["", "12", "12 (a b) c) S 1 2", "x"])
 def test_half_a_note_names_no_process(text, notes):
-    run = notes._begin("one")
+    run = notes._register_run("one")
     (run.folder / "main").write_text(text)
 
-    assert run._main() is None
+    assert run._main_process() is None
     run.forget()
 
 

@@ -101,7 +101,7 @@ def listing_tool(folder, monkeypatch, script):
     tool = folder / "tool"
     tool.write_text(f"#!/bin/sh\n{script}")
     tool.chmod(0o755)
-    monkeypatch.setattr(run, "_tool", lambda _: str(tool))
+    monkeypatch.setattr(run, "_program_path", lambda _: str(tool))
 
 
 def test_an_inventory_that_ansible_refuses_is_an_error_of_the_user(tmp_path, monkeypatch):

@@ -15,7 +15,7 @@ WORDS = "  cleanupPolicy: {confirmation: yes-really-destroy-data}\n"
 def somebody(monkeypatch):
     """A person at a terminal, who answers what a test says."""
     answers = []
-    monkeypatch.setattr(delete, "_asks_somebody", lambda: True)
+    monkeypatch.setattr(delete, "_has_terminal", lambda: True)
     monkeypatch.setattr(delete.click, "prompt", lambda *_words, **_options: answers.pop())
     return answers
 

@@ -17,8 +17,8 @@ def typed(monkeypatch):
         asked.append(prompt)
         return "" if "defaults to" in prompt else prompt.split()[0]
 
-    monkeypatch.setattr(passwords, "_is_attended", lambda: True)
-    monkeypatch.setattr(passwords, "_typed", answer)
+    monkeypatch.setattr(passwords, "_is_interactive", lambda: True)
+    monkeypatch.setattr(passwords, "_prompt_password", answer)
     return asked
 
 
@@ -59,7 +59,7 @@ def test_without_a_terminal_the_option_and_the_remedy_are_named(
     words, orchestrator, fake, monkeypatch, tmp_path
 ):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(passwords, "_is_attended", lambda: False)
+    monkeypatch.setattr(passwords, "_is_interactive", lambda: False)
     (tmp_path / "ansible.cfg").write_text(CONFIG.format(ssh=False, become=True))
 
     result = orchestrator(*words, "-f", "F", "-i", "I")
@@ -74,7 +74,7 @@ def test_without_a_terminal_the_option_and_the_remedy_are_named(
 
 
 def test_a_file_with_the_password_answers_the_question(orchestrator, given, monkeypatch, tmp_path):
-    monkeypatch.setattr(passwords, "_is_attended", lambda: False)
+    monkeypatch.setattr(passwords, "_is_interactive", lambda: False)
     (tmp_path / "ansible.cfg").write_text(CONFIG.format(ssh=True, become=True))
     file = tmp_path / "secret"
     file.write_text("x")

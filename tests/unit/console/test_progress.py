@@ -106,12 +106,12 @@ def test_a_terminal_shows_the_step_and_what_changed_or_failed():
 def test_a_terminal_says_what_is_waited_for():
     view, _ = terminal()
 
-    assert "starting Ansible" in str(view._line().text)
+    assert "starting Ansible" in str(view._status_line().text)
     view.on_progress(event("task"))
     for number in (1, 2):
         view.on_progress(event("start", host=f"store-{number}"))
     view.on_progress(event("ok", host="store-1"))
 
-    line = str(view._line().text)
+    line = str(view._status_line().text)
     assert line.startswith("osd: Make OSDs  0 s")
     assert line.endswith("waiting for store-2")

@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from rich.console import Console
 
-from orchestrator.console.statuses import _since, status_table
+from orchestrator.console.statuses import _age_suffix, status_table
 from orchestrator.model.names import ClusterKey
 from tests.fakes.facts import OURS
 
@@ -79,8 +79,8 @@ def test_a_cluster_that_was_never_seen_has_a_row_all_the_same():
 def test_a_recent_change_says_how_long_ago(ago, expected):
     stamp = (datetime.now(UTC) - ago).strftime("%Y-%m-%dT%H:%M:%SZ")
 
-    assert _since(stamp) == expected
+    assert _age_suffix(stamp) == expected
 
 
 def test_an_unreadable_time_is_left_out():
-    assert _since("") == ""
+    assert _age_suffix("") == ""

@@ -14,7 +14,7 @@ def events(code):
     tell = Mock()
     notice = Reason(code=code, host=HostName("node-1"), message="sdb is not used")
     found = Verdict(ending=Ending.BLOCKED, result=Mock(plan=Plan(notices=(notice,))))
-    Passes(connection=Mock(), tell=tell, profiles=Mock())._told(Mock(), {}, found)
+    Passes(connection=Mock(), tell=tell, profiles=Mock())._write_result_events(Mock(), {}, found)
     return [call.args[1:] for call in tell.call_args_list]
 
 

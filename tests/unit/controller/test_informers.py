@@ -138,7 +138,7 @@ def test_missed_deletions_are_reported_and_a_new_uid_is_a_new_cluster():
 
 def test_a_server_that_refuses_each_version_is_asked_for_lists_ever_more_slowly(monkeypatch):
     failures = []
-    monkeypatch.setattr(informers, "_grown", lambda count: failures.append(count) or 0.0)
+    monkeypatch.setattr(informers, "_backoff_seconds", lambda count: failures.append(count) or 0.0)
     refused = [a_list("95"), Answer(events=(GONE,))] * 3
     _, asked, _ = told_by([*refused, a_list("95")])
 
@@ -149,7 +149,7 @@ def test_a_server_that_refuses_each_version_is_asked_for_lists_ever_more_slowly(
 def test_the_pause_grows_to_a_limit(monkeypatch):
     monkeypatch.setattr(informers, "FIRST_PAUSE", 0.5)
     monkeypatch.setattr(informers, "LONGEST_PAUSE", 10.0)
-    assert [informers._grown(count) for count in (0, 1, 2, 9)] == [0.0, 1.0, 2.0, 10.0]
+    assert [informers._backoff_seconds(count) for count in (0, 1, 2, 9)] == [0.0, 1.0, 2.0, 10.0]
 
 
 def test_a_watch_goes_on_from_the_last_event_and_not_from_the_last_object_listed():

@@ -56,8 +56,8 @@ def test_each_new_state_has_its_event(state, expected):
     store = SimpleNamespace(put=lambda _found, _state: changed.pop(0))
     passes = ObjectPasses(objects=store, tell=lambda _raw, *event: told.append(event))
     found = Found(kind=BLOCK_POOL, raw=RAW, child=child("images"))
-    passes._put(found, state)
-    passes._put(found, state)  # the status is the same as before
+    passes._write_status(found, state)
+    passes._write_status(found, state)  # the status is the same as before
     assert told == expected
 
 

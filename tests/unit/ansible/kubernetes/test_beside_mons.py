@@ -28,11 +28,11 @@ class Machine:
         self.runner._soon = [NODE]
         self.runner._disks = SimpleNamespace(reached=self.reached, looked_into=self.looked_into)
         for name, value in {
-            "_ran": self.ran,
-            "_bases": lambda _found: {},
+            "_run_playbook": self.ran,
+            "_node_states": lambda _found: {},
             "_nodes": tuple,
-            "_note": lambda outcome, _bases: self.heard.append(outcome.playbook),
-            "_reported": lambda outcome, _variables, _bases: outcome,
+            "_cache_disk_scans": lambda outcome, _bases: self.heard.append(outcome.playbook),
+            "_refresh_reports": lambda outcome, _variables, _bases: outcome,
         }.items():
             monkeypatch.setattr(self.runner, name, value)
 

@@ -75,7 +75,7 @@ def test_a_pass_whose_look_was_cut_off_was_cancelled_and_has_not_failed(
     def cut_off(_self, _restarts):
         raise LookError("the look was cancelled")
 
-    monkeypatch.setattr(ClusterRunner, "_complete", cut_off)
+    monkeypatch.setattr(ClusterRunner, "_read_full_state", cut_off)
     outcome = one.observe()
 
     assert (outcome.ok, outcome.canceled) == (False, canceled)

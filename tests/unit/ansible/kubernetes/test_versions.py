@@ -75,7 +75,7 @@ def test_an_image_tells_which_programs_it_has():
 
 def test_only_cephs_own_line_is_stored():
     told = "a warning\nceph version 20.2.4 (0123) tentacle (stable)\nprogram ceph-crash\n"
-    assert versions._line(told) == "ceph version 20.2.4 (0123) tentacle (stable)"
+    assert versions._version_line(told) == "ceph version 20.2.4 (0123) tentacle (stable)"
 
 
 class Asking(Told):

@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import UTC, datetime
 
 from orchestrator import planning
-from orchestrator.ansible.variables import _common
+from orchestrator.ansible.variables import _common_variables
 from orchestrator.model.facts import DaemonType, MonmapEntry, Outage
 from orchestrator.model.plan import AbsentStep, MonStep, Remains
 from tests.fakes import facts
@@ -197,7 +197,10 @@ def test_ceph_conf_lists_the_new_messenger_once_all_mons_use_it():
     found = mon_steps(plan(replace(seen, cluster=facts.view(mons=old))))
 
     def listed(step):
-        return {mon["addrs"]: mon.get("heard") for mon in _common(step, facts.OURS)["ceph_mons"]}
+        return {
+            mon["addrs"]: mon.get("heard")
+            for mon in _common_variables(step, facts.OURS)["ceph_mons"]
+        }
 
     both = [f"[v2:192.0.2.{number}:3300,v1:192.0.2.{number}:6789]" for number in (1, 2, 3)]
     now = [f"[v1:192.0.2.{number}:6789]" for number in (1, 2, 3)]

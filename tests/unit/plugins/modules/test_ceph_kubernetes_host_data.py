@@ -28,7 +28,7 @@ def mon(root: Path, name: str, key: str) -> None:
 
 def removed(root: Path, *, check: bool = False) -> dict:
     parameters = {"root": str(root), "namespace": "rook-ceph", "fsid": OURS, "mon_key": "our-key"}
-    return ceph_kubernetes_host_data._removed(parameters, check=check)
+    return ceph_kubernetes_host_data._remove_cluster_data(parameters, check=check)
 
 
 def left(root: Path) -> set[str]:

@@ -167,7 +167,7 @@ def any_owner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     status = tmp_path.stat()
     ids = (status.st_uid, status.st_gid)
     monkeypatch.setattr(daemon_setup.managed_file, "ids", lambda _owner: ids)
-    monkeypatch.setattr(daemon_setup, "_supervise", lambda _changes: None)
+    monkeypatch.setattr(daemon_setup, "_apply_unit_changes", lambda _changes: None)
 
 
 def made(one: daemon_description.Daemon) -> daemon_setup.Changes:

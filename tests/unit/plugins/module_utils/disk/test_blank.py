@@ -67,7 +67,7 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
     monkeypatch.setattr(program, "run", machine.run)
     monkeypatch.setattr(child, "each", here)
     monkeypatch.setattr(stat, "S_ISBLK", stat.S_ISREG)
-    monkeypatch.setattr(blank, "_in_use", lambda _device: False)
+    monkeypatch.setattr(blank, "_is_in_use", lambda _device: False)
     return machine
 
 
@@ -158,7 +158,7 @@ def test_an_osd_whose_first_label_is_overwritten(machine: Machine) -> None:
 def test_a_device_that_another_program_uses(
     machine: Machine, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(blank, "_in_use", lambda _device: True)
+    monkeypatch.setattr(blank, "_is_in_use", lambda _device: True)
     assert "another program uses it" in machine.reason()
 
 
@@ -246,7 +246,7 @@ def test_devices_are_examined_at_the_same_time(monkeypatch: pytest.MonkeyPatch) 
         time.sleep(60.0 if path.startswith("/dev/hangs") else 0.0)
         return blank.Look(path)
 
-    monkeypatch.setattr(blank, "_look", look)
+    monkeypatch.setattr(blank, "_inspect_device", look)
     monkeypatch.setattr(blank, "_LOOK_SECONDS", 2.0)
     hanging = [f"/dev/hangs{number}" for number in range(4)]
     begun = time.monotonic()
@@ -294,7 +294,7 @@ def test_the_device_is_opened_exclusively_and_an_osds_lock_is_checked(
     monkeypatch.setattr(os, "open", opened)
     monkeypatch.setattr(os, "close", lambda _descriptor: None)
     monkeypatch.setattr(device_lock, "is_held", lambda descriptor: descriptor == 77 and locked)
-    assert blank._in_use("/dev/sdb") is busy
+    assert blank._is_in_use("/dev/sdb") is busy
     assert flags[0] & os.O_EXCL
 
 

@@ -46,7 +46,7 @@ class Machine:
         monkeypatch.setattr(udev, "record", self.record)
         monkeypatch.setattr(raw_list, "ask", self.ask)
         monkeypatch.setattr(udev, "links_by_target", lambda _claimed: {})
-        monkeypatch.setattr(devices, "_head", self.head)
+        monkeypatch.setattr(devices, "_read_head", self.head)
         monkeypatch.setattr(child, "each", self.each)
 
     def record(self, number: str) -> udev.Record:
@@ -68,7 +68,7 @@ class Machine:
 
     @staticmethod
     def each(items: Any, function: Any, _seconds: float, _at_once: int) -> dict[str, Any]:
-        return {item: child._outcome(function, item) for item in items}
+        return {item: child._result_or_exception(function, item) for item in items}
 
     def collect(self) -> dict[str, devices.Device]:
         return {device.name: device for device in devices.collect(1.0)}

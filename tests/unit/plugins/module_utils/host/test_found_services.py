@@ -23,7 +23,7 @@ def answer(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list[tuple[int, s
     monkeypatch.setattr(child, "output", lambda _command, _seconds: given[0])
     monkeypatch.setattr(records, "FOLDER", tmp_path)
     monkeypatch.setattr(found_services, "CRASH_KEYRING", tmp_path / "keyring")
-    monkeypatch.setattr(found_services, "_has", lambda name: name == "logrotate")
+    monkeypatch.setattr(found_services, "_has_program", lambda name: name == "logrotate")
     return given
 
 

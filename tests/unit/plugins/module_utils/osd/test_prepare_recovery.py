@@ -196,7 +196,7 @@ def test_an_unreadable_device_is_reported_and_left_alone(
     def fail(_device: str) -> tuple[str, bool]:
         raise OSError(5, "Input/output error")
 
-    monkeypatch.setattr(prepare_recovery, "_label", fail)
+    monkeypatch.setattr(prepare_recovery, "_read_label_state", fail)
     (told,) = prepare_recovery.recover(FSID, Osds(ours=NEW), [host.record])
     assert told == f"{host.disk}: [Errno 5] Input/output error"
     assert not host.is_forgotten

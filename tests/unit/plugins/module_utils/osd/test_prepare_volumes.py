@@ -126,7 +126,7 @@ def test_an_unreadable_label_leaves_it_open_whether_mkfs_was_completed(
     if content is not None:
         path.write_bytes(content)
     osd = lvm_list.LvmOsd(id=4, uuid=UUID, fsid="f", path=str(path), encrypted=encrypted)
-    assert prepare_volumes._finished(osd) is finished
+    assert prepare_volumes._is_mkfs_complete(osd) is finished
 
 
 def test_a_complete_osd_that_ceph_does_not_know_is_kept(
