@@ -66,15 +66,18 @@ def commands(wanted: Mapping[str, Any], found: Found) -> Iterator[tuple[str, ...
 
 
 def observe(name: str) -> Found:
-    realms = _names(ask(name, ("realm", "list")), "realms")
-    groups = _names(ask(name, ("zonegroup", "list")), "zonegroups")
-    zones = _names(ask(name, ("zone", "list")), "zones")
+    realms, groups, zones = (_names(name, noun) for noun in ("realm", "zonegroup", "zone"))
     complete = name in realms and name in groups and name in zones
     return Found(realms, groups, zones, _zones_in_period(name) if complete else frozenset())
 
 
-def _names(answer: Any, key: str) -> frozenset[str]:  # noqa: ANN401 - JSON
-    return frozenset(str(name) for name in answer.get(key) or ())
+def _names(store: str, noun: str) -> frozenset[str]:
+    try:
+        return frozenset(str(name) for name in ask(store, (noun, "list")).get(f"{noun}s") or ())
+    except HostError as error:
+        if f"failed to list {noun}s: (2) " in str(error):  # Ceph 16, while .rgw.root is empty
+            return frozenset()
+        raise
 
 
 def _zones_in_period(name: str) -> frozenset[str]:

@@ -35,6 +35,8 @@ class Admin:
         if noun == "metadata":
             most = int(argv[4].partition("=")[2])
             return json.dumps({"keys": self.buckets[:most], "truncated": len(self.buckets) > most})
+        if verb == "list" and not any(self.names.values()):  # as Ceph 16 does
+            raise HostError(f"rc 2: failed to list {noun}s: (2) No such file or directory")
         if verb == "list":
             return "a message before it\n" + json.dumps({f"{noun}s": self.names[noun]})
         if (noun, verb) == ("period", "get"):
