@@ -46,6 +46,7 @@
     - name: Note what could not be written
       ansible.builtin.set_fact:
         _clients_unwritten: "{{ ansible_failed_result.msg }}"
+      when: ansible_failed_result is defined  # after run_once, only one host has the error
 
 - name: Report what was refused
   ansible.builtin.fail:

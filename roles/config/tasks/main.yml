@@ -34,7 +34,7 @@
   rescue:
     - name: Report what could not be set
       ansible.builtin.fail:
-        msg: "{{ ansible_failed_result.msg }}"
+        msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"
 
 - name: Mute warnings
   ceph_orchestrator.ceph.ceph_health_mute:

@@ -31,4 +31,4 @@
   rescue:
     - name: Report what could not be removed
       ansible.builtin.fail:
-        msg: "{{ ansible_failed_result.msg }}"
+        msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"

@@ -22,4 +22,4 @@
   rescue:
     - name: Say why there is no key
       ansible.builtin.fail:
-        msg: "{{ ansible_failed_result.msg }}"
+        msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"

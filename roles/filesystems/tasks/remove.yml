@@ -26,3 +26,4 @@
     - name: Note why it stays
       ansible.builtin.set_fact:
         _filesystems_left: "{{ _filesystems_left | default([]) + [ansible_failed_result.msg] }}"
+      when: ansible_failed_result is defined  # after run_once, only one host has the error

@@ -13,7 +13,7 @@
   rescue:
     - name: Report why the users were not removed
       ansible.builtin.fail:
-        msg: "{{ ansible_failed_result.msg }}"
+        msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"
 
 - name: Remove the mgrs of this host
   ansible.builtin.import_role:

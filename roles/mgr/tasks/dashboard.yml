@@ -13,4 +13,4 @@
   rescue:
     - name: Report why the dashboard is not set up
       ansible.builtin.fail:
-        msg: "{{ ansible_failed_result.msg }}"
+        msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"

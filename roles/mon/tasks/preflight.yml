@@ -12,7 +12,7 @@
   rescue:
     - name: Report why the identity is unknown
       ansible.builtin.fail:
-        msg: "{{ ansible_failed_result.msg }}"
+        msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"
 
 - name: Make sure that the mons may be set up
   ansible.builtin.assert:

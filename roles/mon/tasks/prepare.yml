@@ -14,7 +14,7 @@
   rescue:
     - name: Report why the identity was not written
       ansible.builtin.fail:
-        msg: "{{ ansible_failed_result.msg }}"
+        msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"
 
 - name: Read the monmap that new mons join
   ceph_orchestrator.ceph.ceph_ready_info:

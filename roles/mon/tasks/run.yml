@@ -114,4 +114,4 @@
   rescue:
     - name: Report why the users were not removed
       ansible.builtin.fail:
-        msg: "{{ ansible_failed_result.msg }}"
+        msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"

@@ -50,3 +50,4 @@
       ansible.builtin.set_fact:
         _object_stores_kept: >-
           {{ _object_stores_kept | default([]) + [ansible_failed_result.msg | default(ansible_failed_task.name)] }}
+      when: ansible_failed_result is defined  # after run_once, only one host has the error

@@ -24,4 +24,4 @@
   rescue:
     - name: Report why OSDs did not get their keys
       ansible.builtin.fail:
-        msg: "{{ ansible_failed_result.msg }}"
+        msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"

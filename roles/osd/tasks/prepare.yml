@@ -26,7 +26,7 @@
   rescue:
     - name: Report why no OSD was made
       ansible.builtin.fail:
-        msg: "{{ ansible_failed_result.msg }}"
+        msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"
   always:
     # A user that existed before stays, and gets its former caps back.
     - name: Remove the keys for making OSDs

@@ -32,4 +32,4 @@
   rescue:
     - name: Report why there are no keys
       ansible.builtin.fail:
-        msg: "{{ ansible_failed_result.msg }}"
+        msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"

@@ -1,0 +1,20 @@
+"""If a task with `run_once` fails, all hosts enter `rescue`, but only one of them has the error."""
+
+import yaml
+
+from tests.contract.paths import ROOT
+
+
+def rescues(tasks):
+    for task in tasks or ():
+        yield from task.get("rescue", ())
+        yield from rescues(task.get("block"))
+
+
+def test_no_rescue_needs_an_error_that_its_host_may_lack():
+    paths = [*ROOT.glob("roles/*/tasks/*.yml"), *ROOT.glob("playbooks/tasks/*.yml")]
+    found = [str(task) for path in paths for task in rescues(yaml.safe_load(path.read_text()))]
+    readers = [task for task in found if "ansible_failed_result" in task]
+    safe = ("ansible_failed_result is defined", "failed on another host", "'run_once': True")
+    assert readers
+    assert [task for task in readers if not any(words in task for words in safe)] == []
