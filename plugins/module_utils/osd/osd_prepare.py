@@ -45,6 +45,7 @@ _BOOTSTRAP = "client.bootstrap-osd"
 _CLEANER = "client.ceph-orchestrator-osd"
 _KEYRING = "/var/lib/ceph/bootstrap-osd/ceph.keyring"
 _OURS = "# For one preparation; removed at its end.\n"
+_SAVED = "# before: "  # the old keyring stays in these comments, so that it survives a crash
 # Each pod has its own /run, but all of them share the machine's /dev.
 _LOCK = Path("/dev/.ceph-orchestrator-osd")
 _LOCK_SECONDS = 600.0
@@ -217,20 +218,30 @@ def is_unfinished(seen: blank.Look) -> bool:
 @contextlib.contextmanager
 def _bootstrap_keyring(key: str) -> Iterator[None]:
     """Temporarily write `key` to the bootstrap-osd keyring, where ceph-volume reads it."""
-    before = managed_file.read(_KEYRING)
-    text = _OURS + keyring.render(_BOOTSTRAP, key)
+    _restore_keyring()
+    before = managed_file.read(_KEYRING).splitlines()
+    text = _OURS + "".join(f"{_SAVED}{line}\n" for line in before) + keyring.render(_BOOTSTRAP, key)
     managed_file.write(managed_file.ManagedFile(_KEYRING, text, 0o600))
     try:
         yield
     finally:
-        if before and not before.startswith(_OURS):
-            managed_file.write(managed_file.ManagedFile(_KEYRING, before, 0o600, "ceph"))
-        else:
-            Path(_KEYRING).unlink()
+        _restore_keyring()
+
+
+def _restore_keyring() -> None:
+    """Remove our temporary bootstrap-osd keyring, and put back the one that it has replaced."""
+    text = managed_file.read(_KEYRING)
+    if not text.startswith(_OURS):
+        return
+    lines = text.splitlines(keepends=True)
+    before = "".join(line.removeprefix(_SAVED) for line in lines if line.startswith(_SAVED))
+    if before:
+        managed_file.write(managed_file.ManagedFile(_KEYRING, before, 0o600, "ceph"))
+    else:
+        Path(_KEYRING).unlink()
 
 
 def sweep() -> None:
     """Remove secrets that an interrupted run may have left."""
     ceph_volume_run.sweep()
-    if managed_file.read(_KEYRING).startswith(_OURS):
-        Path(_KEYRING).unlink()
+    _restore_keyring()

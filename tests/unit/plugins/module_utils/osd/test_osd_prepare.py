@@ -298,3 +298,13 @@ def test_all_pods_of_a_machine_share_the_lock() -> None:
     paths = {one["name"]: one["hostPath"]["path"] for one in pod["volumes"]}
     mounts = {one["mountPath"]: paths[one["name"]] for one in pod["containers"][0]["volumeMounts"]}
     assert mounts[str(osd_prepare._LOCK.parent)] == "/dev"
+
+
+def test_the_admins_own_bootstrap_key_survives_a_crash(host: Host) -> None:
+    theirs = "[client.bootstrap-osd]\n\tkey = AQOWN\n"
+    host.keyring.write_text(theirs)
+    with osd_prepare._bootstrap_keyring("AQTEMPORARY"):
+        at_the_crash = host.keyring.read_text()
+    host.keyring.write_text(at_the_crash)
+    host.run()
+    assert host.keyring.read_text() == theirs
