@@ -84,10 +84,10 @@ def parse(text: str) -> dict[str, list[str]]:
         if line and not line.startswith(" "):
             head = _HEAD.match(line)
             zone = head[1] if head and "active" in re.split(r"[, ]+", head[2]) else ""
-        name, _colon, value = line.strip().partition(": ")
+        name, _colon, value = line.strip().partition(":")
         if zone and name in {"ports", "services"}:
             found.setdefault(zone, []).extend(value.split())
-        elif zone and (name, value) == ("target", "ACCEPT"):
+        elif zone and (name, value.strip()) == ("target", "ACCEPT"):
             found.setdefault(zone, []).append("1-65535/tcp")
     return found
 

@@ -96,3 +96,8 @@ def test_a_firewall_that_does_not_answer_is_reported(monkeypatch):
     monkeypatch.setattr(firewall.program, "run", refuse)
     assert firewall.closed_ranges(errors) == []
     assert errors == ["firewalld: not finished after 20 s"]
+
+
+def test_a_zone_that_opens_nothing_is_seen():
+    text = "drop (active)\n  target: DROP\n  services: \n  ports: \n"
+    assert firewall.parse(text) == {"drop": []}
