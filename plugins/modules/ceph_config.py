@@ -304,7 +304,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     if not settings:
         return result({}, {}, forgotten=False)
     if module.check_mode and cluster.is_unknown():
-        return result({}, difference({}, settings), forgotten=False)
+        return result({}, difference({}, with_hidden(settings, owned.Owned())), forgotten=False)
     with cluster.connected(module.params) as client:
         current = observe(client)
         record = owned.read(client) if module.params["record"] else owned.Owned()

@@ -75,3 +75,11 @@ def test_a_refused_setting_is_named(run, ceph) -> None:
 def test_a_value_is_required(run, ceph) -> None:
     assert run(ceph_config, settings=[{"section": "mon", "name": "x"}])["failed"]
     assert ceph.sent == []
+
+
+def test_check_mode_hides_a_password_before_the_cluster_exists(run, monkeypatch) -> None:
+    monkeypatch.setattr(ceph_config.cluster, "is_unknown", lambda: True)
+    wanted = settings(("client", "rgw_keystone_admin_password", "sesame"))
+    result = run(ceph_config, check=True, settings=wanted)
+    assert result["changed"]
+    assert "sesame" not in str((result["diff"], result["set"]))
