@@ -94,7 +94,7 @@ def _has_passphrase(text: str) -> bool:
         raw = base64.b64decode(body, validate=True)
     except (ValueError, binascii.Error):
         return False
-    if not raw.startswith(_MAGIC):
+    if not raw.startswith(_MAGIC) or len(raw) < len(_MAGIC) + 4:
         return False
     (length,) = struct.unpack_from(">I", raw, len(_MAGIC))
     return raw[len(_MAGIC) + 4 :][:length] != b"none"

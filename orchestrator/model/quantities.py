@@ -18,7 +18,7 @@ def exact(quantity: int | str) -> Decimal:
         raise ValueError(f"{quantity!r} is no quantity")
     number, exponent, suffix = Decimal(found[1]), found[2], found[3] or ""
     if exponent:
-        return number.scaleb(int(min(Decimal(exponent[1:]), _LARGEST)))
+        return number.scaleb(int(max(-_LARGEST, min(Decimal(exponent[1:]), _LARGEST))))
     if suffix in _BINARY:
         return number * (1 << 10 * _BINARY[suffix])
     return number.scaleb(_DECIMAL[suffix])

@@ -92,15 +92,23 @@ def taken_back(spec: CephClusterSpec) -> Iterator[Finding]:
 
     Every run would set these options once more. This was seen with Ceph 20.
     """
-    named = {name: value for values in spec.ceph_config.values() for name, value in values.items()}
+    named = {
+        _canonical(name): value
+        for values in spec.ceph_config.values()
+        for name, value in values.items()
+    }
     if named.get(mclock.OVERRIDE) == "true" or named.get("osd_op_queue") == "wpq":
         return
     for section, values in spec.ceph_config.items():
         for name in values:
-            if name.replace(" ", "_") in mclock.LIMITS:
+            if _canonical(name) in mclock.LIMITS:
                 yield Finding(
                     ("cephConfig", section, name),
                     "is removed again by OSDs since Ceph 17, because their scheduler sets it",
                     f'also set {mclock.OVERRIDE}: "true", or remove the option',
                     values[name],
                 )
+
+
+def _canonical(name: str) -> str:
+    return name.replace(" ", "_").replace("-", "_")

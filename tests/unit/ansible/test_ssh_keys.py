@@ -87,3 +87,7 @@ def test_the_folder_of_the_inventory_is_known(keys):
     with pytest.raises(KeyRefusedError):
         replaced({"a": own}, keys, {})
     assert replaced({"a": {"ansible_private_key_file": "{{ other }}/x"}, "b": {}}, keys, {}) == {}
+
+
+def test_a_key_that_was_cut_off_is_no_crash():
+    assert not ssh_keys._has_passphrase("b3BlbnNzaC1rZXktdjEA")

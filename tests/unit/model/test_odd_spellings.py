@@ -1,0 +1,17 @@
+from decimal import Decimal
+
+from orchestrator.model import quantities
+from orchestrator.model.manifest import config_rules
+from tests.fakes.clusters import cluster
+
+
+def test_a_tiny_quantity_is_no_crash():
+    assert quantities.exact("1e-99999999") == Decimal("1e-30")
+
+
+def test_options_of_mclock_are_known_with_dashes_and_spaces():
+    def warnings(options):
+        return len(list(config_rules.taken_back(cluster(cephConfig={"osd": options}).spec)))
+
+    assert warnings({"osd-max-backfills": "2"}) == 1
+    assert warnings({"osd_max_backfills": "2", "osd op queue": "wpq"}) == 0
