@@ -1,6 +1,6 @@
 """How applications reach an object store: with the keys of one of its users."""
 
-from orchestrator.kinds.object_stores import gateways, planning, users
+from orchestrator.kinds.object_stores import gateways, options, planning, users
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.model.access import Access
@@ -31,4 +31,4 @@ def _endpoint(store: str, spec: ObjectStoreSpec, facts: Facts) -> str:
     addresses = (host.address or host.reached_at or str(host.name) for host in hosts)
     bare = next(addresses, "")
     address = f"[{bare}]" if ":" in bare else bare
-    return f"http://{address}:{spec.gateway.port}" if address else ""
+    return f"http://{address}:{options.http_port(spec)}" if address else ""

@@ -139,8 +139,7 @@ class Gateways:
     @property
     def _port(self) -> int | None:
         """The gateways' port. None if the manifest has its own `rgw_frontends`."""
-        gateway = self.spec.gateway
-        return None if options.FRONTENDS in gateway.rgw_config else gateway.port
+        return None if options.own_frontends(self.spec) else self.spec.gateway.port
 
     def _closed_ports(self, host: Host) -> tuple[str, ...]:
         return firewall.closed(host, [f"{self._port}/tcp"] if self._port else [])

@@ -5,6 +5,7 @@ command-line argument or an entry in the mon config database. A change in the da
 restart.
 """
 
+import re
 from collections.abc import Iterator, Mapping
 
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
@@ -20,6 +21,18 @@ _RECORDED = {
     "rgw_log_object_name_utc": "true",
 }
 """The logging options that Rook always sets for its gateways."""
+
+
+def own_frontends(spec: ObjectStoreSpec) -> str:
+    """The value that the manifest sets for the option `rgw_frontends`, or ""."""
+    given = {**spec.gateway.rgw_config, **spec.gateway.rgw_command_flags}
+    return _normalize_names(given).get(FRONTENDS, "")
+
+
+def http_port(spec: ObjectStoreSpec) -> int:
+    """The port at which gateways on hosts serve HTTP."""
+    found = re.search(r"\b(?:port=|endpoint=\S+:)(\d+)(?!\S)", own_frontends(spec))
+    return int(found[1]) if found else spec.gateway.port
 
 
 def of(store: str, spec: ObjectStoreSpec) -> dict[str, str]:

@@ -72,3 +72,9 @@ def test_keys_are_printed_for_s3_clients():
         **keys,
         "endpoint": "http://store-b:80",
     }
+
+
+def test_the_port_of_own_frontends_is_in_the_address():
+    flags = {"rgw-frontends": "beast ssl_port=443 port=81"}
+    store = {**SMALLEST, "gateway": {"port": 80, "rgwCommandFlags": flags}}
+    assert reached(store=store).values == {"endpoint": "http://store-b:81"}
