@@ -7,7 +7,7 @@ machine.
 
 import threading
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass, replace
 from functools import partial
 
@@ -148,7 +148,7 @@ class Station(Workstation):
         If somebody else holds the Lease, this uses the last known state of the disks. A new disk
         scan would disturb the Jobs of the Lease's holder.
         """
-        with _hold_lease_if_free(self.lease):
+        with _hold_lease_if_free(self.lease, self.managed.rights.token):
             return Workstation.plan(self)
 
     def rehearse(self) -> tuple[tuple[Step, Outcome], ...]:
@@ -279,10 +279,7 @@ def _hold_lease(lease: Lease, token: Token) -> Iterator[None]:
 
 
 @contextmanager
-def _hold_lease_if_free(lease: Lease) -> Iterator[None]:
+def _hold_lease_if_free(lease: Lease, token: Token) -> Iterator[None]:
     """Hold the Lease within a block, unless somebody else has it."""
-    lease.confirm()
-    try:
+    with _hold_lease(lease, token) if lease.confirm() else nullcontext():
         yield
-    finally:
-        lease.release()

@@ -1,0 +1,12 @@
+from unittest.mock import Mock
+
+from orchestrator import station
+from orchestrator.controller.tokens import Token
+from tests.waiting import eventually
+
+
+def test_a_long_plan_renews_the_lease():
+    lease = Mock(times=Mock(retry=0.01))
+    with station._hold_lease_if_free(lease, Token()):
+        eventually(lambda: lease.confirm.call_count > 3)
+    lease.release.assert_called_once()
