@@ -50,12 +50,12 @@ def seen_through(scenario: str, text: str) -> None:
         assert f"{scenario} ➜ {step}: Executed: Successful" in text, text
 
 
+@pytest.mark.long  # the next test is the short one
 def test_the_whole_cluster() -> None:
     seen_through("default", molecule("test", "--scenario-name", "default"))
     assert not (ROOT / ".lab-molecule-default").exists()
 
 
-@pytest.mark.long
 def test_osds_are_made_on_a_host_after_an_aborted_run() -> None:
     folder = ROOT / ".lab-molecule-osd"
     lab(folder, "up", "--hosts", "2", "--disks", "1")

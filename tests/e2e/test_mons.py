@@ -75,6 +75,7 @@ WORDS = {"confirmation": "yes-really-destroy-data"}
 LEFT = "cd /var/lib/ceph; ls -d mon/*ceph-* crash/2* /etc/ceph/*.keyring 2>/dev/null; true"
 
 
+@pytest.mark.long  # test_disks.py and test_trust.py delete clusters too
 def test_a_confirmed_deletion_clears_hosts_that_hold_only_what_was_put_aside(four: Site) -> None:
     """ceph-3 holds the store of a mon that was replaced, and no daemon."""
     assert "removed-ceph-c-" in four.ssh("ceph-3", LEFT)

@@ -123,6 +123,7 @@ def back(site: Site, gone: str) -> bool:
     return any(one["metadata"]["uid"] != gone for one in found)
 
 
+@pytest.mark.long  # test_birth.py and test_hotplug.py add disks too
 def test_a_disk_that_is_added_becomes_an_osd(built: Site, lab: Cluster):
     link = cluster.add_disk(lab, "node-1", None)
     spec = built.get("cephcluster/rook-ceph")["spec"]

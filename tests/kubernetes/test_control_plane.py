@@ -20,6 +20,7 @@ def test_it_serves_the_version_that_is_asked_for(control_plane: ControlPlane):
     assert version["serverVersion"]["gitVersion"] == f"v{binaries.version()}"
 
 
+@pytest.mark.long  # other tests rely on this
 def test_two_run_side_by_side_and_know_nothing_of_each_other(
     control_plane: ControlPlane, new_control_plane: Callable[..., ControlPlane]
 ):
@@ -29,6 +30,7 @@ def test_two_run_side_by_side_and_know_nothing_of_each_other(
     assert "only-here" not in kubectl(control_plane, "get", "namespaces")
 
 
+@pytest.mark.long  # other tests rely on this
 def test_an_api_server_that_was_killed_comes_back_with_its_objects(
     new_control_plane: Callable[..., ControlPlane],
 ):
