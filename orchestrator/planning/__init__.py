@@ -12,7 +12,14 @@ from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Plan, Reason, Step
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import facts_after_steps, joined_steps, locks, takeover, unbuilt
+from orchestrator.planning import (
+    facts_after_steps,
+    firewall,
+    joined_steps,
+    locks,
+    takeover,
+    unbuilt,
+)
 from orchestrator.planning.config import config, osd_faults
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import mon_release, readiness, upgrades
@@ -30,7 +37,7 @@ from orchestrator.planning.options import full_ratios, mgr_ports, mutes, resourc
 from orchestrator.planning.osds import osd_moves, osd_removal, osd_updates, osds
 from orchestrator.planning.osds.drains import is_whole
 from orchestrator.planning.placement import host_choice
-from orchestrator.planning.services import firewall, host_services, read_affinity
+from orchestrator.planning.services import host_services, read_affinity
 from orchestrator.planning.users import bootstrap_users, csi_users
 
 __all__ = ["electing", "explain", "first_mons", "is_whole", "locks", "plan", "survey", "unmatched"]

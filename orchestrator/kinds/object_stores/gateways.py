@@ -12,13 +12,13 @@ from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.resources import DaemonResources
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning import firewall
 from orchestrator.planning.daemons.daemon_repair import Repair, needed_repair
 from orchestrator.planning.mons import mon_members
 from orchestrator.planning.options import resources
 from orchestrator.planning.options.records import record
 from orchestrator.planning.placement import host_choice, host_rules
 from orchestrator.planning.placement.host_rules import Rules
-from orchestrator.planning.services import firewall
 
 RGW = DaemonType.RGW
 

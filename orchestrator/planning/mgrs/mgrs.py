@@ -14,6 +14,7 @@ from orchestrator.model.plan import (
     Reason,
 )
 from orchestrator.model.resources import UNLIMITED, DaemonResources
+from orchestrator.planning import firewall
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons.daemon_repair import (
     did_not_come_back,
@@ -25,7 +26,6 @@ from orchestrator.planning.options import resources
 from orchestrator.planning.options.records import record
 from orchestrator.planning.placement import host_choice, host_rules
 from orchestrator.planning.placement.host_rules import Rules
-from orchestrator.planning.services import firewall
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
