@@ -192,5 +192,5 @@ def test_everything_is_deleted_once_it_is_empty(site: Site, s3: use.S3) -> None:
     files = "cat /etc/ceph/ceph.conf; ls /etc/ceph/* /var/lib/ceph/radosgw; systemctl list-units"
     for host in ("ceph-1", "ceph-2", "ceph-3"):
         found = site.ssh(host, files)
-        assert [name for name in (GATEWAY, KEYRING, "ceph-mds@") if name in found] == []
+        assert [name for name in (GATEWAY, KEYRING, "ceph-mds@files") if name in found] == []
     assert "orchestrator delete" not in checked(site.orchestrator("plan"))

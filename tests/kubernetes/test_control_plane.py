@@ -4,6 +4,8 @@ import json
 import signal
 from collections.abc import Callable
 
+import pytest
+
 from lab import proc
 from lab.kubernetes import binaries
 from lab.kubernetes.plane import WHOLE, ControlPlane

@@ -156,7 +156,7 @@ def test_a_deletion_waits_for_what_is_inside(built: Site, shell: use.Shell) -> N
     namespace, blocked = "cephblockpoolradosnamespace/blue", "DeletionIsBlocked"
     until_blocked(built, namespace, f"RadosNamespace{blocked}", "1 images in namespace blue (disk)")
     until_blocked(built, POOL, blocked, "CephBlockPoolRadosNamespaces: [blue]")
-    until_blocked(built, "cephfilesystemsubvolumegroup/team-a", blocked, "team-a (home)")
+    until_blocked(built, "cephfilesystemsubvolumegroup/team-a", blocked, "subvolumes: home")
     until_blocked(built, "cephobjectstoreuser/alice", blocked, "photos")
     until_blocked(built, "cephobjectstore/objects", blocked, "alice")
 

@@ -5,6 +5,7 @@ import subprocess
 
 import pytest
 
+from orchestrator.ansible import ssh_keys
 from orchestrator.ansible.ssh_keys import KeyRefusedError, replaced, with_keys
 
 AGENT = {"SSH_AUTH_SOCK": "/run/agent"}
