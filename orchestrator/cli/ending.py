@@ -63,8 +63,12 @@ def clear_errors(command: Callable[P, R]) -> Callable[P, R]:
     return wrapped
 
 
-CONSEQUENCES = ("OsdNotBack", "MgrNotBack")
-"""Codes of blocking reasons that a failed run can cause. After a failure, no others are shown."""
+SHOWN_AFTER_FAILURE = ("OsdNotBack", "MgrNotBack", "TakeoverRefused")
+"""Codes of the only blocking reasons that are shown after a failed run.
+
+The run may have caused the first two. A refused takeover of an S3 user fails the run, and the other
+refused takeovers belong beside it.
+"""
 
 
 def leave_if_unseen(station: app.Workstation, seen: Outcome | None) -> None:
@@ -102,7 +106,7 @@ def last_words(station: app.Workstation, result: Result) -> tuple[int, tuple[str
     if result.failed and result.outcome:
         place = station.home.runs(key) / result.outcome.run / "stdout"
         output = (f"Ansible's own output: {place}",) if place.exists() or not lacking else ()
-        held = (one for one in result.plan.blocked if one.code in CONSEQUENCES)
+        held = (one for one in result.plan.blocked if one.code in SHOWN_AFTER_FAILURE)
         blocked = (f"blocked: {plans.reason_text(one)}" for one in held)
         return FAILED, (failure_text(result.outcome), *blocked, *lacking, *output)
     words = (
