@@ -36,7 +36,8 @@ def treated(facts: Facts) -> Facts:
         )
         for name, host in facts.hosts.items()
     }
-    return replace(facts, hosts=MappingProxyType(hosts))
+    cluster = facts.cluster and replace(facts.cluster, quorum_names=_real_quorum(facts))
+    return replace(facts, hosts=MappingProxyType(hosts), cluster=cluster)
 
 
 def _needs_recreation(facts: Facts, mon: Daemon) -> bool:
@@ -47,7 +48,19 @@ def _needs_recreation(facts: Facts, mon: Daemon) -> bool:
     if facts.cluster is None or mon.store is not Store.BROKEN:
         return False
     members = {member.name for member in facts.cluster.mons}
-    return mon.id in members - set(facts.cluster.quorum_names)
+    quorum = set(_real_quorum(facts))
+    return mon.id in members - quorum and 2 * len(quorum) > len(members)
+
+
+def _real_quorum(facts: Facts) -> tuple[str, ...]:
+    """The mons in quorum, without those that cannot open their data.
+
+    Ceph still lists a mon in the quorum for some seconds after it has stopped.
+    """
+    stopped = {mon.id for _, mon in facts.daemons(DaemonType.MON) if mon.store}
+    working = {mon.id for _, mon in facts.daemons(DaemonType.MON) if not mon.store}
+    listed = facts.cluster.quorum_names if facts.cluster else ()
+    return tuple(name for name in listed if name not in stopped - working)
 
 
 def steps(
@@ -80,7 +93,7 @@ def steps(
 
 def troubled(facts: Facts) -> Iterator[Reason]:
     """Reports mons that cannot start or do not answer, each with the cause."""
-    quorum = facts.cluster.quorum_names if facts.cluster else ()
+    quorum = _real_quorum(facts)
     for host, mon in facts.daemons(DaemonType.MON):
         if not mon.problem or mon.id in quorum or _needs_recreation(facts, mon):
             continue

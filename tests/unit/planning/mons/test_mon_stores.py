@@ -117,3 +117,17 @@ def test_if_no_other_mon_knows_the_cluster_the_cause_is_named(mon, transient):
     assert (reason.code, reason.transient) == ("ClusterStateUnknown", transient)
     cause = str(mon["problem"]).removeprefix("mon.c: ")
     assert reason.message == f"mon.c does not tell its cluster: {cause}"
+
+
+@pytest.mark.parametrize("mon", [DAMAGED, FULL], ids=["damaged", "full"])
+def test_the_plan_is_the_same_before_ceph_has_missed_the_mon(mon):
+    early, later = (planning.plan(SPEC, seen(mon, one)) for one in (facts.view(), WITHOUT_C))
+
+    assert (lines(early), codes(early)) == (lines(later), codes(later))
+
+
+def test_no_data_is_moved_if_the_others_are_no_majority():
+    plan = planning.plan(SPEC, seen(DAMAGED, facts.view(quorum_names=("a", "c"))))
+
+    assert ("remove", "mon.c", "store-c") not in lines(plan)
+    assert ("MonStoreUnusable", "store-c") in codes(plan)
