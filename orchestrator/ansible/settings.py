@@ -1,7 +1,9 @@
 """Makes Ansible's variables for the settings, mgr modules and dashboard of a step (pure).
 
-If a step has no value for a variable, the role's default is used. Usually a variable has only the
-name of a Secret, not its value. Only tasks that hide their output get the value.
+If a step has no value for a variable, the role's default is used.
+
+An option may come from a Secret. Usually only the Secret's name is passed on. Its content is read
+only by tasks that hide their output.
 """
 
 from collections.abc import Mapping

@@ -1,4 +1,4 @@
-"""The operator's signals: SIGHUP rebuilds the manager, SIGTERM and SIGINT end the operator."""
+"""Handles signals: SIGHUP restarts the operator's controllers; SIGTERM and SIGINT end it."""
 
 import signal
 import threading

@@ -1,4 +1,4 @@
-"""CephBlockPool and all other resource kinds except CephCluster, and the table of kinds.
+"""The resources that belong to a CephCluster, such as CephBlockPool. `table.py` lists them.
 
 Each family of kinds has a folder, whose code does no input or output. `spec` has the fields,
 `rules` has the checks that compare fields, `status` has the fields of the status, and `planning`

@@ -136,8 +136,8 @@ class Daemon:
     - `left_alone`: the daemon has Rook's label that forbids changes
     - `made_seconds`: the age of its Deployment; -1 if unknown
     - `key_digest`: the digest of an OSD's key, to compare it with the one in Ceph
-    - `problem`: why the data of a mon cannot be read; `store` says whether the problem may be
-      temporary
+    - `problem`: why the data of a mon cannot be read
+    - `store`: whether the data of a mon is usable, refused by Ceph, or damaged
     """
 
     type: DaemonType

@@ -34,7 +34,7 @@ def unfinished(pool: Pool, cluster: Cluster) -> str:
 def tag(pool: Pool, cluster: Cluster) -> str:
     """The pool's owner tag. Empty if the pool has no owner.
 
-    A pool that was renamed by hand no longer belongs to its CephBlockPool.
+    Also empty if the pool was created for a CephBlockPool and somebody has renamed it since.
     """
     found = pool.owner or unfinished(pool, cluster)
     kind, name = _parse_owner(found)

@@ -129,7 +129,7 @@ class MonNetworks:
     def _networks(self) -> Mapping[Network, Mapping[HostName, Interface]]:
         """Each network, with the hosts in it and their addresses there.
 
-        If two networks give every host the same address, only one is kept.
+        Two networks that contain exactly the same host addresses count as one network.
         """
         named = {one.network for own in self._addresses_by_host.values() for one in own}
         lengths = {(network.version, network.prefixlen) for network in named}

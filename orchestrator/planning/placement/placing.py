@@ -1,8 +1,8 @@
 """The placement of a type of daemon: its own placement, merged with `all` as in Rook.
 
 For mons and mgrs, the tolerations of both placements are combined. Every other field of their own
-placement replaces the same field of `all`. For OSDs, both placements count: a host must match the
-first terms of both node affinities. The preparation of disks has its own placement, `prepareosd`.
+placement replaces the same field of `all`. For OSDs, both placements apply: a host must match
+`nodeSelectorTerms[0]` of each. The preparation of disks has its own placement, `prepareosd`.
 With `storage.onlyApplyOSDPlacement`, `all` is ignored for OSDs and for the preparation.
 """
 

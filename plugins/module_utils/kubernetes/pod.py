@@ -265,7 +265,7 @@ def container(cluster: Cluster, name: str, mounted: Sequence[Object]) -> Object:
 
 
 def resources(cluster: Cluster, *keys: str) -> Object:
-    """Return the requests and limits for the first key found in the manifest's `resources`."""
+    """Return the requests and limits for the first of `keys` that `spec.resources` has."""
     found = cluster.section("resources")
     return next((dict(found[key]) for key in keys if found.get(key)), {})
 
