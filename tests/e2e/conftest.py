@@ -57,4 +57,5 @@ def built(site: Site) -> Done:
     """The first run of `orchestrator run` on the empty hosts of `site`."""
     done = site.orchestrator("run", "--output", "plain")
     checked(done)
+    (site.folder / "first-runs").write_text(" ".join(site.runs()))  # later runs rotate them away
     return done

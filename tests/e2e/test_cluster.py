@@ -26,7 +26,8 @@ def test_the_first_run_ends_in_the_wanted_cluster(site: Site, built: Done) -> No
 
 
 def test_a_new_cluster_is_made_in_one_run(site: Site) -> None:
-    made = [re.sub(r"^[^-]*-", "", name) for name in site.runs()[:2]]
+    first = (site.folder / "first-runs").read_text().split()
+    made = [re.sub(r"^[^-]*-", "", name) for name in first[:2]]
     assert made == ["facts", "site"]
 
 
