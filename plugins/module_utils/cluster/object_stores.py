@@ -98,6 +98,8 @@ def send(name: str, words: Sequence[str]) -> str:
     try:
         return program.run(["radosgw-admin", *words, *of_store], _SECONDS)
     except HostError as error:
+        if tuple(words) == ("realm", "rm") and "Unrecognized argument: 'rm'" in str(error):
+            return send(name, ("realm", "delete"))  # its name in Ceph 16
         raise HostError(_KEY.sub(rf"\g<1>{redact.HIDDEN}", str(error))) from None
 
 
