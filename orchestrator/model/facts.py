@@ -627,6 +627,7 @@ class Cluster:
     - `ok_to_stop`: None if Ceph was not asked which OSDs may be stopped
     - `ciphers`: types of keys that the mons accept; empty if Ceph only has one type
     - `pools`, `filesystems`: None if unknown
+    - `intents`: records of work that takes longer than one run, by "topic/name"; None if unknown
     - `made`: our records of RGW users and other created resources that the mons cannot list; maps
       kind and name to a hash of the settings; None if unknown
     """
@@ -654,6 +655,7 @@ class Cluster:
     auth: tuple[AuthEntity, ...] = ()
     ciphers: tuple[str, ...] = ()
     locks: tuple[Lock, ...] = ()
+    intents: Mapping[str, Mapping[str, Any]] | None = None
     made: Mapping[str, str] | None = None
     status: Mapping[str, Any] = field(default_factory=dict)
     versions: Mapping[str, Any] = field(default_factory=dict)

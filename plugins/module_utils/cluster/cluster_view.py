@@ -25,6 +25,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     filesystems,
     grown_osds,
+    intents,
     locks,
     made_objects,
     pools,
@@ -56,6 +57,7 @@ SECRETS = "secrets"
 SPARE = "spare osds"
 GROWN = "grown osds"
 MADE = "made objects"
+INTENTS = "intents"
 OWNED = f"config-key get {owned.KEY}"
 _REFUSED = (errno.EACCES, errno.EPERM, errno.ENOENT)
 _LOST = (errno.ETIMEDOUT, errno.EPIPE, errno.ENOTCONN)
@@ -127,6 +129,7 @@ def ask(
     }
     questions[config_dump.COMMAND] = partial(config_dump.ask, client)
     questions[MADE] = partial(made_objects.ask, client)
+    questions[INTENTS] = partial(intents.dump, client)
     questions[OWNED] = partial(config_keys.get, client, owned.KEY)
     questions["dashboard"] = lambda: config_view.ask_dashboard(client, answers.get("mgr dump"))
     questions[SPARE] = lambda: spare_osds.ask(
@@ -390,5 +393,6 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "dashboard": (("dashboard",), config_view.dashboard),
     "auth": (("auth ls",), auth),
     "locks": ((_LOCKS,), held),
+    "intents": ((INTENTS,), intents.parse),
     "made": ((MADE,), made_objects.listed),
 }

@@ -1,0 +1,54 @@
+"""Stores work that takes longer than one run, such as the removal of an OSD.
+
+Each intent is a JSON object in the mons' config-key store, with a name of the form "topic/name".
+Every workstation and the operator read the same store, so any of them can continue the work.
+"""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+PREFIX = "ceph-orchestrator/intents/"
+
+
+def put(client: CephClient, name: str, intent: Mapping[str, Any]) -> None:
+    config_keys.put(client, f"{PREFIX}{name}", intent)
+
+
+def remove(client: CephClient, name: str) -> None:
+    client.command("config-key rm", key=f"{PREFIX}{name}")
+
+
+def read_all(client: CephClient) -> dict[str, dict[str, Any]]:
+    return parse(dump(client))
+
+
+def dump(client: CephClient) -> Any:  # noqa: ANN401 - JSON
+    return client.command("config-key dump", key=PREFIX)
+
+
+def parse(dumped: Mapping[str, str]) -> dict[str, dict[str, Any]]:
+    """Map each name to its intent. Raise ValueError if a stored value is not a JSON object."""
+    return {
+        key[len(PREFIX) :]: _parse_one(key, text)
+        for key, text in dumped.items()
+        if key.startswith(PREFIX)
+    }
+
+
+def _parse_one(key: str, text: str) -> dict[str, Any]:
+    try:
+        return {**json.loads(text)}
+    except (TypeError, ValueError):
+        problem = f"{key} is not a JSON object; remove it with `ceph config-key rm {key}`"
+        raise ValueError(problem) from None

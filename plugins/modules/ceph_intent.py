@@ -1,0 +1,101 @@
+"""Writes and removes intents: records of work that takes longer than one run."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_intent
+short_description: Record work that takes longer than one run
+version_added: 0.2.0
+description:
+  - Stores records in the mons' config-key store, so that the next run can continue the work.
+  - Records that are not named stay as they are. A record must not contain a secret.
+extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+options:
+  intents:
+    description: Maps the name of each record to its content, which is a dictionary.
+    type: dict
+    default: {}
+  removed:
+    description: The names of records to remove.
+    type: list
+    elements: str
+    default: []
+attributes:
+  diff_mode:
+    description: It shows the commands.
+    support: full
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Remove a record
+  ceph_orchestrator.ceph.ceph_intent:
+    removed: [osd/3]
+"""
+
+RETURN = r"""
+commands:
+  description: What was done, or would be done in check mode.
+  returned: always
+  type: list
+  elements: str
+  sample: [ceph config-key rm ceph-orchestrator/intents/osd/3]
+"""
+
+
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_keys
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    commands,
+    intents,
+)
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    wanted = module.params["intents"]
+    if module.check_mode and cluster.is_unknown():
+        return _result(list(wanted), [])
+    with cluster.connected(module.params) as client:
+        stored = {
+            name: config_keys.get(client, f"{intents.PREFIX}{name}")
+            for name in (*wanted, *module.params["removed"])
+        }
+        written = [name for name in wanted if stored[name] != wanted[name]]
+        removed = [name for name in module.params["removed"] if stored[name] is not None]
+        if not module.check_mode:
+            for name in written:
+                intents.put(client, name, wanted[name])
+            for name in removed:
+                intents.remove(client, name)
+    return _result(written, removed)
+
+
+def _result(written: list[str], removed: list[str]) -> dict[str, Any]:
+    return commands.result(
+        [
+            *(f"ceph config-key set {intents.PREFIX}{name}" for name in written),
+            *(f"ceph config-key rm {intents.PREFIX}{name}" for name in removed),
+        ]
+    )
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            **cluster.ARGUMENTS,
+            "intents": {"type": "dict", "default": {}},
+            "removed": {"type": "list", "elements": "str", "default": []},
+        },
+        supports_check_mode=True,
+    )
+    for name, intent in module.params["intents"].items():
+        if not isinstance(intent, dict):
+            module.fail_json(msg=f"intents: {name} is {intent!r}; it must be a dictionary")
+    cluster.finish(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,35 @@
+"""Intents are written once, read back by the facts, and removed."""
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_intent
+
+DRAIN = {"osd/3": {"verb": "drain"}}
+KEY = "ceph-orchestrator/intents/osd/3"
+pytestmark = pytest.mark.usefixtures("ceph")
+
+
+def test_an_intent_is_written_once_and_removed_once(run, ceph):
+    ceph.answers["config-key get"] = None
+    assert run(ceph_intent, check=True, intents=DRAIN)["changed"] is True
+    assert "config-key set" not in [sent[0] for sent in ceph.sent]
+    assert run(ceph_intent, intents=DRAIN)["commands"] == [f"ceph config-key set {KEY}"]
+    ceph.answers["config-key get"] = DRAIN["osd/3"]
+    assert run(ceph_intent, intents=DRAIN)["changed"] is False
+    assert run(ceph_intent, removed=["osd/3"])["commands"] == [f"ceph config-key rm {KEY}"]
+    ceph.answers["config-key get"] = None
+    assert run(ceph_intent, removed=["osd/3"])["changed"] is False
+
+
+def test_an_intent_must_be_a_dictionary(run):
+    assert "osd/3 is 'drain'" in run(ceph_intent, intents={"osd/3": "drain"})["msg"]
+
+
+def test_other_keys_are_no_intents():
+    assert intents.parse({KEY: '{"verb": "drain"}', "mgr/other": "1"}) == DRAIN
+
+
+@pytest.mark.parametrize("text", ["drain", "[]", "3"])
+def test_a_damaged_intent_is_named_with_its_remedy(text):
+    with pytest.raises(ValueError, match=f"ceph config-key rm {KEY}"):
+        intents.parse({KEY: text})
