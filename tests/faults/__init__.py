@@ -1,0 +1,1 @@
+"""Faults for the hosts of a lab and for the orchestrator, and the table of their results."""

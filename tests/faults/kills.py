@@ -1,0 +1,92 @@
+"""Kills the orchestrator again and again during one piece of work, each time a little further on.
+
+A kill point is a task of Ansible that has ended on its first host, or a wait. The kill comes a
+moment later, so it also hits the same task on slower hosts, or the next task. No point is used
+twice. So the work advances, and a slow machine is killed at the same points as a fast one.
+"""
+
+import json
+import signal
+import subprocess
+import time
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field
+from pathlib import Path
+from random import Random
+
+from tests.e2e import cuts
+from tests.e2e.site import BIN, Done, Site
+
+LONGEST_DELAY = 1.0
+LOCK = "Hold the lock"
+
+
+@dataclass(slots=True)
+class Killer:
+    """Kills at most `most` commands, at one of `every` new points. `points` names the kills."""
+
+    site: Site
+    most: int
+    every: int = 1
+    points: list[str] = field(default_factory=list)
+    _passed: set[str] = field(default_factory=set)
+
+    def until_it_ends(self, manifest: Path, *words: str) -> Done:
+        """Call `orchestrator WORDS` until a call ends by itself, and return that call."""
+        while (done := self.call(manifest, *words)) is None:
+            pass
+        return done
+
+    def call(self, manifest: Path, *words: str) -> Done | None:
+        """Call `orchestrator WORDS` once. Return None if it was killed."""
+        files = ("-f", str(manifest), "-i", str(self.site.inventory))
+        lines: list[str] = []
+        with subprocess.Popen(
+            [BIN / "orchestrator", *words, *files, "--output", "json"],
+            env=self.site.environment(),
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+        ) as run:
+            assert run.stdout is not None
+            point = next(filter(self._is_due, kill_points(_copied(run.stdout, lines))), "")
+            if point:
+                time.sleep(Random(point).uniform(0, LONGEST_DELAY))
+                run.kill()
+        if not point or run.returncode != -signal.SIGKILL:
+            return Done(run.returncode, "".join(lines), "")
+        self.points.append(point)
+        if len(self.points) % 2:  # the workstation loses power; else Ansible outlives its parent
+            cuts.end_all(cuts.processes(self.site))
+        return None
+
+    def _is_due(self, point: str) -> bool:
+        if point in self._passed or len(self.points) >= self.most:
+            return False
+        self._passed.add(point)
+        return len(self._passed) % self.every == 0
+
+
+def kill_points(lines: Iterable[str]) -> Iterator[str]:
+    """Name the points in the JSON output of a command.
+
+    A task that changes something is a new point in each step. The lock, and tasks that only read,
+    are the same point in all steps.
+    """
+    step = previous = ""
+    for event in (json.loads(line) for line in lines if line.startswith('{"event"')):
+        if event["event"] == "change" and previous != "change":
+            step = f"{event['action']} {event['subject']}"
+        elif event["event"] == "wait":
+            yield f"waiting: {event['code']}"
+        elif step and event.get("kind") == "ok":
+            changes = event["changed"] and event["task"] != LOCK
+            yield f"{step}: {event['task']}" if changes else event["task"]
+        previous = event["event"]
+
+
+def _copied(lines: Iterable[str], copy: list[str]) -> Iterator[str]:
+    for line in lines:
+        copy.append(line)
+        yield line

@@ -1,0 +1,49 @@
+"""Keeps the result of each case of the fault matrix, for the table in docs/reliability.md."""
+
+import json
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import asdict, dataclass, field
+from pathlib import Path
+
+from tests.applications.witness import Witness
+from tests.e2e.site import ROOT, Site
+
+FOLDER = ROOT / ".cache" / "reliability"
+
+
+@dataclass(slots=True, kw_only=True)
+class Result:
+    """`told` is what the orchestrator said during the fault. `kills` names the kill points."""
+
+    passed: bool = False
+    told: list[str] = field(default_factory=list)
+    kills: list[str] = field(default_factory=list)
+    acknowledged: int = 0
+    lost: int = 0
+    longest_pause: float = 0.0
+    health: str = ""
+
+    def measure(self, site: Site, witness: Witness) -> None:
+        """Note the numbers of a witness that has ended, and Ceph's health now."""
+        self.acknowledged, self.lost = witness.acknowledged, len(witness.lost)
+        self.longest_pause = witness.longest_pause
+        health = site.ceph("health")
+        checks = sorted(code for code, check in health["checks"].items() if not check.get("muted"))
+        self.health = " ".join((health["status"], *checks))
+
+
+@contextmanager
+def recorded(case: str, folder: Path = FOLDER) -> Iterator[Result]:
+    """Store the result that the block fills in. If the block raises, the case has failed."""
+    result = Result()
+    try:
+        yield result
+        result.passed = True
+    finally:
+        folder.mkdir(parents=True, exist_ok=True)
+        (folder / f"{case}.json").write_text(json.dumps(asdict(result), indent=2))
+
+
+def stored(folder: Path = FOLDER) -> dict[str, Result]:
+    return {path.stem: Result(**json.loads(path.read_text())) for path in folder.glob("*.json")}
