@@ -57,6 +57,7 @@ nav:
       - Other kinds: kinds/
       - Hosts and placement: placement.md
       - Disks: storage.md
+      - Upgrades: upgrades.md
       - Filesystems: filesystems.md
       - Existing pools and users: takeover.md
       - Options, secrets, mgr modules: configuration.md

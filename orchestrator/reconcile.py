@@ -30,6 +30,7 @@ from orchestrator.model.plan import CreationStep, MonStep, OsdStep, Plan, Reason
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning import skipped_steps
 from orchestrator.planning.skipped_steps import Work
+from orchestrator.planning.upgrades import turns, upgrade_reasons
 from orchestrator.stores import IdentityStore, SpecSource, StatusSink
 
 
@@ -158,9 +159,11 @@ def planned(
 
 def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
     usable = answers.without(facts, world.failed_hosts)
+    usable = turns.marked(cluster.spec, usable, cluster.annotations)
     despite = consent.despite(cluster.annotations)
     found = planning.plan(cluster.spec, usable, deleting=cluster.deleting, despite=despite)
     plan = skipped_steps.without(_with_children(found, cluster, world, usable), world.given_up)
+    plan = plan if world.leaving else upgrade_reasons.never_converged(plan, usable)
     if plan.restarts is not None:
         world.restarts[cluster.key] = plan.restarts
         if not plan.asks:

@@ -2,6 +2,14 @@
 - name: Refuse an Ansible that is too old
   ansible.builtin.import_playbook: version.yml
 
+- name: Time a run of an upgrade
+  hosts: "{{ ceph_admin_host if upgrade_times_name is defined else [] }}"
+  gather_facts: false
+  tasks:
+    - name: Note when the run begins
+      ansible.builtin.set_fact:
+        upgrade_run_began: "{{ now().timestamp() }}"
+
 # Only one orchestrator works on the cluster at a time. Playbooks that a person runs take no lock.
 - name: Hold the lock
   hosts: "{{ lock_hosts | default([]) }}"

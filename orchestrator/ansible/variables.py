@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass
 from typing import Any, assert_never
 
-from orchestrator.ansible import host_variables, settings
+from orchestrator.ansible import host_variables, settings, upgrades
 from orchestrator.model import endpoints
 from orchestrator.model.facts import DaemonType, Facts, Restarts
 from orchestrator.model.names import Fsid, HostName
@@ -74,6 +74,7 @@ def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
         extra={
             **_common_variables(step, fsid),
             **_step_variables(step),
+            **upgrades.variables(step, facts),
             **({"service_hosts": [str(name) for name in served]} if served else {}),
         },
     )

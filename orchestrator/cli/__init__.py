@@ -21,6 +21,7 @@ from orchestrator.cli import (
     report,
     run,
     status,
+    upgrade,
 )
 
 
@@ -43,6 +44,7 @@ for command in (
     devices.devices,
     credentials.credentials,
     status.status,
+    upgrade.upgrade,
     report.report,
     operator.operator,
     discover.discover,

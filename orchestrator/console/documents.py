@@ -10,6 +10,7 @@ import yaml
 from orchestrator.ansible import variables
 from orchestrator.console import links
 from orchestrator.model.plan import Change, Plan, Reason, Step
+from orchestrator.model.upgrade import Upgrade
 from orchestrator.reconcile import Result
 
 
@@ -23,7 +24,13 @@ def plan_document(plan: Plan) -> dict[str, Any]:
         ],
         "blocked": [_reason_document(one) for one in plan.blocked],
         "notices": [_reason_document(one) for one in plan.notices],
+        **({"upgrade": upgrade_document(plan.upgrade)} if plan.upgrade else {}),
     }
+
+
+def upgrade_document(upgrade: Upgrade) -> dict[str, Any]:
+    document: dict[str, Any] = json.loads(json.dumps(asdict(upgrade)))  # plain types, for YAML
+    return document
 
 
 def result_document(result: Result) -> dict[str, Any]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from orchestrator.console import links
+from orchestrator.console import links, upgrades
 from orchestrator.console.documents import playbook
 from orchestrator.model import wording
 from orchestrator.model.names import ClusterKey
@@ -11,7 +11,8 @@ from orchestrator.model.plan import Action, Change, Plan, Reason
 
 def plan_text(key: ClusterKey, plan: Plan) -> str:
     """Format the whole plan as text. The output is deterministic, so you can diff it."""
-    return "\n".join([_headline(key, plan), *_step_lines(plan), *_reason_lines(plan)])
+    path = ("", *upgrades.path_lines(plan.upgrade)) if plan.upgrade else ()
+    return "\n".join([_headline(key, plan), *path, *_step_lines(plan), *_reason_lines(plan)])
 
 
 def deletion_text(plan: Plan) -> str:

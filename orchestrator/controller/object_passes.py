@@ -24,6 +24,7 @@ from orchestrator.model.objects import Objects
 from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import ObjectStep, Plan
 from orchestrator.model.spec import CephCluster
+from orchestrator.planning.upgrades import turns
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes import client_profiles, objects
 from orchestrator.stores.kubernetes.client_profiles import LEAVING, UNSERVED
@@ -34,6 +35,9 @@ from orchestrator.stores.kubernetes.objects import Found
 
 WAITING_SECONDS = 10.0
 """The retry interval for child resources while the CephCluster is not ready, as in Rook."""
+
+NEXT_PART_SECONDS = 1.0
+"""The time between two parts of an upgrade, such as the MDS and the gateways."""
 
 USABLE = frozenset({"HEALTH_OK", "HEALTH_WARN"})
 HARMLESS = frozenset(
@@ -147,15 +151,17 @@ class ObjectPasses:
             if one.phase != Phase.DELETING:
                 self._write_status(one, states.leaving(one.kind, one.child))
         wanted = Objects(cluster=cluster, children=tuple(one.child for one in valid))
-        facts = managed.beside.facts()
+        facts = turns.marked(cluster.spec, managed.beside.facts(), cluster.annotations)
         if facts.cluster is None:
             return WAITING_SECONDS
         failures: tuple[Failure, ...] = ()
         step = _plan_step(wanted, free, facts)
         if step:
-            fsid = step.fsid or Fsid("")
+            fsid, before = step.fsid or Fsid(""), facts.upgrade
             failures = managed.beside.apply(variables.for_step(step, facts, fsid)).failures
-            facts = managed.beside.facts()
+            facts = turns.marked(cluster.spec, managed.beside.facts(), cluster.annotations)
+            if before and before != facts.upgrade and not failures:
+                return NEXT_PART_SECONDS  # the work that is due now is new, and has not failed
         settled, profiles = _up_to_date_keys(valid, wanted, facts), self._profiles(valid)
         phases = {
             self._write_profile_and_status(
@@ -168,7 +174,7 @@ class ObjectPasses:
             for one in valid
         }
         gone = [self._release_if_removed(one, facts, failures) for one in free]
-        if Phase.PROGRESSING in phases:  # for example, a pool waits for the first OSD
+        if Phase.PROGRESSING in phases or facts.upgrade:  # a pool may wait for the first OSD
             return WAITING_SECONDS
         return RESYNC_SECONDS if phases <= {Phase.READY} and gone == [True] * len(leaving) else None
 

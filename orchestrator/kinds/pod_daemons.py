@@ -12,10 +12,10 @@ from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change
 from orchestrator.model.spec.base import Section
-from orchestrator.planning.daemons import upgrades
 from orchestrator.planning.daemons.daemon_repair import needed_repair
 from orchestrator.planning.mons import mon_members
 from orchestrator.planning.options.records import record
+from orchestrator.planning.upgrades import turns
 
 _OF_PODS = frozenset(
     {
@@ -83,7 +83,7 @@ def change(
     if found is None:
         yield Change(action=Action.CREATE, subject=f"{kind}.{wanted['id']}", reason=reason)
         return
-    if upgrades.is_unfinished(facts):  # mons, mgrs and OSDs get the new image first
+    if turns.is_image_ahead(facts):  # mons, mgrs and OSDs get the new image first
         return
     repair = needed_repair(
         *found,

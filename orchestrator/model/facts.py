@@ -18,6 +18,7 @@ from orchestrator.model.daemon_types import (
     DaemonType as DaemonType,  # noqa: PLC0414 - who reads facts has it from here
 )
 from orchestrator.model.names import DaemonName, Fsid, HostName, OsdId
+from orchestrator.model.upgrade import Upgrade
 
 NO_FSID = Fsid("")
 
@@ -134,6 +135,9 @@ class Daemon:
     - `monmap_age`: seconds since the last change of the monmap; -1 if unknown
     - `unreached`: for a mon without a quorum, the members of the monmap that its host cannot reach
     - `left_alone`: the daemon has Rook's label that forbids changes
+    - `version`: the version of Ceph that its process or its Deployment has; empty if unknown
+    - `upgrade_to`: the version that it gets now; set by planning.upgrades.turns
+    - `held`: it must not restart, because that would upgrade it before its turn; set there too
     - `made_seconds`: the age of its Deployment; -1 if unknown
     - `key_digest`: the digest of an OSD's key, to compare it with the one in Ceph
     - `problem`: why the data of a mon cannot be read
@@ -157,6 +161,9 @@ class Daemon:
     monmap_age: float = -1.0
     unreached: tuple[str, ...] = ()
     left_alone: bool = False
+    version: str = ""
+    upgrade_to: str = ""
+    held: bool = False
     made_seconds: float = -1.0
     key_digest: str = ""
     problem: str = ""
@@ -718,6 +725,7 @@ class Facts:
 
     - `owner`: our own id; locks with this id do not stop us
     - `restarts`: the progress of restarts in this run; a plan is also possible without it
+    - `upgrade`: the unfinished upgrade of Ceph; set by planning.upgrades.turns
     - `outages`: how long mons have been out of quorum, by name
     - `namespace`: the namespace of the cluster, for selectors of pods
     """
@@ -727,6 +735,7 @@ class Facts:
     identity: StoredIdentity | None = None
     owner: str = ""
     restarts: Restarts = NO_RESTARTS
+    upgrade: Upgrade | None = None
     outages: Mapping[str, Outage] = field(default_factory=dict)
     namespace: str = "rook-ceph"
 

@@ -15,6 +15,7 @@ from orchestrator.model.endpoints import Ports
 from orchestrator.model.facts import NO_RESTARTS, DaemonType, Restarts
 from orchestrator.model.names import Fsid, HostName, OsdId
 from orchestrator.model.resources import UNLIMITED, DaemonResources
+from orchestrator.model.upgrade import Upgrade
 
 
 class Action(StrEnum):
@@ -24,6 +25,7 @@ class Action(StrEnum):
     START = "start"
     REPAIR = "repair"
     UPDATE = "update"
+    UPGRADE = "upgrade"
     PREPARE = "prepare"
     ACTIVATE = "activate"
     SET = "set"
@@ -452,6 +454,7 @@ class Plan:
 
     - `devices`: the decision about each device of the reachable hosts; empty if not decided yet
     - `restarts`: OSDs that must restart; None while OSDs are not planned
+    - `upgrade`: the whole path of an unfinished upgrade; `steps` has only its present part
     - `asks`: whether Ceph must be asked which OSDs may be stopped
     - `again`: plan again after this many seconds, even if nothing changes; None if unknown
     - `mons`, `admin_host`: the mons and the host for `ceph` commands; steps for pools and other
@@ -464,6 +467,7 @@ class Plan:
     fsid: Fsid | None = None
     devices: tuple[Decision, ...] = ()
     restarts: Restarts | None = None
+    upgrade: Upgrade | None = None
     asks: bool = False
     again: float | None = None
     mons: tuple[PlacedMon, ...] = ()

@@ -22,7 +22,7 @@ from orchestrator.planning import (
 )
 from orchestrator.planning.config import config, osd_faults
 from orchestrator.planning.context import Context
-from orchestrator.planning.daemons import mon_release, readiness, upgrades
+from orchestrator.planning.daemons import mon_release, readiness
 from orchestrator.planning.deletion import deletion_order
 from orchestrator.planning.disks.survey import Survey
 from orchestrator.planning.disks.unmatched import unmatched
@@ -38,6 +38,7 @@ from orchestrator.planning.osds import osd_moves, osd_removal, osd_updates, osds
 from orchestrator.planning.osds.drains import is_whole
 from orchestrator.planning.placement import host_choice
 from orchestrator.planning.services import host_services, read_affinity
+from orchestrator.planning.upgrades import turns, upgrade_reasons, upgrade_refusals
 from orchestrator.planning.users import bootstrap_users, csi_users
 
 __all__ = ["electing", "explain", "first_mons", "is_whole", "locks", "plan", "survey", "unmatched"]
@@ -80,7 +81,9 @@ def plan(
     spec = host_names.resolved(spec, facts)
     usable, excluded = foreign_hosts.exclude(facts)
     known = frozenset(reason.host for reason in excluded)
+    usable = turns.marked(spec, usable)
     found = _plan_create_or_update(spec, usable, known, despite)
+    found = upgrade_reasons.added(found, usable)
     others = (reason for reason in found.blocked if reason.host not in known)
     return replace(found, blocked=(*excluded, *others), notices=(*noted, *found.notices))
 
@@ -154,7 +157,7 @@ def _refusal_reasons(spec: CephClusterSpec, facts: Facts, *, deleting: bool) -> 
     if not deleting:
         yield from unbuilt.refused(spec, facts)
         yield from data_dir.refused(spec, facts)
-        yield from upgrades.refused(spec, facts)
+        yield from upgrade_refusals.refused(spec, facts)
 
 
 def _plan_steps_in_order(

@@ -332,7 +332,8 @@ class ClusterRunner:
     ) -> Raw:
         """Ask the API server about all nodes that are ready, and ask Ceph for its state."""
         ready = reports.ready(found)
-        digests, image = manifest_secrets.digests(self._secrets()), self._images.found()
+        digests = manifest_secrets.digests(self._secrets())
+        image = self._images.found() if self._alone() else self._images.presumed()
         answer = self._looker.look(
             {
                 "cluster": read_affinity.applied(self._cluster_object(), image.version),

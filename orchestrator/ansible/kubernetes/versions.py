@@ -1,7 +1,6 @@
 """Finds out which version of Ceph an image holds. Like Rook, it runs a Job once for each image.
 
-The supported versions are the same as in Rook. An unsupported image is never deployed, because Ceph
-can't go back to an older version.
+An unsupported image is never deployed, because Ceph can't go back to an older version.
 """
 
 import re
@@ -14,7 +13,7 @@ from orchestrator.ansible.kubernetes.api import Api, Object
 from orchestrator.model import ownership
 
 NAME = "rook-ceph-detect-version"
-OLDEST = (19, 2, 0)
+OLDEST = (18, 2, 0)
 NEWEST = 20
 """The newest supported release of Ceph. Newer ones need `cephVersion.allowUnsupported`."""
 
@@ -24,6 +23,7 @@ PROGRAMS = ("ceph-crash", "ceph-exporter")
 """Optional programs: not every image has them."""
 
 _VERSION = re.compile(r"ceph version (\d+)\.(\d+)\.(\d+)")
+_TAG = re.compile(r":v?(\d+\.\d+\.\d+)[^/]*$")
 _ASK = (
     "exec >/dev/termination-log 2>&1; ceph --version; "
     f"for one in {' '.join(PROGRAMS)}; do command -v $one >/dev/null && echo program $one; done; :"
@@ -187,6 +187,11 @@ class Detector:
             version=version_of(str(known.get("stdout", ""))),
             programs=None if programs is None else tuple(programs.split()),
         )
+
+    def presumed(self) -> Image:
+        """Like `found`, but trust the tag of an image that no Job has checked. For previews."""
+        found, tag = self.found(), _TAG.search(str(self._ceph_version_spec().get("image") or ""))
+        return Image(version=tag[1]) if tag and not found.version else found
 
     def _ceph_version_spec(self) -> Raw:
         return (self._cluster().get("spec") or {}).get("cephVersion") or {}

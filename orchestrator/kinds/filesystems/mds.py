@@ -160,6 +160,21 @@ class Daemons:
         more = f"; next to restart: {subjects(later)}" if later else ""
         yield replace(first, change=replace(first.change, reason=first.change.reason + more))
 
+    @cached_property
+    def is_upgrade(self) -> bool:
+        """Whether the MDS daemons are being upgraded. Ceph then requires a single active MDS.
+
+        This stays true during a pause, if the daemons have different versions or may have them.
+        """
+        upgrade = self.facts.upgrade
+        if upgrade is None:
+            return False
+        own = [one for _, one in self.present.values()]
+        versions = {one.version for one in own if one.version}
+        unseen = any(part.unseen for part in upgrade.parts if part.type is DaemonType.MDS)
+        mixed = len(versions) > 1 or (unseen and upgrade.target in versions)
+        return mixed or any(one.upgrade_to for one in own)
+
     @property
     def restarts_one(self) -> bool:
         """Whether the next step restarts a running MDS on a host."""

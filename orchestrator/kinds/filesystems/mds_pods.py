@@ -11,7 +11,7 @@ from orchestrator.kinds.filesystems.spec import FilesystemSpec
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, Reason
-from orchestrator.planning.daemons import upgrades
+from orchestrator.planning.upgrades import turns
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -31,13 +31,10 @@ class PodDaemons(Daemons):
 
     @cached_property
     def waits(self) -> bool:
-        """Whether the MDS daemons must wait until all mons, mgrs and OSDs are upgraded."""
-        return upgrades.is_unfinished(self.facts)
-
-    @cached_property
-    def is_upgrade(self) -> bool:
-        """Whether the MDS daemons are being upgraded. Ceph then requires a single active MDS."""
-        return upgrades.is_unfinished(self.facts, (DaemonType.MDS,)) and not self._delayed_changes
+        """Whether the MDS daemons must wait for their turn in an upgrade."""
+        own = [one for _, one in self.present.values()]
+        held = any(one.held for one in own) and not any(one.upgrade_to for one in own)
+        return held or turns.is_image_ahead(self.facts)
 
     def work(self) -> Iterator[Work]:
         """The MDS Deployments to write. `ceph_kubernetes_daemon` rolls them out one at a time.

@@ -21,6 +21,9 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 
 KIND = "CephFilesystem"
 APPLICATION = "cephfs"
+SINGLE_MDS = {"max_mds": 1, "standby_replay": False}
+"""A filesystem's settings while its MDS are upgraded. Active MDS must not differ in version."""
+
 UNKNOWN = Reason(
     code="FilesystemsUnknown",
     message="Ceph did not tell which filesystems there are, so none is made or changed",
@@ -142,7 +145,7 @@ class _Judged:
         Always true for a new filesystem. Also always true outside Kubernetes, where the plan checks
         each daemon instead.
         """
-        wanted = self.spec.metadata_server.active_count
+        wanted: int = self.entry["max_mds"]
         return not self.in_pods or self.found is None or len(self.found.active) >= wanted
 
     @property
@@ -175,9 +178,7 @@ class _Judged:
             text += f"{placed}: it could not be used"
             yield Reason(code="FilesystemImpossible", message=text)
         elif isinstance(self.mds, PodDaemons) and self.mds.waits:
-            text = (
-                f"the MDS of filesystem {self.name} wait until all mons, mgrs and OSDs are upgraded"
-            )
+            text = f"the MDS of filesystem {self.name} wait for their turn in the upgrade of Ceph"
             yield Reason(code="FilesystemWaits", message=text, transient=True)
 
     @property
@@ -212,6 +213,8 @@ class _Judged:
         for name in settings:
             if entry[name] != getattr(found, name):
                 reason = f"{entry[name]} instead of {getattr(found, name)}"
+                if self.mds.is_upgrade and name in SINGLE_MDS:
+                    reason += ", until its MDS are upgraded"
                 yield Change(action=Action.SET, subject=f"{name} of {subject}", reason=reason)
 
     @property
@@ -226,6 +229,7 @@ class _Judged:
             "max_mds": server.active_count,
             "standby_replay": server.active_standby,
             "standbys_wanted": server.active_count if server.active_standby else 0,
+            **(SINGLE_MDS if self.mds.is_upgrade else {}),
             **({"taken_over": True} if self.found and not self.is_ours else {}),
         }
 
@@ -233,14 +237,16 @@ class _Judged:
     def reduced(self) -> dict[str, Any]:
         """The temporary filesystem settings for an MDS upgrade: one active MDS, no standby-replay.
 
-        Empty if there is no upgrade, or if the filesystem already has these settings. The run
-        restores the wanted settings at its end.
+        Empty if there is no upgrade, or if the filesystem already has these settings. The wanted
+        settings return in a later run, when all its MDS have the new version.
         """
-        upgraded = isinstance(self.mds, PodDaemons) and self.mds.is_upgrade and self.work
-        several = self.found and (self.found.max_mds > 1 or self.found.standby_replay)
-        if not (upgraded and several):
+        found = self.found
+        several = found and (max(found.max_mds, found.ranks) > 1 or found.standby_replay)
+        if not (
+            found and several and any(one.change.action is Action.UPGRADE for one in self.work)
+        ):
             return {}
-        return {**self.entry, "max_mds": 1, "standby_replay": False}
+        return {**self.entry, "data_pools": list(found.data_pools)}
 
     @property
     def notices(self) -> Iterator[Reason]:

@@ -133,7 +133,8 @@ class Gateways:
 
     def _firewall_changes(self) -> Iterator[Work]:
         for host, daemon in self.present:
-            if change := firewall.opening(host, daemon.name, self._closed_ports(host)):
+            change = firewall.opening(host, daemon.name, self._closed_ports(host))
+            if change and not daemon.held:
                 yield Work(change=change, id=daemon.id, host=host.name)
 
     @property

@@ -64,6 +64,8 @@ class PodGateways:
 
     @cached_property
     def work(self) -> tuple[Work, ...]:
+        if self.present and self.present[0].held:
+            return ()
         reason = f"{self.count} wanted for object store {self.child.key.name}"
         found = list(pod_daemons.change(RGW, self.entry(self._id), self.facts, reason))
         if not found and self.settings:

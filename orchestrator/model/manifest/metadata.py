@@ -5,7 +5,7 @@ from typing import Annotated
 
 from pydantic import ConfigDict, Field
 
-from orchestrator.model import consent
+from orchestrator.model import consent, upgrade
 from orchestrator.model.manifest.problems import ABSENT, Finding
 from orchestrator.model.spec.base import Int64, Section, StringMap
 
@@ -36,13 +36,22 @@ def names(metadata: Metadata) -> tuple[Finding, ...]:
 
 
 def words(metadata: Metadata) -> tuple[Finding, ...]:
-    """Checks that each word in the annotation `new-cluster-despite` is an fsid."""
+    """Checks the values of the annotations `pause-upgrade` and `new-cluster-despite`."""
     path = ("metadata", "annotations", consent.DESPITE)
     remedy = "write its fsid; the message that refuses the new cluster shows it"
-    return tuple(
+    return _check_pause(metadata) + tuple(
         Finding(path, "must be the fsid of another Ceph cluster", remedy, word)
         for word in consent.misspelt(metadata.annotations)
     )
+
+
+def _check_pause(metadata: Metadata) -> tuple[Finding, ...]:
+    value = metadata.annotations.get(upgrade.PAUSE_ANNOTATION, "false")
+    if value in upgrade.PAUSE_VALUES:
+        return ()
+    path = ("metadata", "annotations", upgrade.PAUSE_ANNOTATION)
+    message = f"must be one of {', '.join(upgrade.PAUSE_VALUES)}"
+    return (Finding(path, message, 'write "true" to pause the upgrade now', value),)
 
 
 def _check_name(name: str) -> tuple[Finding, ...]:

@@ -133,7 +133,7 @@ def steps(context: Context) -> Iterator[ConfigStep]:
     changed = {one.name for one in differing} | {one.name for one in left}
     restarts = _modules_to_restart(context, changed)
     ratios = full_ratios.differing(context.spec, cluster) if cluster else {}
-    release = osd_release.due(cluster)
+    release = "" if context.facts.upgrade else osd_release.due(cluster)
     updates = osd_updates.Updates(context=context)
     changes = (
         *(_set(setting, current, files) for setting in differing),

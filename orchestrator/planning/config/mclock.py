@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from orchestrator.model import mclock
 from orchestrator.model.facts import Cluster
 from orchestrator.model.plan import ConfigSetting, Reason
-from orchestrator.planning.daemons.upgrades import version
+from orchestrator.planning.upgrades.releases import version
 
 SINCE = 17
 

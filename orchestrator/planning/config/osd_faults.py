@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from orchestrator.model.plan import ConfigSetting
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import mon_release
-from orchestrator.planning.daemons.upgrades import version
 from orchestrator.planning.options.option_names import option_key
+from orchestrator.planning.upgrades.releases import version
 
 OPTION = "bluestore_elastic_shared_blobs"
 REASON = "OSDs that Ceph 19.2.0 to 19.2.3 makes with it can lose data of erasure-coded pools"

@@ -45,7 +45,11 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     """
     if daemon.store:
         return None  # its store is unusable, so every repair would fail to start it
-    own = None if daemon.left_alone else _unit_fault(daemon) or _file_fault(daemon, record)
+    if daemon.held:
+        return None  # the repair might start it with the new version before its turn
+    own = None
+    if not daemon.left_alone:
+        own = _version_fault(daemon) or _unit_fault(daemon) or _file_fault(daemon, record)
     found = (
         own or _ceph_conf_fault(host, daemon, fsid, mons) or _crush_location_fault(host, location)
     )
@@ -77,7 +81,7 @@ def shared_lines(changes: Sequence[Change]) -> Iterator[Change]:
 
 
 def _has_config_changed(daemon: Daemon, record: str) -> bool:
-    return bool(daemon.drifted) or daemon.record != record
+    return bool(daemon.drifted or daemon.upgrade_to) or daemon.record != record
 
 
 def did_not_come_back(daemon: Daemon, record: str) -> bool:
@@ -89,6 +93,11 @@ def did_not_come_back(daemon: Daemon, record: str) -> bool:
     """
     tried = daemon.record == record or bool(daemon.drifted)
     return tried and bool(daemon.record) and not daemon.running and not daemon.left_alone
+
+
+def _version_fault(daemon: Daemon) -> tuple[Action, str] | None:
+    reason = f"from Ceph {daemon.version} to {daemon.upgrade_to}"
+    return (Action.UPGRADE, reason) if daemon.upgrade_to else None
 
 
 def _unit_fault(daemon: Daemon) -> tuple[Action, str] | None:

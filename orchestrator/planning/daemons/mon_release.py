@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 
 from orchestrator.model.plan import Reason
 from orchestrator.planning.context import Context
-from orchestrator.planning.daemons.upgrades import Version, version
+from orchestrator.planning.upgrades.releases import Version, version
 
 COMPRESSION = "ms_osd_compress_mode"
 _SINCE: Mapping[str, Version] = {COMPRESSION: (17, 2, 0)}

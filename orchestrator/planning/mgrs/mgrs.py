@@ -52,6 +52,9 @@ def steps(context: Context) -> Iterator[MgrStep]:
     found = () if _has_active_mgr(context) else tuple(modules.planned(context))
     if together or found:
         yield _step(context, together, found)
+    if context.facts.upgrade and context.facts.cluster:  # so that the mgr fails over only once
+        active = context.facts.cluster.mgr.active
+        work.sort(key=lambda item: item.target.id == active)
     for item in work if not _failed_restarts(context) else ():
         if item.alone:
             yield _step(context, [item], ())
@@ -280,7 +283,7 @@ def candidates(context: Context) -> tuple[Host, ...]:
 
 def _repairs(context: Context) -> Iterator[Work]:
     for host, mgr in _existing_mgrs(context.facts):
-        if host.skipped:
+        if host.skipped or mgr.held:
             continue
         target = _target(context, mgr.id, host.name)
         need = needed_repair(host, mgr, record=target.record, fsid=context.fsid, mons=context.mons)

@@ -86,6 +86,8 @@ def seen(context: Context, expected: Callable[[Host, Daemon], str]) -> Trials:
         record = expected(host, daemon)
         wanted[osd.id] = read_at_start(record)
         tried = bool(daemon.record) and read_at_start(daemon.record) == wanted[osd.id]
+        if context.facts.upgrade and daemon.version not in {"", context.facts.upgrade.target}:
+            tried = False  # it proves nothing about the new version
         if tried and osd.up:
             proven.add(wanted[osd.id])
         elif not osd.up and (tried or did_not_come_back(daemon, record)):

@@ -219,11 +219,14 @@ def restart_on(spec: CephClusterSpec) -> str:
 
 
 def _work(context: Context, host: Host) -> HostWork:
-    decisions = context.survey.decisions[host.name]
+    upgrade = context.facts.upgrade
+    ahead = upgrade and upgrade.current is DaemonType.MON and host.ceph_version == upgrade.target
+    decisions = () if ahead else context.survey.decisions[host.name]  # no OSD newer than the mons
     present = osd_removal.needed_osds(context, host, _osd_uuids_on_host(context, host))
     needs = list(_needs(context, host, present))
     blocked = {present[one.osd] for one in needs if one.blocked}
     restarts = {one.osd: one.change for one in needs if one.change and one.restarts}
+    blocked |= {one.osd_uuid for one in host.daemons_of(DaemonType.OSD) if one.held}
     never = {label.uuid for label in _our_osd_labels(context, host)} - set(
         present.values()
     ) | blocked
@@ -293,6 +296,8 @@ def _needs(context: Context, host: Host, present: Mapping[OsdId, str]) -> Iterat
             elsewhere = osd_reasons.runs_elsewhere(context, host, osd, uuid, known.get(osd))
             yield Need(osd=osd, blocked=elsewhere) if elsewhere else _activation(context, host, osd)
             continue
+        if daemon.held:
+            continue
         expected = _expected_config_hash(context, host, daemon)
         need = needed_repair(
             host,
@@ -324,9 +329,9 @@ def _expected_config_hash(context: Context, host: Host, daemon: Daemon) -> str:
 
 
 def _needs_restart(daemon: Daemon, expected: str) -> bool:
-    """Whether the running OSD must restart, because its start options have changed."""
+    """Whether the running OSD must restart, for new start options or for an upgrade."""
     known, wanted = map(osd_trials.read_at_start, (daemon.record, expected))
-    changed = bool(daemon.record) and known != wanted
+    changed = bool(daemon.upgrade_to) or (bool(daemon.record) and known != wanted)
     return daemon.running and changed and not daemon.left_alone
 
 

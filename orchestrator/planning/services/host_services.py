@@ -44,6 +44,9 @@ WITH_KEYRING = (CRASH, EXPORTER)
 NAMESPACED = (CSI, BUDGETS, MONITORS, PRUNER)
 """The services that exist once per Kubernetes namespace, instead of once per node."""
 
+OF_IMAGE = (CRASH, EXPORTER, PRUNER)
+"""The services whose pods run Ceph's image. They get a new version after all daemons."""
+
 PROGRAMS = {CRASH: "ceph-crash", EXPORTER: "ceph-exporter"}
 PERIODS = {"1h": "hourly", "24h": "daily", "1d": "daily", "": "daily"}
 """The periods that Rook accepts, each with logrotate's word for it."""
@@ -98,6 +101,7 @@ def _work_by_host(
         work = tuple(
             (change, one)
             for service in host.services
+            if not (context.facts.upgrade and host.pods and service.name in OF_IMAGE)
             for here in [host.name in busy or service.name in NAMESPACED]
             for one in _wanted_state(context, service, present=here)
             if (change := _change(host, service, one, forbidden=off and host.name in busy))

@@ -252,6 +252,7 @@ def _daemon_report(known: Known, kind: str, deployment: Mapping[str, Any]) -> Ob
             *_supporting_object_drift(known, str(notes.get(kubernetes_cluster.BESIDE) or "")),
         ],
         "left_alone": alone,
+        "version": _ceph_version(deployment),
         "running_seconds": -1.0 if alone else _running_seconds(known, kind, deployment),
         "made_seconds": _deployment_age(known, deployment),
     }
@@ -263,6 +264,12 @@ def _daemon_report(known: Known, kind: str, deployment: Mapping[str, Any]) -> Ob
         )
         return _osd_report(found, known, deployment, stale=stale)
     return _mark_if_outdated(found, outdated=outdated)
+
+
+def _ceph_version(deployment: Mapping[str, Any]) -> str:
+    """Return the version of the Deployment's image, such as 20.2.4, or "" if it is unknown."""
+    labels = deployment["metadata"].get("labels") or {}
+    return str(labels.get("ceph-version") or "").partition("-")[0]
 
 
 def _empty_report(kind: str, name: str) -> Object:

@@ -11,9 +11,9 @@ IMAGE = "quay.io/ceph/ceph:x"
     ("told", "allowed", "words"),
     [
         ("ceph version 20.2.4 (0123) tentacle (stable)", False, ""),
-        ("ceph version 19.2.0 (0123) squid (stable)", False, ""),
-        ("ceph version 19.1.9 (0123) squid (rc)", False, "19.2.0 is the oldest"),
-        ("ceph version 18.2.7 (0123) reef (stable)", True, "19.2.0 is the oldest"),
+        ("ceph version 18.2.0 (0123) reef (stable)", False, ""),
+        ("ceph version 18.1.9 (0123) reef (rc)", False, "18.2.0 is the oldest"),
+        ("ceph version 17.2.7 (0123) quincy (stable)", True, "18.2.0 is the oldest"),
         ("ceph version 21.0.0 (0123) umbrella (dev)", False, "20 is the newest"),
         ("ceph version 21.0.0 (0123) umbrella (dev)", True, ""),
         ("ErrImagePull no such image", False, "no version of Ceph can be read"),

@@ -88,16 +88,6 @@ def test_a_surplus_mds_leaves_with_its_user(records):
     assert plan.roles["filesystems"]["mds_removed_users"] == ["mds.files-b"]
 
 
-def test_for_an_upgrade_a_single_mds_works_alone_and_then_all_are_active_again(records):
-    old = {"ceph version 19.2.3 (0123) squid (stable)": 2}
-    versions = {"mon": {VERSION: 3}, "osd": {VERSION: 3}, "mds": old}
-    plan = planned(pods(*(f"{records[one]}.stale" for one in "ab"), versions=versions))
-    (alone,) = plan.roles["mds"]["mds_alone"]
-    assert (alone["name"], alone["max_mds"], alone["standby_replay"]) == ("files", 1, False)
-    (after,) = plan.roles["filesystems"]["filesystems_wanted"]
-    assert after["standby_replay"]
-
-
 @pytest.mark.parametrize(
     ("running", "expected"),
     [({"files-a"}, ["start mds.files-b"]), ({"files-a", "files-b"}, ["update mds.files-a"])],

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator import planning
-from orchestrator.planning.daemons import upgrades
+from orchestrator.planning.upgrades import turns, upgrade_refusals
 from tests.fakes import facts
 
 
@@ -20,7 +20,7 @@ def running(*versions, health="HEALTH_OK", image="20.2.4", pods=True):
 
 
 def codes(found, **spec):
-    return [one.code for one in upgrades.refused(facts.spec(**spec), found)]
+    return [one.code for one in upgrade_refusals.refused(facts.spec(**spec), found)]
 
 
 @pytest.mark.parametrize(
@@ -81,6 +81,30 @@ def test_a_downgrade_is_always_refused(skip):
     assert codes(running("20.2.4", image="20.2.1")) == []
 
 
+@pytest.mark.parametrize(
+    ("versions", "required", "words"),
+    [
+        (["16.2.15"], "pacific", "of 18 (reef) in spec.cephVersion.image (the path is 16 -> 18 ->"),
+        (["15.2.17"], "octopus", "15 -> 17 -> 19 -> 20"),
+        (["16.2.15", "18.2.7"], "pacific", "first name an image of 18 (reef)"),
+        (["18.2.7", "19.2.3"], "reef", "still run 18.2.7; first name an image of 19 (squid)"),
+        (["18.2.7"], "pacific", "require-osd-release is still pacific"),
+    ],
+)
+def test_a_jump_is_refused_with_the_release_to_take_first(versions, required, words):
+    found = running(*versions)
+    found = facts.changed(found, cluster=replace(found.cluster, required_osd_release=required))
+    plan = planning.plan(facts.spec(skipUpgradeChecks=True), found)
+    (reason,) = plan.blocked
+    assert (plan.steps, reason.code, reason.transient) == ((), "UpgradeTooFar", False)
+    assert words in reason.message
+
+
+def test_a_jump_is_refused_without_a_quorum_too():
+    found = facts.with_daemon(running(), "store-a", facts.DaemonType.MON, version="16.2.15")
+    assert codes(facts.changed(found, cluster=None)) == ["UpgradeTooFar"]
+
+
 def test_a_refused_upgrade_changes_nothing():
     plan = planning.plan(facts.spec(), running("19.2.3", health="HEALTH_ERR"))
 
@@ -108,4 +132,4 @@ def test_an_upgrade_is_unfinished_until_the_last_osd_has_the_release(image, osds
         "mds": {"ceph version 19.2.3 (0123) squid (stable)": 1},
     }
     found = facts.changed(found, cluster=replace(found.cluster, versions=versions))
-    assert upgrades.is_unfinished(found) is expected
+    assert turns.is_image_ahead(found) is expected

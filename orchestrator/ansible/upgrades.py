@@ -1,0 +1,25 @@
+"""The variables of a run that upgrades daemons (pure)."""
+
+from typing import Any
+
+from orchestrator.model.facts import Facts
+from orchestrator.model.plan import Action, Step
+from orchestrator.model.upgrade import ORDER, TIMES_PREFIX
+
+
+def variables(step: Step, facts: Facts) -> dict[str, Any]:
+    """Name the daemons that the step upgrades, and the record that gets the time of the run."""
+    prefixes = tuple(f"{kind}." for kind in ORDER)
+    upgraded = (one for one in step.changes if one.action is Action.UPGRADE)
+    changes = [one for one in upgraded if one.subject.startswith(prefixes)]
+    if not changes:
+        return {}
+    version = facts.hosts[changes[0].host or step.admin_host].ceph_version
+    name = f"{TIMES_PREFIX}{version}/{changes[0].subject.partition('.')[0]}"
+    intents = (facts.cluster.intents if facts.cluster else None) or {}
+    return {
+        "upgrade_daemons": [one.subject for one in changes],
+        "upgrade_version": version,
+        "upgrade_times_name": name,
+        "upgrade_times": dict(intents.get(name, {})),
+    }

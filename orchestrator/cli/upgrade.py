@@ -1,0 +1,99 @@
+"""`orchestrator upgrade`: shows, pauses and resumes an upgrade of Ceph."""
+
+import sys
+from typing import NoReturn
+
+import click
+
+from orchestrator import app, reconcile
+from orchestrator.ansible.variables import Variables
+from orchestrator.cli import ending, options, reading, stations
+from orchestrator.console import documents, plans, upgrades
+from orchestrator.model.facts import DaemonType
+from orchestrator.model.upgrade import ORDER, PAUSE_ANNOTATION
+
+
+@click.group()
+def upgrade() -> None:
+    """Show, pause or resume an upgrade of Ceph.
+
+    To begin an upgrade, change spec.cephVersion.image.
+    """
+
+
+@upgrade.command()
+@options.target_options
+@options.form_option("text")
+@ending.clear_errors
+def status(target: options.Target, output: str) -> NoReturn:
+    """Show how far the upgrade is, and what it waits for."""
+    station = stations.of(target, reading.silent(), warn=False)
+    plan, seen = station.plan()
+    ending.leave_if_unseen(station, seen)
+    if output == "text":
+        lines = [*upgrades.path_lines(plan.upgrade)] if plan.upgrade else []
+        lines += [f"blocked: {plans.reason_text(reason)}" for reason in plan.blocked]
+        click.echo("\n".join(lines) or "no upgrade is in progress")
+    else:
+        whole = documents.plan_document(plan)
+        click.echo(documents.dumps({key: whole.get(key) for key in ("upgrade", "blocked")}, output))
+    sys.exit(ending.BLOCKED if plan.blocked else ending.CONVERGED)
+
+
+@upgrade.command()
+@options.target_options
+@click.option(
+    "--before",
+    type=click.Choice([str(kind) for kind in ORDER]),
+    help="Go on until it is the turn of these daemons.",
+)
+@ending.clear_errors
+def pause(target: options.Target, before: str | None) -> None:
+    """Upgrade no more daemons until `upgrade resume`. Restarts that have begun are finished.
+
+    The pause is stored in the cluster. It also applies to an upgrade that has not begun yet.
+    """
+    station = stations.of(target, reading.silent(), warn=False)
+    _store_pause(station, paused=True, before=before or "")
+    click.echo(f"{station.cluster.key}: upgrades pause before the next {before or 'daemon'}")
+
+
+@upgrade.command()
+@options.target_options
+@ending.clear_errors
+def resume(target: options.Target) -> None:
+    """End a pause. The next `run`, `run --watch` or the operator goes on with the upgrade."""
+    station = stations.of(target, reading.silent(), warn=False)
+    _store_pause(station, paused=False)
+    if station.cluster.annotations.get(PAUSE_ANNOTATION, "false") != "false":
+        ending.complain(f"Error: the annotation {PAUSE_ANNOTATION} still pauses it; remove that")
+        sys.exit(ending.BLOCKED)
+    click.echo(f"{station.cluster.key}: upgrades are not paused; the next run goes on")
+
+
+def _store_pause(station: app.Workstation, *, paused: bool, before: str = "") -> None:
+    with station.interruption.noticed():
+        facts, seen = reconcile.observed(station.cluster.key, station.world, station.cluster)
+        ending.leave_if_unseen(station, seen)
+        cluster, mons = facts.cluster, facts.daemons(DaemonType.MON)
+        hosts = [host.name for host, mon in mons if cluster and mon.id in cluster.quorum_names]
+        if cluster is None or not hosts:
+            ending.complain(
+                "Error: the pause is stored in the mons, and they do not answer; try again, or "
+                f"use the annotation {PAUSE_ANNOTATION}"
+            )
+            sys.exit(ending.BLOCKED)
+        extra = {
+            "ceph_targets": "ceph_targets",
+            "ceph_admin_host": str(hosts[0]),
+            "ceph_fsid": str(facts.identity.fsid if facts.identity else cluster.fsid),
+            "upgrade_paused": paused,
+            "upgrade_pause_before": before,
+        }
+        run = Variables(
+            playbook="upgrade_pause.yml", targets=(hosts[0],), hosts={hosts[0]: {}}, extra=extra
+        )
+        outcome = station.world.ansible.apply(run)
+    if not outcome.ok:
+        ending.complain(ending.failure_text(outcome))
+        sys.exit(ending.FAILED)

@@ -1,0 +1,47 @@
+"""Prints the whole path of an upgrade: its parts in order, their progress and their last times."""
+
+from collections.abc import Iterator
+
+from orchestrator.model import wording
+from orchestrator.model.daemon_types import DaemonType
+from orchestrator.model.upgrade import Duration, Part, Upgrade
+
+SHOWN = 8
+MINUTE, HOUR = 60, 3600
+METHODS = {
+    DaemonType.MON: "one at a time, while the others keep the quorum",
+    DaemonType.MGR: "one at a time, the active one last",
+    DaemonType.OSD: "one first, then in batches that Ceph allows to stop",
+    DaemonType.MDS: "standbys first; meanwhile one active MDS and no standby-replay",
+    DaemonType.RGW: "one of each object store at a time",
+}
+
+
+def path_lines(upgrade: Upgrade) -> Iterator[str]:
+    yield f"upgrade from Ceph {' and '.join(upgrade.sources)} to {upgrade.target}"
+    for part in upgrade.parts:
+        state = "now" if part.type is upgrade.current else "later" if part.left else "done"
+        yield f"  {state:<5}  {part.type}  {part.upgraded} of {part.total}: {METHODS[part.type]}"
+        yield from (f"              {line}" for line in _details(part))
+    release = f"; require-osd-release {upgrade.osd_release}" if upgrade.osd_release else ""
+    yield f"  last   services such as the crash collector{release}"
+
+
+def _details(part: Part) -> Iterator[str]:
+    if part.waiting:
+        yield f"left: {wording.some(part.waiting, SHOWN)}"
+    if part.last_time:
+        yield _last_time(part.last_time)
+
+
+def _last_time(last: Duration) -> str:
+    daemons = wording.counted(last.daemons, "daemon")
+    text = f"last time (to {last.version}): {_time(last.seconds)} for {daemons}"
+    waited = last.elapsed - last.seconds
+    return f"{text}, and {_time(waited)} of waits and pauses" if waited >= MINUTE else text
+
+
+def _time(seconds: float) -> str:
+    if seconds < 2 * MINUTE:
+        return f"{seconds:.0f} s"
+    return f"{seconds / MINUTE:.0f} min" if seconds < 2 * HOUR else f"{seconds / HOUR:.1f} h"

@@ -1,0 +1,57 @@
+"""Decides which of Ceph's health checks stop an upgrade.
+
+Every error prevents the start. Later only the checks listed here stop it, because they make one
+more restart dangerous. Other errors may come from the mixed versions, and end with the upgrade.
+"""
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from orchestrator.model.facts import Cluster, DaemonType
+from orchestrator.model.spec import CephClusterSpec
+
+OF_CLUSTER = frozenset(
+    {"MON_DISK_CRIT", "MON_DOWN", "OBJECT_UNFOUND", "OSD_FULL", "PG_AVAILABILITY", "PG_DAMAGED"}
+)
+OF_FILESYSTEMS = frozenset({"FS_DEGRADED", "FS_WITH_FAILED_MDS", "MDS_ALL_DOWN", "MDS_DAMAGE"})
+"""These checks stop only the upgrade of MDS."""
+
+REMEDY = "repair that, accept it with `ceph health mute CODE`, or set spec.skipUpgradeChecks"
+
+
+def against_start(spec: CephClusterSpec, cluster: Cluster) -> str:
+    """Why an upgrade must not begin, with each check that is an error. Empty if it may begin."""
+    status = _health(cluster).get("status")
+    if spec.skip_upgrade_checks or status in {"HEALTH_OK", "HEALTH_WARN"}:
+        return ""
+    errors = [text for _, severity, text in _unmuted(cluster) if severity == "HEALTH_ERR"]
+    return f"its health is {status or 'not known'}{': ' if errors else ''}{', '.join(errors)}"
+
+
+def against_restart(spec: CephClusterSpec, cluster: Cluster, kind: DaemonType) -> list[str]:
+    """The checks that forbid to upgrade a daemon of this type now, each with Ceph's summary."""
+    if spec.skip_upgrade_checks or spec.continue_upgrade_after_checks_even_if_not_healthy:
+        return []
+    if not _health(cluster):
+        return ["nothing about its health"]
+    codes = OF_CLUSTER | OF_FILESYSTEMS if kind is DaemonType.MDS else OF_CLUSTER
+    return [text for code, _, text in _unmuted(cluster) if code in codes]
+
+
+def _unmuted(cluster: Cluster) -> Iterator[tuple[str, str, str]]:
+    """Yield the code, the severity and a description of each check that is not muted."""
+    checks = _section(_health(cluster), "checks")
+    for code in sorted(checks):
+        check = _section(checks, code)
+        summary = _section(check, "summary").get("message")
+        if not check.get("muted"):
+            yield code, str(check.get("severity")), f"{code} ({summary})" if summary else code
+
+
+def _health(cluster: Cluster) -> Mapping[str, Any]:
+    return _section(cluster.status, "health")
+
+
+def _section(document: Mapping[str, Any], name: str) -> Mapping[str, Any]:
+    found = document.get(name)
+    return found if isinstance(found, Mapping) else {}

@@ -1,0 +1,44 @@
+"""Finds what keeps the next daemon from being upgraded: a pause, bad health, or a lost daemon."""
+
+from collections.abc import Iterator, Mapping
+
+from orchestrator.model import wording
+from orchestrator.model.facts import Cluster, DaemonType
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.upgrade import ORDER, PAUSE_ANNOTATION, PAUSE_INTENT, Obstacle, Part
+from orchestrator.planning.upgrades import health_checks
+
+
+def pauses(
+    annotations: Mapping[str, str], cluster: Cluster, kind: DaemonType
+) -> Iterator[Obstacle]:
+    """The pauses that apply to daemons of this type. A value that is not understood pauses all."""
+    asked = {}
+    if (value := annotations.get(PAUSE_ANNOTATION, "false")) != "false":
+        asked[f"remove the annotation {PAUSE_ANNOTATION}"] = value
+    if (intent := (cluster.intents or {}).get(PAUSE_INTENT)) is not None:
+        asked["run `orchestrator upgrade resume`"] = str(intent.get("before"))
+    for remedy, before in asked.items():
+        if before not in ORDER[ORDER.index(kind) + 1 :]:
+            text = f"the upgrade is paused before the next {kind}; to go on, {remedy}"
+            yield Obstacle(code="UpgradePaused", message=text, transient=False)
+
+
+def dangers(
+    spec: CephClusterSpec, cluster: Cluster, part: Part, *, begun: bool
+) -> Iterator[Obstacle]:
+    """Why it is not safe now to stop a daemon of this part."""
+    if cluster.intents is None or "versions" in cluster.unanswered:
+        text = "Ceph did not tell which versions run, or whether the upgrade is paused"
+        yield Obstacle(code="UpgradeWaits", message=text)
+        return
+    if not begun and (why := health_checks.against_start(spec, cluster)):
+        text = f"the cluster is not upgraded while {why}; {health_checks.REMEDY}"
+        yield Obstacle(code="UpgradeRefused", message=text)
+    for check in health_checks.against_restart(spec, cluster, part.type):
+        text = f"the upgrade waits while Ceph reports {check}; {health_checks.REMEDY}"
+        yield Obstacle(code="UpgradeUnhealthy", message=text)
+    if part.absent:
+        daemons = wording.counted(part.absent, f"{part.type} daemon")
+        text = f"the upgrade waits until Ceph lists {daemons} again, with the new version"
+        yield Obstacle(code="UpgradeWaits", message=text)

@@ -1,0 +1,69 @@
+"""Finds out how far the upgrade of each type of daemon is, and how long it took last time.
+
+No progress is stored. It follows from the versions that the daemons and Ceph report.
+"""
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+
+from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
+from orchestrator.model.upgrade import TIMES_PREFIX, Duration, Part
+from orchestrator.planning.upgrades import releases
+from orchestrator.planning.upgrades.releases import Version
+
+
+def is_ours(host: Host, daemon: Daemon) -> bool:
+    return host.pods or bool(daemon.record)
+
+
+def is_outdated(daemon: Daemon, wanted: Version) -> bool:
+    return releases.version(daemon.version) not in {None, wanted}
+
+
+def of(kind: DaemonType, facts: Facts, cluster: Cluster, wanted: Version) -> Part:
+    daemons = [daemon for host, daemon in facts.daemons(kind) if is_ours(host, daemon)]
+    waiting = [one.name for one in daemons if is_outdated(one, wanted)]
+    others = [one for one in daemons if not is_outdated(one, wanted)]
+    if kind is DaemonType.RGW:  # Ceph lists gateways late, and for a while after they have stopped
+        upgraded, unseen, absent = len(others), 0, 0
+    else:
+        listed = releases.reported(cluster, kind)
+        upgraded = listed[wanted]
+        absent = _absent(kind, others, cluster, upgraded)
+        unseen = max(0, listed.total() - upgraded - len(waiting))
+    return Part(
+        type=kind,
+        upgraded=upgraded,
+        waiting=tuple(sorted(waiting, key=lambda name: (len(name), name))),
+        unseen=unseen,
+        absent=absent,
+        last_time=_last_time(cluster, kind, wanted),
+    )
+
+
+def _absent(kind: DaemonType, expected: Sequence[Daemon], cluster: Cluster, listed: int) -> int:
+    if kind is not DaemonType.OSD:
+        return max(0, len(expected) - listed)
+    down = {str(osd.id) for osd in cluster.osds if osd.in_ and not osd.up}
+    return sum(one.id in down for one in expected)
+
+
+def _last_time(cluster: Cluster, kind: DaemonType, wanted: Version) -> Duration | None:
+    recorded = _durations(cluster, kind)
+    earlier = {end: one for end, one in recorded if releases.version(one.version) != wanted}
+    return earlier[max(earlier)] if earlier else None
+
+
+def _durations(cluster: Cluster, kind: DaemonType) -> Iterator[tuple[float, Duration]]:
+    """Yield when this part of each upgrade ended and how long it took. Skip damaged records."""
+    for name, record in (cluster.intents or {}).items():
+        version, _, part = name.removeprefix(TIMES_PREFIX).partition("/")
+        if name.startswith(TIMES_PREFIX) and part == kind:
+            with suppress(KeyError, TypeError, ValueError):
+                duration = Duration(
+                    version=version,
+                    daemons=int(record["daemons"]),
+                    seconds=float(record["seconds"]),
+                    elapsed=float(record["ended"]) - float(record["began"]),
+                )
+                yield float(record["ended"]), duration

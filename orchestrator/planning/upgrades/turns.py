@@ -1,0 +1,104 @@
+"""Decides which daemons may be upgraded now, and which must keep their version.
+
+An upgrade has no steps of its own. This file marks the daemons in the facts. The rules for each
+type of daemon then plan the restarts like all others, with a quorum and with Ceph's consent.
+"""
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
+from types import MappingProxyType
+
+from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.upgrade import ORDER, Part, Upgrade
+from orchestrator.planning.upgrades import obstacles, parts, releases, target
+from orchestrator.planning.upgrades.releases import Version
+
+CORE = (DaemonType.MON, DaemonType.MGR, DaemonType.OSD)
+
+
+def marked(
+    spec: CephClusterSpec, facts: Facts, annotations: Mapping[str, str] = MappingProxyType({})
+) -> Facts:
+    """Return the facts with `Facts.upgrade`, `Daemon.upgrade_to` and `Daemon.held` filled in.
+
+    Facts that are marked already, or that need no upgrade, are returned unchanged.
+    """
+    cluster, wanted = facts.cluster, target.wanted(spec, facts)
+    if wanted is None and facts.in_kubernetes:
+        return _with_daemons(facts, _hold_for_unknown_image)
+    if facts.upgrade or cluster is None or wanted is None:
+        return facts
+    found = [parts.of(kind, facts, cluster, wanted) for kind in ORDER]
+    if not any(_is_unfinished(part, facts, wanted) for part in found):
+        return facts
+    if spec.skip_upgrade_checks:
+        found = [replace(part, absent=0) for part in found]
+    current = next(part for part in found if part.left or part.absent)
+    upgrade = Upgrade(
+        sources=tuple(map(releases.dotted, sorted(set(_versions(facts)) - {wanted}))),
+        target=releases.dotted(wanted),
+        parts=tuple(part for part in found if part.total),
+        current=current.type,
+        obstacles=(
+            *obstacles.pauses(annotations, cluster, current.type),
+            *obstacles.dangers(spec, cluster, current, begun=bool(found[0].upgraded)),
+        ),
+        osd_release=_osd_release(cluster, wanted),
+    )
+    facts = _with_daemons(facts, lambda host, daemon: _mark(host, daemon, upgrade, wanted))
+    return replace(facts, upgrade=upgrade)
+
+
+def is_image_ahead(facts: Facts) -> bool:
+    """Whether a mon, mgr or OSD does not run the version in the container image yet."""
+    image = target.of_image(facts)
+    running = {one for kind in CORE for one in releases.reported(facts.cluster, kind)}
+    return image is not None and bool(running - {image})
+
+
+def _is_unfinished(part: Part, facts: Facts, wanted: Version) -> bool:
+    """Whether daemons are left. A tag such as `v20` may give pods different patch releases."""
+    older = any(one[0] < wanted[0] for one in releases.reported(facts.cluster, part.type))
+    silent = not all(host.reachable for host in facts.hosts.values())
+    return bool(part.waiting or (part.unseen and (older or silent)))
+
+
+def _with_daemons(facts: Facts, mark: Callable[[Host, Daemon], Daemon]) -> Facts:
+    hosts = {
+        name: replace(host, daemons=tuple(mark(host, one) for one in host.daemons))
+        for name, host in facts.hosts.items()
+    }
+    return replace(facts, hosts=MappingProxyType(hosts))
+
+
+def _hold_for_unknown_image(_host: Host, daemon: Daemon) -> Daemon:
+    """MDS and gateways have their own pass, which may run while a new image is still pulled."""
+    return replace(daemon, held=bool(daemon.version) and daemon.type not in CORE)
+
+
+def _mark(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) -> Daemon:
+    if not parts.is_ours(host, daemon) or not parts.is_outdated(daemon, wanted):
+        return daemon
+    if releases.version(host.ceph_version) != wanted or daemon.left_alone:
+        return daemon  # nothing would give it the new version
+    down = host.pods and daemon.running_seconds < 0
+    if down and (daemon.drifted or not daemon.keyring):
+        return daemon  # its repair cannot wait
+    # Bad health does not hold back a daemon that is down anyway: the new version may cure it.
+    stopped = any(not (down and one.transient) for one in upgrade.obstacles)
+    if daemon.type is upgrade.current and not stopped:
+        return replace(daemon, upgrade_to=upgrade.target)
+    return replace(daemon, held=True)
+
+
+def _versions(facts: Facts) -> Iterator[Version]:
+    for kind in ORDER:
+        yield from releases.reported(facts.cluster, kind)
+        own = (one for host, one in facts.daemons(kind) if parts.is_ours(host, one))
+        yield from filter(None, (releases.version(one.version) for one in own))
+
+
+def _osd_release(cluster: Cluster, wanted: Version) -> str:
+    name = releases.NAMES.get(wanted[0], "")
+    return name if name > cluster.required_osd_release else ""

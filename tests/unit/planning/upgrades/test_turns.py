@@ -1,0 +1,228 @@
+"""Whose turn it is in an upgrade, and what stops it. Each test runs for hosts and for pods."""
+
+from collections import Counter
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.ansible import variables
+from orchestrator.console import documents, plans
+from orchestrator.model.facts import DaemonType, StopAnswer
+from orchestrator.model.names import ClusterKey
+from orchestrator.model.plan import Action
+from orchestrator.model.upgrade import PAUSE_ANNOTATION, PAUSE_INTENT
+from orchestrator.planning.upgrades import target, turns, upgrade_reasons
+from tests.fakes import facts
+from tests.unit.kinds.filesystems import test_filesystem_planning as filesystems
+
+OLD, NEW = "18.2.7", "20.2.4"
+TEXTS = {OLD: f"ceph version {OLD} (1) reef (stable)", NEW: f"ceph version {NEW} (2) tentacle"}
+CORE = ("mon", "mgr", "osd")
+
+
+@pytest.fixture(params=["hosts", "pods"])
+def cluster(request, monkeypatch):
+    monkeypatch.setattr(target, "wanted", lambda _spec, _facts: (20, 2, 4))
+    found = facts.healthy()
+    hosts = (replace(one, pods=request.param == "pods") for one in found.hosts.values())
+    return facts.changed(found, *hosts)
+
+
+def after(found, *done, **view):
+    """The facts when the daemons whose names begin with one of `done` have the new version."""
+
+    def running(one):
+        return replace(one, version=NEW if one.name.startswith(done) else OLD, running_seconds=9)
+
+    hosts = [
+        replace(host, ceph_version=NEW, daemons=tuple(map(running, host.daemons)))
+        for host in found.hosts.values()
+    ]
+    every = [one for host in hosts for one in host.daemons]
+    usual = {
+        "versions": {
+            section: Counter(
+                TEXTS[one.version] for one in every if section in {one.type, "overall"}
+            )
+            for section in ("overall", *DaemonType)
+        },
+        "status": {"health": {"status": "HEALTH_OK"}},
+        "intents": {},
+        "required_osd_release": "reef",
+        "ok_to_stop": tuple(StopAnswer(osd=osd, ok=True, osds=(0, 1, 2)) for osd in range(3)),
+    }
+    return facts.changed(found, *hosts, cluster=replace(found.cluster, **{**usual, **view}))
+
+
+def health(*codes, severity="HEALTH_WARN", muted=False):
+    check = {"severity": severity, "summary": {"message": "why"}, "muted": muted}
+    return {"health": {"status": severity, "checks": dict.fromkeys(codes, check)}}
+
+
+def planned(found, pause="false", **fields):
+    spec = facts.spec(mgr={"count": 2}, **fields)
+    found = turns.marked(spec, found, {PAUSE_ANNOTATION: pause})
+    return upgrade_reasons.never_converged(planning.plan(spec, found), found)
+
+
+def upgraded(changes):
+    return [one.subject for one in changes if one.action is Action.UPGRADE]
+
+
+def codes(plan):
+    return [one.code for one in plan.blocked]
+
+
+def with_mds(found, **filesystem):
+    """Add the filesystem `files`, whose active MDS is files-a."""
+    view = filesystems.served(filesystems=(replace(filesystems.FILES, **filesystem),)).cluster
+    host = found.hosts["store-a"]
+    own = (facts.daemon(DaemonType.MDS, f"files-{one}", record="r") for one in "ab")
+    return facts.changed(found, replace(host, daemons=(*host.daemons, *own)), cluster=view)
+
+
+def test_daemons_are_upgraded_in_cephs_order_from_facts_alone(cluster):
+    done, batches = [], []
+    while (plan := planned(after(cluster, *done))).upgrade:
+        assert "oldest release of OSDs" not in [one.subject for one in plan.changes]
+        batch = next(filter(None, (upgraded(step.changes) for step in plan.steps)))
+        done += batch
+        batches.append(" ".join(batch))
+    assert batches == ["mon.a", "mon.b", "mon.c", "mgr.b", "mgr.a", "osd.0", "osd.1 osd.2"]
+    assert "oldest release of OSDs" in [one.subject for one in plan.changes]
+
+
+def test_no_other_change_restarts_a_daemon_before_its_turn(cluster):
+    limits = {"limits": {"memory": "8Gi"}}
+    plan = planned(after(cluster), resources={"mgr": limits, "osd": limits})
+    assert not [one for one in plan.changes if one.subject.startswith(("mgr.", "osd."))]
+
+
+@pytest.mark.parametrize(("done", "expected"), [("mon.a", False), ("mon", True)])
+def test_no_osd_is_made_that_is_newer_than_the_mons(cluster, done, expected):
+    host = cluster.hosts["store-a"]
+    found = facts.changed(cluster, replace(host, devices=(*host.devices, facts.disk("sdc"))))
+    plan = planned(after(found, done), storage={"useAllNodes": True, "useAllDevices": True})
+    assert any(one.action is Action.PREPARE for one in plan.changes) is expected
+
+
+def test_osds_wait_for_cephs_consent(cluster):
+    answers = tuple(StopAnswer(osd=osd, ok=False, reason="pg 1.0") for osd in range(3))
+    plan = planned(after(cluster, "mon", "mgr", ok_to_stop=answers))
+    assert (upgraded(plan.changes), codes(plan)) == ([], ["NotOkToStop"])
+
+
+def test_each_check_that_blocks_is_named(cluster):
+    found = after(cluster, "mon", status=health("MON_DOWN", "PG_DAMAGED", "FS_DEGRADED", "OTHER"))
+    plan = planned(found)
+    assert (upgraded(plan.changes), codes(plan)) == ([], ["UpgradeUnhealthy"] * 2)
+    assert "MON_DOWN (why)" in plan.blocked[0].message
+    assert "PG_DAMAGED (why)" in plan.blocked[1].message
+    assert upgraded(planned(found, skipUpgradeChecks=True).changes)
+    assert upgraded(planned(after(cluster, status=health("MON_DOWN", muted=True))).changes)
+
+
+def test_any_error_prevents_the_start_but_not_the_rest(cluster):
+    status = health("MGR_MODULE_ERROR", severity="HEALTH_ERR")
+    plan = planned(after(cluster, status=status))
+    assert (upgraded(plan.changes), codes(plan)) == ([], ["UpgradeRefused"])
+    assert "MGR_MODULE_ERROR (why)" in plan.blocked[0].message
+    assert upgraded(planned(after(cluster, "mon.a", status=status)).changes)
+
+
+@pytest.mark.parametrize(("done", "listed"), [("mgr.b", OLD), ("mgr", NEW)])
+def test_nothing_follows_a_daemon_that_is_not_back(cluster, done, listed):
+    versions = {**after(cluster, "mon", done).cluster.versions, "mgr": {TEXTS[listed]: 1}}
+    plan = planned(after(cluster, "mon", done, versions=versions))
+    assert (upgraded(plan.changes), codes(plan)) == ([], ["UpgradeWaits"])
+
+
+def test_an_old_mon_on_an_unreachable_host_holds_back_the_mgrs(cluster):
+    plan = planned(facts.changed(after(cluster, "mon.a", "mon.b"), facts.silent("store-c")))
+    assert (upgraded(plan.changes), plan.upgrade.current) == ([], "mon")
+
+
+def test_a_newer_patch_release_behind_the_same_tag_is_no_upgrade(cluster):
+    newer = {"ceph version 20.2.5 (3) tentacle": 3}
+    versions = {**after(cluster, *CORE).cluster.versions, "osd": newer}
+    assert planned(after(cluster, *CORE, versions=versions)).upgrade is None
+
+
+@pytest.mark.parametrize(
+    ("before", "paused"), [("true", True), ("mon", True), ("mgr", True), ("osd", False)]
+)
+def test_both_kinds_of_pause_hold_from_the_named_daemons_on(cluster, before, paused):
+    stored = after(cluster, "mon", intents={PAUSE_INTENT: {"before": before}})
+    for plan in (planned(stored), planned(after(cluster, "mon"), pause=before)):
+        assert codes(plan) == ["UpgradePaused"] * paused
+        assert bool(upgraded(plan.changes)) is not paused
+
+
+def test_an_unknown_pause_is_not_taken_for_none(cluster):
+    assert upgraded(planned(after(cluster, intents=None)).changes) == []
+
+
+def test_the_plan_shows_the_whole_path_with_the_last_times(cluster):
+    times = {"began": 0, "ended": 900, "seconds": 300, "daemons": 3}
+    intents = {
+        "upgrade/times/16.2.15/osd": {**times, "ended": 400},
+        f"upgrade/times/{OLD}/osd": times,
+        f"upgrade/times/{OLD}/mon": {"seconds": "damaged"},
+        f"upgrade/times/{NEW}/mon": times,
+    }
+    plan = planned(after(cluster, "mon", intents=intents))
+    assert plans.plan_text(ClusterKey("a", "b"), plan).split("\n\n")[1].splitlines() == [
+        "upgrade from Ceph 18.2.7 to 20.2.4",
+        "  done   mon  3 of 3: one at a time, while the others keep the quorum",
+        "  now    mgr  0 of 2: one at a time, the active one last",
+        "              left: mgr.a, mgr.b",
+        "  later  osd  0 of 3: one first, then in batches that Ceph allows to stop",
+        "              left: osd.0, osd.1, osd.2",
+        "              last time (to 18.2.7): 5 min for 3 daemons, and 10 min of waits and pauses",
+        "  last   services such as the crash collector; require-osd-release tentacle",
+    ]
+    assert "current: mgr" in documents.dumps(documents.plan_document(plan), "yaml")
+
+
+def test_a_run_gets_its_daemons_and_the_time_so_far(cluster):
+    found = after(cluster, "mon.a", intents={f"upgrade/times/{NEW}/mon": {"seconds": 7}})
+    extra = variables.for_step(planned(found).first, found, facts.OURS).extra
+    assert (extra["upgrade_daemons"], extra["upgrade_times"]) == (["mon.b"], {"seconds": 7})
+
+
+def test_the_upgrade_is_not_finished_before_the_mds(cluster):
+    plan = planned(after(with_mds(cluster), *CORE))
+    assert "oldest release of OSDs" not in [one.subject for one in plan.changes]
+    assert not plan.converged
+
+
+def filesystem_plan(found, pause="false"):
+    return filesystems.planned(turns.marked(facts.spec(), found, {PAUSE_ANNOTATION: pause}))
+
+
+@pytest.mark.parametrize("cluster", ["pods"], indirect=True)
+def test_mds_do_not_get_an_image_whose_version_is_not_known_yet(cluster, monkeypatch):
+    monkeypatch.undo()
+    found = after(with_mds(cluster))
+    hosts = (replace(one, ceph_version="") for one in found.hosts.values())
+    assert filesystem_plan(facts.changed(found, *hosts)).changes == ()
+
+
+def test_a_filesystem_is_left_alone_until_the_osds_are_upgraded(cluster):
+    assert filesystem_plan(after(with_mds(cluster), "mon", "mgr")).changes == ()
+
+
+@pytest.mark.parametrize("state", [{}, {"standby_replay": False, "ranks": 2}])
+def test_a_filesystem_has_one_rank_before_its_standby_is_upgraded(cluster, state):
+    plan = filesystem_plan(after(with_mds(cluster, **state), *CORE))
+    assert upgraded(plan.changes)[0] == "mds.files-b"
+    (before,) = plan.roles["mds"]["mds_alone"]
+    (afterwards,) = plan.roles["filesystems"]["filesystems_wanted"]
+    assert {(one["max_mds"], one["standby_replay"]) for one in (before, afterwards)} == {(1, False)}
+
+
+@pytest.mark.parametrize(("done", "restored"), [("mds.files-b", False), ("mds", True)])
+def test_its_settings_return_only_when_all_its_mds_are_upgraded(cluster, done, restored):
+    plan = filesystem_plan(after(with_mds(cluster, standby_replay=False), *CORE, done), "true")
+    assert ("set standby_replay of filesystem files" in filesystems.lines(plan)) is restored
