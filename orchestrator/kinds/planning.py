@@ -5,6 +5,7 @@ from dataclasses import replace
 from itertools import chain
 from typing import Any, TypeVar
 
+from orchestrator.kinds.pools.placement_groups import Budget
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest.kind import Kind
@@ -26,8 +27,18 @@ def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
         cluster,
         steps=_insert_step(work, cluster.steps) if work else cluster.steps,
         blocked=(*cluster.blocked, *chain.from_iterable(one.blocked for one in found)),
-        notices=(*cluster.notices, *chain.from_iterable(one.notices for one in found)),
+        notices=(
+            *cluster.notices,
+            *chain.from_iterable(one.notices for one in found),
+            *_placement_group_excess(found, facts),
+        ),
     )
+
+
+def _placement_group_excess(found: Sequence[ObjectPlan], facts: Facts) -> tuple[Reason, ...]:
+    """Warn if the pools of each resource fit into the cluster, but not all of them together."""
+    added = sum(one.placement_groups for one in found)
+    return Budget(facts.cluster).excess("all planned pools", added) if facts.cluster else ()
 
 
 def _insert_step(work: ObjectStep, steps: tuple[Step, ...]) -> tuple[Step, ...]:

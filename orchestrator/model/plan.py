@@ -446,6 +446,8 @@ class ObjectPlan:
     hosts: Mapping[HostName, Mapping[str, Any]] = field(default_factory=dict)
     blocked: tuple[Reason, ...] = ()
     notices: tuple[Reason, ...] = ()
+    placement_groups: int = 0
+    """How many copies of placement groups the changes add to the cluster."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

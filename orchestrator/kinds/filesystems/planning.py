@@ -45,6 +45,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         ),
         roles=_roles(due),
         hosts=_host_variables(due),
+        placement_groups=sum(one.stored.placement_groups for one in due),
         blocked=tuple(
             dict.fromkeys(reason for one in found for reason in (*one.stored.blocked, *one.blocked))
         ),

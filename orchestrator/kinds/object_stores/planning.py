@@ -38,6 +38,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         changes=tuple(change for one in due for change in one.changes),
         roles=_roles(due),
         hosts=_host_variables(due),
+        placement_groups=sum(one.stored.placement_groups for one in due),
         blocked=tuple(reason for one in found for reason in one.blocked),
         notices=tuple(reason for one in found for reason in one.notices),
     )

@@ -25,26 +25,37 @@ class Budget:
         self._osds = max(LEAST_OSDS, sum(osd.in_ for osd in cluster.osds))
         self._used = sum(pool.pg_num * pool.size for pool in cluster.pools or ())
 
-    def reserve(self, name: str, spec: PoolSpec, found: Pool | None) -> tuple[Reason, ...]:
-        """Add the pool's new placement groups to the cluster's total.
+    def needed(self, spec: PoolSpec, found: Pool | None) -> int:
+        """The number of copies of placement groups that a new or changed pool adds.
 
-        If the total would exceed `mon_max_pg_per_osd`, add nothing and return a blocking reason. A
-        lower `pg_num` does not reduce the total, because merging placement groups takes time.
+        A lower `pg_num` frees nothing yet, because merging placement groups takes time.
         """
-        pgs = _int_or_default(
-            spec.parameters.get("pg_num"), found.pg_num if found else self._initial_pg_num(spec)
-        )
-        more = max(0, pgs * _copies(spec, found) - (found.pg_num * found.size if found else 0))
+        now = found.pg_num * found.size if found else 0
+        return max(0, self._pg_num(spec, found) * _copies(spec, found) - now)
+
+    def reserve(self, name: str, spec: PoolSpec, found: Pool | None) -> tuple[Reason, ...]:
+        """Add a pool to the total. If it does not fit, add nothing and return the reason."""
+        more = self.needed(spec, found)
+        excess = self.excess(f"pool {name} (pg_num {self._pg_num(spec, found)})", more)
+        if not excess:
+            self._used += more
+        return excess
+
+    def excess(self, pools: str, more: int) -> tuple[Reason, ...]:
+        """Return a reason if `more` copies would exceed the limit. `pools` names their cause."""
         each = (self._used + more) // self._osds
         limit = _int_or_default(self._options.get("mon_max_pg_per_osd"), MOST_PGS)
-        if more and each > limit:
-            text = (
-                f"with pool {name} (pg_num {pgs}) each OSD would have {each} placement groups, and "
-                f"Ceph refuses more than {limit}. Lower pg_num, add disks, or delete unused pools"
-            )
-            return (Reason(code="TooManyPlacementGroups", message=text),)
-        self._used += more
-        return ()
+        if not more or each <= limit:
+            return ()
+        text = (
+            f"with {pools} each OSD would have {each} placement groups, and "
+            f"Ceph refuses more than {limit}. Lower pg_num, add disks, or delete unused pools"
+        )
+        return (Reason(code="TooManyPlacementGroups", message=text),)
+
+    def _pg_num(self, spec: PoolSpec, found: Pool | None) -> int:
+        default = found.pg_num if found else self._initial_pg_num(spec)
+        return _int_or_default(spec.parameters.get("pg_num"), default)
 
     def _initial_pg_num(self, spec: PoolSpec) -> int:
         """The `pg_num` that Ceph gives a new pool. With the autoscaler, a pool starts with 1."""

@@ -81,18 +81,27 @@ def of(wanted: list[WantedPool], cluster: Cluster | None) -> ObjectPlan:
         return ObjectPlan(blocked=(NO_OSDS,))
     pools = {pool.name: pool for pool in (cluster.pools or () if cluster else ())}
     found = [_Judged(one, pools.get(one.name), cluster) for one in wanted]
-    if cluster:
-        budget = Budget(cluster)
-        for one in found:
-            name = one.wanted.name
-            one.blocked = one.blocked or budget.reserve(name, one.wanted.spec, pools.get(name))
+    added = _reserve_placement_groups(found, pools, Budget(cluster)) if cluster else 0
     due = [one for one in found if one.changes and not one.blocked]
     return ObjectPlan(
         changes=tuple(change for one in due for change in one.changes),
         roles={ROLE: {VARIABLE: [entry(one.wanted, one.rule) for one in due]}} if due else {},
         blocked=tuple(reason for one in found for reason in one.blocked),
         notices=tuple(reason for one in found for reason in one.notices),
+        placement_groups=added,
     )
+
+
+def _reserve_placement_groups(
+    judged: list["_Judged"], pools: dict[str, Pool], budget: Budget
+) -> int:
+    """Block the pools that exceed the limit. Return the number of copies that the others add."""
+    added = 0
+    for one in judged:
+        name, spec = one.wanted.name, one.wanted.spec
+        one.blocked = one.blocked or budget.reserve(name, spec, pools.get(name))
+        added += 0 if one.blocked else budget.needed(spec, pools.get(name))
+    return added
 
 
 class _Judged:

@@ -1,10 +1,11 @@
 """The table of kinds, and the plan for all objects beside a CephCluster."""
 
+import re
 from dataclasses import replace
 
 import pytest
 
-from orchestrator.kinds import planning, pools, table
+from orchestrator.kinds import filesystems, planning, pools, table
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
@@ -20,6 +21,7 @@ from orchestrator.model.plan import (
 )
 from tests.fakes import facts
 from tests.fakes.clusters import cluster
+from tests.unit.kinds.filesystems.test_filesystem_planning import room
 
 FACTS = Facts(hosts={})
 ADMIN = HostName("store-a")
@@ -120,3 +122,17 @@ def test_a_pool_waits_for_new_osds_but_not_for_restarts(monkeypatch, steps, plac
     found = list(planning.plan(wanted("a", kind="Pool"), FACTS, replace(PLAN, steps=steps)).steps)
     assert found.pop(place).roles == {"pools": {"pools_wanted": ["a"]}}
     assert tuple(found) == steps
+
+
+@pytest.mark.parametrize(("pg_num", "told"), [(64, []), (128, ["each OSD would have 257"])])
+def test_placement_groups_of_all_kinds_count_together(pg_num, told):
+    small = {"replicated": {"size": 3}}
+    large = {**small, "parameters": {"pg_num": str(pg_num)}}
+    files = {"metadataPool": small, "dataPools": (large,), "metadataServer": {"activeCount": 1}}
+    children = tuple(
+        Child(key=ObjectKey(one.name, "rook-ceph", "a"), spec=one.spec.model_validate(spec))
+        for one, spec in ((pools.BLOCK_POOL, large), (filesystems.FILESYSTEM, files))
+    )
+    plan = planning.plan(Objects(cluster=cluster(), children=children), room(), PLAN)
+    assert plan.blocked == ()
+    assert re.findall(r"each OSD would have \d+", str(plan.notices)) == told
