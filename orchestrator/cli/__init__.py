@@ -4,6 +4,7 @@ The commands share the modules `options`, `reading` (reads the manifest) and `en
 last messages and sets the exit code).
 """
 
+import gc
 import sys
 from typing import NoReturn
 
@@ -27,6 +28,7 @@ from orchestrator.cli import (
 
 def main() -> NoReturn:
     """The entry point of the `orchestrator` command."""
+    gc.freeze()  # imported modules never become garbage, so no collection needs to visit them
     cli(prog_name="orchestrator")
     sys.exit(ending.CONVERGED)
 

@@ -5,6 +5,7 @@ The rules are those of kubectl, so a manifest means the same everywhere: dates a
 """
 
 import re
+from functools import lru_cache
 
 Value = str | int | float | bool | None
 
@@ -19,6 +20,7 @@ _SPECIAL = re.compile(r"([-+]?\.(?:inf|Inf|INF)|\.(?:nan|NaN|NAN))")
 _MAX_DIGITS = 64
 
 
+@lru_cache(maxsize=256)  # objects of one kind repeat most of their words
 def resolve(text: str) -> Value:
     if text in _NULLS:
         return None

@@ -240,6 +240,8 @@ class _Search:
 
     def section(self, path: Path, pattern: str, section: Section) -> Iterator[Path]:
         for name, info in type(section).model_fields.items():
+            if name not in section.model_fields_set:
+                continue
             value = getattr(section, name)
             alias = info.alias or name
             if value != info.get_default(call_default_factory=True) and not _is_empty(value):

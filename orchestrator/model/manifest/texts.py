@@ -4,6 +4,7 @@ These findings take precedence over other errors for the same field, which would
 """
 
 from collections.abc import Iterable, Iterator, Mapping
+from functools import lru_cache
 
 from orchestrator.model.manifest import traces, unfilled
 from orchestrator.model.manifest.problems import Finding, Path
@@ -62,5 +63,10 @@ def _check_string(text: str, path: Path) -> Iterator[Finding]:
     if path[: len(_OPTIONS)] == _OPTIONS:
         if wrong := unfilled.in_option(text):
             yield Finding(path, *wrong)
-    elif wrong := unfilled.in_text(text) or traces.in_text(text):
+    elif wrong := _problem_and_remedy(text):
         yield Finding(path, *wrong, text)
+
+
+@lru_cache(maxsize=256)  # objects of one kind repeat most of their words
+def _problem_and_remedy(text: str) -> tuple[str, str] | None:
+    return unfilled.in_text(text) or traces.in_text(text)
