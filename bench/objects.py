@@ -39,6 +39,13 @@ radosgw-admin user create --uid={name} --display-name={name} \
 }
 """What makes one object of each kind without the orchestrator."""
 
+WAIT_FOR_REST = """
+until before=$(ceph osd stat | grep -o 'e[0-9]*$'); sleep 10
+  ceph osd stat | grep -q "$before$" && ceph pg stat | grep -q 'pgs: [0-9]* active+clean;'
+do :; done
+"""
+"""Ends when all placement groups are clean and the OSD map has not changed for ten seconds."""
+
 
 def measure(hosts: Hosts) -> dict[str, float]:
     """Build a cluster with an object store. Return the seconds of all that is made on it.
@@ -48,14 +55,14 @@ def measure(hosts: Hosts) -> dict[str, float]:
     with tempfile.TemporaryDirectory(prefix="bench-objects-") as folder:
         site = _Site(hosts, Path(folder))
         site.run(store())
-        found = {"unchanged": median(site.run() for _ in range(TURNS))}
+        found = {"unchanged": site.unchanged_run()}
         for kind, make in KINDS.items():
             turns = [_turn(site, kind, make(f"ours-{number}"), number) for number in range(TURNS)]
             found |= {f"plain_{kind}": median(plain for plain, _ in turns)}
             found |= {kind: median(ours for _, ours in turns)}
         found["few_clients"] = site.run(*map(client, _names("few", FEW_CLIENTS)))
         site.run(*map(pool, _names("many", MANY_POOLS)), *map(client, _names("many", MANY_CLIENTS)))
-        found["unchanged_many"] = median(site.run() for _ in range(TURNS))
+        found["unchanged_many"] = site.unchanged_run()
     return ratios(found)
 
 
@@ -92,6 +99,11 @@ class _Site:
         manifest = self.folder / "cluster.yaml"
         manifest.write_text(f"{CLUSTER.read_text()}---\n{yaml.safe_dump_all(self.objects)}")
         return orchestrator.seconds("run", manifest, self.hosts.lab, str(self.folder))
+
+    def unchanged_run(self) -> float:
+        """Return the seconds of a run without work, once Ceph has finished making new pools."""
+        self.hosts.plain(WAIT_FOR_REST)
+        return median(self.run() for _ in range(TURNS))
 
 
 def pool(name: str) -> dict[str, Any]:
