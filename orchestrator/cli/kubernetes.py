@@ -71,6 +71,18 @@ def status(target: Target) -> tuple[ClusterKey, dict[str, Any]]:
     return clusters.key_of(raw), dict(raw.get("status") or {})
 
 
+def annotate(target: Target, name: str, value: str | None) -> ClusterKey:
+    """Set an annotation of the CephCluster, or remove it if the value is None."""
+    if target.inventories:
+        raise click.UsageError("-i is for hosts, --kubeconfig is for Kubernetes; use only one")
+    key, _ = status(target)
+    from orchestrator.stores.kubernetes import connection  # noqa: PLC0415 - see above
+
+    api, body = connection.connect(target.kubeconfig), {"metadata": {"annotations": {name: value}}}
+    api.patch(connection.CEPH_CLUSTER, key.namespace, key.name, body)
+    return key
+
+
 def _manifest(
     target: Target, kinds: Collection[Kind] = (), *, warn: bool = True
 ) -> Manifest | None:

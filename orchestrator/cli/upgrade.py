@@ -5,11 +5,12 @@ from typing import NoReturn
 
 import click
 
-from orchestrator import app, reconcile
+from orchestrator import reconcile
 from orchestrator.ansible.variables import Variables
-from orchestrator.cli import ending, options, reading, stations
+from orchestrator.cli import ending, kubernetes, options, reading, stations
 from orchestrator.console import documents, plans, upgrades
 from orchestrator.model.facts import DaemonType
+from orchestrator.model.spec import CephCluster
 from orchestrator.model.upgrade import ORDER, PAUSE_ANNOTATION
 
 
@@ -53,9 +54,11 @@ def pause(target: options.Target, before: str | None) -> None:
 
     The pause is stored in the cluster. It also applies to an upgrade that has not begun yet.
     """
-    station = stations.of(target, reading.silent(), warn=False)
-    _store_pause(station, paused=True, before=before or "")
-    click.echo(f"{station.cluster.key}: upgrades pause before the next {before or 'daemon'}")
+    if target.kubeconfig:
+        key = kubernetes.annotate(target, PAUSE_ANNOTATION, before or "true")
+    else:
+        key = _store_pause(target, paused=True, before=before or "").key
+    click.echo(f"{key}: upgrades pause before the next {before or 'daemon'}")
 
 
 @upgrade.command()
@@ -63,15 +66,19 @@ def pause(target: options.Target, before: str | None) -> None:
 @ending.clear_errors
 def resume(target: options.Target) -> None:
     """End a pause. The next `run`, `run --watch` or the operator goes on with the upgrade."""
-    station = stations.of(target, reading.silent(), warn=False)
-    _store_pause(station, paused=False)
-    if station.cluster.annotations.get(PAUSE_ANNOTATION, "false") != "false":
+    if target.kubeconfig:
+        key = kubernetes.annotate(target, PAUSE_ANNOTATION, None)
+        click.echo(f"{key}: upgrades are not paused")
+        return
+    cluster = _store_pause(target, paused=False)
+    if cluster.annotations.get(PAUSE_ANNOTATION, "false") != "false":
         ending.complain(f"Error: the annotation {PAUSE_ANNOTATION} still pauses it; remove that")
         sys.exit(ending.BLOCKED)
-    click.echo(f"{station.cluster.key}: upgrades are not paused; the next run goes on")
+    click.echo(f"{cluster.key}: upgrades are not paused; the next run goes on")
 
 
-def _store_pause(station: app.Workstation, *, paused: bool, before: str = "") -> None:
+def _store_pause(target: options.Target, *, paused: bool, before: str = "") -> CephCluster:
+    station = stations.of(target, reading.silent(), warn=False)
     with station.interruption.noticed():
         facts, seen = reconcile.observed(station.cluster.key, station.world, station.cluster)
         ending.leave_if_unseen(station, seen)
@@ -97,3 +104,4 @@ def _store_pause(station: app.Workstation, *, paused: bool, before: str = "") ->
     if not outcome.ok:
         ending.complain(ending.failure_text(outcome))
         sys.exit(ending.FAILED)
+    return station.cluster

@@ -10,7 +10,7 @@ from orchestrator.ansible.variables import TARGETS_OF
 from orchestrator.planning.joined_steps import ORDER
 from tests.contract.paths import ROOT
 
-WITHOUT_A_STEP = {"credentials", "facts", "lock", "services", "unlock", "version"}
+WITHOUT_A_STEP = {"credentials", "upgrade_pause", "facts", "lock", "services", "unlock", "version"}
 STEPS = sorted({path.stem for path in (ROOT / "playbooks").glob("*.yml")} - WITHOUT_A_STEP)
 
 
@@ -26,7 +26,7 @@ def test_a_step_holds_the_lock_from_its_first_play_on_and_ends_with_a_look(name:
 
 
 def test_a_lock_that_is_held_elsewhere_stops_all_hosts() -> None:
-    _version, play = plays("lock")
+    *_, play = plays("lock")
     assert play["any_errors_fatal"] is True
 
 

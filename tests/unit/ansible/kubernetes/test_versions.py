@@ -57,6 +57,16 @@ def image(**data):
     return versions.Detector(lambda: Told(**data), lambda: cluster, lambda: False).found()
 
 
+@pytest.mark.parametrize(
+    ("name", "expected"),
+    [("ceph:v20.2.4", "20.2.4"), ("ceph:v19.2.3-20250717", "19.2.3"), ("ceph:v20", "")],
+)
+def test_only_a_preview_trusts_the_tag(name, expected):
+    cluster = {"spec": {"cephVersion": {"image": name}}}
+    detector = versions.Detector(Told, lambda: cluster, lambda: False)
+    assert (detector.presumed().version, detector.found().version) == (expected, "")
+
+
 def test_what_an_image_holds_is_remembered():
     told = "ceph version 20.2.4 (0123) tentacle (stable)"
     assert image(image=IMAGE, stdout=told, programs="ceph-crash") == versions.Image(
