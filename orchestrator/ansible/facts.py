@@ -17,7 +17,7 @@ from orchestrator.model.facts import Cluster, Facts, Host, Taint
 from orchestrator.model.names import HostName, is_localhost
 from orchestrator.model.outcome import Failure, Outcome
 
-PLANNED_FROM = ("osds", "mgr", "mgr_modules", "config", "mutes")
+PLANNED_FROM = ("osds", "mgr", "mgr_modules", "config", "mutes", "status", "failure_domains")
 """Planning needs these parts of Ceph's answers. If one is missing, some steps cannot be planned."""
 
 SAID = ("groups", "address", "allow_loop_devices", "firewall_managed", "labels", "taints", "pods")

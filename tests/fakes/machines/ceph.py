@@ -168,6 +168,7 @@ class Ceph:
                 for user in sorted(self.users | set(self.caps))
             ],
             "df": {"pools": {}},
+            "failure_domains": [],
             "pools": [dict(pool) for pool in self.pools.values()],
             "filesystems": [dict(one) for one in self.filesystems.values()],
             "made": dict(self.made),

@@ -24,6 +24,8 @@ VIEW = {
     "mgr_modules": {"enabled": [], "always_on": [], "available": []},
     "config": [],
     "mutes": [],
+    "failure_domains": [],
+    "status": {},
 }
 MEMBERS = (
     Member(name="store-a", groups=("mons",), address="192.0.2.1", allow_loop_devices=True),
@@ -136,7 +138,7 @@ def test_cephs_view_comes_from_the_host_that_has_it():
         ({"osds": None}, ("osds",), ()),
         ({"mgr": "odd"}, ("mgr",), ("mgr: not understood",)),
         ({"config": [{"x": 1}], "osds": 5}, ("osds", "config"), None),
-        ({"status": "odd"}, (), ("status: not understood",)),
+        ({"status": "odd"}, ("status",), ("status: not understood",)),
         ({"mutes": None}, ("mutes",), ()),
         ({"later": {"x": 1}}, (), ()),
         ({"errors": ["osd dump: timed out"], "osds": None}, ("osds",), ("osd dump: timed out",)),
