@@ -185,12 +185,11 @@ def _zap_lvm_osd(osd: lvm_list.LvmOsd, way: sanitize.Way) -> Done:
 def _raise_if_running(osd: lvm_list.LvmOsd) -> None:
     """Raise HostError if the OSD is running.
 
-    ceph-volume checks this only when it gets an OSD id, and we pass the uuid. This check also works
-    for an encrypted OSD, because its dm-crypt device keeps the logical volume in use.
+    ceph-volume checks this only when it gets an OSD id, and we pass the uuid.
     """
     try:
         paths = filter(None, (osd.path, osd.db, osd.wal))
-        running = [path for path in paths if device_lock.is_running(path)]
+        running = [path for path in paths if device_lock.is_running_on_or_above(path)]
     except OSError as error:
         raise HostError(f"{osd.path}: cannot be read: {error.strerror}") from None
     if running:

@@ -12,12 +12,14 @@ import errno
 import fcntl
 import os
 import struct
+from pathlib import Path
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
 
 _GETLK, _SETLK = 36, 37  # F_OFD_GETLK and F_OFD_SETLK, which some Python versions lack
+SYS_BLOCK = Path("/sys/class/block")
 _FLOCK = struct.Struct("hhqqi4x")  # struct flock: type, whence, start, length, pid
 _HELD = frozenset({errno.EAGAIN, errno.EACCES})
 
@@ -71,6 +73,12 @@ def is_running(device: str) -> bool:
         finally:
             os.close(descriptor)
     return False
+
+
+def is_running_on_or_above(device: str) -> bool:
+    """Return whether an OSD runs on this device, or on a dm-crypt device that is made from it."""
+    holders = SYS_BLOCK.glob(f"{Path(device).resolve().name}/holders/*")
+    return is_running(device) or any(is_running(f"/dev/{one.name}") for one in holders)
 
 
 def _whole_device_lock() -> bytes:

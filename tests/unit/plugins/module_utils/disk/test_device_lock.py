@@ -88,3 +88,11 @@ def test_a_device_that_cannot_be_locked_is_refused(
         device_lock.opened(str(disk))
     with pytest.raises(OSError, match="Invalid argument"):
         device_lock.is_running(str(disk))
+
+
+def test_an_encrypted_osd_runs_above_its_volume(tmp_path, monkeypatch):
+    (tmp_path / "dm-1/holders/dm-7").mkdir(parents=True)
+    monkeypatch.setattr(device_lock, "SYS_BLOCK", tmp_path)
+    monkeypatch.setattr(device_lock, "is_running", lambda device: device == "/dev/dm-7")
+    assert device_lock.is_running_on_or_above("/dev/dm-1")
+    assert not device_lock.is_running_on_or_above("/dev/dm-2")
