@@ -223,7 +223,7 @@ def _rename_data_folder(path: Path, fsid: str) -> None:
 
 
 def delete_tree(path: Path) -> None:
-    """Delete a folder. If `path` is a link, delete both the link and the folder.
+    """Delete a folder or a file. If `path` is a link to a folder, delete both.
 
     Raise HostError if something is mounted in the folder.
     """
@@ -231,11 +231,9 @@ def delete_tree(path: Path) -> None:
     if inside:
         raise HostError(f"{path}: {', '.join(inside)} is mounted there, so it is left alone")
     try:
-        if path.is_symlink():
-            shutil.rmtree(path.resolve(), ignore_errors=False)
-            path.unlink()
-        else:
-            shutil.rmtree(path)
+        if path.is_dir():
+            shutil.rmtree(path.resolve())
+        path.unlink(missing_ok=True)
     except OSError as error:
         raise HostError(f"{path}: cannot be deleted: {error.strerror}") from None
 

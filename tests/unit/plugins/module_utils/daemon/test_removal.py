@@ -247,3 +247,12 @@ def test_an_osd_of_another_cluster_is_refused(tmp_path: Path) -> None:
         removal.check([one], OURS)
     removal.check([one], OTHER)
     removal.check([one], "")
+
+
+def test_a_file_and_a_link_to_nothing_are_deleted_too(tmp_path):
+    file, link = tmp_path / "file", tmp_path / "link"
+    file.touch()
+    link.symlink_to(tmp_path / "gone")
+    removal.delete_tree(file)
+    removal.delete_tree(link)
+    assert {file, link}.isdisjoint(tmp_path.iterdir())
