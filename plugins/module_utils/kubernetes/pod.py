@@ -286,11 +286,17 @@ def probes(cluster: Cluster, kind: str, daemon_id: str) -> Object:
         },
     }
     return {
-        name: {**asked, **defaults, **(wanted.get("probe") or {})}
+        name: merge_probe({**asked, **defaults}, wanted.get("probe") or {})
         for name, defaults in kinds.items()
         for wanted in [cluster.section("healthCheck", name).get(kind) or {}]
         if not wanted.get("disabled")
     }
+
+
+def merge_probe(default: Object, override: Mapping[str, Any]) -> Object:
+    """Apply the manifest's settings to a probe. Kubernetes allows only one handler in a probe."""
+    replaced = "exec" if {"httpGet", "tcpSocket", "grpc"} & set(override) else ""
+    return {**{name: value for name, value in default.items() if name != replaced}, **override}
 
 
 def network(cluster: Cluster, own: Any = None) -> Object:  # noqa: ANN401 - from the manifest

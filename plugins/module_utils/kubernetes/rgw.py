@@ -233,12 +233,10 @@ def _probes(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str, in
         "readinessProbe": ([_BROKEN], {"periodSeconds": 10, "failureThreshold": 3}),
     }
     return {
-        name: {
-            "exec": {"command": [*asked, *fine]},
-            "timeoutSeconds": 5,
-            **defaults,
-            **(wanted.get("probe") or {}),
-        }
+        name: kubernetes_pod.merge_probe(
+            {"exec": {"command": [*asked, *fine]}, "timeoutSeconds": 5, **defaults},
+            wanted.get("probe") or {},
+        )
         for name, (fine, defaults) in kinds.items()
         for wanted in [cluster.section("healthCheck", name).get("rgw") or {}]
         if not wanted.get("disabled")
