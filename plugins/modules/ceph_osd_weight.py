@@ -167,7 +167,7 @@ def apply(client: CephClient, changes: Changes, crush_location: str) -> None:
         if osd_id in changes.placed:
             client.command("osd crush reweight", name=f"osd.{osd_id}", weight=weight)
         else:
-            place = crush_location.split()
+            place = crush_location.replace(",", " ").replace(";", " ").split()
             client.command("osd crush create-or-move", id=osd_id, weight=weight, args=place)
     for osd_id, affinity in changes.affinities.items():
         client.command("osd primary-affinity", id=osd_id, weight=affinity)

@@ -152,7 +152,7 @@ def _is_encrypted(daemon: Mapping[str, Any]) -> bool:
 
 def location(daemon: Mapping[str, Any]) -> dict[str, str]:
     """Split a CRUSH location, such as `root=default host=node-1`, into its levels."""
-    text = str(daemon.get("crush_location") or "")
+    text = str(daemon.get("crush_location") or "").replace(",", " ").replace(";", " ")
     return dict(word.split("=", 1) for word in text.split() if "=" in word)
 
 

@@ -16,6 +16,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     pod as kubernetes_pod,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.osd import location
 
 from orchestrator.model import kube_names
 from tests.fakes.deployments import FSID, cluster, mon, osd, pod
@@ -213,3 +214,8 @@ def test_osds_of_a_node_may_have_their_own_conf():
     plain = {"volumes": [{"name": "rook-config-override", "configMap": {"name": "other"}}]}
     assert kubernetes_pod.mounted_conf(plain) == "other"
     assert kubernetes_pod.mounted_conf({}) == ""
+
+
+def test_commas_and_semicolons_separate_the_levels_of_a_location():
+    levels = location({"crush_location": "root=default,rack=r; host=a"})
+    assert levels == {"root": "default", "rack": "r", "host": "a"}
