@@ -147,9 +147,15 @@ def _section(entry: Mapping[str, Any]) -> str:
     return f"{entry['section']}/{mask}" if mask else str(entry["section"])
 
 
+def _option_name(name: str) -> str:
+    """Write the option with underscores. In `mgr/dashboard/node-1/ssl`, the mgr keeps its dash."""
+    scope, slash, option = name.rpartition("/")
+    return scope + slash + option.replace(" ", "_").replace("-", "_")
+
+
 def wanted(entries: Sequence[Mapping[str, Any]]) -> Changes:
     return {
-        Setting(entry["section"], entry["name"].replace(" ", "_").replace("-", "_")): Wanted(
+        Setting(entry["section"], _option_name(entry["name"])): Wanted(
             config_value.text(entry["value"]) if entry["state"] == "present" else None,
             owned=entry["owned"],
             secret=entry["secret"],

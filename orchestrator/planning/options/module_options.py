@@ -9,6 +9,7 @@ from collections.abc import Collection, Iterator, Mapping
 from orchestrator.model import durations
 from orchestrator.model.plan import Service
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.options import option_values
 
 SECTION = "mgr"
 PROMETHEUS, DASHBOARD, BALANCER = "prometheus", "dashboard", "balancer"
@@ -122,11 +123,13 @@ def service(module: str, options: Mapping[tuple[str, str], str], mgr: str = "") 
         common = options.get((SECTION, f"mgr/{module}/{name}"), "")
         return options.get((SECTION, f"mgr/{module}/{mgr}/{name}"), common)
 
-    if module == PROMETHEUS and option("server_port"):
+    if module == PROMETHEUS and option("server_port").isdecimal():
         return Service(port=int(option("server_port")))
     if module == DASHBOARD and option("ssl"):
-        ssl = option("ssl") == "true"
+        ssl = option("ssl").lower() in option_values.TRUE
         port = option("ssl_server_port" if ssl else "server_port")
+        if port and not port.isdecimal():
+            return None
         path = f"/{option('url_prefix').strip('/')}".rstrip("/")
         return Service(port=int(port or 0), scheme="https" if ssl else "http", path=f"{path}/")
     return None

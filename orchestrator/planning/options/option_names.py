@@ -4,9 +4,11 @@
 def option_key(section: str, name: str) -> tuple[str, str]:
     """The section and the name of an option in Ceph's own form.
 
-    For example, the name `osd max-backfills` becomes `osd_max_backfills`.
+    For example, the name `osd max-backfills` becomes `osd_max_backfills`. The name of a mgr
+    keeps its dashes, as in `mgr/dashboard/node-1/server_addr`.
     """
-    return _normalize_section(section), name.strip().replace(" ", "_").replace("-", "_")
+    scope, slash, option = name.strip().rpartition("/")
+    return _normalize_section(section), scope + slash + option.replace(" ", "_").replace("-", "_")
 
 
 def _normalize_section(section: str) -> str:

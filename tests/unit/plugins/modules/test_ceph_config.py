@@ -83,3 +83,8 @@ def test_check_mode_hides_a_password_before_the_cluster_exists(run, monkeypatch)
     result = run(ceph_config, check=True, settings=wanted)
     assert result["changed"]
     assert "sesame" not in str((result["diff"], result["set"]))
+
+
+def test_the_name_of_a_mgr_keeps_its_dashes():
+    name = ceph_config._option_name("mgr/dashboard/node-1/server-addr")
+    assert name == "mgr/dashboard/node-1/server_addr"
