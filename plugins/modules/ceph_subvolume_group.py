@@ -193,7 +193,7 @@ def _ensure_group(
     """
     try:
         # In check mode the filesystem may not be there yet.
-        found = None if check else observe(client, group)
+        found = None if check and group["filesystem"] not in ids else observe(client, group)
         name, parent = f"{group['filesystem']}/{group['name']}", ids.get(group["filesystem"], 0)
         record = made_objects.Record(client, KIND, name, parent, check=check)
         if group["record"] and not group["ours"]:

@@ -92,3 +92,9 @@ def test_a_group_of_others_is_taken_over_only_if_it_agrees(run, ceph, kept):
     assert (sent(ceph), kept) == ([], [])
     run(ceph_subvolume_group, groups=[{**TEAM, "size": 5, "record": "r"}])
     assert ([one for one, _ in sent(ceph)], kept) == (["fs subvolumegroup pin"], ["taken-r-3"])
+
+
+def test_check_mode_shows_how_a_group_of_somebody_else_differs(run, ceph):
+    ceph.answers[INFO] = {"bytes_quota": 5}
+    result = run(ceph_subvolume_group, check=True, groups=[{**TEAM, "size": 9, "record": "r"}])
+    assert "was not created here" in result["msg"]
