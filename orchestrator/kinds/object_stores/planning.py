@@ -6,7 +6,7 @@ from functools import cached_property
 from typing import Any
 
 from orchestrator.kinds import takeover
-from orchestrator.kinds.object_stores import unbuilt
+from orchestrator.kinds.object_stores import options, unbuilt
 from orchestrator.kinds.object_stores.gateways import Gateways, present
 from orchestrator.kinds.object_stores.pod_gateways import PodGateways
 from orchestrator.kinds.object_stores.rules import own_pools
@@ -61,12 +61,12 @@ def _compare_stores(
     ports: dict[HostName, set[int]] = {}
     for child in children:
         for host, _ in present(child.key.name, facts):
-            ports.setdefault(host.name, set()).add(child.spec.gateway.port)
+            ports.setdefault(host.name, set()).add(options.http_port(child.spec))
     named = {child.spec.name or child.key.name for child in wanted.of(pools.KIND)}
     if _has_root(facts):
         named.add(ROOT)
     for child in children:
-        port = child.spec.gateway.port
+        port = options.http_port(child.spec)
         busy = [host for host, used in ports.items() if port in used]
         store = _Store(child, wanted, facts, busy=busy, root=ROOT not in named)
         yield store

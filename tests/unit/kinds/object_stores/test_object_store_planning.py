@@ -8,6 +8,7 @@ from orchestrator.kinds.object_stores import planning
 from orchestrator.kinds.object_stores.gateways import Gateways
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.facts import AuthEntity, DaemonType, Facts, Osd, Pool
+from orchestrator.model.manifest import texts
 from orchestrator.model.names import ObjectKey, OsdId
 from orchestrator.model.objects import Child, Objects
 from tests.fakes import facts
@@ -215,3 +216,14 @@ def test_the_shared_pool_is_made_although_the_first_store_is_refused():
     second = child("second", {**SMALLEST, "gateway": {"port": 81, "instances": 1}})
     plan = planned(room(), impossible, others=(second,))
     assert "pool .rgw.root" in [change.subject for change in plan.changes]
+
+
+def test_a_port_in_rgw_frontends_is_in_use_too():
+    gateway = {"port": 81, "instances": 3, "rgwConfig": {"rgw_frontends": "beast port=80"}}
+    plan = planned(room(), others=[child("more", {**SMALLEST, "gateway": gateway})])
+    assert [len(one["rgw_daemons"]) for one in plan.hosts.values()] == [1, 1, 1]
+
+
+def test_annotations_of_gateways_may_be_templates_of_other_programs():
+    annotated = {"annotations": {"vault": "{{ with secret }}"}}
+    assert texts.findings({"spec": {"gateway": {**annotated, "service": annotated}}}) == ()
