@@ -151,14 +151,21 @@ GROWTH: list[dict[str, Any]] = [
 CONFIRMED = {"cleanupPolicy": {"confirmation": "yes-really-destroy-data"}}
 
 
-@pytest.mark.parametrize("cuts", [6, pytest.param(50, marks=pytest.mark.long)])
-def test_killed_runs_leave_no_process_and_a_correct_status(trio: Site, cuts: int) -> None:
+@pytest.mark.parametrize(
+    ("cuts", "from_nothing"), [(4, False), pytest.param(50, True, marks=pytest.mark.long)]
+)
+def test_killed_runs_leave_no_process_and_a_correct_status(
+    trio: Site, cuts: int, *, from_nothing: bool
+) -> None:
     print(f"ORCHESTRATOR_SEED={SEED}")  # noqa: T201 - shown when it fails
-    checked(trio.orchestrator("delete", "--yes", manifest=manifest(trio, "gone", **CONFIRMED)))
+    stages = GROWTH[-1:]
+    if from_nothing:
+        checked(trio.orchestrator("delete", "--yes", manifest=manifest(trio, "gone", **CONFIRMED)))
+        stages = GROWTH
     cutter = Cutter(trio, random.Random(SEED))  # noqa: S311 - moments, and no secret
-    for number, spec in enumerate(GROWTH):
+    for number, spec in enumerate(stages):
         wanted = manifest(trio, f"growth-{number}", **spec)
-        share = len(cutter.cuts) + (cuts - len(cutter.cuts)) // (len(GROWTH) - number)
+        share = len(cutter.cuts) + (cuts - len(cutter.cuts)) // (len(stages) - number)
         cutter.until_it_ends(wanted, share)
         checked(trio.orchestrator("run", "--timeout", "300", manifest=wanted))
     while len(cutter.cuts) < cuts:

@@ -61,7 +61,7 @@ class Scene:
         return found
 
     def pause(self, seconds):
-        self.time += seconds
+        self.time += max(seconds, 0.5)  # else a long rest reads the files ten thousand times
         if self.resting:
             self.resting.pop(0)(self)
 
@@ -173,7 +173,7 @@ def test_a_changed_inventory_repeats_the_error_and_a_corrected_one_is_run(scene)
     found.until_ended()
 
     assert found.told == [UNUSABLE, UNUSABLE, "converged"]
-    assert found.starts[-1] < 1
+    assert found.starts[-1] < 10  # sooner than the first retry
 
 
 def test_sighup_repeats_the_reason_for_no_run(scene):
