@@ -75,6 +75,7 @@ nav:
       - How long it takes: speed.md
       - Troubleshooting: troubleshooting.md
       - Security: security.md
+      - Rotating keys: keys.md
   - Using and testing the collection:
       - Roles, modules, playbooks: collection.md
       - Molecule: molecule.md

@@ -273,15 +273,15 @@ def _complete_and_cache_facts(key: ClusterKey, world: World, facts: Facts) -> Fa
         stored = world.identities.remembered(key)
         if stored is None or stored.fsid == facts.cluster.fsid:
             world.identities.establish(key, facts.cluster.fsid)
+    previous = world.statuses.get(key)
     facts = replace(
         facts,
         identity=world.identities.remembered(key),
         owner=world.owner.id,
         namespace=key.namespace,
+        cephx_status=previous.get("cephx") or {},
         restarts=_pending_restarts(key, world),
-        outages=mon_outages.measured(
-            facts.cluster, world.statuses.get(key).get("mon") or {}, world.now()
-        ),
+        outages=mon_outages.measured(facts.cluster, previous.get("mon") or {}, world.now()),
     )
     world.facts[key] = facts
     world.looked = world.now()

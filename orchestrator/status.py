@@ -16,7 +16,7 @@ from jmespath.exceptions import JMESPathError
 
 from orchestrator import condition_times
 from orchestrator.condition_times import LONGEST_TEXT, Cause, Condition
-from orchestrator.model import device_report, mgr_report, mon_outages
+from orchestrator.model import device_report, key_generations, mgr_report, mon_outages
 from orchestrator.model.decisions import Decision, State
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.outcome import Outcome
@@ -26,6 +26,7 @@ from orchestrator.model.plan import (
     ConfigStep,
     CreationStep,
     HostStep,
+    KeyStep,
     MgrStep,
     MonStep,
     ObjectStep,
@@ -58,6 +59,7 @@ MESSAGES: Mapping[type[Step], str] = {
     MonStep: "Configuring Ceph Mons",
     ConfigStep: "Configuring the Ceph cluster",
     MgrStep: "Configuring Ceph Mgr(s)",
+    KeyStep: "Rotating cephx keys",
     OsdStep: "Configuring Ceph OSDs",
     CreationStep: "Configuring the Ceph cluster",
     AbsentStep: "Removing Ceph daemons",
@@ -274,6 +276,7 @@ def summarise(
         status["mgr"] = mgr
     if facts.cluster:
         status["storage"] = {**(previous.get("storage") or {}), **_storage(facts.cluster)}
+        status |= key_generations.cluster_status(facts)
         status["version"] = _version(cluster, facts.cluster, previous.get("version") or {})
         status = {name: value for name, value in status.items() if name != "mon"}
         status |= {"mon": note} if (note := mon_outages.note(facts.outages, now)) else {}

@@ -40,9 +40,12 @@ RADOS_NAMESPACE = FieldEffects(
     in_plan=("mirroring",),
 )
 CLIENT = FieldEffects(
-    everywhere=("caps", "name"),
+    everywhere=(
+        "caps",
+        "name",
+        *_field_paths("security.cephx", "keyGeneration", "keyRotationPolicy", "keyType"),
+    ),
     in_pods=("removeSecret", "secretName"),
-    in_plan=("security.cephx.keyRotationPolicy",),
 )
 FILESYSTEM = FieldEffects(
     everywhere=(

@@ -728,6 +728,7 @@ class Facts:
     - `upgrade`: the unfinished upgrade of Ceph; set by planning.upgrades.turns
     - `outages`: how long mons have been out of quorum, by name
     - `namespace`: the namespace of the cluster, for selectors of pods
+    - `cephx_status`: the last `status.cephx`, which tells how often Rook has rotated the keys
     """
 
     hosts: Mapping[HostName, Host]
@@ -738,6 +739,7 @@ class Facts:
     upgrade: Upgrade | None = None
     outages: Mapping[str, Outage] = field(default_factory=dict)
     namespace: str = "rook-ceph"
+    cephx_status: Mapping[str, Any] = field(default_factory=dict)
 
     def merged(self, seen: Mapping[HostName, Host], cluster: Cluster | None) -> "Facts":
         """Return a copy with new facts for the given hosts and for the cluster."""

@@ -34,6 +34,7 @@ class Action(StrEnum):
     MUTE = "mute"
     UNMUTE = "unmute"
     RESTART = "restart"
+    ROTATE = "rotate"
     ENABLE = "enable"
     DISABLE = "disable"
     REMOVE = "remove"
@@ -426,6 +427,11 @@ class ObjectStep(Base):
 
     roles: Mapping[str, Mapping[str, Any]]
     hosts: Mapping[HostName, Mapping[str, Any]] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class KeyStep(ObjectStep):
+    """Rotates some cephx keys with the role `keys`. `hosts` are the hosts with their keyrings."""
 
 
 PlainStep = (

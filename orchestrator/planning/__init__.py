@@ -30,6 +30,7 @@ from orchestrator.planning.explanations import explain
 from orchestrator.planning.hosts import cluster_hosts, host_names
 from orchestrator.planning.identity import data_dir, foreign_hosts, mon_folders, other_clusters
 from orchestrator.planning.identity.identity import Fresh, Unknown, identify
+from orchestrator.planning.keys import rotation
 from orchestrator.planning.mgrs import dashboard, mgr_removal, mgrs
 from orchestrator.planning.mons import mon_places, mon_stores, mons
 from orchestrator.planning.mons.mon_places import electing
@@ -202,7 +203,8 @@ def _plan_steps_in_order(
     )
     if not found.forming and facts.cluster is None:
         return _plan_without_quorum(begun, facts)
-    return _add_remaining_steps(begun, facts_after_steps.after(context, mon_steps), facts)
+    whole = _add_remaining_steps(begun, facts_after_steps.after(context, mon_steps), facts)
+    return rotation.added(whole, context)
 
 
 def _plan_without_quorum(begun: Plan, facts: Facts) -> Plan:

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from orchestrator.model.names import HostName
-from orchestrator.model.plan import AbsentStep, CreationStep, MonStep, Plan, Reason, Step
+from orchestrator.model.plan import AbsentStep, CreationStep, KeyStep, MonStep, Plan, Reason, Step
 
 Work = tuple[type[Step], str, HostName | None]
 """Identifies a change: the kind of its step, its subject and its host.
@@ -25,7 +25,7 @@ def without(plan: Plan, given_up: Mapping[Work, str]) -> Plan:
     """Removes failed steps from the plan, and reports their changes in `Plan.blocked`.
 
     `given_up` maps each failed change to the cause. A step is dropped if all its changes have
-    failed. If one mon step is dropped, all mon steps are dropped.
+    failed. If one mon step is dropped, all mon steps are dropped. The same holds for key steps.
     """
     if not given_up:
         return plan
@@ -34,6 +34,8 @@ def without(plan: Plan, given_up: Mapping[Work, str]) -> Plan:
     steps = tuple(
         step for step in plan.steps if step not in left and not (mons and changes_mons(step))
     )
+    if any(isinstance(step, KeyStep) for step in left):
+        steps = tuple(step for step in steps if not isinstance(step, KeyStep))
     return replace(plan, steps=steps, blocked=(*plan.blocked, *_reasons(left, given_up)))
 
 

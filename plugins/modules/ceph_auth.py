@@ -1,4 +1,4 @@
-"""Manages users of a Ceph cluster: it corrects their caps and never changes their keys."""
+"""Manages users of a Ceph cluster: it corrects their caps and changes a key only if asked."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ short_description: Keep users and their caps in a Ceph cluster
 version_added: 0.1.0
 description:
   - Creates missing users, and removes users that must be absent.
-  - An existing user gets exactly the wanted caps and keeps its key.
+  - An existing user gets exactly the wanted caps and keeps its key, unless it is rotated.
   - If the cluster refuses one user, the others are still made. The module then fails, names each
     that was refused, and still returns the keys.
   - The result holds keys. Use it with C(no_log).
@@ -75,6 +75,20 @@ options:
             another type. The present user stays, so that its connected clients keep working.
         type: bool
         default: false
+      least_generation:
+        description: With O(users[].generations), make the user with this suffix if all are older.
+        type: int
+        default: 0
+      key_generation:
+        description: The generation of the key, to record in the cluster. With 0 none is recorded.
+        type: int
+        default: 0
+      rotated:
+        description:
+          - Whether the user gets a new key if the record is below O(users[].key_generation). The
+            old key ends at once.
+        type: bool
+        default: false
   ciphers:
     description:
       - Types of keys that the mons should accept. A type that is not listed is still accepted while
@@ -136,11 +150,14 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     cluster,
+    key_rotation,
     made_objects,
 )
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
+
+_ROTATED_DAEMONS = ("mgr.", "mds.", "client.rgw.")
 
 
 class User(NamedTuple):
@@ -163,10 +180,16 @@ def observe(client: CephClient, entities: Sequence[str]) -> dict[str, User]:
     found = {}
     for entity, answer in zip(entities, answers):
         if not isinstance(answer, CephError):
-            found[entity] = User(dict(answer[0]["caps"]), str(answer[0]["key"]))
+            found[entity] = User(dict(answer[0]["caps"]), _newest_key(entity, answer[0]))
         elif answer.errno != errno.ENOENT:
             raise answer
     return found
+
+
+def _newest_key(entity: str, found: Mapping[str, Any]) -> str:
+    """Prefer a daemon's pending key, so that a repair does not undo a rotation in progress."""
+    pending = found.get("pending_key") if entity.startswith(_ROTATED_DAEMONS) else ""
+    return str(pending or found["key"])
 
 
 def difference(
@@ -311,6 +334,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         record = _read_ownership_record(client, users)
         changes = difference(current, users, record.users)
         shown, refused = diff(current, changes), dict[str, CephError]()
+        rotated = _due_for_rotation(client, users)
         if not module.check_mode:
             _allow_ciphers(client, ciphers)
             noted = lending(record, current, users)
@@ -323,15 +347,39 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
                 current = observe(client, entities)
             done = [user for user in users if user["entity"] not in refused]
             owned.write(client, noted, returned(noted, done, new & refused.keys()))
+            current.update(_set_generations(client, done, rotated))
             _record_adopted_users(client, done, current)
         fsid = cluster.fsid_of(client)
     keys = {entity: user.key for entity, user in current.items()}
-    result = {"changed": bool(changes or ciphers), "fsid": fsid, "keys": keys, "diff": shown}
+    changed = bool(changes or ciphers or rotated)
+    result = {"changed": changed, "fsid": fsid, "keys": keys, "diff": shown}
     if refused:
         errors = list(refused.values())
         text = "; ".join(error.message for error in errors)
         module.fail_json(msg=text, errno=errors[0].errno, **result)
     return result
+
+
+def _due_for_rotation(client: CephClient, users: Sequence[Mapping[str, Any]]) -> list[str]:
+    return [
+        user["entity"]
+        for user in users
+        if user["rotated"]
+        and key_rotation.is_client_behind(client, user["entity"], user["key_generation"])
+    ]
+
+
+def _set_generations(
+    client: CephClient, users: Sequence[Mapping[str, Any]], rotated: Sequence[str]
+) -> dict[str, User]:
+    """Rotate keys and record their generations. Return the users that have new keys."""
+    for user in users:
+        entity, generation = user["entity"], user["key_generation"]
+        if entity in rotated:
+            key_rotation.rotate_client(client, entity, user["key_type"])
+        if entity in rotated or (generation and not user["rotated"]):
+            key_rotation.record_client(client, entity, generation)
+    return observe(client, rotated) if rotated else {}
 
 
 def _record_adopted_users(
@@ -375,6 +423,9 @@ def main() -> None:
         "taken_over": {"type": "bool", "default": False},
         "generations": {"type": "bool", "default": False},
         "renewed": {"type": "bool", "default": False},
+        "least_generation": {"type": "int", "default": 0},
+        "key_generation": {"type": "int", "default": 0, "no_log": False},
+        "rotated": {"type": "bool", "default": False},
     }
     module = AnsibleModule(
         argument_spec={

@@ -1,16 +1,16 @@
 """Plans the work for CephClients: new Ceph users, changed caps, keyring files and Secrets.
 
-Caps are set as the manifest says, even if somebody else has changed them. The key of a user never
-changes. Applications find it in files on hosts, or in a Secret in Kubernetes.
+Caps are set as the manifest says, even if somebody else has changed them. Applications find the
+key in files on hosts, or in a Secret in Kubernetes.
 """
 
 from collections import Counter
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from orchestrator.kinds import takeover
-from orchestrator.kinds.clients import access, keyrings, rules, secrets
+from orchestrator.kinds.clients import access, keyrings, rotation, rules, secrets
 from orchestrator.kinds.clients.keyrings import Files
 from orchestrator.kinds.clients.spec import ClientSpec
 from orchestrator.model.facts import AuthEntity, Cluster, Facts
@@ -116,15 +116,25 @@ def _plan_client(
         entry["taken_over"] = True
     if key_type := spec.security.cephx.key_type:
         entry["key_type"] = key_type
-    notices = tuple(_ignored_field_notices(spec, entity))
+    key = rotation.plan(client, facts, managed=found is not None and "taken_over" not in entry)
+    if key.changes and takeover.was_taken(f"{access.KIND}/{entity}", facts.cluster):
+        entry["taken_over"] = True  # its record must get the digest of the new key
+    user = _Client(
+        entry={**entry, **key.options}, changes=(*own, *key.changes), blocked=key.blocked
+    )
+    return _with_key_copies(user, client, None if key.changes else found, facts)
+
+
+def _with_key_copies(
+    user: _Client, client: Child[ClientSpec], found: AuthEntity | None, facts: Facts
+) -> _Client:
+    """Add the work on the Secret or the keyrings. `found` is None if the key will be new."""
     if facts.in_kubernetes:
-        work = secrets.work(client, found, facts)
-        changes, more = (*own, *work.changes), secrets.left_out(client)
-        return _Client(
-            entry=entry, changes=changes, secrets=work.entries, notices=(*notices, *more)
-        )
-    files = keyrings.of(client, entity, found, facts)
-    return _Client(entry=entry, changes=(*own, *files.changes), files=files, notices=notices)
+        work, notices = secrets.work(client, found, facts), tuple(secrets.left_out(client))
+        changes = (*user.changes, *work.changes)
+        return replace(user, changes=changes, secrets=work.entries, notices=notices)
+    files = keyrings.of(client, access.entity(client), found, facts)
+    return replace(user, changes=(*user.changes, *files.changes), files=files)
 
 
 def _changes(spec: ClientSpec, entity: str, found: AuthEntity | None) -> Iterator[Change]:
@@ -141,15 +151,6 @@ def _changes(spec: ClientSpec, entity: str, found: AuthEntity | None) -> Iterato
     if differing:
         reason = f"{', '.join(differing)}; its key stays"
         yield Change(action=Action.SET, subject=f"caps of user {entity}", reason=reason)
-
-
-def _ignored_field_notices(spec: ClientSpec, entity: str) -> Iterator[Reason]:
-    if spec.security.cephx.key_rotation_policy == "KeyGeneration":
-        text = (
-            f"{entity} keeps its key: spec.security.cephx.keyGeneration has no effect yet; "
-            f"`ceph auth rotate {entity}` gives it another one"
-        )
-        yield Reason(code="ClientKeepsKey", message=text)
 
 
 def _keyrings_by_host(clients: list[_Client]) -> dict[HostName, list[dict[str, str]]]:

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from orchestrator.kinds import user_secrets
-from orchestrator.kinds.clients import access, keyrings
+from orchestrator.kinds.clients import access, keyrings, rotation
 from orchestrator.kinds.clients.spec import ClientSpec
 from orchestrator.kinds.user_secrets import Wanted, Work
 from orchestrator.model.facts import AuthEntity, Facts
@@ -49,4 +49,5 @@ def reported(client: Child[ClientSpec], facts: Facts) -> Mapping[str, Any]:
     """The fields of the status that only CephClients have."""
     name = name_of(client)
     there = any(one.name == name for one in user_secrets.held(client, facts))
-    return {"info": {"secretName": name} if there else {}}
+    key = rotation.record(client, facts)
+    return {"info": {"secretName": name} if there else {}, **({"cephx": dict(key)} if key else {})}

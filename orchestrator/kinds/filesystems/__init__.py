@@ -11,6 +11,7 @@ from orchestrator.kinds.filesystems import (
 )
 from orchestrator.kinds.filesystems.spec import FilesystemSpec
 from orchestrator.kinds.filesystems.status import FilesystemStatus
+from orchestrator.model import key_generations
 from orchestrator.model.manifest.kind import Column, Kind
 
 FILESYSTEM = Kind(
@@ -36,6 +37,7 @@ FILESYSTEM = Kind(
     effects=field_effects.FILESYSTEM,
     first_status={"cephx": {"daemon": {"keyGeneration": 1}}},
     plan=planning.plan,
+    reported=lambda _child, facts: key_generations.daemon_status(facts, "mds"),
     remove=removal.plan,
     made=removal.made,
     needed_by={"CephFilesystemSubVolumeGroup": "filesystemName"},

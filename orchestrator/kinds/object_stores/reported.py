@@ -5,6 +5,7 @@ from typing import Any
 
 from orchestrator.kinds.object_stores import options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model import key_generations
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 
@@ -14,7 +15,6 @@ def fields(child: Child[ObjectStoreSpec], facts: Facts) -> Mapping[str, Any]:
 
     They are the endpoints, plus `replicas` and `selector` for the scale subresource.
     """
-    del facts
     plain, secure = endpoints(child)
     told = {"endpoint": plain, "secureEndpoint": secure}
     return {
@@ -22,6 +22,7 @@ def fields(child: Child[ObjectStoreSpec], facts: Facts) -> Mapping[str, Any]:
         "endpoints": {"insecure": plain, "secure": secure},
         "replicas": 0 if is_external(child.spec) else max(1, child.spec.gateway.instances),
         "selector": "" if is_external(child.spec) else _selector(child),
+        **({} if is_external(child.spec) else key_generations.daemon_status(facts, "rgw")),
     }
 
 

@@ -7,6 +7,7 @@ this restart.
 
 from collections.abc import Mapping
 
+from orchestrator.model import key_generations
 from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Action, Change
@@ -27,6 +28,7 @@ def changed(context: Context, host: Host) -> Mapping[OsdId, bool]:
         OsdId(int(one.id)): one
         for one in host.daemons_of(DaemonType.OSD)
         if one.id.isdecimal() and _has_outdated_key(one, keys.get(one.name, ""))
+        if not key_generations.is_unfinished(context.facts, f"osd/{one.name}")
     }
     return {osd: one.running and not known[osd].up for osd, one in found.items() if osd in known}
 

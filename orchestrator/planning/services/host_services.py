@@ -230,7 +230,7 @@ def _csi(spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
 
     The setting `users` says whether the service creates Ceph users for the CSI drivers.
     """
-    return True, {"users": not spec.csi.skip_user_creation}
+    return True, {"users": not spec.csi.skip_user_creation, **csi_users.rotation(spec)}
 
 
 def _monitors(spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:

@@ -2,14 +2,14 @@
 
 Since 19.2.6 and 20.2.4, Ceph creates keys of the type aes256k. Linux before 7.0 cannot use such
 keys, so it could not mount volumes. Therefore new users get keys of the type aes, unless the
-manifest says otherwise. An existing key is replaced only if the manifest asks for another type.
-Then a new user is created, which Rook calls the next generation. Mounted volumes keep using the old
-user.
+manifest says otherwise. An existing key is replaced only if the manifest asks for another type or
+a higher generation. Then a new user is created, as in Rook. Mounted volumes keep using the old one.
 """
 
 import re
 from collections.abc import Collection, Iterable, Iterator
 
+from orchestrator.model import key_generations
 from orchestrator.model.facts import AuthEntity, Cluster, Facts, Host
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
@@ -36,9 +36,51 @@ def newest(entities: Iterable[str], base: str) -> str:
 
     For example, `client.x.2` comes after `client.x.1` and `client.x`.
     """
-    pattern = re.compile(rf"{re.escape(base)}(?:\.([1-9]\d*))?")
-    found = {one: match for one in entities if (match := pattern.fullmatch(one))}
-    return max(found, key=lambda one: int(found[one][1] or 0), default=base)
+    found = key_generations.csi_users(entities, base)
+    return found[max(found)] if found else base
+
+
+def rotation(spec: CephClusterSpec) -> dict[str, object]:
+    """The role's setting for a rotation. Empty if the manifest asks for none."""
+    wanted = key_generations.wanted(spec.security.cephx.csi)
+    return {"generation": wanted} if wanted > key_generations.FIRST else {}
+
+
+def _generations(cluster: Cluster) -> list[dict[int, str]]:
+    names = [one.entity for one in cluster.auth]
+    return [key_generations.csi_users(names, base) for base in ENTITIES]
+
+
+def _is_behind(spec: CephClusterSpec, cluster: Cluster) -> bool:
+    wanted = spec.security.cephx.csi.key_generation
+    return bool(rotation(spec)) and any(max(one) < wanted for one in _generations(cluster) if one)
+
+
+def _retired(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
+    """Older users beyond `keepPriorKeyCountMax`.
+
+    Mounted volumes may still use them, so all of them stay if the manifest leaves out that field.
+    """
+    policy = spec.security.cephx.csi
+    if not (cluster and rotation(spec) and "keep_prior_key_count_max" in policy.model_fields_set):
+        return []
+    return [
+        users[number]
+        for users in _generations(cluster)
+        for prior in [[one for one in users if one < max(policy.key_generation, *users)]]
+        for number in prior[::-1][policy.keep_prior_key_count_max :]
+    ]
+
+
+def _rotation_reasons(spec: CephClusterSpec, cluster: Cluster) -> Iterator[str]:
+    policy = spec.security.cephx.csi
+    if _is_behind(spec, cluster):
+        yield f"the drivers get users of generation {policy.key_generation}"
+    if retired := _retired(spec, cluster):
+        yield (
+            f"keepPriorKeyCountMax is {policy.keep_prior_key_count_max}, so these users are "
+            f"removed, and volumes that are mounted with them lose access: {', '.join(retired)}"
+        )
 
 
 def key_type(spec: CephClusterSpec) -> str:
@@ -58,6 +100,7 @@ def settings(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, object
         "key_type": key_type(spec),
         "keys_renewed": spec.security.cephx.csi.key_type is not None,
         "ciphers": _ciphers(spec, cluster),
+        **({"retired": retired} if (retired := _retired(spec, cluster)) else {}),
     }
 
 
@@ -79,13 +122,19 @@ def _needs_new_key(spec: CephClusterSpec, cluster: Cluster | None) -> bool:
     """Whether a new key is needed: a CSI user is missing, or needs a key of another type."""
     if cluster is None or not cluster.auth:
         return cluster is None
-    return len(_users(cluster)) < len(ENTITIES) or bool(_users_with_wrong_key(spec, cluster))
+    missing = len(_users(cluster)) < len(ENTITIES) or _is_behind(spec, cluster)
+    return missing or bool(_users_with_wrong_key(spec, cluster))
 
 
 def reason(spec: CephClusterSpec, cluster: Cluster | None) -> str:
     """Says how existing CSI users differ from the manifest. Empty if they do not differ."""
-    if cluster is None or not cluster.ciphers or spec.csi.skip_user_creation:
+    if cluster is None or spec.csi.skip_user_creation:
         return ""
+    types = _key_type_reason(spec, cluster) if cluster.ciphers else ""
+    return "; ".join(filter(None, (types, *_rotation_reasons(spec, cluster))))
+
+
+def _key_type_reason(spec: CephClusterSpec, cluster: Cluster) -> str:
     wrong = _users_with_wrong_key(spec, cluster)
     if wrong:
         return (

@@ -73,6 +73,9 @@ def named(there: Mapping[str, str], user: Mapping[str, Any]) -> str:
     if not user["generations"]:
         return base
     found = newest(there, base)
+    least = user.get("least_generation", 0)
+    if least and _generation(found, base) < least:
+        return f"{base}.{least}"
     wanted = user["key_type"] if user["renewed"] else ""
     wrong = bool(found and wanted) and type_of(there[found]) not in ("", wanted)
     return following(found, base) if wrong else found or base

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import errno
 import os
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -36,7 +36,8 @@ ARGUMENTS: dict[str, dict[str, Any]] = {
 @contextmanager
 def connected(parameters: Mapping[str, Any]) -> Iterator[CephClient]:
     """Connect as client.admin, and refuse a cluster whose fsid is not the expected one."""
-    with CephClient(timeout=parameters["timeout"], **own_mon.way_in()) as client:
+    with ExitStack() as stack:
+        client = _connect(stack, parameters["timeout"])
         wanted, found = parameters["fsid"], fsid_of(client)
         if wanted and wanted != found:
             raise CephError(
@@ -44,6 +45,17 @@ def connected(parameters: Mapping[str, Any]) -> Iterator[CephClient]:
                 f"this host's {CONF} leads to the cluster {found}, not to {wanted}: refused",
             )
         yield client
+
+
+def _connect(stack: ExitStack, timeout: float) -> CephClient:
+    """Use a local mon's key if the admin's is refused, as on a host that missed a rotation."""
+    try:
+        return stack.enter_context(CephClient(timeout=timeout, **own_mon.way_in()))
+    except CephError as error:
+        fallback = own_mon.as_mon() if error.errno in (errno.EACCES, errno.EPERM) else {}
+        if not fallback:
+            raise
+        return stack.enter_context(CephClient(timeout=timeout, **fallback))
 
 
 def fsid_of(client: CephClient) -> str:

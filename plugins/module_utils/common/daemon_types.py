@@ -118,6 +118,12 @@ def of_unit(unit: str) -> tuple[str, str] | None:
     return next((identity for identity in found if identity[1]), None)
 
 
+def of_entity(entity: str) -> tuple[DaemonType, str]:
+    """Return the type and id of a daemon with a name such as `mgr.a` or `client.rgw.store.a`."""
+    name, _, daemon_id = entity.removeprefix("client.").partition(".")
+    return of(name), daemon_id
+
+
 def ports(types: Iterable[str]) -> list[str]:
     """Return the ports on which daemons of the given `types` listen."""
     return sorted({port for name in types for port in of(name).ports})

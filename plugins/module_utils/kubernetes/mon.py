@@ -33,7 +33,8 @@ REFUSED = 77
 
 # A new store is created in a staging folder and then moved, because Ceph would use an incomplete
 # store. An existing store must belong to this cluster: its mon key or the fsid in its monmap must
-# match. The monmap is read from a copy, because opening a store writes to it.
+# match. The monmap is read from a copy, because opening a store writes to it. If only the fsid
+# matches, the key was rotated, and the mon gets the new one.
 #
 # A new mon gets a monmap with the names of all mons, if their addresses are known. Without the
 # names, mons change their ranks during the first election, and each change causes another election.
@@ -47,7 +48,7 @@ if [ -d "$data/store.db" ]; then
   ceph-mon --id=any --mon-data="$copy" --extract-monmap="$copy/map" >/dev/null 2>&1 || true
   held=$(monmaptool --print "$copy/map" 2>/dev/null | sed -n 's/^fsid //p')
   rm -rf "$copy"
-  [ "$held" != "$fsid" ] || exit 0
+  [ "$held" != "$fsid" ] || exec install -o ceph -g ceph -m 600 "$keyring" "$data/keyring"
   echo "$where of this node holds the store of a mon of another Ceph cluster," \\
     "${held:-which never had a quorum}; nothing of it was touched. To go on with that" \\
     "cluster, restore its Secret rook-ceph-mon and its ConfigMap rook-ceph-mon-endpoints;" \\

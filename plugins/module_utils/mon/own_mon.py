@@ -29,6 +29,12 @@ def way_in() -> dict[str, str]:
     return {**mons(), **({"name": "mon.", "keyring": key} if key else {})}
 
 
+def as_mon() -> dict[str, str]:
+    """Return the arguments for `CephClient` to connect with a local mon's key, or {}."""
+    key = "" if _has_ceph_conf_variable() else _keyring()
+    return {**mons(), "name": "mon.", "keyring": key} if key else {}
+
+
 def mons() -> dict[str, str]:
     """If ceph.conf does not name the mons, ask a mon on this host for their addresses.
 

@@ -28,6 +28,15 @@ argument_specs:
           - The present users stay, so that mounted volumes keep working.
         type: bool
         default: false
+      csi_generation:
+        description: The least generation of the users. 2 makes client.csi-rbd-node.2 if that user is older.
+        type: int
+        default: 0
+      csi_retired:
+        description: Older users that are removed when the Secrets have the newest ones.
+        type: list
+        elements: str
+        default: []
       csi_ciphers:
         description:
           - Types of keys that the mons should accept. A type that a user still has stays accepted.

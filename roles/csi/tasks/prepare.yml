@@ -21,6 +21,14 @@
         daemon_keyrings: >-
           {{ _csi_named | ceph_orchestrator.ceph.filled(_csi_keyring)
              | ceph_orchestrator.ceph.with_keys(_csi_keys) }}
+
+    - name: Remove the drivers' oldest users
+      ceph_orchestrator.ceph.ceph_auth:
+        fsid: "{{ ceph_fsid | default('') }}"
+        users: "{{ csi_retired | ceph_orchestrator.ceph.absent_users }}"
+      delegate_to: "{{ _csi_admin_host }}"
+      no_log: true
+      when: csi_retired | length > 0
   rescue:
     - name: Report why there are no keys
       ansible.builtin.fail:

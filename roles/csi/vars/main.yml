@@ -22,7 +22,11 @@ _csi_all:
       mds: allow rw
 
 # The drivers get the newest generation of each user.
-_csi_typed: {key_type: "{{ csi_key_type }}", generations: true, renewed: "{{ csi_keys_renewed }}"}
+_csi_typed:
+  key_type: "{{ csi_key_type }}"
+  generations: true
+  least_generation: "{{ csi_generation }}"
+  renewed: "{{ csi_keys_renewed }}"
 _csi_wanted: "{{ _csi_all | map('combine', _csi_typed) | list }}"
 _csi_keys: "{{ _csi_auth['keys'] if csi_users else {} }}"
 _csi_named: "{{ _csi_keys | dict2items(key_name='entity', value_name='key') if _csi_keys else _csi_all }}"

@@ -42,6 +42,12 @@ daemon_mons: []
 daemon_keyrings: []
 daemon_programs: []
 
+# The rotated key of each user.
+daemon_new_keys: {}
+
+# Daemons that restart to read their rotated key, such as mgr.a.
+daemon_restarts: []
+
 # In Kubernetes: the Secrets of applications (name, owner, texts, keys, labels, state).
 daemon_secrets: []
 

@@ -123,6 +123,23 @@ argument_specs:
         type: list
         elements: dict
         default: []
+  new_keys:
+    short_description: Store rotated keys, and restart daemons that need it
+    options:
+      daemon_supervisor:
+        description: The supervisor that runs the daemons.
+        type: str
+        choices: [systemd, kubernetes]
+        default: systemd
+      daemon_new_keys:
+        description: The rotated key of each user.
+        type: dict
+        default: {}
+      daemon_restarts:
+        description: Daemons that restart to read their rotated key, such as mgr.a.
+        type: list
+        elements: str
+        default: []
   restart:
     short_description: Restart running daemons
     options:

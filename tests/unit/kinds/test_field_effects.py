@@ -44,7 +44,6 @@ def gateway(**values):
         (FILES, {"metadataPool": OUTRANKED}, "metadataPool.compressionMode"),
         (FILES, {"dataPools": []}, "metadataPool"),
         (FILES, {"statusCheck": {"mirror": {"disabled": True}}}, "statusCheck"),
-        ("CephClient", {"security": {"cephx": {"keyType": "aes"}}}, "security.cephx.keyType"),
         ("CephObjectStoreUser", {"clusterNamespace": "other"}, "clusterNamespace"),
     ],
 )

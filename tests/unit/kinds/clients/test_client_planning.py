@@ -149,7 +149,26 @@ def test_a_keyring_on_a_node_of_kubernetes_is_not_written():
     assert [one.code for one in plan.notices] == ["KeyringNotWritten"]
 
 
-def test_a_rotation_has_no_effect_and_says_so():
-    cephx = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}
-    (notice,) = planned(room(GLANCE), client(security={"cephx": cephx})).notices
-    assert notice.code == "ClientKeepsKey"
+SECOND = {"cephx": {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}}
+
+
+def test_a_higher_generation_gives_one_new_key():
+    asked = client(annotations={HOSTS: "store-a"}, security=SECOND)
+    plan = planned(room(GLANCE, intents={}), asked)
+    assert [one.subject for one in plan.changes] == ["key of client.glance", PLACE]
+    assert plan.roles["clients"]["clients_wanted"][0]["rotated"] is True
+    done = room(GLANCE, intents={"keys/client/client.glance": {"keyGeneration": 2}})
+    assert planned(done, client(security=SECOND)).changes == ()
+
+
+@pytest.mark.parametrize("users", [(), (GLANCE,)], ids=["created", "taken over"])
+def test_a_user_that_is_new_to_us_begins_with_its_generation(users):
+    plan = planned(room(*users, owned=(), intents={}), client(security=SECOND))
+    (entry,) = plan.roles["clients"]["clients_wanted"]
+    assert (entry["key_generation"], "rotated" in entry) == (2, False)
+
+
+def test_the_key_stays_while_a_host_with_its_keyring_is_off():
+    found = facts.changed(room(GLANCE, intents={}), facts.silent("store-c"))
+    plan = planned(found, client(annotations={HOSTS: "store-c"}, security=SECOND))
+    assert (plan.changes, plan.blocked[0].code) == ((), "ClientKeepsKey")

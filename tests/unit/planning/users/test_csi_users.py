@@ -158,3 +158,35 @@ def test_caps_of_the_newest_generation_are_kept():
 def test_a_converged_cluster_has_an_empty_plan():
     found = seen((*users("aes256k"), *users("aes", ".1")), BOTH, **OURS)
     assert planning.plan(facts.spec(mgr={"count": 2}, **ASKED), found).steps == ()
+
+
+def rotated(generation, **more):
+    policy = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": generation, **more}
+    return {"security": {"cephx": {"csi": policy}}}
+
+
+@pytest.mark.parametrize(
+    ("limit", "suffixes"),
+    [
+        ({}, []),
+        ({"keepPriorKeyCountMax": None}, []),
+        ({"keepPriorKeyCountMax": 2}, []),
+        ({"keepPriorKeyCountMax": 1}, [""]),
+        ({"keepPriorKeyCountMax": 0}, [".2", ""]),
+    ],
+)
+def test_a_rotation_makes_new_users_and_removes_old_ones_only_if_asked(limit, suffixes):
+    found = seen((*users("aes"), *users("aes", ".2")), BOTH)
+
+    ((reason, settings),) = work(found, **rotated(10, **limit))
+
+    assert reason.startswith("the drivers get users of generation 10")
+    assert settings["generation"] == 10
+    expected = [f"{one}{suffix}" for one in csi_users.ENTITIES for suffix in suffixes]
+    assert settings.get("retired", []) == expected
+
+
+def test_a_rotation_that_was_cut_off_before_the_secrets_goes_on_and_spares_the_newest_users():
+    ((_, settings),) = work(seen(users("aes", ".3"), BOTH), **rotated(2, keepPriorKeyCountMax=0))
+
+    assert "retired" not in settings

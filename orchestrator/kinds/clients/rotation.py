@@ -1,0 +1,50 @@
+"""Plans a new key for a CephClient whose `keyGeneration` was raised."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from orchestrator.kinds.clients import access, keyrings
+from orchestrator.kinds.clients.spec import ClientSpec
+from orchestrator.model import key_generations
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change, Reason
+from orchestrator.planning.keys import releases
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Rotation:
+    """`options` are for the user's entry in the module `ceph_auth`."""
+
+    options: Mapping[str, Any] = field(default_factory=dict)
+    changes: tuple[Change, ...] = ()
+    blocked: tuple[Reason, ...] = ()
+
+
+def plan(client: Child[ClientSpec], facts: Facts, *, managed: bool) -> Rotation:
+    """A user that is created or taken over now begins with the generation of its manifest."""
+    entity, wanted = access.entity(client), key_generations.wanted(client.spec.security.cephx)
+    present = key_generations.generation(record(client, facts))
+    if not managed:
+        return Rotation(options={} if wanted == present else {"key_generation": wanted})
+    if wanted <= present:
+        return Rotation()
+    if why := _obstacle(client, facts):
+        text = f"{entity} keeps its key despite spec.security.cephx.keyGeneration: {why}"
+        return Rotation(blocked=(Reason(code="ClientKeepsKey", message=text),))
+    reason = f"to generation {wanted}; its applications need the new key to connect again"
+    change = Change(action=Action.ROTATE, subject=f"key of {entity}", reason=reason)
+    return Rotation(options={"key_generation": wanted, "rotated": True}, changes=(change,))
+
+
+def record(client: Child[ClientSpec], facts: Facts) -> Mapping[str, Any]:
+    return key_generations.record(facts, f"client/{access.entity(client)}")
+
+
+def _obstacle(client: Child[ClientSpec], facts: Facts) -> str:
+    if facts.cluster is None or facts.cluster.intents is None:
+        return "Ceph did not tell which generation the key has"
+    if not facts.in_kubernetes and keyrings.of(client, access.entity(client), None, facts).blocked:
+        return "one of its keyrings cannot be written now"
+    return releases.refusal(facts.cluster)

@@ -1,0 +1,94 @@
+"""Reads which generation the cephx keys have, and makes `status.cephx` from it.
+
+The mons' store has the records; `plugins/module_utils/cluster/key_rotation.py` writes them. Keys
+that were never rotated have generation 1, as in Rook.
+"""
+
+import re
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from orchestrator.model.facts import Facts
+from orchestrator.model.spec.security import KeyPolicy
+
+FIRST = 1
+STATUS_FIELDS = {
+    "admin": "admin",
+    "mon": "mon",
+    "mgr": "mgr",
+    "osd": "osd",
+    "crash": "crashCollector",
+    "exporter": "cephExporter",
+}
+"""The field of `status.cephx` for each group of keys. MDS and gateways are in their resources."""
+
+CSI_USER = "client.csi-rbd-node"
+"""All CSI users are rotated together, so one of them stands for all."""
+
+
+def wanted(policy: KeyPolicy) -> int:
+    asked = policy.key_generation if policy.key_rotation_policy == "KeyGeneration" else FIRST
+    return max(FIRST, asked)
+
+
+def record(facts: Facts, name: str) -> Mapping[str, Any]:
+    """The record of a group, such as `osd`, or of one member, such as `osd/osd.3`."""
+    intents = facts.cluster.intents if facts.cluster else None
+    return (intents or {}).get(f"keys/{name}", {})
+
+
+def generation(entry: Mapping[str, Any]) -> int:
+    found = entry.get("keyGeneration")
+    return max(FIRST, found) if isinstance(found, int) else FIRST
+
+
+def is_unfinished(facts: Facts, name: str) -> bool:
+    """Whether the rotation of this member has begun and not ended."""
+    return "oldKey" in record(facts, name)
+
+
+def of_group(facts: Facts, group: str) -> Mapping[str, Any]:
+    """The status of a group of keys. If Rook rotated them last, only its status tells so.
+
+    Rook rotates the keys of MDS and gateways for the same generations as those of mgrs.
+    """
+    listed = group if group in STATUS_FIELDS else "mgr"
+    inherited = None if record(facts, listed) else facts.cephx_status.get(STATUS_FIELDS[listed])
+    return record(facts, group) or inherited or {"keyGeneration": FIRST}
+
+
+def csi_users(entities: Iterable[str], base: str) -> dict[int, str]:
+    """The generations of a CSI user by their suffix, oldest first. No suffix counts as 0."""
+    matches = (re.fullmatch(rf"{re.escape(base)}(?:\.([1-9]\d*))?", one) for one in entities)
+    return dict(sorted((int(match[1] or 0), match[0]) for match in matches if match))
+
+
+def cluster_status(facts: Facts) -> dict[str, Any]:
+    """The field `cephx` of a CephCluster's status. Empty if the generations are unknown."""
+    if facts.cluster is None or facts.cluster.intents is None:
+        return {}
+    groups = {field: dict(of_group(facts, group)) for group, field in STATUS_FIELDS.items()}
+    types = {one.entity: one.key_type for one in facts.cluster.auth}
+    return {"cephx": {**facts.cephx_status, **groups, **_csi_status(facts, types)}}
+
+
+def _csi_status(facts: Facts, key_types: Mapping[str, str]) -> dict[str, Any]:
+    users = csi_users(key_types, CSI_USER)
+    if not users:
+        return {}
+    newest, before = max(FIRST, *users), facts.cephx_status.get("csi") or {}
+    key_type = key_types[users[max(users)]]
+    return {
+        "csi": {
+            **(before if generation(before) == newest else {}),
+            **({"keyType": key_type} if key_type else {}),
+            "keyGeneration": newest,
+            "priorKeyCount": len(users) - 1,
+        }
+    }
+
+
+def daemon_status(facts: Facts, group: str) -> dict[str, Any]:
+    """The field `cephx` of a filesystem or an object store. Empty before the first rotation."""
+    found = record(facts, group)
+    return {"cephx": {"daemon": dict(found)}} if found else {}

@@ -1,0 +1,1 @@
+"""Rotation of the cephx keys of daemons and of the admin."""

@@ -1,0 +1,101 @@
+"""Lists whose keys `spec.security.cephx.daemon` covers, and how each gets its new key."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
+from orchestrator.model.names import HostName
+
+GROUPS = ("admin", "mon", "mgr", "crash", "exporter", "mds", "rgw", "osd")
+"""In the order of the rotation. OSDs come last, because they can take longest."""
+
+SERVICE_USERS = {"crash": "client.crash", "exporter": "client.ceph-exporter"}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Member:
+    """A user of Ceph whose key is rotated, or a mon that must restart after that.
+
+    - `hosts`: the hosts with a copy of the key
+    - `shared`: the key belongs to no single daemon, so any host may have a copy
+    - `live`: the running daemon accepts a new key
+    - `obstacle`: why its rotation cannot begin
+    """
+
+    group: str
+    name: str
+    hosts: tuple[HostName, ...] = ()
+    has_key: bool = True
+    shared: bool = False
+    live: bool = False
+    restarts: bool = False
+    obstacle: str = ""
+
+    @property
+    def record_name(self) -> str:
+        return f"{self.group}/{self.name}"
+
+
+def of(facts: Facts, cluster: Cluster) -> list[Member]:
+    users = {"mon.", *(one.entity for one in cluster.auth)}
+    daemons = list(_daemons(facts, cluster))
+    found = (*_shared_keys(facts, cluster), *daemons, *_without_host(cluster, daemons))
+    return sorted(
+        (one for one in found if one.name in users or not one.has_key),
+        key=lambda one: (GROUPS.index(one.group), one.name == f"mgr.{cluster.mgr.active}"),
+    )
+
+
+def _shared_keys(facts: Facts, cluster: Cluster) -> Iterator[Member]:
+    ours = [one for one in facts.hosts.values() if one.reachable and one.conf.fsid == cluster.fsid]
+    mons = tuple(one.name for one in ours if one.daemons_of(DaemonType.MON))
+    admins = tuple(one.name for one in ours if one.admin_keyring or one.name in mons)
+    yield Member(group="admin", name="client.admin", hosts=admins, shared=True)
+    yield Member(group="mon", name="mon.", hosts=mons, shared=True)
+    for name, user in SERVICE_USERS.items():
+        services = {host.name: one for host in ours for one in host.services if one.name == name}
+        if any(one.record for one in services.values()):
+            hosts = tuple(host for host, one in services.items() if one.keyring)
+            # The crash collector reads its keyring again for each report.
+            yield Member(group=name, name=user, hosts=hosts, shared=True, restarts=name != "crash")
+
+
+def _daemons(facts: Facts, cluster: Cluster) -> Iterator[Member]:
+    uuids = {f"osd.{one.id}": one.uuid for one in cluster.osds}
+    down = {f"osd.{one.id}" for one in cluster.osds if not one.up}
+    for host in facts.hosts.values():
+        for one in host.daemons if host.reachable else ():
+            if one.record and one.osd_uuid == uuids.get(one.name, ""):
+                yield _daemon(host, one, "it is down" if one.name in down else "")
+
+
+def _daemon(host: Host, daemon: Daemon, obstacle: str) -> Member:
+    live = daemon.type in {DaemonType.OSD, DaemonType.MDS}
+    if daemon.left_alone:
+        obstacle = "its Deployment has the label ceph.rook.io/do-not-reconcile"
+    elif not daemon.running or (host.pods and daemon.running_seconds < 0):
+        obstacle = "it does not run"
+    return Member(
+        group=str(daemon.type),
+        name=daemon.type.about.entity(daemon.id),
+        hosts=(host.name,),
+        has_key=daemon.type is not DaemonType.MON,
+        live=live,
+        # Only a new pod of an OSD writes its keyring.
+        restarts=not live or (host.pods and daemon.type is DaemonType.OSD),
+        obstacle=obstacle,
+    )
+
+
+def _without_host(cluster: Cluster, found: list[Member]) -> Iterator[Member]:
+    """Daemons that Ceph lists, and whose keyrings are out of reach."""
+    names = {one.name for one in found}
+    listed = (
+        *(("mon", one.name) for one in cluster.mons),
+        *(("mgr", name) for name in (cluster.mgr.active, *cluster.mgr.standbys) if name),
+        *(("osd", str(one.id)) for one in cluster.osds),
+    )
+    obstacle = "it is not set up on any host that answers"
+    for group, daemon_id in listed:
+        if (name := f"{group}.{daemon_id}") not in names:
+            yield Member(group=group, name=name, has_key=group != "mon", obstacle=obstacle)

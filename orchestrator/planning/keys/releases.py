@@ -1,0 +1,30 @@
+"""Knows which releases of Ceph can rotate keys safely."""
+
+from collections.abc import Mapping
+
+from orchestrator.model.facts import Cluster
+from orchestrator.planning.upgrades.releases import Version, dotted, version
+
+SINCE: Version = (18, 2, 0)
+
+
+def running(cluster: Cluster) -> set[Version]:
+    listed = cluster.versions.get("overall")
+    found = map(version, listed) if isinstance(listed, Mapping) else ()
+    return {one for one in found if one}
+
+
+def refusal(cluster: Cluster) -> str:
+    """Why no key of this cluster can be rotated. Empty if keys can be rotated."""
+    oldest = min(running(cluster), default=SINCE)
+    if oldest >= SINCE:
+        return ""
+    return (
+        f"Ceph {dotted(oldest)} cannot be relied on to accept the old and the new key "
+        "at the same time; upgrade to Ceph 18 or later"
+    )
+
+
+def can_rotate_mon_key(cluster: Cluster) -> bool:
+    """Mons share their key through their store since the releases that brought key types."""
+    return bool(cluster.ciphers)

@@ -1,0 +1,235 @@
+"""Plans the rotation of the keys of daemons and of the admin.
+
+A key gets a successor only while all hosts answer and all mons are in quorum, and after all other
+work. A rotation that was cut off is finished before all other work, whatever the manifest says by
+then: some keyrings may have the new key already.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from itertools import groupby
+
+from orchestrator.model import key_generations
+from orchestrator.model.facts import Cluster, DaemonType
+from orchestrator.model.plan import Action, Change, KeyStep, Plan, Reason
+from orchestrator.planning.context import Context
+from orchestrator.planning.keys import members, releases
+from orchestrator.planning.keys.members import Member
+from orchestrator.planning.osds import stop_consent
+
+FIELD = "spec.security.cephx.daemon"
+SILENT = frozenset({"HostUnreachable", "HostFailed", "HostnameMismatch"})
+"""Hosts that are skipped for other reasons belong to other clusters, and have none of our keys."""
+
+MON_KEY_STAYS = Reason(
+    code="MonKeyStays",
+    message=f"{FIELD}: the mons keep their key, because before Ceph 19.2.6 and 20.2.4 all mons "
+    "would have to stop for a new one; it is rotated after an upgrade",
+)
+
+
+def added(plan: Plan, context: Context) -> Plan:
+    """Adds the rotation of keys to a plan. `context` describes the present state."""
+    cluster = context.facts.cluster
+    if cluster is None:
+        return plan
+    rotation = Rotation(context, cluster)
+    return replace(
+        plan,
+        steps=(*rotation.resumed_steps(), *plan.steps, *rotation.new_steps()),
+        blocked=(*plan.blocked, *rotation.blocked()),
+        notices=(*plan.notices, *rotation.notices()),
+    )
+
+
+@dataclass(frozen=True)
+class Rotation:
+    context: Context
+    cluster: Cluster
+
+    def resumed_steps(self) -> Iterator[KeyStep]:
+        for one in self._unfinished:
+            record = key_generations.record(self.context.facts, one.record_name)
+            served = set(one.hosts) <= set(record.get("hosts") or ())
+            if one.hosts and not (served and self._silent_hosts):
+                yield self._step([one], key_generations.generation(record))
+
+    def new_steps(self) -> Iterator[KeyStep]:
+        if not self._due_groups or self._obstacle:
+            return
+        # While one daemon is missing, the restart of another could interrupt the service.
+        weak = {one.group for one in self._members if one.obstacle} - {"osd"}
+        ready = (one for one in self._due if not one.obstacle and one.group not in weak)
+        for _, batch in groupby(ready, _batch_key):
+            yield self._step(list(batch), self._generation)
+        if not self._due and not self._unfinished:
+            yield self._step([], self._generation)
+
+    def blocked(self) -> Iterator[Reason]:
+        if not self._due_groups:
+            return
+        if self._obstacle:
+            yield self._obstacle
+            return
+        waiting = {*self._due, *self._unfinished}
+        held = {one.group for one in waiting} - {"osd"}
+        for one in self._members:
+            if one.obstacle and (one in waiting or one.group in held):
+                yield _waits(f"the rotation of keys waits for {one.name}: {one.obstacle}")
+
+    def notices(self) -> Iterator[Reason]:
+        too_old = releases.refusal(self.cluster)
+        if self._is_behind("mon") and "mon" not in self._due_groups and not too_old:
+            yield MON_KEY_STAYS
+        if self._key_type and not self._due_groups:
+            other = {one.entity for one in self.cluster.auth if one.key_type != self._key_type}
+            if names := [one.name for one in self._members if one.name in other]:
+                text = (
+                    f"{FIELD}.keyType is {self._key_type}, and {names[0]} has a key of another "
+                    "type; set keyRotationPolicy: KeyGeneration and raise keyGeneration"
+                )
+                yield Reason(code="KeyTypeDiffers", message=text)
+
+    @property
+    def _generation(self) -> int:
+        return key_generations.wanted(self.context.spec.security.cephx.daemon)
+
+    @property
+    def _key_type(self) -> str:
+        return self.context.spec.security.cephx.daemon.key_type or ""
+
+    def _is_behind(self, group: str) -> bool:
+        status = key_generations.of_group(self.context.facts, group)
+        return key_generations.generation(status) < self._generation
+
+    @cached_property
+    def _due_groups(self) -> list[str]:
+        mons = releases.can_rotate_mon_key(self.cluster)
+        return [one for one in members.GROUPS if self._is_behind(one) and (one != "mon" or mons)]
+
+    @cached_property
+    def _members(self) -> list[Member]:
+        return members.of(self.context.facts, self.cluster)
+
+    @cached_property
+    def _unfinished(self) -> list[Member]:
+        facts, known = self.context.facts, self._members if self.cluster.intents else ()
+        return [one for one in known if key_generations.is_unfinished(facts, one.record_name)]
+
+    @cached_property
+    def _due(self) -> list[Member]:
+        return [
+            one
+            for one in self._members
+            if one.group in self._due_groups and one not in self._unfinished
+            for record in [key_generations.record(self.context.facts, one.record_name)]
+            if key_generations.generation(record) < self._generation
+        ]
+
+    @cached_property
+    def _silent_hosts(self) -> list[str]:
+        """Hosts that may have keyrings and do not answer. Nodes get their keys from Secrets."""
+        hosts = () if self.context.facts.in_kubernetes else self.context.facts.hosts.values()
+        return [one.name for one in hosts if not one.reachable and one.refusal in SILENT]
+
+    @cached_property
+    def _obstacle(self) -> Reason | None:
+        """Why no rotation may begin."""
+        if why := releases.refusal(self.cluster) or self._key_type_refusal():
+            return Reason(code="KeyRotationRefused", message=f"{FIELD}: no key is rotated: {why}")
+        if self._silent_hosts:
+            text = (
+                f"no further key is rotated until {', '.join(self._silent_hosts)} can get the new "
+                "keys; bring each host back, or take it out of the cluster and the inventory"
+            )
+            return Reason(code="KeyRotationWaits", message=text)
+        why = next(self._disturbances(), "")
+        return _waits(f"no further key is rotated while {why}") if why else None
+
+    def _key_type_refusal(self) -> str:
+        accepted = self.cluster.ciphers
+        if self._key_type in {"", *(accepted or ("aes",))}:
+            return ""
+        command = f"run: ceph mon set auth_allowed_ciphers {','.join((*accepted, self._key_type))}"
+        remedy = command if accepted else "upgrade to Ceph 19.2.6, 20.2.4 or later"
+        return f"the mons accept no keys of the type {self._key_type}; remove keyType, or {remedy}"
+
+    def _disturbances(self) -> Iterator[str]:
+        cluster, facts, running = self.cluster, self.context.facts, releases.running(self.cluster)
+        if cluster.intents is None or not cluster.auth or cluster.unanswered or not running:
+            yield "Ceph does not answer all questions"
+        if len(running) > 1:
+            yield "the daemons run different versions of Ceph"
+        for mon in cluster.mons:
+            if mon.name not in cluster.quorum_names:
+                yield f"mon.{mon.name} is out of quorum"
+        too_few = len(facts.daemons(DaemonType.MGR)) < self.context.spec.mgr.count
+        if too_few and any(one.pods and not one.reachable for one in facts.hosts.values()):
+            yield "a mgr may be on a node that is not ready"
+
+    @cached_property
+    def _names_by_group(self) -> Mapping[str, Sequence[str]]:
+        return {
+            group: [one.name for one in self._members if one.group == group]
+            for group in self._due_groups
+        }
+
+    def _step(self, batch: Sequence[Member], generation: int) -> KeyStep:
+        """The step for members of one group. Without members it only records the generation."""
+        pods = self.context.facts.in_kubernetes
+        hosts = [] if pods else list(dict.fromkeys(host for one in batch for host in one.hosts))
+        partial = self._silent_hosts and any(one.shared for one in batch)
+        usual = generation == self._generation and not self._obstacle
+        variables = {
+            **self._delivery_variables(batch),
+            "keys_generation": generation,
+            "keys_type": self._key_type if usual else "",
+            "keys_only_hosts": [str(one) for one in hosts] if partial else [],
+            "keys_groups": self._names_by_group if usual else {},
+        }
+        reason = f"all keys have generation {generation}"
+        closing = Change(action=Action.SET, subject="generation of keys", reason=reason)
+        return KeyStep(
+            changes=tuple(_change(one, generation) for one in batch) or (closing,),
+            fsid=self.context.fsid,
+            mons=self.context.mons,
+            admin_host=self.context.admin_host,
+            roles={"keys": variables},
+            hosts={host: {} for host in hosts},
+        )
+
+    def _delivery_variables(self, batch: Sequence[Member]) -> dict[str, object]:
+        """A daemon that is down cannot be told its key. It restarts, and nobody waits for it."""
+        working = [one for one in batch if not one.obstacle and not one.shared]
+        consent = stop_consent.consent(self.context.spec, len(self.cluster.osds))
+        return {
+            "keys_group": batch[0].group if batch else "",
+            "keys_users": [one.name for one in batch if one.has_key],
+            "keys_live": [one.name for one in working if one.live],
+            "keys_restarts": [one.name for one in batch if one.restarts or one.obstacle],
+            "keys_awaited": next((one.name for one in working if one.restarts), ""),
+            "keys_commit_first": any(one.live and one.restarts for one in batch),
+            "keys_osds_need_consent": consent.asked,
+        }
+
+
+def _batch_key(member: Member) -> object:
+    """Daemons of one host share a step, unless they restart."""
+    return (member.group, member.hosts) if member.live and not member.restarts else member.name
+
+
+def _change(member: Member, generation: int) -> Change:
+    host = None if member.shared else member.hosts[0]
+    if not member.has_key:
+        reason = "until then it accepts the old key from other mons"
+        return Change(action=Action.RESTART, subject=member.name, host=host, reason=reason)
+    effect = "it restarts" if member.restarts or member.obstacle else "no restart"
+    if member.group == "admin":
+        effect = "copies that you made yourself stop working"
+    reason = f"to generation {generation}; {effect}"
+    return Change(action=Action.ROTATE, subject=f"key of {member.name}", host=host, reason=reason)
+
+
+def _waits(text: str) -> Reason:
+    return Reason(code="KeyRotationWaits", message=text, transient=True)

@@ -1,0 +1,145 @@
+"""Gives users of Ceph new keys, and records their generations in the mons' store.
+
+A new key is first a pending key: Ceph accepts it beside the old one. The old key ends when the new
+one is committed, or a few seconds after the new one is first used.
+
+During a rotation each user has a record, such as `keys/osd/osd.3`. Until the user is done, the
+record has `oldKey`, a digest that shows whether the key has changed already. When all users of a
+group are done, one record such as `keys/osd` replaces theirs.
+"""
+
+from __future__ import annotations
+
+import errno
+import re
+import subprocess
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import cephx_keys, owned
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephClient,
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+_TELL_SECONDS = 60.0
+
+
+def begin(client: CephClient, group: str, users: Sequence[str], generation: int) -> dict[str, str]:
+    """Return the new key of each user. Repeated calls return the same keys."""
+    records, keys = intents.read_all(client), {}
+    for user in users:
+        name, key = f"keys/{group}/{user}", _active_key(client, user)
+        record = records.get(name, {})
+        if record.get("keyGeneration") != generation:
+            record = {"keyGeneration": generation, "oldKey": owned.digest(key)}
+            intents.put(client, name, record)
+        is_old = record.get("oldKey") == owned.digest(key)
+        keys[user] = _pending_key(client, user) if is_old else key
+    return keys
+
+
+def commit(client: CephClient, user: str, *, live: bool) -> None:
+    """End the user's old key. With `live`, its running daemon gets the new key before that."""
+    found = client.command("auth get", entity=user)[0]
+    key = str(found.get("pending_key") or found["key"])
+    if live and user.startswith("osd."):
+        _tell(user, "rotate-stored-key", key)  # the label, from which the OSD is activated
+    if live:
+        _tell(user, "rotate-key", key)
+    client.command("auth commit-pending", entity=user)
+
+
+def record_done(client: CephClient, group: str, name: str, generation: int) -> None:
+    intents.put(client, f"keys/{group}/{name}", {"keyGeneration": generation})
+
+
+def record_hosts(client: CephClient, group: str, user: str, hosts: Sequence[str]) -> None:
+    """Record which hosts have the new key, while others do not answer."""
+    name = f"keys/{group}/{user}"
+    intents.put(client, name, {**intents.read_all(client)[name], "hosts": list(hosts)})
+
+
+def close_groups(client: CephClient, groups: Mapping[str, Sequence[str]], generation: int) -> None:
+    """Record the generation of each group whose members are all done."""
+    records = intents.read_all(client)
+    for group, names in groups.items():
+        prefix = f"keys/{group}/"
+        if all(_is_done(records.get(prefix + name, {}), generation) for name in names):
+            key = _active_key(client, names[0]) if names else ""
+            intents.put(client, f"keys/{group}", _status(client, generation, key))
+            for name in (one for one in records if one.startswith(prefix)):
+                intents.remove(client, name)
+
+
+def prefer_type(client: CephClient, key_type: str) -> None:
+    """Make `key_type` the default for new keys. Pending keys always get the default type."""
+    preferred = _monmap(client).get("auth_preferred_cipher")
+    if preferred and preferred["name"] != key_type:
+        client.command("mon set", name="auth_preferred_cipher", value=key_type)
+
+
+def is_client_behind(client: CephClient, user: str, generation: int) -> bool:
+    return not _is_done(intents.read_all(client).get(f"keys/client/{user}", {}), generation)
+
+
+def rotate_client(client: CephClient, user: str, key_type: str) -> None:
+    """Replace the key of an application at once. By default the key keeps its type."""
+    if cephx_keys.accepted(_monmap(client)):
+        wanted = key_type or cephx_keys.type_of(_active_key(client, user))
+        client.command("auth rotate", entity=user, key_type=wanted)
+    else:
+        _pending_key(client, user)
+        commit(client, user, live=False)
+
+
+def record_client(client: CephClient, user: str, generation: int) -> None:
+    status = _status(client, generation, _active_key(client, user))
+    intents.put(client, f"keys/client/{user}", status)
+
+
+def _is_done(record: Mapping[str, Any], generation: int) -> bool:
+    return "oldKey" not in record and record.get("keyGeneration", 0) >= generation
+
+
+def _status(client: CephClient, generation: int, key: str) -> dict[str, Any]:
+    """Describe a new key with the fields of Rook's status."""
+    version = re.search(r"(\d+\.\d+\.\d+)(?:-(\d+))?", str(client.command("version")["version"]))
+    fields = {
+        "keyGeneration": generation,
+        "keyCephVersion": f"{version[1]}-{version[2] or 0}" if version else "",
+        "keyType": cephx_keys.type_of(key),
+    }
+    return {name: value for name, value in fields.items() if value}
+
+
+def _monmap(client: CephClient) -> dict[str, Any]:
+    return dict(client.command("quorum_status")["monmap"])
+
+
+def _active_key(client: CephClient, user: str) -> str:
+    return str(client.command("auth get", entity=user)[0]["key"])
+
+
+def _pending_key(client: CephClient, user: str) -> str:
+    client.command("auth get-or-create-pending", entity=user)  # its answer can be empty
+    key = client.command("auth get", entity=user)[0].get("pending_key")
+    if not key:
+        raise CephError(errno.EAGAIN, f"{user} was changed at the same time; run again")
+    return str(key)
+
+
+def _tell(daemon: str, command: str, key: str) -> None:
+    """Send a key to a running daemon. By default this connection would not be encrypted."""
+    argv = ["ceph", "--ms-client-mode=secure", "tell", daemon, command, "-i", "-"]
+    try:
+        done = subprocess.run(
+            argv, input=key, text=True, capture_output=True, timeout=_TELL_SECONDS, check=False
+        )
+    except (OSError, subprocess.TimeoutExpired) as error:
+        raise CephError(errno.EIO, f"{daemon} did not take its new key: {error}") from error
+    if done.returncode:
+        raise CephError(errno.EIO, f"{daemon} did not take its new key: {done.stderr}")

@@ -1,0 +1,54 @@
+"""Asks Ceph whether one daemon may restart, and whether it has come back as a new process."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import stoppable
+
+if TYPE_CHECKING:
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+
+def objection(client: CephClient, daemon: str) -> str:
+    """Say why the daemon must not restart now. Return "" if it may."""
+    kind, _, name = daemon.partition(".")
+    if kind == "osd":
+        return stoppable.ask(client, [int(name)]).reason
+    if kind != "mon":
+        return ""
+    status = client.command("quorum_status")
+    out = {one["name"] for one in status["monmap"]["mons"]} - set(status["quorum_names"])
+    return f"mon.{min(out)} is out of quorum" if out else ""
+
+
+def instances(client: CephClient, daemon: str) -> set[str]:
+    """Return a mark for each working process of the daemon. A restart gives a new mark."""
+    kind, _, name = daemon.removeprefix("client.").partition(".")
+    finder = {"mon": _mon, "mgr": _mgr, "osd": _osd, "rgw": _gateways}[kind]
+    return {str(one) for one in finder(client, name)}
+
+
+def _mon(client: CephClient, name: str) -> list[object]:
+    status = client.command("quorum_status")
+    return [status["election_epoch"]] if name in status["quorum_names"] else []
+
+
+def _mgr(client: CephClient, name: str) -> list[object]:
+    dump = client.command("mgr dump")
+    active = [dump["active_gid"]] if dump["active_name"] == name else []
+    standbys = [one["gid"] for one in dump["standbys"] if one["name"] == name]
+    return [*active, *standbys] if dump["available"] else []
+
+
+def _osd(client: CephClient, name: str) -> list[object]:
+    osds = client.command("osd dump")["osds"]
+    return [one["up_from"] for one in osds if str(one["osd"]) == name and one["up"]]
+
+
+def _gateways(client: CephClient, name: str) -> list[object]:
+    services = client.command("service dump", target="mgr")["services"]
+    listed = services.get("rgw", {}).get("daemons", {}).values()
+    return [one["gid"] for one in listed if isinstance(one, dict) and one["metadata"]["id"] == name]

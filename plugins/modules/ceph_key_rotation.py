@@ -1,0 +1,222 @@
+"""Begins and finishes the rotation of keys in Ceph. Other modules store the keys in between."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_key_rotation
+short_description: Begin or finish the rotation of cephx keys
+version_added: 0.2.0
+description:
+  - V(begun) gives each user a pending key, which Ceph accepts beside the old one.
+  - V(finished) ends the old keys. Store the new keys before that.
+  - Both can be repeated after an interruption. They need Ceph 18 or later.
+  - The result of V(begun) holds keys. Use it with C(no_log).
+extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+options:
+  state:
+    description: How far the rotation must get.
+    type: str
+    choices: [begun, finished]
+    required: true
+  generation:
+    description: The generation of the new keys.
+    type: int
+    required: true
+  group:
+    description: The group under which the users are recorded, such as C(osd).
+    type: str
+    default: ""
+  users:
+    description: The users that get new keys, such as C(osd.3).
+    type: list
+    elements: str
+    default: []
+  live:
+    description: The OSDs and MDS among them that are told their new key while they run.
+    type: list
+    elements: str
+    default: []
+  cipher:
+    description: The type of the new keys. It becomes the cluster's default for all new keys.
+    type: str
+    choices: [aes, aes256k, ""]
+    default: ""
+  commit_first:
+    description: Whether V(begun) ends the old keys, for daemons that fetch their key from Ceph.
+    type: bool
+    default: false
+  restarted:
+    description:
+      - The mon, mgr, OSD or gateway that restarts between the two states.
+      - V(begun) waits until it may stop, and V(finished) until it is back.
+    type: str
+    default: ""
+  osds_need_consent:
+    description: Whether an OSD restarts only if C(ceph osd ok-to-stop) allows it.
+    type: bool
+    default: true
+  instances:
+    description: For V(finished), the result RV(instances) of V(begun).
+    type: list
+    elements: str
+    default: []
+  only_hosts:
+    description: The hosts that got the key, if others still lack it. The rotation stays open.
+    type: list
+    elements: str
+    default: []
+  groups:
+    description: All members of each group. A group gets the generation when all of them have it.
+    type: dict
+    default: {}
+  wait:
+    description: Seconds to wait for O(restarted).
+    type: float
+    default: 300.0
+attributes:
+  diff_mode:
+    description: There is no diff, because it would show keys.
+    support: none
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Make a second key for an OSD
+  ceph_orchestrator.ceph.ceph_key_rotation:
+    state: begun
+    generation: 2
+    group: osd
+    users: [osd.3]
+  register: begun
+  no_log: true
+"""
+
+RETURN = r"""
+new_keys:
+  description: The new key of each user. It is empty in check mode.
+  returned: if O(state) is V(begun)
+  type: dict
+  sample: {osd.3: "********"}
+instances:
+  description: Marks of the present processes of O(restarted).
+  returned: if O(state) is V(begun)
+  type: list
+  elements: str
+  sample: ["14102"]
+"""
+
+
+import errno
+import time
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephClient,
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    key_rotation,
+    restart_checks,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
+_PAUSE = 1.0
+
+
+def begin(given: Mapping[str, Any]) -> dict[str, Any]:
+    daemon = given["restarted"]
+    if daemon and (given["osds_need_consent"] or not daemon.startswith("osd.")):
+        _wait(given, "may not restart", lambda client: restart_checks.objection(client, daemon))
+    with cluster.connected(given) as client:
+        if given["cipher"]:
+            key_rotation.prefer_type(client, given["cipher"])
+        instances = restart_checks.instances(client, daemon) if daemon else set()
+        keys = key_rotation.begin(client, given["group"], given["users"], given["generation"])
+        if given["commit_first"]:
+            _commit(client, given)
+    return {"new_keys": keys, "instances": sorted(instances)}
+
+
+def finish(given: Mapping[str, Any]) -> dict[str, Any]:
+    if given["users"] and not given["commit_first"]:
+        with cluster.connected(given) as client:
+            _commit(client, given)
+    if given["restarted"]:
+        _wait(given, "is not back after its restart", lambda client: _absence(client, given))
+    with cluster.connected(given) as client:
+        _record(client, given)
+    return {}
+
+
+def _commit(client: CephClient, given: Mapping[str, Any]) -> None:
+    for user in given["users"]:
+        key_rotation.commit(client, user, live=user in given["live"])
+
+
+def _absence(client: CephClient, given: Mapping[str, Any]) -> str:
+    new = restart_checks.instances(client, given["restarted"]) - set(given["instances"])
+    return "" if new else "Ceph lists no new process of it; read its log"
+
+
+def _record(client: CephClient, given: Mapping[str, Any]) -> None:
+    for name in filter(None, given["users"] or [given["restarted"]]):
+        if given["only_hosts"]:
+            key_rotation.record_hosts(client, given["group"], name, given["only_hosts"])
+        else:
+            key_rotation.record_done(client, given["group"], name, given["generation"])
+    key_rotation.close_groups(client, given["groups"], given["generation"])
+
+
+def _wait(given: Mapping[str, Any], failure: str, obstacle: Callable[[CephClient], str]) -> None:
+    """Wait until there is no obstacle. Each try connects again, because mons may be electing."""
+    end = time.monotonic() + given["wait"]
+    while True:
+        try:
+            with cluster.connected(given) as client:
+                why = obstacle(client)
+        except CephError as error:
+            why = error.message
+        if not why:
+            return
+        if time.monotonic() >= end:
+            raise CephError(errno.EBUSY, f"{given['restarted']} {failure}: {why}")
+        time.sleep(_PAUSE)
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    if module.check_mode:
+        return {"changed": True, "new_keys": {}, "instances": []}
+    work = begin if module.params["state"] == "begun" else finish
+    return {"changed": True, **work(module.params)}
+
+
+def main() -> None:
+    names = {"type": "list", "elements": "str", "default": []}
+    module = AnsibleModule(
+        argument_spec={
+            **cluster.ARGUMENTS,
+            "state": {"type": "str", "choices": ["begun", "finished"], "required": True},
+            "generation": {"type": "int", "required": True},
+            "group": {"type": "str", "default": ""},
+            "users": names,
+            "live": names,
+            "cipher": {"type": "str", "choices": ["aes", "aes256k", ""], "default": ""},
+            "commit_first": {"type": "bool", "default": False},
+            "restarted": {"type": "str", "default": ""},
+            "osds_need_consent": {"type": "bool", "default": True},
+            "instances": names,
+            "only_hosts": names,
+            "groups": {"type": "dict", "default": {}},
+            "wait": {"type": "float", "default": 300.0},
+        },
+        supports_check_mode=True,
+    )
+    cluster.finish(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

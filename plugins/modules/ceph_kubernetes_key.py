@@ -1,0 +1,160 @@
+"""Replaces rotated keys in Secrets, and replaces the pods that need it."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_kubernetes_key
+short_description: Replace rotated keys in the Secrets of a cluster
+version_added: 0.2.0
+extends_documentation_fragment: [ceph_orchestrator.ceph.kubernetes, ceph_orchestrator.ceph.changing]
+description:
+  - Replaces the keys of daemons, services, C(mon.) and C(client.admin) in Rook's Secrets.
+  - Replaces the pods of a Deployment one after the other. The Deployment stays as it is.
+options:
+  new_keys:
+    description: The new key of each user.
+    type: dict
+    default: {}
+  restarts:
+    description: The daemons that restart afterwards, such as C(mgr.a) or C(client.rgw.store.a).
+    type: list
+    elements: str
+    default: []
+  wait:
+    description: Seconds to wait for a new pod before the next one of its Deployment is replaced.
+    type: float
+    default: 300.0
+attributes:
+  diff_mode:
+    description: There is no diff, because it would show keys.
+    support: none
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Give a mgr its new key
+  ceph_orchestrator.ceph.ceph_kubernetes_key:
+    cluster: "{{ daemon_cluster }}"
+    new_keys: "{{ begun.new_keys }}"
+    restarts: [mgr.a]
+  no_log: true
+"""
+
+RETURN = r"""
+written:
+  description: Secrets that were written.
+  returned: always
+  type: list
+  elements: str
+  sample: [rook-ceph-mgr-a-keyring]
+"""
+
+
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as kubernetes_api,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    client_conf,
+    identity,
+    services,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    cluster as kubernetes_cluster,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+_IDENTITY_FIELDS = {"mon.": ("mon-secret",), identity.ADMIN: ("ceph-secret", "admin-secret")}
+
+
+def secret_names(user: str) -> list[str]:
+    """List the Secrets with the user's key. An OSD has none: its pod asks Ceph for the key.
+
+    The operator's own Secret comes first, because the first use of a new key ends the old one.
+    """
+    own = identity.keyring_name(user)
+    if user in _IDENTITY_FIELDS:
+        return list(dict.fromkeys((identity.MON, own, identity.keyring_name("mon."))))
+    return [] if user.startswith("osd.") else [own]
+
+
+def with_key(values: Mapping[str, str], user: str, key: str) -> dict[str, str]:
+    if "keyring" in values:
+        return {**values, "keyring": ceph_conf.edit(values["keyring"], {user: {"key": key}})}
+    return {**values, **{name: key for name in _IDENTITY_FIELDS.get(user, ()) if name in values}}
+
+
+def restart(api: kubernetes_api.Api, daemon: str, seconds: float) -> None:
+    for deployment in _deployments(api, daemon):
+        selector = kubernetes_cluster.as_text(deployment["spec"]["selector"]["matchLabels"])
+        ready = _ready_pods(api, selector)
+        for number, pod in enumerate(api.list("Pod", selector)):
+            recovered = partial(_has_ready_pods, api, selector, ready)
+            if number and not kubernetes_api.until(recovered, seconds):
+                text = f"the new pod of {daemon} is not ready, so its other pods are not replaced"
+                raise kubernetes_api.KubernetesError(text)
+            api.delete("Pod", pod["metadata"]["name"])
+
+
+def _deployments(api: kubernetes_api.Api, daemon: str) -> list[dict[str, Any]]:
+    if daemon == services.USERS[services.EXPORTER]:
+        found = api.list("Deployment", f"app={services.APPS[services.EXPORTER]}")
+    else:
+        kind, daemon_id = daemon_types.of_entity(daemon)
+        found = list(filter(None, [api.get("Deployment", kind.deployment(daemon_id))]))
+    return [one for one in found if not kubernetes_cluster.is_left_alone(one)]
+
+
+def _has_ready_pods(api: kubernetes_api.Api, selector: str, count: int) -> bool:
+    return _ready_pods(api, selector) >= count
+
+
+def _ready_pods(api: kubernetes_api.Api, selector: str) -> int:
+    return sum(
+        condition["type"] == "Ready" and condition["status"] == "True"
+        for pod in api.list("Pod", selector)
+        if "deletionTimestamp" not in pod["metadata"]
+        for condition in (pod.get("status") or {}).get("conditions") or ()
+    )
+
+
+def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
+    cluster = kubernetes_cluster.parse(parameters["cluster"])
+    api, written = kubernetes_api.Api(cluster.namespace), []
+    for user, key in parameters["new_keys"].items():
+        for name in secret_names(user):
+            live = api.get("Secret", name)
+            values = with_key(identity.values(live), user, key)
+            if live and values != identity.values(live):
+                written.append(name)
+                if not check:
+                    api.replace({**live, "data": identity.secret(cluster, name, values)["data"]})
+    if not check:
+        client_conf.from_secrets(api)  # the next task may need the admin's new key
+        for daemon in parameters["restarts"]:
+            restart(api, daemon, parameters["wait"])
+    return {"changed": bool(written or parameters["restarts"]), "written": written}
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "cluster": {"type": "dict", "required": True},
+            "new_keys": {"type": "dict", "default": {}, "no_log": True},
+            "restarts": {"type": "list", "elements": "str", "default": []},
+            "wait": {"type": "float", "default": 300.0},
+        },
+        supports_check_mode=True,
+    )
+    kubernetes_api.finish(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,140 @@
+"""Replaces rotated keys in the keyrings of a host, and restarts daemons that need it."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_systemd_key
+short_description: Replace rotated keys in the keyrings of a host
+version_added: 0.2.0
+extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
+description:
+  - Replaces the keys of daemons, C(mon.), C(client.admin) and C(client.crash) in their keyrings.
+    The files keep their other lines, their owner and their mode.
+  - Fails if the keyring of a daemon is missing. A stopped daemon is not started.
+options:
+  new_keys:
+    description: The new key of each user.
+    type: dict
+    default: {}
+  restarts:
+    description: The daemons that restart afterwards, such as C(mgr.a) or C(client.rgw.store.a).
+    type: list
+    elements: str
+    default: []
+attributes:
+  diff_mode:
+    description: There is no diff, because it would show keys.
+    support: none
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Give a mgr its new key
+  ceph_orchestrator.ceph.ceph_systemd_key:
+    new_keys: "{{ begun.new_keys }}"
+    restarts: [mgr.a]
+  no_log: true
+"""
+
+RETURN = r"""
+written:
+  description: Files that were written.
+  returned: always
+  type: list
+  elements: str
+  sample: [/var/lib/ceph/mgr/ceph-a/keyring]
+"""
+
+
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    daemon_types,
+    keyring_record,
+    managed_file,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+    ManagedFile,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+ETC, DATA = Path("/etc/ceph"), Path("/var/lib/ceph")
+_RESTART_SECONDS = 300.0
+
+
+def wanted(user: str, key: str) -> list[ManagedFile]:
+    """Return the files that must hold the user's new key, in the order of writing."""
+    if user in ("mon.", "client.admin"):
+        shared = [ETC / "ceph.client.admin.keyring", ETC / "ceph.mon.keyring"]
+        return _edited([*shared, *sorted(DATA.glob("mon/ceph-*/keyring"))], user, key)
+    if user == "client.crash":
+        files = _edited([ETC / f"ceph.{user}.keyring"], user, key)
+        # The record must show that a file is still ours, so that it goes with the service.
+        ours = [one for one in files if keyring_record.without("crash", one.path) is None]
+        return [*filter(None, [keyring_record.noted("crash", ours)]), *files]
+    return _daemon_files(user, key)
+
+
+def _daemon_files(user: str, key: str) -> list[ManagedFile]:
+    kind, daemon_id = daemon_types.of_entity(user)
+    folder = DATA / kind.folder / kind.data(daemon_id)
+    files = _edited([folder / "keyring"], user, key)
+    if not files:
+        raise HostError(f"{folder}/keyring has no key of {user}, so it cannot get a new one")
+    if kind.name != "osd":
+        return files
+    # At each start of an OSD, this copy overrules the key in the label of its disk.
+    copy = folder / f"keyring.{managed_file.read(str(folder / 'fsid')).strip()}"
+    return [ManagedFile(str(copy), files[0].content, 0o600, "ceph"), *files]
+
+
+def _edited(paths: Iterable[Path], user: str, key: str) -> list[ManagedFile]:
+    texts = {str(path.resolve()): managed_file.read(str(path)) for path in paths}
+    return [
+        ManagedFile(path, ceph_conf.edit(text, {user: {"key": key}}), 0o600, keep=True)
+        for path, text in texts.items()
+        if keyring.key_of(text, user)
+    ]
+
+
+def _restart(daemon: str) -> None:
+    kind, daemon_id = daemon_types.of_entity(daemon)
+    unit = kind.unit(daemon_id)
+    if systemctl.show([unit])[unit].running:
+        systemctl.tell("reset-failed", [unit])  # Ceph's units allow only a few starts in 30 min
+        systemctl.tell("restart", [unit], seconds=_RESTART_SECONDS)
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    written, restarts = [], module.params["restarts"]
+    for user, key in module.params["new_keys"].items():
+        for file in managed_file.difference(wanted(user, key)):
+            written.append(file.path)
+            if not module.check_mode:
+                managed_file.write(file)
+    for daemon in () if module.check_mode else restarts:
+        _restart(daemon)
+    return {"changed": bool(written or restarts), "written": written}
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "new_keys": {"type": "dict", "default": {}, "no_log": True},
+            "restarts": {"type": "list", "elements": "str", "default": []},
+        },
+        supports_check_mode=True,
+    )
+    managed_file.finish(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,3 @@
+---
+- name: Store the new keys
+  ansible.builtin.include_tasks: "{{ daemon_supervisor }}_new_keys.yml"

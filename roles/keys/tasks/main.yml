@@ -1,0 +1,51 @@
+---
+- name: Hand out the new keys
+  block:
+    - name: Make new keys that are valid beside the old ones
+      ceph_orchestrator.ceph.ceph_key_rotation:
+        fsid: "{{ ceph_fsid | default('') }}"
+        state: begun
+        generation: "{{ keys_generation }}"
+        group: "{{ keys_group }}"
+        users: "{{ keys_users }}"
+        live: "{{ keys_live }}"
+        cipher: "{{ keys_type }}"
+        commit_first: "{{ keys_commit_first }}"
+        restarted: "{{ keys_awaited }}"
+        osds_need_consent: "{{ keys_osds_need_consent }}"
+        wait: 60
+      register: _keys_begun
+      delegate_to: "{{ ceph_admin_host | default(groups['mons'][0]) }}"
+      run_once: true
+      no_log: true
+
+    - name: Store the new keys
+      ansible.builtin.import_role:
+        name: ceph_orchestrator.ceph.daemon
+        tasks_from: new_keys
+        rolespec_validate: false
+      vars:
+        daemon_new_keys: "{{ _keys_begun.new_keys }}"
+        daemon_restarts: "{{ keys_restarts }}"
+  rescue:
+    - name: Report why the keys were not handed out
+      ansible.builtin.fail:
+        msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"
+
+# If a host has dropped out, the rotation stays open, and a later run gives that host its key.
+- name: End the old keys
+  ceph_orchestrator.ceph.ceph_key_rotation:
+    fsid: "{{ ceph_fsid | default('') }}"
+    state: finished
+    generation: "{{ keys_generation }}"
+    group: "{{ keys_group }}"
+    users: "{{ keys_users }}"
+    live: "{{ keys_live }}"
+    commit_first: "{{ keys_commit_first }}"
+    restarted: "{{ keys_awaited }}"
+    instances: "{{ _keys_begun.instances }}"
+    only_hosts: "{{ keys_only_hosts }}"
+    groups: "{{ keys_groups }}"
+  delegate_to: "{{ ceph_admin_host | default(groups['mons'][0]) }}"
+  run_once: true
+  when: ansible_play_hosts | length == ansible_play_hosts_all | length

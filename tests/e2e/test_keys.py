@@ -1,0 +1,224 @@
+"""Keys are rotated on real hosts while a client writes."""
+
+import json
+from collections.abc import Iterator
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from tests.applications import use, witness
+from tests.e2e import cuts
+from tests.e2e.site import Site, checked, thrown_away
+from tests.waiting import eventually
+
+HOSTS = ("ceph-1", "ceph-2", "ceph-3")
+POOL = {"replicated": {"size": 3}, "parameters": {"pg_num": "1", "pg_autoscale_mode": "off"}}
+MADE, STORED = "Write the new keys into the keyrings", "End the old keys"
+"""When these tasks begin, the new key is only in Ceph, or also in the keyrings."""
+
+
+@pytest.fixture(scope="module")
+def cluster() -> Iterator[Site]:
+    with thrown_away("keys", "--hosts", "3", "--disks", "1") as site:
+        run(site, manifest(site, 1))
+        witness.create_pool(partial(site.ssh, "ceph-1"))
+        yield site
+
+
+def resource(kind: str, name: str, **spec: Any) -> dict[str, Any]:
+    metadata = {"name": name, "namespace": "rook-ceph"}
+    return {"apiVersion": "ceph.rook.io/v1", "kind": kind, "metadata": metadata, "spec": spec}
+
+
+def manifest(site: Site, generation: int, *more: dict[str, Any], mons: int = 3) -> Path:
+    policy = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": generation}
+    path = site.changed_manifest(
+        "keys",
+        mon={"count": mons},
+        mgr={"count": 1},
+        storage={"useAllNodes": True, "devices": [{"name": "/dev/disk/by-id/lab-disk-a"}]},
+        security={"cephx": {"daemon": policy}},
+    )
+    client = resource("CephClient", "app", caps={"mon": "allow r"}, security={"cephx": policy})
+    client["metadata"]["annotations"] = {"ceph-orchestrator/keyring-hosts": "ceph-1"}
+    path.write_text(yaml.safe_dump_all([yaml.safe_load(path.read_text()), client, *more]))
+    return path
+
+
+def run(site: Site, wanted: Path) -> str:
+    return checked(site.orchestrator("run", "--output", "plain", manifest=wanted))
+
+
+def keys(site: Site) -> dict[str, str]:
+    listed = [*site.ceph("auth", "ls")["auth_dump"], *site.ceph("auth", "get", "mon.")]
+    return {one["entity"]: one["key"] for one in listed}
+
+
+def unchanged(site: Site, before: dict[str, str]) -> set[str]:
+    return {user for user, key in keys(site).items() if before.get(user) == key}
+
+
+def generations(site: Site) -> dict[str, int]:
+    status = json.loads((site.home / "status.json").read_text())
+    return {name: one["keyGeneration"] for name, one in status["cephx"].items()}
+
+
+def next_generation(site: Site) -> int:
+    return max(generations(site).values()) + 1
+
+
+def osd_starts(site: Site) -> list[int]:
+    return [one["up_from"] for one in site.ceph("osd", "dump")["osds"] if one["up"]]
+
+
+def assert_hosts_have_only_valid_keys(site: Site, hosts: tuple[str, ...] = HOSTS) -> None:
+    script = r"""set -e; sed -n 's/^\s*key = //p' /etc/ceph/*keyring /var/lib/ceph/*/ceph-*/keyring*
+        head -c 4096 /dev/disk/by-id/lab-disk-a | grep -aoE 'A[Qg][A-Za-z0-9+/]{36,}=+'"""
+    valid = set(keys(site).values())
+    for host in hosts:
+        assert set(site.ssh(host, script).split()) <= valid
+
+
+def assert_daemons_can_log_in_again(site: Site, *daemons: str) -> None:
+    """A session outlives its key. After a restart of all mons, only valid keys have sessions."""
+    for host in HOSTS:
+        site.ssh(host, "systemctl reset-failed; systemctl restart 'ceph-mon@*'")
+    script = "for mon in a b c; do timeout 20 ceph tell mon.$mon sessions || true; done"
+    eventually(
+        lambda: site.ssh("ceph-1", script),
+        good=lambda text: all(f'"entity_name": "{name}"' in text for name in daemons),
+        pause=2,
+    )
+
+
+def cut_off(site: Site, wanted: Path, user: str, task: str) -> None:
+    """Kill a run with all its processes when it begins this task for the user's key."""
+    with cuts.begin(site, wanted, "--output", "plain") as process:
+        lines = []
+        for line in process.stdout:
+            lines.append(line)
+            if task in line and any(f"key of {user}" in one for one in lines):
+                process.kill()
+                cuts.end_all(cuts.processes(site))
+                return
+    pytest.fail("".join(lines))
+
+
+def test_all_keys_are_rotated_while_a_client_writes(cluster: Site) -> None:
+    generation = next_generation(cluster)
+    wanted, starts = manifest(cluster, generation), osd_starts(cluster)
+    with witness.writing(partial(cluster.ssh, "ceph-1")) as client:
+        before = keys(cluster)
+        output = run(cluster, wanted)
+    print(f"{client.acknowledged} writes, longest pause {client.longest_pause:.1f} s")  # noqa: T201
+
+    assert unchanged(cluster, before) == {"client.witness"}
+    assert "pending" not in cluster.ssh("ceph-1", "ceph auth export")
+    assert set(generations(cluster).values()) == {generation}
+    assert osd_starts(cluster) == starts
+    assert_hosts_have_only_valid_keys(cluster)
+    files = (one.read_bytes() for one in cluster.state.rglob("*") if one.is_file())
+    traces = b"".join([output.encode(), *files])
+    assert [user for user, key in keys(cluster).items() if key.encode() in traces] == []
+    assert "keys:" not in run(cluster, wanted)
+    assert_daemons_can_log_in_again(cluster, "osd.0", "osd.1", "osd.2", "mgr.a")
+
+
+@pytest.mark.long
+def test_runs_that_are_killed_lock_nobody_out(cluster: Site) -> None:
+    wanted = manifest(cluster, next_generation(cluster))
+    osd = cluster.ceph("osd", "ls-tree", "ceph-1")[0]
+    units = {"mon.": "ceph-mon@a", "mgr.a": "ceph-mgr@a", f"osd.{osd}": f"ceph-osd@{osd}"}
+    with witness.writing(partial(cluster.ssh, "ceph-1")):
+        before = keys(cluster)
+        for user in ("client.admin", *units):
+            cut_off(cluster, wanted, user, MADE)
+            cut_off(cluster, wanted, user, STORED)
+            if user in units:
+                cluster.ssh("ceph-1", f"systemctl reset-failed; systemctl restart {units[user]}")
+            for host in HOSTS:
+                cluster.ssh(host, "ceph fsid")
+            cluster.healthy(300)
+        run(cluster, wanted)
+
+    assert unchanged(cluster, before) == {"client.witness"}
+    assert_hosts_have_only_valid_keys(cluster)
+
+
+@pytest.mark.long
+def test_a_host_that_goes_off_gets_its_keys_when_it_is_back(cluster: Site) -> None:
+    """The host is that of the leading mon, on which the orchestrator prefers to ask Ceph."""
+    wanted = manifest(cluster, next_generation(cluster))
+    with witness.writing(partial(cluster.ssh, "ceph-2")):
+        before = keys(cluster)
+        for user in ("client.admin", "mon."):
+            cut_off(cluster, wanted, user, "Store the new keys")
+            cluster.lab("kill", "ceph-1")
+            eventually(lambda: cluster.ssh("ceph-2", "timeout 20 ceph fsid || true"), pause=1)
+            done = cluster.orchestrator("run", "--timeout", "1", manifest=wanted)
+            assert "until ceph-1 can get the new keys" in " ".join(done.text.split())
+            assert cluster.ssh("ceph-3", f"ceph auth get-key {user}") != before[user]
+            assert cluster.ssh("ceph-3", "ceph auth get-key osd.0") == before["osd.0"]
+            cluster.lab("start", "ceph-1")
+            eventually(lambda: "a,b,c" in cluster.ssh("ceph-2", "ceph mon stat"), 300, pause=2)
+        run(cluster, wanted)
+
+    assert unchanged(cluster, before) == {"client.witness"}
+    assert_hosts_have_only_valid_keys(cluster)
+
+
+@pytest.mark.long
+def test_an_osd_whose_key_was_changed_in_ceph_comes_back(cluster: Site) -> None:
+    osd = cluster.ceph("osd", "ls-tree", "ceph-1")[0]
+    cluster.ssh("ceph-1", f"systemctl stop ceph-osd@{osd}; ceph auth rotate osd.{osd}")
+    eventually(lambda: len(osd_starts(cluster)) == 2, pause=1)
+
+    run(cluster, manifest(cluster, next_generation(cluster) - 1))
+
+    assert len(osd_starts(cluster)) == 3
+
+
+@pytest.mark.long
+def test_mds_and_gateways_get_new_keys_and_the_mds_stays_active(cluster: Site) -> None:
+    shell, generation = partial(cluster.ssh, "ceph-1"), next_generation(cluster)
+    server, gateway = {"activeCount": 1}, {"port": 8000, "instances": 2}
+    more = (
+        resource(
+            "CephFilesystem", "files", metadataPool=POOL, dataPools=[POOL], metadataServer=server
+        ),
+        resource("CephObjectStore", "objects", metadataPool=POOL, dataPool=POOL, gateway=gateway),
+    )
+    assert "keys:" not in run(cluster, manifest(cluster, generation - 1, *more))
+    with witness.writing(shell):
+        before, active = keys(cluster), use.active_mds(shell)["gid"]
+        run(cluster, manifest(cluster, generation, *more))
+
+    assert unchanged(cluster, before) == {"client.witness"}
+    assert use.active_mds(shell)["gid"] == active
+    assert_hosts_have_only_valid_keys(cluster)
+    daemons = [user for user in before if user.startswith(("mds.", "client.rgw."))]
+    assert len(daemons) == 4
+    assert_daemons_can_log_in_again(cluster, *daemons)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("release", ["18", "16"])
+def test_older_releases_rotate_what_they_can_and_name_the_rest(release: str) -> None:
+    with thrown_away(f"keys-{release}", "--hosts", "1", "--disks", "1", ceph=release) as site:
+        run(site, manifest(site, 1, mons=1))
+        before = keys(site)
+
+        done = site.orchestrator("run", manifest=manifest(site, 2, mons=1))
+
+        expected = {
+            "18": ("the mons keep their key", {"mon."}),
+            "16": ("upgrade to Ceph 18 or later", set(before)),
+        }
+        text, kept = expected[release]
+        assert text in " ".join(done.text.split())
+        assert (done.code == 0) == (release == "18"), done.text
+        assert unchanged(site, before) == kept
+        assert_hosts_have_only_valid_keys(site, HOSTS[:1])

@@ -1,0 +1,76 @@
+"""A key changes once, however often its rotation is repeated, and never behind a daemon's back."""
+
+import errno
+import json
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import key_rotation
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_key_rotation
+
+GIVEN = {"generation": 2, "group": "osd", "users": ["osd.0"]}
+
+
+@pytest.fixture
+def store():
+    return {}
+
+
+@pytest.fixture
+def user(ceph, store):
+    keys = {"key": "k"}
+    ceph.answers |= {
+        "auth get": [keys],
+        "auth get-or-create-pending": lambda **_: keys.setdefault("pending_key", keys["key"] + "+"),
+        "auth commit-pending": lambda **_: keys.update(key=keys.pop("pending_key", keys["key"])),
+        "config-key dump": store,
+        "config-key set": lambda key, inbuf: store.update({key: inbuf.decode()}),
+        "config-key rm": lambda key: store.pop(key),  # noqa: PLW0108 - called with a keyword
+        "version": {"version": "ceph version 20.2.4 (abc)"},
+    }
+    return keys
+
+
+def test_a_key_that_ceph_has_committed_by_itself_is_not_replaced_again(run, user):
+    assert run(ceph_key_rotation, state="begun", **GIVEN)["new_keys"] == {"osd.0": "k+"}
+    user["key"] = user.pop("pending_key")
+    assert run(ceph_key_rotation, state="begun", **GIVEN)["new_keys"] == {"osd.0": "k+"}
+    assert user == {"key": "k+"}
+
+
+@pytest.mark.usefixtures("user")
+def test_a_group_gets_its_generation_with_its_last_member(run, store):
+    run(ceph_key_rotation, state="begun", **GIVEN)
+    run(ceph_key_rotation, state="finished", groups={"osd": ["osd.0", "osd.1"]}, **GIVEN)
+    assert list(store) == ["ceph-orchestrator/intents/keys/osd/osd.0"]
+    run(ceph_key_rotation, state="finished", groups={"osd": ["osd.0"]}, **GIVEN)
+    assert {name: json.loads(text) for name, text in store.items()} == {
+        "ceph-orchestrator/intents/keys/osd": {"keyGeneration": 2, "keyCephVersion": "20.2.4-0"}
+    }
+
+
+def test_the_old_key_stays_valid_if_the_daemon_does_not_take_the_new_one(run, user, monkeypatch):
+    def refuse(*_):
+        raise CephError(errno.EIO, "no answer")
+
+    monkeypatch.setattr(key_rotation, "_tell", refuse)
+    run(ceph_key_rotation, state="begun", **GIVEN)
+    assert run(ceph_key_rotation, state="finished", live=["osd.0"], **GIVEN)["failed"]
+    assert user == {"key": "k", "pending_key": "k+"}
+
+
+def test_an_osd_that_may_not_restart_keeps_its_key(run, user, ceph):
+    ceph.answers["osd ok-to-stop"] = {"ok_to_stop": False, "bad_become_inactive": ["1.0"]}
+    result = run(ceph_key_rotation, state="begun", restarted="osd.0", wait=0, **GIVEN)
+    assert result["msg"] == "osd.0 may not restart: pg 1.0 would become inactive"
+    assert user == {"key": "k"}
+
+
+@pytest.mark.usefixtures("user")
+def test_the_process_from_before_a_restart_does_not_count(run, ceph):
+    ceph.answers["osd dump"] = {"osds": [{"osd": 0, "up": 1, "up_from": 7}]}
+    given = {**GIVEN, "state": "finished", "restarted": "osd.0", "wait": 0}
+    assert "is not back" in run(ceph_key_rotation, instances=["7"], **given)["msg"]
+    assert "failed" not in run(ceph_key_rotation, instances=["5"], **given)
