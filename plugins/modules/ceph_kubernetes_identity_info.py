@@ -93,6 +93,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     identity as kubernetes_identity,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    versions as kubernetes_versions,
+)
 
 
 def conflict(held: kubernetes_identity.Identity, wanted: str) -> str:
@@ -134,7 +137,10 @@ def _gather_identity(parameters: dict[str, Any]) -> dict[str, Any]:
     problem = conflict(held, parameters["fsid"].lower())
     if problem:
         raise managed_file.HostError(problem)
-    return result(held, found, parameters["node"], keyring.offer(held.mon_key, held.admin_key))
+    detected = api.get("ConfigMap", kubernetes_versions.DETECTED)
+    only_aes = kubernetes_versions.knows_only_aes(cluster.image, detected)
+    offer = keyring.offer(held.mon_key, held.admin_key, only_aes=only_aes)
+    return result(held, found, parameters["node"], offer)
 
 
 def main() -> None:

@@ -5,6 +5,10 @@ Keys are never passed on a command line, because all users of a host can see com
 
 from __future__ import annotations
 
+import base64
+import secrets
+import struct
+import time
 import uuid
 from typing import TYPE_CHECKING
 
@@ -22,16 +26,24 @@ def new_key() -> str:
     return program.run(["ceph-authtool", "--gen-print-key"], _SECONDS).strip()
 
 
-def offer(mon_key: str, admin_key: str) -> dict[str, str]:
+def new_aes_key() -> str:
+    """Generate a key of the type `aes`, which every version of Ceph can read."""
+    secret = secrets.token_bytes(16)
+    header = struct.pack("<HIIH", 1, int(time.time()), 0, len(secret))  # type, time, length
+    return base64.b64encode(header + secret).decode()
+
+
+def offer(mon_key: str, admin_key: str, *, only_aes: bool = False) -> dict[str, str]:
     """Generate a candidate fsid, mon key and admin key for a new cluster.
 
     `mon_key` and `admin_key` are the existing keys, or "". If a key already exists, its field in
-    the result is "".
+    the result is "". `only_aes` is for mons that know no other type of key.
     """
+    generate = new_aes_key if only_aes else new_key
     return {
         "fsid": str(uuid.uuid4()),
-        "mon_key": "" if mon_key else new_key(),
-        "admin_key": "" if admin_key else new_key(),
+        "mon_key": "" if mon_key else generate(),
+        "admin_key": "" if admin_key else generate(),
     }
 
 

@@ -23,6 +23,13 @@ DETECTED = "rook-ceph-detect-version"
 _CEPH = re.compile(r"ceph version (\d+\.\d+\.\d+)(?:-(\d+))?")
 
 
+def knows_only_aes(image: str, detected: Mapping[str, Any] | None) -> bool:
+    """Whether the image cannot read the newer keys that the operator's own Ceph generates."""
+    label = labels(image, detected).get("ceph-version", "")
+    version = tuple(int(part) for part in re.findall(r"\d+", label)[:3])
+    return bool(version) and (version < (19, 2, 6) or (20,) <= version < (20, 2, 4))
+
+
 def labels(image: str, detected: Mapping[str, Any] | None) -> dict[str, str]:
     """Return the labels `rook-version` (the operator's version) and `ceph-version`.
 

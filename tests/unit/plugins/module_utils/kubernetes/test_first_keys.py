@@ -1,0 +1,20 @@
+"""The first keys of a cluster must have a type that the Ceph in its image can read."""
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import cephx_keys, keyring
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import versions
+
+
+@pytest.mark.parametrize(
+    ("version", "expected"),
+    [("18.2.7", True), ("19.2.6", False), ("20.2.3", True), ("20.2.4", False), ("", False)],
+)
+def test_older_images_know_only_aes(version, expected):
+    detected = {"data": {"image": "ceph", "stdout": f"ceph version {version}"}}
+    assert versions.knows_only_aes("ceph", detected) is expected
+
+
+def test_they_get_two_different_keys_of_that_type():
+    offer = keyring.offer("", "", only_aes=True)
+    keys = {offer["mon_key"], offer["admin_key"]}
+    assert [cephx_keys.type_of(key) for key in keys] == ["aes", "aes"]
