@@ -1,0 +1,1 @@
+"""Clusters that other tools or people made, for the tests of adoption."""

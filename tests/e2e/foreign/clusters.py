@@ -1,0 +1,86 @@
+"""Builds clusters without the orchestrator, and reads everything that an adoption must keep."""
+
+import shlex
+import uuid
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from tests.e2e.site import Site
+from tests.waiting import eventually
+
+SCRIPT = Path(__file__).with_name("build.sh")
+ADMIN_KEYRING = "/etc/ceph/ceph.client.admin.keyring"
+PLACES = (
+    "/etc/ceph /etc/systemd/system /usr/local/libexec/* /var/lib/ceph-orchestrator "
+    "/var/lib/ceph/bootstrap-* /var/lib/ceph/*/ceph-*/keyring"
+)
+
+
+def build(site: Site, host: str, *words: str) -> None:
+    """Run one function of build.sh on a host."""
+    site.ssh(host, shlex.join(["bash", "-c", SCRIPT.read_text(), "build.sh", *words]))
+
+
+def addresses(site: Site) -> dict[str, str]:
+    hosts = yaml.safe_load(site.inventory.read_text())["all"]["hosts"]
+    return {name: host["ansible_host"] for name, host in hosts.items()}
+
+
+def first_host(site: Site, osd: str) -> str:
+    """Make a mon, a mgr and an OSD on ceph-1. Returns the fsid."""
+    fsid, address = str(uuid.uuid4()), addresses(site)["ceph-1"]
+    for words in (("conf", fsid, address), ("mon", fsid, address), ("mgr",), (osd,)):
+        build(site, "ceph-1", *words)
+    eventually(lambda: site.ceph("osd", "stat")["num_up_osds"], 300, pause=2)
+    build(site, "ceph-1", "habits")
+    return fsid
+
+
+def second_host(site: Site, fsid: str) -> None:
+    """Make an OSD with a location hook, a filesystem and a gateway on ceph-2."""
+    build(site, "ceph-2", "conf", fsid, addresses(site)["ceph-1"])
+    keyring = shlex.quote(site.ssh("ceph-1", "cat", ADMIN_KEYRING))
+    site.ssh("ceph-2", f"umask 077; printf %s {keyring} > {ADMIN_KEYRING}")
+    for part in ("hook", "raw_osd", "filesystem", "gateway"):
+        build(site, "ceph-2", part)
+    wait_for_gateway(site)
+
+
+def wait_for_gateway(site: Site) -> None:
+    ask = "curl --silent localhost:8080 || true"
+    eventually(lambda: "ListAllMyBuckets" in site.ssh("ceph-2", ask), 300, pause=2)
+
+
+def files(site: Site) -> list[str]:
+    """Ceph's configuration, units and keyrings on all hosts, with owner, mode and checksum."""
+    find = f"find {PLACES} -printf '%p %u:%g %m %l\\n' -type f -exec sha256sum {{}} + || true"
+    return _lines(site, find)
+
+
+def processes(site: Site) -> list[str]:
+    return _lines(site, "pgrep --list-name --exact 'ceph-(mon|mgr|osd|mds)|radosgw'")
+
+
+def _lines(site: Site, command: str) -> list[str]:
+    found = {host: site.ssh(host, command).splitlines() for host in addresses(site)}
+    return sorted(f"{host}: {line}" for host, lines in found.items() for line in lines)
+
+
+def settings(site: Site) -> dict[str, Any]:
+    """What an adoption must never change in Ceph."""
+    monmap, mgrs = site.ceph("mon", "dump"), site.ceph("mgr", "dump")
+    filesystems = [one["mdsmap"] for one in site.ceph("fs", "dump")["filesystems"]]
+    return {
+        "mons": (monmap["fsid"], monmap["mons"]),
+        "mgrs": (mgrs["active_name"], mgrs["modules"], mgrs["services"]),
+        "users": site.ceph("auth", "ls"),
+        "crush": site.ceph("osd", "crush", "dump"),
+        "options": site.ceph("config", "dump"),
+        "pools": [
+            (one["pool_name"], one["size"], one["crush_rule"], one["options"])
+            for one in site.ceph("osd", "dump")["pools"]
+        ],
+        "filesystems": [(one["fs_name"], one["max_mds"], one["flags"]) for one in filesystems],
+    }
