@@ -29,6 +29,7 @@ from orchestrator.model.owner import Owner
 from orchestrator.model.plan import CreationStep, MonStep, OsdStep, Plan, Reason, Step
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning import skipped_steps
+from orchestrator.planning.adoption import release as giving_back
 from orchestrator.planning.skipped_steps import Work
 from orchestrator.planning.upgrades import turns, upgrade_reasons
 from orchestrator.stores import IdentityStore, SpecSource, StatusSink
@@ -59,6 +60,7 @@ class World:
     - `refused`: since when Ceph has refused all OSD restarts
     - `leaving`: resources to delete, such as pools; if set, nothing else is planned and the status
       is not written
+    - `releasing`: the adopted cluster is given back; nothing else is planned
     - `locks`: the variables of the last playbook run, if its lock must still be released
     """
 
@@ -81,6 +83,7 @@ class World:
     refused: dict[ClusterKey, datetime | None] = field(default_factory=dict)
     locks: dict[ClusterKey, Variables] = field(default_factory=dict)
     leaving: Children = ()
+    releasing: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -178,6 +181,8 @@ def _with_children(plan: Plan, cluster: CephCluster, world: World, facts: Facts)
     """
     if cluster.deleting:
         return plan
+    if world.releasing:
+        return giving_back.plan(plan, facts)
     wanted = Objects(cluster=cluster, children=world.children(cluster))
     if world.leaving:
         return leaving.deletion(world.leaving, wanted, facts, plan)
@@ -383,7 +388,7 @@ def _end_failed_pass(
 
 
 def _finish_pass(cluster: CephCluster, world: World, result: Result) -> Result:
-    if cluster.deleting and result.plan.converged:
+    if (cluster.deleting or world.releasing) and result.plan.converged:
         return _forget_cluster(cluster, world, result)
     condition = status.ended(result.plan, result.outcome, deleting=cluster.deleting)
     _write_status(cluster, world, result.facts, condition, result.plan.devices)
@@ -405,7 +410,7 @@ def _write_status(
     condition: Condition,
     devices: Sequence[Decision] = (),
 ) -> None:
-    if world.leaving:
+    if world.leaving or world.releasing:
         return  # the plan says nothing about the rest of the cluster
     previous = world.statuses.get(cluster.key)
     now = world.now()

@@ -22,6 +22,7 @@ from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import (
     AbsentStep,
+    AdoptionStep,
     CleanupStep,
     ConfigStep,
     CreationStep,
@@ -56,6 +57,7 @@ MOST_NAMES = 100
 LONGEST_NAME = 200
 
 MESSAGES: Mapping[type[Step], str] = {
+    AdoptionStep: "Adopting the Ceph cluster",
     MonStep: "Configuring Ceph Mons",
     ConfigStep: "Configuring the Ceph cluster",
     MgrStep: "Configuring Ceph Mgr(s)",

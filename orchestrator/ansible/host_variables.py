@@ -4,12 +4,13 @@ from collections.abc import Sequence
 from dataclasses import asdict
 from typing import Any, assert_never
 
-from orchestrator.ansible import unsafe
+from orchestrator.ansible import adoption, unsafe
 from orchestrator.model.decisions import Mode, WantedDevice
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import (
     AbsentStep,
+    AdoptionStep,
     CleanHost,
     CleanupStep,
     ConfigStep,
@@ -33,6 +34,8 @@ def of(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:  # noqa
     match step:
         case MonStep():
             return _group_by_host("mon_daemons", _mons(step))
+        case AdoptionStep():
+            return adoption.of_hosts(step)
         case MgrStep():
             return _mgrs(step)
         case OsdStep():

@@ -113,6 +113,7 @@ class Runner:
         self._artifacts = artifacts
         self._keys: dict[str, str] = {}
         self._neutral: dict[str, dict[str, Any]] = {}
+        self.variable_names: frozenset[str] = frozenset()  # of the inventory, once it is listed
         self._listed = threading.Event()
         self._processes = Processes(artifacts.with_name("processes"))
         self._callbacks = Callbacks(on_progress=on_progress, canceled=canceled)
@@ -134,6 +135,7 @@ class Runner:
             raise InventoryError(error_messages.refusal(done.stderr, _lines))
         listing = json.loads(done.stdout)
         variables = listing.get("_meta", {}).get("hostvars", {})
+        self.variable_names = frozenset(name for own in variables.values() for name in own)
         self._keys = self._repaired_ssh_keys(variables)
         self._neutral = {name: role_defaults.neutral(own) for name, own in variables.items()}
         try:

@@ -8,12 +8,13 @@ from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass
 from typing import Any, assert_never
 
-from orchestrator.ansible import host_variables, settings, upgrades
+from orchestrator.ansible import adoption, host_variables, settings, upgrades
 from orchestrator.model import endpoints
 from orchestrator.model.facts import DaemonType, Facts, Restarts
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import (
     AbsentStep,
+    AdoptionStep,
     CleanupStep,
     ConfigStep,
     CreationStep,
@@ -124,6 +125,7 @@ def _merge_host_variables(
 
 
 PLAYBOOKS: Mapping[type[Step], str] = {
+    AdoptionStep: "adoption.yml",
     MonStep: "mon.yml",
     ConfigStep: "config.yml",
     MgrStep: "mgr.yml",
@@ -146,6 +148,8 @@ def _targets(step: PlainStep) -> tuple[HostName, ...]:
     match step:
         case OsdStep() | CleanupStep():
             return tuple(host.host for host in step.hosts)
+        case AdoptionStep():
+            return tuple(host.host for host in step.hosts) or (step.admin_host,)
         case MonStep() | MgrStep():
             targets = tuple(dict.fromkeys(target.host for target in step.targets))
             return targets or (step.admin_host,)
@@ -209,6 +213,8 @@ def _step_variables(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one f
                 **({"mon_readdressed": list(step.readdressed)} if step.readdressed else {}),
                 **({"mon_restarts": list(step.restarts)} if step.restarts else {}),
             }
+        case AdoptionStep():
+            return adoption.of_step(step)
         case ConfigStep():
             return settings.of_config(step)
         case MgrStep():

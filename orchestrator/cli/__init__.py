@@ -12,6 +12,7 @@ import click
 
 from orchestrator import __version__
 from orchestrator.cli import (
+    adopt,
     credentials,
     delete,
     devices,
@@ -19,6 +20,7 @@ from orchestrator.cli import (
     ending,
     operator,
     plan,
+    release,
     report,
     run,
     status,
@@ -42,6 +44,8 @@ def cli() -> None:
 for command in (
     run.run,
     plan.plan,
+    adopt.adopt,
+    release.release,
     delete.delete,
     devices.devices,
     credentials.credentials,

@@ -121,8 +121,8 @@ def last_words(station: app.Workstation, result: Result) -> tuple[int, tuple[str
             *words,
             *(f"{leaving.label(one)}: deleted" for one in station.world.leaving),
         )
-    if station.cluster.deleting:
-        return CONVERGED, (*words, f"{key}: deleted")
+    if station.cluster.deleting or station.world.releasing:
+        return CONVERGED, (*words, f"{key}: {'released' if station.world.releasing else 'deleted'}")
     return CONVERGED, (*words, f"{key}: converged, {station.health() or 'health not known yet'}")
 
 

@@ -7,6 +7,7 @@ from orchestrator.console.documents import playbook
 from orchestrator.model import wording
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Action, Change, Plan, Reason
+from orchestrator.planning.daemons.daemon_repair import NOT_SET_UP
 
 
 def plan_text(key: ClusterKey, plan: Plan) -> str:
@@ -34,12 +35,23 @@ def _headline(key: ClusterKey, plan: Plan) -> str:
 
 
 def _step_lines(plan: Plan) -> Iterator[str]:
-    widths = _column_widths(plan.changes)
-    for number, step in enumerate(plan.steps, start=1):
+    shown = [(step, _folded(step.changes, plan)) for step in plan.steps]
+    widths = _column_widths(tuple(change for _, changes in shown for change in changes))
+    for number, (step, changes) in enumerate(shown, start=1):
         yield ""
         yield f"run {number}: {playbook(step)}"
-        for change in step.changes:
+        for change in changes:
             yield _change_line(change, widths)
+
+
+def _folded(changes: tuple[Change, ...], plan: Plan) -> tuple[Change, ...]:
+    """One line stands for all daemons that are taken over, because each host has a note."""
+    hosts = {one.host for one in plan.notices if one.code == "TakenOver"}
+    rest = tuple(one for one in changes if one.reason != NOT_SET_UP or one.host not in hosts)
+    if rest == changes:
+        return changes
+    subject = wording.counted(len(changes) - len(rest), "daemon")
+    return (Change(action=Action.UPDATE, subject=subject, reason="taken over, no restart"), *rest)
 
 
 def _column_widths(changes: tuple[Change, ...]) -> tuple[int, int]:

@@ -14,6 +14,7 @@ from typing import Annotated, Any
 
 from pydantic import Field
 
+from orchestrator.model.adoption import HostAdoption, RunningOption
 from orchestrator.model.daemon_types import (
     DaemonType as DaemonType,  # noqa: PLC0414 - who reads facts has it from here
 )
@@ -331,6 +332,7 @@ class Host:
     - `moving_addresses`: the addresses of the host that may move to another host
     - `reached_at`: the IP at which Ansible has reached it
     - `mon_services`: a new mon gets its own address, which is only known after its creation
+    - `running_options`: by daemon, the values that override those of the mons
     - `mgr_modules`: the installed modules
     - `secrets`: digests of secrets in the inventory, by name and key
     - `crash_dumps`: the number of dumps that crashed daemons have written
@@ -361,6 +363,8 @@ class Host:
     ceph_version: str = ""
     binaries: tuple[str, ...] = ()
     conf: Conf = field(default_factory=Conf)
+    running_options: Mapping[str, Mapping[str, RunningOption]] = field(default_factory=dict)
+    adoption: HostAdoption = field(default_factory=HostAdoption)
     admin_keyring: bool = False
     put_aside: tuple[PutAside, ...] = ()
     crash_dumps: int = 0
@@ -466,6 +470,7 @@ class Pool:
     pg_num: int = 1
     rule: str = ""
     profile: str = ""
+    data_chunks: int = 0
     applications: tuple[str, ...] = ()
     max_bytes: int = 0
     max_objects: int = 0

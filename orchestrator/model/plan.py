@@ -381,6 +381,35 @@ class HostStep(Base):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class AdoptedHost:
+    """The work of an AdoptionStep on one host.
+
+    - `options`: lines that leave ceph.conf, or return to it at a release, by section and name
+    - `running`: values for running daemons, by daemon and name
+    """
+
+    host: HostName
+    options: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    running: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AdoptionStep(Base):
+    """Records hosts as they were found, or restores that state if `releases` is true.
+
+    - `record`: how the cluster was found; empty if the mons have it already
+    - `settings`: options that the mons must have before they leave ceph.conf
+    """
+
+    hosts: tuple[AdoptedHost, ...]
+    record: Mapping[str, Any] = field(default_factory=dict)
+    settings: tuple[ConfigSetting, ...] = ()
+    releases: bool = False
+    mons_changed: bool = False
+    removed_users: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class CleanHost:
     """What must be cleaned up on one host after the cluster's daemons were removed.
 
@@ -435,7 +464,15 @@ class KeyStep(ObjectStep):
 
 
 PlainStep = (
-    MonStep | ConfigStep | MgrStep | OsdStep | AbsentStep | HostStep | CleanupStep | ObjectStep
+    MonStep
+    | ConfigStep
+    | MgrStep
+    | OsdStep
+    | AbsentStep
+    | HostStep
+    | AdoptionStep
+    | CleanupStep
+    | ObjectStep
 )
 Step = PlainStep | CreationStep
 

@@ -20,7 +20,8 @@ from orchestrator.planning import (
     takeover,
     unbuilt,
 )
-from orchestrator.planning.config import config, osd_faults
+from orchestrator.planning.adoption import first_step
+from orchestrator.planning.config import config, moved_options, osd_faults
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import mon_release, readiness
 from orchestrator.planning.deletion import deletion_order
@@ -85,6 +86,7 @@ def plan(
     usable = turns.marked(spec, usable)
     found = _plan_create_or_update(spec, usable, known, despite)
     found = upgrade_reasons.added(found, usable)
+    found = first_step.prepended(found, usable)
     others = (reason for reason in found.blocked if reason.host not in known)
     return replace(found, blocked=(*excluded, *others), notices=(*noted, *found.notices))
 
@@ -235,6 +237,7 @@ def _add_remaining_steps(begun: Plan, context: Context, facts: Facts) -> Plan:
     steps: tuple[Step, ...] = (
         *begun.steps,
         *settings,
+        *moved_options.steps(context),
         *mgr_steps,
         *disks.steps,
         *osd_moves.steps(later),

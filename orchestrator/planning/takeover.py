@@ -8,11 +8,16 @@ from collections.abc import Iterator, Sequence
 
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.plan import Reason
+from orchestrator.planning.adoption import as_found
 from orchestrator.planning.context import Context
 from orchestrator.planning.crush import crush_line
 
 KEYRINGS = "/etc/ceph/ceph.mon.keyring and /etc/ceph/ceph.client.admin.keyring"
 RECORDS = "notes in /var/lib/ceph-orchestrator"
+STAYING = (
+    "A copy of ceph.conf is kept. Names, addresses, keys, caps, option values and places in the "
+    "CRUSH map stay as they are, and so do MDS and gateways that no manifest names"
+)
 PROGRAM = "a program in /usr/local/libexec/ceph-orchestrator that finds the disks of OSDs"
 
 
@@ -21,15 +26,18 @@ def notices(context: Context, facts: Facts) -> Iterator[Reason]:
 
     `facts` describe the present state, not the state after earlier steps.
     """
+    adopted = as_found.is_adopted(facts)
     for host in facts.hosts.values() if facts.cluster else ():
-        found = [one for one in host.daemons if one.type.about.kept]
+        whole = adopted and as_found.is_untouched(host)
+        found = [one for one in host.daemons if whole or one.type.about.kept]
         taken = [one for one in found if one.running and not one.record]
         if taken and not host.pods and host.conf.ours != "all":
             written = "; ".join((*_files_to_write(context, host, taken), RECORDS))
             text = (
                 f"{_format_daemons(taken)} of this host are "
                 "taken over as they run, without a restart. "
-                f"What is written there: {written}. All else stays as it is"
+                f"What is written there: {written}. "
+                f"{STAYING if whole else 'All else stays as it is'}"
             )
             yield Reason(code="TakenOver", host=host.name, message=text)
 

@@ -69,6 +69,7 @@ from typing import TYPE_CHECKING, Any
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    as_found,
     daemon_types,
     managed_file,
 )
@@ -161,9 +162,10 @@ def observe(fsid: str, given: list[daemon_description.Daemon]) -> State:
 def _keyrings() -> list[str]:
     """List the paths of the cluster's keyrings and of application keyrings.
 
-    Also include our index file, which lists the application keyrings.
+    Also include our index file, which lists the application keyrings, and an adoption's records.
     """
-    return [*file_paths.KEYRINGS, *client_keyrings.whole(), str(client_keyrings.RECORD)]
+    records = (client_keyrings.RECORD, as_found.record_path(), as_found.conf_path())
+    return [*file_paths.KEYRINGS, *client_keyrings.whole(), *map(str, records)]
 
 
 def _local_fsids() -> Iterator[str]:
@@ -209,7 +211,7 @@ def apply(changes: Changes) -> None:
         Path(changes.conf.path).unlink(missing_ok=True)
     if changes.note:
         Path(changes.note).unlink(missing_ok=True)
-    for folder in (str(prepare_records.FOLDER), file_paths.RECORDS):
+    for folder in (str(prepare_records.FOLDER), str(as_found.FOLDER), file_paths.RECORDS):
         with contextlib.suppress(OSError):
             Path(folder).rmdir()  # this fails if anything is left in it
 

@@ -132,6 +132,20 @@ host:
         ours: lines
         present: true
         sections: {osd: {crush_location: root=default host=ceph-1}}
+    running_options:
+      description:
+        - For each running daemon, the options that it takes neither from the mons nor from the
+          defaults. C(source) is V(file), V(cmdline), V(env) or V(override).
+      type: dict
+      sample: {osd.0: {osd_max_scrubs: {value: "2", source: file}}}
+    adoption:
+      description:
+        - C(recorded) says whether the host has a copy of ceph.conf from before an adoption.
+          C(moved) has the options that have left the file since.
+        - C(dependent_osds) cannot start without the roles' drop-in. C(start_commands) lists other
+          drop-ins of OSDs with an ExecStartPre, and C(other_units) services such as NFS.
+      type: dict
+      sample: {recorded: false, moved: {}, dependent_osds: [], other_units: [], start_commands: []}
     mgr_modules:
       description: The mgr modules that are installed.
       type: list
@@ -459,7 +473,11 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     cluster_view,
     locks,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import found_daemons
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
+    adoption,
+    found_daemons,
+    running_options,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import devices, lvm_list
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import (
     addresses,
@@ -510,6 +528,10 @@ def observe(
         **machine,
         "secrets": digests or {},
         "conf": conf,
+        "running_options": running_options.collect(
+            f"{one.type}.{one.id}" for one in found if one.active == "active"
+        ),
+        "adoption": adoption.facts(errors),
         "daemons": [daemon.result() for daemon in found],
         "other_clusters": other_clusters.collect(errors),
         "mon_ports": [] if _has_mon(found) else listeners.collect(),

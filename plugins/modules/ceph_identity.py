@@ -46,7 +46,10 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    as_found,
+    managed_file,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
 
 
@@ -97,7 +100,8 @@ def _keyring_file(
     the given text replaces it.
     """
     held = all(keyring.key_of(current[path], entity) == key for entity, key in users)
-    return managed_file.ManagedFile(path, current[path] if held else text, 0o600)
+    keep = as_found.had_keyring(path)
+    return managed_file.ManagedFile(path, current[path] if held else text, 0o600, keep=keep)
 
 
 def _keys(parameters: dict[str, Any]) -> dict[str, tuple[str, str]]:

@@ -97,6 +97,7 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import keyring
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    as_found,
     keyring_record,
     managed_file,
     program,
@@ -121,7 +122,8 @@ def _keyring_file(entry: dict[str, Any]) -> managed_file.ManagedFile:
     text = managed_file.read(entry["path"])
     if keyring.key_of(text, entry["entity"]) != entry["key"]:
         text = keyring.render(entry["entity"], entry["key"])
-    return managed_file.ManagedFile(entry["path"], text, 0o600, entry["owner"])
+    keep = as_found.had_keyring(entry["path"])
+    return managed_file.ManagedFile(entry["path"], text, 0o600, entry["owner"], keep=keep)
 
 
 def shared(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
@@ -181,6 +183,7 @@ def unwanted(entries: list[dict[str, Any]]) -> list[str]:
     """
     staying = {file.path for file in restored(entries)}
     paths = [entry["path"] for entry in entries if entry["state"] == "absent"]
+    staying |= set(filter(as_found.had_keyring, paths))
     return [path for path in paths if path not in staying and Path(path).exists()]
 
 

@@ -60,11 +60,14 @@ class Daemons:
     spec: FilesystemSpec
     cluster: CephClusterSpec
     facts: Facts
+    adopted: tuple[str, ...] = ()
+    """The ids of MDS that somebody else has named. They count first, and keep their options."""
 
     @cached_property
     def wanted(self) -> tuple[str, ...]:
         count = self.spec.metadata_server.daemons
-        return tuple(f"{self.name}-{names.daemon_letter(index)}" for index in range(count))
+        usual = (f"{self.name}-{names.daemon_letter(index)}" for index in range(count))
+        return tuple(dict.fromkeys((*self.adopted, *usual)))[: max(count, len(self.adopted))]
 
     @cached_property
     def present(self) -> Mapping[str, tuple[Host, Daemon]]:
@@ -72,7 +75,8 @@ class Daemons:
         return {
             one.id: (host, one)
             for host, one in self.facts.daemons(DaemonType.MDS)
-            if is_of(self.name, one.id) and (one.data or one.running or one.record)
+            if (is_of(self.name, one.id) or one.id in self.adopted)
+            and (one.data or one.running or one.record)
         }
 
     @cached_property
@@ -97,6 +101,7 @@ class Daemons:
         Two MDS daemons share a host only if there is no other host.
         """
         missing = [one for one in self.wanted if one not in self.present and one not in self.unseen]
+        missing = [one for one in missing if one not in self.adopted]
         there = [host.name for host, _ in self.present.values()]
         places = host_choice.choose(
             len(missing),
@@ -241,7 +246,8 @@ class Daemons:
         cache = self._cache_limit_bytes()
         for daemon_id in self.wanted:
             section = DaemonType.MDS.about.entity(daemon_id)
-            yield section, "mds_join_fs", self.name
+            if daemon_id not in self.adopted:
+                yield section, "mds_join_fs", self.name
             if cache:
                 yield section, "mds_cache_memory_limit", str(cache)
 
@@ -293,7 +299,7 @@ class Daemons:
             yield Reason(code="MdsNotBack", host=host.name, message=text)
 
     def without_standby(self) -> Iterator[Reason]:
-        if not self.spec.metadata_server.active_standby:
+        if len(self.wanted) <= self.spec.metadata_server.active_count:
             text = f"filesystem {self.name} has no standby MDS: nobody can use it while an active "
             text += "one is down. Set metadataServer.activeStandby to true"
             yield Reason(code="MdsNoStandby", message=text)

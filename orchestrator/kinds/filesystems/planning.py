@@ -14,6 +14,7 @@ from orchestrator.kinds.filesystems.spec import FilesystemSpec, NamedPool
 from orchestrator.kinds.pools import owners
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
+from orchestrator.model import adoption
 from orchestrator.model.facts import Cluster, Facts, Filesystem
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child, Objects
@@ -86,7 +87,10 @@ def _mds(
 ) -> Daemons:
     cluster = wanted.cluster.spec
     if not facts.in_kubernetes:
-        return Daemons(name=child.key.name, spec=child.spec, cluster=cluster, facts=facts)
+        ids = adoption.daemon_ids(child.annotations)
+        return Daemons(
+            name=child.key.name, spec=child.spec, cluster=cluster, facts=facts, adopted=ids
+        )
     return PodDaemons(
         name=child.key.name,
         spec=child.spec,
@@ -112,8 +116,8 @@ class _Judged:
         self.is_ours = bool(self.found and facts.cluster and is_managed(self.found, facts.cluster))
         self.renamed = Renamed(self.name, self.pools, self.found, facts.cluster)
         self.stored = self._pool_plan(facts.cluster)
-        self._refused = () if takeover.is_allowed(child) else self._takeover_refusal()
         self.mds = _mds(child, wanted, facts, self.found)
+        self._refused = () if takeover.is_allowed(child) else self._takeover_refusal()
         self.in_pods = facts.in_kubernetes
         self.work = tuple(self.mds.work())
         self.held = bool(self.blocked or self.stored.blocked)
@@ -223,13 +227,16 @@ class _Judged:
         """The filesystem as input for the Ansible module `ceph_filesystem`."""
         server = self.spec.metadata_server
         names = [pool.name for pool in self.pools]
+        standbys = server.active_count if server.active_standby else 0
+        if self.found and self.mds.adopted:
+            standbys = self.found.standbys_wanted
         return {
             "name": self.name,
             "metadata_pool": names[0] if names else "",
             "data_pools": names[1:],
             "max_mds": server.active_count,
             "standby_replay": server.active_standby,
-            "standbys_wanted": server.active_count if server.active_standby else 0,
+            "standbys_wanted": standbys,
             **(SINGLE_MDS if self.mds.is_upgrade else {}),
             **({"taken_over": True} if self.found and not self.is_ours else {}),
         }

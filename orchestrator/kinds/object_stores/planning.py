@@ -7,13 +7,15 @@ from typing import Any
 
 from orchestrator.kinds import takeover
 from orchestrator.kinds.object_stores import options, unbuilt
-from orchestrator.kinds.object_stores.gateways import Gateways, present
+from orchestrator.kinds.object_stores.adopted_gateways import AdoptedGateways
+from orchestrator.kinds.object_stores.gateways import RGW, Gateways, present
 from orchestrator.kinds.object_stores.pod_gateways import PodGateways
 from orchestrator.kinds.object_stores.rules import own_pools
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.pools import owners
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
+from orchestrator.model import adoption
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child, Objects
@@ -60,7 +62,9 @@ def _compare_stores(
     """
     ports: dict[HostName, set[int]] = {}
     for child in children:
-        for host, _ in present(child.key.name, facts):
+        ids = adoption.daemon_ids(child.annotations)
+        adopted = (pair for pair in facts.daemons(RGW) if pair[1].id in ids)
+        for host, _ in (*present(child.key.name, facts), *adopted):
             ports.setdefault(host.name, set()).add(options.http_port(child.spec))
     named = {child.spec.name or child.key.name for child in wanted.of(pools.KIND)}
     if _has_root(facts):
@@ -106,9 +110,11 @@ class _Store:
         root: bool,
     ) -> None:
         self.name, self.spec, self._facts = child.key.name, child.spec, facts
+        self.adopted = () if facts.in_kubernetes else adoption.daemon_ids(child.annotations)
+        own = _pools(self.name, self.spec, root=root)
         self.wanted_pools = [
             replace(pool, take_over=takeover.is_allowed(child))
-            for pool in _pools(self.name, self.spec, root=root)
+            for pool in (_as_found(own, self.spec, facts) if self.adopted else own)
         ]
         self.stored = pools.of(self.wanted_pools, facts.cluster)
         self._pods = facts.in_kubernetes
@@ -123,6 +129,14 @@ class _Store:
                 busy=busy,
             )
         )
+        if self.adopted:
+            self.gateways = AdoptedGateways(
+                store=self.name,
+                spec=self.spec,
+                cluster=wanted.cluster.spec,
+                facts=facts,
+                ids=self.adopted,
+            )
 
     @cached_property
     def blocked(self) -> tuple[Reason, ...]:
@@ -131,7 +145,7 @@ class _Store:
     def _blocking_reasons(self) -> Iterator[Reason]:
         yield from unbuilt.refused(self.name, self.spec, pods=self._pods)
         yield from self.stored.blocked
-        if missing := self._missing_pools():
+        if not self.adopted and (missing := self._missing_pools()):
             text = (
                 f"object store {self.name}: the pools {', '.join(missing)} are not there, and its "
                 "manifest does not describe them. Add metadataPool and dataPool"
@@ -198,6 +212,16 @@ def _pools(store: str, spec: ObjectStoreSpec, *, root: bool) -> Iterator[WantedP
         yield WantedPool(name=names(store)[-1], application=APPLICATION, spec=data, owner=note)
 
 
+def _as_found(
+    own: Iterator[WantedPool], spec: ObjectStoreSpec, facts: Facts
+) -> Iterator[WantedPool]:
+    """An adopted store gets no new pools, and no settings beyond those in its manifest."""
+    there = {pool.name for pool in facts.cluster.pools or ()} if facts.cluster else set()
+    for pool in own:
+        if pool.name in there:
+            yield pool if pool.name.endswith(DATA) else replace(pool, spec=spec.metadata_pool)
+
+
 def _roles(due: list[_Store]) -> Mapping[str, Mapping[str, Any]]:
     """The Ansible roles to run, in order, with their variables.
 
@@ -207,8 +231,8 @@ def _roles(due: list[_Store]) -> Mapping[str, Mapping[str, Any]]:
         pool for one in due for pool in one.stored.roles.get(pools.ROLE, {}).get(pools.VARIABLE, ())
     ]
     roles: dict[str, Mapping[str, Any]] = {pools.ROLE: {pools.VARIABLE: stored}} if stored else {}
-    if due:
-        roles[ROLE] = {"object_stores_wanted": [one.entry for one in due]}
+    if zones := [one.entry for one in due if not one.adopted]:
+        roles[ROLE] = {"object_stores_wanted": zones}
     if any(one.gateways.work or one.gateways.surplus for one in due):
         settings = [
             {"section": section, "name": name, "value": value}

@@ -8,6 +8,7 @@ from orchestrator.kinds.object_stores import planning, secrets
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.user_secrets import Work
+from orchestrator.model import adoption
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
@@ -114,6 +115,9 @@ def _blocking_reasons(
     if store is None:
         text = f"{user}: no manifest describes its object store {spec.store or '(none is named)'}"
         yield Reason(code="ObjectUserImpossible", message=f"{text}; correct spec.store")
+    elif adoption.daemon_ids(store.annotations):
+        text = f"{user}: object store {spec.store} is adopted; manage its users with radosgw-admin"
+        yield Reason(code="ObjectUserImpossible", message=text)
     elif not usable[spec.store]:
         text = f"{user} waits for its object store {spec.store}"
         yield Reason(code="ObjectUserWaits", message=text, transient=True)

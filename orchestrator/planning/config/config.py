@@ -20,7 +20,15 @@ from orchestrator.model.plan import (
     Reason,
 )
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning.config import mclock, osd_faults, osd_release, overruled, secrets
+from orchestrator.planning.adoption import as_found
+from orchestrator.planning.config import (
+    mclock,
+    moved_options,
+    osd_faults,
+    osd_release,
+    overruled,
+    secrets,
+)
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import mon_release
 from orchestrator.planning.network import network_options
@@ -168,14 +176,16 @@ def steps(context: Context) -> Iterator[ConfigStep]:
 
 
 def blocked(context: Context) -> Iterator[Reason]:
-    """Reports secrets that are missing from the inventory, and full ratios in the wrong order."""
+    """Reports options that ceph.conf overrides, missing secrets, and misordered full ratios."""
+    yield from overruled.reasons(overruled.lines(context, _required_settings(context)))
+    yield from moved_options.unapplied(context, "file")
     yield from secrets.resolved(context).reasons()
     yield from full_ratios.blocked(context.spec, context.facts.cluster)
 
 
 def notices(context: Context) -> Iterator[Reason]:
     """Reports options of the manifest that have no effect, and says why."""
-    yield from overruled.notices(overruled.lines(context, _required_settings(context)))
+    yield from moved_options.unapplied(context, "cmdline", "env", "override")
     yield from mon_release.notices(context)
     cluster = context.facts.cluster
     yield from mclock.notices(
@@ -188,6 +198,8 @@ def _differing_settings(
 ) -> Iterator[ConfigSetting]:
     due = _required_settings(context)
     futile = mclock.taken_back(due, context.facts.cluster, current)
+    if as_found.is_adopted(context.facts):
+        current = {**{("mgr", name): value for name, value in as_found.DEFAULTS.items()}, **current}
     for setting in due:
         if setting not in futile and not _has_wanted_value(
             current.get(_key(setting)), setting, owned

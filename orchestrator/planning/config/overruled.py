@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from orchestrator.model.facts import Host
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import ConfigSetting, Reason
+from orchestrator.planning.adoption import file_options
 from orchestrator.planning.context import Context
 from orchestrator.planning.options import option_values
 
@@ -48,7 +49,7 @@ def lines(context: Context, wanted: Sequence[ConfigSetting]) -> Lines:
 def _overrides_on_host(host: Host, wanted: Sequence[ConfigSetting]) -> Iterator[Line]:
     sections = host.conf.sections
     named = {name for options in sections.values() for name in options}
-    here = [one for one in wanted if one.name in named]
+    here = [one for one in wanted if one.name in named and not _is_for_other_host(one, host)]
     for places in _sections_per_reader(host, here):
         for name in {one.name for one in here}:
             section = next((place for place in places if name in sections.get(place, {})), "")
@@ -57,6 +58,11 @@ def _overrides_on_host(host: Host, wanted: Sequence[ConfigSetting]) -> Iterator[
             ]
             if section and meant:
                 yield _pair_with_setting(section, sections[section][name], meant, places)
+
+
+def _is_for_other_host(setting: ConfigSetting, host: Host) -> bool:
+    masks = [mask for mask in setting.section.split("/") if mask.startswith("host:")]
+    return bool(masks) and masks != [f"host:{host.hostname.partition('.')[0]}"]
 
 
 def _pair_with_setting(
@@ -80,7 +86,7 @@ def _sections_per_reader(host: Host, wanted: Iterable[ConfigSetting]) -> Iterato
     A client is included only if one of the given settings is for that client.
     """
     for daemon in host.daemons:
-        yield daemon.name, str(daemon.type), "global"
+        yield file_options.sections_of(daemon)
     for base in {
         _section_without_mask(one)
         for one in wanted
@@ -93,7 +99,7 @@ def _section_without_mask(setting: ConfigSetting) -> str:
     return setting.section.partition("/")[0]
 
 
-def notices(found: Lines) -> Iterator[Reason]:
+def reasons(found: Lines) -> Iterator[Reason]:
     """Reports settings that have no effect, because ceph.conf on a host has another value."""
     for line, hosts in found.items():
         if not line.agrees:

@@ -11,6 +11,7 @@ from orchestrator.model.plan import Action, Change, PlacedMon
 from orchestrator.planning.network import addresses
 
 CONF = "/etc/ceph/ceph.conf"
+NOT_SET_UP = "it was not set up by this manifest yet"
 Listed = tuple[str, str, int]
 """One address of a mon: the messenger (v1 or v2), the IP and the port."""
 
@@ -57,9 +58,14 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
         return None
     action, reason = found
     subject = daemon.name if own else CONF
+    # A daemon that is taken over only gets files, so all of them can get them in one step.
+    taken = reason == NOT_SET_UP and (host.adoption.recorded or host.conf.ours == "nothing")
     return Repair(
         change=Change(action=action, subject=subject, host=host.name, reason=reason),
-        restarts=own is not None and daemon.running and _has_config_changed(daemon, record),
+        restarts=own is not None
+        and not taken
+        and daemon.running
+        and _has_config_changed(daemon, record),
         conf_only=own is None,
     )
 
@@ -115,7 +121,7 @@ def _file_fault(daemon: Daemon, record: str) -> tuple[Action, str] | None:
     if daemon.drifted:
         return Action.REPAIR, "; ".join(daemon.drifted)
     if not daemon.record:
-        return Action.UPDATE, "it was not set up by this manifest yet"
+        return Action.UPDATE, NOT_SET_UP
     if daemon.record != record:
         return Action.UPDATE, "its description changed"
     return None

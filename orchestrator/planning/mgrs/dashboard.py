@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from orchestrator.model.facts import Cluster
 from orchestrator.model.facts import Dashboard as Seen
 from orchestrator.model.plan import Action, Change, DashboardSetup, Reason, SecretKey
+from orchestrator.planning.adoption import as_found
 from orchestrator.planning.config import secrets
 from orchestrator.planning.context import Context
 from orchestrator.planning.mgrs import modules
@@ -32,7 +33,9 @@ def planned(context: Context) -> tuple[DashboardSetup | None, tuple[Change, ...]
     if seen is None:
         return None, ()
     given = secrets.digest(context, PASSWORD)
-    changes = (*_certificate_changes(context, seen), *_admin_user_changes(seen, given))
+    own_users = seen.users and not given and as_found.is_adopted(context.facts)
+    users = () if own_users else _admin_user_changes(seen, given)
+    changes = (*_certificate_changes(context, seen), *users)
     if not changes:
         return None, ()
     setup = DashboardSetup(

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping
 
 from orchestrator.model.facts import AuthEntity, DaemonType, Facts
 from orchestrator.model.plan import Action, Change, User
+from orchestrator.planning.adoption import as_found
 from orchestrator.planning.users import csi_users
 
 ADMIN = "client.admin"
@@ -63,7 +64,7 @@ def drifted(facts: Facts, *, crashes: bool = False) -> Iterator[tuple[Change, Us
     ours = {**_wanted_caps_by_user(facts), **({CRASH: CAPS[CRASH]} if crashes else {})}
     for one in facts.cluster.auth:
         wanted = ours.get(one.entity)
-        if wanted and not _has_acceptable_caps(one, wanted):
+        if wanted and not _has_acceptable_caps(one, wanted) and not as_found.keeps_caps(facts, one):
             yield _change(one.entity, one.caps, wanted), User(entity=one.entity, caps=dict(wanted))
 
 

@@ -50,6 +50,7 @@ def pools(
             "pg_num": int(pool.get("pg_num_target") or pool["pg_num"]),
             "rule": names.get(pool["crush_rule"], ""),
             "profile": str(pool.get("erasure_code_profile") or ""),
+            **_data_chunks(pool, dump),
             "applications": sorted(pool.get("application_metadata") or ()),
             "max_bytes": int(pool.get("quota_max_bytes") or 0),
             "max_objects": int(pool.get("quota_max_objects") or 0),
@@ -59,6 +60,11 @@ def pools(
         }
         for pool in dump["pools"]
     ]
+
+
+def _data_chunks(pool: Mapping[str, Any], dump: Mapping[str, Any]) -> dict[str, int]:
+    profile = dump.get("erasure_code_profiles", {}).get(pool.get("erasure_code_profile"), {})
+    return {"data_chunks": int(profile["k"])} if "k" in profile else {}
 
 
 def owner(applications: Mapping[str, Any]) -> str:

@@ -5,7 +5,10 @@ _mds_mons: "{{ (ceph_mons | default(_mds_by_hand)) | ceph_orchestrator.ceph.mon_
 _mds_admin_host: "{{ ceph_admin_host | default(_mds_mons[0].host) }}"
 
 # An MDS's caps, and the path of its keyring.
-_mds_user: {entity: "mds.{id}", caps: {mon: allow profile mds, mds: allow, osd: allow *}}
+_mds_user:
+  entity: "mds.{id}"
+  caps: {mon: allow profile mds, mds: allow, osd: allow *}
+  keep_caps: "{{ ceph_targets is defined }}"  # an orchestrator plans changes of caps itself
 _mds_keyring: {entity: "mds.{id}", path: "/var/lib/ceph/mds/ceph-{id}/keyring", state: present}
 
 _mds_conf:

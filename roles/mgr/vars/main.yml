@@ -11,7 +11,10 @@ _mgr_daemons: "{{ mgr_daemons | default([] if ceph_targets is defined else [{'id
 
 
 # A mgr's caps, and the path of its keyring.
-_mgr_user: {entity: "mgr.{id}", caps: {mon: allow profile mgr, mds: allow *, osd: allow *}}
+_mgr_user:
+  entity: "mgr.{id}"
+  caps: {mon: allow profile mgr, mds: allow *, osd: allow *}
+  keep_caps: "{{ ceph_targets is defined }}"  # an orchestrator plans changes of caps itself
 _mgr_keyring: {entity: "mgr.{id}", path: "/var/lib/ceph/mgr/ceph-{id}/keyring", state: present}
 
 _mgr_fsid: "{{ ceph_fsid | default(_mgr_auth.fsid, true) }}"

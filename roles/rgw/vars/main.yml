@@ -5,7 +5,10 @@ _rgw_mons: "{{ (ceph_mons | default(_rgw_by_hand)) | ceph_orchestrator.ceph.mon_
 _rgw_admin_host: "{{ ceph_admin_host | default(_rgw_mons[0].host) }}"
 
 # A gateway's caps, and the path of its keyring.
-_rgw_user: {entity: "client.rgw.{id}", caps: {mon: allow rw, osd: allow rwx}}
+_rgw_user:
+  entity: "client.rgw.{id}"
+  caps: {mon: allow rw, osd: allow rwx}
+  keep_caps: "{{ ceph_targets is defined }}"  # an orchestrator plans changes of caps itself
 _rgw_keyring: {entity: "client.rgw.{id}", path: "/var/lib/ceph/radosgw/ceph-rgw.{id}/keyring", state: present}
 
 _rgw_conf:

@@ -119,4 +119,24 @@ habits() {
   ceph auth add client.Cinder_1 mon 'profile rbd' osd 'profile rbd pool=volumes'
 }
 
+# cephadm_mon FSID ADDRESS. Folder and unit are cephadm's; the host's program stands for its container.
+cephadm_mon() {
+  local data="/var/lib/ceph/$1/mon.$name"
+  local mon="/usr/bin/ceph-mon --conf $data/config --id $name --mon-data $data"
+  mkdir -p "$data"
+  ceph-authtool --create-keyring /tmp/keys --gen-key --name mon. --cap mon 'allow *'
+  monmaptool --create --fsid "$1" --addv "$name" "[v2:$2:3300,v1:$2:6789]" /tmp/monmap
+  ceph-mon --conf /dev/null --log-to-file=false --id "$name" --mon-data "$data" --mkfs --monmap /tmp/monmap --keyring /tmp/keys
+  rm /tmp/keys /tmp/monmap
+  printf '[global]\nfsid = %s\nlog_to_file = false\nmon_cluster_log_to_file = false\n' "$1" > "$data/config"
+  printf '[Service]\nExecStart=%s -f\n[Install]\nWantedBy=multi-user.target\n' "$mon" > "/etc/systemd/system/ceph-$1@.service"
+  systemctl enable --now "ceph-$1@mon.$name"
+}
+
+# remove_cephadm_mon FSID
+remove_cephadm_mon() {
+  systemctl disable --now "ceph-$1@mon.$name"
+  rm -r "/var/lib/ceph/${1:?}" "/etc/systemd/system/ceph-$1@.service"
+}
+
 "$@"

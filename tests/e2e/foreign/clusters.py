@@ -1,13 +1,16 @@
 """Builds clusters without the orchestrator, and reads everything that an adoption must keep."""
 
+import json
 import shlex
 import uuid
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
 import yaml
 
-from tests.e2e.site import Site
+from tests.e2e.site import BIN, Done, Site, call
 from tests.waiting import eventually
 
 SCRIPT = Path(__file__).with_name("build.sh")
@@ -25,7 +28,7 @@ def build(site: Site, host: str, *words: str) -> None:
 
 def addresses(site: Site) -> dict[str, str]:
     hosts = yaml.safe_load(site.inventory.read_text())["all"]["hosts"]
-    return {name: host["ansible_host"] for name, host in hosts.items()}
+    return {name.partition(".")[0]: host["ansible_host"] for name, host in hosts.items()}
 
 
 def first_host(site: Site, osd: str) -> str:
@@ -53,6 +56,35 @@ def wait_for_gateway(site: Site) -> None:
     eventually(lambda: "ListAllMyBuckets" in site.ssh("ceph-2", ask), 300, pause=2)
 
 
+def adopt(site: Site, folder: Path, *words: str) -> Done:
+    command = [str(BIN / "orchestrator"), "adopt", "-i", str(site.inventory), "-o", str(folder)]
+    return call([*command, *words], env=site.environment())
+
+
+@contextmanager
+def osds_return(site: Site, host: str = "ceph-1") -> Iterator[None]:
+    """After the block, wait until every OSD has started again. `host` has the admin's key."""
+
+    def starts() -> list[int]:
+        dump = json.loads(site.ssh(host, "ceph osd dump --format json"))
+        return [osd["up_from"] * osd["up"] for osd in dump["osds"]]
+
+    last = max(starts())
+    yield
+    eventually(starts, 600, good=lambda found: min(found) > last, pause=5)
+
+
+def reboot(site: Site, *hosts: str) -> None:
+    for host in hosts:
+        site.ssh(host, "sync")
+        site.lab("kill", host)
+        site.lab("start", host)
+
+
+def options(site: Site) -> dict[str, str]:
+    return {f"{one['section']}/{one['name']}": one["value"] for one in site.ceph("config", "dump")}
+
+
 def files(site: Site) -> list[str]:
     """Ceph's configuration, units and keyrings on all hosts, with owner, mode and checksum."""
     find = f"find {PLACES} -printf '%p %u:%g %m %l\\n' -type f -exec sha256sum {{}} + || true"
@@ -71,13 +103,13 @@ def _lines(site: Site, command: str) -> list[str]:
 def settings(site: Site) -> dict[str, Any]:
     """What an adoption must never change in Ceph."""
     monmap, mgrs = site.ceph("mon", "dump"), site.ceph("mgr", "dump")
+    users = site.ceph("auth", "ls")["auth_dump"]
     filesystems = [one["mdsmap"] for one in site.ceph("fs", "dump")["filesystems"]]
     return {
         "mons": (monmap["fsid"], monmap["mons"]),
         "mgrs": (mgrs["active_name"], mgrs["modules"], mgrs["services"]),
-        "users": site.ceph("auth", "ls"),
+        "users": [one for one in users if one["entity"] not in {"client.crash", "client.witness"}],
         "crush": site.ceph("osd", "crush", "dump"),
-        "options": site.ceph("config", "dump"),
         "pools": [
             (one["pool_name"], one["size"], one["crush_rule"], one["options"])
             for one in site.ceph("osd", "dump")["pools"]

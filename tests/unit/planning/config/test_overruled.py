@@ -22,10 +22,10 @@ def files(sections, *names, config=()):
 
 def noted(found, wanted):
     context = facts.context(found, cephConfig=wanted)
-    return [(one.code, one.message) for one in config.notices(context)]
+    return [(one.code, one.message) for one in config.blocked(context)]
 
 
-def test_the_notice_stays_as_long_as_the_line_is_in_the_file():
+def test_the_plan_is_blocked_as_long_as_the_line_is_in_the_file():
     found = files({"osd": {"osd_max_scrubs": "1"}}, "a", "b", config=(DONE,))
     text = (
         "ceph.conf on store-a, store-b sets osd_max_scrubs = 1 in [osd], which wins over the "
@@ -34,7 +34,7 @@ def test_the_notice_stays_as_long_as_the_line_is_in_the_file():
 
     assert noted(found, SCRUBS) == [("OverruledByFile", text)]
     plan = planning.plan(facts.spec(mgr={"count": 2}, cephConfig=SCRUBS), found)
-    assert ("OverruledByFile", text) in [(one.code, one.message) for one in plan.notices]
+    assert ("OverruledByFile", text) in [(one.code, one.message) for one in plan.blocked]
 
 
 def reasons(found, wanted):

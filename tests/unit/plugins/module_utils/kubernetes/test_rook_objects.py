@@ -10,6 +10,9 @@ from typing import Any
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    adoption as kubernetes_adoption,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -233,3 +236,17 @@ def test_tools_find_the_job_that_prepares_osds() -> None:
     folders = {one["name"]: one["hostPath"]["path"] for one in pod["spec"]["volumes"]}
     del folders["records"]  # our own notes on preparations that were cut off
     assert folders.items() <= rooks["folders"].items()
+
+
+LIVE = json.loads(Path(released.__file__).with_name("rook_deployments.json").read_bytes())
+"""Rook's Deployments without volumes and init containers. Containers have image and resources."""
+
+
+@pytest.mark.parametrize("name", LIVE)
+def test_rooks_pods_are_adopted_without_a_restart_and_rook_finds_its_deployment_again(name):
+    live, kind = LIVE[name], name.split("-")[2]
+    assert kubernetes_adoption.differences(live, ours(name), kind) == []
+    adopted = kubernetes_adoption.adopted(live, ours(name), kind)
+    assert adopted["spec"] == live["spec"]
+    assert adopted["metadata"]["labels"] == live["metadata"]["labels"]
+    assert adopted["metadata"]["annotations"].items() > live["metadata"]["annotations"].items()

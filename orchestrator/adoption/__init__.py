@@ -1,0 +1,42 @@
+"""Describes a running cluster in manifests, for `orchestrator adopt` (pure).
+
+The manifests are then planned against the same facts. If the plan would change something that
+runs, the cluster is refused, or the pool or other resource is left out.
+"""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+
+from orchestrator.adoption import cluster_spec, notes, refusals, resources, trial
+from orchestrator.adoption.documents import Document, as_yaml
+from orchestrator.model.facts import Facts
+from orchestrator.model.plan import Reason
+from orchestrator.planning.hosts import cluster_hosts
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Description:
+    """The texts of the manifests and of the notes, or else the reasons for a refusal."""
+
+    manifests: str = ""
+    notes: str = ""
+    refused: tuple[Reason, ...] = ()
+
+
+def describe(
+    seen: Facts, *, name: str, take_options: bool = False, variables: Collection[str] = ()
+) -> Description:
+    """`variables` has the names of all variables in the inventory."""
+    facts, cluster = cluster_hosts.of(seen), seen.cluster
+    refused = tuple(refusals.of(facts, take_options=take_options))
+    if refused or cluster is None:
+        return Description(refused=refused)
+    spec = cluster_spec.of(facts, cluster, take_options=take_options)
+    main = Document(kind="CephCluster", name=name, spec=spec)
+    if refused := tuple(trial.cluster_refusals(main, seen)):
+        return Description(refused=refused)
+    kept, left_out = trial.sorted_out(main, resources.of(facts, cluster), facts)
+    return Description(
+        manifests=as_yaml(main, *kept),
+        notes=notes.text(facts, cluster, (main, *kept), left_out, variables),
+    )

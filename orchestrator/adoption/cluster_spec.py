@@ -1,0 +1,167 @@
+"""Fills in the spec of a CephCluster from the facts. No default may switch anything off or on."""
+
+import re
+from collections.abc import Iterator, Mapping
+
+from orchestrator.adoption import storage
+from orchestrator.adoption.documents import Document, Fields, given, parse
+from orchestrator.model import endpoints
+from orchestrator.model.facts import Cluster, DaemonType, Facts
+from orchestrator.model.manifest import SpecError
+from orchestrator.planning.adoption import as_found, file_options
+from orchestrator.planning.config import config
+from orchestrator.planning.mgrs import modules
+from orchestrator.planning.options import option_values
+
+DAY_SECONDS = 24 * 60 * 60
+
+
+def of(facts: Facts, cluster: Cluster, *, take_options: bool) -> Fields:
+    stored = {one.name: one.value for one in cluster.config if one.who == "mgr"}
+    options = {**as_found.DEFAULTS, **stored}
+    mutes = {one.code: {"policy": "mute"} for one in cluster.mutes if one.sticky}
+    spec = given(
+        cephVersion={"image": f"quay.io/ceph/ceph:v{min(versions(cluster))}"},
+        dataDirHostPath="/var/lib/rook",
+        mon=_count(facts, DaemonType.MON, len(cluster.mons)),
+        mgr=_count(facts, DaemonType.MGR, 1 + len(cluster.mgr.standbys))
+        | given(modules=list(_modules(cluster, options))),
+        network=_network(facts, cluster),
+        dashboard=_dashboard(cluster, options),
+        monitoring=_monitoring(cluster, options),
+        crashCollector=_crash_collector(facts, options),
+        healthCheck=given(muteHealthWarning=mutes),
+        storage=storage.of(facts, cluster),
+    )
+    sections: dict[str, dict[str, str]] = {}
+    for section, name, value in (
+        *_pinned(spec, facts, cluster),
+        *(_taken(facts) if take_options else ()),
+    ):
+        sections.setdefault(section, {})[name] = value
+    return spec | given(cephConfig=sections)
+
+
+def versions(cluster: Cluster) -> set[str]:
+    """The versions that the daemons run, such as 20.2.4."""
+    texts = " ".join(cluster.versions.get("overall") or ())
+    return set(re.findall(r"ceph version (\d+\.\d+\.\d+)", texts))
+
+
+def obstacle(option: file_options.FileOption, facts: Facts) -> str:
+    """Why `--take-options` leaves an option in ceph.conf. Empty if it takes it."""
+    used = any(
+        option.name in options
+        for host in facts.hosts.values()
+        for options in host.running_options.values()
+    )
+    return option.obstacle or ("" if used else "no running daemon uses it; it may be obsolete")
+
+
+def _taken(facts: Facts) -> Iterator[tuple[str, str, str]]:
+    for option in file_options.listed(facts):
+        if not obstacle(option, facts):
+            yield from ((section, option.name, value) for section, value in option.values.items())
+
+
+def _pinned(spec: Fields, facts: Facts, cluster: Cluster) -> Iterator[tuple[str, str, str]]:
+    """Options that a field would set to another value, or that an earlier manifest has set."""
+    try:
+        wanted = config.wanted(
+            parse(Document(kind="CephCluster", name="ceph", spec=spec)).cluster.spec
+        )
+    except SpecError:
+        return  # the trial names the field
+    implied = {(one.section, one.name): one.value for one in wanted}
+    stored = {(one.who, one.name): one.value for one in cluster.config}
+    for (section, name), value in implied.items():
+        common = _common_value(facts, cluster, name) if section == "global" else ""
+        present = common or stored.get((section, name), value)
+        if not option_values.same(present, value):
+            yield section, name, present
+    for (section, name), value in stored.items():
+        if name in cluster.owned.settings.get(section, {}) and (section, name) not in implied:
+            yield section, name, value
+
+
+def _count(facts: Facts, kind: DaemonType, count: int) -> Fields:
+    hosts = [host.name for host, daemon in facts.daemons(kind) if daemon.running]
+    return given(count=count, allowMultiplePerNode=len(hosts) > len(set(hosts)))
+
+
+def _modules(cluster: Cluster, options: Mapping[str, str]) -> Iterator[Fields]:
+    found = cluster.mgr_modules
+    for name in sorted({*found.enabled} - {*found.always_on, *modules.FIELDS}):
+        if name in found.available:
+            yield {"name": name, "enabled": True}
+    mode, active = options["mgr/balancer/mode"], _is_true(options["mgr/balancer/active"])
+    if mode != "none":
+        yield {"name": "balancer", "enabled": active, "settings": {"balancerMode": mode}}
+
+
+def _dashboard(cluster: Cluster, options: Mapping[str, str]) -> Fields:
+    if "dashboard" not in cluster.mgr_modules.enabled:
+        return {"enabled": False}
+    ssl = _is_true(options["mgr/dashboard/ssl"])
+    port = _number(options[f"mgr/dashboard/{'ssl_' if ssl else ''}server_port"])
+    prefix = options.get("mgr/dashboard/url_prefix")
+    return {"enabled": True, "ssl": ssl, **given(port=port, urlPrefix=prefix)}
+
+
+def _monitoring(cluster: Cluster, options: Mapping[str, str]) -> Fields:
+    if "prometheus" not in cluster.mgr_modules.enabled:
+        return {"metricsDisabled": True}
+    port = _number(options.get("mgr/prometheus/server_port", ""))
+    seconds = _number(options.get("mgr/prometheus/scrape_interval", ""))
+    return {"metricsDisabled": False, **given(port=port, interval=seconds and f"{seconds}s")}
+
+
+def _crash_collector(facts: Facts, options: Mapping[str, str]) -> Fields:
+    services = (one for host in facts.hosts.values() if host.daemons for one in host.services)
+    on = any(one.name == "crash" and (one.enabled or one.active == "active") for one in services)
+    days, rest = divmod(_number(options.get("mgr/crash/retain_interval", "")), DAY_SECONDS)
+    return {"disable": not on, **given(daysToRetain=0 if rest else days)}
+
+
+def _network(facts: Facts, cluster: Cluster) -> Fields:
+    def value(name: str) -> str:
+        return _common_value(facts, cluster, name)
+
+    ranges = {
+        one: re.findall(r"[^,;\s]+", value(f"{one}_network")) for one in ("public", "cluster")
+    }
+    ipv4, ipv6 = _is_true(value("ms_bind_ipv4") or "true"), _is_true(value("ms_bind_ipv6"))
+    secure = all(value(f"ms_{one}_mode") == "secure" for one in ("client", "cluster", "service"))
+    connections = given(
+        requireMsgr2=True,
+        encryption=given(enabled=secure),
+        compression=given(enabled=value("ms_osd_compress_mode") == "force"),
+    )
+    has_v1 = any(endpoints.read(mon.addrs)[1].v1 for mon in cluster.mons)
+    return given(
+        addressRanges=given(**ranges),
+        ipFamily=ipv6 and not ipv4 and "IPv6",
+        dualStack=ipv4 and ipv6,
+        connections=not has_v1 and connections,
+    )
+
+
+def _common_value(facts: Facts, cluster: Cluster, name: str) -> str:
+    """The value that all daemons have for an option. Empty if they differ."""
+    stored = {one.who: one.value for one in cluster.config if one.name == name}
+    values = {
+        file_options.value_for(daemon, file_options.lines(host, name), stored) or ""
+        for host in facts.hosts.values()
+        for daemon in host.daemons
+    }
+    return values.pop() if len(values) == 1 else ""
+
+
+def _is_true(text: str) -> bool:
+    return text.lower() in option_values.TRUE
+
+
+def _number(text: str) -> int:
+    """The whole number in a text such as `15.000000`, or else 0."""
+    found = re.fullmatch(r"(\d+)(\.0*)?", text)
+    return int(found[1]) if found else 0

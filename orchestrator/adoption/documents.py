@@ -1,0 +1,49 @@
+"""Turns the description of a resource into YAML, and reads it as a run would."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any
+
+import yaml
+
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.adoption import DAEMONS
+from orchestrator.model.manifest import Manifest, parse_manifest
+
+NAMESPACE = "rook-ceph"
+Fields = dict[str, Any]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Document:
+    """One resource. `daemons` has the names of its MDS or gateways, such as `mds.ceph-1`."""
+
+    kind: str
+    name: str
+    spec: Mapping[str, Any]
+    daemons: tuple[str, ...] = ()
+
+
+def as_yaml(*documents: Document) -> str:
+    return yaml.safe_dump_all(map(_resource, documents), sort_keys=False, explicit_start=True)
+
+
+def parse(*documents: Document) -> Manifest:
+    return parse_manifest(as_yaml(*documents), source="", kinds=CHILDREN)
+
+
+def given(**fields: object) -> Fields:
+    """The fields that are not empty, zero or false."""
+    return {name: value for name, value in fields.items() if value}
+
+
+def _resource(document: Document) -> Fields:
+    ids = ", ".join(name.partition(".")[2] for name in document.daemons)
+    return {
+        "apiVersion": "ceph.rook.io/v1",
+        "kind": document.kind,
+        "metadata": given(
+            name=document.name, namespace=NAMESPACE, annotations=ids and {DAEMONS: ids}
+        ),
+        "spec": document.spec,
+    }

@@ -1,0 +1,77 @@
+"""Lists what the manifests of an adopted cluster cannot say."""
+
+from collections.abc import Collection, Iterator, Sequence
+
+from orchestrator.adoption import ceph_ansible, cluster_spec
+from orchestrator.adoption.documents import Document
+from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.wording import counted, some
+from orchestrator.planning.adoption import file_options
+from orchestrator.planning.crush.crush_names import DECIDING
+
+SHOWN = 8
+
+
+def text(
+    facts: Facts,
+    cluster: Cluster,
+    documents: Sequence[Document],
+    left_out: Sequence[str],
+    variables: Collection[str],
+) -> str:
+    """The notes as Markdown. The first document is the CephCluster."""
+    sections = {
+        "Not managed": [*left_out, *_unmanaged(facts, documents)],
+        "CRUSH map and disks": [*_crush(facts, cluster), *_disks(facts)],
+        "Options": list(_options(facts, cluster, documents[0])),
+        "Variables of ceph-ansible": list(ceph_ansible.notes(variables)),
+    }
+    lines = [f"# What the manifests of {cluster.fsid} do not say", "", "All of it stays as it is."]
+    for title, notes in sections.items():
+        lines += ["", f"## {title}", "", *(f"- {note}" for note in notes)] if notes else []
+    return "\n".join(lines) + "\n"
+
+
+def _unmanaged(facts: Facts, documents: Sequence[Document]) -> Iterator[str]:
+    described = {name for one in documents for name in one.daemons}
+    for host in facts.hosts.values():
+        others = (one.name for one in host.daemons if not one.type.about.kept)
+        if names := [*(one for one in others if one not in described), *host.adoption.other_units]:
+            yield f"{host.name}: {', '.join(names)}"
+        if host.conf.present and not host.daemons:
+            yield f"{host.name}: ceph.conf; update its mon_host yourself when mons move"
+    for one in documents:
+        if one.kind == "CephObjectStore":
+            yield f"object store {one.name}: realm, zone, S3 users, and the gateways' options"
+
+
+def _crush(facts: Facts, cluster: Cluster) -> Iterator[str]:
+    places: dict[str, list[str]] = {}
+    for bucket, above in cluster.crush_hosts.items():
+        if above.keys() - {"root"}:
+            places.setdefault(" ".join(map("=".join, above.items())), []).append(bucket)
+    for place, buckets in places.items():
+        yield f"{some(buckets, SHOWN)}: in {place}; a new host gets there by `ceph_labels`"
+    for name in sorted(DECIDING):
+        hosts = [one.name for one in facts.hosts.values() if file_options.lines(one, name)]
+        if where := [*hosts, *(one.who for one in cluster.config if one.name == name)]:
+            yield f"`{name}` is set for {some(where, SHOWN)}"
+    yield "weights of OSDs, CRUSH rules, erasure code profiles and numbers of placement groups"
+
+
+def _disks(facts: Facts) -> Iterator[str]:
+    for host in facts.hosts.values():
+        if osds := [f"osd.{one.id}" for one in host.osds_lvm if one.db or one.wal]:
+            yield f"{some(osds, SHOWN)}: names and sizes of the volumes for database and WAL"
+
+
+def _options(facts: Facts, cluster: Cluster, main: Document) -> Iterator[str]:
+    taken = {name for options in main.spec.get("cephConfig", {}).values() for name in options}
+    staying: dict[str, list[str]] = {}
+    for option in file_options.listed(facts):
+        if option.name not in taken:
+            why = cluster_spec.obstacle(option, facts) or "`adopt --take-options` would move it"
+            staying.setdefault(why, []).append(option.name)
+    yield from (f"in ceph.conf ({why}): {', '.join(names)}" for why, names in staying.items())
+    if stored := [one for one in cluster.config if one.name not in taken]:
+        yield f"{counted(len(stored), 'option')} in the mons: see `ceph config dump`"

@@ -1,0 +1,91 @@
+"""Says why a cluster cannot be adopted."""
+
+from collections.abc import Iterator
+
+from orchestrator import planning
+from orchestrator.adoption import cluster_spec
+from orchestrator.model import endpoints
+from orchestrator.model.facts import Cluster, DaemonType, Facts, Host
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import Reason
+from orchestrator.planning.adoption import as_found, file_options, whole_cluster
+from orchestrator.planning.identity import other_clusters
+
+KEEPERS = {
+    "cephadm": "cephadm manages the cluster {}, with its own folders and units; only Ceph's "
+    "packaged units can be adopted, so keep using cephadm or move the data to a new cluster",
+    other_clusters.CONTAINERS: "ceph-ansible has put the cluster {} into containers; only daemons "
+    "from packages can be adopted",
+    other_clusters.ANOTHER_NAME: "the cluster {} is not called ceph; only that name is supported",
+    "Rook": "Rook has made the cluster {}; deploy the operator in its Kubernetes to take it over",
+}
+
+
+def reason(text: str, host: HostName | None = None) -> Reason:
+    return Reason(code="AdoptionRefused", host=host, message=text)
+
+
+def of(facts: Facts, *, take_options: bool) -> Iterator[Reason]:
+    yield from planning.silent(facts)
+    if others := [
+        one for host in facts.hosts.values() for one in _other_tools(host, facts.cluster)
+    ]:
+        yield from others
+    elif facts.cluster is None:
+        yield reason(
+            "the mons have no quorum; bring it back first"
+            if facts.daemons(DaemonType.MON)
+            else "no host that answers has a mon; add the hosts of the mons to the inventory"
+        )
+    else:
+        yield from whole_cluster.missing_daemons(facts, facts.cluster)
+        yield from map(reason, _cluster_problems(facts.cluster))
+        for host in facts.hosts.values():
+            yield from (reason(text, host.name) for text in _host_problems(host))
+        if take_options and not as_found.is_adopted(facts):
+            yield reason("the hosts have no copy of ceph.conf to go back to; omit --take-options")
+
+
+def _other_tools(host: Host, cluster: Cluster | None) -> Iterator[Reason]:
+    """Remains of another cluster do not count if the packaged mons have a quorum."""
+    for one in host.other_clusters:
+        if cluster is None or one.running or one.fsid == cluster.fsid:
+            what = f"{one.fsid} ({one.path}: {', '.join(one.daemons)})".strip()
+            yield reason(KEEPERS[one.keeper].format(what), host.name)
+    ports = sorted({str(one.port) for one in host.mon_ports if one.program == "ceph-mon"})
+    if ports and not host.other_clusters:
+        text = f"a mon listens on port {' and '.join(ports)}, and no packaged unit has started it"
+        yield reason(f"{text}; only Ceph's packaged units can be adopted", host.name)
+
+
+def _cluster_problems(cluster: Cluster) -> Iterator[str]:
+    running = sorted(cluster_spec.versions(cluster))
+    if (
+        cluster.unanswered
+        or None in (cluster.pools, cluster.filesystems)
+        or not (cluster.auth and running)
+    ):
+        yield f"Ceph did not answer all questions ({'; '.join(cluster.errors)}); try again"
+    if len(running) > 1:
+        yield f"daemons run Ceph {' and '.join(running)}; finish the upgrade first"
+    for mon in cluster.mons:
+        if mon.name not in cluster.quorum_names:
+            yield f"mon.{mon.name} is out of quorum; bring it back, or remove it from the monmap"
+        if not endpoints.read(mon.addrs)[1].v2:
+            yield f"mon.{mon.name} has no v2 address; run `ceph mon enable-msgr2` first"
+
+
+def _host_problems(host: Host) -> Iterator[str]:
+    if host.daemons and "none" in file_options.lines(host, "auth_cluster_required").values():
+        yield "cephx is off in ceph.conf; turn it on first"
+    for path in host.adoption.start_commands:
+        yield (
+            f"{path} has an ExecStartPre, which the drop-in orchestrator.conf would reset; give "
+            "the file a name that sorts later, such as site.conf"
+        )
+    known = {str(one.id) for one in host.osds_lvm} | {
+        str(one.osd.id) for one in host.devices if one.osd
+    }
+    for osd in host.daemons_of(DaemonType.OSD):
+        if osd.running and osd.id not in known:
+            yield f"no device has a BlueStore label of {osd.name}; replace it if it uses FileStore"

@@ -1,0 +1,115 @@
+"""Describes the pools, filesystems, object stores and clients of a running cluster."""
+
+import re
+from collections.abc import Iterator
+
+from orchestrator.adoption.documents import Document, Fields, given
+from orchestrator.kinds.clients import rules as client_rules
+from orchestrator.kinds.object_stores import adopted_gateways, gateways
+from orchestrator.kinds.object_stores import planning as stores
+from orchestrator.kinds.pools import statistics
+from orchestrator.kinds.pools.spec import PoolSpec
+from orchestrator.model.facts import Cluster, CrushRule, Daemon, DaemonType, Facts, Host, Pool
+from orchestrator.planning.adoption import file_options
+
+PARAMETERS = ("compression_mode", "compression_algorithm", "target_size_ratio")
+"""Other parameters, such as pg_num, stay as they are: the autoscaler may change them."""
+
+
+def of(facts: Facts, cluster: Cluster) -> list[Document]:
+    return [
+        *_block_pools(cluster),
+        *_filesystems(facts, cluster),
+        *_object_stores(facts, cluster),
+        *_clients(cluster),
+    ]
+
+
+def _block_pools(cluster: Cluster) -> Iterator[Document]:
+    for pool in cluster.pools or ():
+        own = {"cephfs", "rgw", "mgr", "mgr_devicehealth"} & {*pool.applications}
+        if not own and not pool.name.startswith("."):
+            more = given(
+                application="rbd" not in pool.applications and next(iter(pool.applications), ""),
+                enableRBDStats=statistics.wanted(pool.name, PoolSpec(), cluster) is False,
+            )
+            yield Document(kind="CephBlockPool", name=pool.name, spec=_pool(pool, cluster) | more)
+
+
+def _pool(pool: Pool, cluster: Cluster) -> Fields:
+    rule = next((one for one in cluster.crush_rules if one.name == pool.rule), CrushRule(name=""))
+    chunks = {"dataChunks": pool.data_chunks, "codingChunks": pool.size - pool.data_chunks}
+    return given(
+        failureDomain=rule.failure_domain,
+        crushRoot=rule.root != "default" and rule.root,
+        deviceClass=rule.device_class,
+        replicated=not pool.erasure_coded and {"size": pool.size},
+        erasureCoded=pool.erasure_coded and chunks,
+        quotas=given(maxSize=pool.max_bytes and str(pool.max_bytes), maxObjects=pool.max_objects),
+        parameters=given(**{name: pool.parameters.get(name) for name in PARAMETERS}),
+    )
+
+
+def _filesystems(facts: Facts, cluster: Cluster) -> Iterator[Document]:
+    pools = {one.name: {"name": one.name, **_pool(one, cluster)} for one in cluster.pools or ()}
+    for one in cluster.filesystems or ():
+        daemons = tuple(
+            daemon.name
+            for host, daemon in facts.daemons(DaemonType.MDS)
+            if daemon.running and _filesystem_of(host, daemon, cluster) == one.name
+        )
+        spec = {
+            "preservePoolNames": True,
+            "preserveFilesystemOnDelete": True,
+            "metadataPool": pools.get(one.metadata_pool),
+            "dataPools": [pools.get(name) for name in one.data_pools],
+            "metadataServer": {"activeCount": one.max_mds, "activeStandby": one.standby_replay},
+        }
+        yield Document(kind="CephFilesystem", name=one.name, spec=spec, daemons=daemons)
+
+
+def _filesystem_of(host: Host, mds: Daemon, cluster: Cluster) -> str:
+    """A standby without `mds_join_fs` serves any filesystem. It is listed with the first one."""
+    every = cluster.filesystems or ()
+    served = next((one.name for one in every if mds.id in one.active), "")
+    return served or _option(host, mds, cluster, "mds_join_fs") or every[0].name
+
+
+def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
+    """One store for each zone that has gateways. It has the name of the zone."""
+    pools = {one.name: one for one in cluster.pools or ()}
+    known = [name.removesuffix(".rgw.meta") for name in pools if name.endswith(".rgw.meta")]
+    zones: dict[str, list[tuple[Host, Daemon]]] = {}
+    for host, daemon in facts.daemons(DaemonType.RGW):
+        zone = _option(host, daemon, cluster, "rgw_zone") or (known[0] if len(known) == 1 else "")
+        if zone and daemon.running and not (daemon.record and gateways.is_of(zone, daemon.id)):
+            zones.setdefault(zone, []).append((host, daemon))
+    for zone, found in zones.items():
+        *names, data = stores.names(zone)
+        metadata = [_pool(pools[name], cluster) for name in names if name in pools]
+        frontends = _option(*found[0], cluster, "rgw_frontends") or "beast port=7480"
+        spec = given(
+            preservePoolsOnDelete=True,
+            metadataPool=metadata and all(one == metadata[0] for one in metadata) and metadata[0],
+            dataPool=data in pools and _pool(pools[data], cluster),
+            gateway={"port": adopted_gateways.ports(frontends)[0], "instances": len(found)},
+        )
+        daemons = tuple(daemon.name for _, daemon in found)
+        yield Document(kind="CephObjectStore", name=zone, spec=spec, daemons=daemons)
+
+
+def _option(host: Host, daemon: Daemon, cluster: Cluster, name: str) -> str:
+    if running := host.running_options.get(daemon.name, {}).get(name):
+        return running.value
+    stored = {one.who: one.value for one in cluster.config if one.name == name}
+    return file_options.value_for(daemon, file_options.lines(host, name), stored) or ""
+
+
+def _clients(cluster: Cluster) -> Iterator[Document]:
+    for user in cluster.auth:
+        kind, _, name = user.entity.partition(".")
+        internal = name.startswith(("bootstrap-", "osd-lockbox.", "crash.", "rbd-mirror."))
+        if kind == "client" and not internal and not client_rules.refusal(name):
+            label = re.sub(r"[^a-z0-9]+", "-", name.lower()).strip("-")
+            spec = {**given(name=label != name and name), "caps": dict(user.caps)}
+            yield Document(kind="CephClient", name=label, spec=spec)

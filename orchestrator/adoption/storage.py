@@ -1,0 +1,56 @@
+"""Fills in `spec.storage`. It names exactly the devices with OSDs, so no blank disk is taken."""
+
+from collections import Counter
+from collections.abc import Iterator
+
+from orchestrator.adoption.documents import Fields, given
+from orchestrator.model.facts import Cluster, Facts, Host, LvmOsd
+
+
+def of(facts: Facts, cluster: Cluster) -> Fields:
+    nodes = [
+        {"name": str(host.name), "devices": devices}
+        for host in facts.hosts.values()
+        if (devices := _devices(host, cluster))
+    ]
+    roots = {cluster.crush_hosts.get(osd.host, {}).get("root", "default") for osd in cluster.osds}
+    root = roots.pop() if len(roots) == 1 and "default" not in roots else ""
+    config = given(crushRoot=root)
+    return {"useAllNodes": False, "useAllDevices": False, **given(config=config, nodes=nodes)}
+
+
+def _devices(host: Host, cluster: Cluster) -> list[Fields]:
+    found = list(_osds(host, cluster))
+    counts = Counter(path for path, _ in found)
+    return [
+        given(
+            name=path, config=config | given(osdsPerDevice=counts[path] > 1 and str(counts[path]))
+        )
+        for path, config in sorted(dict(found).items())
+    ]
+
+
+def _osds(host: Host, cluster: Cluster) -> Iterator[tuple[str, Fields]]:
+    """The device and the settings of each OSD on a host."""
+    classes = {osd.uuid: osd.device_class for osd in cluster.osds}
+    lasting = {disk.path: disk.stable_path for disk in host.devices}
+    for osd in host.osds_lvm:
+        if osd.uuid in classes:
+            device = osd.devices[0] if _is_made_from_disk(osd) else osd.path
+            database = next(iter(osd.db_devices), "")
+            config = given(
+                deviceClass=classes.pop(osd.uuid),
+                metadataDevice=lasting.get(database, database),
+                encryptedDevice=osd.encrypted and "true",
+            )
+            yield lasting.get(device, device), config
+    for disk in host.devices:
+        if disk.osd and disk.osd.id >= 0 and disk.osd.uuid in classes and not disk.multipath_member:
+            yield disk.stable_path, given(deviceClass=classes.pop(disk.osd.uuid))
+
+
+def _is_made_from_disk(osd: LvmOsd) -> bool:
+    """Whether ceph-volume has made the volume. An admin's volume may share its disk with others."""
+    return len(osd.devices) == 1 and osd.path.rpartition("/")[2].startswith(
+        ("osd-block-", "osd-data-")
+    )

@@ -1,0 +1,75 @@
+"""Plans the new manifests against the facts, to prove that they change nothing that runs."""
+
+from collections.abc import Iterator, Sequence
+
+from orchestrator import planning
+from orchestrator.adoption import refusals
+from orchestrator.adoption.documents import Document, parse
+from orchestrator.kinds import planning as kinds
+from orchestrator.kinds import takeover
+from orchestrator.model.facts import Facts
+from orchestrator.model.manifest import SpecError
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import Action, AdoptionStep, Change, Reason
+from orchestrator.planning.daemons.daemon_repair import CONF, NOT_SET_UP
+
+
+def cluster_refusals(main: Document, facts: Facts) -> Iterator[Reason]:
+    try:
+        plan = planning.plan(parse(main).cluster.spec, facts)
+    except SpecError as error:
+        yield refusals.reason(f"no CephCluster can describe it: {_problems(error)}")
+        return
+    yield from plan.blocked
+    for step in plan.steps:
+        for change in () if isinstance(step, AdoptionStep) else step.changes:
+            # cluster_spec.py gives an option only the value that the daemons have already.
+            copied = change.action is Action.SET and change.subject.startswith("config ")
+            if not copied and not _is_harmless(change):
+                text = f"{_would(change)}; settle that by hand first"
+                yield refusals.reason(text, change.host)
+
+
+def sorted_out(
+    main: Document, resources: Sequence[Document], facts: Facts
+) -> tuple[list[Document], list[str]]:
+    """Returns the resources that are described exactly, and a note about each of the others."""
+    kept: dict[tuple[str, str], Document] = {}
+    notes = []
+    # The list of disks may be long, and no resource depends on it.
+    short = Document(kind=main.kind, name=main.name, spec={**main.spec, "storage": {}})
+    for one in resources:
+        twice = "another one has the same name" if (one.kind, one.name) in kept else ""
+        if why := twice or "; ".join(_objections(short, one, facts)):
+            notes.append(f"{one.kind} {one.spec.get('name', one.name)}: {why}")
+        else:
+            kept[one.kind, one.name] = one
+    return list(kept.values()), notes
+
+
+def _objections(main: Document, resource: Document, facts: Facts) -> Iterator[str]:
+    try:
+        manifest = parse(main, resource)
+    except SpecError as error:
+        yield _problems(error)
+        return
+    for plan in kinds.plans(Objects(cluster=manifest.cluster, children=manifest.children), facts):
+        yield from (reason.message for reason in plan.blocked)
+        yield from (_would(change) for change in plan.changes if not _is_harmless(change))
+
+
+def _is_harmless(change: Change) -> bool:
+    """Whether the change only writes files and records, or sets up the crash collector."""
+    return (
+        change.reason == NOT_SET_UP
+        or change.subject in {CONF, "crash"}
+        or change == takeover.change(change.subject)
+    )
+
+
+def _would(change: Change) -> str:
+    return f"the first run would {change.action} {change.subject} ({change.reason})"
+
+
+def _problems(error: SpecError) -> str:
+    return "; ".join(f"{one.path} {one.message}" for one in error.problems)

@@ -1,0 +1,27 @@
+"""Makes Ansible's variables for a step that adopts or releases hosts (pure)."""
+
+from typing import Any
+
+from orchestrator.ansible import unsafe
+from orchestrator.model.adoption import INTENT
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import AdoptionStep
+
+
+def of_step(step: AdoptionStep) -> dict[str, Any]:
+    return {
+        "adoption_state": "released" if step.releases else "adopted",
+        "adoption_intents": unsafe.plain({INTENT: step.record} if step.record else {}),
+        "adoption_settings": [
+            {"section": one.section, "name": one.name, "value": one.value} for one in step.settings
+        ],
+        "adoption_mons_changed": step.mons_changed,
+        "adoption_removed_users": list(step.removed_users),
+    }
+
+
+def of_hosts(step: AdoptionStep) -> dict[HostName, dict[str, Any]]:
+    return {
+        one.host: unsafe.plain({"adoption_options": one.options, "adoption_running": one.running})
+        for one in step.hosts
+    }

@@ -1,0 +1,106 @@
+"""`orchestrator adopt`: writes the manifests of a running cluster, and changes nothing there."""
+
+import shlex
+import sys
+import tempfile
+from collections.abc import Mapping
+from pathlib import Path
+from typing import NoReturn
+
+import click
+
+from orchestrator import adoption, app, reconcile
+from orchestrator.ansible import facts as answers
+from orchestrator.ansible.run import Runner
+from orchestrator.cli import ending, options, passwords, reading
+from orchestrator.console import links, plans
+from orchestrator.model.facts import Facts
+from orchestrator.model.manifest import metadata
+
+MANIFESTS, NOTES = "cluster.yaml", "NOTES.md"
+
+
+@click.command()
+@options.inventory_option
+@click.option(
+    "-o",
+    "--output",
+    "folder",
+    type=click.Path(file_okay=False, path_type=Path),
+    default="adopted",
+    show_default=True,
+    help=f"The folder for {MANIFESTS} and {NOTES}.",
+)
+@click.option("--name", default="ceph", show_default=True, help="The name of the CephCluster.")
+@click.option(
+    "--take-options",
+    is_flag=True,
+    help="Put the options of ceph.conf into cephConfig; the next run moves them to the mons.",
+)
+@passwords.password_options
+@ending.clear_errors
+def adopt(
+    inventories: tuple[Path, ...],
+    folder: Path,
+    name: str,
+    asked: passwords.Asked,
+    *,
+    take_options: bool,
+) -> NoReturn:
+    """Write the manifests that describe a running cluster.
+
+    Nothing is written on its hosts. The first `run` with these manifests takes the cluster over
+    without a restart, and `release` gives it back. The exit code is 3 if the cluster is refused.
+    """
+    _check_arguments(name, folder, inventories)
+    facts, variables = _look(inventories, asked)
+    found = adoption.describe(facts, name=name, take_options=take_options, variables=variables)
+    if found.refused:
+        lines = (f"blocked: {plans.reason_text(reason)}" for reason in found.refused)
+        ending.complain("\n".join((*lines, *links.help_lines(found.refused))))
+        sys.exit(ending.BLOCKED)
+    _write(folder, {NOTES: found.notes, MANIFESTS: found.manifests})
+    sources = [word for path in inventories for word in ("-i", str(path))]
+    click.echo(f"wrote {folder / MANIFESTS}; {folder / NOTES} lists what it does not say")
+    click.echo(f"next: orchestrator plan {shlex.join(['-f', str(folder / MANIFESTS), *sources])}")
+    sys.exit(ending.CONVERGED)
+
+
+def _check_arguments(name: str, folder: Path, inventories: tuple[Path, ...]) -> None:
+    for finding in metadata.names(metadata.Metadata(name=name)):
+        raise click.UsageError(f"--name {name!r} {finding.message}")
+    if any(folder.resolve().is_relative_to(path.resolve()) for path in inventories):
+        text = "is inside the inventory, where Ansible would read it; choose another folder"
+        raise click.UsageError(f"-o {folder} {text}")
+    for path in (folder / MANIFESTS, folder / NOTES):
+        if path.exists():
+            raise click.UsageError(f"{path} exists; remove it, or choose another folder with -o")
+
+
+def _look(inventories: tuple[Path, ...], asked: passwords.Asked) -> tuple[Facts, frozenset[str]]:
+    """Returns the facts and the names of the inventory's variables. No state is kept."""
+    interruption, given = app.Interruption(), passwords.passwords(asked)
+    with tempfile.TemporaryDirectory() as scratch, interruption.noticed():
+        runner = Runner(
+            inventories=inventories,
+            artifacts=Path(scratch) / "runs",
+            on_progress=reading.silent().on_progress,
+            canceled=interruption.event.is_set,
+            passwords=given,
+        )
+        members, seen = runner.members(), runner.observe()
+    if seen.canceled:
+        sys.exit(ending.INTERRUPTED + interruption.number)
+    if reconcile.asked_nobody(seen):
+        ending.complain(ending.failure_text(seen))
+        sys.exit(ending.FAILED)
+    return answers.gathered(members, seen), runner.variable_names
+
+
+def _write(folder: Path, files: Mapping[str, str]) -> None:
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+        for name, text in files.items():
+            (folder / name).write_text(text, encoding="utf-8")
+    except OSError as error:
+        raise click.FileError(str(error.filename or folder), error.strerror) from error

@@ -1,0 +1,58 @@
+"""`orchestrator release`: gives an adopted cluster back, while its daemons keep running."""
+
+import sys
+from dataclasses import replace
+from pathlib import Path
+from typing import NoReturn
+
+import click
+
+from orchestrator import app
+from orchestrator.cli import ending, options, passwords, reading
+from orchestrator.console import documents, plans
+
+
+@click.command(epilog=ending.EXIT_CODES)
+@options.manifest_option
+@options.name_option
+@options.inventory_option
+@click.option("--check", is_flag=True, help="Only show what would be done.")
+@options.output_option
+@options.patience_option
+@options.lock_option
+@passwords.password_options
+@ending.clear_errors
+def release(  # noqa: PLR0913 - one for each option
+    *,
+    manifest: Path,
+    name: str,
+    inventories: tuple[Path, ...],
+    check: bool,
+    output: str,
+    patience: float,
+    lock_seconds: float,
+    asked: passwords.Asked,
+) -> NoReturn:
+    """Stop managing an adopted cluster. Its daemons keep running.
+
+    Files, users and units become as they were found. What the manifest has added or changed since,
+    such as OSDs, pools and options, stays. Another `run` adopts the cluster again.
+    """
+    view, found = reading.progress_view(output), reading.manifest(manifest, name, warn=False)
+    found = replace(found, cluster=replace(found.cluster, deleting=False))
+    given = passwords.passwords(asked)
+    station = app.workstation(
+        found, inventories, reading.home(), reading.silent() if check else view, given
+    )
+    station.world.releasing = True
+    if check:
+        wanted, seen = station.plan()
+        ending.leave_if_unseen(station, seen)
+        as_json = documents.dumps_line("check", documents.plan_document(wanted))
+        click.echo(as_json if output == "json" else plans.plan_text(found.cluster.key, wanted))
+        sys.exit(ending.plan_code(wanted))
+    with view.showing():
+        result = station.run(patience_seconds=patience, lock_seconds=lock_seconds)
+    if output == "json":
+        click.echo(documents.dumps_line("result", documents.result_document(result)))
+    ending.finish(station, result)

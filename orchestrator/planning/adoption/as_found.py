@@ -1,0 +1,65 @@
+"""Decides whether a cluster is adopted, and which of its settings stay as they were found."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from orchestrator.model.adoption import INTENT
+from orchestrator.model.facts import AuthEntity, Cluster, Facts, Host
+
+CRASH = "client.crash"
+
+DEFAULTS: Mapping[str, str] = {
+    "mgr/dashboard/ssl": "true",
+    "mgr/dashboard/ssl_server_port": "8443",
+    "mgr/dashboard/server_port": "8080",
+    "mgr/balancer/active": "true",
+    "mgr/balancer/mode": "upmap",
+}
+"""Ceph's defaults. An adopted cluster does not get them, because its modules would restart."""
+
+_OWN_USERS = ("mgr.", "osd.", "mds.", "client.rgw.", "client.admin", CRASH)
+
+
+def is_untouched(host: Host) -> bool:
+    """Whether somebody else has configured the host, and we have written nothing there yet."""
+    written = host.adoption.recorded or any(one.record for one in host.daemons)
+    foreign = host.conf.present and host.conf.ours == "nothing"
+    return host.reachable and foreign and not written and not host.pods
+
+
+def is_adopted(facts: Facts) -> bool:
+    """Whether the cluster is adopted, or will be in the next run."""
+    hosts = facts.hosts.values()
+    if stored(facts.cluster) or any(host.adoption.recorded for host in hosts):
+        return True
+    built = any(one.data for host in hosts if is_untouched(host) for one in host.daemons)
+    return built and not any(one.record for host in hosts for one in host.daemons)
+
+
+def stored(cluster: Cluster | None) -> Mapping[str, Any]:
+    """The record of the adoption. Empty if there is none."""
+    return (cluster.intents or {}).get(INTENT, {}) if cluster else {}
+
+
+def record(cluster: Cluster) -> dict[str, Any]:
+    """Describe the cluster as it is now. Caps are listed by type, so the record stays small."""
+    caps: dict[str, list[dict[str, str]]] = {}
+    for user in cluster.auth:
+        if (kind := _kind_of(user)) and user.caps not in caps.setdefault(kind, []):
+            caps[kind].append(dict(user.caps))
+    return {
+        "mons": sorted(address for mon in cluster.mons for address in mon.addrs),
+        "caps": caps,
+        "crash_user": any(user.entity == CRASH for user in cluster.auth),
+    }
+
+
+def keeps_caps(facts: Facts, user: AuthEntity) -> bool:
+    """Whether users of this type had such caps when the cluster was adopted."""
+    if found := stored(facts.cluster):
+        return user.caps in found.get("caps", {}).get(_kind_of(user), ())
+    return is_adopted(facts)
+
+
+def _kind_of(user: AuthEntity) -> str:
+    return next((prefix for prefix in _OWN_USERS if user.entity.startswith(prefix)), "")

@@ -1,0 +1,94 @@
+"""Decides which options can move from the hosts' ceph.conf to the mons' config database.
+
+An option moves only if every daemon has the same value afterwards as before. All lines with its
+name move together, because one line that stays would override the others.
+"""
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from orchestrator.model import mclock
+from orchestrator.model.facts import Daemon, Facts, Host
+from orchestrator.planning.options import option_values
+
+_LOCAL = re.compile(
+    r"fsid|host|chdir|daemonize|monmap|mon_(host.*|dns_srv_name|initial_members|config_key_.*)"
+    r"|key|keyfile|.*keyring|auth_(.*_required|supported)|cephx_.*|ms_.*|admin_socket.*"
+    r"|(public|cluster)_(.*addrv?|network.*)|mon_addr|.*crush_location.*|osd_crush_update_on_start"
+    r"|.*_(data|dir|path|file|journal|uuid|objectstore)|set(user|group).*|.*rocksdb.*"
+    r"|mon_keyvaluedb|fatal_signal_handlers|lockdep.*|no_config_file|thp"
+)
+_SECTION = re.compile(r"global|(mon|mgr|osd|mds)(\.[\w.-]+)?")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FileOption:
+    """An option in ceph.conf with its `values` by section. `obstacle` says why it cannot move."""
+
+    name: str
+    values: Mapping[str, str]
+    obstacle: str
+
+
+def is_local(name: str) -> bool:
+    """Whether a daemon needs the option before it can ask the mons, or it describes one host."""
+    return bool(_LOCAL.fullmatch(name))
+
+
+def sections_of(daemon: Daemon) -> tuple[str, ...]:
+    """The sections that a daemon reads, highest priority first."""
+    entity = daemon.type.about.entity(daemon.id)
+    return entity, entity.partition(".")[0], "global"
+
+
+def listed(facts: Facts) -> list[FileOption]:
+    """The options in ceph.conf on hosts with daemons, except the local ones."""
+    hosts = [host for host in facts.hosts.values() if host.daemons]
+    found: dict[str, dict[str, str]] = {}
+    for host in hosts:
+        for section, options in host.conf.sections.items():
+            for name, value in options.items():
+                found.setdefault(name, {}).setdefault(section, value)
+    return [
+        FileOption(name=name, values=values, obstacle=_obstacle(name, values, hosts, facts))
+        for name, values in sorted(found.items())
+        if not is_local(name)
+    ]
+
+
+def lines(host: Host, name: str) -> dict[str, str]:
+    """The values of one option in the host's ceph.conf, by section."""
+    return {section: found[name] for section, found in host.conf.sections.items() if name in found}
+
+
+def _obstacle(name: str, values: Mapping[str, str], hosts: Sequence[Host], facts: Facts) -> str:
+    config = facts.cluster.config if facts.cluster else ()
+    stored = {one.who: one.value for one in config if one.name == name}
+    texts = " ".join(values.values())
+    obstacles = {
+        "it is a secret": option_values.DIGEST in texts,
+        "it is set for a client or a gateway": not all(map(_SECTION.fullmatch, values)),
+        "its value has a variable or an escape": bool(re.search(r"[${\\]", texts)),
+        "OSDs with mClock remove it from the mons": name in mclock.LIMITS,
+        "the mons have it with a mask": any("/" in who for who in stored),
+        "a daemon would get another value": not all(
+            _keeps_value(daemon, lines(host, name), stored, values)
+            for host in hosts
+            for daemon in host.daemons
+        ),
+    }
+    return next((text for text, applies in obstacles.items() if applies), "")
+
+
+def _keeps_value(
+    daemon: Daemon, own: Mapping[str, str], stored: Mapping[str, str], moving: Mapping[str, str]
+) -> bool:
+    before, after = value_for(daemon, own, stored), value_for(daemon, {**stored, **moving})
+    return before == after if before is None or after is None else option_values.same(before, after)
+
+
+def value_for(daemon: Daemon, *sources: Mapping[str, str]) -> str | None:
+    """The value that a daemon takes from the first source that has one of its sections."""
+    found = (one[name] for one in sources for name in sections_of(daemon) if name in one)
+    return next(found, None)

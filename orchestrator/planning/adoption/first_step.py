@@ -1,0 +1,47 @@
+"""Records an adopted cluster and its hosts before any other step changes them."""
+
+from dataclasses import replace
+
+from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.plan import Action, AdoptedHost, AdoptionStep, Change, Plan
+from orchestrator.planning.adoption import as_found, whole_cluster
+
+COPY = "/var/lib/ceph-orchestrator/as-found/ceph.conf"
+RECORD = Change(
+    action=Action.CREATE,
+    subject="record of the adoption",
+    reason="mons and caps as they were found, for `orchestrator release`",
+)
+
+
+def prepended(plan: Plan, facts: Facts) -> Plan:
+    """Hosts without daemons, such as clients, are only recorded once a step works on them."""
+    if plan.first is None or not plan.fsid or not as_found.is_adopted(facts):
+        return plan
+    changed, cluster = {change.host for change in plan.changes}, facts.cluster
+    hosts = [
+        one
+        for one in facts.hosts.values()
+        if (one.daemons or one.name in changed) and as_found.is_untouched(one)
+    ]
+    due = cluster and cluster.auth and cluster.intents is not None and not as_found.stored(cluster)
+    seen = {mon.id for _, mon in facts.daemons(DaemonType.MON)}
+    if due and cluster and not seen.issuperset(cluster.quorum_names):
+        # The plan would replace a healthy mon whose host was only forgotten.
+        missing = whole_cluster.missing_daemons(facts, cluster)
+        return Plan(blocked=(*plan.blocked, *missing), fsid=plan.fsid)
+    if not hosts and not due:
+        return plan
+    step = AdoptionStep(
+        changes=(*([RECORD] if due else []), *map(_copy, hosts)),
+        fsid=plan.fsid,
+        mons=plan.first.mons,
+        admin_host=plan.first.admin_host,
+        hosts=tuple(AdoptedHost(host=host.name) for host in hosts),
+        record=as_found.record(cluster) if due and cluster else {},
+    )
+    return replace(plan, steps=(step, *plan.steps))
+
+
+def _copy(host: Host) -> Change:
+    return Change(action=Action.CREATE, subject="copy of ceph.conf", host=host.name, reason=COPY)

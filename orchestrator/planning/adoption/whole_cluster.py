@@ -1,0 +1,26 @@
+"""Finds daemons that Ceph knows and that are on no host of the inventory."""
+
+from collections.abc import Iterator
+
+from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.plan import Reason
+from orchestrator.model.wording import some
+
+SHOWN = 8
+
+
+def missing_daemons(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
+    """An adoption would replace such a mon, and a release would leave its host behind."""
+    seen = {one.name for host in facts.hosts.values() for one in host.daemons}
+    known = (
+        *(f"mon.{mon.name}" for mon in cluster.mons),
+        *(f"mgr.{name}" for name in (cluster.mgr.active, *cluster.mgr.standbys) if name),
+        *(f"osd.{osd.id}" for osd in cluster.osds if osd.up or osd.in_),
+        *(f"mds.{name}" for one in cluster.filesystems or () for name in one.active),
+    )
+    if missing := [name for name in known if name not in seen]:
+        text = (
+            f"{some(missing, SHOWN)}: part of the cluster, but on no host that answers; add the "
+            "hosts to the inventory, or remove the daemons from Ceph"
+        )
+        yield Reason(code="DaemonsNotFound", message=text)

@@ -1,0 +1,147 @@
+"""Moves options of `cephConfig` out of the ceph.conf of adopted hosts.
+
+A line moves if `cephConfig` has the same section, name and value. A running daemon remembers the
+line until it restarts, and ignores the mons' value. So it is told of later changes directly.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from orchestrator.model.adoption import RunningOption
+from orchestrator.model.facts import Daemon, Host
+from orchestrator.model.plan import Action, AdoptedHost, AdoptionStep, Change, ConfigSetting, Reason
+from orchestrator.model.wording import some
+from orchestrator.planning.adoption import as_found, file_options
+from orchestrator.planning.context import Context
+from orchestrator.planning.options import option_values
+from orchestrator.planning.options.option_names import option_key
+
+SHOWN = 8
+ORIGINS = {
+    "file": "a line that ceph.conf had at the start",
+    "cmdline": "the command line",
+    "env": "the environment",
+    "override": "`ceph tell` or the daemon itself",
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Stale:
+    """An option of `cephConfig` for which a running daemon has another value."""
+
+    daemon: str
+    name: str
+    running: RunningOption
+    wanted: str
+    moved: bool
+
+
+def steps(context: Context) -> Iterator[AdoptionStep]:
+    cluster = context.facts.cluster
+    if not cluster or "config" in cluster.unanswered or not as_found.is_adopted(context.facts):
+        return
+    settings = tuple(_moving(context))
+    found = (_work(context, host, settings) for host in context.facts.hosts.values())
+    hosts = tuple(one for one in found if one.options or one.running)
+    if hosts:
+        yield AdoptionStep(
+            changes=tuple(change for one in hosts for change in _changes(one)),
+            fsid=context.fsid,
+            mons=context.mons,
+            admin_host=context.admin_host,
+            hosts=hosts,
+            settings=settings,
+        )
+
+
+def unapplied(context: Context, *sources: str) -> Iterator[Reason]:
+    """Reports daemons that ignore an option of the manifest, because one of the sources wins."""
+    found: dict[tuple[str, RunningOption, str], list[str]] = {}
+    for host in context.facts.hosts.values():
+        for one in _stale(context, host):
+            if not one.moved and one.running.source in sources:
+                found.setdefault((one.name, one.running, one.wanted), []).append(one.daemon)
+    for (name, running, wanted), daemons in found.items():
+        text = (
+            f"{some(daemons, SHOWN)}: {name} is {option_values.shown(name, running.value)} instead "
+            f"of the manifest's {option_values.shown(name, wanted)}. The value comes from "
+            f"{ORIGINS[running.source]}; once it is gone there, restart the daemons one at a time"
+        )
+        yield Reason(code="OverruledInDaemon", message=text)
+
+
+def _wanted(context: Context) -> dict[str, dict[str, str]]:
+    """The values in `cephConfig`, by name and section."""
+    found: dict[str, dict[str, str]] = {}
+    for given, options in context.spec.ceph_config.items():
+        for written, value in options.items():
+            section, name = option_key(given, written)
+            found.setdefault(name, {})[section] = value
+    return found
+
+
+def _moving(context: Context) -> Iterator[ConfigSetting]:
+    wanted = _wanted(context)
+    for one in file_options.listed(context.facts) if wanted else ():
+        given = wanted.get(one.name, {})
+        if not one.obstacle and all(
+            section in given and option_values.same(value, given[section])
+            for section, value in one.values.items()
+        ):
+            for section in one.values:
+                yield ConfigSetting(section=section, name=one.name, value=given[section])
+
+
+def _work(context: Context, host: Host, moving: Sequence[ConfigSetting]) -> AdoptedHost:
+    options: dict[str, dict[str, str]] = {}
+    running: dict[str, dict[str, str]] = {}
+    if host.reachable and host.daemons and (host.adoption.recorded or as_found.is_untouched(host)):
+        for setting in moving:
+            for section, value in file_options.lines(host, setting.name).items():
+                options.setdefault(section, {})[setting.name] = value
+        for one in _stale(context, host):
+            if one.moved:
+                running.setdefault(one.daemon, {})[one.name] = one.wanted
+    return AdoptedHost(host=host.name, options=options, running=running)
+
+
+def _stale(context: Context, host: Host) -> Iterator[Stale]:
+    """Options that ceph.conf still overrides are left to overruled.py."""
+    wanted = _wanted(context) if host.running_options else {}
+    moved = {name for options in host.adoption.moved.values() for name in options}
+    for daemon in host.daemons if wanted else ():
+        running = host.running_options.get(daemon.name, {})
+        for name in sorted(running.keys() & wanted.keys()):
+            value = _expected(context, daemon, name, wanted[name])
+            line = file_options.value_for(daemon, file_options.lines(host, name))
+            if value is None or option_values.same(running[name].value, value):
+                continue
+            if line is None or option_values.same(line, value):
+                yield Stale(
+                    daemon=daemon.name,
+                    name=name,
+                    running=running[name],
+                    wanted=value,
+                    moved=name in moved and running[name].source == "file",
+                )
+
+
+def _expected(context: Context, daemon: Daemon, name: str, given: Mapping[str, str]) -> str | None:
+    """The manifest's value for a daemon. None if a mask, a variable or another entry decides."""
+    config = context.facts.cluster.config if context.facts.cluster else ()
+    values = {**{one.who: one.value for one in config if one.name == name}, **given}
+    value = file_options.value_for(daemon, given)
+    plain = "$" not in (value or "") and not any("/" in who for who in values)
+    return value if plain and value == file_options.value_for(daemon, values) else None
+
+
+def _changes(work: AdoptedHost) -> Iterator[Change]:
+    if names := sorted({name for options in work.options.values() for name in options}):
+        reason = f"{', '.join(names)}: the mons have the same values; nothing restarts"
+        subject = "lines of ceph.conf"
+        yield Change(action=Action.REMOVE, subject=subject, host=work.host, reason=reason)
+    for daemon, options in work.running.items():
+        for name, value in options.items():
+            reason = f"{value}; it was started with a line of ceph.conf that has moved since"
+            subject = f"{name} of {daemon}"
+            yield Change(action=Action.SET, subject=subject, host=work.host, reason=reason)

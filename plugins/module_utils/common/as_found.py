@@ -1,0 +1,59 @@
+"""The record of how a host was before its cluster was adopted. A release restores that state."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import asdict, dataclass, field
+from pathlib import Path
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+
+FOLDER = Path("/var/lib/ceph-orchestrator/as-found")
+
+
+@dataclass(frozen=True)
+class Record:
+    """What a host had at its adoption.
+
+    - `daemons`: their names, each with its uuid if it is an OSD
+    - `keyrings`: the paths of the keyrings in /etc/ceph and in the daemons' folders
+    - `links`: the symlinks that enabled Ceph's units
+    - `moved`: options that have moved from ceph.conf to the mons since then, by section and name
+    """
+
+    daemons: dict[str, str] = field(default_factory=dict)
+    keyrings: list[str] = field(default_factory=list)
+    links: list[str] = field(default_factory=list)
+    moved: dict[str, dict[str, str]] = field(default_factory=dict)
+
+    def file(self) -> managed_file.ManagedFile:
+        text = json.dumps(asdict(self), indent=1, sort_keys=True) + "\n"
+        return managed_file.ManagedFile(str(record_path()), text)
+
+
+def record_path() -> Path:
+    return FOLDER / "host.json"
+
+
+def conf_path() -> Path:
+    return FOLDER / "ceph.conf"
+
+
+def read() -> Record | None:
+    """Return None if the host was not adopted. Raise HostError if the record is damaged."""
+    try:
+        return Record(**json.loads(record_path().read_bytes()))
+    except FileNotFoundError:
+        return None
+    except (OSError, TypeError, ValueError) as error:
+        problem = f"{record_path()} cannot be read ({error}); restore it from a backup"
+        raise managed_file.HostError(problem) from error
+
+
+def had_keyring(path: str) -> bool:
+    """Return whether this keyring is older than the adoption. In doubt, it is."""
+    try:
+        record = read()
+    except managed_file.HostError:
+        return True
+    return record is not None and path in record.keyrings

@@ -1,0 +1,48 @@
+"""Computes the ceph.conf of a host that is released. It reads and writes no file."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    Sections = Mapping[str, Mapping[str, str]]
+
+
+def restored(copy: str, present: str, *added: Sections) -> str:
+    """Return a ceph.conf with the options of `present` and `added`, in the layout of `copy`.
+
+    `copy` is the file at the adoption, and `present` is today's file without our lines. If the
+    options are those of the copy, the result is the copy, byte for byte. If somebody has added
+    comments since, today's layout is used, so that they are not lost.
+    """
+    wanted = ceph_conf.parse(present)
+    for sections in added:
+        for section, options in sections.items():
+            wanted.setdefault(section, {}).update(options)
+    base = copy if _comments(present) <= _comments(copy) else present
+    had, lines = ceph_conf.parse(base), ceph_conf.lines(present)
+    gone = {
+        section: names
+        for section, options in had.items()
+        if (names := options.keys() - wanted.get(section, {}).keys())
+    }
+    text = ceph_conf.without(base, gone)
+    if _options(ceph_conf.parse(text)) == _options(wanted):
+        return text
+    # A line that somebody has edited is taken as it is, with its quotes.
+    edited: dict[str, dict[str, str]] = {}
+    for section, name, _ in _options(ceph_conf.parse(present)) & _options(wanted) - _options(had):
+        edited.setdefault(section, {})[name] = lines[section, name].rstrip("\n") + "\n"
+    return ceph_conf.with_lines(ceph_conf.edit(text, wanted), edited)
+
+
+def _options(sections: Sections) -> set[tuple[str, str, str]]:
+    return {(section, *pair) for section, options in sections.items() for pair in options.items()}
+
+
+def _comments(text: str) -> set[str]:
+    return {line for line in text.splitlines() if "#" in line or ";" in line}

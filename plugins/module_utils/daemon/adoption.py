@@ -1,0 +1,128 @@
+"""Records a host before its first change, and takes options out of its ceph.conf."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    as_found,
+    daemon_types,
+    managed_file,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import found_daemons
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import unit_states
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+DROP_IN = "orchestrator.conf"
+
+_OTHER_UNITS = re.compile(
+    r"(ceph-(rbd-mirror|radosgw|exporter|immutable)|cephfs-mirror|nfs-ganesha|rbd-target).*service"
+)
+_START_COMMAND = re.compile(r"^\s*ExecStartPre\s*=\s*\S", re.MULTILINE)
+
+
+def facts(errors: list[str]) -> dict[str, Any]:
+    """Return the section `adoption` of the host's facts. Only files are read."""
+    found: dict[str, Any] = {"recorded": as_found.record_path().exists()}
+    try:
+        record = as_found.read() or as_found.Record()
+        found["moved"] = record.moved
+        found["dependent_osds"] = dependent_osds(record)
+        found["other_units"] = _other_units()
+        found["start_commands"] = _drop_ins_with_start_commands()
+    except (OSError, managed_file.HostError) as error:
+        errors.append(f"adoption: {error}")
+    return found
+
+
+def record_files() -> list[managed_file.ManagedFile]:
+    """Return the copy of ceph.conf and the record, unless the host has them already."""
+    if as_found.read():
+        return []
+    keyrings = (
+        *Path(cluster.CONF).parent.glob("*keyring"),
+        *found_daemons.DATA.glob("*/*/keyring"),
+    )
+    record = as_found.Record(
+        daemons=daemons(),
+        keyrings=sorted(map(str, keyrings)),
+        links=links(),
+    )
+    text = managed_file.read(cluster.CONF)
+    return [managed_file.ManagedFile(str(as_found.conf_path()), text, 0o600), record.file()]
+
+
+def files_without(moved: Mapping[str, Mapping[str, str]]) -> list[managed_file.ManagedFile]:
+    """Return the record with these options, and ceph.conf without them.
+
+    A line stays if somebody has changed its value meanwhile.
+    """
+    text, record = managed_file.read(cluster.CONF), as_found.read() or as_found.Record()
+    there = ceph_conf.parse(text)
+    going = {
+        section: dict(options.items() & there.get(section, {}).items())
+        for section, options in moved.items()
+    }
+    if not any(going.values()):
+        return []
+    both = {name: {**record.moved.get(name, {}), **going[name]} for name in going}
+    return [
+        replace(record, moved={**record.moved, **both}).file(),
+        managed_file.ManagedFile(cluster.CONF, ceph_conf.without(text, going), keep=True),
+    ]
+
+
+def daemons() -> dict[str, str]:
+    """Map the name of each daemon with a folder on this host to its uuid. Only OSDs have one."""
+    found = {}
+    for kind in daemon_types.TYPES.values():
+        for folder in found_daemons.DATA.glob(kind.folders):
+            name = f"{kind.name}.{daemon_types.id_in(folder.name, kind.data(daemon_types.ANY))}"
+            found[name] = managed_file.read(f"{folder}/fsid").strip() if folder.is_dir() else ""
+    return found
+
+
+def links() -> list[str]:
+    return sorted(map(str, unit_states.ETC.glob("*.wants/ceph*")))
+
+
+def dependent_osds(record: as_found.Record) -> list[str]:
+    """List the OSDs that cannot start without our drop-in.
+
+    They are newer than the adoption, so nothing else finds their disks at boot. Or they have got a
+    new key, which only our drop-in puts in place.
+    """
+    return sorted(
+        name
+        for name, uuid in daemons().items()
+        for kind, _, number in [name.partition(".")]
+        if kind == "osd"
+        and (unit_states.ETC / f"ceph-osd@{number}.service.d" / DROP_IN).exists()
+        and (
+            record.daemons.get(name) != uuid
+            or (found_daemons.data_dir(kind, number) / f"keyring.{uuid}").exists()
+        )
+    )
+
+
+def _other_units() -> list[str]:
+    names = {link.name for link in unit_states.ETC.glob("*.wants/*")}
+    return sorted(
+        name for name in names if _OTHER_UNITS.fullmatch(name) and not daemon_types.of_unit(name)
+    )
+
+
+def _drop_ins_with_start_commands() -> list[str]:
+    """List the drop-ins of OSDs whose ExecStartPre would be reset by our drop-in."""
+    return sorted(
+        str(path)
+        for path in unit_states.ETC.glob("ceph-osd@*.service.d/*.conf")
+        if path.name < DROP_IN and _START_COMMAND.search(managed_file.read(str(path)))
+    )

@@ -1,0 +1,157 @@
+"""Puts the files and units of a host back as they were before the adoption. No daemon stops."""
+
+from __future__ import annotations
+
+import contextlib
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    as_found,
+    daemon_types,
+    managed_file,
+    records,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import (
+    ceph_conf,
+    conf_record,
+    conf_restore,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import adoption
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import file_paths
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import (
+    systemctl,
+    unit_states,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator, Mapping
+
+    Sections = Mapping[str, Mapping[str, str]]
+
+CRASH_KEYRING = "/etc/ceph/ceph.client.crash.keyring"
+
+
+@dataclass(frozen=True)
+class Changes:
+    """The changes in their order. The records go last, so an interrupted release can continue."""
+
+    files: list[managed_file.ManagedFile]
+    stop: list[str]
+    remove: list[Path]
+    forget: list[Path]
+
+    def actions(self) -> list[str]:
+        return [
+            *(f"write {file.path}" for file in self.files),
+            *(f"stop and disable {unit}" for unit in self.stop),
+            *(f"remove {path}" for path in (*self.remove, *self.forget)),
+        ]
+
+
+def changes(returning: Sections, *, mons_changed: bool) -> Changes:
+    """Decide what to undo. `returning` has the options that go back into ceph.conf.
+
+    A host that joined after the adoption has no record. It keeps its ceph.conf and its keyrings.
+    """
+    record = as_found.read()
+    osds = adoption.dependent_osds(record or as_found.Record())
+    files, remove = [], [*_unit_files(osds), *_service_files()]
+    if record:
+        new = adoption.daemons().keys() - record.daemons.keys()
+        files = managed_file.difference([_conf(new, returning, mons_changed=mons_changed)])
+        remove += [*_added_keyrings(record, new), *_added_links(record, new)]
+    forget = [*sorted(records.FOLDER.glob("*.json")), as_found.record_path(), as_found.conf_path()]
+    return Changes(
+        files=files,
+        stop=list(_services_started_by_us()),
+        remove=[path for path in dict.fromkeys(remove) if path.is_symlink() or path.exists()],
+        forget=[path for path in forget if path.exists()],
+    )
+
+
+def apply(found: Changes) -> None:
+    for file in found.files:
+        managed_file.write(file)
+    systemctl.tell("disable", found.stop, "--now")
+    for path in found.remove:
+        _remove(path)
+    if found.actions():
+        systemctl.tell("daemon-reload")
+    for path in found.forget:
+        _remove(path)
+
+
+def _remove(path: Path) -> None:
+    path.unlink(missing_ok=True)
+    with contextlib.suppress(OSError):
+        path.parent.rmdir()  # this fails if anything is left in it
+
+
+def _conf(
+    new: Collection[str], returning: Sections, *, mons_changed: bool
+) -> managed_file.ManagedFile:
+    """Of our lines, only those stay that moved mons and new daemons need."""
+    text = managed_file.read(cluster.CONF)
+    present = conf_record.without(text) if Path(conf_record.PATH).exists() else text
+    sections = {_section(name) for name in new}
+    needed = {
+        section: {
+            name: value
+            for name, value in options.items()
+            if section in sections
+            or name in returning.get(section, {})  # somebody has written it again
+            or (mons_changed and name in ("mon_host", "public_addrv"))
+        }
+        for section, options in ceph_conf.parse(text).items()
+    }
+    copy = managed_file.read(str(as_found.conf_path()))
+    restored = conf_restore.restored(copy, present, returning, needed)
+    return managed_file.ManagedFile(cluster.CONF, restored if text else copy, keep=True)
+
+
+def _section(daemon: str) -> str:
+    kind, _, daemon_id = daemon.partition(".")
+    return kind if kind == "osd" else daemon_types.of(kind).entity(daemon_id)
+
+
+def _unit_files(dependent_osds: Collection[str]) -> Iterator[Path]:
+    for path in sorted(unit_states.ETC.glob(f"ceph*.service.d/{adoption.DROP_IN}")):
+        if _daemon_of(path.parent.stem) not in dependent_osds:
+            yield path
+    for folder in () if dependent_osds else file_paths.TOOLS:
+        yield from sorted(Path(folder).glob("*"))
+
+
+def _service_files() -> Iterator[Path]:
+    return map(Path, records.read("service", "logrotate").files)
+
+
+def _services_started_by_us() -> Iterator[str]:
+    yield from (path.name for path in _service_files() if path.suffix == ".timer" and path.exists())
+    if records.read("service", "crash").was_on is False:
+        yield "ceph-crash.service"
+
+
+def _added_keyrings(record: as_found.Record, new: Collection[str]) -> Iterator[Path]:
+    """The host of a new mon keeps the admin's keyring, because it may be the only one."""
+    kinds = {name.partition(".")[0] for name in record.daemons}
+    had_mon = "mon" in kinds and not any(name.startswith("mon.") for name in new)
+    for path in (cluster.MON_KEYRING, CRASH_KEYRING, *([cluster.ADMIN_KEYRING] if had_mon else [])):
+        if path not in record.keyrings:
+            yield Path(path)
+
+
+def _added_links(record: as_found.Record, new: Collection[str]) -> Iterator[Path]:
+    """New daemons must start at boot, so their units and all targets stay enabled."""
+    targets = () if new else ("ceph.target", *(one.target for one in daemon_types.TYPES.values()))
+    for link in map(Path, sorted({*adoption.links()} - {*record.links})):
+        name = _daemon_of(link.name)
+        if link.name in targets or name in record.daemons.keys() - adoption.dependent_osds(record):
+            yield link
+
+
+def _daemon_of(unit: str) -> str:
+    return ".".join(daemon_types.of_unit(unit) or ())

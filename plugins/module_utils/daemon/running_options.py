@@ -1,0 +1,75 @@
+"""Asks running daemons which of their options come neither from the mons nor from the defaults."""
+
+from __future__ import annotations
+
+import time
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import (
+    admin_socket,
+    ceph_client,
+    owned,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    daemon_types,
+    managed_file,
+    redact,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping
+
+SOCKETS = Path("/var/run/ceph")
+SOURCES = ("cmdline", "env", "file", "override")
+"""Ceph's names for the sources that win over the mons. `override` is `ceph tell … config set`."""
+
+_SECONDS = 2.0
+
+
+def collect(daemons: Iterable[str]) -> dict[str, dict[str, dict[str, str]]]:
+    """Map the name of each daemon to such options. A daemon that does not answer is left out."""
+    until, found = time.monotonic() + _SECONDS, {}
+    for name in daemons:
+        if time.monotonic() > until:
+            break
+        try:
+            found[name] = parse(_ask(name, {"prefix": "config diff"})["diff"])
+        except (managed_file.HostError, KeyError, TypeError):
+            continue
+    return found
+
+
+def parse(diff: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str, str]]:
+    """Read the answer to `config diff`. A secret value is replaced by its digest."""
+    return {
+        name: {"value": _shown(name, values["final"]), "source": sources[0]}
+        for name, values in diff.items()
+        if (sources := [source for source in SOURCES if source in values])
+    }
+
+
+def change(daemon: str, name: str, value: str) -> None:
+    """Give a running daemon another value until it restarts."""
+    try:
+        _ask(daemon, {"prefix": "config set", "var": name, "val": [value]})
+    except managed_file.HostError as error:
+        problem = f"{daemon} does not accept {name} = {value} while it runs; restart it ({error})"
+        raise managed_file.HostError(problem) from error
+
+
+def _shown(name: str, value: object) -> str:
+    text = str(value).lower() if isinstance(value, bool) else str(value)
+    return owned.digest(text) if redact.is_secret(name) or redact.redact(text) != text else text
+
+
+def _ask(daemon: str, command: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
+    """The name of a gateway's socket has a process id, and sockets of dead processes may remain."""
+    kind, _, daemon_id = daemon.partition(".")
+    stem, problem = f"ceph-{daemon_types.of(kind).entity(daemon_id)}", "no admin socket"
+    for path in (*SOCKETS.glob(f"{stem}.asok"), *SOCKETS.glob(f"{stem}.[0-9]*.[0-9]*.asok")):
+        try:
+            return admin_socket.ask(str(path), command, _SECONDS / 2)
+        except ceph_client.CephError as error:  # noqa: PERF203 - usually there is one
+            problem = error.message
+    raise managed_file.HostError(problem)

@@ -1,0 +1,98 @@
+"""Removes the orchestrator's records from a cluster that it no longer manages."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_cluster_release
+short_description: Remove the orchestrator's records from a cluster
+version_added: 0.2.0
+description:
+  - Removes the owner tags of pools, and the records below C(ceph-orchestrator/) in the mons'
+    config-key store. Pools, options and data stay.
+  - The lock stays. So does the dashboard's password, because it may be the only copy.
+extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+options:
+  users:
+    description: Users of Ceph that are removed too.
+    type: list
+    elements: str
+    default: []
+attributes:
+  diff_mode:
+    description: It shows the commands.
+    support: full
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Remove all records
+  ceph_orchestrator.ceph.ceph_cluster_release:
+"""
+
+RETURN = r"""
+commands:
+  description: What was done, or would be done in check mode.
+  returned: always
+  type: list
+  elements: str
+  sample: [config-key rm key=ceph-orchestrator/config]
+"""
+
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import owned
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    commands,
+    intents,
+    locks,
+    pools,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator, Mapping
+
+_PREFIX = "ceph-orchestrator/"
+_ADOPTION = f"{intents.PREFIX}adoption/"
+
+
+def tag_removals(dump: Mapping[str, Any]) -> Iterator[commands.Command]:
+    for pool in dump["pools"]:
+        for application, tags in pool["application_metadata"].items():
+            if pools.OWNER in tags:
+                place = {"pool": pool["pool_name"], "app": application, "key": pools.OWNER}
+                yield commands.Command("osd pool application rm", place)
+
+
+def record_removals(keys: Iterable[str]) -> Iterator[commands.Command]:
+    """The record of the adoption goes last, so an interrupted release can continue."""
+    for key in sorted(keys, key=lambda key: key.startswith(_ADOPTION)):
+        if key.startswith(_PREFIX) and not key.startswith((locks.PREFIX, owned.DASHBOARD)):
+            yield commands.Command("config-key rm", {"key": key})
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    with cluster.connected(module.params) as client:
+        known = {one["entity"] for one in client.command("auth ls")["auth_dump"]}
+        users = sorted(known.intersection(module.params["users"]))
+        due = [
+            *(commands.Command("auth rm", {"entity": user}) for user in users),
+            *tag_removals(client.command("osd dump")),
+            *record_removals(client.command("config-key dump", key=_PREFIX)),
+        ]
+        for command in () if module.check_mode else due:
+            client.command(command.prefix, **command.arguments)
+    return commands.result([command.shown for command in due])
+
+
+def main() -> None:
+    users = {"type": "list", "elements": "str", "default": []}
+    module = AnsibleModule(
+        argument_spec={**cluster.ARGUMENTS, "users": users}, supports_check_mode=True
+    )
+    cluster.finish(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,128 @@
+"""Records a host before its cluster is adopted, and restores it when the cluster is released."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_host_adoption
+short_description: Record a host of an adopted cluster, or put it back as it was found
+version_added: 0.2.0
+extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
+description:
+  - With O(state=adopted), keeps a copy of C(ceph.conf) and a list of daemons, keyrings and enabled
+    units in C(/var/lib/ceph-orchestrator/as-found). The first copy is never replaced.
+  - With O(state=released), removes the drop-ins, keyrings and records that the roles added, and
+    restores C(ceph.conf). Whatever newer daemons need stays.
+  - No daemon stops or restarts.
+options:
+  fsid:
+    description: The cluster's fsid. A host whose C(ceph.conf) names another one is refused.
+    type: str
+    required: true
+  state:
+    description: Whether the host is recorded or restored.
+    type: str
+    choices: [adopted, released]
+    default: adopted
+  options:
+    description:
+      - Values by section and name. They leave the C(ceph.conf) of an adopted host, and return to
+        that of a released host.
+    type: dict
+    default: {}
+  running:
+    description: Values by daemon and name. Running daemons use them until they restart.
+    type: dict
+    default: {}
+  mons_changed:
+    description: Whether a released host must keep the present addresses of the mons.
+    type: bool
+    default: true
+attributes:
+  diff_mode:
+    description: Shows the files that are written, never keys.
+    support: full
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Record the host before its first change
+  ceph_orchestrator.ceph.ceph_host_adoption:
+    fsid: 0a1b2c3d-1111-4222-8333-444455556666
+"""
+
+RETURN = r"""
+actions:
+  description: What was done, or would be done in check mode.
+  returned: always
+  type: list
+  elements: str
+  sample: [write /var/lib/ceph-orchestrator/as-found/ceph.conf]
+"""
+
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
+    adoption,
+    release,
+    running_options,
+)
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    wanted = module.params["fsid"].lower()
+    found = ceph_conf.parse(managed_file.read(cluster.CONF)).get("global", {}).get("fsid", "")
+    if found.lower() not in ("", wanted):
+        raise managed_file.HostError(f"{cluster.CONF} names the cluster {found}, not {wanted}")
+    actions, diff = (_adopt if module.params["state"] == "adopted" else _release)(module)
+    return {"changed": bool(actions), "actions": actions, "diff": diff}
+
+
+def _adopt(module: AnsibleModule) -> tuple[list[str], list[dict[str, str]]]:
+    diff = _write(module, adoption.record_files())
+    diff += _write(module, adoption.files_without(module.params["options"]))
+    actions = [f"write {one['after_header']}" for one in diff]
+    for daemon, options in module.params["running"].items():
+        present = running_options.collect([daemon]).get(daemon, {})
+        for name, value in options.items():
+            if present.get(name, {}).get("value") != str(value):
+                actions.append(f"set {name} of {daemon}")
+                if not module.check_mode:
+                    running_options.change(daemon, name, str(value))
+    return actions, diff
+
+
+def _write(module: AnsibleModule, files: list[managed_file.ManagedFile]) -> list[dict[str, str]]:
+    diff = managed_file.diff(files)
+    for file in () if module.check_mode else files:
+        managed_file.write(file)
+    return diff
+
+
+def _release(module: AnsibleModule) -> tuple[list[str], list[dict[str, str]]]:
+    changes = release.changes(module.params["options"], mons_changed=module.params["mons_changed"])
+    diff = managed_file.diff(changes.files)
+    if not module.check_mode:
+        release.apply(changes)
+    return changes.actions(), diff
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "fsid": {"type": "str", "required": True},
+            "state": {"type": "str", "choices": ["adopted", "released"], "default": "adopted"},
+            "options": {"type": "dict", "default": {}},
+            "running": {"type": "dict", "default": {}},
+            "mons_changed": {"type": "bool", "default": True},
+        },
+        supports_check_mode=True,
+    )
+    managed_file.finish(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

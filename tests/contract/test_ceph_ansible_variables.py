@@ -1,0 +1,34 @@
+"""An inventory of ceph-ansible can stay as it is: no role reads its variables by accident."""
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import jinja2
+import yaml
+
+from tests.contract.paths import ROOT
+
+THEIRS = Path(__file__).with_name("ceph_ansible_variables.txt").read_text().partition("\n")[2]
+CONDITIONS = {"when", "that", "until", "failed_when", "changed_when"}
+
+
+def names(value: object, key: str = "") -> Iterator[str]:
+    """The variables in all templates and conditions of a YAML document."""
+    if isinstance(value, dict):
+        yield from (name for own, one in value.items() for name in names(one, own))
+    elif isinstance(value, list):
+        yield from (name for one in value for name in names(one, key))
+    elif isinstance(value, str):
+        text = f"{{{{ {value} }}}}" if key in CONDITIONS else value
+        found = (
+            jinja2.Environment(autoescape=True)
+            .parse(text.replace("\\", ""))
+            .find_all(jinja2.nodes.Name)
+        )
+        yield from (one.name for one in found)
+
+
+def test_the_only_shared_name_is_one_that_each_step_for_osds_sets_itself() -> None:
+    files = [*ROOT.glob("roles/*/[tvd]*/*.yml"), *ROOT.glob("playbooks/**/*.yml")]
+    read = {name for path in files for name in names(yaml.safe_load(path.read_text()))}
+    assert read & {*THEIRS.split()} == {"osd_crush_location"}

@@ -1,0 +1,198 @@
+"""A cluster in ceph-ansible's layout is adopted, changed and given back while clients use it.
+
+The tests run in their order on one lab.
+"""
+
+import json
+import uuid
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from tests.applications import witness
+from tests.applications.use import S3
+from tests.e2e.foreign import ceph_ansible, clusters
+from tests.e2e.site import Site, checked, thrown_away
+from tests.waiting import eventually
+
+CONF = "cat /etc/ceph/ceph.conf"
+
+
+@dataclass(frozen=True)
+class Found:
+    files: list[str]
+    processes: list[str]
+    settings: dict[str, Any]
+
+
+@pytest.fixture(scope="module")
+def hosts() -> Iterator[Site]:
+    with thrown_away("adoption", "--hosts", "2") as lab:
+        yield replace(lab, manifest=lab.folder / "adopted" / "cluster.yaml")
+
+
+@pytest.fixture(scope="module")
+def found(hosts: Site) -> Found:
+    clusters.second_host(hosts, clusters.first_host(hosts, "raw_osd"))
+    ceph_ansible.write_inventory(hosts)
+    return Found(clusters.files(hosts), clusters.processes(hosts), clusters.settings(hosts))
+
+
+@pytest.fixture
+def writing(hosts: Site, found: Found) -> Iterator[None]:
+    assert found.processes
+    with witness.writing(partial(hosts.ssh, "ceph-2"), "volumes"):
+        yield
+
+
+def documents(path: Path) -> list[dict[str, Any]]:
+    return list(yaml.safe_load_all(path.read_text()))
+
+
+def with_options(hosts: Site) -> Path:
+    return hosts.folder / "options" / "cluster.yaml"
+
+
+def scrubs(hosts: Site) -> str:
+    answer = hosts.ssh("ceph-2", "ceph daemon osd.1 config get osd_max_scrubs")
+    return str(json.loads(answer)["osd_max_scrubs"])
+
+
+def test_a_cluster_of_cephadm_is_refused(hosts: Site) -> None:
+    fsid = str(uuid.uuid4())
+    clusters.build(hosts, "ceph-2", "cephadm_mon", fsid, clusters.addresses(hosts)["ceph-2"])
+    try:
+        eventually(
+            lambda: ":3300" in hosts.ssh("ceph-2", "ss --tcp --listening --numeric"), pause=1
+        )
+        done = clusters.adopt(hosts, hosts.manifest.parent)
+    finally:
+        clusters.build(hosts, "ceph-2", "remove_cephadm_mon", fsid)
+    assert done.code == 3, done.text
+    assert (
+        f"ceph-2: cephadm manages the cluster {fsid} (/var/lib/ceph/{fsid}: mon.ceph-2)" in done.err
+    )
+    assert not hosts.manifest.parent.exists()
+
+
+def test_adopt_describes_the_cluster_and_writes_nothing_there(hosts: Site, found: Found) -> None:
+    checked(clusters.adopt(hosts, hosts.manifest.parent))
+    assert [(one["kind"], one["metadata"]["name"]) for one in documents(hosts.manifest)] == [
+        ("CephCluster", "ceph"),
+        ("CephBlockPool", "volumes"),
+        ("CephFilesystem", "cephfs"),
+        ("CephObjectStore", "default"),
+        ("CephClient", "cinder-1"),
+    ]
+    notes = hosts.manifest.with_name("NOTES.md").read_text()
+    for name in ("crush_location_hook", "osd_crush_location", "osd_max_scrubs", "rack=r1"):
+        assert name in notes
+    assert ceph_ansible.PASSWORD not in notes
+    assert clusters.files(hosts) == found.files
+    assert hosts.ceph("config-key", "dump", "ceph-orchestrator/") == {}
+
+
+@pytest.mark.usefixtures("writing")
+def test_the_first_run_changes_nothing_that_runs(hosts: Site, found: Found) -> None:
+    options, conf = clusters.options(hosts), hosts.ssh("ceph-2", CONF)
+    assert hosts.orchestrator("plan").out.count("note: TakenOver") == 2
+    checked(hosts.orchestrator("run"))
+    assert clusters.processes(hosts) == found.processes
+    assert clusters.settings(hosts) == found.settings
+    assert dict(clusters.options(hosts).items() ^ options.items()).keys() == {
+        "global/public_network"
+    }
+    assert hosts.ssh("ceph-2", "cat /var/lib/ceph-orchestrator/as-found/ceph.conf") == conf
+
+
+@pytest.mark.usefixtures("writing")
+def test_take_options_moves_them_to_the_mons(hosts: Site) -> None:
+    checked(clusters.adopt(hosts, with_options(hosts).parent, "--take-options"))
+    checked(hosts.orchestrator("run", manifest=with_options(hosts)))
+    conf = hosts.ssh("ceph-2", CONF)
+    assert "scrubs" not in conf
+    assert "crush location hook" in conf
+    assert clusters.options(hosts)["osd/osd_max_scrubs"] == scrubs(hosts) == "2"
+
+
+@pytest.mark.usefixtures("writing")
+def test_release_leaves_everything_as_it_was_found(hosts: Site, found: Found) -> None:
+    checked(hosts.orchestrator("release"))
+    assert clusters.files(hosts) == found.files
+    assert clusters.processes(hosts) == found.processes
+    assert clusters.settings(hosts) == found.settings
+    left = hosts.ssh("ceph-1", "ceph config-key ls; ceph osd dump -f json; ceph auth ls | grep ^cl")
+    assert "ceph-orchestrator" not in left
+    assert "client.crash" not in left
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("writing")
+def test_a_second_adoption_holds_after_every_daemon_has_restarted(
+    hosts: Site, found: Found
+) -> None:
+    checked(hosts.orchestrator("run", manifest=with_options(hosts)))
+    main, *others = documents(with_options(hosts))
+    main["spec"]["cephConfig"]["osd"]["osd_max_scrubs"] = "4"
+    hosts.manifest.write_text(yaml.safe_dump_all([main, *others]))
+    checked(hosts.orchestrator("run"))
+    assert (scrubs(hosts), clusters.processes(hosts)) == ("4", found.processes)
+    with clusters.osds_return(hosts):
+        for host in ("ceph-1", "ceph-2"):
+            hosts.ssh(host, "systemctl restart 'ceph-*@*.service'")
+    wait_for_all(hosts)
+    assert not {*clusters.processes(hosts)} & {*found.processes}
+    assert (scrubs(hosts), clusters.settings(hosts)) == ("4", found.settings)
+
+
+def wait_for_all(hosts: Site) -> None:
+    clusters.wait_for_gateway(hosts)
+    eventually(lambda: "up:active" in hosts.ssh("ceph-2", "ceph mds stat"), 300, pause=3)
+    eventually(lambda: hosts.ceph("mgr", "stat")["available"], 300, pause=3)
+
+
+@pytest.mark.long
+def test_it_holds_after_a_reboot_of_every_host(hosts: Site, found: Found) -> None:
+    with clusters.osds_return(hosts):
+        for host, other in (("ceph-1", "ceph-2"), ("ceph-2", "ceph-1")):
+            with witness.writing(partial(hosts.ssh, other), "volumes"):
+                clusters.reboot(hosts, host)
+    wait_for_all(hosts)
+    assert clusters.settings(hosts) == found.settings
+    checked(hosts.orchestrator("plan"))
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("writing")
+def test_the_manifest_adds_a_disk_and_moves_the_mon(hosts: Site, found: Found) -> None:
+    main, *others = documents(hosts.manifest)
+    main["spec"]["storage"]["nodes"][1]["devices"].append({"name": "/dev/disk/by-id/lab-disk-b"})
+    hosts.manifest.write_text(yaml.safe_dump_all([main, *others]))
+    ceph_ansible.write_inventory(hosts, mons=[ceph_ansible.SECOND])
+    checked(hosts.orchestrator("run", "--timeout", "300"))
+    (mon,) = hosts.ceph("mon", "dump")["mons"]
+    assert mon["addr"].startswith(clusters.addresses(hosts)["ceph-2"])
+    assert hosts.ceph("osd", "find", "2")["crush_location"]["host"] == "shelf-7"
+    users = clusters.settings(hosts)["users"]
+    assert [one for one in users if one["entity"] != "osd.2"] == found.settings["users"]
+
+
+@pytest.mark.long
+def test_a_changed_cluster_survives_its_release_and_a_reboot(hosts: Site) -> None:
+    done = hosts.orchestrator("release")
+    checked(done)
+    assert f"DropInStays: {ceph_ansible.SECOND}: osd.2:" in done.err
+    with clusters.osds_return(hosts):
+        clusters.reboot(hosts, "ceph-1", "ceph-2")
+    wait_for_all(hosts)
+    assert scrubs(hosts) == "4"
+    user = json.loads(hosts.ssh("ceph-2", "radosgw-admin user create --uid a --display-name a"))
+    (key,) = user["keys"]
+    keys = {"AWS_ACCESS_KEY_ID": key["access_key"], "AWS_SECRET_ACCESS_KEY": key["secret_key"]}
+    with S3(f"http://{clusters.addresses(hosts)['ceph-2']}:8080", keys).writing():
+        assert json.loads(hosts.ssh("ceph-2", "radosgw-admin zone list"))["zones"] == ["default"]

@@ -1,0 +1,49 @@
+"""Facts of a healthy cluster that somebody else has built."""
+
+from dataclasses import replace
+from typing import Any
+
+from orchestrator.model.adoption import INTENT, HostAdoption, RunningOption
+from orchestrator.model.facts import AuthEntity, Facts
+from orchestrator.planning.adoption import as_found
+from tests.fakes import facts
+
+ADMIN = AuthEntity(entity="client.admin", caps={"mon": "allow *", "mds": "allow"})
+VERSIONS = {"overall": {"ceph version 20.2.4 (0123abcd) tentacle (stable)": 8}}
+
+
+def untouched(**view: Any) -> Facts:
+    usual = {"auth": (ADMIN,), "versions": VERSIONS, "pools": (), "filesystems": (), "intents": {}}
+    seen = facts.healthy()
+    hosts = (
+        replace(
+            host,
+            ceph_version="20.2.4",
+            conf=replace(host.conf, ours="nothing"),
+            daemons=tuple(replace(one, record="") for one in host.daemons),
+        )
+        for host in seen.hosts.values()
+    )
+    return facts.changed(seen, *hosts, cluster=facts.view(**usual | view), identity=None)
+
+
+def adopted(**view: Any) -> Facts:
+    """The same cluster after its first run."""
+    record = {INTENT: as_found.record(untouched().cluster)}
+    seen = replace(facts.healthy(), cluster=untouched(intents=record, **view).cluster)
+    return on_hosts(seen, "abc", adoption=HostAdoption(recorded=True))
+
+
+def on_hosts(seen: Facts, letters: str, **values: Any) -> Facts:
+    return facts.changed(seen, *(replace(seen.hosts[f"store-{one}"], **values) for one in letters))
+
+
+def with_line(seen: Facts, letters: str, section: str, name: str, value: str) -> Facts:
+    """These hosts have one line in ceph.conf, and their OSDs run with it."""
+    conf = replace(seen.hosts["store-a"].conf, sections={section: {name: value}})
+    return on_hosts(running_with(seen, letters, name, value), letters, conf=conf)
+
+
+def running_with(seen: Facts, letters: str, name: str, value: str) -> Facts:
+    options = {name: RunningOption(value=value, source="file")}
+    return on_hosts(seen, letters, running_options={f"osd.{one}": options for one in range(3)})

@@ -1,0 +1,210 @@
+"""`adopt` describes a cluster exactly, or says why it cannot."""
+
+from dataclasses import replace
+
+import pytest
+import yaml
+
+from orchestrator import adoption, planning
+from orchestrator.kinds import planning as kinds
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model import facts as model
+from orchestrator.model.adoption import HostAdoption
+from orchestrator.model.manifest import parse_manifest
+from orchestrator.model.objects import Objects
+from tests.fakes import facts
+from tests.fakes.foreign import ADMIN, on_hosts, untouched, with_line
+
+RULES = (
+    model.CrushRule(name="plain", root="default", failure_domain="host"),
+    model.CrushRule(name="odd", root="default", failure_domain="rack", steps=("take default",)),
+)
+
+
+def described(seen, **options):
+    found = adoption.describe(seen, name="ceph", **options)
+    assert found.refused == ()
+    return found
+
+
+def specs(seen, **options):
+    found = yaml.safe_load_all(described(seen, **options).manifests)
+    return {one["metadata"]["name"]: one["spec"] for one in found}
+
+
+def first_plan(seen, edit=lambda text: text):
+    manifest = parse_manifest(edit(described(seen).manifests), source="", kinds=CHILDREN)
+    objects = Objects(cluster=manifest.cluster, children=manifest.children)
+    return kinds.plan(objects, seen, planning.plan(manifest.cluster.spec, seen))
+
+
+def pool(name, application="rbd", rule="plain", **values):
+    return model.Pool(id=1, name=name, applications=(application,), rule=rule, **values)
+
+
+def test_counts_release_and_disks_are_those_of_the_cluster_and_no_blank_disk_is_taken():
+    spec = specs(on_hosts(untouched(), "a", devices=(facts.osd_disk("sdb", 0), facts.disk("sdc"))))[
+        "ceph"
+    ]
+    assert (spec["mon"]["count"], spec["mgr"]["count"]) == (3, 2)
+    assert spec["cephVersion"] == {"image": "quay.io/ceph/ceph:v20.2.4"}
+    assert spec["storage"]["nodes"][0]["devices"] == [{"name": "/dev/disk/by-id/wwn-sdb"}]
+
+
+@pytest.mark.parametrize(
+    ("volume", "named"),
+    [("/dev/ceph-1/osd-block-1", "/dev/disk/by-id/wwn-sdb"), ("/dev/vg/data", "/dev/vg/data")],
+)
+def test_an_osd_on_lvm_is_named_by_its_disk_unless_an_admin_made_the_volume(volume, named):
+    osd = model.LvmOsd(
+        id=0,
+        uuid=facts.uuid(0),
+        fsid=facts.OURS,
+        path=volume,
+        devices=("/dev/sdb",),
+        db_devices=("/dev/sdc",),
+        encrypted=True,
+    )
+    disks = tuple(facts.disk(name, filesystem="LVM2_member") for name in ("sdb", "sdc"))
+    node = specs(on_hosts(untouched(), "a", devices=disks, osds_lvm=(osd,)))["ceph"]["storage"][
+        "nodes"
+    ][0]
+    config = {"metadataDevice": "/dev/disk/by-id/wwn-sdc", "encryptedDevice": "true"}
+    assert node["devices"] == [{"name": named, "config": config}]
+
+
+@pytest.mark.parametrize("port", ["", "9443", "443"])
+def test_a_dashboard_keeps_tls_port_and_users_and_the_admin_keeps_its_caps(port):
+    setting = model.Setting(section="mgr", name="mgr/dashboard/ssl_server_port", value=port)
+    seen = untouched(
+        config=(setting,) if port else (),
+        mgr=replace(facts.view().mgr, services={"dashboard": f"https://192.0.2.1:{port or 8443}/"}),
+        mgr_modules=model.MgrModules(enabled=("dashboard",), always_on=("balancer",)),
+        dashboard=model.Dashboard(certificate=True, users=("boss",)),
+    )
+    assert specs(seen)["ceph"]["dashboard"] == {
+        "enabled": True,
+        "ssl": True,
+        "port": int(port or 8443),
+    }
+    _record, *steps = first_plan(seen).steps
+    reasons = {change.reason for step in steps for change in step.changes}
+    assert reasons == {"it was not set up by this manifest yet"}
+
+
+def test_networks_keep_their_spelling_so_that_the_file_does_not_block_the_plan():
+    seen = with_line(untouched(), "abc", "global", "public_network", "192.0.2.0/24, 10.0.0.0/8")
+    assert specs(seen)["ceph"]["network"] == {
+        "addressRanges": {"public": ["192.0.2.0/24", "10.0.0.0/8"]}
+    }
+
+
+def test_pools_that_a_manifest_would_change_are_left_out_and_named():
+    coded = pool("cold", erasure_coded=True, data_chunks=2)
+    seen = untouched(crush_rules=RULES, pools=(coded, pool("own", rule="odd"), pool("Big_1")))
+    assert list(specs(seen)) == ["ceph", "cold"]
+    assert specs(seen)["cold"]["erasureCoded"] == {"dataChunks": 2, "codingChunks": 1}
+    assert "- CephBlockPool own: " in described(seen).notes
+    assert "- CephBlockPool Big_1: metadata.name must be" in described(seen).notes
+
+
+def test_only_users_of_applications_become_clients():
+    names = ("app", "bootstrap-rbd", "osd-lockbox.1234", "rgw.a")
+    users = (model.AuthEntity(entity=f"client.{one}", caps={"mon": "allow r"}) for one in names)
+    assert list(specs(untouched(auth=(ADMIN, *users)))) == ["ceph", "app"]
+
+
+def with_services():
+    pools = (pool("fs_meta", "cephfs"), pool("fs_data", "cephfs"), pool("default.rgw.meta", "rgw"))
+    files = model.Filesystem(name="cephfs", metadata_pool="fs_meta", data_pools=("fs_data",))
+    seen = untouched(crush_rules=RULES, pools=pools, filesystems=(files,))
+    for letter in "ab":
+        own = (facts.daemon(model.DaemonType(kind), f"store-{letter}") for kind in ("mds", "rgw"))
+        seen = on_hosts(seen, letter, daemons=(*seen.hosts[f"store-{letter}"].daemons, *own))
+    return on_hosts(seen, "abc", binaries=(*facts.PROGRAMS, "ceph-mds", "radosgw"))
+
+
+def test_no_second_mds_gateway_zone_or_pool_is_made():
+    assert list(specs(with_services())) == ["ceph", "cephfs", "default"]
+    step = first_plan(with_services()).steps[-1]
+    assert {change.action for change in step.changes} == {"update"}
+    assert "object_stores" not in step.roles
+
+
+def test_more_mds_can_be_added_but_no_gateway():
+    def more(text):
+        return (
+            text.replace("activeCount: 1", "activeCount: 3")
+            .replace("instances: 2", "instances: 3")
+            .replace(
+                "  annotations:\n",
+                "  annotations:\n    ceph-orchestrator/take-over: yes-change-its-settings\n",
+            )
+        )
+
+    plan = first_plan(with_services(), more)
+    assert [one.subject for one in plan.steps[-1].changes if one.action == "create"] == [
+        "mds.cephfs-a"
+    ]
+    assert "AdoptedStore" in {one.code for one in plan.notices}
+
+
+def test_options_are_taken_only_on_request():
+    seen = with_line(untouched(), "abc", "osd", "osd_max_scrubs", "2")
+    assert "cephConfig" not in specs(seen)["ceph"]
+    assert specs(seen, take_options=True)["ceph"]["cephConfig"] == {"osd": {"osd_max_scrubs": "2"}}
+    unused = on_hosts(seen, "abc", running_options={})
+    assert "may be obsolete): osd_max_scrubs" in described(unused, take_options=True).notes
+
+
+@pytest.mark.parametrize(
+    ("line", "why"),
+    [
+        (("ab", "osd", "osd_max_scrubs", "2"), "a daemon would get another value"),
+        (("abc", "global", "rgw_keystone_admin_password", "sha256:12"), "it is a secret"),
+        (("abc", "client", "rbd_cache", "true"), "it is set for a client or a gateway"),
+        (("abc", "osd", "osd_max_backfills", "2"), "OSDs with mClock remove it from the mons"),
+    ],
+)
+def test_an_option_that_cannot_move_is_named_with_the_reason(line, why):
+    found = described(with_line(untouched(), *line), take_options=True)
+    assert line[2] not in found.manifests
+    assert f"({why}): {line[2]}" in found.notes
+
+
+def kept_by(keeper):
+    other = model.OtherCluster(fsid=facts.OTHER, keeper=keeper, path="/x", daemons=("mon.a",))
+    return on_hosts(facts.empty("store-a"), "a", other_clusters=(other,))
+
+
+PORT = model.Listener(address="192.0.2.1", port=3300, program="ceph-mon")
+V1 = tuple(replace(mon, addrs=mon.addrs[1:]) for mon in facts.view().mons)
+TWO = {"overall": {"ceph version 18.2.7 (a)": 1, "ceph version 20.2.4 (b)": 1}}
+REFUSED = {
+    "cephadm manages": kept_by("cephadm"),
+    "into containers": kept_by("ceph-ansible"),
+    "is not called ceph": kept_by("another name"),
+    "Rook has made": kept_by("Rook"),
+    "listens on port 3300": on_hosts(facts.empty("store-a"), "a", mon_ports=(PORT,)),
+    "no host that answers has a mon": facts.empty("store-a"),
+    "no quorum": replace(untouched(), cluster=None),
+    "connection timed out": facts.changed(untouched(), facts.silent("store-c")),
+    "mon.c, osd.2: part of the cluster": on_hosts(untouched(), "c", daemons=()),
+    "mon.c is out of quorum": untouched(quorum_names=("a", "b")),
+    "enable-msgr2": untouched(mons=V1),
+    "finish the upgrade": untouched(versions=TWO),
+    "did not answer": untouched(pools=None),
+    "FileStore": on_hosts(untouched(), "a", devices=()),
+    "cephx is off": with_line(untouched(), "a", "global", "auth_cluster_required", "none"),
+    "ExecStartPre": on_hosts(untouched(), "a", adoption=HostAdoption(start_commands=("/a.conf",))),
+    "would start osd.0": facts.with_daemon(
+        untouched(), "store-a", model.DaemonType.OSD, active="inactive"
+    ),
+}
+
+
+@pytest.mark.parametrize("words", REFUSED)
+def test_what_is_not_understood_is_refused_with_the_reason(words):
+    found = adoption.describe(REFUSED[words], name="ceph")
+    assert words in found.refused[0].message
+    assert not found.manifests
