@@ -51,6 +51,7 @@ def cli(context: click.Context, folder: str) -> None:
 @click.option("--disk-size", help="[default: 6G]")
 @click.option("--ipv6", is_flag=True, default=None, help="Add IPv6 addresses.")
 @click.option("--own-kernel", is_flag=True, default=None, help="Needed for LVM and encryption.")
+@click.option("--empty", is_flag=True, default=None, help="Debian without Ceph's packages.")
 @click.option("--rebuild", is_flag=True, help="If the options have changed, rebuild the lab.")
 def up(lab: Lab, count: int | None, rebuild: bool, **asked: str | int | None) -> None:  # noqa: FBT001
     """Start the hosts that don't run yet."""

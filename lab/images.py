@@ -21,6 +21,7 @@ COMMON = (
     "iputils-ping kmod logrotate lvm2 openssh-server procps python3 radosgw systemd "
     "systemd-sysv udev"
 )
+EMPTY = "dbus iproute2 openssh-server procps python3 systemd systemd-sysv udev"
 NODE_SUITE = "bookworm"
 NODE = (
     "conntrack containerd containernetworking-plugins dbus ethtool iproute2 iptables iputils-ping "
@@ -98,6 +99,11 @@ def recipe(suite: str) -> Recipe:
     )
 
 
+def empty_recipe(suite: str) -> Recipe:
+    """Return the recipe for a host without Ceph, like a server after Debian's installation."""
+    return dataclasses.replace(recipe(suite), packages=tuple(EMPTY.split()), kind="-empty")
+
+
 def node_recipe() -> Recipe:
     """Return the recipe for a node of Kubernetes. Its image has no programs of Kubernetes."""
     return dataclasses.replace(
@@ -121,9 +127,9 @@ def cache_dir() -> Path:
     return cache.folder("images")
 
 
-def ensure(suite: str) -> str:
+def ensure(suite: str, *, empty: bool = False) -> str:
     """Return the name of the podman image for a suite of Debian. Make it if it is missing."""
-    return ensure_recipe(recipe(suite))
+    return ensure_recipe(empty_recipe(suite) if empty else recipe(suite))
 
 
 def ensure_recipe(wanted: Recipe) -> str:
@@ -138,7 +144,7 @@ def ensure_recipe(wanted: Recipe) -> str:
 
 def remove_all() -> None:
     """Remove every image of every lab and the tarballs."""
-    for repository in (REPOSITORY, node_recipe().repository, plain_recipe().repository):
+    for repository in sorted({recipe.repository for recipe in _all_recipes()}):
         names = podman.run("images", "--quiet", "--no-trunc", repository).split()
         if names:
             podman.run("rmi", "--force", *dict.fromkeys(names))
@@ -148,14 +154,18 @@ def remove_all() -> None:
 
 def remove_outdated() -> None:
     """Remove images of recipes that have changed, unless a host still runs from one."""
-    recipes = [recipe(suite) for suite in settings.SUITES.values()]
-    recipes += [node_recipe(), plain_recipe(), older_recipe()]
+    recipes = _all_recipes()
     current = {recipe.image for recipe in recipes}
     for repository in {recipe.repository for recipe in recipes}:
         names = podman.run("images", "--format", "{{.Repository}}:{{.Tag}}", repository).split()
         # Podman also lists other names of an image. These aren't ours, so they stay.
         for name in {name for name in names if name.startswith(f"{repository}:")} - current:
             podman.attempt("rmi", name)
+
+
+def _all_recipes() -> list[Recipe]:
+    hosts = [make(suite) for make in (recipe, empty_recipe) for suite in settings.SUITES.values()]
+    return [*hosts, node_recipe(), plain_recipe(), older_recipe()]
 
 
 def _tarball(wanted: Recipe) -> Path:

@@ -22,9 +22,11 @@ def up(lab: Lab, count: int | None, options: Options, *, rebuild: bool = False) 
         raise LabError(refusal(lab, made, options))
     if options.own_kernel and options.suite != guests.SUITE:
         raise LabError("--own-kernel works only with --ceph 20")
+    if options.own_kernel and options.empty:
+        raise LabError("--own-kernel does not work with --empty")
     _refuse_deep(lab)
     names = wanted_hosts(lab.hosts(), count)
-    image = images.ensure(options.suite)
+    image = images.ensure(options.suite, empty=options.empty)
     if options.own_kernel:
         guests.ensure()
     lab.remember(options)
@@ -57,7 +59,7 @@ def start(lab: Lab, host: str) -> None:
     """Start one host with its old disks. It keeps its files too, if its container still exists."""
     known(lab, host)
     options = lab.options() or Options()
-    hosts.boot(lab, [host], images.ensure(options.suite), subnet(lab))
+    hosts.boot(lab, [host], images.ensure(options.suite, empty=options.empty), subnet(lab))
 
 
 def add_disk(lab: Lab, host: str, size: str | None) -> str:

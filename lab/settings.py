@@ -24,6 +24,7 @@ class Options:
     disk_size: str = "6G"
     ipv6: bool = False
     own_kernel: bool = False
+    empty: bool = False
 
     @property
     def suite(self) -> str:
