@@ -26,10 +26,11 @@ from orchestrator.model.names import ClusterKey, Fsid, HostName
 from orchestrator.model.objects import Children, Objects
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.owner import Owner
-from orchestrator.model.plan import CreationStep, MonStep, OsdStep, Plan, Reason, Step
+from orchestrator.model.plan import CreationStep, MonStep, OsdStep, PackageStep, Plan, Reason, Step
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning import skipped_steps
 from orchestrator.planning.adoption import release as giving_back
+from orchestrator.planning.packages import package_plan
 from orchestrator.planning.skipped_steps import Work
 from orchestrator.planning.upgrades import turns, upgrade_reasons
 from orchestrator.stores import IdentityStore, SpecSource, StatusSink
@@ -151,6 +152,10 @@ def planned(
     steps.
     """
     plan = _plan(cluster, world, facts)
+    if asked := plan.package_queries:
+        outcome = world.ansible.apply(variables.for_package_queries(asked), check=True)
+        facts = world.facts[cluster.key] = answers.with_offers(facts, asked, outcome)
+        plan = _plan(cluster, world, facts)
     if not plan.asks or (plan.first and not thorough):
         return facts, plan
     _members, outcome = _gather_facts(world.ansible, _osd_queries(cluster.key, world, cluster))
@@ -164,7 +169,10 @@ def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
     usable = answers.without(facts, world.failed_hosts)
     usable = turns.marked(cluster.spec, usable, cluster.annotations)
     despite = consent.despite(cluster.annotations)
+    packages = _packages(cluster, world, usable)
+    usable = packages.foreseen(usable)
     found = planning.plan(cluster.spec, usable, deleting=cluster.deleting, despite=despite)
+    found = packages.before(found)
     plan = skipped_steps.without(_with_children(found, cluster, world, usable), world.given_up)
     plan = plan if world.leaving else upgrade_reasons.never_converged(plan, usable)
     if plan.restarts is not None:
@@ -172,6 +180,14 @@ def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
         if not plan.asks:
             _record_restart_refusal(cluster.key, world, plan.restarts)
     return plan
+
+
+def _packages(cluster: CephCluster, world: World, facts: Facts) -> package_plan.PackagePlan:
+    """Plan the hosts' packages. They depend on the CephCluster and on the other objects."""
+    failed = any(kind is PackageStep for kind, _, _ in world.given_up)
+    if cluster.deleting or world.leaving or facts.in_kubernetes or failed:
+        return package_plan.PackagePlan()
+    return package_plan.of(Objects(cluster=cluster, children=world.children(cluster)), facts)
 
 
 def _with_children(plan: Plan, cluster: CephCluster, world: World, facts: Facts) -> Plan:

@@ -32,6 +32,7 @@ from orchestrator.model.plan import (
     MonStep,
     ObjectStep,
     OsdStep,
+    PackageStep,
     Plan,
     Reason,
     Step,
@@ -58,6 +59,7 @@ LONGEST_NAME = 200
 
 MESSAGES: Mapping[type[Step], str] = {
     AdoptionStep: "Adopting the Ceph cluster",
+    PackageStep: "Installing Ceph's packages",
     MonStep: "Configuring Ceph Mons",
     ConfigStep: "Configuring the Ceph cluster",
     MgrStep: "Configuring Ceph Mgr(s)",

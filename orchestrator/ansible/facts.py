@@ -16,11 +16,21 @@ from orchestrator.model import endpoints
 from orchestrator.model.facts import Cluster, Facts, Host, Taint
 from orchestrator.model.names import HostName, is_localhost
 from orchestrator.model.outcome import Failure, Outcome
+from orchestrator.model.packages import Offers, Policy
 
 PLANNED_FROM = ("osds", "mgr", "mgr_modules", "config", "mutes", "status", "failure_domains")
 """Planning needs these parts of Ceph's answers. If one is missing, some steps cannot be planned."""
 
-SAID = ("groups", "address", "allow_loop_devices", "firewall_managed", "labels", "taints", "pods")
+SAID = (
+    "groups",
+    "address",
+    "allow_loop_devices",
+    "firewall_managed",
+    "package_policy",
+    "labels",
+    "taints",
+    "pods",
+)
 """These fields of a host come from the inventory. The host itself doesn't report them."""
 
 ESSENTIAL = frozenset({"fsid", "quorum_names", "mons"})
@@ -38,6 +48,7 @@ class Member:
     address: str = ""
     allow_loop_devices: bool = False
     firewall_managed: bool = False
+    package_policy: Policy = Policy.UNSET
     pods: bool = False
     labels: Mapping[str, str] = field(default_factory=dict)
     taints: tuple[Taint, ...] = ()
@@ -55,11 +66,25 @@ def gathered(members: Iterable[Member], outcome: Outcome) -> Facts:
 def refreshed(facts: Facts, outcome: Outcome) -> Facts:
     """Return `facts`, updated with what the hosts reported at the end of a run."""
     seen = {
-        name: _host_from_outcome(_member(facts.hosts[name]), outcome)
+        name: _updated(facts.hosts[name], outcome, facts.hosts[name].packages.offers)
         for name in (*outcome.reports, *(failure.host for failure in outcome.unreachable))
         if name in facts.hosts
     }
     return facts.merged(seen, cluster_of(outcome)) if seen else facts
+
+
+def with_offers(facts: Facts, asked: Iterable[HostName], outcome: Outcome) -> Facts:
+    """Return `facts`, updated with the hosts whose repositories were asked."""
+    silence = Offers(error="no answer")
+    return facts.merged(
+        {name: _updated(facts.hosts[name], outcome, silence) for name in asked}, facts.cluster
+    )
+
+
+def _updated(old: Host, outcome: Outcome, offers: Offers | None) -> Host:
+    """The host's new facts. `offers` counts if this run has not asked its repositories."""
+    host = _host_from_outcome(_member(old), outcome)
+    return replace(host, packages=replace(host.packages, offers=host.packages.offers or offers))
 
 
 def without(facts: Facts, failed: Mapping[HostName, Failure]) -> Facts:

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import asdict
 from typing import Any, assert_never
 
-from orchestrator.ansible import adoption, unsafe
+from orchestrator.ansible import adoption, packages, unsafe
 from orchestrator.model.decisions import Mode, WantedDevice
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.names import HostName
@@ -20,6 +20,7 @@ from orchestrator.model.plan import (
     ObjectStep,
     OsdHost,
     OsdStep,
+    PackageStep,
     PlacedDaemon,
     PlainStep,
     Remains,
@@ -32,6 +33,8 @@ REMOVING = frozenset({DaemonType.MON, DaemonType.MGR, DaemonType.OSD})
 
 def of(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:  # noqa: PLR0911 - one for each kind of step
     match step:
+        case PackageStep():
+            return {host: packages.installation(order) for host, order in step.hosts.items()}
         case MonStep():
             return _group_by_host("mon_daemons", _mons(step))
         case AdoptionStep():

@@ -6,6 +6,7 @@ import re
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, TypeVar
 
+from orchestrator.ansible import packages
 from orchestrator.ansible.facts import Member
 from orchestrator.ansible.host_labels import LabelError, labels, taints
 from orchestrator.ansible.variables import Variables
@@ -53,19 +54,20 @@ def members(listing: Mapping[str, Any]) -> tuple[Member, ...]:
             address=_address(name, variables.get(name, {})),
             allow_loop_devices=_is_true(variables.get(name, {}).get("ceph_allow_loop_devices")),
             firewall_managed=variables.get(name, {}).get("ceph_firewall") == "managed",
-            labels=_read_labels_or_taints(name, variables, labels),
-            taints=_read_labels_or_taints(name, variables, taints),
+            package_policy=_read_checked(name, variables, packages.policy),
+            labels=_read_checked(name, variables, labels),
+            taints=_read_checked(name, variables, taints),
         )
         for name in sorted(names, key=_natural_sort_key)
     )
 
 
-def _read_labels_or_taints(
+def _read_checked(
     name: str, variables: Mapping[str, Mapping[str, Any]], read: Callable[[Mapping[str, Any]], T]
 ) -> T:
     try:
         return read(variables.get(name, {}))
-    except LabelError as error:
+    except (LabelError, packages.VariableError) as error:
         raise InventoryError(f"{name}: {error}") from error
 
 

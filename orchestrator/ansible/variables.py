@@ -8,10 +8,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass
 from typing import Any, assert_never
 
-from orchestrator.ansible import adoption, host_variables, settings, upgrades
+from orchestrator.ansible import adoption, host_variables, packages, settings, upgrades
 from orchestrator.model import endpoints
 from orchestrator.model.facts import DaemonType, Facts, Restarts
 from orchestrator.model.names import Fsid, HostName
+from orchestrator.model.packages import Order
 from orchestrator.model.plan import (
     AbsentStep,
     AdoptionStep,
@@ -24,6 +25,7 @@ from orchestrator.model.plan import (
     MonStep,
     ObjectStep,
     OsdStep,
+    PackageStep,
     PlacedMon,
     PlainStep,
     Step,
@@ -82,6 +84,12 @@ def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
     )
 
 
+def for_package_queries(orders: Mapping[HostName, Order]) -> Variables:
+    """Return the variables for a look at these hosts that also asks their repositories."""
+    hosts = {name: packages.query(order) for name, order in orders.items()}
+    return Variables(playbook="facts.yml", targets=tuple(hosts), hosts=hosts, extra={})
+
+
 def _creation_variables(step: CreationStep, facts: Facts, fsid: Fsid) -> Variables:
     """Merge the variables of the mon, mgr and OSD parts of a CreationStep.
 
@@ -126,6 +134,7 @@ def _merge_host_variables(
 
 PLAYBOOKS: Mapping[type[Step], str] = {
     AdoptionStep: "adoption.yml",
+    PackageStep: "packages.yml",
     MonStep: "mon.yml",
     ConfigStep: "config.yml",
     MgrStep: "mgr.yml",
@@ -155,7 +164,7 @@ def _targets(step: PlainStep) -> tuple[HostName, ...]:
             return targets or (step.admin_host,)
         case ConfigStep() | HostStep():
             return (step.admin_host,)
-        case ObjectStep():
+        case ObjectStep() | PackageStep():
             return tuple(step.hosts) or (step.admin_host,)
         case AbsentStep():
             hosts = tuple(dict.fromkeys(daemon.host for daemon in step.daemons))
@@ -225,7 +234,7 @@ def _step_variables(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one f
                 **_restart_consent_variables(step),
                 **asking(step.next),
             }
-        case HostStep():
+        case HostStep() | PackageStep():
             return {}
         case AbsentStep():
             return {"mon_unmapped": list(step.unmapped), "mgr_removed_users": list(step.users)}

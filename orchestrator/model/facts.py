@@ -19,6 +19,7 @@ from orchestrator.model.daemon_types import (
     DaemonType as DaemonType,  # noqa: PLC0414 - who reads facts has it from here
 )
 from orchestrator.model.names import DaemonName, Fsid, HostName, OsdId
+from orchestrator.model.packages import Packages, Policy
 from orchestrator.model.upgrade import Upgrade
 
 NO_FSID = Fsid("")
@@ -361,6 +362,8 @@ class Host:
     reached_at: str = ""
     boot_id: str = ""
     ceph_version: str = ""
+    packages: Packages = field(default_factory=Packages)
+    package_policy: Policy = Policy.UNSET
     binaries: tuple[str, ...] = ()
     conf: Conf = field(default_factory=Conf)
     running_options: Mapping[str, Mapping[str, RunningOption]] = field(default_factory=dict)

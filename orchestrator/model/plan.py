@@ -14,6 +14,7 @@ from orchestrator.model.decisions import Decision, WantedDevice
 from orchestrator.model.endpoints import Ports
 from orchestrator.model.facts import NO_RESTARTS, DaemonType, Restarts
 from orchestrator.model.names import Fsid, HostName, OsdId
+from orchestrator.model.packages import Order
 from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.model.upgrade import Upgrade
 
@@ -22,6 +23,7 @@ class Action(StrEnum):
     """The verb of a change, as the plan shows it."""
 
     CREATE = "create"
+    INSTALL = "install"
     START = "start"
     REPAIR = "repair"
     UPDATE = "update"
@@ -281,6 +283,13 @@ class Base:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class PackageStep(Base):
+    """Installs or upgrades Ceph's packages. The hosts work in parallel, and no daemon restarts."""
+
+    hosts: Mapping[HostName, Order]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class MonStep(Base):
     """Sets up mons. All mons of a new cluster are set up in one step, later mons one at a time.
 
@@ -464,7 +473,8 @@ class KeyStep(ObjectStep):
 
 
 PlainStep = (
-    MonStep
+    PackageStep
+    | MonStep
     | ConfigStep
     | MgrStep
     | OsdStep
@@ -501,6 +511,7 @@ class Plan:
     - `restarts`: OSDs that must restart; None while OSDs are not planned
     - `upgrade`: the whole path of an unfinished upgrade; `steps` has only its present part
     - `asks`: whether Ceph must be asked which OSDs may be stopped
+    - `package_queries`: hosts whose repositories must be asked before their packages are planned
     - `again`: plan again after this many seconds, even if nothing changes; None if unknown
     - `mons`, `admin_host`: the mons and the host for `ceph` commands; steps for pools and other
       objects use them too; empty if they are not known
@@ -514,6 +525,7 @@ class Plan:
     restarts: Restarts | None = None
     upgrade: Upgrade | None = None
     asks: bool = False
+    package_queries: Mapping[HostName, Order] = field(default_factory=dict)
     again: float | None = None
     mons: tuple[PlacedMon, ...] = ()
     admin_host: HostName | None = None

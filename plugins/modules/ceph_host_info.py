@@ -57,6 +57,15 @@ options:
         leader's host does not answer or is not in the inventory.
     type: bool
     default: false
+  package_query:
+    description:
+      - With the keys C(names) and C(release), the repositories are asked for the versions of these
+        packages. That takes seconds, and writes a cache.
+    type: dict
+    default: {}
+  package_repository:
+    description: A further repository to ask, as for M(ceph_orchestrator.ceph.ceph_packages).
+    type: raw
 requirements:
   - python3-rados, on hosts of mons
 """
@@ -109,9 +118,23 @@ host:
       type: str
       sample: 7f1c2b1e-5f0e-4a53-9c3b-0d8f2f5f6a11
     ceph_version:
-      description: The installed release, or an empty text if Ceph is not installed.
+      description: The installed release, or an empty text if Ceph is not fully installed.
       type: str
       sample: 20.2.4
+    packages:
+      description:
+        - C(manager) is V(apt), V(dnf) or empty. C(ours) says whether the role C(packages) has
+          installed here. C(unfinished) is the version whose installation has begun and not ended.
+        - C(offers) is the answer to O(package_query), or null.
+      type: dict
+      sample:
+        manager: apt
+        ours: true
+        unfinished: ""
+        offers:
+          versions: {20.2.4: {ceph-mon: 20.2.4-1}}
+          installed: {ceph-mon: 18.2.7-1}
+          error: ""
     binaries:
       description: Ceph's programs that are installed.
       type: list
@@ -183,6 +206,7 @@ host:
         - C(active) is systemd's state, or C(unknown) if systemd does not answer.
         - C(record) is the hash of the description with which the daemon was last set up. C(drifted)
           lists files that are missing or have changed since then.
+        - C(version) is the version that the process runs. It is empty if that does not answer.
         - Mons also have C(mon_state), C(monmap) and C(monmap_epoch), from the running mon or else
           from its store. The epoch is 0 if the mon was never in a quorum, and -1 if it is unknown.
         - C(running_seconds) says how long a mon's process has run, and C(monmap_age) how many
@@ -205,6 +229,7 @@ host:
           drifted: []
           fsid: 0a1b2c3d-1111-4222-8333-444455556666
           osd_uuid: ""
+          version: 20.2.4
           mon_state: leader
           monmap_epoch: 2
           monmap: [{name: a, addr: 10.1.2.3, addrs: ["v2:10.1.2.3:3300/0"]}]
@@ -220,6 +245,7 @@ host:
           active: active
           enabled: true
           record: 77aa01b3
+          version: 20.2.4
           drifted: ["/etc/systemd/system/ceph-osd@0.service.d/orchestrator.conf: missing"]
           fsid: 0a1b2c3d-1111-4222-8333-444455556666
           osd_uuid: 11111111-0000-4000-8000-000000000001
@@ -490,6 +516,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import
     other_clusters,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_records
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import installation
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -577,6 +604,7 @@ def _lvm_osds(disks: Sequence[devices.Device]) -> tuple[list[lvm_list.LvmOsd], l
 def _machine_facts(errors: list[str]) -> dict[str, Any]:
     hostname, fqdn = addresses.names(_NAMES_SECONDS)
     known = addresses.collect()
+    packages = installation.facts()
     return {
         "hostname": hostname,
         "fqdn": fqdn,
@@ -584,7 +612,8 @@ def _machine_facts(errors: list[str]) -> dict[str, Any]:
         "moving_addresses": sorted({one.text for one in known if one.moves}),
         "reached_at": addresses.reached(known),
         "boot_id": addresses.boot_id(),
-        "ceph_version": ceph_install.version(errors),
+        "ceph_version": "" if packages["unfinished"] else ceph_install.version(errors),
+        "packages": packages,
         "binaries": ceph_install.programs(),
         "mgr_modules": ceph_install.mgr_modules(),
         "admin_keyring": ceph_install.ADMIN_KEYRING.is_file(),
@@ -628,6 +657,8 @@ def main() -> None:
             "restarting_osds": {"type": "list", "elements": "int", "default": []},
             "restarting_at_once": {"type": "int", "default": 20},
             "grown_osds": {"type": "bool", "default": False},
+            "package_query": {"type": "dict", "default": {}},
+            "package_repository": {"type": "raw"},
             "speaks": {"type": "bool", "default": False},
         },
         supports_check_mode=True,
@@ -636,6 +667,8 @@ def main() -> None:
     waiting = cluster_view.Waiting(
         given["restarting_osds"], given["restarting_at_once"], grown=given["grown_osds"]
     )
+    query = given["package_query"]
+    offers = installation.offers(query, given["package_repository"]) if query else None
     try:
         seen = observe(
             given["device_timeout"],
@@ -646,6 +679,8 @@ def main() -> None:
         )
     except devices.DeviceError as error:
         module.fail_json(msg=f"The disks of this host cannot be listed: {error}")
+    if offers:
+        seen["host"]["packages"]["offers"] = offers
     module.exit_json(changed=False, **seen)
 
 

@@ -15,8 +15,8 @@ extends_documentation_fragment:
 description:
   - Writes C(ceph.conf), makes the daemons' data, writes a drop-in for Ceph's packaged units,
     enables and starts them, and waits until they run. One task covers all daemons of a host.
-  - A running daemon is restarted only if its environment or O(daemons[].restart_on) changes, never
-    because of C(ceph.conf).
+  - A running daemon is restarted only if its environment or O(daemons[].restart_on) changes, or for
+    O(upgraded). It never restarts because of C(ceph.conf).
   - Stores a record of each daemon in C(/var/lib/ceph-orchestrator).
   - An absent daemon is stopped and disabled. Its drop-in, its settings in C(ceph.conf) and its
     record are removed. O(daemons[].data) says what happens to its data.
@@ -44,6 +44,12 @@ options:
         they have a quorum. Otherwise mons of a failed creation would start again after a reboot.
     type: bool
     default: true
+  upgraded:
+    description:
+      - Names of daemons, such as V(mon.a), that restart unless they run the installed version.
+    type: list
+    elements: str
+    default: []
   files:
     description: Files that all these daemons need.
     type: list
@@ -129,6 +135,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common impo
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
     daemon_description,
     daemon_setup,
+    daemon_upgrade,
     removal,
 )
 
@@ -210,9 +217,14 @@ def _ensure_daemons(
     state = daemon_setup.observe(conf, daemons)
     daemon_setup.check(state, daemons)
     changes = daemon_setup.difference(state, daemons, enabled=module.params["enabled"])
+    outdated = daemon_upgrade.outdated(
+        [one for one in daemons if one.name in module.params["upgraded"]]
+    )
+    changes.restart += sorted({one.unit for one in outdated} - {*changes.start, *changes.restart})
     shown = daemon_setup.diff(state, changes)
     if not module.check_mode:
         daemon_setup.apply(changes, daemons, module.params["wait"])
+        daemon_upgrade.wait(outdated, module.params["wait"])
     restarted = set() if module.check_mode else set(changes.restart)
     started = restarted | (set() if module.check_mode else set(changes.start))
     return {
@@ -241,6 +253,7 @@ def main() -> None:
             "daemons": {"type": "list", "elements": "dict", "required": True, "options": _DAEMON},
             "enabled": {"type": "bool", "default": True},
             "files": {"type": "list", "elements": "dict", "default": [], "options": _FILE},
+            "upgraded": {"type": "list", "elements": "str", "default": []},
             "wait": {"type": "float", "default": 60.0},
         },
         supports_check_mode=True,

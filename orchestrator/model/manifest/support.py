@@ -37,6 +37,7 @@ ACTED_ON = frozenset(
     {
         "cephConfig.*.*",
         "cephConfigFromSecret.*.*",
+        "cephVersion.image",
         "cleanupPolicy.allowUninstallWithVolumes",
         "cleanupPolicy.confirmation",
         "cleanupPolicy.sanitizeDisks.dataSource",
@@ -123,7 +124,6 @@ _IN_PODS = frozenset(
     {
         *(f"annotations.{kind}.*" for kind in (*_PODS, *_BESIDE, *_JOBS)),
         "cephVersion.allowUnsupported",
-        "cephVersion.image",
         "cephVersion.imagePullPolicy",
         "csi.cephfs.fuseMountOptions",
         "csi.cephfs.kernelMountOptions",

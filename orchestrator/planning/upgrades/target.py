@@ -2,12 +2,13 @@
 
 from orchestrator.model.facts import Facts
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.upgrades import host_target
 from orchestrator.planning.upgrades.releases import Version, version
 
 
 def wanted(spec: CephClusterSpec, facts: Facts) -> Version | None:
     """The version that the manifest asks for. None if it asks for none, or if that is unknown."""
-    return of_image(facts) if facts.in_kubernetes else _on_hosts(spec, facts)
+    return of_image(facts) if facts.in_kubernetes else host_target.wanted(spec, facts)
 
 
 def of_image(facts: Facts) -> Version | None:
@@ -15,7 +16,3 @@ def of_image(facts: Facts) -> Version | None:
     found = {version(host.ceph_version) for host in facts.hosts.values() if host.pods}
     known = {one for one in found if one}
     return known.pop() if len(known) == 1 else None
-
-
-def _on_hosts(_spec: CephClusterSpec, _facts: Facts) -> Version | None:
-    return None

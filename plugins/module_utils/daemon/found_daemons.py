@@ -22,6 +22,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common impo
     daemon_types,
     records,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import running_version
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import (
     mon_reach,
     monmap,
@@ -59,6 +60,7 @@ class Daemon:
     drifted: list[str]
     fsid: str = ""
     osd_uuid: str = ""
+    version: str = ""
 
     def result(self) -> dict[str, Any]:
         return asdict(self)
@@ -211,6 +213,7 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
         enabled=unit.enabled,
         record=record.text,
         drifted=record.drifted(),
+        version=running_version.of(kind, daemon_id) if unit.active == "active" else "",
     )
     if isinstance(daemon, Mon):
         daemon.running_seconds = unit.running_seconds()

@@ -12,5 +12,6 @@
     files: "{{ daemon_files }}"
     daemons: "{{ daemon_instances }}"
     enabled: "{{ daemon_enabled }}"
+    upgraded: "{{ upgrade_daemons | default(omit) }}"
     wait: "{{ daemon_start_timeout }}"
   register: daemon_kept

@@ -9,6 +9,9 @@ facts_cluster_timeout: 10.0
 facts_restarting_osds: []
 facts_restarting_at_once: 20
 
+# With `names` and `release`, the repositories are asked for the versions of these packages.
+facts_package_query: {}
+
 # Whether to list OSDs that are larger than their CRUSH weight says.
 facts_grown_osds: false
 

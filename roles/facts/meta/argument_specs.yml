@@ -31,6 +31,13 @@ argument_specs:
         description: Whether to list OSDs that are larger than their CRUSH weight says.
         type: bool
         default: false
+      facts_package_query:
+        description: With C(names) and C(release), the repositories are asked for the versions of these packages.
+        type: dict
+        default: {}
+      ceph_package_repository:
+        description: A repository besides the host's own, as for M(ceph_orchestrator.ceph.ceph_packages).
+        type: raw
       facts_speaks:
         description: Whether to describe the cluster also on the host of a mon that follows the leader.
         type: bool

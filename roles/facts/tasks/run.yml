@@ -7,5 +7,7 @@
     restarting_osds: "{{ facts_restarting_osds }}"
     restarting_at_once: "{{ facts_restarting_at_once }}"
     grown_osds: "{{ facts_grown_osds }}"
+    package_query: "{{ facts_package_query }}"
+    package_repository: "{{ ceph_package_repository | default(omit) }}"
     speaks: "{{ facts_speaks }}"
   register: _facts_seen

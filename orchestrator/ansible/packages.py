@@ -1,0 +1,67 @@
+"""Checks the inventory's variables for packages, and makes those of the roles (pure)."""
+
+import re
+from collections.abc import Mapping
+from typing import Any
+
+from orchestrator.model.packages import Order, Policy
+
+REPOSITORY = "ceph_package_repository"
+_FIELDS = {
+    "url": (r"upstream|(https?://[^\s/]+|file://)(/\S*)?|/\S*", "upstream, a URL or a full path"),
+    "key": (r"(https://|file:///|/)\S+", "an https URL or a full path on the host"),
+    "suite": (r"\S+", "one word, such as bookworm"),
+    "component": (r"\S+", "one word, such as main"),
+}
+
+
+class VariableError(Exception):
+    """A variable cannot be used. The text names it, its value and the remedy."""
+
+
+def policy(variables: Mapping[str, Any]) -> Policy:
+    """Read `ceph_packages` of one host, and check its repository. Raises VariableError."""
+    _check_repository(variables.get(REPOSITORY))
+    if "ceph_packages" not in variables:
+        return Policy.UNSET
+    value = variables["ceph_packages"]
+    if value not in (Policy.MANAGED, Policy.UNMANAGED):
+        raise VariableError(f"ceph_packages: {value!r}; remedy: write managed or unmanaged")
+    return Policy(value)
+
+
+def _check_repository(given: object) -> None:
+    if not given:
+        return
+    values = given if isinstance(given, Mapping) else {"url": given}
+    for name, value in {"url": "", **values}.items():
+        if re.search(r"://[^/]*@", str(value)):
+            raise VariableError(
+                f"{REPOSITORY}.{name}: a password in a URL would reach the logs; remedy: "
+                "configure this repository on the hosts, or use apt's auth.conf"
+            )
+        if remedy := _remedy(name, value):
+            raise VariableError(f"{REPOSITORY}.{name}: {value!r}; remedy: {remedy}")
+
+
+def _remedy(name: str, value: object) -> str:
+    """How to correct a field. Templates pass here; the host checks their results."""
+    if name == "trusted":
+        return "" if isinstance(value, bool) else "write true or false"
+    if name not in _FIELDS:
+        return f"remove it; the fields are {', '.join(_FIELDS)} and trusted"
+    pattern, form = _FIELDS[name]
+    good = isinstance(value, str) and ("{{" in value or re.fullmatch(pattern, value))
+    return "" if good else f"write {form}"
+
+
+def installation(order: Order) -> dict[str, Any]:
+    return {
+        "packages_names": list(order.names),
+        "packages_version": order.version,
+        "packages_release": order.release,
+    }
+
+
+def query(order: Order) -> dict[str, Any]:
+    return {"facts_package_query": {"names": list(order.names), "release": order.release}}

@@ -1,0 +1,79 @@
+"""Decides which programs a host needs, and knows the packages that have them."""
+
+from collections.abc import Collection, Iterator
+from dataclasses import replace
+
+from orchestrator.model import inventory_groups
+from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.names import HostName
+from orchestrator.model.objects import Objects
+from orchestrator.planning.disks.survey import Survey
+from orchestrator.planning.hosts import host_names
+
+DASHBOARD = "ceph-mgr-dashboard"
+VOLUME = "ceph-volume"
+KINDS = {DaemonType.MDS: "CephFilesystem", DaemonType.RGW: "CephObjectStore"}
+"""Daemons of these types are only needed if the manifest has such an object."""
+
+_VOLUME_APART = 17
+"""Before this release, ceph-volume is in the package ceph-osd."""
+
+
+def programs(wanted: Objects, facts: Facts) -> dict[HostName, tuple[str, ...]]:
+    """For each host, the programs of all daemons that it has or may get.
+
+    So a daemon can move to another host at once, even while no repository answers.
+    """
+    spec = host_names.resolved(wanted.cluster.spec, facts)
+    survey = Survey(spec=spec, facts=facts, fsid=None)
+    existing = inventory_groups.existing(facts.hosts.values())
+    used = (kind for kind in DaemonType if kind not in KINDS or wanted.of(KINDS[kind]))
+    groups = {kind: inventory_groups.restricting(kind, existing) for kind in used}
+    found = {}
+    for host in facts.hosts.values():
+        kinds = {kind for kind in groups if not inventory_groups.outside(host, groups[kind])}
+        if not survey.selector(host):
+            kinds.discard(DaemonType.OSD)
+        named = any(groups[kind] for kind in kinds)
+        if not named and not kinds & {DaemonType.MON, DaemonType.OSD} and not host.daemons:
+            kinds.clear()  # some other machine of the inventory
+        kinds |= {daemon.type for daemon in host.daemons}
+        found[host.name] = tuple(_programs_of(kinds, dashboard=spec.dashboard.enabled))
+    return found
+
+
+def _programs_of(kinds: Collection[DaemonType], *, dashboard: bool) -> Iterator[str]:
+    if kinds:
+        yield "ceph"
+    yield from (kind.about.program for kind in DaemonType if kind in kinds)
+    if DaemonType.OSD in kinds:
+        yield VOLUME
+    if DaemonType.MGR in kinds and dashboard:
+        yield DASHBOARD
+
+
+def lacking(host: Host, needed: Collection[str]) -> tuple[str, ...]:
+    present = {*host.binaries, *(f"ceph-mgr-{module}" for module in host.mgr_modules)}
+    return tuple(program for program in needed if program not in present)
+
+
+def packages(host: Host, needed: Collection[str], release: int = _VOLUME_APART) -> tuple[str, ...]:
+    names = {
+        "ceph": "ceph-common",
+        "radosgw": "ceph-radosgw" if host.packages.manager == "dnf" else "radosgw",
+        VOLUME: VOLUME if release >= _VOLUME_APART else "ceph-osd",
+    }
+    return tuple(dict.fromkeys(names.get(program, program) for program in needed))
+
+
+def with_programs(host: Host, needed: Collection[str], version: str) -> Host:
+    """The host's facts as they will be once the missing programs are installed."""
+    added = lacking(host, needed)
+    dashboard = ("dashboard",) if DASHBOARD in added and host.mgr_modules else ()
+    return replace(
+        host,
+        ceph_version=host.ceph_version or version,
+        binaries=(*host.binaries, *added),
+        mgr_modules=(*host.mgr_modules, *dashboard),
+        services=tuple(replace(service, installed=True) for service in host.services),
+    )

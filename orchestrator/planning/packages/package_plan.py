@@ -1,0 +1,154 @@
+"""Plans the step that installs packages, from the hosts' demands and the repositories' offers."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+
+from orchestrator.model.facts import Facts, Host
+from orchestrator.model.names import HostName
+from orchestrator.model.objects import Objects
+from orchestrator.model.packages import Offers, Order
+from orchestrator.model.plan import Action, Change, PackageStep, Plan, Reason
+from orchestrator.planning.hosts import cluster_hosts
+from orchestrator.planning.identity import foreign_hosts
+from orchestrator.planning.packages import demands, needs, version_notices
+from orchestrator.planning.packages.demands import Demand
+from orchestrator.planning.upgrades import host_target, releases, upgrade_refusals
+from orchestrator.planning.upgrades.host_target import Tag
+from orchestrator.planning.upgrades.releases import Version
+
+UNASKED = Reason(
+    code="PackageUnavailable", message="the repositories have not been asked yet", transient=True
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PackagePlan:
+    """The packages' part of a plan.
+
+    - `afterwards`: the hosts of `orders`, with the programs that they will have
+    - `queries`: the hosts whose repositories must be asked first
+    - `stops_upgrade`: the upgrade cannot begin, because a host cannot get its packages
+    """
+
+    orders: Mapping[HostName, Order] = field(default_factory=dict)
+    changes: tuple[Change, ...] = ()
+    afterwards: Mapping[HostName, Host] = field(default_factory=dict)
+    queries: Mapping[HostName, Order] = field(default_factory=dict)
+    blocked: tuple[Reason, ...] = ()
+    notices: tuple[Reason, ...] = ()
+    stops_upgrade: bool = False
+
+    def foreseen(self, facts: Facts) -> Facts:
+        """The facts for the rest of the plan, so that it shows the daemons of empty hosts too."""
+        return facts.merged(self.afterwards, facts.cluster) if self.afterwards else facts
+
+    def before(self, rest: Plan) -> Plan:
+        """Put the step first. If the rest of the plan is refused, nothing is installed."""
+        admin_host = rest.first.admin_host if rest.first else rest.admin_host
+        if admin_host and self.orders:
+            step = PackageStep(
+                changes=self.changes,
+                hosts=self.orders,
+                fsid=rest.fsid,
+                mons=rest.mons,
+                admin_host=admin_host,
+            )
+            rest = replace(rest, steps=(step, *rest.steps))
+        return replace(
+            rest,
+            blocked=(*rest.blocked, *self.blocked),
+            notices=(*rest.notices, *self.notices),
+            package_queries=self.queries,
+            upgrade=None if self.stops_upgrade else rest.upgrade,
+        )
+
+
+def of(wanted: Objects, seen: Facts) -> PackagePlan:
+    """Plan the packages. An upgrade begins only if all hosts can get the new version."""
+    spec = wanted.cluster.spec
+    facts, _ = foreign_hosts.exclude(cluster_hosts.of(seen))
+    asked, notices = host_target.tag(spec), tuple(version_notices.of(spec, facts))
+    if any(upgrade_refusals.refused(spec, facts)):
+        return PackagePlan(notices=notices)
+    begun = facts.upgrade is not None and any(part.upgraded for part in facts.upgrade.parts)
+    found = [one for one in demands.of(wanted, facts) if one.due or not begun]
+    if unasked := [one for one in found if one.host.packages.offers is None]:
+        queries = {one.host.name: _order(one, asked, None) for one in unasked}
+        return PackagePlan(queries=queries, blocked=(UNASKED,), notices=notices)
+    return replace(_from_offers(found, asked, begun=begun), notices=notices)
+
+
+def _from_offers(found: Sequence[Demand], asked: Tag, *, begun: bool) -> PackagePlan:
+    hosts = [one.host for one in found]
+    best = {tag: host_target.newest_offered(tag, hosts) for tag in {one.tag for one in found}}
+    orders = [(one, _order(one, asked, best[one.tag])) for one in found]
+    refused = [(one, order) for one, order in orders if _not_offered(one.host, order)]
+    stopped = not begun and any(one.upgrades for one, _ in refused)
+    now = [
+        (one, order)
+        for one, order in orders
+        if one.due and not _not_offered(one.host, order) and not (stopped and one.upgrades)
+    ]
+    return PackagePlan(
+        orders={one.host.name: order for one, order in now},
+        changes=tuple(change for one, order in now for change in _changes(one.host, order)),
+        afterwards={
+            one.host.name: needs.with_programs(one.host, one.programs, order.version)
+            for one, order in now
+        },
+        blocked=tuple(_unavailable(one, order, asked) for one, order in refused),
+        stops_upgrade=stopped,
+    )
+
+
+def _order(demand: Demand, asked: Tag, version: Version | None) -> Order:
+    release = _release(asked if demand.upgrades else demand.tag)
+    if version is None:
+        return Order(names=needs.packages(demand.host, demand.programs), release=release)
+    names = needs.packages(demand.host, demand.programs, version[0])
+    return Order(names=names, release=release, version=releases.dotted(version))
+
+
+def _release(tag: Tag) -> str:
+    """Ceph has a repository for each version, and one with the newest version of each release."""
+    if releases.version(_dotted(tag)):
+        return _dotted(tag)
+    return releases.NAMES.get(tag[0] if tag else max(releases.NAMES), "")
+
+
+def _dotted(tag: Tag) -> str:
+    return ".".join(map(str, tag))
+
+
+def _offers(host: Host) -> Offers:
+    return host.packages.offers or Offers()
+
+
+def _not_offered(host: Host, order: Order) -> list[str]:
+    offered = _offers(host).versions.get(order.version, {})
+    return [name for name in order.names if name not in offered]
+
+
+def _changes(host: Host, order: Order) -> list[Change]:
+    offers = _offers(host)
+    changes = []
+    for name in order.names:
+        old, new = offers.installed.get(name), offers.versions[order.version][name]
+        if old != new:
+            action, reason = (Action.UPGRADE, f"{old} -> {new}") if old else (Action.INSTALL, new)
+            changes.append(Change(action=action, subject=name, host=host.name, reason=reason))
+    why = f"the installation of Ceph {order.version} is incomplete"
+    return changes or [Change(action=Action.REPAIR, subject="packages", host=host.name, reason=why)]
+
+
+def _unavailable(demand: Demand, order: Order, asked: Tag) -> Reason:
+    host, offers = demand.host, _offers(demand.host)
+    version = order.version or _dotted(asked if demand.upgrades else demand.tag)
+    names = f"{', '.join(_not_offered(host, order))} of " if version in offers.versions else ""
+    error = f"; {offers.error}" if offers.error else ""
+    text = (
+        f"no repository has {names}Ceph {version or 'in any version'} (found: "
+        f"{', '.join(offers.versions) or 'none'}{error}); set ceph_package_repository in the "
+        "inventory, or name another version in spec.cephVersion.image"
+    )
+    return Reason(code="PackageUnavailable", host=host.name, message=text)

@@ -1,0 +1,57 @@
+"""Tells where the image, the installed packages and the running daemons differ."""
+
+from collections.abc import Iterator
+
+from orchestrator.model import wording
+from orchestrator.model.facts import Facts
+from orchestrator.model.plan import Reason
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.upgrades import host_target, releases
+
+SHOWN = 8
+
+
+def of(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
+    yield from _image_not_followed(spec, facts)
+    if facts.upgrade is None:
+        yield from _not_restarted(facts)
+
+
+def _image_not_followed(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
+    image, asked = spec.ceph_version.image, host_target.tag(spec)
+    differing = [
+        f"{host.name} has {host.ceph_version}"
+        for host in facts.hosts.values()
+        if (installed := releases.version(host.ceph_version))
+        and (host.daemons or facts.cluster is None)
+        and not host_target.matching(asked, [installed])
+        and not host_target.is_managed(host)
+    ]
+    if image and not asked:
+        text = f"the tag of {image} names no version of Ceph; write one such as v20 or v20.2.4"
+        yield Reason(code="ImageNotFollowed", message=f"spec.cephVersion.image: {text}")
+    elif differing:
+        text = (
+            f"spec.cephVersion.image is {image}, but {wording.some(differing, SHOWN)}; these "
+            "packages stay as they are unless the inventory says ceph_packages: managed"
+        )
+        yield Reason(code="ImageNotFollowed", message=text)
+
+
+def _not_restarted(facts: Facts) -> Iterator[Reason]:
+    for host in facts.hosts.values():
+        installed = releases.version(host.ceph_version)
+        others = [
+            f"{daemon.name} runs {daemon.version}"
+            for daemon in host.daemons
+            if releases.version(daemon.version) not in {None, installed}
+        ]
+        if installed and others:
+            text = (
+                f"Ceph {host.ceph_version} is installed, but {wording.some(others, SHOWN)}, so any "
+                "restart changes the version; for an upgrade in Ceph's order, name that version "
+                "in spec.cephVersion.image"
+            )
+            if not host_target.is_managed(host):
+                text += ", install it on all hosts, and set ceph_packages in the inventory"
+            yield Reason(code="VersionsDiffer", host=host.name, message=text)

@@ -1,0 +1,69 @@
+"""Decides whether the manifest's image asks for an upgrade on hosts, and to which version.
+
+Only the image's tag is read. It counts where we have installed the packages, or where the inventory
+sets `ceph_packages`. Elsewhere the image may be a leftover from an example, and changes nothing.
+"""
+
+import re
+from collections.abc import Iterable
+
+from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.packages import Policy
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.upgrades import releases
+from orchestrator.planning.upgrades.releases import Version
+
+Tag = tuple[int, ...]
+"""A version or its beginning: `v20` is (20,). The empty tag matches every version."""
+
+_TAG = re.compile(r"[^@]+:v?(\d\d(?:\.\d+){0,2})(?:-[\w.-]+)?(?:@.+)?")
+_STABLE = 2
+"""The second number of all stable versions of Ceph."""
+
+
+def tag(spec: CephClusterSpec) -> Tag:
+    found = _TAG.fullmatch(spec.ceph_version.image)
+    return tuple(map(int, found[1].split("."))) if found else ()
+
+
+def matching(asked: Tag, found: Iterable[Version]) -> set[Version]:
+    return {one for one in found if one[: len(asked)] == asked}
+
+
+def versions(texts: Iterable[str]) -> set[Version]:
+    return set(filter(None, map(releases.version, texts)))
+
+
+def is_managed(host: Host) -> bool:
+    """Whether we may change the version of the host's packages."""
+    if host.package_policy is Policy.UNSET:
+        return host.packages.ours
+    return host.package_policy is Policy.MANAGED
+
+
+def newest_offered(asked: Tag, hosts: Iterable[Host]) -> Version | None:
+    """The newest matching version among those that most of these hosts can get."""
+    answers = (host.packages.offers for host in hosts if host.packages.offers)
+    found = [one for offers in answers for one in matching(asked, versions(offers.versions))]
+    return max(set(found), key=lambda one: (found.count(one), one), default=None)
+
+
+def wanted(spec: CephClusterSpec, facts: Facts) -> Version | None:
+    """The version to which the daemons are upgraded. None if no upgrade is asked for.
+
+    A tag such as `v20` asks for nothing once all daemons run some version 20.
+    """
+    asked = tag(spec)
+    hosts = [host for host in facts.hosts.values() if host.daemons]
+    running = versions(daemon.version for host in hosts for daemon in host.daemons)
+    running |= {one for kind in DaemonType for one in releases.reported(facts.cluster, kind)}
+    if running == matching(asked, running):
+        return None
+    installed = versions(host.packages.unfinished or host.ceph_version for host in hosts)
+    if not any(map(is_managed, hosts)):
+        by_hand = any(host.package_policy is Policy.UNMANAGED for host in hosts)
+        ready = by_hand and len(installed) == 1
+        return max(matching(asked, installed), default=None) if ready else None
+    begun = max(matching(asked, running) or matching(asked, installed), default=None)
+    major, minor, patch = (*asked, *(0, _STABLE, 0)[len(asked) :])
+    return begun or newest_offered(asked, hosts) or (major, minor, patch)

@@ -1,0 +1,27 @@
+"""Asks a daemon which version of Ceph it runs. After an upgrade of packages that is the old one."""
+
+from __future__ import annotations
+
+import contextlib
+import re
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import admin_socket
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
+
+
+def of(kind: str, daemon_id: str) -> str:
+    """Return a version such as `20.2.4`, or "" if the daemon does not answer.
+
+    The name of a gateway's socket has its process id, and killed processes leave their sockets.
+    """
+    entity = daemon_types.of(kind).entity(daemon_id)
+    own = re.compile(rf"ceph-{re.escape(entity)}(\.\d+\.\d+)?\.asok")
+    for path in monmap.RUN.glob("*.asok"):
+        if own.fullmatch(path.name):
+            with contextlib.suppress(CephError, KeyError, TypeError):
+                return str(admin_socket.ask(str(path), {"prefix": "version"})["version"])
+    return ""

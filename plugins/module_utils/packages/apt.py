@@ -1,0 +1,204 @@
+"""Finds and installs Ceph's packages with apt.
+
+apt gets its own lists, sources and pins in a cache folder. So the host's configuration stays as it
+is, and an `apt upgrade` by somebody else does not see the repository of the next release.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import re
+import tempfile
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    managed_file,
+    program,
+    records,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import repository
+
+ETC = Path("/etc/apt")
+OS_RELEASE = "/etc/os-release"
+_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+_ENVIRONMENT = {
+    "DEBIAN_FRONTEND": "noninteractive",
+    "APT_LISTCHANGES_FRONTEND": "none",
+    "NEEDRESTART_SUSPEND": "1",
+}
+_KEEP_CONFIGURATION = ("--force-confdef", "--force-confold")
+_LIBRARY = re.compile(r"(.*/)?(libs|oldlibs)")
+# policy-rc.d would miss scripts that call systemctl directly, and would stay after a power cut.
+_SYSTEMCTL = """\
+#!/bin/sh
+case " $* " in
+  *" start "* | *" stop "* | *"restart "*)
+    case " $* " in *" ceph"* | *" radosgw"* | *" rbd"*) exit 0 ;; esac ;;
+esac
+PATH=${PATH#*:} exec systemctl "$@"
+"""
+
+
+class Apt:
+    """The package manager of Debian and Ubuntu."""
+
+    def __init__(self, cache: Path, source: repository.Repository | None, seconds: float) -> None:
+        self._cache, self._named, self._seconds = cache, source, seconds
+
+    def installed(self) -> dict[str, str]:
+        """Return the version of each installed package that is built from Ceph's source."""
+        rows = self._query("source:Package", "db:Status-Status", "Package", "Version")
+        gone = ("not-installed", "config-files")
+        return {row[2]: row[3] for row in rows if row[0] == "ceph" and row[1] not in gone}
+
+    def refresh(self) -> str:
+        """Read the repositories. Return what went wrong; the others can still be used."""
+        (self._cache / "lists" / "partial").mkdir(parents=True, exist_ok=True)
+        self._write("sources.list", self._source())
+        self._write("preferences", "")
+        try:
+            self._apt("apt-get", "update", "--option=APT::Update::Error-Mode=any")
+        except program.ProgramError as error:
+            return _errors(error)
+        return ""
+
+    def offered(self, names: Sequence[str]) -> list[tuple[str, str]]:
+        """List the names and versions in the repositories, the newest version first."""
+        rows = (line.split("|") for line in self._apt("apt-cache", "madison", *names).splitlines())
+        return [(row[0].strip(), row[1].strip()) for row in rows if row[-1].endswith("Packages")]
+
+    def download(self, wanted: Mapping[str, str]) -> None:
+        """Fetch all that `install` needs. Refuse if apt would remove a program of somebody else."""
+        self._pin(wanted)
+        self._refuse_removals(self._install(wanted, "--simulate"))
+        self._install(wanted, "--download-only")
+
+    def install(self, wanted: Mapping[str, str]) -> None:
+        with tempfile.TemporaryDirectory(dir=records.FOLDER) as folder:
+            self._install(wanted, f"--option=DPkg::Path={_path_without_restarts(folder)}")
+
+    def repair(self, wanted: Mapping[str, str]) -> None:
+        """Complete what an interrupted installation has left half done."""
+        self._pin(wanted)
+        with tempfile.TemporaryDirectory(dir=records.FOLDER) as folder:
+            path = _path_without_restarts(folder)
+            command = ["dpkg", "--configure", "--pending", *_KEEP_CONFIGURATION]
+            with contextlib.suppress(program.ProgramError):  # apt adds what dpkg lacks
+                program.run(command, self._seconds, {**_ENVIRONMENT, "PATH": path})
+            self._refuse_removals(self._install({}, "--fix-broken", "--simulate"))
+            self._install({}, "--fix-broken", f"--option=DPkg::Path={path}")
+
+    def _pin(self, wanted: Mapping[str, str]) -> None:
+        """Make apt take Ceph's libraries at the wanted version too, and not at the newest."""
+        pin = f"Package: src:ceph\nPin: version {next(iter(wanted.values()))}\nPin-Priority: 1001\n"
+        self._write("preferences", pin)
+
+    def _refuse_removals(self, simulated: str) -> None:
+        removed = set(re.findall(r"^Remv ([^\s:]+)", simulated, re.MULTILINE))
+        if not removed:
+            return
+        removed &= set(self._apt("apt-mark", "showmanual").split())
+        removed -= {
+            row[0] for row in self._query("Package", "Section") if _LIBRARY.fullmatch(row[1])
+        }
+        if removed:
+            raise HostError(
+                f"apt would remove {', '.join(sorted(removed))} to install Ceph; upgrade or remove "
+                "these packages yourself"
+            )
+
+    def _install(self, wanted: Mapping[str, str], *options: str) -> str:
+        try:
+            return self._apt(
+                *("apt-get", "install", "--yes", "--no-install-recommends", "--allow-downgrades"),
+                *(f"--option=DPkg::Options::={one}" for one in _KEEP_CONFIGURATION),
+                *options,
+                *(f"{name}={version}" for name, version in wanted.items()),
+            )
+        except program.ProgramError as error:
+            raise HostError(f"apt-get install: {program.last_words(error.output)}") from error
+
+    def _source(self) -> str:
+        named = self._named
+        if named is None:
+            return ""
+        trust = "[trusted=yes] " if named.trusted else ""
+        if named.key:
+            trust = f"[signed-by={self._fetch_key(named.key)}] "
+        suite = named.suite or ("./" if named.is_folder else _codename())
+        component = "" if suite.endswith("/") else named.component
+        return f"deb {trust}{named.url} {suite} {component}\n"
+
+    def _fetch_key(self, url: str) -> Path:
+        path = self._cache / "key"
+        path.unlink(missing_ok=True)
+        source = re.sub("^file:", "copy:", url)
+        try:
+            program.run(
+                ["/usr/lib/apt/apt-helper", "download-file", source, str(path)], self._seconds
+            )
+        except program.ProgramError as error:
+            raise HostError(f"the key {url} cannot be read: {_errors(error)}") from error
+        path.chmod(0o644)
+        armored = b"-----BEGIN PGP" in path.read_bytes()
+        return path.replace(path.with_suffix(".asc" if armored else ".gpg"))
+
+    def _write(self, name: str, ours: str) -> None:
+        """Write a copy of the host's file with our lines. The host's `NAME.d` still counts."""
+        text = f"{ours}\n{managed_file.read(str(ETC / name))}"
+        file = managed_file.ManagedFile(str(self._cache / name), text, mode=0o600)
+        for changed in managed_file.difference([file]):
+            managed_file.write(changed)
+
+    def _apt(self, command: str, *words: str) -> str:
+        options = {
+            "Dir::State::Lists": self._cache / "lists",
+            "Dir::Etc::SourceList": self._cache / "sources.list",
+            "Dir::Etc::Preferences": self._cache / "preferences",
+            "Dir::Cache::pkgcache": self._cache / "pkgcache.bin",
+            "Dir::Cache::srcpkgcache": self._cache / "srcpkgcache.bin",
+            "Acquire::Languages": "none",
+            "DPkg::Lock::Timeout": 300,
+        }
+        given = (f"--option={name}={value}" for name, value in options.items())
+        return program.run([command, *given, *words], self._seconds, _ENVIRONMENT)
+
+    def _query(self, *fields: str) -> list[list[str]]:
+        form = "\t".join(f"${{{name}}}" for name in fields)
+        listed = program.run(["dpkg-query", "--show", f"--showformat={form}\n"], self._seconds)
+        return [line.split("\t") for line in listed.splitlines()]
+
+
+def _path_without_restarts(folder: str) -> str:
+    """Return a PATH whose `systemctl` neither starts nor stops Ceph's units.
+
+    The scripts of Ceph's packages would restart all daemons of the host at once. Other services,
+    such as sshd, restart as usual.
+    """
+    wrapper = Path(folder) / "systemctl"
+    wrapper.write_text(_SYSTEMCTL)
+    wrapper.chmod(0o700)
+    if not os.access(wrapper, os.X_OK):
+        raise HostError(f"{records.FOLDER} is mounted noexec, so restarts cannot be prevented")
+    return f"{folder}:{_PATH}"
+
+
+def _codename() -> str:
+    found = re.search(r'^VERSION_CODENAME="?([\w-]+)', managed_file.read(OS_RELEASE), re.MULTILINE)
+    if found is None:
+        raise HostError(f"{OS_RELEASE} has no VERSION_CODENAME; give the repository a suite")
+    return found[1]
+
+
+def _errors(error: program.ProgramError) -> str:
+    lines = re.findall(r"^[EW]: (?!Download is performed|Target )(.*)", error.output, re.MULTILINE)
+    return " ".join(lines[:3]) or program.last_words(error.output)

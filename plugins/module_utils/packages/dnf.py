@@ -1,0 +1,85 @@
+"""Finds and installs Ceph's packages with dnf. The host's configuration stays as it is."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import repository
+
+_NO_RESTARTS = {"SYSTEMD_OFFLINE": "1"}
+"""With this, systemctl still enables units, but it starts and stops none."""
+
+
+class Dnf:
+    """The package manager of Red Hat and its relatives."""
+
+    def __init__(self, source: repository.Repository | None, seconds: float) -> None:
+        self._named, self._seconds = source, seconds
+
+    def installed(self) -> dict[str, str]:
+        """Return the version of each installed package that is built from Ceph's source."""
+        command = ["rpm", "--query", "--all", "--queryformat", "%{SOURCERPM} %{NAME} %{EVR}\n"]
+        listed = program.run(command, self._seconds)
+        return dict(re.findall(r"^ceph-\d\S* (\S+) (\S+)$", listed, re.MULTILINE))
+
+    def refresh(self) -> str:
+        """Read the repositories. dnf works with all of them or not at all, so errors are raised."""
+        self._dnf("makecache", "--refresh")
+        return ""
+
+    def offered(self, names: Sequence[str]) -> list[tuple[str, str]]:
+        """List the names and versions in the repositories, the newest version first."""
+        listed = self._dnf("repoquery", "--queryformat", "%{name} %{evr}\n", *names)
+        rows = re.findall(r"^(\S+) (\d\S*)$", listed, re.MULTILINE)
+        return sorted(rows, key=lambda row: [*map(int, re.findall(r"\d+", row[1]))], reverse=True)
+
+    def download(self, wanted: Mapping[str, str]) -> None:
+        self._dnf("install", "--downloadonly", *_specs(wanted))
+
+    def install(self, wanted: Mapping[str, str]) -> None:
+        self._dnf("install", *_specs(wanted))
+
+    def repair(self, wanted: Mapping[str, str]) -> None:
+        """Refuse to go on while an interrupted transaction has left two versions of a package."""
+        listed = self._dnf("repoquery", "--duplicates", "--queryformat", "%{name}\n")
+        doubled = sorted(set(listed.split()) & {*wanted, *self.installed()})
+        if doubled:
+            raise HostError(
+                f"two versions of {', '.join(doubled)} are installed; run "
+                "`SYSTEMD_OFFLINE=1 dnf remove --duplicates`"
+            )
+
+    def _dnf(self, verb: str, *words: str) -> str:
+        command = ["dnf", "--assumeyes", "--quiet", "--setopt=install_weak_deps=False"]
+        try:
+            return program.run(
+                [*command, *self._sources(), verb, *words], self._seconds, _NO_RESTARTS
+            )
+        except program.ProgramError as error:
+            raise HostError(f"dnf {verb}: {program.last_words(error.output)}") from error
+
+    def _sources(self) -> Iterator[str]:
+        named = self._named
+        if named is None:
+            return
+        urls = {named.url.replace("{arch}", arch) for arch in ("$basearch", "noarch")}
+        for number, url in enumerate(sorted(urls)):
+            name = f"ceph-orchestrator-{number}"
+            yield f"--repofrompath={name},{url}"
+            yield f"--setopt={name}.skip_if_unavailable=False"
+            yield f"--setopt={name}.gpgcheck={bool(named.key) or not named.trusted}"
+            if named.key:
+                yield f"--setopt={name}.gpgkey={named.key}"
+
+
+def _specs(wanted: Mapping[str, str]) -> list[str]:
+    return [f"{name}-{version}" for name, version in wanted.items()]

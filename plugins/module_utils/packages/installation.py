@@ -1,0 +1,162 @@
+"""Tells which versions of Ceph a host can get, and installs one without restarting a daemon."""
+
+from __future__ import annotations
+
+import contextlib
+import fcntl
+import json
+import os
+import re
+import shutil
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    managed_file,
+    records,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import (
+    apt,
+    dnf,
+    repository,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+
+CACHE = Path("/var/cache/ceph-orchestrator")
+RECORD = records.FOLDER / "packages.json"
+"""Exists once we have installed packages here. It names the version while that is unfinished."""
+
+_VERSION = re.compile(r"(?:\d+:)?(\d+\.\d+\.\d+)")
+_QUERY_SECONDS = 600.0
+_CRASH = "ceph-crash.service"
+
+
+def facts() -> dict[str, Any]:
+    """Describe the host's packages. Repositories are slow, so they are not read."""
+    return {
+        "manager": manager_name(),
+        "ours": RECORD.exists(),
+        "unfinished": _unfinished(),
+        "offers": None,
+    }
+
+
+def manager_name() -> str:
+    programs = {"apt": "apt-get", "dnf": "dnf"}
+    return next((name for name, program in programs.items() if shutil.which(program)), "")
+
+
+def offers(query: Mapping[str, Any], source: object) -> dict[str, Any]:
+    """Read the repositories, and tell which versions of the queried packages they have."""
+    try:
+        with opened(source, query["release"], _QUERY_SECONDS) as manager:
+            error, installed = manager.refresh(), manager.installed()
+            versions = _versions(manager, query["names"], installed)
+    except (HostError, OSError) as failure:
+        return {"versions": {}, "installed": {}, "error": str(failure)}
+    return {"versions": versions, "installed": installed, "error": error}
+
+
+@contextlib.contextmanager
+def opened(source: object, release: str, seconds: float) -> Iterator[apt.Apt | dnf.Dnf]:
+    """Yield the host's package manager, after an installation by a killed run has ended."""
+    name = manager_name()
+    if not name:
+        raise HostError("this host has neither apt nor dnf; install Ceph's packages yourself")
+    named = repository.parse(source, name, release)
+    managed_file.make_folder(str(CACHE), "root", 0o755)
+    with os.fdopen(os.open(CACHE / "lock", os.O_CREAT | os.O_RDWR, 0o600)) as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        yield apt.Apt(CACHE, named, seconds) if name == "apt" else dnf.Dnf(named, seconds)
+
+
+def _versions(
+    manager: apt.Apt | dnf.Dnf, names: Sequence[str], installed: Mapping[str, str]
+) -> dict[str, dict[str, str]]:
+    """Map each version of Ceph, such as `18.2.7`, to its packages and their full versions.
+
+    The build that the host has is preferred, so that one more package does not replace all others.
+    """
+    offered = manager.offered(sorted({*names, *installed}))
+    found: dict[str, dict[str, str]] = {}
+    for name, full in sorted(
+        [*offered, *installed.items()], key=lambda row: row[1] not in installed.values()
+    ):
+        found.setdefault(_ceph_version(full), {}).setdefault(name, full)
+    return {version: packages for version, packages in found.items() if version}
+
+
+def _ceph_version(full: str) -> str:
+    found = _VERSION.match(full)
+    return found[1] if found else ""
+
+
+def ensure(
+    manager: apt.Apt | dnf.Dnf, names: Sequence[str], version: str, *, check: bool
+) -> dict[str, Any]:
+    """Install the packages, and bring Ceph's other packages to this version. Return the result."""
+    before, interrupted = manager.installed(), bool(_unfinished())
+    if not interrupted and all(_ceph_version(before.get(name, "")) == version for name in names):
+        return {"changed": False, "packages": before}
+    _refuse_older_release(before, version)
+    wanted = _wanted(manager, names, version, before)
+    if not check:
+        if interrupted:
+            manager.repair(wanted)
+        manager.download(wanted)
+        _note(version)
+        manager.install(wanted)
+        _reload_units()
+        _note("")
+    after = {**before, **wanted} if check else manager.installed()
+    return {"changed": True, "packages": after, "diff": {"before": before, "after": after}}
+
+
+def _refuse_older_release(installed: Mapping[str, str], version: str) -> None:
+    present = _ceph_version(installed.get("ceph-common", ""))
+    if present and int(present.partition(".")[0]) > int(version.partition(".")[0]):
+        raise HostError(f"Ceph {present} is installed, and cannot go back to {version}")
+
+
+def _wanted(
+    manager: apt.Apt | dnf.Dnf, names: Sequence[str], version: str, installed: Mapping[str, str]
+) -> dict[str, str]:
+    error = manager.refresh()
+    versions = _versions(manager, names, installed)
+    offered = versions.get(version, {})
+    lacking = [name for name in names if name not in offered]
+    if lacking:
+        raise HostError(
+            f"no repository has {', '.join(lacking)} of Ceph {version} (versions found: "
+            f"{', '.join(versions) or 'none'}). {error}".strip()
+        )
+    builds = {offered[name] for name in names}
+    if len(builds) > 1:  # the installed build has left the repositories
+        offered = _versions(manager, [*names, *installed], {})[version]
+    return {name: offered[name] for name in (*names, *installed) if name in offered}
+
+
+def _reload_units() -> None:
+    """Read the new unit files, and restart the crash collector. No client depends on that one."""
+    if systemctl.booted():
+        systemctl.tell("daemon-reload")
+        units = systemctl.show([_CRASH])
+        systemctl.tell("restart", [name for name, unit in units.items() if unit.running])
+
+
+def _note(unfinished: str) -> None:
+    text = json.dumps({"unfinished": unfinished})
+    managed_file.write(managed_file.ManagedFile(str(RECORD), f"{text}\n"))
+
+
+def _unfinished() -> str:
+    try:
+        return str(json.loads(RECORD.read_text())["unfinished"])
+    except (OSError, ValueError, KeyError, TypeError):
+        return ""

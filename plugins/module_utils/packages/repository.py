@@ -1,0 +1,59 @@
+"""Reads the repository of Ceph's packages that the inventory names."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, fields, replace
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+
+UPSTREAM = {
+    "apt": "https://download.ceph.com/debian-{release}",
+    "dnf": "https://download.ceph.com/rpm-{release}/el$releasever/{arch}",
+}
+UPSTREAM_KEY = "https://download.ceph.com/keys/release.asc"
+_PLACE = re.compile(r"(https?://[^\s/@]+|file://)(/\S*)?")
+
+
+@dataclass(frozen=True)
+class Repository:
+    """`key` is the URL of the signing key. A `trusted` repository needs no signature."""
+
+    url: str
+    key: str = ""
+    suite: str = ""
+    component: str = "main"
+    trusted: bool = False
+
+    @property
+    def is_folder(self) -> bool:
+        return self.url.startswith("file:")
+
+
+def parse(given: object, manager: str, release: str) -> Repository | None:
+    """Return the repository for a release, such as `18.2.7` or `reef`. None if none is given."""
+    if not given:
+        return None
+    values = dict(given) if isinstance(given, dict) else {"url": given}
+    known = [one.name for one in fields(Repository)]
+    if "url" not in values or not set(values) <= set(known):
+        raise HostError(f"the repository needs a url, and its fields are {', '.join(known)}")
+    if values["url"] == "upstream":
+        values = {"key": UPSTREAM_KEY, **values, "url": UPSTREAM[manager]}
+    found = Repository(**values)
+    if "{release}" in str(found.url) and not release:
+        raise HostError("the repository's URL depends on the release, and no release is named")
+    url, key = _url(str(found.url).replace("{release}", release)), found.key and _url(found.key)
+    if key.startswith("http:"):
+        raise HostError(f"anybody could replace the key {key} on its way; use https or a file")
+    trusted = values.get("trusted", url.startswith("file:") and not key)
+    return replace(found, url=url, key=key, trusted=trusted is True)
+
+
+def _url(place: str) -> str:
+    url = f"file://{place}" if place.startswith("/") else place
+    if not _PLACE.fullmatch(url):
+        raise HostError("a repository and its key need an absolute path, or a URL without password")
+    return url

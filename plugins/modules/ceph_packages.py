@@ -1,0 +1,98 @@
+"""Installs Ceph's packages at one version, without restarting a daemon."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_packages
+short_description: Install Ceph's packages at one version, without restarting a daemon
+version_added: 0.1.0
+description:
+  - Installs packages with apt or dnf. Ceph's other packages on the host get the same version.
+  - Running daemons keep their old program until they are restarted. Only C(ceph-crash) restarts.
+  - Everything is downloaded first. An interrupted installation is completed by the next call.
+  - An older release is refused, and so is the removal of a program that somebody installed.
+  - The host's list of repositories is not changed. Check mode writes only caches.
+extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
+options:
+  names:
+    description: The packages, with the names that the host's distribution uses.
+    type: list
+    elements: str
+    required: true
+  version:
+    description: The version of Ceph, such as V(20.2.4).
+    type: str
+    required: true
+  repository:
+    description:
+      - A repository to use besides the host's own. It is V(upstream), a URL, a folder on the host,
+        or a dictionary with C(url), C(key), C(suite), C(component) and C(trusted).
+    type: raw
+  release:
+    description: What replaces C({release}) in the repository's URL. By default it is O(version).
+    type: str
+    default: ""
+  timeout:
+    description: Seconds that one call of the package manager may take.
+    type: float
+    default: 3600.0
+attributes:
+  diff_mode:
+    description: Shows the versions of Ceph's packages before and after.
+    support: full
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Install the programs of a mon from Ceph's own repository
+  ceph_orchestrator.ceph.ceph_packages:
+    names: [ceph-common, ceph-mon]
+    version: 20.2.4
+    repository: upstream
+"""
+
+RETURN = r"""
+packages:
+  description: Ceph's packages on the host, with their versions.
+  returned: always
+  type: dict
+  sample: {ceph-common: 20.2.4-1, ceph-mon: 20.2.4-1}
+"""
+
+
+import re
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import installation
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    given = module.params
+    names, version = given["names"], given["version"]
+    if not re.fullmatch(r"\d+\.\d+\.\d+", version):
+        raise managed_file.HostError(f"version: {version!r} needs three numbers, such as 20.2.4")
+    if not names or not all(re.fullmatch(r"\w[\w.+-]*", name) for name in names):
+        raise managed_file.HostError(f"names: {names} is no list of packages, such as [ceph-mon]")
+    release = given["release"] or version
+    with installation.opened(given["repository"], release, given["timeout"]) as manager:
+        return installation.ensure(manager, names, version, check=module.check_mode)
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "names": {"type": "list", "elements": "str", "required": True},
+            "version": {"type": "str", "required": True},
+            "repository": {"type": "raw"},
+            "release": {"type": "str", "default": ""},
+            "timeout": {"type": "float", "default": 3600.0},
+        },
+        supports_check_mode=True,
+    )
+    managed_file.finish(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()
