@@ -9,7 +9,7 @@ from pathlib import Path
 
 import click
 
-from bench import discovery, floor, nodes, objects, operators, orchestrator, planning, report
+from bench import discovery, floor, nodes, objects, operators, orchestrator, planning, report, upgrades
 from bench.report import Round
 from lab import labs
 from lab.proc import LabError
@@ -33,6 +33,7 @@ def main(folder: str, ceph: str, rounds: int, keep: bool) -> None:  # noqa: FBT0
             turns = [_round(hosts, number) for number in range(1, rounds + 1)]
             beside = objects.measure(hosts)
         others = {**beside, **planning.measure(), **operators.measure(), **nodes.measure()}
+        others |= upgrades.measure(f"{folder}-upgrade")
     except LabError as error:
         raise click.ClickException(str(error)) from None
     numbers = report.summary(turns, others)

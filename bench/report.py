@@ -13,6 +13,7 @@ LIMITS = {
     "object_user_ratio": 3.0,
     "clients_50_ratio": 3.0,
     "noop_many_ratio": 1.3,
+    "upgrade_ratio": 2.0,
     "discovery_seconds": 1.5,
     "plan_1000_hosts_seconds": 2.0,
     "plan_1000_hosts_mb": 500.0,

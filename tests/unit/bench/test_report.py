@@ -12,6 +12,7 @@ OTHERS = {
     "k8s_operator_mb": 80.0,
     "k8s_image_start_seconds": 3.0,
     "k8s_create_seconds": 25.0,
+    "upgrade_ratio": 1.5,
     "k8s_noop_seconds": 1.2,
     "pool_ratio": 1.5,
     "client_ratio": 2.5,

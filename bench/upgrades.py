@@ -1,0 +1,96 @@
+"""Compares an upgrade from Ceph 18 to 20 with plain restarts of the same daemons.
+
+The time of the package manager depends on the mirror, so it is reported apart. To measure only
+this, run `python -m bench.upgrades`.
+"""
+
+import json
+import re
+import shlex
+import tempfile
+from pathlib import Path
+
+import yaml
+
+from bench import commands, floor, orchestrator, report
+from lab import labs, mirror
+from lab.proc import LabError
+from lab.settings import SUITES, Lab, Options
+
+HERE = Path(__file__).parent
+OLD, NEW = 18, 20
+
+
+def measure(folder: str = ".lab-bench-upgrade") -> dict[str, float]:
+    lab = Lab.at(folder)
+    labs.down(lab)
+    try:
+        labs.up(lab, 3, Options(ceph=OLD, disks=1))
+        with tempfile.TemporaryDirectory(prefix="bench-state-") as state:
+            return _measure(floor.Hosts(lab), state)
+    finally:
+        labs.down(lab)
+
+
+def _measure(hosts: floor.Hosts, state: str) -> dict[str, float]:
+    inventory = yaml.safe_load(hosts.lab.inventory.read_text())
+    repository = {"url": mirror.mirror(), "suite": SUITES[NEW], "trusted": True}
+    inventory["all"]["vars"] |= {"ceph_packages": "managed", "ceph_package_repository": repository}
+    hosts.lab.inventory.write_text(yaml.safe_dump(inventory))
+    orchestrator.seconds("run", _manifest(state, OLD), hosts.lab, state)
+    hosts.plain("ceph osd pool create data 8 --autoscale-mode off; rbd pool init data")
+    packages = _install_packages(hosts)
+    upgrade = orchestrator.seconds("run", _manifest(state, NEW), hosts.lab, state)
+    running = json.loads(_on(hosts, "ceph-1", "ceph", "versions"))["overall"]
+    if not all(text.startswith(f"ceph version {NEW}.") for text in running):
+        raise LabError(f"the cluster was not upgraded: {running}")
+    restarts = _plain_restarts(hosts)
+    return {
+        "upgrade_ratio": upgrade / restarts,
+        "upgrade_seconds": upgrade,
+        "upgrade_restarts_seconds": restarts,
+        "upgrade_packages_seconds": packages,
+    }
+
+
+def _manifest(folder: str, release: int) -> Path:
+    cluster = yaml.safe_load((HERE / "cluster.yaml").read_text())
+    cluster["spec"]["cephVersion"] = {"image": f"quay.io/ceph/ceph:v{release}"}
+    cluster["spec"]["monitoring"] = {"metricsDisabled": True}  # it fails in Debian's Ceph 18
+    cluster["spec"]["cephConfig"]["osd"]["osd_mclock_skip_benchmark"] = "true"
+    path = Path(folder) / "cluster.yaml"
+    path.write_text(yaml.safe_dump(cluster))
+    return path
+
+
+def _install_packages(hosts: floor.Hosts) -> float:
+    """Install the version that the repository has, with the role. Return the seconds."""
+    playbook = [str(orchestrator.PROGRAM.with_name("ansible-playbook")), f"-i{hosts.lab.inventory}"]
+    query = json.dumps({"facts_package_query": {"names": ["ceph-common"], "release": ""}})
+    words = [*playbook, "playbooks/facts.yml", "--verbose", "--extra-vars", query]
+    facts = commands.run(words, cwd=HERE.parent, timeout=orchestrator.MOST_SECONDS)
+    version = re.findall(rf"\b{NEW}\.2\.\d+", facts)[0]
+    order = json.dumps({"packages_names": ["ceph-common"], "packages_version": version})
+    words = [*playbook, "playbooks/packages.yml", "--extra-vars", order]
+    return commands.timed(words, cwd=HERE.parent, timeout=orchestrator.MOST_SECONDS)
+
+
+def _plain_restarts(hosts: floor.Hosts) -> float:
+    script = (HERE / "restart.py").read_text()
+    return sum(
+        float(
+            _on(hosts, host, "python3", "-c", script, kind, name.removeprefix("ceph-")).split()[-1]
+        )
+        for kind in ("mon", "mgr", "osd")
+        for host in hosts.addresses
+        for name in _on(hosts, host, "ls", f"/var/lib/ceph/{kind}").split()
+    )
+
+
+def _on(hosts: floor.Hosts, host: str, *words: str) -> str:
+    login = ["ssh", "-F", str(hosts.config), host]
+    return commands.run([*login, shlex.join(words)], timeout=floor.MOST_SECONDS)
+
+
+if __name__ == "__main__":
+    print(report.table(measure()))
