@@ -38,8 +38,8 @@ def test_fields_have_the_types_defaults_and_effects_of_the_models() -> None:
     assert FIELDS["storage.storageClassDeviceSets[].count"].default == "required"
     assert on(hosts, "mon.count") == on(pods, "mon.count") == fields.Effect(acted_on=True)
     assert on(hosts, "mgr.hostNetwork") == fields.Effect(acted_on=False, given="true")
-    assert on(hosts, "cephVersion.image") == fields.Effect(acted_on=False)
-    assert on(pods, "cephVersion.image") == fields.Effect(acted_on=True)
+    assert on(hosts, "cephVersion.imagePullPolicy") == fields.Effect(acted_on=False)
+    assert on(pods, "cephVersion.imagePullPolicy") == fields.Effect(acted_on=True)
     assert on(hosts, "placement").keys == ("all", "mgr", "mon", "osd", "prepareosd")
     assert on(hosts, "labels").keys == ("all", "mgr", "mon", "osd")
     assert on(hosts, "annotations") == fields.Effect(acted_on=False)

@@ -98,7 +98,7 @@ def test_the_table_only_has_fields_that_exist(pattern):
 @pytest.mark.parametrize(
     ("raw", "hosts", "kubernetes"),
     [
-        ({"cephVersion": {"image": "x"}}, ["cephVersion.image"], []),
+        ({"cephVersion": {"image": "x"}}, [], []),
         ({"labels": {"mon": {"a": "b"}, "exporter": {"a": "b"}}}, ["labels.exporter"], []),
         ({"labels": {"rgw": {"a": "b"}}}, ["labels.rgw"], ["labels.rgw"]),
         ({"logCollector": {"enabled": True}}, [], []),

@@ -136,13 +136,15 @@ def test_the_mons_own_keyring_replaces_a_lost_one(
 
 def test_options_and_their_documentation_agree() -> None:
     options = yaml.safe_load(ceph_host_info.DOCUMENTATION)["options"]
-    assert {name: option["default"] for name, option in options.items()} == {
+    assert {name: option.get("default") for name, option in options.items()} == {
         "device_timeout": 5.0,
         "cluster_timeout": 10.0,
         "digests": {},
         "restarting_osds": [],
         "restarting_at_once": 20,
         "grown_osds": False,
+        "package_query": {},
+        "package_repository": None,
         "speaks": False,
     }
     assert yaml.safe_load(ceph_host_info.EXAMPLES)

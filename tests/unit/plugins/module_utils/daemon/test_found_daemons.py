@@ -97,6 +97,7 @@ def test_data_records_and_units_are_combined(host: Host) -> None:
         "record": "",
         "drifted": [],
         "osd_uuid": "",
+        "version": "",
     }
     assert (found["osd.3"]["record"], found["osd.3"]["data"]) == ("77aa", False)
     assert found["osd.5"]["active"] == "failed"

@@ -1,0 +1,99 @@
+"""The role `packages` with the real apt and dnf, on tiny packages that are named like Ceph's.
+
+Their scripts restart a daemon, as Ceph's do. test_upgrades.py installs the real packages.
+"""
+
+import json
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from tests.e2e.site import Done, Site, checked, thrown_away
+
+FUNCTIONS = Path(__file__).with_name("tiny_packages.sh").read_text()
+DEBS = "dpkg-query --show --showformat='${db:Status-Abbrev}${Version},' ceph-common ceph-mon"
+PROCESSES = "systemctl show --value --property MainPID ceph-mon@a other"
+
+
+@pytest.fixture(scope="module")
+def host() -> Iterator[Site]:
+    with thrown_away("packages", "--empty", "--hosts", "1", "--disks", "0", ceph="16") as site:
+        shell(site, "mv /etc/apt/sources.list /root; start_services; make_debs")
+        yield site
+
+
+def shell(site: Site, script: str) -> str:
+    return site.ssh("ceph-1", f"{FUNCTIONS}\n{script}")
+
+
+def install(site: Site, version: str, *words: str, repository: object = "/srv/debs") -> Done:
+    variables = {
+        "packages_names": ["ceph-mon"],
+        "packages_version": version,
+        "ceph_package_repository": repository,
+        "facts_hosts": [],
+    }
+    return site.playbook("packages.yml", "--extra-vars", json.dumps(variables), *words)
+
+
+def test_the_named_version_is_installed_and_not_the_newest(host: Site) -> None:
+    checked(install(host, "18.2.1"))
+
+    assert shell(host, DEBS) == "ii 18.2.1-1,ii 18.2.1-1,"
+    assert shell(host, "grep -r /srv/debs /etc/apt || true") == ""
+    assert "changed=0" in checked(install(host, "18.2.1"))
+
+
+@pytest.mark.parametrize(
+    ("version", "words", "told"),
+    [
+        ("18.2.2", ["--check", "--diff"], '"ceph-mon": "18.2.2-1"'),
+        ("18.2.2", ["--extra-vars", "ceph_packages=unmanaged"], "changed=0"),
+        ("18.2.9", [], "no repository has ceph-mon of Ceph 18.2.9"),
+        ("16.2.1", [], "Ceph 18.2.1 is installed, and cannot go back to 16.2.1"),
+        ("20.2.1", [], "apt would remove iproute2"),
+    ],
+)
+def test_nothing_is_installed(host: Site, version: str, words: list[str], told: str) -> None:
+    assert told in install(host, version, *words).text
+    assert shell(host, DEBS) == "ii 18.2.1-1,ii 18.2.1-1,"
+
+
+def test_a_killed_upgrade_is_completed_and_restarts_only_other_services(host: Site) -> None:
+    mon, other = shell(host, f"touch /run/kill-dpkg; {PROCESSES}").split()
+    assert install(host, "18.2.2").code != 0
+    assert "iF 18.2.2-1" in shell(host, DEBS)
+
+    checked(install(host, "18.2.2"))
+
+    assert shell(host, DEBS) == "ii 18.2.2-1,ii 18.2.2-1,"
+    mon_now, other_now = shell(host, PROCESSES).split()
+    assert mon_now == mon
+    assert other_now != other
+
+
+@pytest.mark.long
+def test_a_mirror_needs_the_right_key(host: Site) -> None:
+    shell(host, "from_debian gpg gpg-agent; serve_signed_debs")
+    mirror = {"url": "http://127.0.0.1:8000", "suite": "./"}
+
+    refused = install(host, "18.2.3", repository={**mirror, "key": "/srv/wrong.asc"})
+    assert "NO_PUBKEY" in refused.text
+    checked(install(host, "18.2.3", repository={**mirror, "key": "/srv/right.asc"}))
+
+    assert shell(host, DEBS) == "ii 18.2.3-1,ii 18.2.3-1,"
+
+
+@pytest.mark.long
+def test_dnf_installs_and_upgrades_without_a_restart(host: Site) -> None:
+    shell(host, "from_debian dnf rpm createrepo-c; make_rpms; mv /usr/bin/apt-get /root")
+    before = shell(host, PROCESSES)
+
+    for version in ("18.2.1", "18.2.2"):
+        checked(install(host, version, repository="/srv/rpms"))
+        assert shell(host, "rpm -qa --queryformat '%{EVR},'") == f"2:{version}-1," * 2
+        assert shell(host, "cat /run/script-ran") == f"{version}\n"
+
+    assert shell(host, PROCESSES) == before
+    assert "changed=0" in checked(install(host, "18.2.2", repository="/srv/rpms"))

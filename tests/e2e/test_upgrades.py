@@ -1,0 +1,186 @@
+"""Three empty Debian hosts get Ceph 16, and are upgraded to 18 and 20 while a client writes.
+
+Debian has one release of Ceph in each suite, so the next suite is the repository of an upgrade.
+"""
+
+import json
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+
+import pytest
+import yaml
+
+from lab import mirror
+from lab.settings import SUITES
+from tests.applications import witness
+from tests.e2e.site import BIN, ROOT, Done, Site, call, checked, thrown_away
+from tests.faults import results
+from tests.faults.kills import Killer
+from tests.waiting import eventually
+
+pytestmark = [pytest.mark.long, pytest.mark.fault, pytest.mark.timeout(3600)]
+
+HOSTS = ("ceph-1", "ceph-2", "ceph-3")
+ORDER = ("mon", "mgr", "osd", "mds", "radosgw")
+BLOCKED, CHANGES = 3, 10
+FILE = """
+import cephfs, sys
+with cephfs.LibCephFS(conffile="") as files:
+    file = files.open("/releases", "a+")
+    files.write(file, sys.argv[1].encode(), -1)
+    files.fsync(file, 0)
+    print(files.read(file, 0, 100).decode(), end="")
+"""
+
+
+@pytest.fixture(scope="module")
+def hosts() -> Iterator[Site]:
+    with thrown_away("upgrades", "--empty", "--disks", "1", ceph="16") as site:
+        yield replace(site, manifest=site.folder / "cluster.yaml")
+
+
+def ask_for(site: Site, release: int, *, repository: int = 0) -> Path:
+    """Write the manifest for this release, and name the repository of a release."""
+    cluster, _, files, objects, *_ = yaml.safe_load_all((ROOT / "examples/demo.yaml").read_text())
+    spec = cluster["spec"]
+    spec["cephVersion"] = {"image": f"quay.io/ceph/ceph:v{release}"}
+    spec["storage"]["devices"].pop()
+    spec["monitoring"] = {"metricsDisabled": True}  # Debian's Ceph 18 cannot load this module
+    spec["cephConfig"]["global"] |= {
+        "osd_pool_default_pg_autoscale_mode": "off",
+        "osd_pool_default_pg_num": "4",
+    }
+    site.manifest.write_text(yaml.safe_dump_all([cluster, files, objects]))
+    named = {"url": mirror.mirror(), "suite": SUITES.get(repository), "trusted": True}
+    variables = site.folder / "group_vars" / "all.yml"
+    variables.parent.mkdir(exist_ok=True)
+    variables.write_text(json.dumps({"ceph_package_repository": named} if repository else {}))
+    return site.manifest
+
+
+def run(site: Site) -> Done:
+    """`orchestrator run` without the time limit of other commands."""
+    return Killer(site, most=0).until_it_ends(site.manifest, "run")
+
+
+def upgrade(site: Site, *words: str) -> str:
+    files = ("-f", str(site.manifest), "-i", str(site.inventory))
+    command = [str(BIN / "orchestrator"), "upgrade", *words, *files]
+    return checked(call(command, env=site.environment()))
+
+
+def releases(site: Site) -> dict[str, set[int]]:
+    listed = site.ceph("versions").items()
+    return {kind: {int(text.split()[2][:2]) for text in texts} for kind, texts in listed}
+
+
+def starts(site: Site) -> dict[str, int]:
+    """When each daemon was started. The hosts of a lab share one clock."""
+    show = "systemctl show -p Id,ExecMainStartTimestampMonotonic 'ceph-*@*'"
+    blocks = (block for host in HOSTS for block in site.ssh(host, show).split("\n\n"))
+    units = (dict(line.split("=") for line in block.split()) for block in blocks)
+    return {one["Id"]: int(one["ExecMainStartTimestampMonotonic"]) for one in units}
+
+
+def type_of(unit: str) -> str:
+    return unit.removeprefix("ceph-").partition("@")[0]
+
+
+def append_to_file(site: Site, text: str) -> str:
+    return site.ssh("ceph-1", f"python3 -c '{FILE}' {text}")
+
+
+def assert_upgraded(site: Site, release: int, name: str) -> None:
+    wanted = {kind: {release} for kind in ("mon", "mgr", "osd", "mds", "rgw", "overall")}
+    eventually(partial(releases, site), good=lambda found: found == wanted, pause=5)
+    assert site.ceph("osd", "dump")["require_osd_release"] == name
+    started = starts(site)
+    types = [type_of(unit) for unit in sorted(started, key=started.__getitem__)]
+    assert types == sorted(types, key=ORDER.index)
+    assert site.ceph("fs", "get", "files")["mdsmap"]["flags_state"]["allow_standby_replay"]
+    assert "nothing to do" in checked(site.orchestrator("plan"))
+
+
+def test_the_plan_for_empty_hosts_lists_packages_and_daemons(hosts: Site) -> None:
+    plan = hosts.orchestrator("plan", manifest=ask_for(hosts, 16))
+
+    assert plan.code == CHANGES, plan.text
+    for package in ("ceph-mon", "ceph-mgr", "ceph-osd", "ceph-mds", "radosgw"):
+        assert re.search(rf"install +{package} +ceph-1 +16\.2\.\d+", plan.out), plan.out
+    assert re.search(r"create +mon\.c +ceph-3", plan.out)
+    assert "MissingPackage" not in plan.out
+    assert hosts.ssh("ceph-1", "command -v ceph || true") == ""
+
+
+def test_empty_hosts_become_a_cluster(hosts: Site) -> None:
+    ask_for(hosts, 16)
+    checked(run(hosts))
+
+    witness.create_pool(partial(hosts.ssh, "ceph-1"))
+    hosts.healthy()
+    assert releases(hosts)["overall"] == {16}
+    assert append_to_file(hosts, "16") == "16"
+
+
+@pytest.mark.parametrize(
+    ("release", "told"),
+    [(20, "the path is 16 -> 18 -> 20"), (18, "ceph-2: no repository has Ceph 18 (found: 16.2.")],
+)
+def test_an_impossible_upgrade_is_refused(hosts: Site, release: int, told: str) -> None:
+    plan = hosts.orchestrator("plan", manifest=ask_for(hosts, release))
+
+    assert plan.code == BLOCKED, plan.text
+    assert told in plan.out
+
+
+def test_16_becomes_18_with_a_pause_before_the_osds(hosts: Site) -> None:
+    ask_for(hosts, 18, repository=18)
+    before = starts(hosts)
+    with results.recorded("upgrade") as result:
+        with witness.writing(partial(hosts.ssh, "ceph-1")) as client:
+            upgrade(hosts, "pause", "--before", "osd")
+            paused = run(hosts)
+            assert (paused.code, "UpgradePaused" in paused.text) == (BLOCKED, True), paused.text[
+                -3000:
+            ]
+            restarted = {type_of(unit) for unit, _ in starts(hosts).items() - before.items()}
+            assert restarted <= {"mon", "mgr"}
+            assert (releases(hosts)["mgr"], releases(hosts)["osd"]) == ({18}, {16})
+
+            upgrade(hosts, "resume")
+            checked(run(hosts))
+        result.measure(hosts, client)
+        assert_upgraded(hosts, 18, "reef")
+        assert append_to_file(hosts, "18") == "1618"
+
+
+def test_the_plan_shows_the_next_upgrade_with_the_last_times(hosts: Site) -> None:
+    plan = hosts.orchestrator("plan", manifest=ask_for(hosts, 20, repository=20))
+
+    assert re.search(r"upgrade +ceph-osd +ceph-3 +18\.\S+ -> 20\.", plan.out), plan.text
+    assert plan.out.count("last time (to 18.") == len(ORDER), plan.out
+
+
+def test_18_becomes_20_although_the_orchestrator_is_killed(hosts: Site) -> None:
+    killer = Killer(hosts, most=12, every=2)
+    with results.recorded("killed-upgrade") as result:
+        with witness.writing(partial(hosts.ssh, "ceph-1")) as client:
+            checked(killer.until_it_ends(ask_for(hosts, 20, repository=20), "run"))
+        result.kills = killer.points
+        result.measure(hosts, client)
+        assert_upgraded(hosts, 20, "tentacle")
+        assert append_to_file(hosts, "20") == "161820"
+        hosts.healthy()
+        result.measure(hosts, client)
+    assert len(killer.points) == killer.most
+
+
+@pytest.mark.parametrize("case", ["upgrade", "killed-upgrade"])
+def test_no_write_waited_longer_than_for_an_osd_that_hangs(hosts: Site, case: str) -> None:
+    options = ("osd_heartbeat_interval", "osd_heartbeat_grace")
+    failover = sum(float(hosts.ssh("ceph-1", f"ceph config get osd {one}")) for one in options)
+
+    assert 0 < results.stored()[case].longest_pause <= failover

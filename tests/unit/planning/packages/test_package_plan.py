@@ -1,0 +1,205 @@
+"""Which hosts get which packages, and when."""
+
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.objects import Objects
+from orchestrator.model.packages import Offers, Packages, Policy
+from orchestrator.model.plan import Action, CreationStep, PackageStep, Plan
+from orchestrator.planning.packages import package_plan
+from orchestrator.planning.upgrades import host_target, turns
+from tests.fakes import facts as fake
+from tests.fakes.clusters import cluster
+
+NAMES = ("ceph-common", "ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume", "ceph-mgr-dashboard")
+ALL = ("store-a", "store-b", "store-c")
+OLD, NEW = "18.2.7", "20.2.4"
+
+
+def apt(*versions: str, **values: Any) -> Packages:
+    offers = Offers(versions={one: dict.fromkeys(NAMES, f"{one}-1") for one in versions})
+    return Packages(manager="apt", offers=offers if versions else None, **values)
+
+
+def empty(name: str, *versions: str, **values: Any) -> Host:
+    return fake.host(name, binaries=(), packages=apt(*versions), **values)
+
+
+def running(packages: Packages, **values: Any) -> Facts:
+    """A healthy cluster whose daemons run the old version."""
+    facts = fake.healthy()
+    values = {"ceph_version": OLD, "binaries": ("ceph", *fake.PROGRAMS), **values}
+    hosts = (
+        replace(
+            host,
+            packages=packages,
+            daemons=tuple(replace(one, version=OLD) for one in host.daemons),
+            **values,
+        )
+        for host in facts.hosts.values()
+    )
+    counts = {"mon": 3, "mgr": 2, "osd": 3, "overall": 8}
+    view = fake.view(
+        versions={kind: {f"ceph version {OLD}": count} for kind, count in counts.items()},
+        status={"health": {"status": "HEALTH_OK"}},
+        intents={},
+    )
+    return fake.changed(facts, *hosts, cluster=view)
+
+
+def altered(facts: Facts, name: str, **values: Any) -> Facts:
+    return fake.changed(facts, replace(facts.hosts[name], **values))
+
+
+def plan(facts: Facts, tag: str = "", **spec: Any) -> Plan:
+    wanted = cluster(
+        cephVersion={"image": tag and f"quay.io/ceph/ceph:{tag}"},
+        mgr={"count": 2},
+        storage={"useAllNodes": True, "useAllDevices": True},
+        **spec,
+    )
+    facts = turns.marked(wanted.spec, facts)
+    packages = package_plan.of(Objects(cluster=wanted, children=()), facts)
+    return packages.before(planning.plan(wanted.spec, packages.foreseen(facts)))
+
+
+def installs(found: Plan) -> dict[str, str]:
+    orders = found.first.hosts if isinstance(found.first, PackageStep) else {}
+    return {name: order.version for name, order in orders.items()}
+
+
+def told(found: Plan) -> dict[str, str]:
+    return {one.code: one.message for one in (*found.blocked, *found.notices)}
+
+
+@pytest.mark.parametrize(
+    ("image", "tag"),
+    [
+        ("ceph:v20", (20,)),
+        ("host:5000/ceph:v18.2.7-20250501@sha256:12", (18, 2, 7)),
+        ("host:50/ceph", ()),
+        ("ceph@sha256:18", ()),
+        ("ceph:latest", ()),
+    ],
+)
+def test_the_tag_names_the_version(image: str, tag: tuple[int, ...]) -> None:
+    assert host_target.tag(fake.spec(cephVersion={"image": image})) == tag
+
+
+@pytest.mark.parametrize(("tag", "release"), [("", "tentacle"), ("v18", "reef"), ("v18.2.7", OLD)])
+def test_the_repositories_of_empty_hosts_are_asked_first(tag: str, release: str) -> None:
+    found = plan(Facts(hosts=fake.hosts(*map(empty, ALL))), tag)
+
+    assert [one.release for one in found.package_queries.values()] == [release] * 3
+    assert found.steps == ()
+
+
+@pytest.mark.parametrize(("tag", "version"), [("", NEW), ("v18", "18.2.10"), ("v18.2.7", OLD)])
+def test_empty_hosts_get_packages_and_then_the_cluster(tag: str, version: str) -> None:
+    found = plan(Facts(hosts=fake.hosts(*(empty(one, OLD, "18.2.10", NEW) for one in ALL))), tag)
+
+    assert installs(found) == dict.fromkeys(ALL, version)
+    assert isinstance(found.steps[1], CreationStep)
+
+
+def test_unmanaged_hosts_and_other_machines_get_nothing() -> None:
+    members = (empty(name, NEW, groups=("mons", "osds")) for name in ALL)
+    by_hand = empty("store-d", NEW, groups=("osds",), package_policy=Policy.UNMANAGED)
+    hosts = fake.hosts(*members, by_hand, empty("web-e", NEW), empty("localhost", NEW))
+
+    assert tuple(installs(plan(Facts(hosts=hosts)))) == ALL
+
+
+@pytest.mark.parametrize("tag", ["v16", "v20", "v22.2.0", "latest"])
+@pytest.mark.parametrize("policy", [Policy.UNSET, Policy.UNMANAGED])
+def test_the_image_changes_nothing_where_people_install(tag: str, policy: Policy) -> None:
+    facts = fake.changed(running(apt(OLD, NEW), package_policy=policy), empty("store-d", OLD))
+    found = plan(facts, tag)
+
+    assert (installs(found), found.upgrade, found.blocked) == ({}, None, ())
+    assert "ImageNotFollowed" in told(found)
+
+
+@pytest.mark.parametrize("tag", ["", "v18", "v18.2.7"])
+def test_a_cluster_at_its_version_asks_no_repository(tag: str) -> None:
+    found = plan(running(apt(ours=True)), tag)
+
+    assert (installs(found), found.package_queries, found.upgrade) == ({}, {}, None)
+
+
+def test_newer_packages_on_one_host_are_named() -> None:
+    found = plan(altered(running(apt()), "store-c", ceph_version="18.2.8"))
+
+    assert told(found)["VersionsDiffer"].startswith(
+        "Ceph 18.2.8 is installed, but mon.c runs 18.2.7"
+    )
+    assert found.upgrade is None
+
+
+@pytest.mark.parametrize(("policy", "restarts"), [(Policy.UNSET, False), (Policy.UNMANAGED, True)])
+def test_packages_upgraded_by_hand_restart_daemons_on_request(
+    policy: Policy, *, restarts: bool
+) -> None:
+    found = plan(running(apt(), ceph_version=NEW, package_policy=policy), "v20")
+
+    assert any(one.action is Action.UPGRADE for one in found.changes) == restarts
+
+
+def test_a_new_host_gets_the_version_of_the_mons() -> None:
+    facts = fake.changed(running(apt(ours=True)), empty("store-d", OLD, "18.2.8", NEW))
+
+    assert installs(plan(facts, "v18")) == {"store-d": OLD}
+
+
+def test_the_dashboard_is_added_at_the_installed_version() -> None:
+    found = plan(running(apt(OLD, NEW, ours=True)), dashboard={"enabled": True})
+
+    assert installs(found) == dict.fromkeys(ALL, OLD)
+    assert "ceph-mgr-dashboard" in {one.subject for one in found.changes}
+
+
+def test_a_host_with_only_osds_gets_its_packages_after_the_mons() -> None:
+    facts = running(apt(NEW), package_policy=Policy.MANAGED)
+    osds = (fake.daemon(DaemonType.OSD, "7", version=OLD, record="r"),)
+    more = fake.host("store-d", ceph_version=OLD, packages=apt(NEW, ours=True), daemons=osds)
+
+    assert installs(plan(fake.changed(facts, more), "v20")) == dict.fromkeys(ALL, NEW)
+
+
+def test_no_upgrade_begins_if_one_host_cannot_get_the_packages() -> None:
+    facts = altered(running(apt(NEW, ours=True)), "store-b", packages=apt(OLD, ours=True))
+    found = plan(facts, "v20")
+
+    assert (installs(found), found.upgrade) == ({}, None)
+    assert "no repository has Ceph 20.2.4 (found: 18.2.7)" in told(found)["PackageUnavailable"]
+
+
+@pytest.mark.parametrize(("tag", "code"), [("v21", "UpgradeTooFar"), ("v16", "DowngradeRefused")])
+def test_a_refused_version_is_not_installed(tag: str, code: str) -> None:
+    found = plan(running(apt("16.2.15", "21.2.0", ours=True)), tag)
+
+    assert (found.steps, list(told(found))) == ((), [code])
+
+
+@pytest.mark.parametrize("view", [{"intents": {"upgrade/pause": {}}}, {"status": {}}, None])
+def test_no_upgrade_in_a_pause_in_bad_health_or_without_a_quorum(
+    view: dict[str, Any] | None,
+) -> None:
+    facts = running(apt(NEW, ours=True))
+
+    assert (
+        installs(plan(replace(facts, cluster=view and replace(facts.cluster, **view)), "v20")) == {}
+    )
+
+
+def test_an_interrupted_installation_is_completed_before_its_daemons_restart() -> None:
+    facts = running(apt(ours=True), ceph_version=NEW)
+    half = apt(NEW, ours=True, unfinished=NEW)
+    found = plan(altered(facts, "store-a", ceph_version="", packages=half), "v20")
+
+    assert installs(found) == {"store-a": NEW}
+    assert "mon.a" not in {one.subject for one in found.changes}
