@@ -68,6 +68,7 @@ nav:
   - Running it:
       - Connecting to hosts: connecting.md
       - Every command: commands.md
+      - Packages on hosts: packages.md
       - Daily operations: operations.md
       - Watching, as a service: watch.md
       - On Kubernetes: kubernetes.md

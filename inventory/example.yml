@@ -6,6 +6,8 @@ all:
   vars:
     ansible_user: root
     ansible_python_interpreter: /usr/bin/python3
+    # Ceph's packages come from the hosts' repositories, and from this one if you name it (docs/packages.md).
+    # ceph_package_repository: upstream
   hosts:
     store-1:
       ansible_host: 192.0.2.11
