@@ -21,7 +21,8 @@ def of_step(step: AdoptionStep) -> dict[str, Any]:
 
 
 def of_hosts(step: AdoptionStep) -> dict[HostName, dict[str, Any]]:
+    """The values have no `!unsafe` tag, because Ansible reads `!unsafe "off"` as a boolean."""
     return {
-        one.host: unsafe.plain({"adoption_options": one.options, "adoption_running": one.running})
+        one.host: {"adoption_options": one.options, "adoption_running": one.running}
         for one in step.hosts
     }
