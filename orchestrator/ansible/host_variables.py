@@ -171,6 +171,7 @@ def _device(device: WantedDevice) -> dict[str, Any]:
     """Return the settings of a device that differ from the role's defaults, ready for YAML."""
     plain = asdict(WantedDevice(path=""))
     values = {name: value for name, value in asdict(device).items() if value != plain[name]}
+    values |= {"osd_ids": list(device.osd_ids)} if device.osd_ids else {}
     return {
         name: str(value) if isinstance(value, Mode) else value for name, value in values.items()
     }

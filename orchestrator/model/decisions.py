@@ -33,6 +33,7 @@ class WantedDevice:
     - `database_size_mb`: 0 means that ceph-volume decides the size
     - `initial_weight`, `primary_affinity`: numbers as written in the manifest; if they are empty,
       Ceph's defaults apply
+    - `osd_ids`: the ids of destroyed OSDs that the new ones take over
     - `size`: the device size in bytes, set only if the device has no persistent path; we use it to
       detect that the path now points to a different device
     """
@@ -47,6 +48,7 @@ class WantedDevice:
     database_size_mb: int = 0
     initial_weight: str = ""
     primary_affinity: str = ""
+    osd_ids: tuple[OsdId, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

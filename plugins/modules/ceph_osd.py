@@ -70,6 +70,12 @@ options:
         description: The size of each DB. By default the metadata device is shared evenly.
         type: int
         default: 0
+      osd_ids:
+        description: Ids of destroyed OSDs for the new ones. An id that is in use is ignored.
+        type: list
+        elements: int
+        default: []
+        version_added: 0.2.0
       initial_weight:
         description: The first CRUSH weight. The module only copies it to the result.
         type: str
@@ -313,6 +319,7 @@ def main() -> None:
         "encrypted": {"type": "bool", "default": False},
         "metadata_device": {"type": "str", "default": ""},
         "database_size_mb": {"type": "int", "default": 0},
+        "osd_ids": {"type": "list", "elements": "int", "default": []},
         "initial_weight": {"type": "str", "default": ""},
         "primary_affinity": {"type": "str", "default": ""},
     }

@@ -5,9 +5,10 @@ from dataclasses import MISSING, fields
 import yaml
 
 from orchestrator.model.decisions import Mode, WantedDevice
+from orchestrator.model.names import OsdId
 from tests.contract.paths import ROOT
 
-TYPES = {str: "str", int: "int", bool: "bool", Mode: "str"}
+TYPES = {tuple[OsdId, ...]: "list", str: "str", int: "int", bool: "bool", Mode: "str"}
 MODULE = ROOT / "plugins" / "modules" / "ceph_osd.py"
 
 

@@ -33,7 +33,8 @@ class Order:
 
     `total` is how many OSDs the device should have, and `count` is how many of them are missing.
     `slots` is how many OSDs will share the metadata device in the end. `volume` names a logical
-    volume as group/name. `device` and `metadata` are paths of devices.
+    volume as group/name. `device` and `metadata` are paths of devices. `osd_ids` are the ids of
+    destroyed OSDs that the new ones take over.
     """
 
     device: str
@@ -46,6 +47,7 @@ class Order:
     slots: int = 0
     database_bytes: int = 0
     volume: str = ""
+    osd_ids: tuple[int, ...] = ()
 
 
 def mode(entry: Mapping[str, Any], kind: str) -> str:
@@ -78,7 +80,7 @@ def problem(entry: Mapping[str, Any], kind: str, size: int) -> str:
 
 def raw(order: Order) -> list[str]:
     command = ["raw", "prepare", "--bluestore", "--data", order.device]
-    return command + _device_class_arguments(order)
+    return command + _device_class_arguments(order) + _id_arguments("--osd-id", order)
 
 
 def volume(order: Order) -> list[str]:
@@ -89,6 +91,7 @@ def volume(order: Order) -> list[str]:
     """
     command = ["lvm", "prepare", "--bluestore", "--data", order.volume or order.device]
     command += _device_class_arguments(order) + (["--dmcrypt"] if order.encrypted else [])
+    command += _id_arguments("--osd-id", order)
     if order.metadata:
         command += ["--block.db", order.metadata]
         if order.database_bytes and not order.metadata_is_partition:
@@ -105,6 +108,7 @@ def batch(order: Order, *, report: bool) -> list[str]:
     """
     command = ["lvm", "batch", "--prepare", "--bluestore", "--no-auto"]
     command += ["--report", "--format", "json"] if report else ["--yes"]
+    command += _id_arguments("--osd-ids", order)
     command += ["--osds-per-device", str(order.total), *_device_class_arguments(order)]
     command += ["--dmcrypt"] if order.encrypted else []
     if order.database_bytes:
@@ -113,6 +117,10 @@ def batch(order: Order, *, report: bool) -> list[str]:
         command += ["--block-db-slots", str(order.slots)]
     command += [order.device]
     return command + (["--db-devices", order.metadata] if order.metadata else [])
+
+
+def _id_arguments(option: str, order: Order) -> list[str]:
+    return [option, *map(str, order.osd_ids[: order.count])] if order.osd_ids else []
 
 
 def _device_class_arguments(order: Order) -> list[str]:

@@ -93,9 +93,17 @@ class Osds:
 
     def known(self) -> dict[str, prepare_verdict.Known]:
         return {
-            str(osd["uuid"]): prepare_verdict.Known(int(osd["osd"]), _is_new(osd))
+            str(osd["uuid"]): prepare_verdict.Known(
+                int(osd["osd"]), _is_new(osd), _doubtful_start(osd)
+            )
             for osd in self._command("osd dump")["osds"]
         }
+
+    def reusable(self, ids: Sequence[int]) -> tuple[list[int], int]:
+        """Return those ids that no OSD has now, and the epoch of the OSD map."""
+        dump = self._command("osd dump")
+        taken = {osd["osd"] for osd in dump["osds"] if "destroyed" not in osd["state"]}
+        return [one for one in ids if one not in taken], int(dump["epoch"])
 
     def purge_new(self, osd_id: int) -> None:
         self._command("osd purge-new", id=osd_id, yes_i_really_mean_it=True)
@@ -110,6 +118,10 @@ class Osds:
 def _is_new(osd: Mapping[str, Any]) -> bool:
     """Whether the OSD has never been up. Until its first start, an OSD has the state `new`."""
     return "new" in osd["state"] and not osd["up"] and not osd["up_from"]
+
+
+def _doubtful_start(osd: Mapping[str, Any]) -> int:
+    return int(osd["up_from"]) if "new" in osd["state"] and not osd["up"] else 0
 
 
 @contextlib.contextmanager
@@ -152,10 +164,11 @@ def _check_and_prepare(
     """
     try:
         seen = blank.look(entry["path"])
-        plan = orders.plan(entry, seen)
+        ids, epoch = osds.reusable(entry["osd_ids"]) if entry.get("osd_ids") else ([], 0)
+        plan = orders.plan({**entry, "osd_ids": ids}, seen)
         with device_hold.unchanged(plan.seen):
             record = prepare_records.write(
-                entry["path"], seen.device, seen.size, orders.fsid, plan.mode
+                entry["path"], seen.device, seen.size, orders.fsid, plan.mode, epoch=epoch
             )
             failure = _prepare(plan, record, orders.fsid, lock)
         if failure:

@@ -94,7 +94,9 @@ class Orders:
         environment = _LOOP if seen.type == "loop" else {}
         if mode == "raw":
             self._require_blank(seen)
-            order = ceph_volume_commands.Order(blank.called(seen.device), entry["device_class"])
+            order = ceph_volume_commands.Order(
+                blank.called(seen.device), entry["device_class"], osd_ids=_osd_ids(entry)
+            )
             return Plan(mode, 1, tuple(ceph_volume_commands.raw(order)), environment, (seen,))
         return self._plan_with_lvm(entry, seen, mode, environment)
 
@@ -145,6 +147,7 @@ class Orders:
             slots=self._slots.get(metadata, 0),
             database_bytes=ceph_volume_commands.database_bytes(entry.get("database_size_mb") or 0),
             volume=volume_name(seen.device) if seen.type == "lvm" else "",
+            osd_ids=_osd_ids(entry),
         )
 
     def _check_metadata(
@@ -175,6 +178,10 @@ class Orders:
         ]
         self._slots.setdefault(metadata, wanted + len(there) - len(served))
         return seen.type == "part"
+
+
+def _osd_ids(entry: Mapping[str, Any]) -> tuple[int, ...]:
+    return tuple(entry.get("osd_ids") or ())
 
 
 def _metadata_device_path(entry: Mapping[str, Any]) -> str:

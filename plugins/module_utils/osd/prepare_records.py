@@ -31,7 +31,8 @@ _NEW_VOLUME = re.compile(r"\blvcreate .*?-n (osd-[a-z]+-[0-9a-f-]{36}) (\S+)")
 class Record:
     """One attempt to create OSDs on one device.
 
-    A later run recognizes the device by `by_id` and `size`.
+    A later run recognizes the device by `by_id` and `size`. If the attempt reuses the ids of
+    destroyed OSDs, `epoch` is the epoch of the OSD map before it.
     """
 
     name: str
@@ -40,6 +41,7 @@ class Record:
     size: int
     fsid: str
     mode: str = "raw"
+    epoch: int = 0
 
     @property
     def path(self) -> Path:
@@ -76,9 +78,11 @@ class Record:
         return {**asdict(self), "uuids": list(self.uuids())}
 
 
-def write(by_id: str, device: str, size: int, fsid: str, mode: str) -> Record:
+def write(  # noqa: PLR0913 - the fields of a record
+    by_id: str, device: str, size: int, fsid: str, mode: str, *, epoch: int = 0
+) -> Record:
     """Write a new record. When this function returns, the record is safely on the disk."""
-    record = Record(str(uuid.uuid4()), by_id, device, size, fsid, mode)
+    record = Record(str(uuid.uuid4()), by_id, device, size, fsid, mode, epoch)
     managed_file.write(
         managed_file.ManagedFile(str(record.path), json.dumps(asdict(record)), 0o600)
     )
@@ -112,6 +116,7 @@ def _read(path: Path) -> Iterable[Record]:
             size=int(document["size"]),
             fsid=str(document["fsid"]),
             mode=str(document["mode"]),
+            epoch=int(document.get("epoch", 0)),
         )
     except (OSError, ValueError, TypeError, KeyError):
         return

@@ -61,7 +61,7 @@ def settle(record: prepare_records.Record, osds: Map) -> str:
     """Complete or clean up one recorded OSD preparation. Return a message with the outcome."""
     uuids = record.uuids()
     _wait_for_processes(uuids)
-    known = _read_osd_map(uuids, osds)
+    known = {uuid: osd.since(record.epoch) for uuid, osd in _read_osd_map(uuids, osds).items()}
     if record.mode == "raw":
         verdict = prepare_verdict.decide(uuids, look(record), known)
     else:

@@ -32,10 +32,19 @@ class Found:
 
 @dataclass(frozen=True)
 class Known:
-    """An OSD that Ceph knows. `new` is true until the OSD has been up for the first time."""
+    """An OSD that Ceph knows. `new` is true until the OSD has been up for the first time.
+
+    An OSD that takes over an id inherits the epoch of the old OSD's last start. So if Ceph calls a
+    stopped OSD new although the id has been up, `up_from` has that epoch.
+    """
 
     id: int
     new: bool
+    up_from: int = 0
+
+    def since(self, epoch: int) -> Known:
+        """Return the OSD as new if its id has not started after this epoch."""
+        return Known(self.id, new=True) if 0 < self.up_from <= epoch else self
 
 
 @dataclass(frozen=True)

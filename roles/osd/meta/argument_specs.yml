@@ -74,6 +74,10 @@ argument_specs:
           database_size_mb:
             description: The size of each DB. By default the metadata device is shared evenly.
             type: int
+          osd_ids:
+            description: Ids of destroyed OSDs that the new ones take over.
+            type: list
+            elements: int
           initial_weight:
             description: The first CRUSH weight of a new OSD. By default Ceph uses its size.
             type: str
