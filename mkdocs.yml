@@ -70,6 +70,7 @@ nav:
       - Every command: commands.md
       - Packages on hosts: packages.md
       - Daily operations: operations.md
+      - Replace disks, take hosts out: disks-and-hosts.md
       - Watching, as a service: watch.md
       - On Kubernetes: kubernetes.md
       - The operator: operator.md

@@ -42,13 +42,22 @@ def page(group: click.Group) -> str:
     """The page about all commands of a group, sorted by name."""
     # Without the group's own settings, click would create a wrong help option here and keep it.
     context = click.Context(group, info_name="orchestrator", **group.context_settings)
-    found = dict(sorted(group.commands.items()))
+    found = dict(_leaves(group))
     rows = [
-        f"| [`{name}`](#orchestrator-{name}) | {_line(command.help)} |\n"
+        f"| [`{name}`](#orchestrator-{name.replace(' ', '-')}) | {_line(command.help)} |\n"
         for name, command in found.items()
     ]
     parts = [_command(command, name, context) for name, command in found.items()]
     return HEAD + "".join(rows) + "".join(parts) + EXIT_CODES
+
+
+def _leaves(group: click.Group, prefix: str = "") -> Iterator[tuple[str, click.Command]]:
+    """All commands by their full names, such as `osd remove`."""
+    for name, command in sorted(group.commands.items()):
+        if isinstance(command, click.Group):
+            yield from _leaves(command, f"{prefix}{name} ")
+        else:
+            yield f"{prefix}{name}", command
 
 
 def _command(command: click.Command, name: str, parent: click.Context) -> str:

@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from orchestrator import planning, reconcile, signals, status
+from orchestrator.ansible import variables
 from orchestrator.ansible.passwords import NONE, Passwords
 from orchestrator.ansible.processes import Processes
 from orchestrator.ansible.run import Runner
@@ -25,7 +26,7 @@ from orchestrator.model.access import Access, Credentials, Granting, granted
 from orchestrator.model.device_report import Listing
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest import Manifest
-from orchestrator.model.names import ClusterKey, HostName
+from orchestrator.model.names import ClusterKey, Fsid, HostName
 from orchestrator.model.objects import Child, Children, Objects
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.placements import HostVerdict
@@ -97,6 +98,20 @@ class Workstation:
             return planning.locks.respected(wanted, facts), seen
         notices = (*planning.locks.others(facts), *wanted.notices)
         return replace(wanted, notices=notices), seen
+
+    def request(self, step: Step, *, check: bool = False) -> Outcome:
+        """Run the step that stores a user's request, after `plan` has gathered the facts.
+
+        It takes no lock, so that a request can be made or taken back while another run works.
+        The facts are dropped, because the user may have taken a long time to confirm.
+        """
+        facts = self.world.facts.pop(self.cluster.key)
+        found = variables.for_step(step, facts, step.fsid or Fsid(""))
+        with self.interruption.noticed():
+            return self._apply_unlocked(found, check=check)
+
+    def _apply_unlocked(self, found: variables.Variables, *, check: bool) -> Outcome:
+        return self.world.ansible.apply(found, check=check)
 
     def deletable(self) -> tuple[Children, Outcome | None]:
         """Return the deletable resources (such as pools), and the outcome of gathering facts."""

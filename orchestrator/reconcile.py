@@ -31,6 +31,7 @@ from orchestrator.model.spec import CephCluster
 from orchestrator.planning import skipped_steps
 from orchestrator.planning.adoption import release as giving_back
 from orchestrator.planning.packages import package_plan
+from orchestrator.planning.retirement import in_service
 from orchestrator.planning.skipped_steps import Work
 from orchestrator.planning.upgrades import turns, upgrade_reasons
 from orchestrator.stores import IdentityStore, SpecSource, StatusSink
@@ -190,6 +191,11 @@ def _packages(cluster: CephCluster, world: World, facts: Facts) -> package_plan.
     return package_plan.of(Objects(cluster=cluster, children=world.children(cluster)), facts)
 
 
+def foreseen(cluster: CephCluster, world: World, facts: Facts) -> Plan:
+    """The plan for facts that are only predicted. Nothing of it is remembered."""
+    return _plan(cluster, replace(world, restarts={}, refused={}), facts)
+
+
 def _with_children(plan: Plan, cluster: CephCluster, world: World, facts: Facts) -> Plan:
     """Add the steps for child resources, such as CephBlockPools, to the plan.
 
@@ -200,6 +206,7 @@ def _with_children(plan: Plan, cluster: CephCluster, world: World, facts: Facts)
     if world.releasing:
         return giving_back.plan(plan, facts)
     wanted = Objects(cluster=cluster, children=world.children(cluster))
+    facts = in_service.of(facts)
     if world.leaving:
         return leaving.deletion(world.leaving, wanted, facts, plan)
     return leaving.with_notices(beside.plan(wanted, facts, plan), wanted, facts)

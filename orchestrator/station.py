@@ -11,6 +11,7 @@ from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass, replace
 from functools import partial
 
+from orchestrator.ansible.variables import Variables
 from orchestrator.app import Interruption, Workstation, recorder_of
 from orchestrator.console.progress import ProgressView
 from orchestrator.controller.lease import NAME, Lease
@@ -38,7 +39,7 @@ from orchestrator.operator import (
     object_passes,
 )
 from orchestrator.reconcile import Result
-from orchestrator.stores import StoreError, files
+from orchestrator.stores import BusyError, StoreError, files
 from orchestrator.stores.kubernetes import children
 from orchestrator.stores.kubernetes.clusters import key_of
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Connection, Object, connect
@@ -99,6 +100,9 @@ def _find_cluster(connection: Connection, key: ClusterKey | None, namespace: str
     raise StoreError(f"CephClusters in {where}: {names}; name one with --namespace and --name")
 
 
+REQUESTED = "orchestrator.ceph.io/requested"
+"""The annotation of a CephCluster with the time of the last request for an OSD or a host."""
+
 RunnerFor = Callable[[Settings, Callable[[], bool]], AnsibleFor]
 """The type of `operator.runner_for`."""
 
@@ -150,6 +154,15 @@ class Station(Workstation):
         """
         with _hold_lease_if_free(self.lease, self.managed.rights.token):
             return Workstation.plan(self)
+
+    def _apply_unlocked(self, found: Variables, *, check: bool) -> Outcome:
+        """Run without the Lease. A changed annotation then makes the operator start a pass."""
+        outcome = self.managed.beside.inner.apply(found, check=check)
+        if outcome.ok and not check:
+            key, noted = self.cluster.key, {REQUESTED: self.world.now().isoformat()}
+            body = {"metadata": {"annotations": noted}}
+            self.passes.connection.patch(CEPH_CLUSTER, key.namespace, key.name, body)
+        return outcome
 
     def rehearse(self) -> tuple[tuple[Step, Outcome], ...]:
         """Run all steps in check mode.
@@ -256,7 +269,7 @@ def _hold_lease(lease: Lease, token: Token) -> Iterator[None]:
     If the Lease is lost, the run is cancelled.
     """
     if not lease.confirm():
-        raise StoreError(
+        raise BusyError(
             f"{lease.holder() or 'nobody'} holds the Lease {lease.namespace}/{NAME} and works on "
             "the CephClusters; stop that operator first, or let it do the work"
         )

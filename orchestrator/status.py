@@ -35,7 +35,9 @@ from orchestrator.model.plan import (
     PackageStep,
     Plan,
     Reason,
+    RetirementStep,
     Step,
+    WipeStep,
 )
 from orchestrator.model.spec import CephCluster
 
@@ -67,6 +69,8 @@ MESSAGES: Mapping[type[Step], str] = {
     OsdStep: "Configuring Ceph OSDs",
     CreationStep: "Configuring the Ceph cluster",
     AbsentStep: "Removing Ceph daemons",
+    RetirementStep: "Taking OSDs or hosts out of service",
+    WipeStep: "Wiping the devices of destroyed OSDs",
     HostStep: "Configuring the services of the hosts",
     CleanupStep: "Deleting the CephCluster",
     ObjectStep: "Configuring pools and other objects",

@@ -28,8 +28,10 @@ from orchestrator.model.plan import (
     PackageStep,
     PlacedMon,
     PlainStep,
+    RetirementStep,
     Step,
     WantedService,
+    WipeStep,
 )
 
 TARGETS_OF: Mapping[type[Step], str] = {
@@ -142,6 +144,8 @@ PLAYBOOKS: Mapping[type[Step], str] = {
     OsdStep: "osd.yml",
     CreationStep: "site.yml",
     AbsentStep: "absent.yml",
+    RetirementStep: "retirement.yml",
+    WipeStep: "wipe.yml",
     HostStep: "hosts.yml",
     CleanupStep: "cleanup.yml",
     ObjectStep: "objects.yml",

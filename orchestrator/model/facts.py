@@ -142,6 +142,7 @@ class Daemon:
     - `held`: it must not restart, because that would upgrade it before its turn; set there too
     - `made_seconds`: the age of its Deployment; -1 if unknown
     - `key_digest`: the digest of an OSD's key, to compare it with the one in Ceph
+    - `replace_request`, `replace_stage`: what Rook's annotations say about an OSD's replacement
     - `problem`: why the data of a mon cannot be read
     - `store`: whether the data of a mon is usable, refused by Ceph, or damaged
     """
@@ -168,6 +169,8 @@ class Daemon:
     held: bool = False
     made_seconds: float = -1.0
     key_digest: str = ""
+    replace_request: str = ""
+    replace_stage: str = ""
     problem: str = ""
     store: Store = Store.USUAL
 
@@ -527,6 +530,19 @@ class StopAnswer:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class RequestState:
+    """What Ceph says about an OSD that leaves, or about a host in maintenance.
+
+    - `objection`: why the OSD must not be destroyed yet; empty if it may
+    - `restarted`: whether the host's OSDs have restarted since the maintenance began
+    """
+
+    objection: str = ""
+    lacks_noout: bool = False
+    restarted: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Mgr:
     """The active mgr with its IP, the standby mgrs, and the URL of each module."""
 
@@ -635,6 +651,7 @@ class Cluster:
     - `failure_domains`: the types of buckets over which pools spread their copies, such as `host`
     - `safe_to_destroy`: OSDs that are down and out, and whose data is also elsewhere; None if
       unknown
+    - `request_states`: the state of each open request for an OSD or a host, by the intent's name
     - `grown_osds`: OSDs that are larger than their weight
     - `full_ratios`: when OSDs count as `nearfull`, `backfillfull` and `full`
     - `required_osd_release`: the oldest release that OSDs may have
@@ -655,6 +672,7 @@ class Cluster:
     crush_weights: Mapping[OsdId, float] = field(default_factory=dict)
     failure_domains: tuple[str, ...] = ()
     safe_to_destroy: tuple[OsdId, ...] | None = None
+    request_states: Mapping[str, RequestState] = field(default_factory=dict)
     grown_osds: tuple[GrownOsd, ...] = ()
     crush_rules: tuple[CrushRule, ...] = ()
     pools: tuple[Pool, ...] | None = None

@@ -472,6 +472,16 @@ class KeyStep(ObjectStep):
     """Rotates some cephx keys with the role `keys`. `hosts` are the hosts with their keyrings."""
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RetirementStep(ObjectStep):
+    """Takes OSDs and hosts out of service. It has the variables of the role `retirement`."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WipeStep(RetirementStep):
+    """Wipes the devices of destroyed OSDs."""
+
+
 PlainStep = (
     PackageStep
     | MonStep

@@ -39,6 +39,7 @@ from orchestrator.planning.options import full_ratios, mgr_ports, mutes, resourc
 from orchestrator.planning.osds import osd_moves, osd_removal, osd_updates, osds
 from orchestrator.planning.osds.drains import is_whole
 from orchestrator.planning.placement import host_choice
+from orchestrator.planning.retirement import in_service, retirement_plan
 from orchestrator.planning.services import host_services, read_affinity
 from orchestrator.planning.upgrades import turns, upgrade_reasons, upgrade_refusals
 from orchestrator.planning.users import bootstrap_users, csi_users
@@ -84,7 +85,8 @@ def plan(
     usable, excluded = foreign_hosts.exclude(facts)
     known = frozenset(reason.host for reason in excluded)
     usable = turns.marked(spec, usable)
-    found = _plan_create_or_update(spec, usable, known, despite)
+    found = _plan_create_or_update(spec, in_service.of(usable), known, despite)
+    found = retirement_plan.added(found, usable)
     found = upgrade_reasons.added(found, usable)
     found = first_step.prepended(found, usable)
     others = (reason for reason in found.blocked if reason.host not in known)

@@ -19,6 +19,10 @@ class AccessError(StoreError):
     """The configuration for access to a store is unusable, such as an invalid kubeconfig."""
 
 
+class BusyError(StoreError):
+    """Another process is working on the cluster."""
+
+
 class SilentError(StoreError):
     """The store didn't answer, or is broken."""
 

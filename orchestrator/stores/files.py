@@ -23,7 +23,7 @@ from orchestrator.model.facts import StoredIdentity
 from orchestrator.model.names import ClusterKey, Fsid
 from orchestrator.model.owner import Owner
 from orchestrator.model.spec import CephCluster
-from orchestrator.stores import StoreError
+from orchestrator.stores import BusyError, StoreError
 
 
 def state_home(environment: Mapping[str, str]) -> Path:
@@ -219,7 +219,7 @@ class FileLock:
         _make_private_directory(path.parent)
         with _open_lock_file(path) as file:
             if not _try_lock(file, fcntl.LOCK_EX):
-                raise StoreError(f"{key}: {_describe_lock_holder(path)} is working on this cluster")
+                raise BusyError(f"{key}: {_describe_lock_holder(path)} is working on this cluster")
             _write_pid(file, path)
             yield
 

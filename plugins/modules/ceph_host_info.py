@@ -411,6 +411,8 @@ cluster:
       of the password that the roles set.
     - C(safe_to_destroy) lists OSDs that are down and out and that Ceph no longer needs. It is null
       if no mgr answers.
+    - C(request_states) says for each OSD that leaves why it must not be destroyed yet, and for each
+      host in maintenance whether it lacks noout and whether its OSDs have restarted.
     - C(grown_osds) lists OSDs that are larger than their CRUSH weight says, both in TiB. It needs
       O(grown_osds), and is null if no mgr answers.
     - C(full_ratios) has the limits at which OSDs count as full. C(required_osd_release) is the
@@ -467,6 +469,7 @@ cluster:
         active: [files-a]
     made: {CephObjectStoreUser/objects/alice: 41f484b412b23624}
     safe_to_destroy: [7]
+    request_states: {host/store-a: {objection: "", lacks_noout: false, restarted: false}}
     grown_osds: [{id: 0, weight: 0.4366, size: 0.8732}]
     full_ratios: {nearfull: 0.85, backfillfull: 0.9, full: 0.95}
     required_osd_release: tentacle

@@ -47,7 +47,11 @@ Raw = Mapping[str, Any]
 LASTING_SECONDS = 20.0
 """If a disk scan takes longer than this, the state of the pods and of Ceph is read again."""
 
-NEED_DISKS: Mapping[str, Purpose] = {"osd.yml": jobs.PREPARE, "cleanup.yml": jobs.CLEANUP}
+NEED_DISKS: Mapping[str, Purpose] = {
+    "osd.yml": jobs.PREPARE,
+    "wipe.yml": jobs.PREPARE,
+    "cleanup.yml": jobs.CLEANUP,
+}
 """Playbooks that need the disks of nodes, and the kind of Job for each."""
 
 FORM = "mon.yml"

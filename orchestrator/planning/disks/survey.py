@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
 
-from orchestrator.model import inventory_groups
+from orchestrator.model import inventory_groups, retirement
 from orchestrator.model.decisions import Decision
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.inventory_groups import GROUPS
@@ -12,7 +12,13 @@ from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.crush import topology
 from orchestrator.planning.crush.crush_names import Buckets
-from orchestrator.planning.disks import osd_places, selection, shared_disks, storage_nodes
+from orchestrator.planning.disks import (
+    osd_places,
+    retired_disks,
+    selection,
+    shared_disks,
+    storage_nodes,
+)
 from orchestrator.planning.disks.selectors import Selector
 from orchestrator.planning.placement import host_choice, host_rules
 
@@ -59,7 +65,16 @@ class Survey:
             for host in self.facts.hosts.values()
             if host.reachable
         }
-        return shared_disks.without_shared(self.facts, alone)
+        cluster, hosts = self.facts.cluster, self.facts.hosts
+        return {
+            name: retired_disks.applied(cluster, self.requests, hosts[name], decisions)
+            for name, decisions in shared_disks.without_shared(self.facts, alone).items()
+        }
+
+    @cached_property
+    def requests(self) -> tuple[retirement.OsdRequest, ...]:
+        """The stored requests to drain, remove or replace OSDs."""
+        return retirement.osd_requests(self.facts)
 
     @property
     def devices(self) -> tuple[Decision, ...]:
@@ -86,6 +101,7 @@ class Survey:
     def _refusal(self, host: Host) -> str:
         return (
             inventory_groups.outside(host, self.alike)
+            or retirement.host_refusal(self.facts, host.name)
             or host_rules.osd_refusal(self.spec, host)
             or self.conflicts.get(host.name, "")
             or self.buckets.shared.get(host.name, "")

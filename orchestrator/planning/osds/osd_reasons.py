@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
+from orchestrator.model import retirement
 from orchestrator.model.facts import DaemonType, Device, Host, Osd
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Reason
@@ -109,6 +110,8 @@ def _excluded_host_notices(context: Context) -> Iterator[Reason]:
 
 
 def _unused_disk_notices(context: Context, host: Host) -> Iterator[Reason]:
+    if retirement.host_refusal(context.facts, host.name):
+        return
     selector = context.survey.selector(host)
     decisions = context.survey.decisions[host.name]
     if selector and set(host.binaries) >= PROGRAMS:
@@ -120,7 +123,10 @@ def _unused_disk_notices(context: Context, host: Host) -> Iterator[Reason]:
 
 
 def _orphans(context: Context, host: Host, known: Mapping[OsdId, Osd] | None) -> Iterator[Reason]:
+    removed = {one.uuid for one in context.survey.requests}
     for disk in host.devices:
+        if disk.osd and disk.osd.uuid in removed:
+            continue
         if disk.osd and known is not None and disk.osd.fsid == context.fsid:
             yield from _orphan(host, disk, known)
 
@@ -142,7 +148,11 @@ def _lost_disks(host: Host, moved: set[str]) -> Iterator[Reason]:
     present |= {osd.uuid for osd in host.osds_lvm} | moved
     for daemon in host.daemons_of(DaemonType.OSD):
         if daemon.osd_uuid and daemon.osd_uuid not in present and not daemon.running:
-            text = f"{daemon.name}: no device of this host carries its uuid {daemon.osd_uuid}"
+            text = (
+                f"{daemon.name}: no device of this host carries its uuid {daemon.osd_uuid}; if the "
+                f"disk is dead, use `orchestrator osd replace {daemon.id}` before you add a new "
+                f"one, or `orchestrator osd remove {daemon.id}`"
+            )
             yield Reason(code="OsdDiskMissing", host=host.name, message=text)
 
 

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from orchestrator.model.facts import Daemon, DaemonType, Host, Osd
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import AbsentStep, Action, Change, Reason, RemovedDaemon
+from orchestrator.model.retirement import OsdGoal
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import daemon_removal
 
@@ -66,7 +67,23 @@ def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> d
     kept = {
         daemon.id for daemon in host.daemons_of(DaemonType.OSD) if not _is_removable(daemon, found)
     }
-    return {osd: uuid for osd, uuid in present.items() if osd not in idle or str(osd) in kept}
+    leaving = _leaving_and_down(context)
+    return {
+        osd: uuid
+        for osd, uuid in present.items()
+        if (osd not in idle or str(osd) in kept) and uuid not in leaving
+    }
+
+
+def _leaving_and_down(context: Context) -> set[str]:
+    """The uuids of OSDs that are not started again, because a user has asked them to leave."""
+    known = context.known_osds or {}
+    return {
+        one.uuid
+        for one in context.survey.requests
+        for osd in [known.get(one.id)]
+        if one.goal is not OsdGoal.KEEP and not (osd and osd.up)
+    }
 
 
 def _osds_of_unknown_safety(context: Context, present: Mapping[OsdId, str]) -> set[OsdId]:
@@ -93,7 +110,8 @@ def notices(context: Context) -> Iterator[Reason]:
     """Names OSDs that the cluster no longer needs, and that a person may purge."""
     hosts = context.facts.hosts.values()
     made = {one.id for host in hosts for one in (*host.daemons, *host.stranded)}
-    for osd in sorted(spare(context)):
+    leaving = {one.id for one in context.survey.requests if not one.done}
+    for osd in sorted(spare(context).keys() - leaving):
         if str(osd) not in made:
             text = (
                 f"osd.{osd} is down, out and safe to destroy, so it is not started ({FIELD}); "

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
-from orchestrator.model import inventory_groups
+from orchestrator.model import inventory_groups, retirement
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.inventory_groups import GROUPS
 from orchestrator.model.plan import Reason
@@ -94,6 +94,9 @@ class Rules:
 
     def eviction(self, host: Host) -> str:
         """The reason why a running daemon must leave this host. Empty if it may stay."""
+        scheduled = host.pods and self.kind is not DaemonType.MON  # Kubernetes chooses its node
+        if not scheduled and retirement.is_drained(self.facts, host.name):
+            return "the host is drained"
         return (
             inventory_groups.outside(host, self.group)
             or node_affinity.refusal(host, self.placement.node_affinity)
@@ -114,6 +117,7 @@ class Rules:
         """
         return (
             self.eviction(host)
+            or retirement.host_refusal(self.facts, host.name)
             or inventory_groups.outside(host, self.alike)
             or _taint_refusal(tolerations.refusing(host.taints, self.placement.tolerations))
         )

@@ -29,6 +29,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
     locks,
     made_objects,
     pools,
+    retirement_checks,
     spare_osds,
     stoppable,
 )
@@ -55,6 +56,7 @@ _COMMANDS = (
 )
 SECRETS = "secrets"
 SPARE = "spare osds"
+REQUESTS = "request states"
 GROWN = "grown osds"
 MADE = "made objects"
 INTENTS = "intents"
@@ -134,6 +136,9 @@ def ask(
     questions["dashboard"] = lambda: config_view.ask_dashboard(client, answers.get("mgr dump"))
     questions[SPARE] = lambda: spare_osds.ask(
         client, answers.get("osd dump"), answers.get("mgr dump")
+    )
+    questions[REQUESTS] = lambda: retirement_checks.states(
+        client, answers.get(INTENTS), answers.get("osd dump"), answers.get("mgr dump")
     )
     if grown:
         questions[GROWN] = lambda: grown_osds.ask(client, answers.get("mgr dump"))
@@ -376,6 +381,7 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "df": (("df",), capacity),
     "osds": (("osd dump", "osd tree"), osds),
     "safe_to_destroy": ((SPARE,), unchanged),
+    "request_states": ((REQUESTS,), unchanged),
     "grown_osds": ((GROWN,), unchanged),
     "full_ratios": (("osd dump",), full_ratios.ratios),
     "required_osd_release": (("osd dump",), required_release),

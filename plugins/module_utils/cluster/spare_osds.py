@@ -45,11 +45,11 @@ def ask(client: CephClient, dump: object, mgrs: object) -> list[int] | None:
         return []
     if not isinstance(mgrs, dict) or not mgrs.get("available"):
         return None
-    found = _query_safe_to_destroy(client, wanted)
+    found = safe_to_destroy(client, wanted)
     return None if found is None else [one for one in found if one in wanted]
 
 
-def _query_safe_to_destroy(client: CephClient, osds: Sequence[int]) -> list[int] | None:
+def safe_to_destroy(client: CephClient, osds: Sequence[int]) -> list[int] | None:
     """Ask Ceph which of the given OSDs are safe to destroy.
 
     The command fails if any OSD is not safe, but its output still lists the safe OSDs.

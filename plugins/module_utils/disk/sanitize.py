@@ -41,8 +41,11 @@ class Owner:
 
     fsid: str
     unfinished: frozenset[str] = frozenset()  # uuids that our own preparations created
+    only: str = ""  # if set, the uuid of the one OSD that may be wiped
 
     def owns(self, label: bluestore_label.Label) -> bool:
+        if self.only and label.osd_uuid != self.only:
+            return False
         if not label.fsid:  # such as the label of any DB device
             return label.osd_uuid in self.unfinished
         return label.fsid == self.fsid

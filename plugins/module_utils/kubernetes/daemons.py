@@ -40,6 +40,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     pod as kubernetes_pod,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    replacement as kubernetes_replacement,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -383,6 +386,7 @@ def _osd_report(
         "drifted": [] if stale else found["drifted"],
         "fsid": known.identity.fsid,
         "osd_uuid": environment.get("ROOK_OSD_UUID", ""),
+        **kubernetes_replacement.report(deployment),
         "key_digest": _key_digest(known, deployment),
     }
 

@@ -1,0 +1,242 @@
+"""What `orchestrator osd` and `orchestrator host` share: show, ask, store the request, and work."""
+
+import sys
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import wraps
+from typing import Any, NoReturn
+
+import click
+
+from orchestrator import app, reconcile
+from orchestrator.cli import ending, options, reading, stations
+from orchestrator.console import documents, plans
+from orchestrator.model.facts import Facts
+from orchestrator.model.plan import Plan, RetirementStep
+from orchestrator.planning.hosts import cluster_hosts
+from orchestrator.planning.retirement.proposal import NotFoundError, Proposal, RefusedError
+from orchestrator.reconcile import Result
+from orchestrator.stores import BusyError
+
+Propose = Callable[[Facts], Proposal]
+
+SHORTEST_PAUSE, LONGEST_PAUSE = 2.0, 30.0
+STALLED_SECONDS = 120.0
+"""--wait ends if nothing that only needs time has been the obstacle for this long."""
+
+STUCK = frozenset({"OsdDataCannotMove", "OsdNotStopped"})
+EXIT_CODES = """
+\b
+Exit codes: 0 the request is stored (--wait: carried out), 1 a run failed,
+2 wrong usage, 3 refused or blocked, 10 changes pending (--check).
+"""
+
+zap_option = click.option(
+    "--zap", is_flag=True, help="Wipe the devices of each OSD after it is destroyed."
+)
+force_option = click.option(
+    "--force",
+    is_flag=True,
+    help="Do not wait until all copies exist again. All data must still be available.",
+)
+_OPTIONS = (
+    options.target_options,
+    click.option("-y", "--yes", is_flag=True, help="Go on without asking."),
+    click.option("--check", is_flag=True, help="Only show what would be done."),
+    click.option("--wait", is_flag=True, help="Stay until the request is carried out."),
+    click.option(
+        "--timeout",
+        type=click.FloatRange(min=0),
+        help="With --wait: give up after this many seconds. The request stays.",
+    ),
+    options.output_option,
+    options.lock_option,
+    ending.clear_errors,
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Invocation:
+    """The options that all these commands have."""
+
+    target: options.Target
+    yes: bool
+    check: bool
+    wait: bool
+    timeout: float | None
+    output: str
+    lock_seconds: float
+
+    def say(self, text: str) -> None:
+        click.echo(text, err=self.output == "json")
+
+
+def shared_options(command: Callable[..., None]) -> Callable[..., None]:
+    """Add the options of an Invocation. The command gets it as its first argument."""
+
+    @wraps(command)
+    def called(**given: Any) -> None:  # noqa: ANN401 - whatever the other options are
+        shared = {name: given.pop(name) for name in Invocation.__dataclass_fields__}
+        command(Invocation(**shared), **given)
+
+    decorated: Callable[..., None] = called
+    for option in reversed(_OPTIONS):
+        decorated = option(decorated)
+    return decorated
+
+
+def carry_out(call: Invocation, propose: Propose) -> NoReturn:
+    """Show the request, ask, store it, and do what can be done now."""
+    session = _Session(call, propose)
+    others = tuple(one for one in session.plan.steps if not isinstance(one, RetirementStep))
+    if others or session.plan.blocked:
+        rest = Plan(steps=others, blocked=session.plan.blocked)
+        call.say(f"\nThe rest of the plan for {plans.plan_text(session.station.cluster.key, rest)}")
+    if call.check:
+        sys.exit(ending.PENDING if session.step else ending.plan_code(session.plan))
+    if session.step or others:
+        _confirm(yes=call.yes)
+    session.store()
+    session.finish(session.work())
+
+
+def store_only(call: Invocation, propose: Propose, last_words: str) -> NoReturn:
+    """Store a request that destroys nothing and needs no further work."""
+    session = _Session(call, propose)
+    session.store()
+    if call.check:
+        sys.exit(ending.PENDING)
+    session.print_result(Result(plan=Plan()))
+    _exit(ending.CONVERGED, last_words)
+
+
+class _Session:
+    """One command. Its creation looks at the cluster and shows the request."""
+
+    def __init__(self, call: Invocation, propose: Propose) -> None:
+        self._call = call
+        self._view = reading.progress_view(call.output)
+        self.station: app.Workstation = stations.of(call.target, self._view)
+        if self.station.cluster.deleting:
+            _refuse("the cluster is being deleted")
+        facts = self._look()[1]
+        self._proposal = _proposal(propose, facts)
+        self.plan = reconcile.foreseen(
+            self.station.cluster, self.station.world, self._proposal.applied(facts)
+        )
+        if self.plan.admin_host is None:
+            _refuse("; ".join(map(plans.reason_text, self.plan.blocked)))
+        self.step = self._proposal.step(self.plan, facts)
+        call.say("\n".join(self._proposal.lines))
+
+    def _look(self) -> tuple[Plan, Facts]:
+        plan, seen = self.station.plan()
+        ending.leave_if_unseen(self.station, seen)
+        return plan, self.station.world.facts[self.station.cluster.key]
+
+    def store(self) -> None:
+        if self.step is None:
+            return
+        with self._view.showing():
+            outcome = self.station.request(self.step, check=self._call.check)
+        for failure in outcome.failures:
+            if failure.message.startswith("refused: "):
+                _refuse(failure.message.removeprefix("refused: "))
+        if not outcome.ok:
+            self.finish(Result(plan=Plan(), step=self.step, outcome=outcome))
+
+    def work(self) -> Result:
+        """Run once, or with --wait until the end. No lock is held while the data moves."""
+        began = hopeful = time.monotonic()
+        while True:
+            result, now = self._run_or_look(), time.monotonic()
+            waiting = [one for one in result.plan.blocked if one.transient]
+            hopeful = now if waiting or result.plan.steps else hopeful
+            late = self._call.timeout is not None and now - began >= self._call.timeout
+            if late or now - hopeful > STALLED_SECONDS or self._is_over(result):
+                return result
+            for reason in waiting or result.plan.blocked:
+                if self._call.output == "json":
+                    self._view.on_wait(reason)
+                else:
+                    self._call.say(f"waiting: {plans.reason_text(reason)}")
+            time.sleep(min(max(SHORTEST_PAUSE, (now - began) / 20), LONGEST_PAUSE))
+            self.station.world.facts.clear()
+
+    def _run_or_look(self) -> Result:
+        """Only look if the operator or another run is at work. They continue the request."""
+        try:
+            with self._view.showing():
+                return self.station.run(patience_seconds=0, lock_seconds=self._call.lock_seconds)
+        except BusyError:
+            plan, facts = self._look()
+            return Result(plan=plan, facts=facts)
+
+    def _is_over(self, result: Result) -> bool:
+        if not self._call.wait or result.failed or _is_stuck(result.plan):
+            return True
+        return self._is_carried_out(result) or self._is_overruled(result)
+
+    def _is_carried_out(self, result: Result) -> bool:
+        return result.facts is not None and self._proposal.is_carried_out(result.plan, result.facts)
+
+    def _is_overruled(self, result: Result) -> bool:
+        return result.facts is not None and self._proposal.is_overruled(result.facts)
+
+    def print_result(self, result: Result) -> None:
+        if self._call.output == "json":
+            click.echo(documents.dumps_line("result", documents.result_document(result)))
+
+    def finish(self, result: Result) -> NoReturn:
+        self.print_result(result)
+        if result.failed:
+            ending.finish(self.station, result)
+        _print_reasons(result.plan)
+        if self._is_overruled(result):
+            _exit(ending.BLOCKED, "somebody has changed the request, or taken it back")
+        if self._is_carried_out(result):
+            _exit(ending.CONVERGED, "done")
+        _exit(
+            ending.BLOCKED if self._call.wait or _is_stuck(result.plan) else ending.CONVERGED,
+            "the request is stored in the cluster; `orchestrator run`, `run --watch` or the "
+            "operator continues it, and `orchestrator plan` shows the progress",
+        )
+
+
+def _proposal(propose: Propose, facts: Facts) -> Proposal:
+    try:
+        return propose(cluster_hosts.of(facts))
+    except NotFoundError as error:
+        _exit(ending.USAGE, f"Error: {error}")
+    except RefusedError as error:
+        _refuse(str(error))
+
+
+def _is_stuck(plan: Plan) -> bool:
+    return any(one.code in STUCK for one in plan.blocked)
+
+
+def _print_reasons(plan: Plan) -> None:
+    for one in plan.notices:
+        ending.complain(f"note: {plans.reason_text(one)}")
+    for one in plan.blocked:
+        ending.complain(f"{'waiting' if one.transient else 'blocked'}: {plans.reason_text(one)}")
+
+
+def _confirm(*, yes: bool) -> None:
+    if yes:
+        return
+    if not sys.stdin.isatty():
+        raise click.UsageError("there is no terminal to ask at; use --yes to go on without asking")
+    if click.prompt("Type yes to go on", default="", err=True).strip() != "yes":
+        _exit(ending.FAILED, "nothing was changed")
+
+
+def _refuse(why: str) -> NoReturn:
+    _exit(ending.BLOCKED, f"refused: {why}\nnothing was changed")
+
+
+def _exit(code: int, text: str) -> NoReturn:
+    ending.complain(text)
+    sys.exit(code)

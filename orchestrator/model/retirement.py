@@ -1,0 +1,189 @@
+"""Requests to take OSDs and hosts out of service. They are stored as intents in the mons.
+
+A request says what is wanted. How far the work has come is read from Ceph and from the hosts.
+"""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, replace
+from enum import StrEnum
+from typing import Any, TypeVar
+
+from pydantic import TypeAdapter, ValidationError
+
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import HostName, OsdId
+
+DESTROYED = "00000000-0000-0000-0000-000000000000"
+"""The uuid that the OSD map shows for a destroyed OSD."""
+
+
+class OsdGoal(StrEnum):
+    """What must become of an OSD. `KEEP` takes an earlier request back."""
+
+    DRAIN = "drain"
+    REMOVE = "remove"
+    REPLACE = "replace"
+    KEEP = "keep"
+
+
+class HostGoal(StrEnum):
+    """What must become of a host. `RETURN` takes an earlier request back."""
+
+    DRAIN = "drain"
+    MAINTENANCE = "maintenance"
+    RETURN = "return"
+
+
+class Source(StrEnum):
+    """What has caused the request for an OSD."""
+
+    COMMAND = "command"
+    HOST_DRAIN = "host drain"
+    ANNOTATION = "annotation"
+    NODE_GONE = "node gone"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OsdRequest:
+    """A request for one OSD. It stays when it is `done`, so that the old disk is recognised.
+
+    - `uuid`: identifies the OSD, because Ceph gives the id of a removed OSD to the next new one
+    - `bucket`, `weight`, `was_in`: its host and weight in the CRUSH map, and its state, before
+    - `disks`: maps the path of each data device to its WWN or serial number, which may be empty
+    - `size`: the bytes of its data device; 0 if the device was not found
+    - `database`: whether it may have its database on another device
+    - `force`: do not wait until all copies of the data exist again
+    - `zap`, `wiped`: whether the user wants its devices wiped, and whether that was done
+    """
+
+    id: OsdId
+    uuid: str
+    goal: OsdGoal
+    host: HostName
+    source: Source = Source.COMMAND
+    bucket: str = ""
+    weight: float = 0.0
+    was_in: bool = True
+    disks: Mapping[str, str]
+    size: int = 0
+    database: bool = False
+    force: bool = False
+    zap: bool = False
+    wiped: bool = False
+    done: bool = False
+
+    @property
+    def key(self) -> str:
+        return f"osd/{self.id}/{self.uuid}"
+
+    @property
+    def name(self) -> str:
+        return f"osd.{self.id}"
+
+    @property
+    def destroys(self) -> bool:
+        return self.goal in {OsdGoal.REMOVE, OsdGoal.REPLACE}
+
+    @property
+    def needs_wipe(self) -> bool:
+        """Whether a wipe is still to come. A new OSD needs the room of the old database."""
+        return not self.wiped and (self.zap or (self.database and self.goal is OsdGoal.REPLACE))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HostRequest:
+    """A request for one host.
+
+    The other fields describe the host at the start of a maintenance:
+
+    - `osds`, `mons`, `mds`: the daemons that were running
+    - `boot_id`, `epoch`: the boot of the host, and the epoch of the OSD map
+    - `noout`: whether the flag on `bucket` is ours, so that we must unset it
+    """
+
+    host: HostName
+    goal: HostGoal
+    bucket: str = ""
+    osds: tuple[OsdId, ...] = ()
+    mons: tuple[str, ...] = ()
+    mds: tuple[str, ...] = ()
+    boot_id: str = ""
+    epoch: int = 0
+    noout: bool = False
+    force: bool = False
+    done: bool = False
+
+    @property
+    def key(self) -> str:
+        return f"host/{self.host}"
+
+
+Request = OsdRequest | HostRequest
+R = TypeVar("R", OsdRequest, HostRequest)
+
+_OSD, _HOST = TypeAdapter(OsdRequest), TypeAdapter(HostRequest)
+
+
+def osd_requests(facts: Facts) -> tuple[OsdRequest, ...]:
+    found = (_parse(_OSD, facts, key) for key in _intents(facts) if key.startswith("osd/"))
+    return tuple(sorted(filter(None, found), key=lambda one: one.id))
+
+
+def host_requests(facts: Facts) -> tuple[HostRequest, ...]:
+    found = (_parse(_HOST, facts, key) for key in _intents(facts) if key.startswith("host/"))
+    return tuple(filter(None, found))
+
+
+def host_request(facts: Facts, host: HostName) -> HostRequest | None:
+    key = f"host/{host}"
+    return _parse(_HOST, facts, key) if key in _intents(facts) else None
+
+
+def unreadable(facts: Facts) -> list[str]:
+    """The keys of stored requests that are not understood."""
+    read: tuple[Request, ...] = (*osd_requests(facts), *host_requests(facts))
+    stored = {key for key in _intents(facts) if key.startswith(("osd/", "host/"))}
+    return sorted(stored - {one.key for one in read})
+
+
+def is_drained(facts: Facts, host: HostName) -> bool:
+    request = host_request(facts, host)
+    return request is not None and request.goal is HostGoal.DRAIN
+
+
+def host_refusal(facts: Facts, host: HostName) -> str:
+    """The reason why a request keeps new daemons away from the host. Empty if none does."""
+    request = host_request(facts, host)
+    if request is None or request.goal is HostGoal.RETURN:
+        return ""
+    return "the host is drained" if request.goal is HostGoal.DRAIN else "the host is in maintenance"
+
+
+def documents(requests: Iterable[Request]) -> dict[str, dict[str, Any]]:
+    """The requests as JSON, by their keys."""
+    return {
+        one.key: _OSD.dump_python(one, mode="json")
+        if isinstance(one, OsdRequest)
+        else _HOST.dump_python(one, mode="json")
+        for one in requests
+    }
+
+
+def with_requests(facts: Facts, stored: Iterable[Request], removed: Iterable[str] = ()) -> Facts:
+    """Predict the facts after these requests were stored, and those with other keys removed."""
+    gone = set(removed)
+    kept = {key: intent for key, intent in _intents(facts).items() if key not in gone}
+    cluster = facts.cluster and replace(facts.cluster, intents=kept | documents(stored))
+    return replace(facts, cluster=cluster)
+
+
+def _intents(facts: Facts) -> Mapping[str, Mapping[str, Any]]:
+    return (facts.cluster.intents if facts.cluster else None) or {}
+
+
+def _parse(adapter: TypeAdapter[R], facts: Facts, key: str) -> R | None:
+    try:
+        request = adapter.validate_python(_intents(facts)[key])
+    except ValidationError:
+        return None
+    return request if request.key == key else None

@@ -1,0 +1,110 @@
+"""Keeps the disks of removed OSDs unused, and gives the ids of replaced OSDs to new disks."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from orchestrator.model.decisions import Decision, State
+from orchestrator.model.facts import Cluster, Device, Host
+from orchestrator.model.retirement import DESTROYED, OsdGoal, OsdRequest
+from orchestrator.planning.disks.refusals import Tree
+from orchestrator.planning.disks.selection import skipped
+
+UNKNOWN = ("RemovalsUnknown", "Ceph did not say which disks were removed or are being replaced")
+
+
+def applied(
+    cluster: Cluster | None,
+    requests: Sequence[OsdRequest],
+    host: Host,
+    decisions: tuple[Decision, ...],
+) -> tuple[Decision, ...]:
+    """Correct the decisions about one host's disks, which so far follow only from the manifest."""
+    if cluster and _is_unknown(cluster, requests):
+        return tuple(skipped(one, UNKNOWN) if one.wanted else one for one in decisions)
+    if cluster is None or not requests or "osds" in cluster.unanswered:
+        return decisions
+    alive = {osd.uuid for osd in cluster.osds} - {DESTROYED}
+    tree = Tree(host=host)
+    gone = {one.uuid: one for one in requests if one.destroys and one.uuid not in alive}
+    found = [_hold_if_removed(_name_old_osd(one, tree, gone), requests) for one in decisions]
+    waiting = [one for one in requests if _awaits_disk(one, cluster, host)]
+    paths = {one.disk.stable_path for one in found if one.wanted}
+    for request in sorted(waiting, key=lambda one: paths.isdisjoint(one.disks)):
+        found = _assign(request, found, ready=request.uuid in gone and not request.needs_wipe)
+    return tuple(found)
+
+
+def serial(disk: Device) -> str:
+    return disk.wwn or disk.serial
+
+
+def _is_unknown(cluster: Cluster, requests: Sequence[OsdRequest]) -> bool:
+    if cluster.intents is None:
+        return bool(cluster.errors)
+    return bool(requests) and "osds" in cluster.unanswered
+
+
+def _name_old_osd(decision: Decision, tree: Tree, gone: dict[str, OsdRequest]) -> Decision:
+    """Skip a device that holds nothing but removed OSDs."""
+    uuids = [label.uuid for label in tree.labels(decision.disk)]
+    if not uuids or not all(uuid in gone for uuid in uuids):
+        return decision
+    request = gone[uuids[0]]
+    text = f"holds the old data of {request.name}, which `orchestrator osd {request.goal}` took out"
+    return replace(skipped(decision, ("RemovedOsd", f"{text}; the disk can be pulled")), osds=())
+
+
+def _hold_if_removed(decision: Decision, requests: Sequence[OsdRequest]) -> Decision:
+    """Skip a blank device whose OSD was removed, although the manifest asks for the device."""
+    for request in requests if decision.wanted else ():
+        if request.goal is OsdGoal.REMOVE and _is_disk_of(request, decision):
+            text = (
+                f"{request.name} was removed from it; "
+                f"`orchestrator osd forget {request.id}` lets it be used again"
+            )
+            held = skipped(decision, ("RemovedOsd", text))
+            return replace(held, state=State.OSD) if held.osds else held
+    return decision
+
+
+def _is_disk_of(request: OsdRequest, decision: Decision) -> bool:
+    """Compare path and serial number. Partitions share their disk's number, so both must fit."""
+    known = request.disks.get(decision.disk.stable_path)
+    return request.host == decision.host and known in {"", serial(decision.disk)}
+
+
+def _awaits_disk(request: OsdRequest, cluster: Cluster, host: Host) -> bool:
+    """Whether the OSD is to be replaced on this host, and has no successor yet.
+
+    An interrupted preparation may have taken the id already. It is rolled back and repeated.
+    """
+    if request.goal is not OsdGoal.REPLACE or request.done or request.host != host.name:
+        return False
+    osd = next((one for one in cluster.osds if one.id == request.id), None)
+    if osd is None or osd.uuid in {request.uuid, DESTROYED}:
+        return True
+    return not osd.up and bool(host.unfinished)
+
+
+def _assign(request: OsdRequest, decisions: list[Decision], *, ready: bool) -> list[Decision]:
+    """Give the OSD's id to the new disk that is most like the old one, or reserve that disk."""
+    free = [
+        (one, one.wanted)
+        for one in decisions
+        if one.wanted and len(one.osds) + len(one.wanted.osd_ids) < one.wanted.osds_per_device
+    ]
+    if not free:
+        return decisions
+    best, wanted = min(free, key=lambda pair: _difference(request, pair[0].disk))
+    if ready:
+        wanted = replace(wanted, osd_ids=(*wanted.osd_ids, request.id))
+        chosen = replace(best, wanted=wanted, reason=f"{best.reason}; it becomes {request.name}")
+    else:
+        text = f"it becomes {request.name} when the old {request.name} is destroyed"
+        chosen = skipped(best, ("ReservedForReplacement", text))
+    return [chosen if one is best else one for one in decisions]
+
+
+def _difference(request: OsdRequest, disk: Device) -> tuple[bool, float]:
+    size = request.size or request.weight * 1024**4
+    return disk.stable_path not in request.disks, abs(disk.size - size)

@@ -1,0 +1,145 @@
+"""Checks the commands of `orchestrator host`, and says what each will do."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from orchestrator.model import endpoints, retirement, wording
+from orchestrator.model.facts import Cluster, DaemonType, Facts, Host, Osd
+from orchestrator.model.names import HostName
+from orchestrator.model.retirement import HostGoal, HostRequest, OsdGoal, Source
+from orchestrator.planning.crush.crush_names import Buckets
+from orchestrator.planning.retirement import osd_requests, retiring_osd
+from orchestrator.planning.retirement.proposal import (
+    NotFoundError,
+    Proposal,
+    RefusedError,
+    answering,
+)
+
+
+def drain(facts: Facts, name: HostName, *, zap: bool = False, force: bool = False) -> Proposal:
+    """Take all daemons away from a host. The host need not answer, nor be in the inventory."""
+    cluster, (host, bucket) = answering(facts), _find(facts, name)
+    stored = retirement.host_request(facts, name)
+    request = HostRequest(host=name, goal=HostGoal.DRAIN, bucket=bucket, mons=_mons(facts, host))
+    if stored:
+        request = stored if stored.goal is HostGoal.DRAIN else replace(request, noout=stored.noout)
+    ids = [osd.id for osd in _osds(cluster, host, bucket)]
+    osds = osd_requests.retire(facts, ids, OsdGoal.REMOVE, zap=zap, force=force)
+    earlier = {one.key: one.source for one in retirement.osd_requests(facts) if one.destroys}
+    requests = (
+        replace(one, source=earlier.get(one.key, Source.HOST_DRAIN))
+        for one in osds.stored
+        if isinstance(one, retirement.OsdRequest)
+    )
+    return Proposal(lines=(*_drain_lines(host, request), *osds.lines), stored=(*requests, request))
+
+
+def _drain_lines(host: Host, request: HostRequest) -> Iterator[str]:
+    yield f"drain {host.name}{'' if host.reachable else ', which does not answer'}:"
+    yield "  place no new daemon on it"
+    yield from (f"  replace mon.{name} by a mon on another host" for name in request.mons)
+    others = [one.name for one in host.daemons if one.type not in {DaemonType.MON, DaemonType.OSD}]
+    if not host.reachable:
+        yield "  stop waiting for it, and start its other daemons on other hosts"
+    elif others and host.pods:
+        yield f"  leave {', '.join(others)} to `kubectl drain`"
+    elif others:
+        yield f"  move {', '.join(others)} to other hosts"
+    yield "  take it out of the CRUSH map when it is empty"
+
+
+def maintenance(facts: Facts, name: HostName, *, force: bool = False) -> Proposal:
+    """Prepare a host for a reboot or a repair. Ceph is asked when the request is stored."""
+    cluster, (host, bucket) = answering(facts), _find(facts, name)
+    stored = retirement.host_request(facts, name)
+    if stored and stored.goal is HostGoal.DRAIN:
+        raise RefusedError(f"{name} is drained; use `orchestrator host return {name}` first")
+    if not force and _has_last_mgr(facts, cluster, host):
+        raise RefusedError(
+            f"{name} has the last mgr that runs; raise spec.mgr.count, or use --force"
+        )
+    osds = _osds(cluster, host, bucket)
+    earlier = stored.osds if stored else ()
+    request = HostRequest(
+        host=name,
+        goal=HostGoal.MAINTENANCE,
+        bucket=bucket,
+        osds=tuple(one.id for one in osds if one.up or one.in_ or one.id in earlier),
+        mons=_mons(facts, host),
+        mds=tuple(one.id for one in host.daemons_of(DaemonType.MDS) if one.running),
+        boot_id=host.boot_id or (stored.boot_id if stored else ""),
+        force=force,
+    )
+    lines = (
+        f"maintenance of {name}:",
+        "  do not ask Ceph (--force)" if force else "  ask Ceph whether its daemons may stop",
+        *([f"  set noout on the CRUSH bucket {bucket} alone"] if bucket else []),
+        "  leave its daemons alone until the host is back",
+    )
+    return Proposal(lines=lines, stored=(request,))
+
+
+def _has_last_mgr(facts: Facts, cluster: Cluster, host: Host) -> bool:
+    """Kubernetes starts a mgr on another node by itself."""
+    away = {
+        mgr.id
+        for one, mgr in facts.daemons(DaemonType.MGR)
+        if one is host or retirement.host_refusal(facts, one.name)
+    }
+    running = {cluster.mgr.active, *cluster.mgr.standbys} - {""}
+    return not host.pods and bool(host.daemons_of(DaemonType.MGR)) and running <= away
+
+
+def back(facts: Facts, name: HostName) -> Proposal:
+    """End a maintenance or a drain. OSDs that were destroyed meanwhile do not come back."""
+    answering(facts)
+    _find(facts, name)
+    stored = retirement.host_request(facts, name)
+    osds = osd_requests.keep(
+        [
+            one.request
+            for one in retiring_osd.all_of(facts)
+            if one.old and (one.request.host, one.request.source) == (name, Source.HOST_DRAIN)
+        ]
+    )
+    if stored is None:
+        return replace(osds, lines=(f"{name} is in service", *osds.lines))
+    flag = ", and unset its noout" if stored.noout else ""
+    return Proposal(
+        lines=(f"return {name}: let it run daemons again{flag}", *osds.lines),
+        stored=(*osds.stored, replace(stored, goal=HostGoal.RETURN, done=False)),
+    )
+
+
+def _find(facts: Facts, name: HostName) -> tuple[Host, str]:
+    """The host and its bucket. A host that has left the inventory has the name of its bucket."""
+    buckets = Buckets(facts=facts).known
+    if name in facts.hosts:
+        return facts.hosts[name], buckets.get(name, "")
+    orphans = set(answering(facts).crush_hosts) - set(buckets.values())
+    stored = retirement.host_request(facts, name)
+    if stored or name in orphans:
+        return Host(name=name, reachable=False), stored.bucket if stored else name
+    known = wording.some([*facts.hosts, *sorted(orphans)], osd_requests.SHOWN)
+    raise NotFoundError(f"the cluster has no host {name}; its hosts are: {known}")
+
+
+def _osds(cluster: Cluster, host: Host, bucket: str) -> list[Osd]:
+    uuids = {one.osd_uuid for one in host.daemons}
+    return [one for one in cluster.osds if one.uuid in uuids or (bucket and one.host == bucket)]
+
+
+def _mons(facts: Facts, host: Host) -> tuple[str, ...]:
+    """The host's mons. If it is the only host that is silent, it has all that were not found."""
+    members = answering(facts).mons
+    if host.reachable:
+        own = {one.id for one in host.daemons_of(DaemonType.MON)}
+        return tuple(one.name for one in members if one.name in own)
+    seen = {mon.id for _, mon in facts.daemons(DaemonType.MON)}
+    alone = all(one.reachable or one is host for one in facts.hosts.values())
+    return tuple(
+        one.name
+        for one in members
+        if one.name not in seen and (alone or endpoints.read(one.addrs)[0] == host.address)
+    )

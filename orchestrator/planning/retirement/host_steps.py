@@ -1,0 +1,157 @@
+"""Decides when the maintenance of a host ends, and completes the drain of a host.
+
+The OSDs of a drained host have their own requests. Its mons, mgrs and gateways move by the rules
+of placement, which evict them.
+"""
+
+from collections.abc import Iterator
+
+from orchestrator.model import retirement
+from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host, RequestState
+from orchestrator.model.plan import (
+    AbsentStep,
+    Action,
+    Change,
+    Plan,
+    Reason,
+    Remains,
+    RemovedDaemon,
+    Step,
+)
+from orchestrator.model.retirement import HostGoal, HostRequest
+from orchestrator.planning.retirement import work
+from orchestrator.planning.retirement.work import Work
+
+
+def is_back(request: HostRequest, facts: Facts) -> bool:
+    """Whether the host answers, and it or all its OSDs have restarted since the request."""
+    host = facts.hosts.get(request.host)
+    if host is None or not host.reachable:
+        return False
+    rebooted = bool(request.boot_id and host.boot_id) and request.boot_id != host.boot_id
+    return rebooted or _state(request, facts).restarted
+
+
+def _state(request: HostRequest, facts: Facts) -> RequestState:
+    states = facts.cluster.request_states if facts.cluster else {}
+    return states.get(request.key, RequestState())
+
+
+def _missing_daemons(request: HostRequest, cluster: Cluster) -> list[str]:
+    """The daemons that ran before the maintenance, and that the cluster still misses."""
+    osds = [f"osd.{one.id}" for one in cluster.osds if one.id in request.osds and not one.up]
+    away = {mon.name for mon in cluster.mons} - set(cluster.quorum_names)
+    return [*(f"mon.{name}" for name in request.mons if name in away), *osds]
+
+
+def flag_work(facts: Facts, cluster: Cluster) -> Iterator[Work]:
+    """Keep `noout` set during a maintenance, and unset it afterwards."""
+    for request in retirement.host_requests(facts):
+        host, key = request.host, request.key
+        end = {"orders": {"key": key, "action": "return"}}
+        if request.goal is HostGoal.RETURN:
+            yield Work(Action.RELEASE, f"host {host}", host, "it returns to service", end)
+        elif request.goal is HostGoal.DRAIN:
+            continue
+        elif is_back(request, facts) and not _missing_daemons(request, cluster):
+            yield Work(Action.RELEASE, f"host {host}", host, "it is back from maintenance", end)
+        elif _state(request, facts).lacks_noout:
+            order = {"orders": {"key": key, "action": "noout"}}
+            yield Work(Action.SET, "noout", host, "the host is in maintenance", order)
+
+
+def drain_steps(plan: Plan, facts: Facts, cluster: Cluster) -> Iterator[Step]:
+    for request in retirement.host_requests(facts):
+        host = facts.hosts.get(request.host)
+        if request.goal is not HostGoal.DRAIN:
+            continue
+        if host and host.reachable and not host.pods:
+            yield from _mds_removal(plan, host, facts, cluster)
+        if not request.done and not _remaining_daemons(request, facts, cluster):
+            yield from work.steps(plan, [_completion(request, facts, cluster)])
+
+
+def _mds_removal(plan: Plan, host: Host, facts: Facts, cluster: Cluster) -> Iterator[AbsentStep]:
+    """Remove one MDS that no client needs. Its filesystem then creates it on another host."""
+    mds = next((one for one in host.daemons_of(DaemonType.MDS) if _is_spare(one, cluster)), None)
+    others = [
+        one
+        for one in facts.hosts.values()
+        if "ceph-mds" in one.binaries and not retirement.host_refusal(facts, one.name)
+    ]
+    if mds and others and plan.admin_host:
+        why = "the host is drained"
+        yield AbsentStep(
+            changes=(Change(action=Action.REMOVE, subject=mds.name, host=host.name, reason=why),),
+            fsid=plan.fsid,
+            mons=plan.mons,
+            admin_host=plan.admin_host,
+            daemons=(RemovedDaemon(type=mds.type, id=mds.id, host=host.name, data=Remains.DELETE),),
+        )
+
+
+def _is_spare(mds: Daemon, cluster: Cluster) -> bool:
+    """Whether all ranks are active, and this MDS has none or a standby can take it over."""
+    if cluster.filesystems is None or any(len(f.active) < f.ranks for f in cluster.filesystems):
+        return not mds.running
+    fsmap = cluster.status.get("fsmap") or {}
+    ranks = [
+        (one.get("filesystem_id"), one.get("rank"), one.get("name"))
+        for one in fsmap.get("by_rank") or ()
+    ]
+    own = {rank[:2] for rank in ranks if rank[2] == mds.id}
+    followed = any(rank[:2] in own and rank[2] != mds.id for rank in ranks)
+    active = any(mds.id in one.active for one in cluster.filesystems)
+    return not active or followed or bool(fsmap.get("up:standby"))
+
+
+def _remaining_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> list[str]:
+    """What must still leave a drained host. Kubernetes itself moves daemons without a disk."""
+    host = facts.hosts.get(request.host)
+    names = {f"osd.{one.id}" for one in cluster.osds if one.host and one.host == request.bucket}
+    if host and host.reachable:
+        pinned = (DaemonType.MON, DaemonType.OSD)
+        names |= {one.name for one in host.daemons if not host.pods or one.type in pinned}
+    else:
+        names |= {f"mon.{one.name}" for one in cluster.mons if one.name in request.mons}
+        names |= _lost_mgrs(facts, cluster) & {
+            f"mgr.{name}" for name in (cluster.mgr.active, *cluster.mgr.standbys)
+        }
+    return sorted(names)
+
+
+def _lost_mgrs(facts: Facts, cluster: Cluster) -> set[str]:
+    """The mgrs that have a key in Ceph, and that can only be on a drained host."""
+    silent = (host for host in facts.hosts.values() if not host.reachable)
+    if facts.in_kubernetes or not all(retirement.is_drained(facts, one.name) for one in silent):
+        return set()
+    seen = {mgr.name for _, mgr in facts.daemons(DaemonType.MGR)}
+    return {one.entity for one in cluster.auth if one.entity.startswith("mgr.")} - seen
+
+
+def _completion(request: HostRequest, facts: Facts, cluster: Cluster) -> Work:
+    host = facts.hosts.get(request.host)
+    users = [] if host and host.reachable else sorted(_lost_mgrs(facts, cluster))
+    text = "it has no daemons any more, and leaves the CRUSH map"
+    text += f"; the keys of {', '.join(users)} are deleted" if users else ""
+    order = {"orders": {"key": request.key, "action": "drained", "users": users}}
+    return Work(Action.REMOVE, f"host {request.host}", request.host, text, order)
+
+
+def notices(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
+    for request in retirement.host_requests(facts):
+        host = request.host
+        back = f"`orchestrator host return {host}`"
+        if request.goal is HostGoal.MAINTENANCE:
+            missing = ", ".join(_missing_daemons(request, cluster))
+            until = f"these are back: {missing}" if missing else "it has restarted"
+            text = f"its data and mons stay in place until {until}; {back} ends that now"
+            yield Reason(code="HostInMaintenance", host=host, message=text)
+        elif request.goal is HostGoal.RETURN:
+            continue
+        elif left := _remaining_daemons(request, facts, cluster):
+            text = f"these must still leave: {', '.join(left)}; {back} stops the drain"
+            yield Reason(code="HostDraining", host=host, message=text)
+        elif host in facts.hosts:
+            text = f"the cluster no longer needs it; take it away, or use it again with {back}"
+            yield Reason(code="HostDrained", host=host, message=text)

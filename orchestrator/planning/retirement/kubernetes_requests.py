@@ -1,0 +1,98 @@
+"""Makes requests from what users do in Kubernetes: Rook's annotation, and a deleted Node."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from orchestrator.model import retirement
+from orchestrator.model.facts import Cluster, Daemon, Facts, Osd
+from orchestrator.model.plan import Action, Reason
+from orchestrator.model.retirement import OsdGoal, OsdRequest, Source
+from orchestrator.planning.crush.crush_names import Buckets
+from orchestrator.planning.retirement import osd_requests, retiring_osd
+from orchestrator.planning.retirement.retiring_osd import RetiringOsd
+from orchestrator.planning.retirement.work import Work
+
+ANNOTATION = osd_requests.ANNOTATION
+
+
+def work(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> Iterator[Work]:
+    """Store the requests that are new, and take back those whose cause is gone."""
+    if facts.in_kubernetes and cluster.intents is not None:
+        yield from _annotations(facts, cluster, osds)
+        yield from _gone_nodes(facts, cluster, osds)
+
+
+def _annotations(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> Iterator[Work]:
+    known = {osd.uuid: osd for osd in cluster.osds}
+    stored = {one.request.uuid: one.request for one in osds}
+    for host, daemon in retiring_osd.osd_units(facts):
+        osd, request = known.get(daemon.osd_uuid), stored.get(daemon.osd_uuid)
+        if osd is None or daemon.left_alone:
+            continue
+        asked = daemon.replace_request == _confirmation(daemon)
+        replacing = request is not None and request.goal is OsdGoal.REPLACE
+        if asked and not (request and request.destroys):
+            request = request or osd_requests.describe(facts, cluster, osd)
+            request = replace(request, goal=OsdGoal.REPLACE, source=Source.ANNOTATION)
+            yield _store(request, f"its Deployment has the annotation {ANNOTATION}")
+        elif not asked and request and replacing and request.source is Source.ANNOTATION:
+            yield _store(replace(request, goal=OsdGoal.KEEP), f"{ANNOTATION} was removed")
+        elif daemon.replace_stage and not replacing:
+            subject = f"{daemon.name} {daemon.replace_stage}"
+            reset = {"deployments": {"id": daemon.id, "stage": "none"}}
+            yield Work(Action.UNSET, subject, host.name, "it is not replaced", {}, reset)
+
+
+def _gone_nodes(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> Iterator[Work]:
+    """Remove the OSDs of a deleted Node once Ceph has marked them out and restored their data."""
+    for osd in _without_node(facts, cluster, osds):
+        if osd.id in (cluster.safe_to_destroy or ()):
+            request = osd_requests.describe(facts, cluster, osd)
+            request = replace(request, goal=OsdGoal.REMOVE, source=Source.NODE_GONE)
+            yield _store(request, "its node is gone, and Ceph has restored its data elsewhere")
+    for one in osds:
+        if one.request.source is Source.NODE_GONE and one.request.destroys and one.old and one.host:
+            yield _store(replace(one.request, goal=OsdGoal.KEEP, was_in=True), "its node is back")
+
+
+def _without_node(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> list[Osd]:
+    """The OSDs that are down, and whose Node does not exist. A NotReady node may be theirs."""
+    hosts = facts.hosts.values()
+    stranded = {one.osd_uuid for host in hosts for one in host.stranded if not one.left_alone}
+    stranded -= {one.request.uuid for one in osds}
+    if not stranded or not all(host.reachable for host in hosts):
+        return []
+    stranded -= {disk.osd.uuid for host in hosts for disk in host.devices if disk.osd}
+    owned = {*Buckets(facts=facts).known.values()}
+    owned |= {one.bucket for one in retirement.host_requests(facts)}
+    return [
+        one for one in cluster.osds if one.uuid in stranded and not one.up and one.host not in owned
+    ]
+
+
+def _store(request: OsdRequest, why: str) -> Work:
+    stored = {"key": request.key, "request": retirement.documents([request])[request.key]}
+    order = {"orders": {**stored, "action": "store"}}
+    return Work(
+        Action.CREATE, f"request to {request.goal} {request.name}", request.host, why, order
+    )
+
+
+def _confirmation(daemon: Daemon) -> str:
+    return f"yes-really-replace-osd-{daemon.id}"
+
+
+def notices(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> Iterator[Reason]:
+    for host, daemon in retiring_osd.osd_units(facts):
+        if daemon.replace_request and daemon.replace_request != _confirmation(daemon):
+            text = (
+                f"{daemon.name} is not replaced: the annotation {ANNOTATION} of its Deployment is "
+                f"{daemon.replace_request!r}, and must be {_confirmation(daemon)}"
+            )
+            yield Reason(code="ReplacementNotConfirmed", host=host.name, message=text)
+    for osd in _without_node(facts, cluster, osds):
+        text = (
+            f"the node {osd.host} of osd.{osd.id} is gone; the OSD is removed when Ceph has marked "
+            "it out and restored its data on other OSDs"
+        )
+        yield Reason(code="NodeGone", message=text)

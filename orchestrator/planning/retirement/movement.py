@@ -1,0 +1,82 @@
+"""Whether the data of OSDs that leave has a place to go, and how long its movement takes."""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from typing import Any
+
+from orchestrator.model import wording
+from orchestrator.model.facts import Cluster, CrushRule, Osd
+from orchestrator.model.names import OsdId
+from orchestrator.planning.osds import stop_consent
+
+BACKFILL_FULL = 0.9
+"""Ceph's default: an OSD that is fuller takes no data from others."""
+
+MINUTE, HOUR = 60, 3600
+
+
+def obstacle(cluster: Cluster, leaving: Collection[OsdId]) -> str:
+    """Why the other OSDs cannot take over all copies. Empty if nothing is known against it."""
+    staying = [
+        osd
+        for osd in cluster.osds
+        if osd.in_ and osd.id not in leaving and cluster.crush_weights.get(osd.id) != 0
+    ]
+    gone = [osd for osd in cluster.osds if osd.id in leaving]
+    return next(_lacking_domains(cluster, staying, gone), "") or _lacking_space(cluster, staying)
+
+
+def _lacking_domains(cluster: Cluster, staying: list[Osd], gone: list[Osd]) -> Iterator[str]:
+    rules = {one.name: one for one in cluster.crush_rules if one.failure_domain and not one.steps}
+    for pool in cluster.pools or ():
+        rule = rules.get(pool.rule)
+        if rule and _domains(cluster, rule, gone):
+            left = len(_domains(cluster, rule, staying))
+            if left < pool.size:
+                yield (
+                    f"pool {pool.name} needs {pool.size} failure domains of the type "
+                    f"{rule.failure_domain}, and the other OSDs are in {left}"
+                )
+
+
+def _domains(cluster: Cluster, rule: CrushRule, osds: Sequence[Osd]) -> set[str]:
+    """The failure domains in which the rule can use one of these OSDs."""
+    places = (
+        {**cluster.crush_hosts.get(osd.host, {}), "host": osd.host, "osd": f"osd.{osd.id}"}
+        for osd in osds
+        if rule.device_class in {"", osd.device_class}
+    )
+    return {one.get(rule.failure_domain, "") for one in places if rule.root in one.values()} - {""}
+
+
+def _lacking_space(cluster: Cluster, staying: Sequence[Osd]) -> str:
+    """Estimate from the CRUSH weights. Ceph's totals count the OSDs that are in."""
+    before = sum(cluster.crush_weights.get(osd.id, 0.0) for osd in cluster.osds if osd.in_)
+    after = sum(cluster.crush_weights.get(osd.id, 0.0) for osd in staying)
+    room = _number(cluster.df, "total_bytes") * after / before if before else 0.0
+    full = _number(cluster.df, "total_used_raw_bytes") / room if room else 0.0
+    limit = cluster.full_ratios.get("backfillfull", BACKFILL_FULL)
+    if full < limit:
+        return ""
+    return f"the other OSDs would be {full:.0%} full, and Ceph stops moving data at {limit:.0%}"
+
+
+def estimate(cluster: Cluster) -> str:
+    """What the whole cluster still has to move, and how long that takes at the present speed."""
+    pgmap = stop_consent.pgmap(cluster)
+    left = int(_number(pgmap, "misplaced_objects") + _number(pgmap, "degraded_objects"))
+    speed = _number(pgmap, "recovering_objects_per_sec")
+    if not left:
+        return ""
+    time = f"about {_duration(left / speed)} left" if speed else "none moves at the moment"
+    return f"{wording.counted(left, 'object')} to move, {time}"
+
+
+def _duration(seconds: float) -> str:
+    if seconds < 2 * MINUTE:
+        return f"{max(seconds, 1):.0f} s"
+    return f"{seconds / MINUTE:.0f} min" if seconds < 2 * HOUR else f"{seconds / HOUR:.0f} h"
+
+
+def _number(section: Mapping[str, Any], name: str) -> float:
+    value = section.get(name)
+    return float(value) if isinstance(value, int | float) else 0.0

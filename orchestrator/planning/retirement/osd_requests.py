@@ -1,0 +1,204 @@
+"""Checks the commands of `orchestrator osd`, and says what each will do."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from orchestrator.model import retirement, wording
+from orchestrator.model.facts import Cluster, Facts, Host, Osd
+from orchestrator.model.names import HostName, OsdId
+from orchestrator.model.retirement import DESTROYED, OsdGoal, OsdRequest, Source
+from orchestrator.planning.crush.crush_names import Buckets
+from orchestrator.planning.disks import retired_disks
+from orchestrator.planning.disks.refusals import Tree
+from orchestrator.planning.retirement import movement, retiring_osd
+from orchestrator.planning.retirement.proposal import (
+    NotFoundError,
+    Proposal,
+    RefusedError,
+    answering,
+)
+from orchestrator.planning.retirement.retiring_osd import RetiringOsd
+
+ANNOTATION = "osd.rook.io/replace"
+SHOWN = 20
+
+
+def retire(
+    facts: Facts, ids: Sequence[OsdId], goal: OsdGoal, *, zap: bool = False, force: bool = False
+) -> Proposal:
+    """Drain, remove or replace OSDs. A repeated command continues the stored request."""
+    cluster = answering(facts)
+    found = [_find(facts, cluster, osd, goal) for osd in ids]
+    requests = [_changed(one.request, goal, zap=zap, force=force) for one in found]
+    if not force and any(one.old for one in found):
+        _require_room(cluster, [one.request.id for one in found if one.old], goal)
+    told = (_lines(new, one) for new, one in zip(requests, found, strict=True))
+    return Proposal(lines=tuple(line for lines in told for line in lines), stored=tuple(requests))
+
+
+def _find(facts: Facts, cluster: Cluster, osd: OsdId, goal: OsdGoal) -> RetiringOsd:
+    stored = [one for one in retiring_osd.all_of(facts) if one.request.id == osd]
+    entry = next((one for one in cluster.osds if one.id == osd), None)
+    for one in stored:
+        same = one.request.goal is goal is OsdGoal.REPLACE
+        if one.old or (not one.request.done and (same or not one.successor)):
+            return _require_possible(one, goal)
+    if entry:
+        request = describe(facts, cluster, entry)
+        return _require_possible(RetiringOsd(request=request, facts=facts, cluster=cluster), goal)
+    removed = [one for one in stored if one.request.goal is goal is OsdGoal.REMOVE]
+    if removed:
+        return min(removed, key=lambda one: one.request.zap)
+    known = wording.some([str(one.id) for one in cluster.osds], SHOWN) or "none"
+    raise NotFoundError(f"the cluster has no osd.{osd}; its OSDs are: {known}")
+
+
+def _require_possible(osd: RetiringOsd, goal: OsdGoal) -> RetiringOsd:
+    request = osd.request
+    if goal in {OsdGoal.DRAIN, OsdGoal.KEEP} and osd.old is None:
+        raise RefusedError(
+            f"{request.name} is destroyed already, and its data cannot come back; "
+            f"`orchestrator osd remove {request.id}` gives up its id"
+        )
+    if goal is not OsdGoal.REMOVE and retirement.is_drained(osd.facts, request.host):
+        raise RefusedError(
+            f"{request.name} is on the drained host {request.host}; "
+            f"use `orchestrator host return {request.host}` first"
+        )
+    if goal in {OsdGoal.DRAIN, OsdGoal.KEEP} and osd.unit and osd.unit[1].replace_request:
+        raise RefusedError(
+            f"an annotation asks to replace {request.name}; remove it with "
+            f"`kubectl annotate deployment rook-ceph-osd-{request.id} {ANNOTATION}-`"
+        )
+    if goal is OsdGoal.REPLACE and osd.host is None:
+        raise RefusedError(
+            f"the new disk for {request.name} must be in {request.host or 'its host'}, which does "
+            f"not answer; bring the host back, or use `orchestrator osd remove {request.id}`"
+        )
+    return osd
+
+
+def _changed(request: OsdRequest, goal: OsdGoal, *, zap: bool, force: bool) -> OsdRequest:
+    """The last command decides about --zap and --force."""
+    source = request.source if request.goal is goal else Source.COMMAND
+    wiped = request.wiped and (request.zap or not zap)
+    return replace(request, goal=goal, source=source, zap=zap, force=force, wiped=wiped)
+
+
+def _require_room(cluster: Cluster, leaving: Sequence[OsdId], goal: OsdGoal) -> None:
+    if why := movement.obstacle(cluster, leaving):
+        names = ", ".join(f"osd.{osd}" for osd in leaving)
+        forced = "" if goal is OsdGoal.DRAIN else ", or accept fewer copies with --force"
+        raise RefusedError(f"the data of {names} has no place to go: {why}. Add disks{forced}")
+
+
+def describe(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
+    """A request that notes where the OSD is now. The caller sets its goal."""
+    host = host_of(facts, osd) or Host(name=HostName(osd.host))
+    tree = Tree(host=host)
+    holding = [one for one in host.devices if any(osd.uuid == x.uuid for x in tree.labels(one))]
+    volumes = next((one for one in host.osds_lvm if one.uuid == osd.uuid), None)
+    unknown = not holding and osd.uuid != DESTROYED and any(x.type == "lvm" for x in host.devices)
+    return OsdRequest(
+        id=osd.id,
+        uuid=osd.uuid,
+        goal=OsdGoal.KEEP,
+        host=host.name,
+        bucket=osd.host,
+        weight=cluster.crush_weights.get(osd.id, 0.0),
+        was_in=osd.in_,
+        disks={
+            one.stable_path: retired_disks.serial(one)
+            for one in holding
+            if one.type != "crypt" and "osd--block--" not in one.path
+        },
+        size=next((one.size for one in holding if one.osd), 0),
+        database=bool(volumes.db or volumes.wal) if volumes else unknown,
+    )
+
+
+def host_of(facts: Facts, osd: Osd) -> Host | None:
+    """The host with the OSD's unit, or else the host that has its bucket in the CRUSH map."""
+    hosts = facts.hosts.values()
+    for host in hosts:
+        if any(one.osd_uuid == osd.uuid for one in host.daemons):
+            return host
+    buckets = Buckets(facts=facts).known
+    return next((host for host in hosts if buckets.get(host.name) == osd.host), None)
+
+
+def _lines(request: OsdRequest, osd: RetiringOsd) -> Iterator[str]:
+    disks = ", ".join(request.disks) or "its disk is not found"
+    yield f"{request.goal} {request.name} on {request.host or 'no host'} ({disks}):"
+    stages = (*(_emptying(request) if osd.old else ()), *_ending(request))
+    yield from (f"  {number}. {text}" for number, text in enumerate(stages, start=1))
+
+
+def _emptying(request: OsdRequest) -> Iterator[str]:
+    yield "mark it out, so that its data moves to other OSDs"
+    if request.force:
+        yield "wait only until all data is available without it; COPIES WILL BE MISSING (--force)"
+    else:
+        yield "wait until Ceph says that it is safe to destroy"
+    if request.destroys:
+        yield "stop it"
+
+
+def _ending(request: OsdRequest) -> Iterator[str]:
+    if request.goal is OsdGoal.DRAIN:
+        yield "keep it, empty and out"
+        return
+    replaced = request.goal is OsdGoal.REPLACE
+    if replaced:
+        yield "destroy it in Ceph, but keep its id and its place; there is no way back from here"
+    elif not request.done:
+        yield "purge it from Ceph; there is no way back from here"
+    if request.zap:
+        yield f"WIPE its data{' and its database' if request.database else ''} (--zap)"
+    elif request.needs_wipe:
+        yield "DELETE its database on the metadata device; the data disk is not wiped"
+    else:
+        yield "wipe nothing"
+    if replaced:
+        same = ", which may be the wiped one" if request.zap else ""
+        yield f"create {request.name} on the next blank disk that the manifest selects here{same}"
+    else:
+        yield f"leave the disk unused until `orchestrator osd forget {request.id}`"
+
+
+def cancel(facts: Facts, ids: Sequence[OsdId]) -> Proposal:
+    """Take requests back. That is possible until the OSD is destroyed."""
+    cluster = answering(facts)
+    open_ = {one.request.id: one for one in retiring_osd.all_of(facts) if not one.request.done}
+    for osd in set(ids) - set(open_) - {one.id for one in cluster.osds}:
+        raise NotFoundError(f"the cluster has no osd.{osd}, and no open request for it")
+    found = [_require_possible(open_[osd], OsdGoal.KEEP).request for osd in ids if osd in open_]
+    idle = tuple(f"osd.{osd} has no open request" for osd in ids if osd not in open_)
+    kept = keep(found)
+    return replace(kept, lines=(*idle, *kept.lines))
+
+
+def keep(requests: Sequence[OsdRequest]) -> Proposal:
+    return Proposal(
+        lines=tuple(
+            f"keep {one.name} on {one.host}: {'in' if one.was_in else 'out'}, as before the request"
+            for one in requests
+        ),
+        stored=tuple(replace(one, goal=OsdGoal.KEEP) for one in requests),
+    )
+
+
+def forget(facts: Facts, ids: Sequence[OsdId]) -> Proposal:
+    """Forget that OSDs were removed, so that their disks are like any others."""
+    answering(facts)
+    done = [one for one in retirement.osd_requests(facts) if one.done]
+    for osd in set(ids) - {one.id for one in done}:
+        known = wording.some([str(one.id) for one in done], SHOWN) or "none"
+        raise NotFoundError(f"no removed osd.{osd} is remembered; these are: {known}")
+    found = [one for one in done if one.id in ids]
+    lines = (
+        f"forget the old {one.name} on {one.host}: {', '.join(one.disks) or 'its disk'} becomes an "
+        "OSD if it is blank and the manifest selects it"
+        for one in found
+    )
+    return Proposal(lines=tuple(lines), forgotten=tuple(found))

@@ -1,0 +1,189 @@
+"""Decides the next step for each OSD that is drained, removed or replaced.
+
+The order is Ceph's: mark out, wait for safe-to-destroy, stop, then destroy or purge. A device is
+wiped only when Ceph no longer has its OSD.
+"""
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from orchestrator.model.facts import Facts
+from orchestrator.model.plan import Action, Plan, Reason, RetirementStep, WipeStep
+from orchestrator.model.retirement import OsdGoal, OsdRequest
+from orchestrator.planning.retirement import movement, retiring_osd, work
+from orchestrator.planning.retirement.retiring_osd import RetiringOsd
+from orchestrator.planning.retirement.work import Work
+
+TIB = 1024**4
+SAME_SIZE = 0.1
+"""A new disk keeps the CRUSH weight of the old one if their sizes differ by less than this."""
+
+
+def steps(plan: Plan, facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator[RetirementStep]:
+    reused = {osd for one in plan.devices if one.wanted for osd in one.wanted.osd_ids}
+    units = [item for one in osds for item in _unit_work(one, reused=one.request.id in reused)]
+    yield from work.steps(plan, (item for one in osds for item in marking(one)))
+    yield from work.steps(plan, (_destruction(one) for one in osds if one.may_be_destroyed))
+    yield from work.steps(plan, (*units, *_units_of_purged_osds(facts, osds)))
+    yield from work.steps(plan, (item for one in osds for item in _wipe(one)), WipeStep)
+    yield from work.steps(plan, (item for one in osds for item in _completion(one)))
+
+
+def marking(osd: RetiringOsd) -> Iterator[Work]:
+    """Mark the OSD out, or undo that."""
+    request = osd.request
+    if request.goal is OsdGoal.KEEP:
+        text = "the request was taken back"
+        order = _order(request, "restore", osd.wanted_weight)
+        yield Work(Action.SET, f"{request.name} as before", request.host, text, order)
+    elif osd.must_go_out:
+        text = f"its data moves to other OSDs (osd {request.goal})"
+        order = _order(request, "out", osd.wanted_weight)
+        yield Work(Action.SET, f"{request.name} out", request.host, text, order)
+
+
+def _order(request: OsdRequest, action: str, weight: float | None = None) -> dict[str, Any]:
+    more = {} if weight is None else {"weight": weight}
+    return {"orders": {"key": request.key, "action": action, **more}}
+
+
+def _destruction(osd: RetiringOsd) -> Work:
+    request = osd.request
+    why = "all data is available without it" if request.force else "it is safe to destroy"
+    then = "its id waits for a new disk" if request.goal is OsdGoal.REPLACE else "is purged"
+    stop = _deployment(osd, "stopped") if _keeps_deployment(osd) else _unit_removal(request.id)
+    return Work(
+        Action.DESTROY,
+        request.name,
+        osd.unit[0].name if osd.unit else request.host,
+        f"Ceph says that {why}; it stops, and {then}",
+        {"checked": {"key": request.key, "action": "check"}, **_order(request, "destroy")},
+        stop if osd.unit else {},
+    )
+
+
+def _keeps_deployment(osd: RetiringOsd) -> bool:
+    """As in Rook, the Deployment stays until the new disk is there. It shows the progress."""
+    return osd.facts.in_kubernetes and osd.request.goal is OsdGoal.REPLACE
+
+
+def _deployment(osd: RetiringOsd, stage: str) -> dict[str, Any]:
+    return {"deployments": {"id": str(osd.request.id), "stage": stage}}
+
+
+def _unit_removal(osd: object, data: str = "delete") -> dict[str, Any]:
+    return {"units": {"id": str(osd), "data": data}}
+
+
+def _unit_work(osd: RetiringOsd, *, reused: bool) -> Iterator[Work]:
+    """Remove a unit that has outlived its OSD, or show the progress on a Deployment."""
+    if osd.unit is None or osd.may_be_destroyed or osd.unit[1].left_alone:
+        return
+    (host, daemon), name = osd.unit, osd.request.name
+    stage = "ready-for-swap" if osd.awaits_disk else "in-progress"
+    if osd.old is None and (reused or osd.successor or not _keeps_deployment(osd)):
+        text = "Ceph no longer has this OSD"
+        yield Work(Action.REMOVE, f"old {name}", host.name, text, {}, _unit_removal(daemon.id))
+    elif _keeps_deployment(osd) and daemon.replace_stage != stage:
+        text = "its Deployment shows how far the replacement is"
+        yield Work(Action.SET, f"{name} {stage}", host.name, text, {}, _deployment(osd, stage))
+
+
+def _units_of_purged_osds(facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator[Work]:
+    """Remove units that can never start again: their disk is gone, and they were purged by hand."""
+    cluster = facts.cluster
+    if cluster is None or "osds" in cluster.unanswered:
+        return
+    known = {one.uuid for one in cluster.osds} | {one.request.uuid for one in osds} | {""}
+    for host, daemon in retiring_osd.osd_units(facts):
+        if daemon.running or daemon.osd_uuid in known or daemon.fsid != cluster.fsid:
+            continue
+        here = {disk.osd.uuid for disk in host.devices if disk.osd}
+        if daemon.record and daemon.osd_uuid not in here | {one.uuid for one in host.osds_lvm}:
+            text = "its disk is gone, and Ceph no longer has this OSD"
+            removal = _unit_removal(daemon.id, "aside")
+            yield Work(Action.REMOVE, f"old {daemon.name}", host.name, text, {}, removal)
+
+
+def _wipe(osd: RetiringOsd) -> Iterator[Work]:
+    request = osd.request
+    if request.destroys and request.needs_wipe and osd.old is None and osd.host:
+        what, why = "database", "the new OSD needs its room on the metadata device"
+        if request.zap:
+            what, why = "devices", f"--zap was given: {', '.join(request.disks) or 'if found'}"
+        wipe = {"key": request.key, "uuid": request.uuid, "data": request.zap}
+        yield Work(
+            Action.DESTROY, f"{what} of {request.name}", request.host, why, {}, {"wiped": wipe}
+        )
+
+
+def _completion(osd: RetiringOsd) -> Iterator[Work]:
+    request, new = osd.request, osd.successor
+    if request.done or osd.old or request.goal is OsdGoal.KEEP:
+        return
+    subject = f"request for {request.name}"
+    if request.goal is OsdGoal.DRAIN:
+        order = _order(request, "restore")
+        yield Work(Action.REMOVE, subject, request.host, "Ceph no longer has this OSD", order)
+    elif request.goal is OsdGoal.REMOVE:
+        order = _order(request, "destroy")
+        yield Work(Action.RELEASE, f"id of {request.name}", request.host, "it is removed", order)
+    elif new and new.up:
+        weight = _weight_of_new_disk(osd, new.uuid)
+        text = "the new OSD is up" + (f"; its size asks for the weight {weight}" if weight else "")
+        yield Work(Action.RELEASE, subject, request.host, text, _order(request, "finish", weight))
+
+
+def _weight_of_new_disk(osd: RetiringOsd, uuid: str) -> float | None:
+    """Ceph keeps the old weight. A smaller disk would fill up with it."""
+    request, disks = osd.request, osd.host.devices if osd.host else ()
+    new = next((disk.size for disk in disks if disk.osd and disk.osd.uuid == uuid), 0)
+    old = request.size or request.weight * TIB
+    if not new or not old or abs(new / old - 1) < SAME_SIZE:
+        return None
+    return round(request.weight * new / old, 5)
+
+
+def blocked(osds: Sequence[RetiringOsd]) -> Iterator[Reason]:
+    """Say what each OSD waits for."""
+    moving = [one for one in osds if one.is_moving and not one.must_go_out]
+    if moving:
+        yield _movement_reason(moving)
+    for one in osds:
+        if one.old and one.request.destroys and not one.is_moving and one.stop_obstacle:
+            text = f"{one.request.name} is empty, and cannot be stopped: {one.stop_obstacle}"
+            yield Reason(code="OsdNotStopped", host=one.request.host, message=text)
+
+
+def _movement_reason(moving: Sequence[RetiringOsd]) -> Reason:
+    cluster = moving[0].cluster
+    patient = [one.request.id for one in moving if not one.request.force]
+    if patient and (why := movement.obstacle(cluster, patient)):
+        ids = " ".join(map(str, patient))
+        text = (
+            f"the data of {', '.join(f'osd.{osd}' for osd in patient)} has no place to go: {why}. "
+            f"Add disks, ask again with --force, or use `orchestrator osd cancel {ids}`"
+        )
+        return Reason(code="OsdDataCannotMove", message=text)
+    parts = [f"{one.request.name}: {one.state.objection}" for one in moving]
+    text = "; ".join(filter(None, (*parts, movement.estimate(cluster))))
+    return Reason(code="OsdDraining", message=text, transient=True)
+
+
+def notices(plan: Plan, osds: Sequence[RetiringOsd]) -> Iterator[Reason]:
+    """Name the OSDs that wait for a person."""
+    reused = {osd for one in plan.devices if one.wanted for osd in one.wanted.osd_ids}
+    for osd in osds:
+        request = osd.request
+        if osd.awaits_disk and request.id not in reused:
+            text = (
+                f"{request.name} is destroyed, and {', '.join(request.disks) or 'its disk'} can be "
+                "pulled; the next blank disk that the manifest selects on this host gets its id"
+            )
+            yield Reason(code="OsdAwaitsDisk", host=request.host, message=text)
+        elif request.goal is OsdGoal.DRAIN and osd.old and not osd.is_moving:
+            text = (
+                f"{request.name} is empty and stays out; `orchestrator osd remove {request.id}` "
+                f"removes it, `orchestrator osd cancel {request.id}` takes it back in"
+            )
+            yield Reason(code="OsdDrained", host=request.host, message=text)

@@ -1,0 +1,89 @@
+"""What a command such as `osd remove` wants to store, and when that is carried out."""
+
+from dataclasses import dataclass
+
+from orchestrator.model import retirement
+from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.plan import Action, Plan, RetirementStep
+from orchestrator.model.retirement import HostGoal, OsdGoal, Request
+from orchestrator.planning.retirement import osd_steps, retiring_osd, work
+from orchestrator.planning.retirement.retiring_osd import RetiringOsd
+from orchestrator.planning.retirement.work import Work
+
+
+class NotFoundError(Exception):
+    """The command names an OSD or a host that the cluster does not have."""
+
+
+class RefusedError(Exception):
+    """The request is not safe, or not possible now. The text says what to do."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Proposal:
+    """Requests to store and to forget. `lines` tell the user what follows from that."""
+
+    lines: tuple[str, ...]
+    stored: tuple[Request, ...] = ()
+    forgotten: tuple[Request, ...] = ()
+
+    def applied(self, facts: Facts) -> Facts:
+        return retirement.with_requests(facts, self.stored, (one.key for one in self.forgotten))
+
+    def step(self, plan: Plan, facts: Facts) -> RetirementStep | None:
+        """The step that stores the requests and marks OSDs out. None if nothing is new."""
+        known = (*retirement.osd_requests(facts), *retirement.host_requests(facts))
+        new = [one for one in self.stored if one not in known]
+        osds = [one for one in retiring_osd.all_of(self.applied(facts)) if one.request in new]
+        works = (
+            *(_work(Action.CREATE, "store", one) for one in new),
+            *(_work(Action.REMOVE, "forget", one) for one in self.forgotten),
+            *(item for one in osds for item in osd_steps.marking(one)),
+        )
+        return next(work.steps(plan, works), None)
+
+    def is_carried_out(self, plan: Plan, facts: Facts) -> bool:
+        """Whether nothing is left that the orchestrator or Ceph can do for these requests."""
+        cluster = facts.cluster
+        if cluster is None or cluster.intents is None or "osds" in cluster.unanswered:
+            return False
+        keys = {one.key for one in self.stored}
+        hosts = (one for one in retirement.host_requests(facts) if one.key in keys)
+        osds = (one for one in retiring_osd.all_of(facts) if one.request.key in keys)
+        return all(one.done or one.goal is HostGoal.MAINTENANCE for one in hosts) and all(
+            _is_at_rest(one, plan) for one in osds
+        )
+
+    def is_overruled(self, facts: Facts) -> bool:
+        """Whether somebody has taken one of the requests back, or changed its goal."""
+        intents = facts.cluster.intents if facts.cluster else None
+        lasting = (one for one in self.stored if one.goal not in {OsdGoal.KEEP, HostGoal.RETURN})
+        return intents is not None and any(
+            intents.get(one.key, {}).get("goal") != one.goal for one in lasting
+        )
+
+
+def _is_at_rest(osd: RetiringOsd, plan: Plan) -> bool:
+    request = osd.request
+    if request.goal is OsdGoal.DRAIN:
+        return not osd.is_moving
+    if osd.awaits_disk:
+        return not any(one.wanted and request.id in one.wanted.osd_ids for one in plan.devices)
+    return request.done and not (request.needs_wipe and osd.host)
+
+
+def _work(action: Action, verb: str, request: Request) -> Work:
+    document = retirement.documents([request])[request.key]
+    order = {"key": request.key, "action": verb, "request": document}
+    name = request.name if isinstance(request, retirement.OsdRequest) else request.host
+    return Work(action, f"request for {name}", request.host, request.goal, {"orders": order})
+
+
+def answering(facts: Facts) -> Cluster:
+    """The cluster. Raises RefusedError if Ceph did not say all that a request depends on."""
+    cluster = facts.cluster
+    if cluster is None:
+        raise RefusedError("the mons do not answer; `orchestrator plan` says why")
+    if cluster.intents is None or "osds" in cluster.unanswered:
+        raise RefusedError(f"Ceph did not answer: {'; '.join(cluster.errors)}; try again")
+    return cluster

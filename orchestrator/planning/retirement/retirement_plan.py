@@ -1,0 +1,63 @@
+"""Adds the work on OSDs and hosts that leave to the plan of the cluster."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from itertools import takewhile
+
+from orchestrator.model import retirement
+from orchestrator.model.facts import Facts
+from orchestrator.model.plan import MonStep, Plan, Reason
+from orchestrator.planning.retirement import (
+    host_steps,
+    kubernetes_requests,
+    osd_steps,
+    retiring_osd,
+    work,
+)
+
+LOOK_SECONDS = 30.0
+AWAITED = frozenset({"HostDraining", "HostInMaintenance", "NodeGone", "OsdAwaitsDisk"})
+"""Notices about something that changes without an event, so that a timed look must find it."""
+
+
+def added(plan: Plan, facts: Facts) -> Plan:
+    """Work on the mons stays first. An old OSD must be gone before a new one gets its id."""
+    cluster = facts.cluster
+    if cluster is None or plan.admin_host is None or "osds" in cluster.unanswered:
+        return plan
+    osds = retiring_osd.all_of(facts)
+    first = tuple(takewhile(lambda step: isinstance(step, MonStep), plan.steps))
+    asked = tuple(work.steps(plan, kubernetes_requests.work(facts, cluster, osds)))
+    notices = (
+        *_unreadable(facts),
+        *kubernetes_requests.notices(facts, cluster, osds),
+        *osd_steps.notices(plan, osds),
+        *host_steps.notices(facts, cluster),
+    )
+    away = {("HostUnreachable", one.host) for one in notices if one.code == "HostInMaintenance"}
+    awaited = any(one.code in AWAITED for one in notices)
+    return replace(
+        plan,
+        steps=(
+            *first,
+            *work.steps(plan, host_steps.flag_work(facts, cluster)),
+            *(asked or osd_steps.steps(plan, facts, osds)),
+            *plan.steps[len(first) :],
+            *host_steps.drain_steps(plan, facts, cluster),
+        ),
+        blocked=(
+            *osd_steps.blocked(osds),
+            *(one for one in plan.blocked if (one.code, one.host) not in away),
+        ),
+        notices=(*plan.notices, *notices),
+        again=min(plan.again or LOOK_SECONDS, LOOK_SECONDS) if awaited else plan.again,
+    )
+
+
+def _unreadable(facts: Facts) -> Iterator[Reason]:
+    for key in retirement.unreadable(facts):
+        text = (
+            f"the stored request {key} is not understood, so it has no effect; remove it with "
+            f"`ceph config-key rm ceph-orchestrator/intents/{key}`"
+        )
+        yield Reason(code="RequestUnreadable", message=text)

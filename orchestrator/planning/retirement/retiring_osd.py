@@ -1,0 +1,122 @@
+"""Finds out how far the request for an OSD has come, from Ceph's maps and from its host."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from functools import cached_property
+
+from orchestrator.model import retirement
+from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host, Osd, RequestState
+from orchestrator.model.retirement import DESTROYED, OsdGoal, OsdRequest
+
+NOT_ASKED = RequestState(objection="Ceph has not said yet whether it is safe to destroy")
+
+
+@dataclass(frozen=True, kw_only=True)
+class RetiringOsd:
+    """A request together with the present state of its OSD."""
+
+    request: OsdRequest
+    facts: Facts
+    cluster: Cluster
+
+    @cached_property
+    def entry(self) -> Osd | None:
+        """What the OSD map lists under the id: the old OSD, a destroyed one, or a new one."""
+        return next((one for one in self.cluster.osds if one.id == self.request.id), None)
+
+    @property
+    def destroyed(self) -> bool:
+        return self.entry is not None and self.entry.uuid == DESTROYED
+
+    @property
+    def old(self) -> Osd | None:
+        """The OSD that the request is about. None once it is destroyed or purged."""
+        same = self.entry is not None and self.entry.uuid == self.request.uuid
+        return self.entry if same and not self.destroyed else None
+
+    @property
+    def successor(self) -> Osd | None:
+        return None if self.old or self.destroyed else self.entry
+
+    @property
+    def state(self) -> RequestState:
+        return self.cluster.request_states.get(self.request.key, NOT_ASKED)
+
+    @property
+    def host(self) -> Host | None:
+        """The OSD's host, if it answers."""
+        found = self.facts.hosts.get(self.request.host)
+        return found if found and found.reachable else None
+
+    @cached_property
+    def unit(self) -> tuple[Host, Daemon] | None:
+        """The unit or Deployment of the old OSD, with the host that reports it."""
+        return next((pair for pair in osd_units(self.facts) if self._is_unit(*pair)), None)
+
+    def _is_unit(self, host: Host, daemon: Daemon) -> bool:
+        if daemon.id != str(self.request.id):
+            return False
+        if daemon.osd_uuid:
+            return daemon.osd_uuid == self.request.uuid
+        return host.name == self.request.host and not self.successor and not self.request.done
+
+    @property
+    def wanted_weight(self) -> float | None:
+        """The CRUSH weight to set, or None if it stays.
+
+        An OSD that is only out still counts for the weight of its host, so its purge would move
+        data a second time. With the weight 0, the data goes to its final place at once.
+        """
+        now = self.cluster.crush_weights.get(self.request.id)
+        if self.request.goal is OsdGoal.REMOVE:
+            return 0.0 if now else None
+        return self.request.weight if now == 0 and self.request.weight else None
+
+    @property
+    def must_go_out(self) -> bool:
+        if self.old is None or self.request.goal is OsdGoal.KEEP:
+            return False
+        return self.old.in_ or self.wanted_weight is not None
+
+    @property
+    def is_moving(self) -> bool:
+        """Whether Ceph still needs the OSD."""
+        leaves = self.old is not None and self.request.goal is not OsdGoal.KEEP
+        return leaves and (self.must_go_out or bool(self.state.objection))
+
+    @property
+    def stop_obstacle(self) -> str:
+        if self.unit and self.unit[1].left_alone:
+            return "its Deployment has the label ceph.rook.io/do-not-reconcile; remove the label"
+        if self.old and self.old.up and not self.unit:
+            return "it runs, but on no host that answers; bring the host back, or switch it off"
+        return ""
+
+    @property
+    def may_be_destroyed(self) -> bool:
+        ready = self.old is not None and not self.is_moving and not self.stop_obstacle
+        return ready and self.request.destroys
+
+    @property
+    def awaits_disk(self) -> bool:
+        """Whether all is done for a replacement, except that no new disk has the id yet."""
+        request = self.request
+        if request.goal is not OsdGoal.REPLACE or request.done or request.needs_wipe:
+            return False
+        return self.old is None and self.successor is None
+
+
+def all_of(facts: Facts) -> list[RetiringOsd]:
+    """All requests for OSDs. Empty if Ceph did not list its OSDs."""
+    cluster = facts.cluster
+    if cluster is None or "osds" in cluster.unanswered:
+        return []
+    requests = retirement.osd_requests(facts)
+    return [RetiringOsd(request=one, facts=facts, cluster=cluster) for one in requests]
+
+
+def osd_units(facts: Facts) -> Iterator[tuple[Host, Daemon]]:
+    """The units and Deployments of all OSDs that can be changed now."""
+    for host in facts.hosts.values():
+        if host.reachable:
+            yield from ((host, one) for one in (*host.daemons_of(DaemonType.OSD), *host.stranded))

@@ -1,0 +1,53 @@
+"""Joins pieces of work into one run of the role `retirement`."""
+
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import Action, Change, Plan, RetirementStep
+
+
+@dataclass(frozen=True, slots=True)
+class Work:
+    """One line of the plan, and the items that it adds to the role's lists.
+
+    The keys of `in_ceph` and `on_host` are the names of these lists, without `retirement_`.
+    """
+
+    action: Action
+    subject: str
+    host: HostName | None
+    reason: str
+    in_ceph: Mapping[str, Any] = field(default_factory=dict)
+    on_host: Mapping[str, Any] = field(default_factory=dict)
+
+    @property
+    def change(self) -> Change:
+        return Change(action=self.action, subject=self.subject, host=self.host, reason=self.reason)
+
+
+def steps(
+    plan: Plan, works: Iterable[Work], kind: type[RetirementStep] = RetirementStep
+) -> Iterator[RetirementStep]:
+    """One step with all the work, or none. `plan` says which cluster it is."""
+    listed = list(works)
+    hosts = dict.fromkeys(one.host for one in listed if one.host and one.on_host)
+    if listed and plan.admin_host:
+        yield kind(
+            changes=tuple(one.change for one in listed),
+            fsid=plan.fsid,
+            mons=plan.mons,
+            admin_host=plan.admin_host,
+            roles={"retirement": _lists(one.in_ceph for one in listed)},
+            hosts={
+                host: _lists(one.on_host for one in listed if one.host == host) for host in hosts
+            },
+        )
+
+
+def _lists(items: Iterable[Mapping[str, Any]]) -> dict[str, list[Any]]:
+    found: dict[str, list[Any]] = {}
+    for name, item in (pair for one in items for pair in one.items()):
+        found.setdefault(f"retirement_{name}", []).append(item)
+    return found

@@ -1,0 +1,134 @@
+"""Asks Ceph whether an OSD may be destroyed, and whether the daemons of a host may stop.
+
+Each check returns Ceph's objection. Only a clear yes gives an empty text.
+"""
+
+from __future__ import annotations
+
+import errno
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    intents,
+    spare_osds,
+    stoppable,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+        CephClient,
+    )
+
+    Request = Mapping[str, Any]
+
+
+class Checks:
+    """Judges requests against one OSD map. Each question is sent to Ceph at most once."""
+
+    def __init__(
+        self, client: CephClient, requests: Mapping[str, Request], dump: Mapping[str, Any]
+    ) -> None:
+        self._client, self.requests, self.dump = client, requests, dump
+        self.osds = {one["osd"]: one for one in dump["osds"]}
+
+    def old_osd(self, request: Request) -> Mapping[str, Any] | None:
+        """Return the OSD that the request is about, or None if it is destroyed or purged."""
+        osd = self.osds.get(request.get("id"))
+        same = osd and osd["uuid"] == request.get("uuid") and "destroyed" not in osd["state"]
+        return osd if same else None
+
+    def has_noout(self, bucket: str) -> bool:
+        return "noout" in (self.dump.get("crush_node_flags") or {}).get(bucket, ())
+
+    def objection_to_destroying(self, request: Request) -> str:
+        if self.osds[request["id"]]["in"]:
+            return "it is not out"
+        if request["id"] in self._safe:
+            return ""
+        if request.get("force"):
+            return self._objection_to_force
+        left = self._placement_groups.get(request["id"])
+        if left:
+            return f"{left} placement group{'' if left == 1 else 's'} left"
+        return "not safe to destroy until all placement groups are active and clean"
+
+    @cached_property
+    def _leaving(self) -> list[Request]:
+        found = (one for key, one in self.requests.items() if key.startswith("osd/"))
+        return [one for one in found if self.old_osd(one)]
+
+    @cached_property
+    def _safe(self) -> list[int]:
+        return spare_osds.safe_to_destroy(self._client, [one["id"] for one in self._leaving]) or []
+
+    @cached_property
+    def _placement_groups(self) -> dict[int, int]:
+        nodes = self._client.command("osd df", target="mgr")["nodes"]
+        return {one["id"]: one.get("pgs", 0) for one in nodes}
+
+    @cached_property
+    def _objection_to_force(self) -> str:
+        """Fewer copies are accepted. But a stopped OSD may have the last copy of missing data."""
+        pgmap = self._client.command("status")["pgmap"]
+        for one in pgmap.get("pgs_by_state") or ():
+            state = one["state_name"]
+            if "active" not in state.split("+") or "stale" in state or "unfound" in state:
+                return f"placement groups are {state}, and it may have their last copy"
+        if pgmap.get("unfound_objects"):
+            return "objects are unfound, and it may have their last copy"
+        forced = [one["id"] for one in self._leaving if one.get("force")]
+        return stoppable.ask(self._client, forced).reason
+
+    def objections_to_stopping(self, request: Request) -> Iterator[str]:
+        """Ask for all hosts in maintenance together, because each may stop at any moment."""
+        others = [one for one in self.requests.values() if one.get("goal") == "maintenance"]
+        for kind, field in (("osd", "osds"), ("mon", "mons"), ("mds", "mds")):
+            ids = sorted({name for one in (request, *others) for name in one.get(field, ())})
+            why = self._objection_to_stopping(kind, ids) if request.get(field) else ""
+            if why:
+                yield f"{', '.join(f'{kind}.{name}' for name in ids)} may not stop: {why}"
+
+    def _objection_to_stopping(self, kind: str, ids: list[Any]) -> str:
+        if kind == "osd":
+            return stoppable.ask(self._client, ids).reason
+        try:
+            self._client.command(f"{kind} ok-to-stop", ids=ids)
+        except CephError as error:
+            if error.errno != errno.EBUSY:
+                raise
+            return error.message
+        return ""
+
+    def maintenance_state(self, request: Request) -> dict[str, bool]:
+        """An OSD that stays down does not hide that the others have restarted."""
+        bucket = request.get("bucket", "")
+        osds = [self.osds[one] for one in request.get("osds", ()) if one in self.osds]
+        restarted = [one["up_from"] > request.get("epoch", 0) for one in osds if one["up"]]
+        return {
+            "lacks_noout": bool(bucket and osds) and not self.has_noout(bucket),
+            "restarted": bool(restarted) and all(restarted),
+        }
+
+
+def states(client: CephClient, stored: Any, dump: Any, mgrs: Any) -> dict[str, Any]:  # noqa: ANN401 - JSON
+    """Return the state of each open request, for the facts. Without one, Ceph is asked nothing."""
+    try:
+        checks = Checks(client, intents.parse(stored), dump)
+        return dict(_states(checks, has_mgr=bool(mgrs and mgrs.get("available"))))
+    except (AttributeError, KeyError, TypeError, ValueError):
+        return {}  # a request without a state waits
+
+
+def _states(checks: Checks, *, has_mgr: bool) -> Iterator[tuple[str, Mapping[str, Any]]]:
+    for key, request in checks.requests.items():
+        if key.startswith("host/") and request.get("goal") == "maintenance":
+            yield key, checks.maintenance_state(request)
+        elif key.startswith("osd/") and checks.old_osd(request):
+            why = checks.objection_to_destroying(request) if has_mgr else "no mgr is active"
+            yield key, {"objection": why}

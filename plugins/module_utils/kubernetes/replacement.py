@@ -1,0 +1,39 @@
+"""Rook's annotations on the Deployment of an OSD that is replaced.
+
+Pure: nothing is read or written here.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+REQUEST = "osd.rook.io/replace"
+IN_PROGRESS = f"{REQUEST}-in-progress"
+READY_FOR_SWAP = f"{REQUEST}-ready-for-swap"
+
+STAGES: Mapping[str, tuple[tuple[str, ...], Mapping[str, int]]] = {
+    "none": ((), {"replicas": 1}),
+    "in-progress": ((IN_PROGRESS,), {}),
+    "stopped": ((IN_PROGRESS,), {"replicas": 0}),
+    "ready-for-swap": ((IN_PROGRESS, READY_FOR_SWAP), {"replicas": 0}),
+}
+"""The annotations and the fields of the spec that each stage sets."""
+
+
+def report(deployment: Mapping[str, Any]) -> dict[str, str]:
+    """Return the fields of the facts that tell about a replacement. Usually there are none."""
+    notes = deployment["metadata"].get("annotations") or {}
+    shown = (one for one in ("ready-for-swap", "in-progress") if f"{REQUEST}-{one}" in notes)
+    found = {"replace_request": notes.get(REQUEST, ""), "replace_stage": next(shown, "")}
+    return {name: value for name, value in found.items() if value}
+
+
+def at_stage(deployment: Mapping[str, Any], stage: str) -> dict[str, Any]:
+    marks, spec = STAGES[stage]
+    notes = deployment["metadata"].get("annotations") or {}
+    kept = {name: notes[name] for name in notes if name not in (IN_PROGRESS, READY_FOR_SWAP)}
+    metadata = {**deployment["metadata"], "annotations": {**kept, **dict.fromkeys(marks, "true")}}
+    return {**deployment, "metadata": metadata, "spec": {**deployment["spec"], **spec}}

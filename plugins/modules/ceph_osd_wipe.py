@@ -1,0 +1,151 @@
+"""Wipes the devices of one destroyed OSD, and leaves other OSDs on the same disks alone."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_osd_wipe
+short_description: Wipe the devices of a destroyed OSD
+version_added: 0.2.0
+description:
+  - Finds the devices of an OSD by the uuid in their labels and LVM tags, and wipes them. A device
+    that is not found counts as wiped. The module fails if the OSD runs.
+  - Logical volumes that C(ceph-volume) has created are removed. Other volumes and partitions stay,
+    and are blank afterwards.
+  - Only labels and signatures are overwritten. This is not a secure erase.
+options:
+  fsid:
+    description: The cluster's fsid.
+    type: str
+    required: true
+  uuid:
+    description: The uuid of the OSD.
+    type: str
+    required: true
+  data:
+    description: Whether to wipe the data device too, and not only the database and the WAL.
+    type: bool
+    default: false
+attributes:
+  check_mode:
+    description: Shows what would be wiped.
+    support: full
+  diff_mode:
+    description: The content of devices is not shown.
+    support: none
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Free the room of an old database on a shared device
+  ceph_orchestrator.ceph.ceph_osd_wipe:
+    fsid: 0a1b2c3d-1111-4222-8333-444455556666
+    uuid: 0b7e9a53-7d0c-4d0e-8f5b-9f6f8f1c7a11
+"""
+
+RETURN = r"""
+wiped:
+  description: The devices that were wiped.
+  returned: always
+  type: list
+  elements: str
+  sample: [/dev/sdb]
+"""
+
+
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    managed_file,
+    program,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import (
+    device_lock,
+    devices,
+    lvm_list,
+    sanitize,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import (
+    osd_prepare,
+    prepare_volumes,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import systemctl
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+_LIST_SECONDS = 30.0
+_ZAP_SECONDS = 600.0
+_MADE_BY_CEPH_VOLUME = ("osd-block-", "osd-db-", "osd-wal-")
+
+
+def tagged(volumes: Mapping[str, Sequence[str]], given: Mapping[str, Any]) -> list[str]:
+    """Return the paths of the volumes to wipe. The data volume comes last."""
+    ours = {f"ceph.osd_fsid={given['uuid']}", f"ceph.cluster_fsid={given['fsid']}"}
+    return [
+        f"/dev/{name}"
+        for kind in ("wal", "db", *(["block"] if given["data"] else []))
+        for name, tags in volumes.items()
+        if {*ours, f"ceph.type={kind}"} <= set(tags)
+    ]
+
+
+def labelled(found: Sequence[devices.Device], given: Mapping[str, Any]) -> list[str]:
+    """Return the paths of the devices to wipe. The label of a database has no OSD id."""
+    return [
+        one.path
+        for one in found
+        if one.osd and one.osd["uuid"] == given["uuid"] and not one.holders
+        if given["data"] or one.osd["id"] < 0
+    ]
+
+
+def _zap_volume(path: str) -> None:
+    if Path(path).exists() and device_lock.is_running(path):
+        raise HostError(f"an OSD runs on {path}, so it is left alone")
+    destroy = ["--destroy"] if Path(path).name.startswith(_MADE_BY_CEPH_VOLUME) else []
+    program.run(["ceph-volume", "lvm", "zap", *destroy, path], _ZAP_SECONDS)
+
+
+def _wipe(given: Mapping[str, Any], *, check: bool) -> list[str]:
+    found = devices.collect(_LIST_SECONDS)
+    volumes = tagged(prepare_volumes.volumes(), given) if lvm_list.may_hold_osds(found) else []
+    if check:
+        return volumes or labelled(found, given)
+    for path in volumes:
+        _zap_volume(path)
+    disks = labelled(devices.collect(_LIST_SECONDS) if volumes else found, given)
+    owner = sanitize.Owner(given["fsid"], frozenset([given["uuid"]]), only=given["uuid"])
+    for path in disks:
+        sanitize.clear(path, owner, sanitize.Way())
+        systemctl.triggered([path], _LIST_SECONDS)
+    return [*volumes, *disks]
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    try:
+        with osd_prepare.alone():
+            wiped = _wipe(module.params, check=module.check_mode)
+    except (OSError, devices.DeviceError) as error:
+        raise HostError(str(error)) from error
+    return {"changed": bool(wiped), "wiped": wiped}
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "fsid": {"type": "str", "required": True},
+            "uuid": {"type": "str", "required": True},
+            "data": {"type": "bool", "default": False},
+        },
+        supports_check_mode=True,
+    )
+    managed_file.finish(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,125 @@
+"""Takes OSDs and hosts out of Ceph's maps, as the requests in the mons' store ask."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_retirement
+short_description: Carry out requests to take OSDs and hosts out of service
+version_added: 0.2.0
+description:
+  - Stores the requests of C(orchestrator osd) and C(orchestrator host), and changes Ceph's maps
+    for them. It stops no daemon and writes no disk.
+  - An OSD is changed only if it has the id and the uuid that its stored request names.
+extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
+options:
+  orders:
+    description: What to do, in this order.
+    type: list
+    elements: dict
+    required: true
+    suboptions:
+      key:
+        description: The name of the request, C(osd/ID/UUID) or C(host/NAME).
+        type: str
+        required: true
+      action:
+        description:
+          - V(store) and V(forget) write and remove the request. A maintenance is stored only if
+            Ceph says that the daemons may stop.
+          - V(out) marks the OSD out, and V(restore) undoes that.
+          - V(check) asks whether the OSD may be destroyed. If RV(objections) is empty, stop the
+            OSD and use V(destroy), which does not ask again.
+          - V(wiped) notes that the devices were wiped, and V(finish) ends a replacement.
+          - V(noout) sets that flag on the host, V(return) unsets it and removes the request.
+          - V(drained) takes the empty host out of the CRUSH map.
+        type: str
+        required: true
+        choices: [check, store, forget, out, restore, destroy, wiped, finish, noout, return,
+                  drained]
+      request:
+        description: The request, for V(store).
+        type: dict
+      weight:
+        description: A new CRUSH weight for the OSD, for V(out), V(restore) and V(finish).
+        type: float
+      users:
+        description: Users of Ceph to delete, for V(drained).
+        type: list
+        elements: str
+attributes:
+  diff_mode:
+    description: It shows the commands.
+    support: full
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: End the maintenance of a host
+  ceph_orchestrator.ceph.ceph_retirement:
+    orders:
+      - {key: host/store-a, action: return}
+"""
+
+RETURN = r"""
+commands:
+  description: What was done, or would be done in check mode.
+  returned: always
+  type: list
+  elements: str
+  sample: [osd crush remove name=store-a]
+objections:
+  description: Why checked OSDs must not be destroyed now.
+  returned: always
+  type: list
+  elements: str
+  sample: ["osd.3: 12 placement groups left"]
+"""
+
+
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    cluster,
+    commands,
+    retirement_orders,
+)
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    done: list[str] = []
+    objections = []
+    with cluster.connected(module.params) as client:
+        for given in module.params["orders"]:
+            order = retirement_orders.Order(client, given, check=module.check_mode)
+            if given["action"] == "check":
+                objections.append(order.objection())
+            else:
+                retirement_orders.ACTIONS[given["action"]](order)
+            done += order.done
+    return {**commands.result(done), "objections": list(filter(None, objections))}
+
+
+def main() -> None:
+    actions = ["check", *retirement_orders.ACTIONS]
+    orders = {
+        "type": "list",
+        "elements": "dict",
+        "required": True,
+        "required_if": [("action", "store", ["request"])],
+        "options": {
+            "key": {"type": "str", "required": True, "no_log": False},
+            "action": {"type": "str", "required": True, "choices": actions},
+            "request": {"type": "dict"},
+            "weight": {"type": "float"},
+            "users": {"type": "list", "elements": "str"},
+        },
+    }
+    module = AnsibleModule(
+        argument_spec={**cluster.ARGUMENTS, "orders": orders}, supports_check_mode=True
+    )
+    cluster.finish(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,47 @@
+---
+argument_specs:
+  main:
+    short_description: Take OSDs and hosts out of service
+    description:
+      - Asks Ceph, stops OSDs, and changes Ceph's maps, as stored requests ask.
+    options:
+      ceph_fsid:
+        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        type: str
+      ceph_admin_host:
+        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        type: str
+      retirement_checked:
+        description: Orders with the action check. If Ceph objects to one of them, the role changes nothing.
+        type: list
+        elements: dict
+        default: []
+      retirement_units:
+        description: OSDs of this host to stop and remove, each with id and data. Their disks are not changed.
+        type: list
+        elements: dict
+        default: []
+      retirement_deployments:
+        description: Deployments of OSDs that are replaced, each with id and stage.
+        type: list
+        elements: dict
+        default: []
+      retirement_orders:
+        description: Orders for the module ceph_retirement. They are carried out last.
+        type: list
+        elements: dict
+        default: []
+  wipe:
+    short_description: Wipe the devices of destroyed OSDs
+    options:
+      ceph_fsid:
+        description: The cluster's fsid. By hand it is read from the hosts, or made with a new cluster.
+        type: str
+      ceph_admin_host:
+        description: The inventory host on which the cluster is asked and told, by default the first mon's.
+        type: str
+      retirement_wiped:
+        description: Destroyed OSDs of this host to wipe, each with key, uuid and data.
+        type: list
+        elements: dict
+        default: []

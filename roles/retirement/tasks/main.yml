@@ -1,0 +1,38 @@
+---
+# This comes right before the stop, because the cluster's state may change at any time.
+- name: Ask Ceph whether the OSDs may be destroyed
+  ceph_orchestrator.ceph.ceph_retirement:
+    fsid: "{{ ceph_fsid | default('') }}"
+    orders: "{{ retirement_checked }}"
+  register: _retirement_check
+  delegate_to: "{{ _retirement_admin_host }}"
+  run_once: true
+  when: retirement_checked | length > 0
+
+# An objection is no failure: the next plan names it, and waits.
+- name: Go on unless Ceph objects
+  when: _retirement_check.objections | default([]) | length == 0
+  block:
+    - name: Stop and remove OSDs
+      ansible.builtin.include_role:
+        name: ceph_orchestrator.ceph.osd
+        tasks_from: absent
+        rolespec_validate: false
+      vars:
+        osd_removed: "{{ retirement_units }}"
+      when: retirement_units | length > 0
+
+    - name: Mark the Deployments of OSDs that are replaced
+      ceph_orchestrator.ceph.ceph_kubernetes_replacement:
+        cluster: "{{ daemon_cluster }}"
+        osds: "{{ retirement_deployments }}"
+      delegate_to: "{{ _retirement_admin_host }}"
+      when: retirement_deployments | length > 0
+
+    - name: Change the requests and Ceph's maps
+      ceph_orchestrator.ceph.ceph_retirement:
+        fsid: "{{ ceph_fsid | default('') }}"
+        orders: "{{ retirement_orders }}"
+      delegate_to: "{{ _retirement_admin_host }}"
+      run_once: true
+      when: retirement_orders | length > 0

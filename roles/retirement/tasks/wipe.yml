@@ -1,0 +1,13 @@
+---
+- name: Wipe the devices of destroyed OSDs
+  ceph_orchestrator.ceph.ceph_osd_wipe:
+    fsid: "{{ ceph_fsid }}"
+    uuid: "{{ item.uuid }}"
+    data: "{{ item.data }}"
+  loop: "{{ retirement_wiped }}"
+
+- name: Note that they are wiped
+  ceph_orchestrator.ceph.ceph_retirement:
+    fsid: "{{ ceph_fsid }}"
+    orders: "{{ retirement_wiped | ceph_orchestrator.ceph.filled(_retirement_wiped) }}"
+  delegate_to: "{{ _retirement_admin_host }}"

@@ -1,0 +1,183 @@
+"""Disks and hosts leave a real cluster, while a client writes and checks."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import partial
+
+import pytest
+import yaml
+
+from tests.applications import witness
+from tests.e2e.retirement import DISK, ask, osd_on, osds, verdict, wait_until_clean
+from tests.e2e.site import Site, checked, thrown_away
+from tests.waiting import eventually
+
+
+@pytest.fixture(scope="module")
+def site() -> Iterator[Site]:
+    """Three hosts with one OSD each. Pools have two copies, so one OSD can leave."""
+    with thrown_away("retirement", "--hosts", "3", "--disks", "1") as lab:
+        config = yaml.safe_load(lab.manifest.read_text())["spec"]["cephConfig"]
+        config["global"]["osd_pool_default_size"] = "2"
+        config["osd"]["osd_mclock_profile"] = "high_recovery_ops"
+        manifest = lab.changed_manifest(
+            "cluster", cephConfig=config, mgr={"count": 1}, crashCollector={"disable": True}
+        )
+        found = replace(lab, manifest=manifest)
+        checked(found.orchestrator("run"))
+        witness.create_pool(partial(found.ssh, "ceph-1"))
+        yield found
+
+
+@pytest.fixture(autouse=True)
+def _client(site: Site) -> Iterator[None]:
+    with witness.writing(partial(site.ssh, "ceph-1")):
+        yield
+
+
+def has_label(site: Site, host: str, letter: str) -> bool:
+    return site.ssh(host, f"head -c 9 {DISK}{letter}") == "bluestore"
+
+
+def noout(site: Site) -> list[str]:
+    dump = site.ceph("osd", "dump")
+    assert "noout" not in dump["flags"]
+    return list(dump["crush_node_flags"])
+
+
+def buckets(site: Site) -> set[str]:
+    return {one["name"] for one in site.ceph("osd", "tree")["nodes"] if one["type"] == "host"}
+
+
+def test_a_new_disk_gets_the_id_of_the_one_that_it_replaces(site: Site) -> None:
+    osd, before = osd_on(site, "ceph-2"), osds(site)
+    done = ask(site, f"osd replace {osd} --yes --wait")
+    checked(done)
+    assert "OsdAwaitsDisk" in done.err
+    assert "destroyed" in osds(site)[osd]["state"]
+
+    site.lab("add-disk", "ceph-2", "--size", "8G")
+    checked(site.orchestrator("run"))
+    after = osds(site)
+    assert after.keys() == before.keys()
+    assert (after[osd]["up"], after[osd]["in"]) == (1, 1)
+    assert after[osd]["uuid"] != before[osd]["uuid"]
+    weights = {one["id"]: one.get("crush_weight") for one in site.ceph("osd", "tree")["nodes"]}
+    assert weights[osd] == pytest.approx(8 / 1024, rel=0.05)
+    assert has_label(site, "ceph-2", "a")
+    assert verdict(site, "ceph-2", "a")["code"] == "RemovedOsd"
+
+
+def test_maintenance_is_for_one_host_and_ends_when_it_is_back(site: Site) -> None:
+    wait_until_clean(site)
+    osd = osd_on(site, "ceph-3")
+    started = osds(site)[osd]["up_from"]
+    checked(ask(site, "host maintenance ceph-3"))
+    second = ask(site, "host maintenance ceph-2")
+    assert (second.code, "mon.b, mon.c may not stop" in second.err) == (3, True), second.text
+    assert noout(site) == ["ceph-3"]
+
+    site.ssh("ceph-3", "systemctl stop ceph-osd.target ceph-mon.target")
+    assert "HostInMaintenance" in checked(site.orchestrator("plan"))
+    site.lab("kill", "ceph-3")
+    site.lab("start", "ceph-3")
+    eventually(lambda: osds(site)[osd]["up_from"] > started, 300, pause=2)
+    eventually(lambda: "c" in site.ceph("status")["quorum_names"], 300, pause=2)
+    checked(site.orchestrator("run"))
+    assert noout(site) == []
+
+
+@pytest.mark.long
+def test_a_removal_waits_for_the_data_and_can_be_taken_back(site: Site) -> None:
+    wait_until_clean(site)
+    osd, before = osd_on(site, "ceph-3"), site.ceph("osd", "tree")
+    assert ask(site, f"osd remove {osd}").code == 2  # nobody can be asked
+    refused = ask(site, f"osd remove {osd} {osd_on(site, 'ceph-2')} --yes")
+    assert (refused.code, "has no place to go" in refused.err) == (3, True), refused.text
+    assert site.ceph("osd", "tree") == before
+
+    site.ssh("ceph-1", "ceph osd set norecover; ceph osd set nobackfill")
+    begun = ask(site, f"osd remove {osd} --yes")
+    assert (begun.code, "OsdDraining" in begun.err) == (0, True), begun.text
+    assert (osds(site)[osd]["up"], osds(site)[osd]["in"]) == (1, 0)
+    checked(ask(site, f"osd cancel {osd} --yes"))
+    site.ssh("ceph-1", "ceph osd unset norecover; ceph osd unset nobackfill")
+    assert site.ceph("osd", "tree") == before
+
+
+@pytest.mark.long
+def test_a_removed_disk_stays_unused_although_it_is_blank(site: Site) -> None:
+    osd = osd_on(site, "ceph-3")
+    assert "OsdDrained" in ask(site, f"osd drain {osd} --yes --wait").err
+    assert (osds(site)[osd]["up"], osds(site)[osd]["in"]) == (1, 0)
+    checked(ask(site, f"osd remove {osd} --zap --yes --wait"))
+    assert osd not in osds(site)
+    assert not has_label(site, "ceph-3", "a")
+    assert f"osd forget {osd}" in verdict(site, "ceph-3", "a")["reason"]
+    checked(ask(site, f"osd forget {osd} --yes"))
+    assert osds(site)[osd_on(site, "ceph-3")]["up"]
+
+
+def break_disk(site: Site, host: str, letter: str) -> int:
+    """Kill the OSD, and leave a disk without any copy of its label."""
+    wait_until_clean(site)
+    osd = osd_on(site, host)
+    site.ssh(host, f"systemctl stop ceph-osd@{osd}; blkdiscard --force {DISK}{letter}")
+    site.ssh(host, f"udevadm trigger --settle {DISK}{letter}")
+    return osd
+
+
+@pytest.mark.long
+def test_a_dead_disk_whose_copies_have_no_other_place_needs_force(site: Site) -> None:
+    site.ssh("ceph-1", "ceph osd pool set witness size 3")
+    osd = break_disk(site, "ceph-3", "a")
+    refused = ask(site, f"osd replace {osd} --yes")
+    assert (refused.code, "--force" in refused.err) == (3, True), refused.text
+    checked(ask(site, f"osd replace {osd} --force --yes --wait"))
+    assert site.ceph("osd", "ls-tree", "ceph-3") == [osd]
+    wait_until_clean(site)
+    site.ssh("ceph-1", "ceph osd pool set witness size 2")
+
+
+@pytest.mark.long
+def test_the_unit_of_a_dead_disk_goes_after_a_purge_by_hand(site: Site) -> None:
+    osd = break_disk(site, "ceph-3", "a")
+    site.ssh("ceph-3", f"mkswap {DISK}a")  # so that no new OSD takes the id and the unit
+    assert f"orchestrator osd replace {osd}" in site.orchestrator("plan").out
+    site.ssh("ceph-1", f"ceph osd purge {osd} --force")
+    done = site.orchestrator("run")
+    assert (done.code, "OsdDiskMissing" in done.text) == (0, False), done.text
+    assert site.ssh("ceph-3", f"systemctl is-enabled ceph-osd@{osd} || true") == "disabled\n"
+    site.lab("add-disk", "ceph-3")
+
+
+@pytest.mark.long
+def test_a_drained_host_gives_up_all_daemons_and_can_return(site: Site) -> None:
+    site.lab("up", "--hosts", "4")
+    config = yaml.safe_load(site.manifest.read_text())
+    config["spec"]["mgr"]["count"] = 2
+    site.manifest.write_text(yaml.safe_dump(config))
+    checked(site.orchestrator("run"))
+    done = ask(site, "host drain ceph-2 --yes --wait")
+    assert (done.code, "HostDrained" in done.err) == (0, True), done.text
+    assert site.ssh("ceph-2", "systemctl list-units --plain --quiet 'ceph-*@*'") == ""
+    assert "ceph-2" not in buckets(site)
+    assert site.ceph("status")["quorum_names"] == ["a", "c", "d"]
+    checked(ask(site, "host return ceph-2 --yes"))
+
+
+@pytest.mark.long
+def test_a_host_that_never_comes_back_is_taken_out(site: Site) -> None:
+    wait_until_clean(site)
+    osd = osd_on(site, "ceph-3")
+    (mgr,) = (one["name"] for one in site.ceph("mgr", "metadata") if one["hostname"] == "ceph-3")
+    site.lab("kill", "ceph-3")
+    eventually(lambda: not osds(site)[osd]["up"], 300, pause=2)
+    checked(ask(site, "host drain ceph-3 --yes --wait"))
+    assert osd not in osds(site)
+    assert "ceph-3" not in buckets(site)
+    assert [one["name"] for one in site.ceph("mon", "dump")["mons"]] == ["a", "d", "e"]
+    users = {one["entity"] for one in site.ceph("auth", "ls")["auth_dump"]}
+    assert not users & {f"mgr.{mgr}", f"osd.{osd}"}
+    assert "nothing to do" in checked(site.orchestrator("plan"))
+    site.healthy()

@@ -1,0 +1,87 @@
+"""What the plan does with a host that is in maintenance or drained."""
+
+from dataclasses import replace
+from datetime import UTC, datetime
+
+import pytest
+
+from orchestrator.model.facts import DaemonType, Filesystem, Outage
+from orchestrator.planning.retirement import host_requests
+from orchestrator.planning.retirement.proposal import RefusedError
+from tests.fakes import facts
+from tests.fakes.retirement import (
+    KEY,
+    asked,
+    changes,
+    cluster,
+    in_ceph,
+    plan,
+    reasons,
+    with_host,
+    with_osd,
+)
+
+
+def four_hosts():
+    spare = facts.host("store-d", binaries=(*facts.PROGRAMS, "ceph-mds"))
+    return facts.changed(with_host(cluster(), boot_id="first"), spare)
+
+
+def after(command, found):
+    return command(found, "store-c").applied(found)
+
+
+def switched_off(found):
+    outage = Outage(since=datetime(2026, 1, 1, tzinfo=UTC), seconds=9999)
+    found = in_ceph(with_osd(found, up=False), quorum_names=("a", "b"))
+    return facts.changed(found, facts.silent("store-c"), outages={"c": outage})
+
+
+def test_the_mon_of_a_host_in_maintenance_is_not_replaced():
+    assert "create mon.d" in changes(switched_off(four_hosts()))
+    found = switched_off(after(host_requests.maintenance, four_hosts()))
+    assert (changes(found), plan(found).blocked) == ([], ())
+
+
+def test_maintenance_ends_after_a_reboot_once_the_daemons_are_back():
+    found = after(host_requests.maintenance, four_hosts())
+    stopped = facts.with_daemon(with_osd(found, up=False), "store-c", DaemonType.OSD, active="")
+    assert changes(found) == changes(stopped) == []
+    assert changes(with_host(stopped, boot_id="second")) == ["start osd.2"]
+    assert changes(with_host(found, boot_id="second")) == ["release host store-c"]
+
+
+def test_the_last_mgr_may_not_stop():
+    found = host_requests.maintenance(cluster(), "store-a").applied(cluster())
+    with pytest.raises(RefusedError, match="last mgr"):
+        host_requests.maintenance(found, "store-b")
+
+
+@pytest.mark.parametrize("found", [four_hosts(), replace(switched_off(four_hosts()), outages={})])
+def test_a_drain_moves_the_mon_and_empties_the_osds(found):
+    found = after(host_requests.drain, found)
+    assert {"create mon.d", "set osd.2 out"} <= set(changes(found))
+    assert "mon.c, osd.2" in reasons(found)["HostDraining"]
+    assert "HostUnreachable" not in reasons(found)
+
+
+def test_a_lost_host_does_not_take_its_group_away():
+    found = with_host(switched_off(four_hosts()), groups=("osds",))
+    found = facts.changed(found, facts.host("store-d", devices=(facts.disk("sdx"),)))
+    assert not any(one.wanted for one in plan(after(host_requests.drain, found)).devices)
+
+
+@pytest.mark.parametrize("standbys", [0, 1])
+def test_an_active_mds_leaves_only_with_a_standby(standbys):
+    found = in_ceph(
+        with_host(four_hosts(), daemons=(facts.mon("c"), facts.daemon(DaemonType.MDS, "f-a"))),
+        filesystems=(Filesystem(name="f", ranks=1, active=("f-a",)),),
+        status={"fsmap": {"up:standby": standbys}},
+    )
+    assert changes(after(host_requests.drain, found)).count("remove mds.f-a") == standbys
+
+
+def test_a_return_takes_back_only_what_the_drain_has_asked_for():
+    for before, goal in ((four_hosts(), "keep"), (asked("remove", four_hosts()), "remove")):
+        found = after(host_requests.back, after(host_requests.drain, before))
+        assert found.cluster.intents[KEY]["goal"] == goal

@@ -1,0 +1,31 @@
+"""Which devices belong to the OSD that is wiped."""
+
+from types import SimpleNamespace
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_osd_wipe
+
+
+def tags(cluster, osd, kind):
+    return [f"ceph.cluster_fsid={cluster}", f"ceph.osd_fsid={osd}", f"ceph.type={kind}"]
+
+
+@pytest.mark.parametrize(("data", "more"), [(False, []), (True, ["/dev/slow/a"])])
+def test_other_osds_and_clusters_keep_their_volumes(data, more):
+    volumes = {
+        "slow/a": tags("ours", "a", "block"),
+        "fast/a": tags("ours", "a", "db"),
+        "fast/b": tags("ours", "b", "db"),
+        "fast/c": tags("theirs", "a", "db"),
+    }
+    given = {"fsid": "ours", "uuid": "a", "data": data}
+    assert ceph_osd_wipe.tagged(volumes, given) == ["/dev/fast/a", *more]
+
+
+@pytest.mark.parametrize(("data", "more"), [(False, []), (True, ["data"])])
+def test_a_disk_is_found_by_its_uuid_and_not_by_its_id(data, more):
+    found = [
+        SimpleNamespace(path=path, osd={"id": osd, "uuid": uuid}, holders=())
+        for path, osd, uuid in (("db", -1, "a"), ("data", 2, "a"), ("successor", 2, "b"))
+    ]
+    assert ceph_osd_wipe.labelled(found, {"uuid": "a", "data": data}) == ["db", *more]

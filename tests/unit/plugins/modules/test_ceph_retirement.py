@@ -1,0 +1,59 @@
+"""The last checks before an OSD is destroyed, and whose `noout` is unset."""
+
+import json
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_retirement
+
+OSD = {"osd": 2, "uuid": "old", "up": 0, "in": 0, "state": ["exists"]}
+REQUEST = {"id": 2, "uuid": "old", "goal": "remove", "source": "command", "done": False}
+
+
+@pytest.fixture
+def order(run, ceph):
+    def send(action, request=(), osd=(), *, check=False):
+        stored = json.dumps(REQUEST | dict(request))
+        ceph.answers["config-key dump"] = {"ceph-orchestrator/intents/osd/2/old": stored}
+        ceph.answers["osd dump"] = {"osds": [OSD | dict(osd)], "crush_node_flags": {"c": ["noout"]}}
+        return run(ceph_retirement, check=check, orders=[{"key": "osd/2/old", "action": action}])
+
+    return send
+
+
+@pytest.mark.parametrize(
+    ("given", "purges"),
+    [
+        ({}, 1),
+        ({"check": True}, 0),
+        ({"request": {"goal": "keep"}}, 0),
+        ({"osd": {"uuid": "new"}}, 0),
+        ({"osd": {"in": 1}}, 0),
+        ({"request": {"done": True}, "osd": {"state": ["destroyed"]}}, 0),
+    ],
+)
+def test_only_the_osd_of_an_open_request_is_purged(order, ceph, given, purges):
+    order("destroy", **given)
+    assert [sent[0] for sent in ceph.sent].count("osd purge-actual") == purges
+
+
+@pytest.mark.parametrize(
+    ("state", "may_stop", "objections"),
+    [
+        ("active+undersized+degraded", True, 0),
+        ("active+undersized+degraded", False, 1),
+        ("stale+active+clean", True, 1),
+        ("active+recovery_unfound", True, 1),
+        ("down", True, 1),
+    ],
+)
+def test_force_never_gives_up_the_last_copy(order, ceph, state, may_stop, objections):
+    ceph.answers["osd safe-to-destroy"] = {"safe_to_destroy": []}
+    ceph.answers["osd ok-to-stop"] = {"ok_to_stop": may_stop, "osds": [2]}
+    ceph.answers["status"] = {"pgmap": {"pgs_by_state": [{"state_name": state}]}}
+    assert len(order("check", {"force": True})["objections"]) == objections
+
+
+@pytest.mark.parametrize("ours", [True, False])
+def test_only_our_own_noout_is_unset(order, ceph, ours):
+    order("return", {"goal": "maintenance", "bucket": "c", "noout": ours})
+    assert ("osd unset-group" in [sent[0] for sent in ceph.sent]) is ours
