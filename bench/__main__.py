@@ -9,7 +9,18 @@ from pathlib import Path
 
 import click
 
-from bench import discovery, floor, nodes, objects, operators, orchestrator, planning, report, upgrades
+from bench import (
+    discovery,
+    floor,
+    nodes,
+    objects,
+    operators,
+    orchestrator,
+    planning,
+    replacement,
+    report,
+    upgrades,
+)
 from bench.report import Round
 from lab import labs
 from lab.proc import LabError
@@ -31,7 +42,7 @@ def main(folder: str, ceph: str, rounds: int, keep: bool) -> None:  # noqa: FBT0
     try:
         with _lab(folder, int(ceph), keep=keep) as hosts:
             turns = [_round(hosts, number) for number in range(1, rounds + 1)]
-            beside = objects.measure(hosts)
+            beside = replacement.measure(hosts) | objects.measure(hosts)
         others = {**beside, **planning.measure(), **operators.measure(), **nodes.measure()}
         others |= upgrades.measure(f"{folder}-upgrade")
     except LabError as error:

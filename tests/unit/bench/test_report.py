@@ -4,6 +4,7 @@ from bench import report
 from bench.report import Round
 
 OTHERS = {
+    "disk_replacement_seconds": 30.0,
     "plan_1000_hosts_seconds": 0.51234,
     "plan_1000_hosts_mb": 101.0,
     "selection_1000x60_seconds": 2.5,

@@ -1,0 +1,39 @@
+"""Measures the replacement of a disk, without the time that its data needs to move."""
+
+import tempfile
+from pathlib import Path
+
+from bench import commands, orchestrator
+from bench.floor import Hosts
+
+CLUSTER = Path(__file__).with_name("cluster.yaml")
+
+MOVE_DATA = """
+ceph config set global osd_pool_default_size 2
+for pool in $(ceph osd pool ls); do ceph osd pool set "$pool" size 2; done
+ceph osd out 0
+until ceph osd safe-to-destroy 0; do sleep 1; done
+"""
+IS_REPLACED = "ceph osd info 0 | grep ' up  *in ' | grep -v -F -f /tmp/old-uuid"
+NOTE_UUID = "ceph osd info 0 | grep -o '[^ ]*$' > /tmp/old-uuid"
+
+
+def measure(hosts: Hosts) -> dict[str, float]:
+    """Build a cluster on empty hosts, replace one disk, and leave the hosts empty."""
+    with tempfile.TemporaryDirectory(prefix="bench-replacement-") as state:
+        orchestrator.seconds("run", CLUSTER, hosts.lab, state)
+        found = {"disk_replacement_seconds": seconds(hosts, CLUSTER, state)}
+    hosts.wipe()
+    return found
+
+
+def seconds(hosts: Hosts, manifest: Path, state: str) -> float:
+    """The time from the command until the new OSD is up. The wiped disk serves as the new one."""
+    hosts.plain(MOVE_DATA + NOTE_UUID)
+    files = ["-f", str(manifest), "-i", str(hosts.lab.inventory)]
+    words = [str(orchestrator.PROGRAM), "osd", "replace", "0", "--zap", "--yes", "--wait", *files]
+    took = commands.timed(
+        words, environment={"XDG_STATE_HOME": state}, timeout=orchestrator.MOST_SECONDS
+    )
+    hosts.plain(IS_REPLACED)
+    return took
