@@ -40,7 +40,7 @@ def _with_maintenance(facts: Facts) -> Facts:
         if host is None or request.goal is not HostGoal.MAINTENANCE:
             continue
         if not host_steps.is_back(request, facts):
-            daemons = tuple(replace(one, left_alone=True) for one in host.daemons)
+            daemons = tuple(replace(one, left_alone=True, upgrade_to="") for one in host.daemons)
             facts = facts.merged({host.name: replace(host, daemons=daemons)}, facts.cluster)
         outages = {name: one for name, one in facts.outages.items() if name not in request.mons}
         facts = replace(facts, outages=outages)
