@@ -28,7 +28,7 @@ def dangers(
     spec: CephClusterSpec, cluster: Cluster, part: Part, *, begun: bool
 ) -> Iterator[Obstacle]:
     """Why it is not safe now to stop a daemon of this part."""
-    if cluster.intents is None or "versions" in cluster.unanswered:
+    if cluster.intents is None or not cluster.versions:
         text = "Ceph did not tell which versions run, or whether the upgrade is paused"
         yield Obstacle(code="UpgradeWaits", message=text)
         return

@@ -159,8 +159,9 @@ def test_both_kinds_of_pause_hold_from_the_named_daemons_on(cluster, before, pau
         assert bool(upgraded(plan.changes)) is not paused
 
 
-def test_an_unknown_pause_is_not_taken_for_none(cluster):
-    assert upgraded(planned(after(cluster, intents=None)).changes) == []
+@pytest.mark.parametrize("unknown", [{"intents": None}, {"versions": {}}, {"status": {}}])
+def test_nothing_is_upgraded_without_cephs_answers(cluster, unknown):
+    assert upgraded(planned(after(cluster, **unknown)).changes) == []
 
 
 def test_the_plan_shows_the_whole_path_with_the_last_times(cluster):
