@@ -17,6 +17,7 @@ from orchestrator.controller.verdict import RESYNC_SECONDS
 from orchestrator.kinds import planning as beside
 from orchestrator.kinds import states
 from orchestrator.kinds.states import Phase, State
+from orchestrator.model import key_generations
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.names import Fsid, ObjectKey
@@ -175,6 +176,8 @@ class ObjectPasses:
         }
         gone = [self._release_if_removed(one, facts, failures) for one in free]
         if Phase.PROGRESSING in phases or facts.upgrade:  # a pool may wait for the first OSD
+            return WAITING_SECONDS
+        if key_generations.is_rotating(facts, "mds", "rgw"):  # no event tells of its end
             return WAITING_SECONDS
         return RESYNC_SECONDS if phases <= {Phase.READY} and gone == [True] * len(leaving) else None
 

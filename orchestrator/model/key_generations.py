@@ -47,6 +47,12 @@ def is_unfinished(facts: Facts, name: str) -> bool:
     return "oldKey" in record(facts, name)
 
 
+def is_rotating(facts: Facts, *groups: str) -> bool:
+    """Whether one of these groups is between two generations."""
+    intents = facts.cluster.intents if facts.cluster else None
+    return any(name.startswith(f"keys/{group}/") for name in intents or () for group in groups)
+
+
 def of_group(facts: Facts, group: str) -> Mapping[str, Any]:
     """The status of a group of keys. If Rook rotated them last, only its status tells so.
 

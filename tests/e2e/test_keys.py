@@ -205,6 +205,19 @@ def test_mds_and_gateways_get_new_keys_and_the_mds_stays_active(cluster: Site) -
 
 
 @pytest.mark.long
+def test_a_running_osd_takes_keys_of_other_types(cluster: Site) -> None:
+    osd = f"osd.{cluster.ceph('osd', 'ls-tree', 'ceph-1')[0]}"
+    cluster.ssh("ceph-1", "ceph mon set auth_allowed_ciphers aes,aes256k")
+    given = {"ceph_targets": "ceph-1", "ceph_admin_host": "ceph-1", "facts_hosts": "ceph-1"}
+    given |= {"keys_group": "osd", "keys_users": [osd], "keys_live": [osd]}
+    for generation, key_type, start in ((100, "aes", "AQ"), (101, "aes256k", "Ag")):
+        asked = {**given, "keys_generation": generation, "keys_type": key_type}
+        checked(cluster.playbook("keys.yml", "--extra-vars", json.dumps(asked)))
+        assert keys(cluster)[osd].startswith(start)
+        assert_daemons_can_log_in_again(cluster, osd)
+
+
+@pytest.mark.long
 @pytest.mark.parametrize("release", ["18", "16"])
 def test_older_releases_rotate_what_they_can_and_name_the_rest(release: str) -> None:
     with thrown_away(f"keys-{release}", "--hosts", "1", "--disks", "1", ceph=release) as site:

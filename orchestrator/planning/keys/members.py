@@ -9,6 +9,7 @@ from orchestrator.model.names import HostName
 GROUPS = ("admin", "mon", "mgr", "crash", "exporter", "mds", "rgw", "osd")
 """In the order of the rotation. OSDs come last, because they can take longest."""
 
+LEFT_ALONE = "its Deployment has the label ceph.rook.io/do-not-reconcile"
 SERVICE_USERS = {"crash": "client.crash", "exporter": "client.ceph-exporter"}
 
 
@@ -72,7 +73,7 @@ def _daemons(facts: Facts, cluster: Cluster) -> Iterator[Member]:
 def _daemon(host: Host, daemon: Daemon, obstacle: str) -> Member:
     live = daemon.type in {DaemonType.OSD, DaemonType.MDS}
     if daemon.left_alone:
-        obstacle = "its Deployment has the label ceph.rook.io/do-not-reconcile"
+        obstacle = LEFT_ALONE
     elif not daemon.running or (host.pods and daemon.running_seconds < 0):
         obstacle = "it does not run"
     return Member(

@@ -52,14 +52,14 @@ class Rotation:
         for one in self._unfinished:
             record = key_generations.record(self.context.facts, one.record_name)
             served = set(one.hosts) <= set(record.get("hosts") or ())
-            if one.hosts and not (served and self._silent_hosts):
+            in_reach = one.hosts and one.obstacle != members.LEFT_ALONE
+            if in_reach and not (served and self._silent_hosts):
                 yield self._step([one], key_generations.generation(record))
 
     def new_steps(self) -> Iterator[KeyStep]:
         if not self._due_groups or self._obstacle:
             return
-        # While one daemon is missing, the restart of another could interrupt the service.
-        weak = {one.group for one in self._members if one.obstacle} - {"osd"}
+        weak = {one.group for one in self._members if self._holds_up_its_group(one)}
         ready = (one for one in self._due if not one.obstacle and one.group not in weak)
         for _, batch in groupby(ready, _batch_key):
             yield self._step(list(batch), self._generation)
@@ -73,9 +73,11 @@ class Rotation:
             yield self._obstacle
             return
         waiting = {*self._due, *self._unfinished}
-        held = {one.group for one in waiting} - {"osd"}
+        held = {one.group for one in waiting}
         for one in self._members:
-            if one.obstacle and (one in waiting or one.group in held):
+            if one.obstacle and (
+                one in waiting or (one.group in held and self._holds_up_its_group(one))
+            ):
                 yield _waits(f"the rotation of keys waits for {one.name}: {one.obstacle}")
 
     def notices(self) -> Iterator[Reason]:
@@ -98,6 +100,13 @@ class Rotation:
     @property
     def _key_type(self) -> str:
         return self.context.spec.security.cephx.daemon.key_type or ""
+
+    def _holds_up_its_group(self, member: Member) -> bool:
+        """While one daemon is missing, the restart of another could interrupt the service.
+
+        An OSD counts only if it has its new key already, which may then be why it is down.
+        """
+        return bool(member.obstacle) and (member.group != "osd" or member not in self._due)
 
     def _is_behind(self, group: str) -> bool:
         status = key_generations.of_group(self.context.facts, group)

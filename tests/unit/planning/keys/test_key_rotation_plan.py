@@ -114,6 +114,15 @@ def test_a_stopped_mgr_holds_up_the_other_mgr_and_a_stopped_osd_only_itself():
     ]
 
 
+def test_an_osd_that_is_down_with_its_new_key_holds_up_the_others():
+    found = seen(intents={**done_except("osd"), "keys/osd/osd.0": DONE})
+    plan = planned(facts.with_daemon(found, "store-a", DaemonType.OSD, active="failed"))
+    assert plan.steps == ()
+    assert "waits for osd.0" in plan.blocked[0].message
+    assert key_generations.is_rotating(found, "osd")
+    assert not key_generations.is_rotating(found, "mds", "rgw")
+
+
 def test_a_rotation_that_was_cut_off_is_finished_first_even_if_no_longer_asked():
     found = seen(intents={"keys/osd/osd.1": BEGUN})
     first, other = planned(found, ("other work",), keyRotationPolicy="Disabled").steps

@@ -1,3 +1,4 @@
+import errno
 from pathlib import Path
 from typing import Any, Self
 
@@ -31,6 +32,18 @@ def client(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.mark.parametrize("fsid", [OURS, ""])
 def test_the_expected_cluster_is_connected(fsid: str) -> None:
     with cluster.connected({"fsid": fsid, "timeout": 3.0}) as connected:
+        assert connected.timeout == 3.0
+
+
+def test_a_host_with_an_old_admin_key_connects_as_its_mon(monkeypatch: pytest.MonkeyPatch) -> None:
+    def only_mons(timeout: float, name: str = "client.admin") -> Client:
+        if name != "mon.":
+            raise CephError(errno.EACCES, "refused")
+        return Client(timeout)
+
+    monkeypatch.setattr(cluster, "CephClient", only_mons)
+    monkeypatch.setattr(cluster.own_mon, "as_mon", lambda: {"name": "mon."})
+    with cluster.connected({"fsid": OURS, "timeout": 3.0}) as connected:
         assert connected.timeout == 3.0
 
 
