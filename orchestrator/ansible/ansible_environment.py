@@ -34,6 +34,13 @@ _SSH = "ssh_connection"
 _SSH_ARGS = "-C -o ControlMaster=auto -o ControlPersist=60s"
 """The arguments that Ansible gives to ssh by default."""
 
+KEEPALIVE = "-o ServerAliveInterval=5 -o ServerAliveCountMax=4"
+"""Makes ssh give up an open connection after 25 seconds of silence.
+
+A host that loses power closes no connection. Without this, a run waits until TCP gives up: 15
+minutes or more. sshd answers these probes itself, so a long task is not affected.
+"""
+
 _COLLECTIONS = ("~/.ansible/collections", "/usr/share/ansible/collections")
 
 _ATTEMPTS = re.compile(r"ConnectionAttempts", re.IGNORECASE)
@@ -102,6 +109,7 @@ class AnsibleEnvironment:
         plugins = self.config.get("ANSIBLE_INVENTORY_ENABLED", ("inventory", "enable_plugins"))
         # If this variable is missing, ansible-runner sets it to False and ignores the file.
         checked = self.config.get(HOST_KEYS, ("defaults", "host_key_checking"))
+        extra = self.config.get("ANSIBLE_SSH_EXTRA_ARGS", (_SSH, "ssh_extra_args"))
         return {
             **chosen,
             **({HOST_KEYS: checked} if checked else {}),
@@ -111,6 +119,8 @@ class AnsibleEnvironment:
             **OURS,
             "PATH": f"{Path(sys.executable).parent}{os.pathsep}{path}",
             "ANSIBLE_FORKS": str(forks),
+            # These come last on the command line, and ssh takes the first value of an option.
+            "ANSIBLE_SSH_EXTRA_ARGS": f"{extra} {KEEPALIVE}".lstrip(),
         }
 
     def patience(self) -> dict[str, str]:

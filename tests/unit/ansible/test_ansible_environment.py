@@ -18,6 +18,14 @@ def around(tmp_path, monkeypatch):
     return found
 
 
+def test_ssh_gives_up_a_silent_connection_and_the_users_own_limit_comes_first(around):
+    found = around("[ssh_connection]\nssh_extra_args = -o ServerAliveInterval=60\n")
+
+    assert found.environment(1)["ANSIBLE_SSH_EXTRA_ARGS"] == (
+        "-o ServerAliveInterval=60 -o ServerAliveInterval=5 -o ServerAliveCountMax=4"
+    )
+
+
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
