@@ -3891,6 +3891,11 @@ spec:
                       items:
                         type: string
                       nullable: true
+                    unreachable:
+                      type: array
+                      items:
+                        type: string
+                      nullable: true
                   nullable: true
                 mon:
                   type: object

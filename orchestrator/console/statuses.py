@@ -37,7 +37,7 @@ def _health(health: str) -> Text:
 
 def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[RenderableType]:
     rows = [
-        *_daemons(ceph),
+        *_daemons(ceph, status),
         *_services(status),
         *_capacity(ceph),
         *_health_check_rows(ceph),
@@ -52,13 +52,27 @@ def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[Ren
         yield table
 
 
-def _daemons(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+def _daemons(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    missing = _missing_daemons(status)
     for kind, versions in (ceph.get("versions") or {}).items():
         if kind != "overall":
             parts = (
                 f"{count} on {_version_number(version)}" for version, count in versions.items()
             )
-            yield kind, ", ".join(parts)
+            yield kind, "; ".join((", ".join(parts), *missing.get(kind, ())))
+
+
+def _missing_daemons(status: Mapping[str, Any]) -> dict[str, list[str]]:
+    """Name the missing mons and mgrs, because `ceph versions` still counts them."""
+    mons = (status.get("mon") or {}).get("outOfQuorum") or ()
+    mgrs = (status.get("mgr") or {}).get("unreachable") or ()
+    return {
+        "mon": [
+            f"mon.{one.get('name')} is out of quorum{_age_suffix(str(one.get('since')))}"
+            for one in mons
+        ],
+        "mgr": [f"the host of mgr.{name} does not answer" for name in mgrs],
+    }
 
 
 def _version_number(version: str) -> str:

@@ -24,8 +24,17 @@ def report(facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
         "host": _active_mgr_host(facts, cluster),
         "services": dict(sorted(cluster.mgr.services.items())),
         "standbys": sorted(cluster.mgr.standbys),
+        "unreachable": _on_unreachable_hosts(facts, cluster),
     }
     return {name: value for name, value in found.items() if value not in ("", {}, [])}
+
+
+def _on_unreachable_hosts(facts: Facts, cluster: Cluster) -> list[str]:
+    """The mgrs that Ceph lists, but whose hosts do not answer. Ceph misses them only after 30 s."""
+    if all(host.reachable for host in facts.hosts.values()):
+        return []
+    found = {mgr.id for _, mgr in facts.daemons(DaemonType.MGR)}
+    return sorted({cluster.mgr.active, *cluster.mgr.standbys} - found)
 
 
 def _active_mgr_host(facts: Facts, cluster: Cluster) -> str:

@@ -122,6 +122,7 @@ class Mgr(Section):
     host: str = ""
     services: Mapping[str, str] = Field(default_factory=dict)
     standbys: tuple[str, ...] = ()
+    unreachable: tuple[str, ...] = ()
 
 
 class Absence(Section):

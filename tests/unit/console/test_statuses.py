@@ -53,6 +53,19 @@ def test_the_table_tells_where_the_active_mgr_serves():
     assert "active mgr b on store-b, and no mgr is active now" in [" ".join(one) for one in lines]
 
 
+def test_missing_mons_and_mgrs_stand_beside_their_counts():
+    status = {
+        "ceph": {"versions": {"mon": {"20.2.4": 3}, "mgr": {"20.2.4": 2}}},
+        "mon": {"outOfQuorum": [{"name": "c", "since": "2020-01-02T03:04:05Z"}]},
+        "mgr": {"unreachable": ["b"]},
+    }
+
+    assert [" ".join(line) for line in shown(status)[-2:]] == [
+        "mon 3 on 20.2.4; mon.c is out of quorum (since 2020-01-02T03:04:05Z)",
+        "mgr 2 on 20.2.4; the host of mgr.b does not answer",
+    ]
+
+
 def test_the_table_has_kubectls_columns_and_cephs_details():
     lines = shown(STATUS)
 

@@ -19,6 +19,12 @@ def reported(found, previous, **view):
     return mgr_report.report(seen, previous)
 
 
+def test_a_mgr_that_ceph_still_lists_is_named_if_its_host_is_off():
+    seen = facts.changed(facts.healthy(), facts.silent("store-b"))
+
+    assert mgr_report.report(seen, {})["unreachable"] == ["b"]
+
+
 def test_the_urls_follow_the_active_mgr_and_stay_while_there_is_none():
     first = reported(mgr("a", "b"), {})
     assert first == {
