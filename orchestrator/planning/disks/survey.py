@@ -1,5 +1,6 @@
 """Decides for all disks whether they become OSDs. The plan and the status use the result."""
 
+from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
@@ -19,7 +20,7 @@ from orchestrator.planning.disks import (
     shared_disks,
     storage_nodes,
 )
-from orchestrator.planning.disks.selectors import Selector
+from orchestrator.planning.disks.selectors import Selector, names
 from orchestrator.planning.placement import host_choice, host_rules
 
 OUTSIDE = f"it is not in the inventory's group {GROUPS[DaemonType.OSD]}"
@@ -139,6 +140,23 @@ class Survey:
         if not host.reachable or selector is None or self.excluded.get(name) != why:
             return False
         return any(one.wanted for one in selection.decide(host, selector, self.fsid, self.cloned))
+
+    @cached_property
+    def disks_of_few_hosts(self) -> frozenset[str]:
+        """Names in `storage.devices` that are meant for some hosts only, such as a disk's WWN.
+
+        At most half of the hosts have such a disk. A name that no host has is a mistake, unless a
+        host did not answer: the disk may be there.
+        """
+        listed = {one.fullpath or one.name for one in self.spec.storage.devices}
+        hosts = [host for host in self.hosts if self.selector(host)] if listed else []
+        holders = Counter(
+            name
+            for host in hosts
+            for name in listed & {one for disk in host.devices for one in names(disk)}
+        )
+        fewest = 1 if all(host.reachable for host in hosts) else 0
+        return frozenset(name for name in listed if fewest <= holders[name] <= len(hosts) / 2)
 
     def selector(self, host: Host) -> Selector | None:
         """The storage section as it applies to this host. None if the host may not get new OSDs."""

@@ -1,6 +1,6 @@
 """Says why a disk or host that the manifest asks for has no OSD."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
 from orchestrator.model.decisions import Decision, State
 from orchestrator.model.facts import Host
@@ -25,10 +25,13 @@ def mistakes(decisions: Sequence[Decision]) -> Iterator[Reason]:
             yield Reason(code=one.code, host=one.host, message=f"{what}{one.reason}")
 
 
-def devices(host: Host, selector: Selector, decisions: Sequence[Decision]) -> Iterator[Reason]:
+def devices(
+    host: Host, selector: Selector, decisions: Sequence[Decision], optional: Collection[str]
+) -> Iterator[Reason]:
     """Says which devices of the host are not used, although the manifest asks for them.
 
-    If no device of the host is used at all, the message says that.
+    If no device of the host is used at all, the message says that. The host need not have the
+    devices that `optional` names.
     """
     missed = [one for one in decisions if one.missed and not one.mistaken]
     if decisions and all(one.state is State.SKIPPED for one in decisions):
@@ -36,14 +39,15 @@ def devices(host: Host, selector: Selector, decisions: Sequence[Decision]) -> It
     elif missed:
         text = f"not used: {_reasons(missed)}"
         yield Reason(code="DevicesSkipped", host=host.name, message=text)
-    yield from absent(host, selector)
+    yield from absent(host, selector, optional)
 
 
-def absent(host: Host, selector: Selector) -> Iterator[Reason]:
+def absent(host: Host, selector: Selector, optional: Collection[str] = ()) -> Iterator[Reason]:
     """Says that the host has no devices at all, or lacks devices that the manifest names."""
     if not host.devices:
         yield _no_devices_reason(host, "it has no block devices")
-    yield from _missing_device_reasons(host, selector)
+    unmet = [name for name in selector.unmet(host.devices) if name not in optional]
+    yield from _missing_device_reasons(host, unmet)
 
 
 def _no_devices_reason(host: Host, why: str) -> Reason:
@@ -57,13 +61,12 @@ def _reasons(decisions: Sequence[Decision]) -> str:
     return f"{why}{more}"
 
 
-def _missing_device_reasons(host: Host, selector: Selector) -> Iterator[Reason]:
+def _missing_device_reasons(host: Host, unmet: Sequence[str]) -> Iterator[Reason]:
     """Reports `devices` entries for which the host has no device.
 
     A common mistake is a pattern in `name`. Patterns do not work there, so the message explains
     that.
     """
-    unmet = selector.unmet(host.devices)
     if unmet:
         text = f"no device of this host is named {_format_names(unmet)}"
         if any(patterns.resembles(name) for name in unmet):

@@ -115,7 +115,9 @@ def _unused_disk_notices(context: Context, host: Host) -> Iterator[Reason]:
     selector = context.survey.selector(host)
     decisions = context.survey.decisions[host.name]
     if selector and set(host.binaries) >= PROGRAMS:
-        yield from unused_disks.devices(host, selector, decisions)
+        yield from unused_disks.devices(
+            host, selector, decisions, context.survey.disks_of_few_hosts
+        )
     elif selector:
         text = "ceph-osd or ceph-volume is not installed; install the packages to use its disks"
         yield Reason(code="MissingPackage", host=host.name, message=text)

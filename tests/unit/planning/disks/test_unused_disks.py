@@ -144,6 +144,20 @@ def test_a_plain_name_that_fits_no_device_is_only_not_found():
     )
 
 
+@pytest.mark.parametrize(
+    ("holders", "off", "noted"),
+    [("a", "", ""), ("ab", "", "c"), ("", "", "abc"), ("", "a", "")],
+)
+def test_a_disk_of_few_hosts_is_not_missed_on_the_others(holders, off, noted):
+    hosts = [on(f"store-{one}", facts.disk("sdc")).hosts[f"store-{one}"] for one in holders]
+    seen = facts.changed(facts.healthy(), *hosts, *(facts.silent(f"store-{one}") for one in off))
+    storage = {"useAllNodes": True, "devices": [{"name": "sdb"}, {"name": "sdc"}]}
+
+    found = [host for code, host, _ in notices(seen, storage=storage) if code == "DeviceNotFound"]
+
+    assert found == [f"store-{one}" for one in noted]
+
+
 def test_an_impossible_entry_is_an_error_and_the_other_entries_are_prepared():
     entries = [{"name": "sr0"}, {"name": "sdb"}, {"name": "sdc"}]
     found = on("store-a", facts.disk("sr0", type="rom"), facts.disk("sdc"))
