@@ -199,6 +199,12 @@ class Workstation:
         found = self.world.statuses.get(self.cluster.key)
         return str((found.get("ceph") or {}).get("health", ""))
 
+    def health_checks(self) -> dict[str, str]:
+        """Return the message of each health check that is raised and not muted, by its code."""
+        ceph = self.world.statuses.get(self.cluster.key).get("ceph") or {}
+        checks = ceph.get("details") or {}
+        return {code: str(check.get("message", "")) for code, check in checks.items()}
+
 
 def last_status(home: files.Home, key: ClusterKey) -> dict[str, Any]:
     """Return the last stored status of the cluster.
