@@ -33,7 +33,7 @@ from orchestrator.planning.identity import data_dir, foreign_hosts, mon_folders,
 from orchestrator.planning.identity.identity import Fresh, Unknown, identify
 from orchestrator.planning.keys import rotation
 from orchestrator.planning.mgrs import dashboard, mgr_removal, mgrs
-from orchestrator.planning.mons import mon_places, mon_stores, mons
+from orchestrator.planning.mons import mon_failover, mon_places, mon_stores, mons
 from orchestrator.planning.mons.mon_places import electing
 from orchestrator.planning.options import full_ratios, mgr_ports, mutes, resources
 from orchestrator.planning.osds import osd_moves, osd_removal, osd_updates, osds
@@ -200,7 +200,7 @@ def _plan_steps_in_order(
             *silent(facts),
             *unanswered(facts),
         ),
-        notices=found.notices,
+        notices=(*found.notices, *mon_failover.notices(spec, facts, found)),
         fsid=fsid,
         mons=context.mons,
         admin_host=context.admin_host,

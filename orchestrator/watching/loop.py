@@ -1,5 +1,6 @@
 """Reconciles one cluster in a loop. A change of its manifest or inventory cancels the run."""
 
+import math
 import random
 import threading
 import time
@@ -13,6 +14,7 @@ from orchestrator.app import Workstation
 from orchestrator.model.manifest import SpecError
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.spec import CephCluster
+from orchestrator.planning.mons import mon_failover
 from orchestrator.reconcile import Result
 from orchestrator.stores import StoreError
 from orchestrator.watching.fingerprints import fingerprint
@@ -74,6 +76,7 @@ class Watch:
     signals: Signals = field(default_factory=Signals)
     _key: ClusterKey | None = None
     _failures: int = 0
+    _longest_pause: float = math.inf
     _stuck: bool = False
     _seen: tuple[str, str] = ("", "")
     _glimpse: tuple[str, str] = ("", "")
@@ -101,6 +104,7 @@ class Watch:
     def _reconcile_once(self) -> None:
         """Reconcile the cluster once, or print why that is not possible."""
         self._seen = self._glimpse = self._file_fingerprints()
+        self._longest_pause = math.inf
         try:
             cluster = self._read_cluster()
             station = self.ways.station(cluster)
@@ -114,6 +118,7 @@ class Watch:
             self._report_error_once(f"Error: {error}")
         else:
             self._complaint = ""
+            self._longest_pause = mon_failover.next_look(cluster.spec, result.facts)
             self._handle_result(station, result)
 
     def _report_error_once(self, text: str) -> None:
@@ -141,7 +146,8 @@ class Watch:
 
     def _wait_for_next_run(self) -> None:
         """Wait until the next run is due, a signal arrives, or a watched file changes."""
-        due = self.ways.clock() + self.pace.delay(self._failures, self.ways.chance())
+        usual = self.pace.delay(self._failures, self.ways.chance())
+        due = self.ways.clock() + min(usual, self._longest_pause)
         while not (self.signals.ended or self.signals.again or self._changed):
             if self.ways.clock() >= due and not self._stuck:
                 return

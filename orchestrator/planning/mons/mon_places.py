@@ -67,17 +67,16 @@ class Mons:
 
 def locate(spec: CephClusterSpec, facts: Facts, identity: Known | Fresh) -> Mons:
     """Finds the hosts of existing mons, and chooses hosts for new ones."""
-    places = Places(spec=spec, facts=facts)
     found = (
-        _mons_of_new_cluster(places)
+        _mons_of_new_cluster(Places(spec=spec, facts=facts))
         if isinstance(identity, Fresh)
-        else _mons_of_existing_cluster(places)
+        else of_existing_cluster(spec, facts)
     )
     return replace(found, limits=resources.of(spec, DaemonType.MON))
 
 
-def _mons_of_existing_cluster(places: Places) -> Mons:
-    facts, found = places.facts, mon_members.members(places.facts)
+def of_existing_cluster(spec: CephClusterSpec, facts: Facts) -> Mons:
+    places, found = Places(spec=spec, facts=facts), mon_members.members(facts)
     return _mark_mons_without_data(
         facts, _plan_monmap_changes(places, found) if facts.cluster else Mons(placed=found)
     )

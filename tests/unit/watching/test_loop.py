@@ -7,6 +7,7 @@ import pytest
 
 from orchestrator.ansible.inventory import InventoryError
 from orchestrator.app import Interruption
+from orchestrator.model.facts import Outage
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import Plan
@@ -16,6 +17,7 @@ from orchestrator.watching import loop
 from orchestrator.watching.loop import Conclusion, UnusableError, Watch, Ways
 from orchestrator.watching.pace import Pace
 from orchestrator.watching.systemd import Notifier
+from tests.fakes import facts
 from tests.fakes.clusters import cluster
 
 DONE = Result(plan=Plan())
@@ -145,6 +147,14 @@ def test_a_run_that_did_not_converge_is_repeated_sooner(scene):
     waits = [after - before for before, after in zip(found.starts, found.starts[1:], strict=False)]
     assert waits == [pytest.approx(one, abs=0.1) for one in (10, 20, INTERVAL)]
     assert found.told == ["blocked", "Error: held by another", "converged", "converged"]
+
+
+def test_it_runs_again_when_the_timeout_of_a_missing_mon_ends(scene):
+    seen = replace(facts.healthy(), outages={"c": Outage(since=None, seconds=597.5)})
+    found = scene(lambda *_: Result(plan=Plan(), facts=seen), done)
+    found.until_ended()
+
+    assert found.starts == [0.0, pytest.approx(3, abs=0.1)]
 
 
 UNUSABLE = "Error: hosts.yml: all.hosts: none"

@@ -1,0 +1,82 @@
+"""The replacement of a lost mon is announced before it happens, and it happens on time."""
+
+import math
+from dataclasses import replace
+from datetime import UTC, datetime
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.model.facts import DaemonType, Outage
+from orchestrator.planning.mons import mon_failover
+from tests.fakes import facts
+
+SPARE = replace(
+    facts.healthy().hosts["store-a"],
+    name="store-d",
+    address="192.0.2.4",
+    addresses=("192.0.2.4/24",),
+    daemons=(),
+    devices=(),
+)
+OFF = replace(facts.silent("store-c"), address="192.0.2.3")
+
+
+def out(seconds, *hosts):
+    outage = Outage(since=datetime(2030, 1, 2, tzinfo=UTC), seconds=seconds)
+    seen = facts.changed(facts.healthy(), *hosts, cluster=facts.view(quorum_names=("a", "b")))
+    return replace(seen, outages={"c": outage})
+
+
+def spec(timeout="10m"):
+    return facts.spec(healthCheck={"daemonHealth": {"mon": {"timeout": timeout}}})
+
+
+def announced(plan):
+    return [one.message for one in plan.notices if one.code == "MonFailoverPending"]
+
+
+def moves(plan):
+    return [(one.action, one.subject, one.host) for one in plan.changes if "mon." in one.subject]
+
+
+def test_what_is_announced_is_planned_when_the_time_has_passed():
+    early, late = (planning.plan(spec(), out(age, OFF, SPARE)) for age in (189, 189 + 412))
+
+    assert announced(early) == [
+        (
+            "mon.c out of quorum; if that lasts for another 412 s, "
+            "a run will create mon.d on store-d, then remove mon.c"
+        )
+    ]
+    assert moves(early) == announced(late) == []
+    assert moves(late) == [("create", "mon.d", "store-d"), ("remove", "mon.c", None)]
+
+
+def test_a_missing_host_is_named_while_there_is_time_to_add_one():
+    (text,) = announced(planning.plan(spec(), out(189, OFF)))
+
+    assert text.endswith("a new mon is needed, but no other host may hold one; add a host")
+
+
+def test_nothing_is_announced_for_a_mon_that_will_not_be_replaced():
+    stopped = facts.with_daemon(out(5, SPARE), "store-c", DaemonType.MON, active="inactive")
+
+    assert announced(planning.plan(spec(), stopped)) == []
+    assert announced(planning.plan(spec("0"), out(5, OFF, SPARE))) == []
+
+
+@pytest.mark.parametrize(
+    ("timeout", "seen", "seconds"),
+    [
+        ("10m", facts.healthy(), 300),
+        ("10m", None, 300),
+        ("1s", facts.healthy(), 10),
+        ("0", out(5, OFF), math.inf),
+        ("10m", out(5, OFF), 30),
+        ("10m", out(595.5, OFF), 5),
+        ("10m", out(601, OFF), 300),
+    ],
+)
+def test_the_next_look_comes_in_time(timeout, seen, seconds):
+    assert mon_failover.next_look(spec(timeout), seen) == seconds
