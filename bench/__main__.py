@@ -12,6 +12,7 @@ import click
 from bench import (
     discovery,
     floor,
+    mon_failover,
     nodes,
     objects,
     operators,
@@ -45,6 +46,7 @@ def main(folder: str, ceph: str, rounds: int, keep: bool) -> None:  # noqa: FBT0
             beside = replacement.measure(hosts) | objects.measure(hosts)
         others = {**beside, **planning.measure(), **operators.measure(), **nodes.measure()}
         others |= upgrades.measure(f"{folder}-upgrade")
+        others |= mon_failover.measure(int(ceph))
     except LabError as error:
         raise click.ClickException(str(error)) from None
     numbers = report.summary(turns, others)

@@ -15,6 +15,7 @@ LIMITS = {
     "noop_many_ratio": 1.3,
     "upgrade_ratio": 2.0,
     "disk_replacement_seconds": 60.0,
+    "mon_failover_seconds": 60.0,
     "discovery_seconds": 1.5,
     "plan_1000_hosts_seconds": 2.0,
     "plan_1000_hosts_mb": 500.0,

@@ -60,6 +60,15 @@ def kill(lab: Lab, host: str) -> None:
     podman.run("wait", lab.container(host))
 
 
+def vanish(lab: Lab, host: str) -> None:
+    """Switch the host off, and leave its peers waiting on their open connections.
+
+    After `kill` alone, the machine's kernel closes the host's connections. A real host cannot.
+    """
+    podman.run("exec", lab.container(host), "ip", "link", "set", "eth0", "down")
+    kill(lab, host)
+
+
 def rescan_disks(lab: Lab, host: str) -> None:
     """Show a running host the disks that were added after its start."""
     disks.show(lab.host_dir(host), disks.attach(lab, host))

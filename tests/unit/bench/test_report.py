@@ -15,6 +15,7 @@ OTHERS = {
     "k8s_create_seconds": 25.0,
     "upgrade_ratio": 1.5,
     "k8s_noop_seconds": 1.2,
+    "mon_failover_seconds": 40.0,
     "pool_ratio": 1.5,
     "client_ratio": 2.5,
     "object_user_ratio": 2.0,
