@@ -34,7 +34,7 @@ IMAGES := image-20 image-16 image-node image-plain image-older
 LINTERS := ruff format mypy mypy-plugins imports yaml ansible docs
 
 .PHONY: help demo demo-kubernetes demo-down test test-fast test-hosts test-kubernetes test-long lint bench molecule \
-  test-oldest format crds docs reference picture clean clean-cache packages venv kubernetes $(LINTERS:%=lint-%)
+  reliability test-oldest format crds docs reference picture clean clean-cache packages venv kubernetes $(LINTERS:%=lint-%)
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
@@ -80,6 +80,11 @@ test-long: venv ## run all tests, also the slow ones with more cases and old ver
 	@$(TOGETHER) $(IMAGES) kubernetes
 	pytest -m '' --numprocesses $(LABS) --dist loadgroup
 	@$(MAKE) test-oldest
+
+reliability: ## run the fault matrix, and write its results into docs/reliability.md
+	@$(TOGETHER) venv $(IMAGES)
+	rm -rf .cache/reliability
+	code=0; pytest -m fault tests/e2e || code=$$?; python -m tests.faults.table; exit $$code
 
 test-oldest: venv ## test the operator with the oldest Kubernetes that we support
 	export LAB_KUBERNETES=$$(python -c 'from lab.kubernetes import binaries; print(binaries.OLDEST)'); \

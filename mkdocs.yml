@@ -75,6 +75,7 @@ nav:
       - On Kubernetes: kubernetes.md
       - The operator: operator.md
       - Objects in Kubernetes: kubernetes-objects.md
+      - When something fails: reliability.md
       - How long it takes: speed.md
       - Troubleshooting: troubleshooting.md
       - Security: security.md

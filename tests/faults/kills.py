@@ -52,7 +52,7 @@ class Killer:
             assert run.stdout is not None
             point = next(filter(self._is_due, kill_points(_copied(run.stdout, lines))), "")
             if point:
-                time.sleep(Random(point).uniform(0, LONGEST_DELAY))
+                time.sleep(Random(point).uniform(0, LONGEST_DELAY))  # noqa: S311 - no secret
                 run.kill()
         if not point or run.returncode != -signal.SIGKILL:
             return Done(run.returncode, "".join(lines), "")

@@ -1,0 +1,137 @@
+"""The fault matrix: daemons, hosts and networks fail while a client writes."""
+
+import json
+import subprocess
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, contextmanager
+from pathlib import Path
+
+import pytest
+
+from tests.applications import use, witness
+from tests.e2e.mons import hosts_of
+from tests.e2e.site import BIN, Site, checked, thrown_away
+from tests.faults import hosts
+from tests.faults.cluster import LAB, PATIENCE_SECONDS, case, codes, manifest, shell
+from tests.waiting import eventually
+
+pytestmark = pytest.mark.fault
+
+VICTIM = "ceph-3"
+"""It has mon.c and an OSD."""
+
+Fault = Callable[[Site, str], AbstractContextManager[None]]
+
+
+@pytest.fixture(scope="module")
+def four() -> Iterator[Site]:
+    with thrown_away("faults", *LAB) as site:
+        checked(site.orchestrator("run", manifest=manifest(site)))
+        witness.create_pool(shell(site))
+        yield site
+
+
+@pytest.mark.parametrize("kind", ["mon", "mgr", "osd"])
+def test_a_killed_daemon_comes_back(four: Site, kind: str) -> None:
+    """The first mon is the leader, and the only mgr is the active one."""
+    host, unit = four.ceph(kind, "metadata")[0]["hostname"], f"ceph-{kind}@*"
+    with case(four, f"killed-{kind}", manifest(four)):
+        hosts.kill_daemon(four, host, unit)
+    assert four.ssh(host, f"systemctl is-active '{unit}'") == "active\n"
+
+
+FAULTS: dict[Fault, tuple[int, set[str]]] = {
+    hosts.power_cut: (3, {"HostUnreachable", "MonFailoverPending", "MON_DOWN"}),
+    hosts.partition: (3, {"MonCutOff", "MonFailoverPending", "OSD_DOWN"}),
+    hosts.full_disk: (3, {"MonStoreUnusable", "MonFailoverPending"}),
+    hosts.slow_link: (0, set()),
+    hosts.clock_ahead: (0, {"MON_CLOCK_SKEW"}),
+}
+"""The exit code of a run during each fault, and what the run must name."""
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.__name__)
+def test_a_run_names_the_fault_of_a_host_and_restarts_nothing_on_the_others(
+    four: Site, fault: Fault
+) -> None:
+    code, named = FAULTS[fault]
+    wanted, before = manifest(four), daemons_of_other_hosts(four)
+    with case(four, fault.__name__.replace("_", "-"), wanted) as result, fault(four, VICTIM):
+        done = four.orchestrator("run", "--timeout", "0" if code else "300", manifest=wanted)
+        result.told = codes(done.text)
+        assert done.code == code, done.text
+        assert named <= set(result.told), done.text
+    assert daemons_of_other_hosts(four) == before
+
+
+def daemons_of_other_hosts(site: Site) -> list[str]:
+    return [site.ssh(f"ceph-{number}", "pgrep -x 'ceph-(mon|osd)'") for number in (1, 2, 4)]
+
+
+@pytest.mark.long
+def test_a_watch_announces_the_replacement_of_a_lost_mon_and_then_does_it(four: Site) -> None:
+    with (
+        case(four, "lost-mon", manifest(four)) as result,
+        watching(four, manifest(four, mon_timeout="90s")) as (watch, log),
+    ):
+        until_said(log, ": converged, ")
+        with hosts.power_cut(four, VICTIM):
+            said = until_said(log, "a run will create mon.d on ceph-4, then remove mon.c")
+            result.told = codes(said)
+            status = [BIN / "orchestrator", "status"]
+            shown = subprocess.check_output(status, env=four.environment(), text=True)
+            assert "mon.c is out of quorum" in shown
+            moved = {"a": "ceph-1", "b": "ceph-2", "d": "ceph-4"}
+            eventually(lambda: hosts_of(four), PATIENCE_SECONDS, good=moved.__eq__, pause=5)
+        assert watch.poll() is None
+    assert four.ceph("status")["quorum_names"] == ["a", "b", "d"]
+    assert "removed-ceph-c-" in four.ssh(VICTIM, "ls /var/lib/ceph/mon")
+
+
+@contextmanager
+def watching(site: Site, wanted: Path) -> Iterator[tuple[subprocess.Popen[bytes], Path]]:
+    """The interval is a day, so only the timeout of the mons can start the next run."""
+    log = site.folder / "watch.log"
+    files = ("-f", wanted, "-i", site.inventory)
+    command = [BIN / "orchestrator", "run", "--watch", "--interval", "86400", *files]
+    with (
+        log.open("w") as out,
+        subprocess.Popen(command, env=site.environment(), stdout=out, stderr=out) as watch,
+    ):
+        try:
+            yield watch, log
+        finally:
+            watch.terminate()
+
+
+def until_said(log: Path, text: str) -> str:
+    return eventually(log.read_text, PATIENCE_SECONDS, good=lambda said: text in said, pause=1)
+
+
+@pytest.fixture(scope="module")
+def served(four: Site) -> Path:
+    """The manifest of the cluster after it has got a filesystem and an object store."""
+    wanted = manifest(four, "CephFilesystem", "CephObjectStore", "CephObjectStoreUser")
+    checked(four.orchestrator("run", manifest=wanted))
+    return wanted
+
+
+@pytest.mark.long
+def test_no_file_is_lost_with_a_killed_mds(four: Site, served: Path) -> None:
+    def kill(name: str) -> None:
+        hosts.kill_daemon(four, four.ceph("mds", "metadata", name)["hostname"], f"ceph-mds@{name}")
+
+    with case(four, "killed-mds", served):
+        use.files(shell(four), "read", use.write_files_while_the_mds_dies(shell(four), kill))
+
+
+@pytest.mark.long
+def test_no_object_is_lost_with_a_killed_gateway(four: Site, served: Path) -> None:
+    asked = ("credentials", "CephObjectStoreUser/alice", "-o", "json")
+    user = json.loads(checked(four.orchestrator(*asked, manifest=served)))
+    keys = {"AWS_ACCESS_KEY_ID": user["access_key"], "AWS_SECRET_ACCESS_KEY": user["secret_key"]}
+    gateways = four.ceph("service", "dump")["services"]["rgw"]["daemons"]
+    (host,) = {one["metadata"]["hostname"] for name, one in gateways.items() if name != "summary"}
+    with case(four, "killed-rgw", served), use.S3(user["endpoint"], keys).writing():
+        hosts.kill_daemon(four, host, "ceph-radosgw@*")

@@ -1,0 +1,89 @@
+"""Faults of one lab host. Each lasts for a `with` block, and touches nothing outside that host."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from lab import hosts, labs, network
+from lab.settings import Lab
+from tests.e2e.site import Site
+from tests.faults.cluster import until_ceph_warns
+
+
+def kill_daemon(site: Site, host: str, unit: str) -> None:
+    """Send SIGKILL to the daemon of a unit. Fail if none runs. `unit` may be a pattern."""
+    site.ssh(
+        host,
+        f"""set -e; pid=$(systemctl show --property MainPID --value '{unit}')
+        test "$pid" -gt 1; kill -KILL $pid""",
+    )
+
+
+@contextmanager
+def power_cut(site: Site, host: str) -> Iterator[None]:
+    hosts.vanish(Lab.at(site.folder), host)
+    try:
+        until_ceph_warns(site, "MON_DOWN")
+        yield
+    finally:
+        site.lab("start", host)
+
+
+@contextmanager
+def partition(site: Site, host: str) -> Iterator[None]:
+    """The host reaches no other host. The workstation still reaches all."""
+    lab = Lab.at(site.folder)
+    others = " ".join(network.address(labs.subnet(lab), one) for one in lab.hosts() if one != host)
+    routes = f"for peer in {others}; do ip route {{}} blackhole $peer; done"
+    with _changed(site, host, routes.format("add"), routes.format("delete")):
+        until_ceph_warns(site, "MON_DOWN", "OSD_DOWN")
+        yield
+
+
+@contextmanager
+def slow_link(site: Site, host: str) -> Iterator[None]:
+    """The host sends 256 kbit/s. Packets wait for up to half a second, and are dropped then."""
+    limit = "tc qdisc add dev eth0 root tbf rate 256kbit burst 4kb latency 500ms"
+    with _changed(site, host, limit, "tc qdisc delete dev eth0 root"):
+        yield
+        assert "overlimits 0 " not in site.ssh(host, "tc -statistics qdisc show dev eth0")
+
+
+@contextmanager
+def full_disk(site: Site, host: str) -> Iterator[None]:
+    """The mon's data moves to a small file system in memory, which fills up under the mon."""
+    stop = """data=$(echo /var/lib/ceph/mon/ceph-*); unit=ceph-mon@${data##*-}
+        systemctl stop $unit"""
+    move = "cp -a $data /tmp/mon; rm -r $data/*; {}; cp -a /tmp/mon/. $data; rm -r /tmp/mon"
+    fill = f"""{stop}; {move.format("mount -t tmpfs -o size=400M full $data")}
+        systemctl reset-failed; systemctl start $unit
+        timeout 200 sh -c "until ceph tell mon.${{unit#*@}} version; do sleep 1; done"
+        head --bytes 400M /dev/zero > $data/filler || true"""
+    # If the mon has crashed, Ceph warns until an administrator has seen the report.
+    free = f"""{stop}; rm $data/filler; {move.format("umount $data")}
+        rm -rf /var/lib/ceph/crash/2*; ceph crash archive-all"""
+    with _changed(site, host, fill, free):
+        until_ceph_warns(site, "MON_DOWN")
+        yield
+
+
+@contextmanager
+def clock_ahead(site: Site, host: str) -> Iterator[None]:
+    """The mon and the OSDs are 3 s ahead. Lab hosts share one clock, so libfaketime does that."""
+    restart = "systemctl reset-failed; systemctl restart 'ceph-mon@*' 'ceph-osd@*'"
+    ahead = f"""apt-get update -qq; apt-get install -qq libfaketime
+        cp /etc/default/ceph /tmp/default
+        printf '%s\\n' LD_PRELOAD=$(echo /usr/lib/*/faketime/libfaketime.so.1) FAKETIME=+3 \
+          FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0 >> /etc/default/ceph
+        {restart}"""
+    with _changed(site, host, ahead, f"mv /tmp/default /etc/default/ceph; {restart}"):
+        until_ceph_warns(site, "MON_CLOCK_SKEW")
+        yield
+
+
+@contextmanager
+def _changed(site: Site, host: str, change: str, undo: str) -> Iterator[None]:
+    site.ssh(host, f"set -e; {change}")
+    try:
+        yield
+    finally:
+        site.ssh(host, f"set -e; {undo}")
