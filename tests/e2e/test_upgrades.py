@@ -27,9 +27,9 @@ HOSTS = ("ceph-1", "ceph-2", "ceph-3")
 ORDER = ("mon", "mgr", "osd", "mds", "radosgw")
 BLOCKED, CHANGES = 3, 10
 FILE = """
-import cephfs, sys
+import cephfs, os, sys
 with cephfs.LibCephFS(conffile="") as files:
-    file = files.open("/releases", "a+")
+    file = files.open("/releases", os.O_RDWR | os.O_CREAT | os.O_APPEND, 0o644)
     files.write(file, sys.argv[1].encode(), -1)
     files.fsync(file, 0)
     print(files.read(file, 0, 100).decode(), end="")
