@@ -74,7 +74,7 @@ def _of_host(host: Host, programs: tuple[str, ...], usual: Tag, facts: Facts) ->
     installed, upgrade = releases.version(host.ceph_version), facts.upgrade
     if unfinished := releases.version(host.packages.unfinished):
         return Demand(host=host, programs=programs, tag=unfinished)
-    if installed is None:
+    if installed is None or (not matching(usual, [installed]) and _is_new(facts)):
         return Demand(host=host, programs=programs, tag=usual)
     if upgrade and (target := releases.version(upgrade.target)) and installed != target:
         # Not earlier, because a daemon that crashes would come back newer than the mons.

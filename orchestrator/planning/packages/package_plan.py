@@ -25,7 +25,7 @@ UNASKED = Reason(
 class PackagePlan:
     """The packages' part of a plan.
 
-    - `afterwards`: the hosts of `orders`, with the programs that they will have
+    - `afterwards`: hosts with the programs that new daemons may use after the step
     - `queries`: the hosts whose repositories must be asked first
     - `stops_upgrade`: the upgrade cannot begin, because a host cannot get its packages
     """
@@ -89,16 +89,22 @@ def _from_offers(found: Sequence[Demand], asked: Tag, *, begun: bool) -> Package
         for one, order in orders
         if one.due and not _not_offered(one.host, order) and not (stopped and one.upgrades)
     ]
+    unfit = (one.host for one, _ in refused if not one.host.daemons and _changes_version(one))
     return PackagePlan(
         orders={one.host.name: order for one, order in now},
         changes=tuple(change for one, order in now for change in _changes(one.host, order)),
         afterwards={
             one.host.name: needs.with_programs(one.host, one.programs, order.version)
             for one, order in now
-        },
+        }
+        | {host.name: replace(host, binaries=()) for host in unfit},
         blocked=tuple(_unavailable(one, order, asked) for one, order in refused),
         stops_upgrade=stopped,
     )
+
+
+def _changes_version(demand: Demand) -> bool:
+    return not host_target.matching(demand.tag, host_target.versions([demand.host.ceph_version]))
 
 
 def _order(demand: Demand, asked: Tag, version: Version | None) -> Order:

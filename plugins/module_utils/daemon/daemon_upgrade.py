@@ -27,8 +27,13 @@ _STOP_SECONDS = 90.0
 
 def outdated(daemons: Sequence[daemon_description.Daemon]) -> list[daemon_description.Daemon]:
     """Return the daemons that do not answer with the installed version."""
-    installed = ceph_install.version([]) if daemons else ""
-    return [one for one in daemons if running_version.of(one.type, one.id) != installed]
+    installed = _numbers(ceph_install.version([])) if daemons else ""
+    return [one for one in daemons if _numbers(running_version.of(one.type, one.id)) != installed]
+
+
+def _numbers(version: str) -> str:
+    """Drop a vendor's suffix, as in `18.2.1-194.el9`."""
+    return version.partition("-")[0]
 
 
 def wait(daemons: Sequence[daemon_description.Daemon], seconds: float) -> None:

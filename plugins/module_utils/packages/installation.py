@@ -121,7 +121,10 @@ def ensure(
 def _refuse_older_release(installed: Mapping[str, str], version: str) -> None:
     present = _ceph_version(installed.get("ceph-common", ""))
     if present and int(present.partition(".")[0]) > int(version.partition(".")[0]):
-        raise HostError(f"Ceph {present} is installed, and cannot go back to {version}")
+        raise HostError(
+            f"Ceph {present} is installed, and cannot go back to {version}; if no daemon has run "
+            "with it, remove its packages yourself"
+        )
 
 
 def _wanted(

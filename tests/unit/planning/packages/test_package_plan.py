@@ -106,6 +106,15 @@ def test_empty_hosts_get_packages_and_then_the_cluster(tag: str, version: str) -
     assert isinstance(found.steps[1], CreationStep)
 
 
+@pytest.mark.parametrize("tag", ["v16", "v20"])
+def test_no_cluster_begins_with_our_packages_of_another_release(tag: str) -> None:
+    hosts = (fake.host(one, ceph_version=OLD, packages=apt(OLD, ours=True)) for one in ALL)
+    found = plan(Facts(hosts=fake.hosts(*hosts)), tag)
+
+    assert found.steps == ()
+    assert "PackageUnavailable" in told(found)
+
+
 def test_unmanaged_hosts_and_other_machines_get_nothing() -> None:
     members = (empty(name, NEW, groups=("mons", "osds")) for name in ALL)
     by_hand = empty("store-d", NEW, groups=("osds",), package_policy=Policy.UNMANAGED)
