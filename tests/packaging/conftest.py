@@ -100,6 +100,7 @@ all:
   hosts:
     127.0.0.1:
       ansible_connection: local
+      ceph_packages: unmanaged
       ansible_python_interpreter: /usr/bin/python3
   children: {mons: {hosts: {127.0.0.1: {}}}, mgrs: {}, osds: {}}
 """
