@@ -467,6 +467,7 @@ cluster:
         standbys_wanted: 1
         ranks: 1
         active: [files-a]
+    intents: {}
     made: {CephObjectStoreUser/objects/alice: 41f484b412b23624}
     safe_to_destroy: [7]
     request_states: {host/store-a: {objection: "", lacks_noout: false, restarted: false}}

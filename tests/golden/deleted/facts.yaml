@@ -62,6 +62,7 @@ cluster:
   status: {health: {status: HEALTH_OK, checks: {}}}
   versions: {mon: {ceph version 20.2.4 (0123abcd) tentacle (stable): 3}, mgr: {ceph version 20.2.4 (0123abcd) tentacle (stable): 2}, osd: {ceph version 20.2.4 (0123abcd) tentacle (stable): 6}, overall: {ceph version 20.2.4 (0123abcd) tentacle (stable): 11}}
   mutes: []
+  failure_domains: []
   df: {total_bytes: 26388279066624, total_used_raw_bytes: 161061273600, total_avail_bytes: 26227217793024}
   osds:
     - {id: 0, uuid: 11111111-0000-4000-8000-000000000000, up: true, in: true, host: ceph-1, device_class: hdd}
