@@ -15,12 +15,13 @@ class Unsafe(str):
 
 
 def plain(value: Any) -> Any:  # noqa: ANN401 - any JSON
-    """Mark all strings in a nested value as `!unsafe`, so that Ansible does not template them.
+    """Mark each string in a nested value as `!unsafe` if Ansible could take it for a template.
 
-    Keys of mappings stay as they are.
+    Other strings get no tag, because Ansible 2.19 reads `!unsafe "off"` as a boolean. Keys of
+    mappings stay as they are.
     """
     if isinstance(value, str):
-        return Unsafe(value)
+        return Unsafe(value) if "{" in value or value.startswith("#jinja2") else str(value)
     if isinstance(value, Mapping):
         return {key: plain(item) for key, item in value.items()}
     if isinstance(value, list | tuple):
