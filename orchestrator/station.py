@@ -191,7 +191,7 @@ def station(
     lease = Lease(
         connection,
         settings.operator_namespace,
-        identity(settings.environment),
+        identity({}),  # not the pod's name: the command may run in the operator's pod
         times=settings.times,
     )
     clusters = ManagedClusters(
