@@ -18,6 +18,8 @@ from orchestrator.controller.monitor import Monitor
 from orchestrator.controller.object_changes import News, Raw
 from orchestrator.controller.object_lane import ObjectLane, ObjectPass
 from orchestrator.controller.queue import WorkQueue
+from orchestrator.controller.tokens import Token
+from orchestrator.controller.verdict import Verdict
 from orchestrator.controller.worker import Pass, Turns, Worker
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.manifest import SpecError, parse_object
@@ -104,7 +106,7 @@ class Manager:
         self.worker = Worker(
             queue=self.queue,
             managed_cluster_of=self.managed_clusters.get,
-            make_pass=self.inputs.make_pass,
+            make_pass=self._make_pass,
             metrics=self.inputs.metrics,
             turns=self.inputs.turns,
         )
@@ -140,6 +142,14 @@ class Manager:
         """Return a message that names the kinds whose informers have not synced yet, or ""."""
         names = [str(one.subject.kind) for one in self.informers if not one.synced.is_set()]
         return f"not listed yet: {', '.join(names)}" if names else ""
+
+    def _make_pass(self, managed: ManagedCluster, token: Token) -> Verdict:
+        """Run a pass. If it is the turn of MDS or gateways in an upgrade, wake their lane."""
+        found = self.inputs.make_pass(managed, token)
+        upgrade = found.result.plan.upgrade if found.result else None
+        if upgrade and not upgrade.obstacles and not upgrade.current.about.kept:
+            self._wake_child_reconcilers(managed.key.namespace)
+        return found
 
     def _informers(self) -> list[Informer]:
         clusters = Subject(

@@ -175,7 +175,7 @@ class ObjectPasses:
             for one in valid
         }
         gone = [self._release_if_removed(one, facts, failures) for one in free]
-        if Phase.PROGRESSING in phases or facts.upgrade:  # a pool may wait for the first OSD
+        if Phase.PROGRESSING in phases:  # for example, a pool waits for the first OSD
             return WAITING_SECONDS
         if key_generations.is_rotating(facts, "mds", "rgw"):  # no event tells of its end
             return WAITING_SECONDS

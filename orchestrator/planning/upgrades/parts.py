@@ -21,7 +21,10 @@ def is_outdated(daemon: Daemon, wanted: Version) -> bool:
 
 
 def of(kind: DaemonType, facts: Facts, cluster: Cluster, wanted: Version) -> Part:
-    daemons = [daemon for host, daemon in facts.daemons(kind) if is_ours(host, daemon)]
+    """The part for one type of daemon. It does not wait for OSDs that are down and out."""
+    dead = {f"osd.{osd.id}" for osd in cluster.osds if not osd.up and not osd.in_}
+    ours = (daemon for host, daemon in facts.daemons(kind) if is_ours(host, daemon))
+    daemons = [one for one in ours if one.name not in dead]
     waiting = [one.name for one in daemons if is_outdated(one, wanted)]
     others = [one for one in daemons if not is_outdated(one, wanted)]
     if kind is DaemonType.RGW:  # Ceph lists gateways late, and for a while after they have stopped

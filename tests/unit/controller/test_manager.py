@@ -5,13 +5,18 @@ from types import SimpleNamespace
 
 import pytest
 
+from orchestrator.controller import verdict
 from orchestrator.controller.manager import NODE_SECONDS, Manager, ManagerInputs
 from orchestrator.controller.metrics import Metrics
 from orchestrator.controller.object_changes import News
 from orchestrator.controller.queue import NUDGE_SECONDS
 from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.facts import DaemonType
 from orchestrator.model.names import ClusterKey
+from orchestrator.model.plan import Plan
+from orchestrator.model.upgrade import Upgrade
+from orchestrator.reconcile import Result
 
 KEY = ClusterKey("ns", "c1")
 
@@ -110,6 +115,16 @@ def test_a_pool_wakes_the_lane_of_its_namespace_and_a_cluster_that_is_being_dele
     managed.source.latest = {"metadata": {"deletionTimestamp": "2026-01-01T00:00:00Z"}}
     manager._on_child(BLOCK_POOL, news, images)
     assert due(manager, NUDGE_SECONDS) == KEY
+
+
+@pytest.mark.parametrize(("current", "expected"), [(DaemonType.OSD, []), (DaemonType.MDS, [1])])
+def test_an_upgrade_wakes_the_lane_when_it_is_the_turn_of_its_daemons(manager, current, expected):
+    upgrade, woken = Upgrade(sources=(), target="20.2.4", parts=(), current=current), []
+    found = verdict.of(Result(plan=Plan(upgrade=upgrade)))
+    manager.inputs = replace(manager.inputs, make_pass=lambda _managed, _token: found)
+    manager.lanes["1"] = SimpleNamespace(wake=lambda: woken.append(1))
+    assert manager.worker.make_pass(manager.managed_clusters[KEY], None) is found
+    assert woken == expected
 
 
 def test_a_kind_without_effect_wakes_the_pass_that_tells_so(manager):

@@ -143,6 +143,15 @@ def test_an_old_mon_on_an_unreachable_host_holds_back_the_mgrs(cluster):
     assert (upgraded(plan.changes), plan.upgrade.current) == ([], "mon")
 
 
+@pytest.mark.parametrize("is_in", [True, False])
+def test_the_upgrade_waits_for_a_dead_osd_only_while_it_is_in(cluster, is_in):
+    first, *others = cluster.cluster.osds
+    osds = (replace(first, up=False, in_=is_in), *others)
+    versions = after(cluster, *CORE).cluster.versions
+    plan = planned(after(cluster, "mon", "mgr", "osd.1", "osd.2", osds=osds, versions=versions))
+    assert bool(plan.upgrade) is is_in
+
+
 def test_a_newer_patch_release_behind_the_same_tag_is_no_upgrade(cluster):
     newer = {"ceph version 20.2.5 (3) tentacle": 3}
     versions = {**after(cluster, *CORE).cluster.versions, "osd": newer}
