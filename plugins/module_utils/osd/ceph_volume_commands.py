@@ -86,8 +86,8 @@ def raw(order: Order) -> list[str]:
 def volume(order: Order) -> list[str]:
     """Return the `ceph-volume lvm prepare` arguments that create one OSD.
 
-    This is for data on a logical volume, or metadata on a partition. The command names every
-    device, so ceph-volume's plan is not checked first.
+    This is for data on a logical volume, or metadata on a partition or beside other databases. The
+    command names every device, so ceph-volume's plan is not checked first.
     """
     command = ["lvm", "prepare", "--bluestore", "--data", order.volume or order.device]
     command += _device_class_arguments(order) + (["--dmcrypt"] if order.encrypted else [])

@@ -121,6 +121,9 @@ class Orders:
         looks = (seen, fast) if fast else (seen,)
         if mode == "volume" or order.metadata_is_partition:
             return Plan("volume", 1, tuple(ceph_volume_commands.volume(order)), environment, looks)
+        if fast and order.total == 1 and on_device(osds, fast.device, self.fsid, database=True):
+            # In Ceph 16 and 18, `lvm batch` finds no free slot on a device that has a database.
+            return Plan(mode, 1, tuple(ceph_volume_commands.volume(order)), environment, looks)
         said = ceph_volume_run.report(ceph_volume_commands.batch(order, report=True), environment)
         ceph_volume_commands.check_report(said, order, blank.resolve)
         command = ceph_volume_commands.batch(order, report=False)
