@@ -51,7 +51,7 @@ class OsdRequest:
     - `bucket`, `weight`, `was_in`: its host and weight in the CRUSH map, and its state, before
     - `disks`: maps the path of each data device to its WWN or serial number, which may be empty
     - `size`: the bytes of its data device; 0 if the device was not found
-    - `database`: whether it may have its database on another device
+    - `database`, `database_mb`: whether it may have its database on another device, and that size
     - `force`: do not wait until all copies of the data exist again
     - `zap`, `wiped`: whether the user wants its devices wiped, and whether that was done
     """
@@ -67,6 +67,7 @@ class OsdRequest:
     disks: Mapping[str, str]
     size: int = 0
     database: bool = False
+    database_mb: int = 0
     force: bool = False
     zap: bool = False
     wiped: bool = False

@@ -118,6 +118,25 @@ def test_a_removed_disk_stays_unused_although_it_is_blank(site: Site) -> None:
     assert osds(site)[osd_on(site, "ceph-3")]["up"]
 
 
+@pytest.mark.long
+def test_a_host_that_never_comes_back_is_taken_out(site: Site) -> None:
+    site.lab("up", "--hosts", "4")
+    site.changed_manifest("cluster", mgr={"count": 2})
+    checked(site.orchestrator("run"))
+    wait_until_clean(site)
+    osd = osd_on(site, "ceph-2")
+    assert site.ceph("mgr", "metadata", "b")["hostname"] == "ceph-2"
+    site.lab("kill", "ceph-2")
+    eventually(lambda: not osds(site)[osd]["up"], 300, pause=2)
+    checked(ask(site, "host drain ceph-2 --yes --wait"))
+    assert osd not in osds(site)
+    assert "ceph-2" not in buckets(site)
+    assert [one["name"] for one in site.ceph("mon", "dump")["mons"]] == ["a", "c", "d"]
+    users = {one["entity"] for one in site.ceph("auth", "ls")["auth_dump"]}
+    assert users & {"mgr.b", "mgr.c", f"osd.{osd}"} == {"mgr.c"}
+    assert "nothing to do" in checked(site.orchestrator("plan"))
+
+
 def break_disk(site: Site, host: str, letter: str) -> int:
     """Kill the OSD, and leave a disk without any copy of its label."""
     wait_until_clean(site)
@@ -148,36 +167,15 @@ def test_the_unit_of_a_dead_disk_goes_after_a_purge_by_hand(site: Site) -> None:
     done = site.orchestrator("run")
     assert (done.code, "OsdDiskMissing" in done.text) == (0, False), done.text
     assert site.ssh("ceph-3", f"systemctl is-enabled ceph-osd@{osd} || true") == "disabled\n"
+
+
+@pytest.mark.long
+def test_a_host_returns_and_takes_the_daemons_of_a_drained_one(site: Site) -> None:
+    site.lab("start", "ceph-2")
     site.lab("add-disk", "ceph-3")
-
-
-@pytest.mark.long
-def test_a_drained_host_gives_up_all_daemons_and_can_return(site: Site) -> None:
-    site.lab("up", "--hosts", "4")
-    config = yaml.safe_load(site.manifest.read_text())
-    config["spec"]["mgr"]["count"] = 2
-    site.manifest.write_text(yaml.safe_dump(config))
-    checked(site.orchestrator("run"))
-    done = ask(site, "host drain ceph-2 --yes --wait")
+    checked(ask(site, "host return ceph-2 --yes --wait"))
+    done = ask(site, "host drain ceph-3 --yes --wait")
     assert (done.code, "HostDrained" in done.err) == (0, True), done.text
-    assert site.ssh("ceph-2", "systemctl list-units --plain --quiet 'ceph-*@*'") == ""
-    assert "ceph-2" not in buckets(site)
-    assert site.ceph("status")["quorum_names"] == ["a", "c", "d"]
-    checked(ask(site, "host return ceph-2 --yes"))
-
-
-@pytest.mark.long
-def test_a_host_that_never_comes_back_is_taken_out(site: Site) -> None:
-    wait_until_clean(site)
-    osd = osd_on(site, "ceph-3")
-    (mgr,) = (one["name"] for one in site.ceph("mgr", "metadata") if one["hostname"] == "ceph-3")
-    site.lab("kill", "ceph-3")
-    eventually(lambda: not osds(site)[osd]["up"], 300, pause=2)
-    checked(ask(site, "host drain ceph-3 --yes --wait"))
-    assert osd not in osds(site)
+    assert site.ssh("ceph-3", "systemctl list-units --plain --quiet 'ceph-*@*'") == ""
     assert "ceph-3" not in buckets(site)
-    assert [one["name"] for one in site.ceph("mon", "dump")["mons"]] == ["a", "d", "e"]
-    users = {one["entity"] for one in site.ceph("auth", "ls")["auth_dump"]}
-    assert not users & {f"mgr.{mgr}", f"osd.{osd}"}
-    assert "nothing to do" in checked(site.orchestrator("plan"))
-    site.healthy()
+    assert site.ceph("status")["quorum_names"] == ["a", "d", "e"]

@@ -31,7 +31,7 @@ def applied(
     paths = {one.disk.stable_path for one in found if one.wanted}
     for request in sorted(waiting, key=lambda one: paths.isdisjoint(one.disks)):
         found = _assign(request, found, ready=request.uuid in gone and not request.needs_wipe)
-    return tuple(found)
+    return tuple(_with_old_database_size(one, found, waiting) for one in found)
 
 
 def serial(disk: Device) -> str:
@@ -46,7 +46,7 @@ def _is_unknown(cluster: Cluster, requests: Sequence[OsdRequest]) -> bool:
 
 def _name_old_osd(decision: Decision, tree: Tree, gone: dict[str, OsdRequest]) -> Decision:
     """Skip a device that holds nothing but removed OSDs."""
-    uuids = [label.uuid for label in tree.labels(decision.disk)]
+    uuids = [label.uuid for label in tree.labels(decision.disk) if label.id >= 0]
     if not uuids or not all(uuid in gone for uuid in uuids):
         return decision
     request = gone[uuids[0]]
@@ -103,6 +103,23 @@ def _assign(request: OsdRequest, decisions: list[Decision], *, ready: bool) -> l
         text = f"it becomes {request.name} when the old {request.name} is destroyed"
         chosen = skipped(best, ("ReservedForReplacement", text))
     return [chosen if one is best else one for one in decisions]
+
+
+def _with_old_database_size(
+    decision: Decision, decisions: Sequence[Decision], waiting: Sequence[OsdRequest]
+) -> Decision:
+    """Give a new database the size of the old one, unless the manifest has a size.
+
+    An even share of the metadata device would take the room of OSDs that still wait for a disk.
+    """
+    wanted = decision.wanted
+    if wanted is None or wanted.database_size_mb or not wanted.metadata_device:
+        return decision
+    others = (one.wanted for one in decisions if one.wanted)
+    sharing = (one for one in others if one.metadata_device == wanted.metadata_device)
+    ids = {osd for one in sharing for osd in one.osd_ids}
+    sizes = (one.database_mb for one in waiting if one.id in ids and one.database_mb)
+    return replace(decision, wanted=replace(wanted, database_size_mb=min(sizes, default=0)))
 
 
 def _difference(request: OsdRequest, disk: Device) -> tuple[bool, float]:

@@ -2,10 +2,11 @@
 
 from dataclasses import replace
 
-from orchestrator.model.facts import Unfinished
+from orchestrator.model.facts import OsdLabel, Unfinished
 from orchestrator.planning.retirement import osd_requests
 from tests.fakes import facts
 from tests.fakes.retirement import (
+    KEY,
     asked,
     cluster,
     destroyed,
@@ -48,3 +49,14 @@ def test_an_interrupted_preparation_is_repeated_with_the_id():
 def test_no_disk_is_used_while_the_requests_are_unknown():
     found = in_ceph(cluster(), intents=None, errors=("intents: not asked",))
     assert verdicts(found, facts.disk("sdc")) == ["RemovalsUnknown"]
+
+
+def test_a_new_database_gets_the_size_of_the_old_one():
+    label = OsdLabel(id=-1, uuid=facts.uuid(2), fsid="")
+    volume = facts.disk("mapper/ceph--1-osd--db--1", type="lvm", size=3 * facts.GIB, osd=label)
+    found = asked("replace", with_host(cluster(), devices=(volume, facts.osd_disk("sdb", 2))))
+    assert list(found.cluster.intents[KEY]["disks"]) == ["/dev/disk/by-id/wwn-sdb"]
+    found = with_host(destroyed(found), devices=(facts.disk("sdc"), facts.disk("fast")))
+    storage = {"useAllNodes": True, "useAllDevices": True, "config": {"metadataDevice": "fast"}}
+    wanted = facts.context(found, storage=storage).survey.decisions["store-c"][0].wanted
+    assert (wanted.osd_ids, wanted.database_size_mb) == ((2,), 3072)

@@ -107,3 +107,10 @@ def test_volumes(
 
 def test_the_default_verdict_does_nothing() -> None:
     assert Verdict() == Verdict(purge=(), dead=(), wipe=False, keep=False, why="")
+
+
+@pytest.mark.parametrize(
+    ("up_from", "epoch", "new"), [(7, 20, True), (21, 20, False), (7, 0, False)]
+)
+def test_a_reused_id_is_new_until_it_starts_again(up_from, epoch, new):
+    assert prepare_verdict.Known(3, new=False, up_from=up_from).since(epoch).new is new

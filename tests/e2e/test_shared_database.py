@@ -1,0 +1,51 @@
+"""One of two OSDs that share a metadata device is replaced, while a client writes and checks."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import partial
+
+import pytest
+
+from tests.applications import witness
+from tests.e2e.retirement import DISK, ask, osds
+from tests.e2e.site import Site, checked, thrown_away
+from tests.e2e.test_volumes import SPEC
+
+pytestmark = pytest.mark.long
+
+
+@pytest.fixture
+def site() -> Iterator[Site]:
+    with thrown_away("database", "--own-kernel", "--hosts", "1", "--disks", "4") as found:
+        yield found
+
+
+def using(site: Site, letters: str) -> Site:
+    devices = [{"name": DISK + one, "config": {"metadataDevice": f"{DISK}d"}} for one in letters]
+    spec = {**SPEC, "storage": {"useAllNodes": True, "devices": devices}}
+    return replace(site, manifest=site.changed_manifest(letters, **spec))
+
+
+def volumes(site: Site, letter: str) -> dict[str, str]:
+    listed = site.ssh("ceph-1", f"lsblk --noheadings --raw --bytes -o NAME,SIZE {DISK}{letter}")
+    return dict(line.split() for line in listed.splitlines() if "osd--" in line)
+
+
+def test_the_id_is_kept_and_the_other_database_stays(site: Site) -> None:
+    checked(using(site, "ab").orchestrator("run"))
+    shell = partial(site.ssh, "ceph-1")
+    witness.create_pool(shell)
+    before, databases, data = osds(site), volumes(site, "d"), volumes(site, "b")
+    with witness.writing(shell):
+        assert "DELETE its database" in checked(ask(using(site, "abc"), "osd replace 1 -y --wait"))
+    after = osds(site)
+    assert [(one["up"], one["in"]) for one in after.values()] == [(1, 1), (1, 1)]
+    assert after[0]["up_from"] == before[0]["up_from"]
+    assert after[1]["uuid"] != before[1]["uuid"]
+    assert len(volumes(site, "d").keys() & databases.keys()) == 1
+    assert sorted(volumes(site, "d").values()) == sorted(databases.values())
+    assert volumes(site, "b") == data
+
+    checked(ask(using(site, "abc"), "osd remove 1 --zap -y --wait"))
+    assert list(osds(site)) == [0]
+    assert (volumes(site, "b"), volumes(site, "c"), len(volumes(site, "d"))) == (data, {}, 1)
