@@ -23,7 +23,7 @@ MEANINGS = {
     r"ceph_mgr_modules": "not read; see `spec.mgr.modules`",
     r"dashboard_.*": "not read; see `spec.dashboard`. Users and certificate stay",
     r"ceph_(origin|repository|mirror|stable.*|custom.*)|upgrade_ceph_packages": (
-        "not read; see `spec.cephVersion`"
+        "not read; packages stay yours until you set `ceph_packages: managed`"
     ),
     r"configure_firewall": "not read; set `ceph_firewall: managed`",
     r"ceph_.*_systemd_overrides|copy_admin_key|ceph_keyring_permissions|os_tuning_params|ntp_.*"
