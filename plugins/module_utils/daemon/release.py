@@ -63,7 +63,7 @@ def changes(returning: Sections, *, mons_changed: bool) -> Changes:
         new = adoption.daemons().keys() - record.daemons.keys()
         files = managed_file.difference([_conf(new, returning, mons_changed=mons_changed)])
         remove += [*_added_keyrings(record, new), *_added_links(record, new)]
-    forget = [*sorted(records.FOLDER.glob("*.json")), as_found.record_path(), as_found.conf_path()]
+    forget = [*sorted(records.FOLDER.glob("*.json")), as_found.conf_path(), as_found.record_path()]
     return Changes(
         files=files,
         stop=list(_services_started_by_us()),
@@ -107,7 +107,7 @@ def _conf(
         }
         for section, options in ceph_conf.parse(text).items()
     }
-    copy = managed_file.read(str(as_found.conf_path()))
+    copy = managed_file.read(str(as_found.conf_path())) or present
     restored = conf_restore.restored(copy, present, returning, needed)
     return managed_file.ManagedFile(cluster.CONF, restored if text else copy, keep=True)
 
