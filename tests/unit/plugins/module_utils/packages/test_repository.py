@@ -1,0 +1,46 @@
+"""The repository of the inventory, as a host reads it."""
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import repository
+
+
+@pytest.mark.parametrize(
+    ("given", "url", "trusted"),
+    [
+        ("/srv/{release}", "file:///srv/reef", True),
+        ({"url": "/srv", "key": "/key"}, "file:///srv", False),
+        ("http://mirror/debian-{release}", "http://mirror/debian-reef", False),
+        ({"url": "http://mirror", "trusted": "no"}, "http://mirror", False),
+        ({"url": "http://mirror", "trusted": True}, "http://mirror", True),
+    ],
+)
+def test_only_a_folder_is_trusted_without_words(given: object, url: str, *, trusted: bool) -> None:
+    found = repository.parse(given, "apt", "reef")
+
+    assert (found.url, found.trusted) == (url, trusted)
+
+
+@pytest.mark.parametrize(
+    ("manager", "path"), [("apt", "/debian-18.2.7"), ("dnf", "/rpm-18.2.7/el$releasever/{arch}")]
+)
+def test_upstream_has_a_signed_repository_for_each_version(manager: str, path: str) -> None:
+    found = repository.parse("upstream", manager, "18.2.7")
+
+    assert found.url.endswith(path)
+    assert found.key.endswith("/keys/release.asc")
+    assert not found.trusted
+
+
+@pytest.mark.parametrize(
+    "given",
+    [
+        "debs",
+        "http://me:word@mirror",
+        "/a\ndeb /b",
+        {"uri": "/a"},
+        {"url": "/a", "key": "http://k"},
+    ],
+)
+def test_a_wrong_repository_is_refused(given: object) -> None:
+    with pytest.raises(repository.HostError):
+        repository.parse(given, "apt", "reef")
