@@ -1,15 +1,18 @@
 """Decides which hosts need packages, at which version, and whether it is their turn."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
+from orchestrator.model import retirement
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.objects import Objects
 from orchestrator.model.packages import Policy
-from orchestrator.model.upgrade import ORDER
+from orchestrator.model.upgrade import ORDER, Upgrade
 from orchestrator.planning.packages import needs
 from orchestrator.planning.upgrades import host_target, releases
 from orchestrator.planning.upgrades.host_target import Tag, matching, versions
+
+MON_PROGRAM = DaemonType.MON.about.program
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -31,9 +34,11 @@ def of(wanted: Objects, facts: Facts) -> Iterator[Demand]:
     if not hosts:
         return
     needed = needs.programs(wanted, facts)
-    usual = _cluster_version(host_target.tag(wanted.cluster.spec), facts)
+    asked = host_target.tag(wanted.cluster.spec)
+    usual = _cluster_version(asked, facts)
     for host in hosts:
-        if needed[host.name] and (demand := _of_host(host, needed[host.name], usual, facts)):
+        joining = Demand(host=host, programs=needed[host.name], tag=usual)
+        if joining.programs and (demand := _of_host(joining, asked, facts)):
             yield demand
 
 
@@ -44,11 +49,14 @@ def _managed_hosts(facts: Facts) -> list[Host]:
     There, a host without Ceph may be meant to stay out of the cluster.
     """
     hosts = facts.hosts.values()
+    requests = retirement.host_requests(facts)
+    resting = {one.host for one in requests if one.goal is retirement.HostGoal.MAINTENANCE}
     fills_empty = _is_new(facts) or any(host.packages.ours for host in hosts)
     return [
         host
         for host in hosts
         if host.reachable
+        and host.name not in resting
         and host.packages.manager
         and (
             host_target.is_managed(host)
@@ -70,19 +78,54 @@ def _cluster_version(asked: Tag, facts: Facts) -> Tag:
     return min(running, default=None) or max(installed, default=None) or asked
 
 
-def _of_host(host: Host, programs: tuple[str, ...], usual: Tag, facts: Facts) -> Demand | None:
-    installed, upgrade = releases.version(host.ceph_version), facts.upgrade
+def _of_host(joining: Demand, asked: Tag, facts: Facts) -> Demand | None:
+    """What a host needs. `joining` is what it would need if it were empty."""
+    host, usual, upgrade = joining.host, joining.tag, facts.upgrade
+    installed = releases.version(host.ceph_version)
     if unfinished := releases.version(host.packages.unfinished):
-        return Demand(host=host, programs=programs, tag=unfinished)
+        return replace(joining, tag=asked if _is_other_patch(asked, unfinished) else unfinished)
     if installed is None or (not matching(usual, [installed]) and _is_new(facts)):
-        return Demand(host=host, programs=programs, tag=usual)
+        return joining
     if upgrade and (target := releases.version(upgrade.target)) and installed != target:
-        # Not earlier, because a daemon that crashes would come back newer than the mons.
-        first = min((ORDER.index(one.type) for one in host.daemons), default=1)
-        due = not upgrade.obstacles and first <= ORDER.index(upgrade.current)
-        return Demand(host=host, programs=programs, tag=target, upgrades=True, due=due)
+        due = _has_turn(host, upgrade) or _cannot_wait(joining, upgrade, facts)
+        return replace(joining, tag=target, upgrades=True, due=due)
     if not upgrade and installed < usual and not any(one.running for one in host.daemons):
-        return Demand(host=host, programs=programs, tag=usual)  # it has missed an upgrade
-    if needs.lacking(host, programs):
-        return Demand(host=host, programs=programs, tag=installed)
-    return None
+        return joining  # it has missed an upgrade
+    if not upgrade and facts.cluster and _may_be_cured(host, asked):
+        return replace(joining, tag=asked)
+    return replace(joining, tag=installed) if needs.lacking(host, joining.programs) else None
+
+
+def _has_turn(host: Host, upgrade: Upgrade) -> bool:
+    """Packages come no earlier, because a daemon that crashes would be newer than the mons."""
+    first = min((ORDER.index(one.type) for one in host.daemons), default=1)
+    return not upgrade.obstacles and first <= ORDER.index(upgrade.current)
+
+
+def _cannot_wait(demand: Demand, upgrade: Upgrade, facts: Facts) -> bool:
+    """Whether the new packages are needed to end the bad health that holds the upgrade.
+
+    Once all mons are upgraded, a lost one can only be replaced by one of the new release.
+    """
+    cluster = facts.cluster
+    lost = cluster is not None and len(cluster.quorum_names) < len(cluster.mons)
+    if lost and mons_are_upgraded(facts) and MON_PROGRAM in demand.programs:
+        return True
+    paused = not all(one.transient for one in upgrade.obstacles)
+    return not paused and _may_be_cured(demand.host, releases.version(upgrade.target) or ())
+
+
+def mons_are_upgraded(facts: Facts) -> bool:
+    parts = facts.upgrade.parts if facts.upgrade else ()
+    return any(part.type is DaemonType.MON and not part.left for part in parts)
+
+
+def _may_be_cured(host: Host, wanted: Tag) -> bool:
+    """Whether a daemon is down, and another version of the same release is wanted."""
+    installed = releases.version(host.ceph_version)
+    down = not all(one.running for one in host.daemons)
+    return down and installed is not None and _is_other_patch(wanted, installed)
+
+
+def _is_other_patch(tag: Tag, version: releases.Version) -> bool:
+    return tag[:1] == version[:1] and not matching(tag, [version])

@@ -1,9 +1,9 @@
 """Plans the step that installs packages, from the hosts' demands and the repositories' offers."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from orchestrator.model.facts import Facts, Host
+from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
 from orchestrator.model.packages import Offers, Order
@@ -40,7 +40,10 @@ class PackagePlan:
 
     def foreseen(self, facts: Facts) -> Facts:
         """The facts for the rest of the plan, so that it shows the daemons of empty hosts too."""
-        return facts.merged(self.afterwards, facts.cluster) if self.afterwards else facts
+        hosts = self.afterwards
+        if self.stops_upgrade:
+            hosts = {name: _held(host) for name, host in {**facts.hosts, **hosts}.items()}
+        return facts.merged(hosts, facts.cluster) if hosts else facts
 
     def before(self, rest: Plan) -> Plan:
         """Put the step first. If the rest of the plan is refused, nothing is installed."""
@@ -72,10 +75,58 @@ def of(wanted: Objects, seen: Facts) -> PackagePlan:
         return PackagePlan(notices=notices)
     begun = facts.upgrade is not None and any(part.upgraded for part in facts.upgrade.parts)
     found = [one for one in demands.of(wanted, facts) if one.due or not begun]
+    behind = () if begun else tuple(_left_behind(facts, found))
+    found = [one for one in found if not (behind and one.upgrades)]
     if unasked := [one for one in found if one.host.packages.offers is None]:
         queries = {one.host.name: _order(one, asked, None) for one in unasked}
         return PackagePlan(queries=queries, blocked=(UNASKED,), notices=notices)
-    return replace(_from_offers(found, asked, begun=begun), notices=notices)
+    plan = _from_offers(found, asked, begun=begun)
+    return replace(
+        plan,
+        afterwards={**_too_old_for_a_mon(facts), **plan.afterwards},
+        blocked=(*plan.blocked, *behind),
+        notices=notices,
+        stops_upgrade=plan.stops_upgrade or bool(behind),
+    )
+
+
+def _old_hosts(facts: Facts) -> list[Host]:
+    """The hosts that do not have the packages of the present upgrade."""
+    if facts.upgrade is None:
+        return []
+    target = releases.version(facts.upgrade.target)
+    return [host for host in facts.hosts.values() if releases.version(host.ceph_version) != target]
+
+
+def _left_behind(facts: Facts, found: Sequence[Demand]) -> Iterator[Reason]:
+    """Report mon hosts that would keep their packages. The other mons could not go back."""
+    served = {one.host.name for one in found}
+    for host in _old_hosts(facts):
+        if host.daemons_of(DaemonType.MON) and host.name not in served:
+            why = host.error or "end its maintenance"
+            if host.reachable and not host_target.is_managed(host):
+                why = "install them, or set ceph_packages: managed for it"
+            text = f"the upgrade does not begin while this mon's host lacks the new packages; {why}"
+            yield Reason(code="UpgradeRefused", host=host.name, message=text)
+
+
+def _too_old_for_a_mon(facts: Facts) -> dict[HostName, Host]:
+    """Hide the old `ceph-mon` of other hosts. Upgraded mons would not let it join."""
+    hosts = _old_hosts(facts) if demands.mons_are_upgraded(facts) else ()
+    return {
+        host.name: replace(
+            host, binaries=tuple(one for one in host.binaries if one != demands.MON_PROGRAM)
+        )
+        for host in hosts
+        if not host.daemons_of(DaemonType.MON)
+    }
+
+
+def _held(host: Host) -> Host:
+    daemons = (
+        replace(one, upgrade_to="", held=True) if one.upgrade_to else one for one in host.daemons
+    )
+    return replace(host, daemons=tuple(daemons))
 
 
 def _from_offers(found: Sequence[Demand], asked: Tag, *, begun: bool) -> PackagePlan:
@@ -108,7 +159,8 @@ def _changes_version(demand: Demand) -> bool:
 
 
 def _order(demand: Demand, asked: Tag, version: Version | None) -> Order:
-    release = _release(asked if demand.upgrades else demand.tag)
+    resumed = demand.host.packages.unfinished and asked[:1] == demand.tag[:1]
+    release = _release(asked if demand.upgrades or resumed else demand.tag)
     if version is None:
         return Order(names=needs.packages(demand.host, demand.programs), release=release)
     names = needs.packages(demand.host, demand.programs, version[0])

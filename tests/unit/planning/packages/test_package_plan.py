@@ -212,3 +212,53 @@ def test_an_interrupted_installation_is_completed_before_its_daemons_restart() -
 
     assert installs(found) == {"store-a": NEW}
     assert "mon.a" not in {one.subject for one in found.changes}
+
+
+@pytest.mark.parametrize(
+    ("tag", "version", "release"), [("v20", NEW, "tentacle"), ("v20.2.5", "20.2.5", "20.2.5")]
+)
+def test_an_interrupted_installation_follows_the_tag(tag: str, version: str, release: str) -> None:
+    half = apt(NEW, "20.2.5", ours=True, unfinished=NEW)
+    order = plan(running(half, ceph_version=""), tag).first.hosts["store-a"]
+
+    assert (order.version, order.release) == (version, release)
+
+
+@pytest.mark.parametrize(
+    "state",
+    [
+        {"package_policy": Policy.UNMANAGED},
+        {"reachable": False, "refusal": "HostFailed", "error": "apt"},
+    ],
+)
+def test_no_mon_is_upgraded_if_another_would_stay_behind(state: dict[str, Any]) -> None:
+    facts = altered(running(apt(NEW, ours=True)), "store-a", ceph_version=NEW)
+    found = plan(altered(facts, "store-c", **state), "v20")
+
+    assert not {Action.UPGRADE, Action.INSTALL} & {one.action for one in found.changes}
+    assert "lacks the new packages" in told(found)["UpgradeRefused"]
+
+
+@pytest.mark.parametrize("version", [OLD, "18.2.9"])
+def test_a_version_whose_mon_does_not_start_can_be_replaced(version: str) -> None:
+    facts = running(apt(OLD, "18.2.9", ours=True))
+    facts = altered(
+        facts, "store-a", ceph_version="18.2.8", daemons=(fake.mon("a", active="failed"),)
+    )
+
+    assert installs(plan(facts, f"v{version}")) == {"store-a": version}
+
+
+@pytest.mark.parametrize(("quorum", "installed"), [("abc", {}), ("ab", {"store-d": NEW})])
+def test_a_lost_mon_can_be_replaced_during_a_pause(quorum: str, installed: dict[str, str]) -> None:
+    facts = running(apt(ours=True), ceph_version=NEW)
+    for name in ALL:
+        others = facts.hosts[name].daemons[1:]
+        facts = altered(facts, name, daemons=(fake.mon(name[-1], version=NEW), *others))
+    versions = {**facts.cluster.versions, "mon": {f"ceph version {NEW}": 3}}
+    view = replace(
+        facts.cluster, versions=versions, quorum_names=tuple(quorum), intents={"upgrade/pause": {}}
+    )
+    spare = fake.host("store-d", ceph_version=OLD, packages=apt(NEW, ours=True))
+
+    assert installs(plan(fake.changed(facts, spare, cluster=view), "v20")) == installed
