@@ -9,19 +9,19 @@ version_added: 0.2.0
 description:
   - V(begun) gives each user a pending key, which Ceph accepts beside the old one.
   - V(finished) ends the old keys. Store the new keys before that.
-  - Both can be repeated after an interruption. They need Ceph 18 or later.
+  - V(told) only gives the daemons in O(live) the keys that Ceph has for them.
+  - All can be repeated after an interruption. They need Ceph 18 or later.
   - The result of V(begun) holds keys. Use it with C(no_log).
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
 options:
   state:
     description: How far the rotation must get.
     type: str
-    choices: [begun, finished]
+    choices: [begun, told, finished]
     required: true
   generation:
-    description: The generation of the new keys.
+    description: The generation of the new keys. Only V(told) does not need it.
     type: int
-    required: true
   group:
     description: The group under which the users are recorded, such as C(osd).
     type: str
@@ -141,6 +141,20 @@ def begin(given: Mapping[str, Any]) -> dict[str, Any]:
     return {"new_keys": keys, "instances": sorted(instances)}
 
 
+def tell(given: Mapping[str, Any]) -> dict[str, Any]:
+    """Try each daemon, then fail if one did not take its key."""
+    errors = []
+    with cluster.connected(given) as client:
+        for user in given["live"]:
+            try:
+                key_rotation.tell_active_key(client, user)
+            except CephError as error:  # noqa: PERF203 - one must not hold up the others
+                errors.append(error.message)
+    if errors:
+        raise CephError(errno.EIO, "; ".join(errors))
+    return {}
+
+
 def finish(given: Mapping[str, Any]) -> dict[str, Any]:
     if given["users"] and not given["commit_first"]:
         with cluster.connected(given) as client:
@@ -190,7 +204,7 @@ def _wait(given: Mapping[str, Any], failure: str, obstacle: Callable[[CephClient
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     if module.check_mode:
         return {"changed": True, "new_keys": {}, "instances": []}
-    work = begin if module.params["state"] == "begun" else finish
+    work = {"begun": begin, "told": tell, "finished": finish}[module.params["state"]]
     return {"changed": True, **work(module.params)}
 
 
@@ -199,8 +213,8 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             **cluster.ARGUMENTS,
-            "state": {"type": "str", "choices": ["begun", "finished"], "required": True},
-            "generation": {"type": "int", "required": True},
+            "state": {"type": "str", "choices": ["begun", "told", "finished"], "required": True},
+            "generation": {"type": "int"},
             "group": {"type": "str", "default": ""},
             "users": names,
             "live": names,
@@ -213,6 +227,7 @@ def main() -> None:
             "groups": {"type": "dict", "default": {}},
             "wait": {"type": "float", "default": 300.0},
         },
+        required_if=[("state", state, ["generation"]) for state in ("begun", "finished")],
         supports_check_mode=True,
     )
     cluster.finish(module, _reconcile)

@@ -174,11 +174,13 @@ def test_a_host_that_goes_off_gets_its_keys_when_it_is_back(cluster: Site) -> No
 def test_an_osd_whose_key_was_changed_in_ceph_comes_back(cluster: Site) -> None:
     osd = cluster.ceph("osd", "ls-tree", "ceph-1")[0]
     cluster.ssh("ceph-1", f"systemctl stop ceph-osd@{osd}; ceph auth rotate osd.{osd}")
+    cluster.ssh("ceph-1", f"ceph auth rotate osd.{(osd + 1) % 3}")  # this one keeps running
     eventually(lambda: len(osd_starts(cluster)) == 2, pause=1)
 
     run(cluster, manifest(cluster, next_generation(cluster) - 1))
 
     assert len(osd_starts(cluster)) == 3
+    assert_daemons_can_log_in_again(cluster, "osd.0", "osd.1", "osd.2")
 
 
 @pytest.mark.long

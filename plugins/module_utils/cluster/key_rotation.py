@@ -26,6 +26,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 _TELL_SECONDS = 60.0
+_FIRST_RELEASE = 18
 
 
 def begin(client: CephClient, group: str, users: Sequence[str], generation: int) -> dict[str, str]:
@@ -44,13 +45,16 @@ def begin(client: CephClient, group: str, users: Sequence[str], generation: int)
 
 def commit(client: CephClient, user: str, *, live: bool) -> None:
     """End the user's old key. With `live`, its running daemon gets the new key before that."""
-    found = client.command("auth get", entity=user)[0]
-    key = str(found.get("pending_key") or found["key"])
-    if live and user.startswith("osd."):
-        _tell(user, "rotate-stored-key", key)  # the label, from which the OSD is activated
     if live:
-        _tell(user, "rotate-key", key)
+        found = client.command("auth get", entity=user)[0]
+        _hand_over(user, str(found.get("pending_key") or found["key"]))
     client.command("auth commit-pending", entity=user)
+
+
+def tell_active_key(client: CephClient, daemon: str) -> None:
+    """Give a running daemon the key that Ceph has. Older releases need a restart for that."""
+    if int(_monmap(client)["min_mon_release"]) >= _FIRST_RELEASE:
+        _hand_over(daemon, _active_key(client, daemon))
 
 
 def record_done(client: CephClient, group: str, name: str, generation: int) -> None:
@@ -130,6 +134,12 @@ def _pending_key(client: CephClient, user: str) -> str:
     if not key:
         raise CephError(errno.EAGAIN, f"{user} was changed at the same time; run again")
     return str(key)
+
+
+def _hand_over(daemon: str, key: str) -> None:
+    if daemon.startswith("osd."):
+        _tell(daemon, "rotate-stored-key", key)  # the label, from which the OSD is activated
+    _tell(daemon, "rotate-key", key)
 
 
 def _tell(daemon: str, command: str, key: str) -> None:

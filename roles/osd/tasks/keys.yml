@@ -9,6 +9,15 @@
       delegate_to: "{{ _osd_admin_host }}"
       no_log: true
 
+    # Otherwise they could not log in again when their mon restarts. If this fails, the old files show it next time.
+    - name: Tell OSDs that are up their keys
+      ceph_orchestrator.ceph.ceph_key_rotation:
+        fsid: "{{ _osd_fsid }}"
+        state: told
+        live: "{{ _osd_told }}"
+      delegate_to: "{{ _osd_admin_host }}"
+      when: _osd_told | length > 0
+
     # The first file is for now. Each start writes it again from the label, which has the old key. The second file then
     # replaces it.
     - name: Write the keyrings of OSDs

@@ -87,6 +87,9 @@ _osd_users: ["{{ _osd_bootstrap.entity }}", "{{ _osd_cleaner.entity }}"]
 
 # OSDs whose key was changed in Ceph. Their caps stay.
 _osd_rekeyed: "{{ _osd_result.osds | selectattr('id', 'in', osd_rekeyed | map(attribute='id')) | list }}"
+_osd_told: >-
+  {{ _osd_rekeyed | selectattr('running') | map(attribute='id')
+     | intersect(osd_rekeyed | rejectattr('restart') | map(attribute='id')) | map('regex_replace', '^', 'osd.') }}
 _osd_user:
   entity: osd.{id}
   caps: {mon: allow profile osd, mgr: allow profile osd, osd: allow *}
