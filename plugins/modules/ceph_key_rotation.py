@@ -125,6 +125,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
 _PAUSE = 1.0
+_MONS = "mon."
 
 
 def begin(given: Mapping[str, Any]) -> dict[str, Any]:
@@ -136,6 +137,8 @@ def begin(given: Mapping[str, Any]) -> dict[str, Any]:
             key_rotation.prefer_type(client, given["cipher"])
         instances = restart_checks.instances(client, daemon) if daemon else set()
         keys = key_rotation.begin(client, given["group"], given["users"], given["generation"])
+        if _must_keep_mon_key(given):
+            keys = {_MONS: key_rotation.active_key(client, _MONS)}
         if given["commit_first"]:
             _commit(client, given)
     return {"new_keys": keys, "instances": sorted(instances)}
@@ -156,7 +159,7 @@ def tell(given: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def finish(given: Mapping[str, Any]) -> dict[str, Any]:
-    if given["users"] and not given["commit_first"]:
+    if given["users"] and not given["commit_first"] and not _must_keep_mon_key(given):
         with cluster.connected(given) as client:
             _commit(client, given)
     if given["restarted"]:
@@ -164,6 +167,14 @@ def finish(given: Mapping[str, Any]) -> dict[str, Any]:
     with cluster.connected(given) as client:
         _record(client, given)
     return {}
+
+
+def _must_keep_mon_key(given: Mapping[str, Any]) -> bool:
+    """A mon that misses the commit cannot join again, so the commit waits for all hosts.
+
+    Meanwhile the keyrings have the active key, because new mons are made with it.
+    """
+    return given["users"] == [_MONS] and bool(given["only_hosts"])
 
 
 def _commit(client: CephClient, given: Mapping[str, Any]) -> None:

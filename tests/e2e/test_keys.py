@@ -160,7 +160,8 @@ def test_a_host_that_goes_off_gets_its_keys_when_it_is_back(cluster: Site) -> No
             eventually(lambda: cluster.ssh("ceph-2", "timeout 20 ceph fsid || true"), pause=1)
             done = cluster.orchestrator("run", "--timeout", "1", manifest=wanted)
             assert "until ceph-1 can get the new keys" in " ".join(done.text.split())
-            assert cluster.ssh("ceph-3", f"ceph auth get-key {user}") != before[user]
+            kept = cluster.ssh("ceph-3", f"ceph auth get-key {user}") == before[user]
+            assert kept == (user == "mon.")
             assert cluster.ssh("ceph-3", "ceph auth get-key osd.0") == before["osd.0"]
             cluster.lab("start", "ceph-1")
             eventually(lambda: "a,b,c" in cluster.ssh("ceph-2", "ceph mon stat"), 300, pause=2)

@@ -55,6 +55,19 @@ class Rotation:
             in_reach = one.hosts and one.obstacle != members.LEFT_ALONE
             if in_reach and not (served and self._silent_hosts):
                 yield self._step([one], key_generations.generation(record))
+        yield from self._restarts_of_excluded_mons()
+
+    def _restarts_of_excluded_mons(self) -> Iterator[KeyStep]:
+        """A mon that missed the commit of the mons' key must read it from its keyring."""
+        facts = self.context.facts
+        key = key_generations.record(facts, "mon/mon.")
+        if not key or key_generations.is_unfinished(facts, "mon/mon."):
+            return
+        quorum = {f"mon.{name}" for name in self.cluster.quorum_names}
+        for one in self._members:
+            excluded = not one.has_key and not one.obstacle and one.name not in quorum
+            if excluded and key_generations.record(facts, one.record_name) != key:
+                yield self._step([one], key_generations.generation(key))
 
     def new_steps(self) -> Iterator[KeyStep]:
         if not self._due_groups or self._obstacle:
@@ -231,7 +244,7 @@ def _batch_key(member: Member) -> object:
 def _change(member: Member, generation: int) -> Change:
     host = None if member.shared else member.hosts[0]
     if not member.has_key:
-        reason = "until then it accepts the old key from other mons"
+        reason = "it reads the new key in its keyring only when it starts"
         return Change(action=Action.RESTART, subject=member.name, host=host, reason=reason)
     effect = "it restarts" if member.restarts or member.obstacle else "no restart"
     if member.group == "admin":

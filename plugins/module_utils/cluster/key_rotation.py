@@ -33,7 +33,7 @@ def begin(client: CephClient, group: str, users: Sequence[str], generation: int)
     """Return the new key of each user. Repeated calls return the same keys."""
     records, keys = intents.read_all(client), {}
     for user in users:
-        name, key = f"keys/{group}/{user}", _active_key(client, user)
+        name, key = f"keys/{group}/{user}", active_key(client, user)
         record = records.get(name, {})
         if record.get("keyGeneration") != generation:
             record = {"keyGeneration": generation, "oldKey": owned.digest(key)}
@@ -54,7 +54,7 @@ def commit(client: CephClient, user: str, *, live: bool) -> None:
 def tell_active_key(client: CephClient, daemon: str) -> None:
     """Give a running daemon the key that Ceph has. Older releases need a restart for that."""
     if int(_monmap(client)["min_mon_release"]) >= _FIRST_RELEASE:
-        _hand_over(daemon, _active_key(client, daemon))
+        _hand_over(daemon, active_key(client, daemon))
 
 
 def record_done(client: CephClient, group: str, name: str, generation: int) -> None:
@@ -73,7 +73,7 @@ def close_groups(client: CephClient, groups: Mapping[str, Sequence[str]], genera
     for group, names in groups.items():
         prefix = f"keys/{group}/"
         if all(_is_done(records.get(prefix + name, {}), generation) for name in names):
-            key = _active_key(client, names[0]) if names else ""
+            key = active_key(client, names[0]) if names else ""
             intents.put(client, f"keys/{group}", _status(client, generation, key))
             for name in (one for one in records if one.startswith(prefix)):
                 intents.remove(client, name)
@@ -93,7 +93,7 @@ def is_client_behind(client: CephClient, user: str, generation: int) -> bool:
 def rotate_client(client: CephClient, user: str, key_type: str) -> None:
     """Replace the key of an application at once. By default the key keeps its type."""
     if cephx_keys.accepted(_monmap(client)):
-        wanted = key_type or cephx_keys.type_of(_active_key(client, user))
+        wanted = key_type or cephx_keys.type_of(active_key(client, user))
         client.command("auth rotate", entity=user, key_type=wanted)
     else:
         _pending_key(client, user)
@@ -101,7 +101,7 @@ def rotate_client(client: CephClient, user: str, key_type: str) -> None:
 
 
 def record_client(client: CephClient, user: str, generation: int) -> None:
-    status = _status(client, generation, _active_key(client, user))
+    status = _status(client, generation, active_key(client, user))
     intents.put(client, f"keys/client/{user}", status)
 
 
@@ -124,7 +124,7 @@ def _monmap(client: CephClient) -> dict[str, Any]:
     return dict(client.command("quorum_status")["monmap"])
 
 
-def _active_key(client: CephClient, user: str) -> str:
+def active_key(client: CephClient, user: str) -> str:
     return str(client.command("auth get", entity=user)[0]["key"])
 
 

@@ -21,7 +21,7 @@ def objection(client: CephClient, daemon: str) -> str:
         return ""
     status = client.command("quorum_status")
     out = {one["name"] for one in status["monmap"]["mons"]} - set(status["quorum_names"])
-    return f"mon.{min(out)} is out of quorum" if out else ""
+    return f"mon.{min(out)} is out of quorum" if out and name not in out else ""
 
 
 def instances(client: CephClient, daemon: str) -> set[str]:

@@ -13,6 +13,7 @@
         commit_first: "{{ keys_commit_first }}"
         restarted: "{{ keys_awaited }}"
         osds_need_consent: "{{ keys_osds_need_consent }}"
+        only_hosts: "{{ keys_only_hosts }}"
         wait: 60
       register: _keys_begun
       delegate_to: "{{ ceph_admin_host | default(groups['mons'][0]) }}"

@@ -138,6 +138,13 @@ def test_a_shared_key_stays_open_for_a_host_that_is_off():
     assert list(planned(served).steps[0].hosts) == [*hosts, "store-c"]
 
 
+def test_a_mon_that_missed_the_new_key_restarts_once():
+    records, quorum = {"keys/mon/mon.": DONE}, ("a", "b")
+    assert subjects(planned(seen(intents=records, quorum_names=quorum))) == ["mon.c"]
+    restarted = {**records, "keys/mon/mon.c": DONE}
+    assert planned(seen(intents=restarted, quorum_names=quorum)).steps == ()
+
+
 def test_after_a_failed_step_no_other_key_is_rotated():
     plan = planned(seen())
     failed = dict.fromkeys(skipped_steps.work(plan.steps[0]), "no answer")

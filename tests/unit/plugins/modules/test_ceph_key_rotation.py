@@ -61,6 +61,27 @@ def test_the_old_key_stays_valid_if_the_daemon_does_not_take_the_new_one(run, us
     assert user == {"key": "k", "pending_key": "k+"}
 
 
+def test_the_mons_keep_their_key_while_a_host_is_off(run, user):
+    given = {"generation": 2, "group": "mon", "users": ["mon."]}
+    assert run(ceph_key_rotation, state="begun", only_hosts=["a"], **given)["new_keys"] == {
+        "mon.": "k"
+    }
+    run(ceph_key_rotation, state="finished", only_hosts=["a"], **given)
+    assert user["key"] == "k"
+    assert run(ceph_key_rotation, state="begun", **given)["new_keys"] == {"mon.": "k+"}
+
+
+@pytest.mark.usefixtures("user")
+@pytest.mark.parametrize(("release", "message"), [(18, "osd.0; osd.1"), (16, None)])
+def test_each_osd_that_does_not_take_its_key_is_named(run, ceph, monkeypatch, release, message):
+    def refuse(daemon, *_):
+        raise CephError(errno.EIO, daemon)
+
+    monkeypatch.setattr(key_rotation, "_tell", refuse)
+    ceph.answers["quorum_status"] = {"monmap": {"min_mon_release": release}}
+    assert run(ceph_key_rotation, state="told", live=["osd.0", "osd.1"]).get("msg") == message
+
+
 def test_an_osd_that_may_not_restart_keeps_its_key(run, user, ceph):
     ceph.answers["osd ok-to-stop"] = {"ok_to_stop": False, "bad_become_inactive": ["1.0"]}
     result = run(ceph_key_rotation, state="begun", restarted="osd.0", wait=0, **GIVEN)
