@@ -16,6 +16,7 @@ class Child(Generic[Spec]):
 
     - `source`: the file or server from which the resource was read
     - `deleting`: whether the resource must be deleted
+    - `cephx_status`: its `status.cephx` in Kubernetes, which tells how often Rook rotated its key
     """
 
     key: ObjectKey
@@ -26,6 +27,7 @@ class Child(Generic[Spec]):
     annotations: Mapping[str, str] = field(default_factory=dict)
     labels: Mapping[str, str] = field(default_factory=dict)
     uid: str = ""
+    cephx_status: Mapping[str, Any] = field(default_factory=dict)
 
 
 Children = tuple[Child[Any], ...]

@@ -25,7 +25,7 @@ class Rotation:
 def plan(client: Child[ClientSpec], facts: Facts, *, managed: bool) -> Rotation:
     """A user that is created or taken over now begins with the generation of its manifest."""
     entity, wanted = access.entity(client), key_generations.wanted(client.spec.security.cephx)
-    present = key_generations.generation(record(client, facts))
+    present = key_generations.generation(record(client, facts) or client.cephx_status)
     if not managed:
         return Rotation(options={} if wanted == present else {"key_generation": wanted})
     if wanted <= present:

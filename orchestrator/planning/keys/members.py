@@ -9,7 +9,7 @@ from orchestrator.model.names import HostName
 GROUPS = ("admin", "mon", "mgr", "crash", "exporter", "mds", "rgw", "osd")
 """In the order of the rotation. OSDs come last, because they can take longest."""
 
-LEFT_ALONE = "its Deployment has the label ceph.rook.io/do-not-reconcile"
+LEFT_ALONE = "it is in maintenance, or has the label ceph.rook.io/do-not-reconcile"
 SERVICE_USERS = {"crash": "client.crash", "exporter": "client.ceph-exporter"}
 
 
@@ -66,7 +66,7 @@ def _daemons(facts: Facts, cluster: Cluster) -> Iterator[Member]:
     down = {f"osd.{one.id}" for one in cluster.osds if not one.up}
     for host in facts.hosts.values():
         for one in host.daemons if host.reachable else ():
-            if one.record and one.osd_uuid == uuids.get(one.name, ""):
+            if (one.record or host.pods) and one.osd_uuid == uuids.get(one.name, ""):
                 yield _daemon(host, one, "it is down" if one.name in down else "")
 
 
@@ -74,6 +74,8 @@ def _daemon(host: Host, daemon: Daemon, obstacle: str) -> Member:
     live = daemon.type in {DaemonType.OSD, DaemonType.MDS}
     if daemon.left_alone:
         obstacle = LEFT_ALONE
+    elif not daemon.record:
+        obstacle = "it is not taken over yet"
     elif not daemon.running or (host.pods and daemon.running_seconds < 0):
         obstacle = "it does not run"
     return Member(

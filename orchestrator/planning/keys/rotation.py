@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import groupby
 
-from orchestrator.model import key_generations
+from orchestrator.model import key_generations, retirement
 from orchestrator.model.facts import Cluster, DaemonType
 from orchestrator.model.plan import Action, Change, KeyStep, Plan, Reason
 from orchestrator.planning.context import Context
@@ -97,6 +97,9 @@ class Rotation:
         too_old = releases.refusal(self.cluster)
         if self._is_behind("mon") and "mon" not in self._due_groups and not too_old:
             yield MON_KEY_STAYS
+        if self._generation > key_generations.FIRST and (others := self._unmanaged_users()):
+            text = f"{FIELD} does not cover daemons that others manage: {', '.join(others)}"
+            yield Reason(code="KeysNotCovered", message=text)
         if self._key_type and not self._due_groups:
             other = {one.entity for one in self.cluster.auth if one.key_type != self._key_type}
             if names := [one.name for one in self._members if one.name in other]:
@@ -120,6 +123,11 @@ class Rotation:
         An OSD counts only if it has its new key already, which may then be why it is down.
         """
         return bool(member.obstacle) and (member.group != "osd" or member not in self._due)
+
+    def _unmanaged_users(self) -> list[str]:
+        prefixes = ("mgr.", "mds.", "client.rgw.", *members.SERVICE_USERS.values())
+        users = {one.entity for one in self.cluster.auth if one.entity.startswith(prefixes)}
+        return [] if self._silent_hosts else sorted(users - {one.name for one in self._members})
 
     def _is_behind(self, group: str) -> bool:
         status = key_generations.of_group(self.context.facts, group)
@@ -186,6 +194,9 @@ class Rotation:
         for mon in cluster.mons:
             if mon.name not in cluster.quorum_names:
                 yield f"mon.{mon.name} is out of quorum"
+        for request in retirement.host_requests(facts):
+            if request.goal is retirement.HostGoal.MAINTENANCE:
+                yield f"{request.host} is in maintenance"
         too_few = len(facts.daemons(DaemonType.MGR)) < self.context.spec.mgr.count
         if too_few and any(one.pods and not one.reachable for one in facts.hosts.values()):
             yield "a mgr may be on a node that is not ready"

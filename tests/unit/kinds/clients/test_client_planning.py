@@ -168,6 +168,11 @@ def test_a_user_that_is_new_to_us_begins_with_its_generation(users):
     assert (entry["key_generation"], "rotated" in entry) == (2, False)
 
 
+def test_a_key_that_rook_rotated_is_not_rotated_again():
+    asked = replace(client(security=SECOND), cephx_status={"keyGeneration": 2})
+    assert planned(room(GLANCE, intents={}), asked).changes == ()
+
+
 def test_the_key_stays_while_a_host_with_its_keyring_is_off():
     found = facts.changed(room(GLANCE, intents={}), facts.silent("store-c"))
     plan = planned(found, client(annotations={HOSTS: "store-c"}, security=SECOND))

@@ -79,6 +79,10 @@ def test_keys_that_rook_rotated_are_not_rotated_again():
     [
         (seen("16.2.15"), "upgrade to Ceph 18 or later"),
         (seen("18.2.7", "20.2.4"), "different versions"),
+        (
+            seen(intents={"host/store-c": {"host": "store-c", "goal": "maintenance"}}),
+            "store-c is in maintenance",
+        ),
         (seen(intents=None), "does not answer all questions"),
         (seen(quorum_names=("a", "b")), "mon.c is out of quorum"),
         (facts.changed(seen(), facts.silent("store-d")), "until store-d can get the new keys"),
@@ -143,6 +147,11 @@ def test_a_mon_that_missed_the_new_key_restarts_once():
     assert subjects(planned(seen(intents=records, quorum_names=quorum))) == ["mon.c"]
     restarted = {**records, "keys/mon/mon.c": DONE}
     assert planned(seen(intents=restarted, quorum_names=quorum)).steps == ()
+
+
+def test_keys_of_daemons_that_others_manage_are_named():
+    (notice,) = planned(seen(users=(*USERS, "mds.other"))).notices
+    assert notice.message.endswith("that others manage: mds.other")
 
 
 def test_after_a_failed_step_no_other_key_is_rotated():
