@@ -20,6 +20,12 @@ def is_outdated(daemon: Daemon, wanted: Version) -> bool:
     return releases.version(daemon.version) not in {None, wanted}
 
 
+def without_version(kind: DaemonType, facts: Facts) -> list[str]:
+    """The names of our daemons on hosts that run, but did not tell their version."""
+    ours = (one for host, one in facts.daemons(kind) if one.record and not host.pods)
+    return [one.name for one in ours if one.running and not one.version]
+
+
 def of(kind: DaemonType, facts: Facts, cluster: Cluster, wanted: Version) -> Part:
     """The part for one type of daemon. It does not wait for OSDs that are down and out."""
     dead = {f"osd.{osd.id}" for osd in cluster.osds if not osd.up and not osd.in_}
@@ -27,13 +33,14 @@ def of(kind: DaemonType, facts: Facts, cluster: Cluster, wanted: Version) -> Par
     daemons = [one for one in ours if one.name not in dead]
     waiting = [one.name for one in daemons if is_outdated(one, wanted)]
     others = [one for one in daemons if not is_outdated(one, wanted)]
+    listed = releases.reported(cluster, kind)
+    unseen = max(0, listed.total() - listed[wanted] - len(waiting))
     if kind is DaemonType.RGW:  # Ceph lists gateways late, and for a while after they have stopped
-        upgraded, unseen, absent = len(others), 0, 0
+        unseen = min(unseen, len(without_version(kind, facts)))
+        upgraded, absent = len(others) - unseen, 0
     else:
-        listed = releases.reported(cluster, kind)
         upgraded = listed[wanted]
         absent = _absent(kind, others, cluster, upgraded)
-        unseen = max(0, listed.total() - upgraded - len(waiting))
     return Part(
         type=kind,
         upgraded=upgraded,

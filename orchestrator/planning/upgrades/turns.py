@@ -27,8 +27,10 @@ def marked(
     cluster, wanted = facts.cluster, target.wanted(spec, facts)
     if wanted is None and facts.in_kubernetes:
         return _with_daemons(facts, _hold_for_unknown_image)
-    if facts.upgrade or cluster is None or wanted is None:
+    if facts.upgrade or wanted is None:
         return facts
+    if cluster is None:
+        return _with_daemons(facts, lambda host, one: _hold_without_quorum(host, one, wanted))
     found = [parts.of(kind, facts, cluster, wanted) for kind in ORDER]
     if not any(_is_unfinished(part, facts, wanted) for part in found):
         return facts
@@ -61,7 +63,8 @@ def _is_unfinished(part: Part, facts: Facts, wanted: Version) -> bool:
     """Whether daemons are left. A tag such as `v20` may give pods different patch releases."""
     older = any(one[0] < wanted[0] for one in releases.reported(facts.cluster, part.type))
     silent = not all(host.reachable for host in facts.hosts.values())
-    return bool(part.waiting or (part.unseen and (older or silent)))
+    unknown = parts.without_version(part.type, facts)
+    return bool(part.waiting or (part.unseen and (older or silent or unknown)))
 
 
 def _with_daemons(facts: Facts, mark: Callable[[Host, Daemon], Daemon]) -> Facts:
@@ -75,6 +78,13 @@ def _with_daemons(facts: Facts, mark: Callable[[Host, Daemon], Daemon]) -> Facts
 def _hold_for_unknown_image(_host: Host, daemon: Daemon) -> Daemon:
     """MDS and gateways have their own pass, which may run while a new image is still pulled."""
     return replace(daemon, held=bool(daemon.version) and daemon.type not in CORE)
+
+
+def _hold_without_quorum(host: Host, daemon: Daemon, wanted: Version) -> Daemon:
+    """Without Ceph's answer it is nobody's turn. Only a broken daemon may get the new version."""
+    works = daemon.running_seconds >= 0 and daemon.keyring and not daemon.drifted
+    changes = parts.is_outdated(daemon, wanted) and releases.version(host.ceph_version) == wanted
+    return replace(daemon, held=works and changes)
 
 
 def _mark(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) -> Daemon:

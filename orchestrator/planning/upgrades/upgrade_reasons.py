@@ -7,7 +7,7 @@ from orchestrator.model import wording
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.upgrade import Upgrade
-from orchestrator.planning.upgrades import releases
+from orchestrator.planning.upgrades import parts, releases
 
 SHOWN = 8
 
@@ -47,6 +47,8 @@ def _causes(upgrade: Upgrade, facts: Facts) -> Iterator[str]:
             yield f"{daemon.name} ({host.name} has the packages of {host.ceph_version})"
         else:
             yield daemon.name
-    if part.unseen:
-        daemons = wording.counted(part.unseen, f"{part.type} daemon")
+    unknown = parts.without_version(part.type, facts)
+    yield from (f"{name} (its admin socket does not tell its version)" for name in unknown)
+    if part.unseen > len(unknown):
+        daemons = wording.counted(part.unseen - len(unknown), f"{part.type} daemon")
         yield f"{daemons} that only Ceph knows of (`ceph {part.type} metadata` names the hosts)"

@@ -26,7 +26,9 @@ def refused(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
         return
     if cluster and running:
         found = _downgrade(max(running), wanted)
-        if found is None and wanted not in running:
+        begun = wanted in (releases.reported(cluster, DaemonType.MON) or running)
+        if found is None and not begun:
+            running.discard(wanted)  # a gateway may be ahead of the mons
             found = (
                 _jump(min(running), wanted)
                 or _unfinished(cluster, running, wanted)

@@ -152,6 +152,19 @@ def test_the_upgrade_waits_for_a_dead_osd_only_while_it_is_in(cluster, is_in):
     assert bool(plan.upgrade) is is_in
 
 
+def test_no_working_mon_gets_the_new_version_while_ceph_does_not_answer(cluster):
+    found = facts.with_daemon(after(cluster), "store-a", DaemonType.MON, record="stale")
+    assert planned(facts.changed(found, cluster=None)).changes == ()
+
+
+@pytest.mark.parametrize("cluster", ["hosts"], indirect=True)
+def test_a_gateway_that_does_not_tell_its_version_is_not_taken_for_upgraded(cluster):
+    host, gateway = cluster.hosts["store-a"], facts.daemon(DaemonType.RGW, "s.a", record="r")
+    found = after(facts.changed(cluster, replace(host, daemons=(*host.daemons, gateway))), *CORE)
+    plan = planned(facts.with_daemon(found, "store-a", DaemonType.RGW, version=""))
+    assert "rgw.s.a (its admin socket" in plan.blocked[0].message
+
+
 def test_a_newer_patch_release_behind_the_same_tag_is_no_upgrade(cluster):
     newer = {"ceph version 20.2.5 (3) tentacle": 3}
     versions = {**after(cluster, *CORE).cluster.versions, "osd": newer}

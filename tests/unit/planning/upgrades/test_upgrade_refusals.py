@@ -100,6 +100,13 @@ def test_a_jump_is_refused_with_the_release_to_take_first(versions, required, wo
     assert words in reason.message
 
 
+def test_a_gateway_that_is_ahead_does_not_allow_a_jump():
+    found = running("16.2.15", "20.2.4")
+    versions = {**found.cluster.versions, "mon": {"ceph version 16.2.15": 3}}
+    found = facts.changed(found, cluster=replace(found.cluster, versions=versions))
+    assert codes(found) == ["UpgradeTooFar"]
+
+
 def test_a_jump_is_refused_without_a_quorum_too():
     found = facts.with_daemon(running(), "store-a", facts.DaemonType.MON, version="16.2.15")
     assert codes(facts.changed(found, cluster=None)) == ["UpgradeTooFar"]
