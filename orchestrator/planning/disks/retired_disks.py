@@ -34,6 +34,22 @@ def applied(
     return tuple(_with_old_database_size(one, found, waiting) for one in found)
 
 
+def data_devices(host: Host, uuid: str) -> list[Device]:
+    """The devices with an OSD's data. The label of its database has the uuid too, but no id."""
+    tree = Tree(host=host)
+    return [
+        disk
+        for disk in host.devices
+        if any(one.id >= 0 and one.uuid == uuid for one in tree.labels(disk))
+    ]
+
+
+def identities(devices: Sequence[Device]) -> dict[str, str]:
+    """The value of `OsdRequest.disks`. Volumes that go away with their OSD are left out."""
+    lasting = (one for one in devices if one.type != "crypt" and "osd--block--" not in one.path)
+    return {one.stable_path: serial(one) for one in lasting}
+
+
 def serial(disk: Device) -> str:
     return disk.wwn or disk.serial
 

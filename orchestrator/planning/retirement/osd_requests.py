@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from orchestrator.model import retirement, wording
-from orchestrator.model.facts import Cluster, Device, Facts, Host, Osd
+from orchestrator.model.facts import Cluster, Facts, Host, Osd
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.retirement import DESTROYED, OsdGoal, OsdRequest, Source
 from orchestrator.planning.crush.crush_names import Buckets
@@ -96,7 +96,7 @@ def describe(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
     """A request that notes where the OSD is now. The caller sets its goal."""
     host = host_of(facts, osd) or Host(name=HostName(osd.host))
     tree = Tree(host=host)
-    holding = [one for one in host.devices if _has_data_of(osd, one, tree)]
+    holding = retired_disks.data_devices(host, osd.uuid)
     volumes = next((one for one in host.osds_lvm if one.uuid == osd.uuid), None)
     unknown = not holding and osd.uuid != DESTROYED and any(x.type == "lvm" for x in host.devices)
     return OsdRequest(
@@ -107,20 +107,11 @@ def describe(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
         bucket=osd.host,
         weight=cluster.crush_weights.get(osd.id, 0.0),
         was_in=osd.in_,
-        disks={
-            one.stable_path: retired_disks.serial(one)
-            for one in holding
-            if one.type != "crypt" and "osd--block--" not in one.path
-        },
+        disks=retired_disks.identities(holding),
         size=next((one.size for one in holding if one.osd), 0),
         database=bool(volumes.db or volumes.wal) if volumes else unknown,
         database_mb=_database_bytes(osd, tree) >> 20,
     )
-
-
-def _has_data_of(osd: Osd, disk: Device, tree: Tree) -> bool:
-    """The label of a database has the OSD's uuid too, but no id."""
-    return any((one.id, one.uuid) == (osd.id, osd.uuid) for one in tree.labels(disk))
 
 
 def _database_bytes(osd: Osd, tree: Tree) -> int:

@@ -5,11 +5,14 @@ wiped only when Ceph no longer has its OSD.
 """
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from typing import Any
 
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Action, Plan, Reason, RetirementStep, WipeStep
 from orchestrator.model.retirement import OsdGoal, OsdRequest
+from orchestrator.planning.disks import retired_disks
+from orchestrator.planning.osds import drains
 from orchestrator.planning.retirement import movement, retiring_osd, work
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd
 from orchestrator.planning.retirement.work import Work
@@ -25,7 +28,10 @@ def steps(plan: Plan, facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator[Ret
     yield from work.steps(plan, (item for one in osds for item in marking(one)))
     yield from work.steps(plan, (_destruction(one) for one in osds if one.may_be_destroyed))
     yield from work.steps(plan, (*units, *_units_of_purged_osds(facts, osds)))
-    yield from work.steps(plan, (item for one in osds for item in _wipe(one)), WipeStep)
+    found = [item for one in osds for item in _newly_found_disks(one)]
+    wipes = [] if found else [item for one in osds for item in _wipe(one)]
+    yield from work.steps(plan, found)
+    yield from work.steps(plan, wipes, WipeStep)
     yield from work.steps(plan, (item for one in osds for item in _completion(one)))
 
 
@@ -105,6 +111,17 @@ def _units_of_purged_osds(facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator
             yield Work(Action.REMOVE, f"old {daemon.name}", host.name, text, {}, removal)
 
 
+def _newly_found_disks(osd: RetiringOsd) -> Iterator[Work]:
+    """Note a disk that was away or had another name. After a wipe, nothing else identifies it."""
+    request = osd.request
+    if request.goal is OsdGoal.REMOVE and osd.old is None and osd.host:
+        disks = retired_disks.identities(retired_disks.data_devices(osd.host, request.uuid))
+        if disks and disks != request.disks:
+            order = work.storing(replace(request, disks=disks))
+            text = f"{', '.join(disks)} must stay unused"
+            yield Work(Action.SET, f"disk of old {request.name}", request.host, text, order)
+
+
 def _wipe(osd: RetiringOsd) -> Iterator[Work]:
     request = osd.request
     if request.destroys and request.needs_wipe and osd.old is None and osd.host:
@@ -165,9 +182,15 @@ def _movement_reason(moving: Sequence[RetiringOsd]) -> Reason:
             f"Add disks, ask again with --force, or use `orchestrator osd cancel {ids}`"
         )
         return Reason(code="OsdDataCannotMove", message=text)
-    parts = [f"{one.request.name}: {one.state.objection}" for one in moving]
+    parts = [f"{one.request.name}: {one.state.objection}{_hint(one)}" for one in moving]
     text = "; ".join(filter(None, (*parts, movement.estimate(cluster))))
     return Reason(code="OsdDraining", message=text, transient=True)
+
+
+def _hint(osd: RetiringOsd) -> str:
+    if osd.old is None or osd.old.up or osd.host is None or drains.is_whole(osd.cluster):
+        return ""
+    return f" (it is down; if its data is needed, `orchestrator osd cancel {osd.old.id}` starts it)"
 
 
 def notices(plan: Plan, osds: Sequence[RetiringOsd]) -> Iterator[Reason]:

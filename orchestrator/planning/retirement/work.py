@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from orchestrator.model import retirement
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action, Change, Plan, RetirementStep
 
@@ -25,6 +26,12 @@ class Work:
     @property
     def change(self) -> Change:
         return Change(action=self.action, subject=self.subject, host=self.host, reason=self.reason)
+
+
+def storing(request: retirement.Request) -> dict[str, Any]:
+    """The value of `Work.in_ceph` that stores a request."""
+    document = retirement.documents([request])[request.key]
+    return {"orders": {"key": request.key, "action": "store", "request": document}}
 
 
 def steps(

@@ -90,3 +90,9 @@ def test_the_unit_of_a_dead_disk_goes_only_after_the_purge():
 def test_a_request_that_is_not_understood_has_no_effect():
     found = noted(asked("remove"), goal="shred")
     assert (changes(found), "RequestUnreadable" in reasons(found)) == ([], True)
+
+
+def test_a_disk_that_was_away_is_noted_before_its_wipe():
+    found = purged(noted(asked("remove", zap=True), disks={}))
+    assert changes(found) == ["set disk of old osd.2"]
+    assert orders(found)[0]["request"]["disks"] == {"/dev/disk/by-id/wwn-sdb": ""}
