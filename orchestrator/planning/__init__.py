@@ -86,7 +86,7 @@ def plan(
     known = frozenset(reason.host for reason in excluded)
     usable = turns.marked(spec, usable)
     found = _plan_create_or_update(spec, in_service.of(usable), known, despite)
-    found = retirement_plan.added(found, usable)
+    found = retirement_plan.added(spec, found, usable)
     found = upgrade_reasons.added(found, usable)
     found = first_step.prepended(found, usable)
     others = (reason for reason in found.blocked if reason.host not in known)

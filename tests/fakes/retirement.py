@@ -10,7 +10,7 @@ from orchestrator.planning.retirement import osd_requests
 from tests.fakes import facts
 
 KEY = f"osd/2/{facts.uuid(2)}"
-SPEC = facts.spec(mgr={"count": 2}, storage={"useAllNodes": True, "useAllDevices": True})
+SPEC = {"mgr": {"count": 2}, "storage": {"useAllNodes": True, "useAllDevices": True}}
 
 
 def cluster(copies=2):
@@ -70,12 +70,12 @@ def purged(found):
     return noted(in_ceph(destroyed(found), osds=found.cluster.osds[:2]), done=True)
 
 
-def plan(found):
-    return planning.plan(SPEC, found)
+def plan(found, **spec):
+    return planning.plan(facts.spec(**SPEC, **spec), found)
 
 
-def changes(found):
-    steps = (step for step in plan(found).steps if not isinstance(step, ConfigStep))
+def changes(found, **spec):
+    steps = (step for step in plan(found, **spec).steps if not isinstance(step, ConfigStep))
     return [f"{one.action} {one.subject}" for step in steps for one in step.changes if one.host]
 
 

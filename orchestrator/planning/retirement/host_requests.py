@@ -26,13 +26,19 @@ def drain(facts: Facts, name: HostName, *, zap: bool = False, force: bool = Fals
         request = stored if stored.goal is HostGoal.DRAIN else replace(request, noout=stored.noout)
     ids = [osd.id for osd in _osds(cluster, host, bucket)]
     osds = osd_requests.retire(facts, ids, OsdGoal.REMOVE, zap=zap, force=force)
-    earlier = {one.key: one.source for one in retirement.osd_requests(facts) if one.destroys}
+    removals = [one for one in retirement.osd_requests(facts) if one.goal is OsdGoal.REMOVE]
+    earlier = {one.key: one.source for one in removals}
+    unwiped = [one for one in removals if zap and one.done and one.host == name and not one.zap]
+    wipes = (f"WIPE the devices of the removed {one.name} (--zap)" for one in unwiped)
     requests = (
         replace(one, source=earlier.get(one.key, Source.HOST_DRAIN))
         for one in osds.stored
         if isinstance(one, retirement.OsdRequest)
     )
-    return Proposal(lines=(*_drain_lines(host, request), *osds.lines), stored=(*requests, request))
+    return Proposal(
+        lines=(*_drain_lines(host, request), *osds.lines, *wipes),
+        stored=(*requests, *(replace(one, zap=True, wiped=False) for one in unwiped), request),
+    )
 
 
 def _drain_lines(host: Host, request: HostRequest) -> Iterator[str]:
@@ -60,12 +66,12 @@ def maintenance(facts: Facts, name: HostName, *, force: bool = False) -> Proposa
             f"{name} has the last mgr that runs; raise spec.mgr.count, or use --force"
         )
     osds = _osds(cluster, host, bucket)
-    earlier = stored.osds if stored else ()
+    running = [one for one in osds if one.up] or [one for one in osds if one.in_]
     request = HostRequest(
         host=name,
         goal=HostGoal.MAINTENANCE,
         bucket=bucket,
-        osds=tuple(one.id for one in osds if one.up or one.in_ or one.id in earlier),
+        osds=tuple(one.id for one in running),
         mons=_mons(facts, host),
         mds=tuple(one.id for one in host.daemons_of(DaemonType.MDS) if one.running),
         boot_id=host.boot_id or (stored.boot_id if stored else ""),

@@ -5,6 +5,7 @@ of placement, which evict them.
 """
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from orchestrator.model import retirement
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host, RequestState
@@ -12,6 +13,7 @@ from orchestrator.model.plan import (
     AbsentStep,
     Action,
     Change,
+    OsdStep,
     Plan,
     Reason,
     Remains,
@@ -19,8 +21,11 @@ from orchestrator.model.plan import (
     Step,
 )
 from orchestrator.model.retirement import HostGoal, HostRequest
+from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.retirement import work
 from orchestrator.planning.retirement.work import Work
+
+UNKNOWN_MGRS = "any mgr that it had (unknown until Ceph and all other hosts answer)"
 
 
 def is_back(request: HostRequest, facts: Facts) -> bool:
@@ -37,11 +42,39 @@ def _state(request: HostRequest, facts: Facts) -> RequestState:
     return states.get(request.key, RequestState())
 
 
-def _missing_daemons(request: HostRequest, cluster: Cluster) -> list[str]:
+def _missing_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> list[str]:
     """The daemons that ran before the maintenance, and that the cluster still misses."""
-    osds = [f"osd.{one.id}" for one in cluster.osds if one.id in request.osds and not one.up]
+    down = (one for one in cluster.osds if one.id in request.osds and one.in_ and not one.up)
+    osds = [
+        f"osd.{one.id}" for one in down if not _is_dead(one.uuid, facts.hosts.get(request.host))
+    ]
     away = {mon.name for mon in cluster.mons} - set(cluster.quorum_names)
     return [*(f"mon.{name}" for name in request.mons if name in away), *osds]
+
+
+def _is_dead(uuid: str, host: Host | None) -> bool:
+    """Whether an OSD has failed or lost its disk. `noout` would keep Ceph from recovering."""
+    if host is None or not host.reachable:
+        return False
+    failed = any(one.osd_uuid == uuid and one.active == "failed" for one in host.daemons)
+    return failed or not retired_disks.data_devices(host, uuid)
+
+
+def without_osd_restarts(plan: Plan, facts: Facts, cluster: Cluster) -> Plan:
+    """Ceph's consent to a restart counts on all OSDs that are up, even if they may stop at once."""
+    up = {one.id for one in cluster.osds if one.up}
+    requests = (one for one in retirement.host_requests(facts) if one.goal is HostGoal.MAINTENANCE)
+    host = next((one.host for one in requests if up.intersection(one.osds)), None)
+    steps = tuple(
+        step
+        for step in plan.steps
+        if not (isinstance(step, OsdStep) and any(one.restarts for one in step.hosts))
+    )
+    if host is None or len(steps) == len(plan.steps):
+        return plan
+    text = "no OSD of another host restarts while this host may be switched off at any moment"
+    reason = Reason(code="HostInMaintenance", host=host, message=text, transient=True)
+    return replace(plan, steps=steps, blocked=(*plan.blocked, reason))
 
 
 def flag_work(facts: Facts, cluster: Cluster) -> Iterator[Work]:
@@ -53,7 +86,7 @@ def flag_work(facts: Facts, cluster: Cluster) -> Iterator[Work]:
             yield Work(Action.RELEASE, f"host {host}", host, "it returns to service", end)
         elif request.goal is HostGoal.DRAIN:
             continue
-        elif is_back(request, facts) and not _missing_daemons(request, cluster):
+        elif is_back(request, facts) and not _missing_daemons(request, facts, cluster):
             yield Work(Action.RELEASE, f"host {host}", host, "it is back from maintenance", end)
         elif _state(request, facts).lacks_noout:
             order = {"orders": {"key": key, "action": "noout"}}
@@ -114,24 +147,29 @@ def _remaining_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> 
         names |= {one.name for one in host.daemons if not host.pods or one.type in pinned}
     else:
         names |= {f"mon.{one.name}" for one in cluster.mons if one.name in request.mons}
-        names |= _lost_mgrs(facts, cluster) & {
-            f"mgr.{name}" for name in (cluster.mgr.active, *cluster.mgr.standbys)
-        }
+        lost = _lost_mgrs(facts, cluster)
+        names |= (
+            {UNKNOWN_MGRS}
+            if lost is None
+            else lost & {f"mgr.{name}" for name in (cluster.mgr.active, *cluster.mgr.standbys)}
+        )
     return sorted(names)
 
 
-def _lost_mgrs(facts: Facts, cluster: Cluster) -> set[str]:
-    """The mgrs that have a key in Ceph, and that can only be on a drained host."""
+def _lost_mgrs(facts: Facts, cluster: Cluster) -> set[str] | None:
+    """The mgrs that have a key in Ceph, and that can only be on a drained host. None if unknown."""
     silent = (host for host in facts.hosts.values() if not host.reachable)
-    if facts.in_kubernetes or not all(retirement.is_drained(facts, one.name) for one in silent):
+    if facts.in_kubernetes:
         return set()
+    if not cluster.auth or not all(retirement.is_drained(facts, one.name) for one in silent):
+        return None
     seen = {mgr.name for _, mgr in facts.daemons(DaemonType.MGR)}
     return {one.entity for one in cluster.auth if one.entity.startswith("mgr.")} - seen
 
 
 def _completion(request: HostRequest, facts: Facts, cluster: Cluster) -> Work:
     host = facts.hosts.get(request.host)
-    users = [] if host and host.reachable else sorted(_lost_mgrs(facts, cluster))
+    users = [] if host and host.reachable else sorted(_lost_mgrs(facts, cluster) or ())
     text = "it has no daemons any more, and leaves the CRUSH map"
     text += f"; the keys of {', '.join(users)} are deleted" if users else ""
     order = {"orders": {"key": request.key, "action": "drained", "users": users}}
@@ -143,7 +181,7 @@ def notices(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
         host = request.host
         back = f"`orchestrator host return {host}`"
         if request.goal is HostGoal.MAINTENANCE:
-            missing = ", ".join(_missing_daemons(request, cluster))
+            missing = ", ".join(_missing_daemons(request, facts, cluster))
             until = f"these are back: {missing}" if missing else "it has restarted"
             text = f"its data and mons stay in place until {until}; {back} ends that now"
             yield Reason(code="HostInMaintenance", host=host, message=text)

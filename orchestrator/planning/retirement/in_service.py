@@ -35,6 +35,8 @@ def _without_stopped_osds(facts: Facts) -> Facts:
 
 def _with_maintenance(facts: Facts) -> Facts:
     """Daemons of a host in maintenance are not started or restarted, and its mons not replaced."""
+    if facts.cluster and facts.cluster.intents is None and facts.cluster.errors:
+        return replace(facts, outages={})  # any host may be in maintenance
     for request in retirement.host_requests(facts):
         host = facts.hosts.get(request.host)
         if host is None or request.goal is not HostGoal.MAINTENANCE:

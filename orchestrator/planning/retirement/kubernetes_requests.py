@@ -7,19 +7,23 @@ from orchestrator.model import retirement
 from orchestrator.model.facts import Cluster, Daemon, Facts, Osd
 from orchestrator.model.plan import Action, Reason
 from orchestrator.model.retirement import OsdGoal, OsdRequest, Source
+from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.crush.crush_names import Buckets
 from orchestrator.planning.retirement import osd_requests, retiring_osd
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd
-from orchestrator.planning.retirement.work import Work
+from orchestrator.planning.retirement.work import Work, storing
 
 ANNOTATION = osd_requests.ANNOTATION
 
 
-def work(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> Iterator[Work]:
+def work(
+    spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]
+) -> Iterator[Work]:
     """Store the requests that are new, and take back those whose cause is gone."""
     if facts.in_kubernetes and cluster.intents is not None:
         yield from _annotations(facts, cluster, osds)
-        yield from _gone_nodes(facts, cluster, osds)
+        if spec.remove_osds_if_out_and_safe_to_remove:
+            yield from _gone_nodes(facts, cluster, osds)
 
 
 def _annotations(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> Iterator[Work]:
@@ -71,8 +75,7 @@ def _without_node(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -
 
 
 def _store(request: OsdRequest, why: str) -> Work:
-    stored = {"key": request.key, "request": retirement.documents([request])[request.key]}
-    order = {"orders": {**stored, "action": "store"}}
+    order = storing(request)
     return Work(
         Action.CREATE, f"request to {request.goal} {request.name}", request.host, why, order
     )
@@ -92,7 +95,8 @@ def notices(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> Iter
             yield Reason(code="ReplacementNotConfirmed", host=host.name, message=text)
     for osd in _without_node(facts, cluster, osds):
         text = (
-            f"the node {osd.host} of osd.{osd.id} is gone; the OSD is removed when Ceph has marked "
-            "it out and restored its data on other OSDs"
+            f"the node {osd.host} of osd.{osd.id} is gone; if it does not come back, use "
+            f"`orchestrator host drain {osd.host}`. With spec.removeOSDsIfOutAndSafeToRemove, the "
+            "OSD is purged once Ceph has restored its data"
         )
         yield Reason(code="NodeGone", message=text)

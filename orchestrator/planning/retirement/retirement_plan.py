@@ -7,6 +7,7 @@ from itertools import takewhile
 from orchestrator.model import retirement
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import MonStep, Plan, Reason
+from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.retirement import (
     host_steps,
     kubernetes_requests,
@@ -16,18 +17,19 @@ from orchestrator.planning.retirement import (
 )
 
 LOOK_SECONDS = 30.0
-AWAITED = frozenset({"HostDraining", "HostInMaintenance", "NodeGone", "OsdAwaitsDisk"})
+AWAITED = frozenset({"HostDraining", "HostInMaintenance", "OsdAwaitsDisk"})
 """Notices about something that changes without an event, so that a timed look must find it."""
 
 
-def added(plan: Plan, facts: Facts) -> Plan:
+def added(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
     """Work on the mons stays first. An old OSD must be gone before a new one gets its id."""
     cluster = facts.cluster
     if cluster is None or plan.admin_host is None or "osds" in cluster.unanswered:
         return plan
+    plan = host_steps.without_osd_restarts(plan, facts, cluster)
     osds = retiring_osd.all_of(facts)
     first = tuple(takewhile(lambda step: isinstance(step, MonStep), plan.steps))
-    asked = tuple(work.steps(plan, kubernetes_requests.work(facts, cluster, osds)))
+    asked = tuple(work.steps(plan, kubernetes_requests.work(spec, facts, cluster, osds)))
     notices = (
         *_unreadable(facts),
         *kubernetes_requests.notices(facts, cluster, osds),

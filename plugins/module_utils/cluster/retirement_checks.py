@@ -83,11 +83,16 @@ class Checks:
         if pgmap.get("unfound_objects"):
             return "objects are unfound, and it may have their last copy"
         forced = [one["id"] for one in self._leaving if one.get("force")]
-        return stoppable.ask(self._client, forced).reason
+        away = [osd for one in self._maintenances for osd in one.get("osds", ())]
+        return stoppable.ask(self._client, sorted({*forced, *away})).reason
+
+    @property
+    def _maintenances(self) -> list[Request]:
+        return [one for one in self.requests.values() if one.get("goal") == "maintenance"]
 
     def objections_to_stopping(self, request: Request) -> Iterator[str]:
         """Ask for all hosts in maintenance together, because each may stop at any moment."""
-        others = [one for one in self.requests.values() if one.get("goal") == "maintenance"]
+        others = self._maintenances
         for kind, field in (("osd", "osds"), ("mon", "mons"), ("mds", "mds")):
             ids = sorted({name for one in (request, *others) for name in one.get(field, ())})
             why = self._objection_to_stopping(kind, ids) if request.get(field) else ""

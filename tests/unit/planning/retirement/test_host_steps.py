@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from orchestrator.model.facts import DaemonType, Filesystem, Outage
+from orchestrator.model.facts import DaemonType, Filesystem, Outage, StopAnswer
 from orchestrator.planning.retirement import host_requests
 from orchestrator.planning.retirement.proposal import RefusedError
 from tests.fakes import facts
@@ -16,6 +16,7 @@ from tests.fakes.retirement import (
     cluster,
     in_ceph,
     plan,
+    purged,
     reasons,
     with_host,
     with_osd,
@@ -82,6 +83,32 @@ def test_an_active_mds_leaves_only_with_a_standby(standbys):
 
 
 def test_a_return_takes_back_only_what_the_drain_has_asked_for():
-    for before, goal in ((four_hosts(), "keep"), (asked("remove", four_hosts()), "remove")):
+    for before, goal in (
+        (four_hosts(), "keep"),
+        (asked("replace", four_hosts()), "keep"),
+        (asked("remove", four_hosts()), "remove"),
+    ):
         found = after(host_requests.back, after(host_requests.drain, before))
         assert found.cluster.intents[KEY]["goal"] == goal
+
+
+def test_a_later_zap_wipes_the_disks_of_a_drained_host():
+    found = purged(after(host_requests.drain, four_hosts()))
+    found = host_requests.drain(found, "store-c", zap=True).applied(found)
+    assert "destroy devices of osd.2" in changes(found)
+
+
+def test_a_disk_that_died_in_the_reboot_does_not_keep_noout():
+    found = with_osd(after(host_requests.maintenance, four_hosts()), up=False)
+    assert changes(with_host(found, boot_id="second", devices=())) == ["release host store-c"]
+
+
+def test_no_mon_is_replaced_while_maintenances_are_unknown():
+    assert changes(in_ceph(switched_off(four_hosts()), intents=None, errors=("no answer",))) == []
+
+
+def test_other_osds_do_not_restart_while_a_host_may_stop():
+    found = facts.with_daemon(four_hosts(), "store-a", DaemonType.OSD, record="old.options")
+    found = in_ceph(found, ok_to_stop=(StopAnswer(osd=0, ok=True, osds=(0,)),))
+    assert changes(found) == ["update osd.0"]
+    assert changes(after(host_requests.maintenance, found)) == []

@@ -26,8 +26,8 @@ def annotated(found, **values):
     return facts.with_daemon(found, "store-c", DaemonType.OSD, **values)
 
 
-def stored(found):
-    (order,) = plan(found).first.roles["retirement"]["retirement_orders"]
+def stored(found, **spec):
+    (order,) = plan(found, **spec).first.roles["retirement"]["retirement_orders"]
     return in_ceph(found, intents={order["key"]: order["request"]})
 
 
@@ -63,8 +63,12 @@ def test_osds_are_removed_only_if_the_node_is_deleted_and_their_data_is_safe():
     first, second, lost = found.hosts.values()
     first = replace(first, stranded=lost.daemons_of(DaemonType.OSD))
     found = replace(found, hosts=facts.hosts(first, second))
-    assert (changes(found), "NodeGone" in reasons(found)) == ([], True)
+    allowed = {"removeOSDsIfOutAndSafeToRemove": True}
+    assert (changes(found, **allowed), "NodeGone" in reasons(found)) == ([], True)
     found = in_ceph(found, safe_to_destroy=(2,))
-    assert changes(facts.changed(found, replace(facts.silent("store-c"), pods=True))) == []
+    assert (
+        changes(facts.changed(found, replace(facts.silent("store-c"), pods=True)), **allowed) == []
+    )
+    assert changes(found) == []
     removal = {"retirement_units": [{"id": "2", "data": "delete"}]}
-    assert plan(out(stored(found))).first.hosts == {"store-a": removal}
+    assert plan(out(stored(found, **allowed))).first.hosts == {"store-a": removal}
