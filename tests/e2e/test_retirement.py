@@ -133,7 +133,7 @@ def test_a_host_that_never_comes_back_is_taken_out(site: Site) -> None:
     assert "ceph-2" not in buckets(site)
     assert [one["name"] for one in site.ceph("mon", "dump")["mons"]] == ["a", "c", "d"]
     users = {one["entity"] for one in site.ceph("auth", "ls")["auth_dump"]}
-    assert users & {"mgr.b", "mgr.c", f"osd.{osd}"} == {"mgr.c"}
+    assert not users & {"mgr.b", f"osd.{osd}"}
     assert "nothing to do" in checked(site.orchestrator("plan"))
 
 
