@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 
 from orchestrator.model.names import ClusterKey, HostName
 from orchestrator.model.outcome import Failure, Outcome
-from orchestrator.model.plan import ConfigStep, ObjectStep, Step
+from orchestrator.model.plan import Action, ConfigStep, ObjectStep, Step
 from orchestrator.planning import skipped_steps
 from orchestrator.reconcile import Result, World, reconcile, release
 
@@ -137,6 +137,8 @@ def _repeat_passes(key: ClusterKey, world: World, patience: Patience) -> Result:
             return result
         else:
             looked_again = False
+            if any(change.action is Action.UPGRADE for change in result.step.changes):
+                waited = 0.0  # each daemon gets the whole time to come back
 
 
 def _is_waiting(result: Result) -> bool:

@@ -9,7 +9,8 @@ from orchestrator.converge import Patience, converge
 from orchestrator.model.facts import Lock
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Failure, Outcome
-from orchestrator.model.plan import CreationStep
+from orchestrator.model.plan import Action, Change, CreationStep, Plan, Reason
+from orchestrator.reconcile import Result
 from tests.fakes.clusters import cluster, room
 from tests.fakes.machines import Disk, daemons
 from tests.fakes.stores import world
@@ -49,6 +50,16 @@ def test_a_new_cluster_takes_one_look_and_one_run(the_world, machines):
     assert result.plan.converged
     assert machines.runs == ["facts.yml", "site.yml"]
     assert naps.taken == []
+
+
+def test_the_waits_of_an_upgrade_do_not_add_up(the_world, monkeypatch):
+    waiting = Plan(blocked=(Reason(code="UpgradeWaits", message="", transient=True),))
+    step = SimpleNamespace(changes=(Change(action=Action.UPGRADE, subject="osd.0", reason=""),))
+    results = iter([Result(plan=waiting, step=step), Result(plan=waiting)] * 20)
+    done = Result(plan=Plan())
+    monkeypatch.setattr("orchestrator.converge.reconcile", lambda *_: next(results, done))
+
+    assert converge(KEY, the_world, Naps().patience) is done
 
 
 def test_a_failure_that_no_host_is_named_for_ends_it(the_world, machines):
