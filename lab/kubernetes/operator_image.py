@@ -23,6 +23,8 @@ STAND_IN = images.SETUP.with_name("ceph-image.containerfile")
 # of the same release under this name.
 CEPH = "quay.io/ceph/ceph:v20.2.4"
 RELEASE = 20
+OLDER_CEPH = "quay.io/ceph/ceph:v18.2.7"
+OLDER_RELEASE = 18
 KUBECTL = "localhost/ceph-orchestrator-lab-kubectl"
 REPOSITORY = "localhost/ceph-orchestrator"
 BESIDE = ("ansible", "pip")  # see the Containerfile
@@ -50,6 +52,12 @@ def ensure() -> tuple[str, str]:
         parts = {"CEPH_IMAGE": ceph, "PYTHON_IMAGE": older}
         podman.run(*build_command(context, CEPH, parts, STAND_IN), timeout=1200)
     return image, CEPH
+
+
+def ensure_older_ceph() -> str:
+    """Return the name of an image with an older release of Ceph, from which to upgrade."""
+    podman.run("tag", images.ensure(settings.SUITES[OLDER_RELEASE]), OLDER_CEPH)
+    return OLDER_CEPH
 
 
 def collections_wheel() -> Path:

@@ -1,6 +1,7 @@
 """A cluster in Kubernetes, and functions for what a person does with kubectl and ceph."""
 
 import json
+import shlex
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
@@ -45,6 +46,17 @@ class Site:
 
     def toolbox(self, *words: str, timeout: float = 120) -> str:
         return self.kubectl("exec", TOOLBOX, "--", *words, timeout=timeout)
+
+    def orchestrator(self, *words: str, stdin: str = "", code: int = 0) -> str:
+        """Run a command in the operator's pod, from where the mons can be reached."""
+        script = f"""cd $(mktemp -d) && trap "rm -r $PWD" EXIT || exit; export XDG_STATE_HOME=$PWD
+            printf %s {shlex.quote(self.kubeconfig.read_text())} >config
+            printf %s {shlex.quote(stdin)} | orchestrator {shlex.join(words)} --kubeconfig config
+            echo $?"""
+        command = ("exec", "--stdin", demo.OPERATOR, "--", "sh", "-c", "sh 2>&1")
+        output = self.kubectl(*command, stdin=script, timeout=LONGEST)
+        assert output.split()[-1] == str(code), output
+        return output
 
     def renew_toolbox(self) -> None:
         """Restart the toolbox, so that it knows the present mons."""

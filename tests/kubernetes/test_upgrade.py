@@ -1,0 +1,178 @@
+"""A cluster of Ceph 18 is upgraded to 20 while clients write, with pauses and a killed operator.
+
+The tests follow each other. They replace the example's cluster, and end with one like it.
+"""
+
+import json
+import re
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from functools import partial
+from typing import Any
+
+import pytest
+import yaml
+from click.testing import CliRunner
+
+from lab.kubernetes import demo, operator_image
+from lab.kubernetes import pods as images
+from orchestrator.cli import cli
+from orchestrator.model.upgrade import TIMES_PREFIX
+from tests.applications import use, witness
+from tests.kubernetes.deletion import CONFIRMED, apply, delete, gone, manifest, pods, until_gone
+from tests.kubernetes.site import MANIFESTS, Site, until
+from tests.waiting import eventually
+
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
+
+OLD, NEW = "18.2.7", "20.2.4"
+ORDER = ("mon", "mgr", "osd", "mds", "rgw")
+SERVED = ("cephfilesystem/files", "cephobjectstore/objects")
+PATIENCE_SECONDS = 1800
+
+
+def small_cluster(image: str) -> dict[str, Any]:
+    spec = yaml.safe_load(demo.EXAMPLE.read_text())["spec"]
+    del spec["storage"]["devices"][1:]
+    spec["cephConfig"]["global"] |= {
+        "osd_pool_default_pg_autoscale_mode": "off",
+        "osd_pool_default_pg_num": "8",
+    }
+    spec["healthCheck"]["livenessProbe"] = {kind: {"disabled": True} for kind in ORDER[:3]}
+    return manifest({**spec, "cephVersion": {"image": image}})
+
+
+def filesystem_and_store() -> list[dict[str, Any]]:
+    by_kind = {one["kind"]: one for one in yaml.safe_load_all(use.RESOURCES.read_text())}
+    return [by_kind["CephFilesystem"], by_kind["CephObjectStore"]]
+
+
+@pytest.fixture(scope="module")
+def old(site: Site) -> Site:
+    if site.cluster is None:
+        pytest.skip("it destroys the cluster, and needs the lab's image of Ceph 18")
+    image = operator_image.ensure_older_ceph()
+    images.load(site.cluster.lab, site.cluster.nodes, image)
+    if not gone(site) and site.get(demo.NAME)["spec"]["cephVersion"]["image"] != image:
+        site.patch(CONFIRMED)
+        delete(site)
+        until_gone(site)
+    apply(site, small_cluster(image))
+    until_ready(site, demo.NAME)
+    apply(site, *filesystem_and_store())
+    site.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
+    site.renew_toolbox()
+    until_ready(site, *SERVED)
+    witness.create_pool(shell_of(site))
+    return site
+
+
+def shell_of(site: Site) -> use.Shell:
+    return partial(site.toolbox, "bash", "-c", timeout=2 * PATIENCE_SECONDS)
+
+
+def wait_for(read: Callable[[], Any], good: Callable[[Any], bool]) -> None:
+    eventually(read, PATIENCE_SECONDS, good=good, pause=5)
+
+
+def until_ready(site: Site, *names: str) -> None:
+    for name in names:
+        wait_for(partial(site.get, name), lambda one: one.get("status", {}).get("phase") == "Ready")
+
+
+def until_status_says(site: Site, words: str) -> None:
+    wait_for(site.status, lambda status: words in status.get("message", ""))
+
+
+def upgraded(site: Site) -> list[str]:
+    """The types of which at least one daemon runs the new version, as Ceph says."""
+    versions = site.ceph("versions")
+    return [kind for kind in ORDER if any(NEW in text for text in versions.get(kind, ()))]
+
+
+def started(site: Site, kind: str) -> list[str]:
+    found = site.get("pods", "--selector", f"app=rook-ceph-{kind}")["items"]
+    return sorted(one["metadata"]["creationTimestamp"] for one in found)
+
+
+@contextmanager
+def writing_files(shell: use.Shell) -> Iterator[None]:
+    with ThreadPoolExecutor() as pool:
+        writer = pool.submit(use.files, shell, "write", use.MARK)
+        try:
+            wait_for(lambda: writer.done() or shell(f"ls {use.MARK} || true"), bool)
+            yield
+        finally:
+            shell(f"rm -f {use.MARK}")
+    use.files(shell, "read", writer.result())
+
+
+def upgrade(site: Site, *words: str) -> None:
+    result = CliRunner().invoke(cli, ["upgrade", *words, "--kubeconfig", str(site.kubeconfig)])
+    assert result.exit_code == 0, result.output
+
+
+def test_the_plan_shows_the_path_before_the_manifest_is_applied(old: Site) -> None:
+    newer = json.dumps(small_cluster(operator_image.CEPH))
+    text = old.orchestrator("plan", "-f", "-", stdin=newer, code=10)
+    assert f"upgrade from Ceph {OLD} to {NEW}" in text
+    assert re.findall(r"(?:now|later) +(\w+) +0 of", text) == list(ORDER)
+    assert upgraded(old) == []
+    detected = old.get("configmap/rook-ceph-detect-version")["data"]
+    assert detected["image"] == operator_image.OLDER_CEPH  # it did not act as the operator
+
+
+def test_clients_lose_nothing_in_an_upgrade(old: Site, record_property: Any) -> None:
+    shell = shell_of(old)
+    with witness.writing(shell) as client:
+        upgrade(old, "pause", "--before", "mds")
+        old.patch({"cephVersion": {"image": operator_image.CEPH}})
+        until_status_says(old, "Processing OSD")
+        finished = pods(old, "app in (rook-ceph-mon,rook-ceph-mgr)")
+        old.kill(*old.operators())
+
+        until_status_says(old, "paused before the next mds")
+        assert upgraded(old) == ["mon", "mgr", "osd"]
+        assert old.ceph("osd", "dump")["require_osd_release"] == "reef"
+
+        with writing_files(shell):
+            upgrade(old, "resume")
+            until_ready(old, demo.NAME, *SERVED)
+    record_property("acknowledged", client.acknowledged)
+    record_property("longest_pause", client.longest_pause)
+    assert finished.items() <= pods(old).items()
+
+
+def test_all_daemons_were_upgraded_in_cephs_order(old: Site) -> None:
+    until(lambda: OLD not in str(old.ceph("versions")), 120, "Ceph has forgotten the old gateway")
+    assert upgraded(old) == list(ORDER)
+    moments = [moment for kind in (*ORDER, "crashcollector") for moment in started(old, kind)]
+    assert moments == sorted(moments)
+    assert operator_image.OLDER_CEPH not in old.kubectl("get", "deployments", "--output", "wide")
+    assert old.ceph("osd", "dump")["require_osd_release"] == "tentacle"
+
+
+def test_standby_replay_was_off_while_the_mds_were_upgraded(old: Site) -> None:
+    now = old.ceph("fs", "get", "files")["mdsmap"]
+    (active,) = (one for one in now["info"].values() if one["state"] == "up:active")
+    (at_failover,) = old.ceph("fs", "dump", str(active["incarnation"]))["filesystems"]
+    assert not at_failover["mdsmap"]["flags_state"]["allow_standby_replay"]
+    assert now["flags_state"]["allow_standby_replay"]
+
+
+def test_the_time_of_each_part_is_recorded(old: Site) -> None:
+    stored = old.ceph("config-key", "dump", f"ceph-orchestrator/intents/{TIMES_PREFIX}{NEW}/")
+    times = {key.rpartition("/")[2]: json.loads(text) for key, text in stored.items()}
+    assert times.keys() == set(ORDER)
+    assert all(float(one["seconds"]) > 0 for one in times.values())
+
+
+def test_the_upgraded_cluster_makes_room_for_the_example(old: Site) -> None:
+    old.patch(CONFIRMED)
+    delete(old)
+    old.kubectl("delete", "--ignore-not-found", *SERVED, timeout=PATIENCE_SECONDS)
+    until_gone(old)
+    demo.build(old.kubeconfig)
+    old.renew_toolbox()
+    assert upgraded(old) == ["mon", "mgr", "osd"]
