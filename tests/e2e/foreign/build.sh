@@ -65,8 +65,23 @@ prepare_for_osds() {
   printf '[Service]\nNice=1\n' > /etc/systemd/system/ceph-osd@.service.d/ceph-osd-systemd-overrides.conf
 }
 
+# Ceph has no unit that prepares raw OSDs at boot, so an admin writes one.
+boot_unit() {
+  cat > /etc/systemd/system/osd-disk.service <<END
+[Unit]
+Before=ceph-osd@0.service ceph-osd@1.service
+[Service]
+Type=oneshot
+ExecStart=/bin/sh -c 'until chown ceph:ceph /dev/disk/by-id/lab-disk-a; do sleep 1; done'
+[Install]
+WantedBy=ceph-osd@0.service ceph-osd@1.service
+END
+  systemctl enable osd-disk
+}
+
 raw_osd() {
   prepare_for_osds
+  boot_unit
   ceph-volume raw prepare --bluestore --no-tmpfs --data "$(readlink -f /dev/disk/by-id/lab-disk-a)"
   for folder in /var/lib/ceph/osd/ceph-*; do systemctl enable --now "ceph-osd@${folder##*-}"; done
 }
