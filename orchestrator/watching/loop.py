@@ -118,7 +118,8 @@ class Watch:
             self._report_error_once(f"Error: {error}")
         else:
             self._complaint = ""
-            self._longest_pause = mon_failover.next_look(cluster.spec, result.facts)
+            for_mons = mon_failover.next_look(cluster.spec, result.facts)
+            self._longest_pause = min(for_mons, result.plan.again or math.inf)
             self._handle_result(station, result)
 
     def _report_error_once(self, text: str) -> None:

@@ -157,6 +157,13 @@ def test_it_runs_again_when_the_timeout_of_a_missing_mon_ends(scene):
     assert found.starts == [0.0, pytest.approx(3, abs=0.1)]
 
 
+def test_it_runs_again_when_the_plan_asks_for_that(scene):
+    found = scene(lambda *_: Result(plan=Plan(again=4)), done)
+    found.until_ended()
+
+    assert found.starts == [0.0, pytest.approx(4, abs=0.1)]
+
+
 UNUSABLE = "Error: hosts.yml: all.hosts: none"
 
 
