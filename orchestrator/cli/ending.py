@@ -109,7 +109,9 @@ def last_words(station: app.Workstation, result: Result) -> tuple[int, tuple[str
         held = (one for one in result.plan.blocked if one.code in SHOWN_AFTER_FAILURE)
         blocked = (f"blocked: {plans.reason_text(one)}" for one in held)
         return FAILED, (failure_text(result.outcome), *blocked, *lacking, *output)
-    checks = station.health_checks() if result.facts and not station.world.leaving else {}
+    deleting = station.cluster.deleting or station.world.leaving
+    answered = result.facts and result.facts.cluster
+    checks = station.health_checks() if answered and not deleting else {}
     words = (
         *(f"health: {code}: {message}" for code, message in checks.items()),
         *(f"note: {plans.reason_text(reason)}" for reason in result.plan.notices),
