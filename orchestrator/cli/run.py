@@ -28,7 +28,8 @@ from orchestrator.reconcile import Result
     type=click.FloatRange(min=1),
     default=300.0,
     show_default=True,
-    help="With --watch: run again after this many seconds, even if nothing has changed.",
+    help="With --watch: run again after this many seconds, even if nothing has changed. "
+    "With 3 or more mons, half of their timeout is the limit.",
 )
 @ending.clear_errors
 def run(  # noqa: PLR0913 - one for each option

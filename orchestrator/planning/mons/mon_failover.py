@@ -13,7 +13,7 @@ from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.mons import mon_faults, mon_places
 from orchestrator.planning.mons.mon_places import Mons
-from orchestrator.planning.mons.monmap_order import Add, Transition
+from orchestrator.planning.mons.monmap_order import PAIR, Add, Transition
 
 SHORTEST_PAUSE = 10.0
 """While all mons are in quorum, even a very short timeout leaves this many seconds between runs."""
@@ -46,13 +46,14 @@ def notices(spec: CephClusterSpec, facts: Facts, now: Mons) -> Iterator[Reason]:
 def next_look(spec: CephClusterSpec, facts: Facts | None) -> float:
     """The longest pause in seconds after which a lost mon is still replaced in time.
 
-    A mon may fail right now. A look after half of its timeout announces the replacement early.
+    A mon may fail right now. A look after half of its timeout announces the replacement early. One
+    or two mons need no such look: a failure leaves no quorum that could replace a mon.
     """
     left = _seconds_left(spec, facts) if facts else {}
     if left:
         return min(OUTAGE_PAUSE, *left.values())
     limit = mon_faults.timeout(spec)
-    return max(SHORTEST_PAUSE, limit / 2) if limit else math.inf
+    return max(SHORTEST_PAUSE, limit / 2) if limit and spec.mon.count > PAIR else math.inf
 
 
 def _seconds_left(spec: CephClusterSpec, facts: Facts) -> dict[str, int]:

@@ -66,6 +66,10 @@ def test_nothing_is_announced_for_a_mon_that_will_not_be_replaced():
     assert announced(planning.plan(spec("0"), out(5, OFF, SPARE))) == []
 
 
+def test_a_single_mon_needs_no_look_before_the_interval():
+    assert mon_failover.next_look(facts.spec(mon={"count": 1}), None) == math.inf
+
+
 @pytest.mark.parametrize(
     ("timeout", "seen", "seconds"),
     [
