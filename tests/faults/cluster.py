@@ -28,14 +28,14 @@ OPTIONS = {
 }
 
 
-def manifest(site: Site, *kinds: str, mon_timeout: str = "1h") -> Path:
+def manifest(site: Site, *kinds: str, mon_timeout: str = "1h", disks: int = 1) -> Path:
     """Three mons, one mgr, an OSD on each host, and a resource of each of these kinds."""
     cluster = yaml.safe_load(site.manifest.read_text())
     spec = cluster["spec"]
     spec["mgr"] = {"count": 1}
     spec["cephConfig"]["global"] |= OPTIONS
     spec["healthCheck"]["daemonHealth"] = {"mon": {"timeout": mon_timeout}}
-    del spec["storage"]["devices"][1:]
+    del spec["storage"]["devices"][disks:]
     others = (one for one in yaml.safe_load_all(use.RESOURCES.read_text()) if one["kind"] in kinds)
     path = site.folder / f"{'-'.join(('faults', mon_timeout, *kinds))}.yaml"
     path.write_text(yaml.safe_dump_all([cluster, *others]))

@@ -1,0 +1,78 @@
+"""The orchestrator is killed at point after point of a creation, a replacement and a drain."""
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from tests.applications import witness
+from tests.e2e.mons import hosts_of
+from tests.e2e.site import Site, checked, thrown_away
+from tests.faults.cluster import LAB, case, manifest, shell
+from tests.faults.kills import Killer
+
+pytestmark = [pytest.mark.fault, pytest.mark.long]
+
+RUN = ("run", "--timeout", "300")
+
+
+@pytest.fixture(scope="module")
+def four() -> Iterator[Site]:
+    with thrown_away("kills", *LAB) as site:
+        yield site
+
+
+@pytest.fixture(scope="module")
+def wanted(four: Site) -> Path:
+    return manifest(four, "CephBlockPool", disks=2)
+
+
+def test_a_creation_goes_on_after_each_kill(four: Site, wanted: Path) -> None:
+    killer = Killer(four, most=25, every=2)
+    while not four.ssh("ceph-1", "systemctl list-units --quiet --state active 'ceph-osd@*'"):
+        ended = killer.call(wanted, *RUN)
+        assert ended is None, ended.text
+    witness.create_pool(shell(four))
+    with case(four, "killed-create", wanted) as result:
+        checked(killer.until_it_ends(wanted, *RUN))
+        result.kills = killer.points
+        assert len(killer.points) >= 12
+        assert hosts_of(four) == {"a": "ceph-1", "b": "ceph-2", "c": "ceph-3"}
+        assert len(complete_osds(four)) == 4
+
+
+def test_a_replacement_goes_on_after_each_kill(four: Site, wanted: Path) -> None:
+    (osd,), before = four.ceph("osd", "ls-tree", "ceph-2"), complete_osds(four)
+    killer = Killer(four, most=18)
+    with case(four, "killed-replace", wanted) as result:
+        checked(killer.until_it_ends(wanted, "osd", "replace", str(osd), "--yes", "--wait"))
+        four.lab("add-disk", "ceph-2")
+        assert "DeviceNotFound" not in checked(killer.until_it_ends(wanted, *RUN))
+        result.kills = killer.points
+        assert len(killer.points) >= 10
+        after = complete_osds(four)
+        assert after.pop(osd) != before.pop(osd)
+        assert after == before
+
+
+def test_a_drain_goes_on_after_each_kill(four: Site, wanted: Path) -> None:
+    (osd,), before = four.ceph("osd", "ls-tree", "ceph-3"), complete_osds(four)
+    killer = Killer(four, most=18)
+    with case(four, "killed-drain", wanted) as result:
+        checked(killer.until_it_ends(wanted, "host", "drain", "ceph-3", "--yes", "--wait"))
+        result.kills = killer.points
+        assert len(killer.points) >= 10
+        del before[osd]
+        assert complete_osds(four) == before
+        assert sorted(hosts_of(four).values()) == ["ceph-1", "ceph-2", "ceph-4"]
+        assert four.ssh("ceph-3", "pgrep -x 'ceph-(mon|mgr|osd)' || true") == ""
+
+
+def complete_osds(site: Site) -> dict[int, str]:
+    """The uuid of each OSD. Fails if a kill has left half an OSD, or our temporary user."""
+    osds = site.ceph("osd", "dump")["osds"]
+    assert all(one["up"] and one["in"] for one in osds), osds
+    users = {one["entity"] for one in site.ceph("auth", "ls")["auth_dump"]}
+    users.discard("client.bootstrap-osd")  # Ceph's own: "A killed creation" in docs/reliability.md
+    assert {user for user in users if "osd" in user} == {f"osd.{one['osd']}" for one in osds}
+    return {one["osd"]: one["uuid"] for one in osds}
