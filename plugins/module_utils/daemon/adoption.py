@@ -50,8 +50,9 @@ def record_files() -> list[managed_file.ManagedFile]:
         *Path(cluster.CONF).parent.glob("*keyring"),
         *found_daemons.DATA.glob("*/*/keyring"),
     )
+    ours = dependent_osds(as_found.Record())  # an earlier release has left their drop-ins
     record = as_found.Record(
-        daemons=daemons(),
+        daemons={name: uuid for name, uuid in daemons().items() if name not in ours},
         keyrings=sorted(map(str, keyrings)),
         links=links(),
     )

@@ -108,6 +108,9 @@ def test_an_interrupted_release_continues(removals, monkeypatch):
 def test_an_osd_that_was_replaced_or_got_a_new_key_can_still_start(name):
     write({f"data/osd/ceph-0/{name}": "second"})
     give_back()
+    for file in adoption.record_files():  # a second adoption must not count it as found
+        managed_file.write(file)
+    give_back()
     assert files().keys() >= {one for one in ADDED if one.startswith(("units", "tools"))}
 
 
