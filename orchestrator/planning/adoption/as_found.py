@@ -54,6 +54,12 @@ def record(cluster: Cluster) -> dict[str, Any]:
     }
 
 
+def had_only_v2(cluster: Cluster | None) -> bool:
+    """Whether the mons had no v1 address when the cluster was adopted."""
+    mons = (stored(cluster) or record(cluster)).get("mons", ()) if cluster else ()
+    return bool(mons) and all(address.startswith("v2:") for address in mons)
+
+
 def keeps_caps(facts: Facts, user: AuthEntity) -> bool:
     """Whether users of this type had such caps when the cluster was adopted."""
     if found := stored(facts.cluster):

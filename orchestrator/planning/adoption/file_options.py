@@ -19,6 +19,7 @@ _LOCAL = re.compile(
     r"|.*_(data|dir|path|file|journal|uuid|objectstore)|set(user|group).*|.*rocksdb.*"
     r"|mon_keyvaluedb|fatal_signal_handlers|lockdep.*|no_config_file|thp"
 )
+_OF_CLIENTS = ("rbd_", "client_", "fuse_", "rados_", "objecter_")
 _SECTION = re.compile(r"global|(mon|mgr|osd|mds)(\.[\w.-]+)?")
 
 
@@ -69,6 +70,7 @@ def _obstacle(name: str, values: Mapping[str, str], hosts: Sequence[Host], facts
     obstacles = {
         "it is a secret": option_values.DIGEST in texts,
         "it is set for a client or a gateway": not all(map(_SECTION.fullmatch, values)),
+        "it would reach clients on other hosts": name.startswith(_OF_CLIENTS),
         "its value has a variable or an escape": bool(re.search(r"[${\\]", texts)),
         "OSDs with mClock remove it from the mons": name in mclock.LIMITS,
         "the mons have it with a mask": any("/" in who for who in stored),

@@ -3,10 +3,15 @@
 from dataclasses import replace
 
 from orchestrator.model.facts import DaemonType, Facts, Host
-from orchestrator.model.plan import Action, AdoptedHost, AdoptionStep, Change, Plan
+from orchestrator.model.plan import Action, AdoptedHost, AdoptionStep, Change, Plan, Reason
 from orchestrator.planning.adoption import as_found, whole_cluster
 
 COPY = "/var/lib/ceph-orchestrator/as-found/ceph.conf"
+UNANSWERED = Reason(
+    code="CephUnanswered",
+    message="an adoption needs the cluster's users and records, and they could not be read",
+    transient=True,
+)
 RECORD = Change(
     action=Action.CREATE,
     subject="record of the adoption",
@@ -24,7 +29,10 @@ def prepended(plan: Plan, facts: Facts) -> Plan:
         for one in facts.hosts.values()
         if (one.daemons or one.name in changed) and as_found.is_untouched(one)
     ]
-    due = cluster and cluster.auth and cluster.intents is not None and not as_found.stored(cluster)
+    unknown = cluster and (not cluster.auth or cluster.intents is None)
+    if unknown and hosts:
+        return Plan(blocked=(*plan.blocked, UNANSWERED), fsid=plan.fsid)
+    due = cluster and not unknown and not as_found.stored(cluster)
     seen = {mon.id for _, mon in facts.daemons(DaemonType.MON)}
     if due and cluster and not seen.issuperset(cluster.quorum_names):
         # The plan would replace a healthy mon whose host was only forgotten.

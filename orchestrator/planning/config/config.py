@@ -186,6 +186,7 @@ def blocked(context: Context) -> Iterator[Reason]:
 def notices(context: Context) -> Iterator[Reason]:
     """Reports options of the manifest that have no effect, and says why."""
     yield from moved_options.unapplied(context, "cmdline", "env", "override")
+    yield from moved_options.remembered(context)
     yield from mon_release.notices(context)
     cluster = context.facts.cluster
     yield from mclock.notices(
@@ -199,12 +200,23 @@ def _differing_settings(
     due = _required_settings(context)
     futile = mclock.taken_back(due, context.facts.cluster, current)
     if as_found.is_adopted(context.facts):
+        due = tuple(one for one in due if not _would_change_clients(context, one, current))
         current = {**{("mgr", name): value for name, value in as_found.DEFAULTS.items()}, **current}
     for setting in due:
         if setting not in futile and not _has_wanted_value(
             current.get(_key(setting)), setting, owned
         ):
             yield setting
+
+
+def _would_change_clients(context: Context, setting: ConfigSetting, current: Current) -> bool:
+    """Whether `spec.network` implies a map option that an adopted cluster has done without."""
+    named = {option_key("global", name) for name in context.spec.ceph_config.get("global", {})}
+    return (
+        _key(setting) == ("global", network_options.MAP_OPTIONS)
+        and _key(setting) not in {*current, *named}
+        and as_found.had_only_v2(context.facts.cluster)
+    )
 
 
 def _required_settings(context: Context) -> tuple[ConfigSetting, ...]:

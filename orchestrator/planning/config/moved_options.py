@@ -70,6 +70,24 @@ def unapplied(context: Context, *sources: str) -> Iterator[Reason]:
         yield Reason(code="OverruledInDaemon", message=text)
 
 
+def remembered(context: Context) -> Iterator[Reason]:
+    """Reports moved options that have left the manifest, and that daemons still run with."""
+    wanted = _wanted(context)
+    for host in context.facts.hosts.values():
+        moved = {name for options in host.adoption.moved.values() for name in options}
+        running = {
+            name
+            for options in host.running_options.values()
+            for name in options.keys() & moved
+            if options[name].source == "file" and not file_options.lines(host, name)
+        }
+        if names := ", ".join(sorted(running - wanted.keys())):
+            text = (
+                f"{names}: not in the manifest, but daemons keep the old value until they restart"
+            )
+            yield Reason(code="OverruledInDaemon", host=host.name, message=text)
+
+
 def _wanted(context: Context) -> dict[str, dict[str, str]]:
     """The values in `cephConfig`, by name and section."""
     found: dict[str, dict[str, str]] = {}

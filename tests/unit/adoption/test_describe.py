@@ -99,6 +99,12 @@ def test_networks_keep_their_spelling_so_that_the_file_does_not_block_the_plan()
     }
 
 
+def test_mons_with_only_v2_give_clients_no_new_option():
+    seen = untouched(mons=tuple(replace(mon, addrs=mon.addrs[:1]) for mon in facts.view().mons))
+    assert specs(seen)["ceph"]["network"] == {"connections": {"requireMsgr2": True}}
+    assert "set" not in {one.action for one in first_plan(seen).changes}
+
+
 def test_pools_that_a_manifest_would_change_are_left_out_and_named():
     coded = pool("cold", erasure_coded=True, data_chunks=2)
     seen = untouched(crush_rules=RULES, pools=(coded, pool("own", rule="odd"), pool("Big_1")))
@@ -162,6 +168,7 @@ def test_options_are_taken_only_on_request():
     [
         (("ab", "osd", "osd_max_scrubs", "2"), "a daemon would get another value"),
         (("abc", "global", "rgw_keystone_admin_password", "sha256:12"), "it is a secret"),
+        (("abc", "global", "rbd_cache", "true"), "it would reach clients on other hosts"),
         (("abc", "client", "rbd_cache", "true"), "it is set for a client or a gateway"),
         (("abc", "osd", "osd_max_backfills", "2"), "OSDs with mClock remove it from the mons"),
     ],

@@ -41,6 +41,17 @@ def test_a_mon_whose_host_was_forgotten_is_not_replaced_at_the_first_contact():
     assert (found.steps, found.blocked[-1].code) == ((), "DaemonsNotFound")
 
 
+@pytest.mark.parametrize("unknown", [{"auth": ()}, {"intents": None}])
+def test_nothing_is_adopted_without_the_answers_for_its_record(unknown):
+    found = plan(untouched(**unknown))
+    assert (found.steps, found.blocked[-1].code) == ((), "CephUnanswered")
+
+
+def test_a_moved_option_that_leaves_the_manifest_is_named_until_the_restart():
+    seen = on_hosts(running_with(adopted(), "a", NAME, "2"), "a", adoption=MOVED)
+    assert ("OverruledInDaemon", "store-a") in [(one.code, one.host) for one in plan(seen).notices]
+
+
 def test_caps_that_change_after_the_adoption_are_repaired():
     seen = adopted(auth=(replace(ADMIN, caps={"mon": "allow r"}),))
     assert [one.subject for one in plan(seen).changes] == ["user client.admin"]
