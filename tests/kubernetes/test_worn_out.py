@@ -1,0 +1,87 @@
+"""An OSD is replaced in Rook's way, and a node is deleted, while a client writes.
+
+The lab has one node less afterwards, so this file runs last.
+"""
+
+from collections.abc import Iterator
+from functools import partial
+from typing import Any
+
+import pytest
+
+from lab import podman
+from lab.kubernetes.cluster import Cluster
+from tests.applications import witness
+from tests.kubernetes.outage import lose_a_node
+from tests.kubernetes.site import Site, until
+
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long, pytest.mark.usefixtures("lab", "client")]
+
+REPLACE = "osd.rook.io/replace"
+DEPLOYMENT = "deployment/rook-ceph-osd-0"
+
+
+@pytest.fixture(scope="module")
+def two_copies(built: Site) -> None:
+    """With two copies, all data has a place without one of the three nodes."""
+    shell = partial(built.toolbox, "bash", "-c", timeout=600)
+    witness.create_pool(shell)
+    shell("set -e; for pool in $(ceph osd pool ls); do ceph osd pool set $pool size 2; done")
+
+
+@pytest.fixture
+def client(built: Site, two_copies: None) -> Iterator[None]:
+    with witness.writing(partial(built.toolbox, "bash", "-c")):
+        yield
+
+
+def osds(site: Site) -> dict[int, dict[str, Any]]:
+    return {one["osd"]: one for one in site.ceph("osd", "dump")["osds"]}
+
+
+def annotations(site: Site) -> list[str]:
+    return [name for name in site.get(DEPLOYMENT)["metadata"]["annotations"] if REPLACE in name]
+
+
+def until_replaced(site: Site, before: dict[int, dict[str, Any]], number: int) -> None:
+    def is_replaced() -> bool:
+        now = osds(site)[number]
+        return bool(now["up"] and now["in"] and now["uuid"] != before[number]["uuid"])
+
+    until(is_replaced, 300, f"osd.{number} runs on a new disk", pause=5)
+    assert osds(site).keys() == before.keys()
+
+
+def test_rooks_annotation_replaces_an_osd_and_keeps_its_id(built: Site, lab: Cluster) -> None:
+    before, device = osds(built), built.ceph("osd", "metadata", "0")["bluestore_bdev_dev_node"]
+    pod = built.get(DEPLOYMENT)["spec"]["template"]["spec"]
+    node = lab.lab.container(pod["nodeSelector"]["kubernetes.io/hostname"])
+    built.kubectl("annotate", "--overwrite", DEPLOYMENT, f"{REPLACE}=yes-really-replace-osd-0")
+    ready = f"{REPLACE}-ready-for-swap"
+    until(lambda: ready in annotations(built), 300, "the disk can be pulled", pause=5)
+    assert "destroyed" in osds(built)[0]["state"]
+    assert built.get(DEPLOYMENT)["spec"]["replicas"] == 0
+    assert podman.run("exec", node, "head", "--bytes=9", device) == "bluestore"  # nothing is wiped
+
+    podman.run("exec", node, "sh", "-ec", f"blkdiscard --force {device}; udevadm trigger {device}")
+    until_replaced(built, before, 0)
+    assert annotations(built) == []
+
+
+def test_the_command_replaces_an_osd_while_the_operator_runs(built: Site) -> None:
+    before = osds(built)
+    built.orchestrator("osd", "replace", "1", "--zap", "--yes")
+    until_replaced(built, before, 1)
+
+
+def test_the_osds_of_a_deleted_node_are_purged(built: Site) -> None:
+    before = osds(built).keys()
+    built.patch({"removeOSDsIfOutAndSafeToRemove": True})
+    node = lose_a_node(built)
+    lost = set(built.ceph("osd", "ls-tree", node))
+    built.toolbox("ceph", "osd", "out", *map(str, lost))  # Ceph itself would wait for 10 minutes
+    built.kubectl("delete", "node", node)
+    until(lambda: osds(built).keys() == before - lost, 300, "its OSDs are purged", pause=5)
+    selector = f"topology-location-host={node}"
+    until(lambda: built.names("deployments", selector) == [], 120, "their Deployments are gone")
+    until(lambda: node not in str(built.ceph("osd", "tree")), 120, "it has left CRUSH", pause=5)
