@@ -48,7 +48,7 @@ def test_the_named_version_is_installed_and_not_the_newest(host: Site) -> None:
 @pytest.mark.parametrize(
     ("version", "words", "told"),
     [
-        ("18.2.2", ["--check", "--diff"], '"ceph-mon": "18.2.2-1"'),
+        ("18.2.2", ["--check", "--diff"], "+    ceph-mon: 18.2.2-1"),
         ("18.2.2", ["--extra-vars", "ceph_packages=unmanaged"], "changed=0"),
         ("18.2.9", [], "no repository has ceph-mon of Ceph 18.2.9"),
         ("16.2.1", [], "Ceph 18.2.1 is installed, and cannot go back to 16.2.1"),

@@ -193,3 +193,12 @@ def test_no_write_waited_longer_than_for_an_osd_that_hangs(hosts: Site, case: st
     failover = sum(float(hosts.ssh("ceph-1", f"ceph config get osd {one}")) for one in options)
 
     assert 0 < results.stored()[case].longest_pause <= failover
+
+
+def test_packages_that_are_newer_than_their_daemons_are_named(hosts: Site) -> None:
+    pretend = '/^CEPH_GIT_NICE_VER/s/".*"/"20.3.1"/'
+    hosts.ssh("ceph-3", f"sed --in-place=.real '{pretend}' /usr/bin/ceph")
+    plan = hosts.orchestrator("plan")
+    hosts.ssh("ceph-3", "mv /usr/bin/ceph.real /usr/bin/ceph")
+
+    assert "VersionsDiffer: ceph-3: Ceph 20.3.1 is installed, but mon.c runs 20.2." in checked(plan)
