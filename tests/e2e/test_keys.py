@@ -187,7 +187,7 @@ def test_an_osd_whose_key_was_changed_in_ceph_comes_back(cluster: Site) -> None:
 @pytest.mark.long
 def test_mds_and_gateways_get_new_keys_and_the_mds_stays_active(cluster: Site) -> None:
     shell, generation = partial(cluster.ssh, "ceph-1"), next_generation(cluster)
-    server, gateway = {"activeCount": 1}, {"port": 8000, "instances": 2}
+    server, gateway = {"activeCount": 1, "activeStandby": True}, {"port": 8000, "instances": 2}
     more = (
         resource(
             "CephFilesystem", "files", metadataPool=POOL, dataPools=[POOL], metadataServer=server
