@@ -102,7 +102,7 @@ molecule: venv ## run all Molecule scenarios, or some with SCENARIOS="osd mon"
 	for scenario in $(SCENARIOS); do molecule test --scenario-name $$scenario; done
 
 bench: ## compare the speed with plain commands; writes .bench/latest.json
-	@$(TOGETHER) venv image-20 image-node kubernetes
+	@$(TOGETHER) venv image-20 image-18 image-node kubernetes
 	python -m bench
 
 format: venv ## format the code and fix simple mistakes
