@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass, fields, replace
+from typing import Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
@@ -36,7 +37,7 @@ def parse(given: object, manager: str, release: str) -> Repository | None:
     """Return the repository for a release, such as `18.2.7` or `reef`. None if none is given."""
     if not given:
         return None
-    values = dict(given) if isinstance(given, dict) else {"url": given}
+    values: dict[str, Any] = dict(given) if isinstance(given, dict) else {"url": given}
     known = [one.name for one in fields(Repository)]
     if "url" not in values or not set(values) <= set(known):
         raise HostError(f"the repository needs a url, and its fields are {', '.join(known)}")
