@@ -141,8 +141,8 @@ def test_the_stock_manifest_gives_one_warning_and_names_no_default():
     (warning,) = manifest.parse_manifest(path.read_text(), source="cluster.yaml").warnings
 
     assert str(warning) == (
-        "cluster.yaml:36: this release does not act on: spec.disruptionManagement.managePodBudgets, "
-        "spec.priorityClassNames, spec.security.cephx.csi.keyType"
+        "cluster.yaml:36: this release does not act on: spec.disruptionManagement.managePodBudgets,"
+        " spec.priorityClassNames, spec.security.cephx.csi.keyType"
     )
 
 

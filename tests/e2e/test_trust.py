@@ -66,6 +66,7 @@ def changing(run: Path) -> tuple[float, float]:
     events = [json.loads(path.read_text()) for path in (run / "job_events").glob("*.json")]
     refusal = "Refuse an Ansible that is too old"
     plays = {"Hold the lock", "Release the lock", "Look at the hosts", refusal, ""}
+    plays |= {"Time a run of an upgrade", "Record the time of an upgrade"}
     times = [
         stamp(one["created"])
         for one in events

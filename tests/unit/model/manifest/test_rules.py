@@ -261,13 +261,6 @@ REFUSED_FOR_PODS = [
         'spec.security.cephx.allowedCiphers: ["aes", "aes"]: must name every cipher once',
     ),
     (
-        "  security: {cephx: {daemon: {keyType: aes256}}}\n",
-        (
-            "spec.security.cephx.daemon.keyType: \"aes256\": must be one of 'aes' or 'aes256k'; "
-            "remedy: did you mean aes256k?"
-        ),
-    ),
-    (
         "  mon: {floatingMon: {name: a}}\n",
         "spec.mon.floatingMon.configmapName: is required; remedy: add configmapName",
     ),
@@ -384,3 +377,11 @@ def test_a_secret_is_not_shown_in_the_remedy():
     assert refusals(text, platform=Platform.KUBERNETES) == [
         "f.yaml:5: spec.security.kms.tokenSecretName: must be a string; remedy: write it in quotes"
     ]
+
+
+@pytest.mark.parametrize("platform", list(Platform))
+def test_a_wrong_key_type_is_refused_everywhere(platform):
+    spec = "  security: {cephx: {daemon: {keyType: aes256}}}\n"
+    (found,) = refusals(SPEC + spec, platform=platform)
+
+    assert "must be one of 'aes' or 'aes256k'; remedy: did you mean aes256k?" in found
