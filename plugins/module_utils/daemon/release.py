@@ -82,6 +82,8 @@ def apply(found: Changes) -> None:
         systemctl.tell("daemon-reload")
     for path in found.forget:
         _remove(path)
+    with contextlib.suppress(OSError):
+        records.FOLDER.rmdir()
 
 
 def _remove(path: Path) -> None:
