@@ -79,9 +79,9 @@ def test_no_mon_restarts_if_the_network_of_the_other_is_cut():
         "mon.b runs and its host cannot connect to mon.a, mon.c: look at the network between them, "
         "and at firewalls (ports 3300 and 6789)"
     )
-    assert [(one.code, one.host, one.message) for one in found.notices] == [
-        ("MonCutOff", "store-b", text)
-    ]
+    cut_off, pending = found.notices
+    assert (cut_off.code, cut_off.host, cut_off.message) == ("MonCutOff", "store-b", text)
+    assert pending.code == "MonFailoverPending"
 
 
 def test_only_mons_that_the_other_one_reaches_restart():

@@ -39,7 +39,8 @@ echo opened >> "$data/store.db/LOG"
 else
   [ -s "$2" ] && echo "epoch 3" && echo "fsid $(cat "$2")"
 fi""",
-    "install": 'for last; do :; done; mkdir -p "$last"',
+    "install": """for word; do source=${last:-}; last=$word; done
+if [ -f "$source" ]; then cp "$source" "$last"; else mkdir -p "$last"; fi""",
 }
 
 
@@ -139,7 +140,7 @@ def test_a_store_of_this_cluster_is_used(path: Path, data: Path, key: str, fsid:
     store(data, key, fsid)
     before = contents(data)
     assert run(path, data).returncode == 0
-    assert contents(data) == before
+    assert contents(data) == {**before, "keyring": "our key"}
 
 
 @pytest.mark.parametrize(("fsid", "whose"), [(THEIRS, THEIRS), ("", "which never had a quorum")])
