@@ -11,7 +11,7 @@
     - name: Write or remove the pause
       ceph_orchestrator.ceph.ceph_intent:
         fsid: "{{ ceph_fsid | default('') }}"
-        intents: "{{ {'upgrade/pause': {'before': upgrade_pause_before | default('')} } if _paused else {} }}"
+        intents: "{{ {'upgrade/pause': {'before': upgrade_pause_before | default('')}} if _paused else {} }}"
         removed: "{{ [] if _paused else ['upgrade/pause'] }}"
       vars:
         _paused: "{{ upgrade_paused | default(true) | bool }}"
