@@ -22,7 +22,7 @@ from orchestrator.console.progress import ProgressView
 from orchestrator.converge import Patience, converge
 from orchestrator.kinds import leaving
 from orchestrator.model import device_report, endpoints
-from orchestrator.model.access import Access, Credentials, Granting, granted
+from orchestrator.model.access import Access, Credentials, Granting, check_user_exists
 from orchestrator.model.device_report import Listing
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest import Manifest
@@ -45,7 +45,7 @@ class Interruption:
     number: int = 0
 
     def noticed(self) -> AbstractContextManager[None]:
-        return signals.handled((signal.SIGINT, signal.SIGTERM), self._record_signal)
+        return signals.temporary_handler((signal.SIGINT, signal.SIGTERM), self._record_signal)
 
     def _record_signal(self, number: int) -> None:
         self.number = number
@@ -62,7 +62,10 @@ Secrets = Callable[[HostName, Mapping[str, Any]], tuple[Outcome, Mapping[str, An
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Workstation:
-    """The orchestrator on an admin's machine, with one manifest and its inventory."""
+    """Runs commands such as `run` and `plan` for one cluster, from an admin's machine.
+
+    The cluster is described by one manifest and its Ansible inventory.
+    """
 
     cluster: CephCluster
     home: files.Home
@@ -76,8 +79,8 @@ class Workstation:
         patience = Patience(seconds=patience_seconds, sleep=self.interruption.sleep)
         with files.FileLock(self.home).hold(self.cluster.key), self.interruption.noticed():
             self._clear_deleting_status()
-            files.accept(self.home, self.cluster)
-            owner = files.own(self.home, self.cluster.key)
+            files.store_generation(self.home, self.cluster)
+            owner = files.ensure_lock_owner(self.home, self.cluster.key)
             self.world.owner = replace(owner, seconds=lock_seconds)
             # From now on hosts are changed, so a full disk here must not stop the run.
             tell = self.recorder.trouble
@@ -92,11 +95,11 @@ class Workstation:
         Nothing is changed on the hosts.
         """
         with self.interruption.noticed():
-            facts, seen = reconcile.observed(self.cluster.key, self.world, self.cluster)
-            _, wanted = reconcile.planned(self.cluster, self.world, facts, thorough=True)
+            facts, seen = reconcile.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
+            _, wanted = reconcile.compute_plan(self.cluster, self.world, facts, thorough=True)
         if not wanted.steps:
-            return planning.locks.respected(wanted, facts), seen
-        notices = (*planning.locks.others(facts), *wanted.notices)
+            return planning.locks.block_if_locked(wanted, facts), seen
+        notices = (*planning.locks.foreign_lock_reasons(facts), *wanted.notices)
         return replace(wanted, notices=notices), seen
 
     def request(self, step: Step, *, check: bool = False) -> Outcome:
@@ -116,23 +119,23 @@ class Workstation:
     def deletable(self) -> tuple[Children, Outcome | None]:
         """Return the deletable resources (such as pools), and the outcome of gathering facts."""
         with self.interruption.noticed():
-            facts, seen = reconcile.observed(self.cluster.key, self.world, self.cluster)
+            facts, seen = reconcile.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
         objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
-        return leaving.known(objects, facts), seen
+        return leaving.deletable_resources(objects, facts), seen
 
     def rehearse(self) -> tuple[tuple[Step, Outcome], ...]:
         """Do a dry run: run all steps in Ansible's check mode to show their changes."""
         with self.interruption.noticed():
-            found = reconcile.rehearse(self.cluster.key, self.world)
+            found = reconcile.dry_run(self.cluster.key, self.world)
             return tuple((step, outcome) for _, step, outcome in found)
 
-    def placements(self, wanted: Plan) -> tuple[HostVerdict, ...]:
+    def placements(self, plan: Plan) -> tuple[HostVerdict, ...]:
         """Explain for each host why the plan does or does not place daemons on it.
 
         The reasons come from the facts of the last plan.
         """
-        facts, _ = reconcile.observed(self.cluster.key, self.world, self.cluster)
-        return planning.explain(self.cluster.spec, facts, wanted)
+        facts, _ = reconcile.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
+        return planning.explain(self.cluster.spec, facts, plan)
 
     def _clear_deleting_status(self) -> None:
         """Clear the status if it still has the phase Deleting from an interrupted deletion.
@@ -146,27 +149,29 @@ class Workstation:
     def devices(self) -> tuple[Listing, Outcome | None]:
         """Return the data for `orchestrator devices`, and the outcome of gathering facts."""
         with self.interruption.noticed():
-            facts, seen = reconcile.observed(self.cluster.key, self.world, self.cluster)
+            facts, seen = reconcile.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
         survey, aside = planning.survey(self.cluster.spec, facts)
         unmatched = tuple(planning.unmatched(survey))
-        devices = device_report.told_once(survey.devices)
+        devices = device_report.drop_redundant_volumes(survey.devices)
         return Listing(devices=devices, aside=aside, unmatched=unmatched), seen
 
-    def credentials(self, child: Child[Any], grant: Granting) -> tuple[Credentials, Outcome | None]:
+    def credentials(
+        self, child: Child[Any], describe_access: Granting
+    ) -> tuple[Credentials, Outcome | None]:
         """Read the credentials of a child resource, such as a CephClient.
 
         Returns the credentials and the outcome of the last Ansible run.
         """
         with self.interruption.noticed():
-            facts, seen = reconcile.observed(self.cluster.key, self.world, self.cluster)
-            _, wanted = reconcile.planned(self.cluster, self.world, facts)
+            facts, seen = reconcile.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
+            _, wanted = reconcile.compute_plan(self.cluster, self.world, facts)
             host = wanted.admin_host
             if facts.cluster is None or host is None or self.secrets is None:
                 reasons = "; ".join(reason.message for reason in wanted.blocked)
                 problem = f"the cluster does not answer{reasons and ': '}{reasons}"
                 return Credentials(access=Access(problem=problem)), seen
             objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
-            access = granted(grant(child, objects, facts), facts.cluster)
+            access = check_user_exists(describe_access(child, objects, facts), facts.cluster)
             if access.problem:
                 return Credentials(access=access), seen
             seen, secrets = self.secrets(host, {"ceph_fsid": facts.cluster.fsid, **access.asked})
@@ -174,7 +179,8 @@ class Workstation:
             access=access,
             fsid=facts.cluster.fsid,
             mon_host=",".join(
-                endpoints.vector(*endpoints.read(one.addrs)) for one in facts.cluster.mons
+                endpoints.address_vector(*endpoints.parse_ip_and_ports(one.addrs))
+                for one in facts.cluster.mons
             ),
             secrets=secrets.get(access.user, {}),
         )
@@ -189,7 +195,7 @@ class Workstation:
         with self.interruption.noticed():
             while True:
                 self.world.facts.pop(self.cluster.key, None)
-                seen = reconcile.look(self.cluster.key, self.world)
+                seen = reconcile.refresh_status(self.cluster.key, self.world)
                 late = time.monotonic() >= deadline or self.interruption.event.is_set()
                 if late or self.health() == "HEALTH_OK":
                     return seen
@@ -215,10 +221,10 @@ def last_status(home: files.Home, key: ClusterKey) -> dict[str, Any]:
     found = files.StatusFile(home).get(key)
     if not found or files.FileLock(home).held(key):
         return found
-    return status.unattended(found, datetime.now(UTC))
+    return status.mark_no_active_run(found, datetime.now(UTC))
 
 
-def workstation(
+def build_workstation(
     manifest: Manifest,
     inventories: tuple[Path, ...],
     home: files.Home,
@@ -230,10 +236,10 @@ def workstation(
     If an earlier run was killed, its leftover processes are terminated first.
     """
     Processes(home.of(manifest.cluster.key) / "processes").end_leftovers()
-    cluster = files.numbered(home, manifest.cluster)
+    cluster = files.with_generation(home, manifest.cluster)
     interruption = Interruption()
     facts: dict[ClusterKey, Facts] = {}
-    recorder = recorder_of(cluster, home, view, lambda: facts.get(cluster.key))
+    recorder = create_recorder(cluster, home, view, lambda: facts.get(cluster.key))
     runner = Runner(
         inventories=inventories,
         artifacts=home.runs(cluster.key),
@@ -249,7 +255,7 @@ def workstation(
         identities=files.IdentityFile(home),
         ansible=runner,
         now=lambda: datetime.now(UTC),
-        owner=files.owner(home, cluster.key),
+        owner=files.read_lock_owner(home, cluster.key),
         on_step=recorder.on_step,
         on_wait=view.on_wait,
         pause=interruption.sleep,
@@ -265,12 +271,15 @@ def workstation(
     )
 
 
-def recorder_of(
-    cluster: CephCluster, home: files.Home, view: ProgressView, known: Callable[[], Facts | None]
+def create_recorder(
+    cluster: CephCluster,
+    home: files.Home,
+    view: ProgressView,
+    get_facts: Callable[[], Facts | None],
 ) -> Recorder:
     """Create the Recorder that writes last-run.json for `orchestrator report`."""
 
     def write(record: Record) -> None:
         files.LastRunFile(home).put(cluster.key, document(record))
 
-    return Recorder(view, write, lambda: datetime.now(UTC), known)
+    return Recorder(view, write, lambda: datetime.now(UTC), get_facts)

@@ -52,9 +52,11 @@ class Condition:
     lacking: str = ""
 
 
-def applied(condition: Condition, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
+def status_fields(
+    condition: Condition, previous_status: Mapping[str, Any], now: datetime
+) -> dict[str, Any]:
     """Return the status fields that a new condition sets: phase, state, message and conditions."""
-    before = previous.get("conditions") or ()
+    before = previous_status.get("conditions") or ()
     return {
         "phase": condition.phase,
         "state": condition.state,
@@ -67,25 +69,25 @@ def applied(condition: Condition, previous: Mapping[str, Any], now: datetime) ->
 
 
 def _surviving_conditions(
-    new: Condition, before: Sequence[Mapping[str, Any]]
+    new: Condition, old_conditions: Sequence[Mapping[str, Any]]
 ) -> list[dict[str, Any]]:
     """Return the existing conditions that stay in the status when a new condition is added."""
     return [
         dict(one)
-        for one in before
+        for one in old_conditions
         if one.get("type") not in {new.type, "UpToDate"}
         and (one.get("reason") in SURVIVING_REASONS or one.get("type") in SURVIVING_TYPES)
     ]
 
 
 def _new_entries(
-    new: Condition, before: Sequence[Mapping[str, Any]], now: datetime
+    new: Condition, old_conditions: Sequence[Mapping[str, Any]], now: datetime
 ) -> list[dict[str, Any]]:
     current = new.cause is Cause.AS_DESCRIBED
     text = "the hosts are as the manifest says" if current else new.lacking or new.message
-    up_to_date = entry("UpToDate", str(current), new.cause, text)
-    rook = entry(new.type, str(new.status), new.reason, new.message)
-    return [_with_timestamps(entry, before, now) for entry in (up_to_date, rook)]
+    up_to_date = condition_entry("UpToDate", str(current), new.cause, text)
+    rook = condition_entry(new.type, str(new.status), new.reason, new.message)
+    return [_with_timestamps(entry, old_conditions, now) for entry in (up_to_date, rook)]
 
 
 def with_health(
@@ -104,14 +106,18 @@ def _healthy_condition(ceph: Mapping[str, Any]) -> dict[str, str]:
     health, details = str(ceph.get("health", "")), ceph.get("details") or {}
     if "error" in details:
         text = str(details["error"].get("message", ""))
-        return entry("Healthy", "Unknown", "NotAnswered", text)
+        return condition_entry("Healthy", "Unknown", "NotAnswered", text)
     codes = sorted(details)
-    named = f"{health}: {wording.some(codes, MOST_CODES)}" if codes else health
+    named = f"{health}: {wording.join_limited(codes, MOST_CODES)}" if codes else health
     reasons = {"HEALTH_OK": "HealthOk", "HEALTH_WARN": "HealthWarning", "HEALTH_ERR": "HealthError"}
-    return entry("Healthy", str(health == "HEALTH_OK"), reasons.get(health, "HealthOther"), named)
+    return condition_entry(
+        "Healthy", str(health == "HEALTH_OK"), reasons.get(health, "HealthOther"), named
+    )
 
 
-def deletion_blocked(key: ClusterKey, dependents: Mapping[str, Sequence[str]]) -> Condition:
+def deletion_blocked_condition(
+    key: ClusterKey, dependents: Mapping[str, Sequence[str]]
+) -> Condition:
     """Return the condition DeletionIsBlocked for a cluster that other resources depend on.
 
     `dependents` maps a plural kind, such as CephBlockPools, to resource names. The message lists
@@ -122,7 +128,7 @@ def deletion_blocked(key: ClusterKey, dependents: Mapping[str, Sequence[str]]) -
     return _deletion_condition(blocked=True, reason="ObjectHasDependents", text=text)
 
 
-def deletion_free(key: ClusterKey) -> Condition:
+def deletion_allowed_condition(key: ClusterKey) -> Condition:
     """Return the condition DeletionIsBlocked=False: no resource depends on the cluster now."""
     text = f'CephCluster "{key}" has no dependent custom resources blocking deletion'
     return _deletion_condition(blocked=False, reason="ObjectHasNoDependents", text=text)
@@ -140,23 +146,23 @@ def _deletion_condition(*, blocked: bool, reason: str, text: str) -> Condition:
     )
 
 
-def found(status: Mapping[str, Any], kind: str) -> Mapping[str, Any]:
+def find_condition(status: Mapping[str, Any], kind: str) -> Mapping[str, Any]:
     """Find the condition of the given type in the status. Returns {} if there is none."""
     known = status.get("conditions") or ()
     return next((one for one in known if one.get("type") == kind), {})
 
 
-def said(condition: Condition, status: Mapping[str, Any]) -> bool:
+def is_in_status(condition: Condition, status: Mapping[str, Any]) -> bool:
     """Whether the status already has this condition, so it need not be written again."""
-    known = found(status, condition.type)
+    known = find_condition(status, condition.type)
     same = (str(condition.status), condition.message)
     return (known.get("status"), known.get("message")) == same
 
 
-def entry(kind: str, status: str, reason: str, message: str) -> dict[str, str]:
+def condition_entry(condition_type: str, status: str, reason: str, message: str) -> dict[str, str]:
     """Build one item of `status.conditions`, without timestamps."""
     return {
-        "type": kind,
+        "type": condition_type,
         "status": status,
         "reason": str(reason),
         "message": message[:LONGEST_TEXT],
@@ -164,27 +170,27 @@ def entry(kind: str, status: str, reason: str, message: str) -> dict[str, str]:
 
 
 def _with_timestamps(
-    entry: Mapping[str, str], before: Sequence[Mapping[str, Any]], now: datetime
+    entry: Mapping[str, str], old_conditions: Sequence[Mapping[str, Any]], now: datetime
 ) -> dict[str, Any]:
     """Add `lastHeartbeatTime` and `lastTransitionTime` to a condition.
 
     The transition time changes only if the condition's status or message has changed.
     """
     stamp = timestamp(now)
-    same = next((one for one in before if one.get("type") == entry["type"]), {})
+    same = next((one for one in old_conditions if one.get("type") == entry["type"]), {})
     unchanged = bool(same) and all(same.get(name) == entry[name] for name in ("status", "message"))
     since = str(same.get("lastTransitionTime", stamp)) if unchanged else stamp
     return {**entry, "lastHeartbeatTime": stamp, "lastTransitionTime": since}
 
 
-def kept_or_stamped(
-    entry: Mapping[str, str], before: Sequence[Mapping[str, Any]], now: datetime
+def add_or_keep_timestamps(
+    entry: Mapping[str, str], old_conditions: Sequence[Mapping[str, Any]], now: datetime
 ) -> dict[str, Any]:
     """Add timestamps to a condition. If the condition is unchanged, keep its old timestamps."""
-    for one in before:
+    for one in old_conditions:
         if all(one.get(name) == value for name, value in entry.items()):
             return dict(one)
-    return _with_timestamps(entry, before, now)
+    return _with_timestamps(entry, old_conditions, now)
 
 
 def timestamp(now: datetime) -> str:

@@ -8,7 +8,7 @@ from orchestrator.model.names import ClusterKey, HostName
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.plan import Action, ConfigStep, ObjectStep, Step
 from orchestrator.planning import skipped_steps
-from orchestrator.reconcile import Result, World, reconcile, release
+from orchestrator.reconcile import Result, World, reconcile, release_lock
 
 PAUSE_SECONDS = 2.0
 
@@ -36,7 +36,7 @@ def converge(key: ClusterKey, world: World, patience: Patience) -> Result:
     with world.at_work():
         result = _converge_despite_failures(key, world, patience)
     if not (result.step and result.outcome and result.outcome.canceled):
-        release(key, world)
+        release_lock(key, world)
     return result
 
 
@@ -81,14 +81,19 @@ def _skip_failed_hosts(result: Result, world: World) -> bool:
     return True
 
 
-def _skip_failed_changes(result: Result, world: World, known: Sequence[Failure]) -> bool:
+def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequence[Failure]) -> bool:
     """Add the changes of a failed step to `world.given_up`, so that later passes skip them.
 
     Returns False if nothing was added. For example, nothing is added if the same failure has
     occurred before. That indicates a general problem, such as a lost connection to the cluster.
     """
     step, outcome = result.step, result.outcome
-    if step is None or outcome is None or outcome.canceled or set(outcome.failures) <= set(known):
+    if (
+        step is None
+        or outcome is None
+        or outcome.canceled
+        or set(outcome.failures) <= set(earlier_failures)
+    ):
         return False
     if not result.without_effect and (
         not _only_tasks_failed(outcome) or skipped_steps.changes_mons(step)
@@ -98,7 +103,7 @@ def _skip_failed_changes(result: Result, world: World, known: Sequence[Failure])
     if not result.without_effect:
         why = "; ".join(dict.fromkeys(failure.message for failure in outcome.failures))
     tried = (result.plan.first if result.without_effect else None) or step
-    found = dict.fromkeys(skipped_steps.work(tried), why)
+    found = dict.fromkeys(skipped_steps.change_keys(tried), why)
     if found.keys() <= world.given_up.keys():
         return False
     world.given_up.update(found)
@@ -146,7 +151,9 @@ def _is_waiting(result: Result) -> bool:
 
 
 def _is_same_work(next_step: Step | None, done: Step) -> bool:
-    return next_step is not None and skipped_steps.work(next_step) == skipped_steps.work(done)
+    return next_step is not None and skipped_steps.change_keys(
+        next_step
+    ) == skipped_steps.change_keys(done)
 
 
 def _no_progress_failure(result: Result) -> Result:

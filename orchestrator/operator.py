@@ -123,14 +123,14 @@ def serve(settings: Settings, ansible_for: AnsibleFor) -> None:
         lease=lease, make=lambda: Manager(inputs), signals=signals, metrics=metrics
     )
     pages = Pages(metrics=metrics.text, alive=leadership.trouble, ready=leadership.behind)
-    for doubt in operator_settings.doubts(settings.environment):
+    for doubt in operator_settings.invalid_value_warnings(settings.environment):
         log.warning(doubt)
     log.info("the operator begins", identity=lease.identity, namespace=settings.namespace or "*")
     with signals.noticed():
         if settings.listen is None:
             leadership.serve()
         else:
-            with server.serving(settings.listen, pages):
+            with server.serve_in_background(settings.listen, pages):
                 leadership.serve()
 
 
@@ -147,7 +147,7 @@ def manager_inputs(
     metrics: Metrics,
     ansible_for: AnsibleFor,
 ) -> ManagerInputs:
-    """Build everything that a manager needs."""
+    """Build the dependencies of the controller's Manager, such as its reconcilers."""
     clusters = ManagedClusters(
         settings=settings,
         connection=connection,
@@ -190,7 +190,11 @@ def object_passes(connection: Connection, profiles: ClientProfiles) -> ObjectPas
 
 
 def event_writer(connection: Connection) -> Tell:
-    """A function that writes Events. If an Event cannot be written, the pass goes on."""
+    """Return a function that writes Kubernetes Events.
+
+    If an Event cannot be written, the function only logs a warning, so the reconcile pass
+    continues.
+    """
     events = Events(connection, _now)
 
     def tell(raw: Raw, kind: str, reason: str, message: str) -> None:
@@ -272,9 +276,9 @@ class ManagedClusters:
 
 
 def _report_version_detection(statuses: StatusSubresource, key: ClusterKey) -> None:
-    found = status.detecting()
+    found = status.detecting_version_condition()
     statuses.change(
-        key, lambda before: {**before, **condition_times.applied(found, before, _now())}
+        key, lambda before: {**before, **condition_times.status_fields(found, before, _now())}
     )
 
 

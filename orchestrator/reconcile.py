@@ -38,7 +38,11 @@ from orchestrator.stores import IdentityStore, SpecSource, StatusSink
 
 
 class Ansible(Protocol):
-    """What a pass needs from Ansible."""
+    """The Ansible operations that a reconcile pass uses.
+
+    They list the inventory's hosts (`members`), gather facts (`observe`), run a step (`apply`)
+    and release the cluster lock.
+    """
 
     def members(self) -> tuple[Member, ...]: ...
 
@@ -118,32 +122,32 @@ def reconcile(key: ClusterKey, world: World) -> Result:
     cluster = world.specs.get(key)
     if cluster is None:
         return GONE
-    facts, seen = observed(key, world, cluster)
-    if seen and (seen.canceled or asked_nobody(seen)):
+    facts, seen = get_or_gather_facts(key, world, cluster)
+    if seen and (seen.canceled or failed_before_any_result(seen)):
         return _end_failed_pass(cluster, world, seen)
-    facts, plan = planned(cluster, world, facts)
-    plan = planning.locks.respected(plan, facts)
+    facts, plan = compute_plan(cluster, world, facts)
+    plan = planning.locks.block_if_locked(plan, facts)
     if plan.first is None:
         return _finish_pass(cluster, world, Result(plan=plan, facts=facts))
     return _run_first_step(cluster, world, plan, facts)
 
 
-def look(key: ClusterKey, world: World) -> Outcome | None:
+def refresh_status(key: ClusterKey, world: World) -> Outcome | None:
     """Gather facts and update the status. Nothing is changed on the hosts.
 
     Returns the outcome of the Ansible run, or None if the facts were cached.
     """
     cluster = world.specs.get(key)
-    facts, seen = observed(key, world, cluster)
-    if cluster and not (seen and (seen.canceled or asked_nobody(seen))):
-        facts, plan = planned(cluster, world, facts)
-        plan = planning.locks.respected(plan, facts)
-        condition = status.ended(plan, None, deleting=cluster.deleting)
+    facts, seen = get_or_gather_facts(key, world, cluster)
+    if cluster and not (seen and (seen.canceled or failed_before_any_result(seen))):
+        facts, plan = compute_plan(cluster, world, facts)
+        plan = planning.locks.block_if_locked(plan, facts)
+        condition = status.end_of_pass_condition(plan, None, deleting=cluster.deleting)
         _write_status(cluster, world, facts, condition, plan.devices)
     return seen
 
 
-def planned(
+def compute_plan(
     cluster: CephCluster, world: World, facts: Facts, *, thorough: bool = False
 ) -> tuple[Facts, Plan]:
     """Compute the plan. Returns the facts, which may have been refreshed, and the plan.
@@ -160,22 +164,24 @@ def planned(
     if not plan.asks or (plan.first and not thorough):
         return facts, plan
     _members, outcome = _gather_facts(world.ansible, _osd_queries(cluster.key, world, cluster))
-    if outcome.canceled or asked_nobody(outcome):
+    if outcome.canceled or failed_before_any_result(outcome):
         return facts, plan
-    facts = _complete_and_cache_facts(cluster.key, world, answers.refreshed(facts, outcome))
+    facts = _complete_and_cache_facts(cluster.key, world, answers.update_facts(facts, outcome))
     return facts, _plan(cluster, world, facts)
 
 
 def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
-    usable = answers.without(facts, world.failed_hosts)
-    usable = turns.marked(cluster.spec, usable, cluster.annotations)
-    despite = consent.despite(cluster.annotations)
+    usable = answers.mark_failed_hosts(facts, world.failed_hosts)
+    usable = turns.mark_daemons_for_upgrade(cluster.spec, usable, cluster.annotations)
+    despite = consent.tolerated_fsids(cluster.annotations)
     packages = _packages(cluster, world, usable)
     usable = packages.foreseen(usable)
     found = planning.plan(cluster.spec, usable, deleting=cluster.deleting, despite=despite)
     found = packages.before(found)
-    plan = skipped_steps.without(_with_children(found, cluster, world, usable), world.given_up)
-    plan = plan if world.leaving else upgrade_reasons.never_converged(plan, usable)
+    plan = skipped_steps.drop_failed_steps(
+        _with_children(found, cluster, world, usable), world.given_up
+    )
+    plan = plan if world.leaving else upgrade_reasons.block_if_upgrade_unfinished(plan, usable)
     if plan.restarts is not None:
         world.restarts[cluster.key] = plan.restarts
         if not plan.asks:
@@ -208,8 +214,8 @@ def _with_children(plan: Plan, cluster: CephCluster, world: World, facts: Facts)
     wanted = Objects(cluster=cluster, children=world.children(cluster))
     facts = in_service.of(facts)
     if world.leaving:
-        return leaving.deletion(world.leaving, wanted, facts, plan)
-    return leaving.with_notices(beside.plan(wanted, facts, plan), wanted, facts)
+        return leaving.plan_deletion(world.leaving, wanted, facts, plan)
+    return leaving.add_not_in_manifest_notices(beside.plan(wanted, facts, plan), wanted, facts)
 
 
 def _record_restart_refusal(key: ClusterKey, world: World, restarts: Restarts) -> None:
@@ -223,13 +229,13 @@ def _record_restart_refusal(key: ClusterKey, world: World, restarts: Restarts) -
 def _pending_restarts(key: ClusterKey, world: World) -> Restarts:
     """Return the OSDs that must restart, and how long Ceph has been refusing all restarts."""
     if key not in world.refused:
-        world.refused[key] = refusal.noted(world.statuses.get(key))
+        world.refused[key] = refusal.read_refused_since(world.statuses.get(key))
     since = world.refused[key]
     seconds = (world.now() - since).total_seconds() if since else 0.0
     return replace(world.restarts.get(key, Restarts()), refused_seconds=seconds)
 
 
-def rehearse(key: ClusterKey, world: World) -> Iterator[tuple[Plan, Step, Outcome]]:
+def dry_run(key: ClusterKey, world: World) -> Iterator[tuple[Plan, Step, Outcome]]:
     """Do a dry run: run each step in Ansible's check mode. Nothing is changed or stored.
 
     Earlier steps are not really applied, so a later step may report only a part of its changes.
@@ -237,7 +243,9 @@ def rehearse(key: ClusterKey, world: World) -> Iterator[tuple[Plan, Step, Outcom
     cluster = world.specs.get(key)
     if cluster is None:
         return
-    facts, plan = planned(cluster, world, observed(key, world, cluster)[0], thorough=True)
+    facts, plan = compute_plan(
+        cluster, world, get_or_gather_facts(key, world, cluster)[0], thorough=True
+    )
     for step in plan.steps:
         world.on_step(plan, step)
         found = variables.for_step(step, facts, step.fsid or Fsid(""))
@@ -247,7 +255,7 @@ def rehearse(key: ClusterKey, world: World) -> Iterator[tuple[Plan, Step, Outcom
             return
 
 
-def asked_nobody(outcome: Outcome) -> bool:
+def failed_before_any_result(outcome: Outcome) -> bool:
     """Whether Ansible itself failed before it got a result from any host.
 
     "Host unreachable" counts as a result.
@@ -255,7 +263,7 @@ def asked_nobody(outcome: Outcome) -> bool:
     return not outcome.ok and not outcome.reports and not outcome.unreachable
 
 
-def observed(
+def get_or_gather_facts(
     key: ClusterKey, world: World, cluster: CephCluster | None
 ) -> tuple[Facts, Outcome | None]:
     """Return the cluster's facts, and the outcome of the Ansible run that gathered them.
@@ -269,7 +277,7 @@ def observed(
         return known, None
     for _ in range(ELECTION_LOOKS):
         members, outcome = _gather_facts(world.ansible, _osd_queries(key, world, cluster))
-        facts = answers.gathered(members, outcome)
+        facts = answers.build_facts(members, outcome)
         if outcome.canceled or not planning.electing(facts):
             break
         world.pause(ELECTION_PAUSE_SECONDS)
@@ -309,7 +317,7 @@ def _complete_and_cache_facts(key: ClusterKey, world: World, facts: Facts) -> Fa
         namespace=key.namespace,
         cephx_status=previous.get("cephx") or {},
         restarts=_pending_restarts(key, world),
-        outages=mon_outages.measured(facts.cluster, previous.get("mon") or {}, world.now()),
+        outages=mon_outages.measure_outages(facts.cluster, previous.get("mon") or {}, world.now()),
     )
     world.facts[key] = facts
     world.looked = world.now()
@@ -319,7 +327,7 @@ def _complete_and_cache_facts(key: ClusterKey, world: World, facts: Facts) -> Fa
 def _run_first_step(cluster: CephCluster, world: World, plan: Plan, facts: Facts) -> Result:
     step = plan.steps[0]
     world.on_step(plan, step)
-    condition = status.working(step, deleting=cluster.deleting)
+    condition = status.running_step_condition(step, deleting=cluster.deleting)
     _write_status(cluster, world, facts, condition, plan.devices)
     found = _first_step_variables(cluster.key, world, plan, facts)
     outcome = world.ansible.apply(found)
@@ -332,8 +340,8 @@ def _run_first_step(cluster: CephCluster, world: World, plan: Plan, facts: Facts
         return _end_failed_pass(cluster, world, outcome, step)
     if isinstance(step, OsdStep) and any(host.restarts for host in step.hosts):
         world.refused[cluster.key] = None  # the waiting time starts again for each OSD
-    facts = _complete_and_cache_facts(cluster.key, world, answers.refreshed(facts, outcome))
-    after = planning.locks.respected(_plan(cluster, world, facts), facts)
+    facts = _complete_and_cache_facts(cluster.key, world, answers.update_facts(facts, outcome))
+    after = planning.locks.block_if_locked(_plan(cluster, world, facts), facts)
     result = Result(plan=after, facts=facts, step=step, outcome=outcome)
     return _finish_pass(cluster, world, result)
 
@@ -343,12 +351,12 @@ def _first_step_variables(key: ClusterKey, world: World, plan: Plan, facts: Fact
     begins = isinstance(step, CreationStep) or (isinstance(step, MonStep) and step.new_cluster)
     fsid = world.identities.begin(key, step.fsid) if begins else step.fsid
     found = variables.for_step(step, facts, fsid or Fsid(""))
-    return locking.locked(
+    return locking.add_lock_variables(
         found,
         facts,
         world.owner,
         last=len(plan.steps) == 1,
-        kept=_is_lock_still_held(world, locking.places(found, facts), facts),
+        kept=_is_lock_still_held(world, locking.hosts_to_lock(found, facts), facts),
     )
 
 
@@ -358,42 +366,44 @@ def _is_lock_still_held(world: World, hosts: Sequence[HostName], facts: Facts) -
     The facts must be recent (see FRESH), and half of the lock's lifetime must remain.
     """
     fresh = world.looked is not None and world.now() - world.looked < FRESH
-    return fresh and planning.locks.kept(facts, hosts, world.owner.seconds / 2)
+    return fresh and planning.locks.is_own_lock_valid(facts, hosts, world.owner.seconds / 2)
 
 
-def _record_lock_state(key: ClusterKey, world: World, found: Variables, outcome: Outcome) -> None:
+def _record_lock_state(
+    key: ClusterKey, world: World, run_variables: Variables, outcome: Outcome
+) -> None:
     """Record in `world.locks` whether we still hold the lock after a playbook run.
 
-    `release` uses this record. The playbook of the plan's last step releases the lock itself.
+    `release_lock` uses this record. The playbook of the plan's last step releases the lock itself.
     """
     before = world.locks.pop(key, None)
-    done = outcome.ok and found.extra["lock_release_hosts"]
+    done = outcome.ok and run_variables.extra["lock_release_hosts"]
     if not done and not outcome.holder:
-        world.locks[key] = locking.held(found, before)
+        world.locks[key] = locking.merge_locked_hosts(run_variables, before)
 
 
-def release(key: ClusterKey, world: World) -> None:
+def release_lock(key: ClusterKey, world: World) -> None:
     """Release the cluster lock if we still hold it, so that other users need not wait.
 
     If the release fails, the lock expires by itself.
     """
     found = world.locks.pop(key, None)
     if found is not None:
-        world.ansible.release(locking.unlocked(found))
+        world.ansible.release(locking.unlock_variables(found))
 
 
 def _end_pass_locked_out(
-    cluster: CephCluster, world: World, plan: Plan, found: Variables, holder: Lock
+    cluster: CephCluster, world: World, plan: Plan, run_variables: Variables, holder: Lock
 ) -> Result:
     """End the pass as blocked, because somebody else holds the cluster lock.
 
     The next pass gathers facts again. If the lock spans several hosts, we may already hold it on
     some hosts. We release it there to avoid a deadlock.
     """
-    if len(found.extra["lock_renewal_hosts"]) > 1:
-        world.ansible.release(locking.unlocked(found))
+    if len(run_variables.extra["lock_renewal_hosts"]) > 1:
+        world.ansible.release(locking.unlock_variables(run_variables))
     world.facts.pop(cluster.key, None)
-    blocked = (planning.locks.reason(holder), *plan.blocked)
+    blocked = (planning.locks.locked_reason(holder), *plan.blocked)
     return _finish_pass(cluster, world, Result(plan=replace(plan, steps=(), blocked=blocked)))
 
 
@@ -406,14 +416,16 @@ def _end_failed_pass(
     """
     world.facts.pop(cluster.key, None)
     plan = Plan(steps=(step,) if step else ())
-    _write_status(cluster, world, None, status.ended(plan, outcome, deleting=cluster.deleting))
+    _write_status(
+        cluster, world, None, status.end_of_pass_condition(plan, outcome, deleting=cluster.deleting)
+    )
     return Result(plan=plan, step=step, outcome=outcome)
 
 
 def _finish_pass(cluster: CephCluster, world: World, result: Result) -> Result:
     if (cluster.deleting or world.releasing) and result.plan.converged:
         return _forget_cluster(cluster, world, result)
-    condition = status.ended(result.plan, result.outcome, deleting=cluster.deleting)
+    condition = status.end_of_pass_condition(result.plan, result.outcome, deleting=cluster.deleting)
     _write_status(cluster, world, result.facts, condition, result.plan.devices)
     return result
 
@@ -437,7 +449,7 @@ def _write_status(
         return  # the plan says nothing about the rest of the cluster
     previous = world.statuses.get(cluster.key)
     now = world.now()
-    summary = status.summarise(cluster, facts, condition, previous, now)
+    summary = status.build_status(cluster, facts, condition, previous, now)
     since = world.refused.get(cluster.key)
-    noted = refusal.with_note(status.with_devices(summary, devices), since)
+    noted = refusal.with_refused_since(status.with_devices(summary, devices), since)
     world.statuses.put(cluster.key, noted)

@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from orchestrator.ansible.variables import Variables
-from orchestrator.app import Interruption, Workstation, recorder_of
+from orchestrator.app import Interruption, Workstation, create_recorder
 from orchestrator.console.progress import ProgressView
 from orchestrator.controller.lease import NAME, Lease
 from orchestrator.controller.managed_cluster import ManagedCluster
@@ -109,7 +109,7 @@ RunnerFor = Callable[[Settings, Callable[[], bool]], AnsibleFor]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Station(Workstation):
-    """A workstation for one CephCluster in Kubernetes."""
+    """Runs commands such as `run` and `plan` for one CephCluster in Kubernetes."""
 
     managed: ManagedCluster
     lease: Lease
@@ -173,19 +173,19 @@ class Station(Workstation):
             return Workstation.rehearse(self)
 
 
-def station(
+def build_station(
     settings: Settings,
-    wanted: Wanted,
+    selection: Wanted,
     view: ProgressView,
     runner_for: RunnerFor,
 ) -> Station:
     """Build the workstation for a CephCluster in Kubernetes."""
     connection = connect(settings.kubeconfig)
-    given = wanted.object(connection, settings.namespace)
+    given = selection.object(connection, settings.namespace)
     raw = operator_settings.read(settings.environment).applied(given)
     cluster = parse_object(raw, source=f"CephCluster {key_of(raw)}").cluster
     interruption = Interruption()
-    recorder = recorder_of(
+    recorder = create_recorder(
         cluster, settings.home, view, lambda: managed.world.facts.get(cluster.key)
     )
     lease = Lease(
@@ -206,10 +206,10 @@ def station(
     drivers = client_profiles(settings, connection)
     managed = clusters.managed(raw)
     managed.rights.token = managed.beside.rights.token = Token(interruption.event)
-    managed.world.children = partial(children.stored, connection)
-    if wanted.preview:
+    managed.world.children = partial(children.list_valid_resources, connection)
+    if selection.preview:
         managed.world.specs = files.OneSpec(cluster)
-        managed.world.children = _merged_children_lister(managed.world.children, wanted.children)
+        managed.world.children = _merged_children_lister(managed.world.children, selection.children)
     managed.world.on_wait = view.on_wait
     return Station(
         cluster=cluster,
@@ -225,7 +225,7 @@ def station(
 
 
 def _merged_children_lister(
-    stored: Callable[[CephCluster], Children], given: Children
+    list_stored: Callable[[CephCluster], Children], manifest_children: Children
 ) -> Callable[[CephCluster], Children]:
     """Return a function that lists the child resources from both Kubernetes and the manifest.
 
@@ -233,23 +233,23 @@ def _merged_children_lister(
     """
 
     def children(cluster: CephCluster) -> Children:
-        found = {child.key: child for child in (*stored(cluster), *given)}
+        found = {child.key: child for child in (*list_stored(cluster), *manifest_children)}
         return tuple(found.values())
 
     return children
 
 
-def _verdict_to_result(found: Verdict, key: ClusterKey) -> Result:
+def _verdict_to_result(verdict: Verdict, key: ClusterKey) -> Result:
     """Convert the Verdict of an operator pass to a Result for the command line.
 
     If the pass ended before it could reconcile, the Result has a blocked plan that gives the
     reason.
     """
-    if found.result is not None:
-        return found.result
-    if found.ending is Ending.GONE:
+    if verdict.result is not None:
+        return verdict.result
+    if verdict.ending is Ending.GONE:
         return Result(plan=Plan())
-    text = found.text or f"{key} is {found.ending}"
+    text = verdict.text or f"{key} is {verdict.ending}"
     return Result(plan=Plan(blocked=(Reason(code="NotReconciled", message=text),)))
 
 

@@ -1,8 +1,11 @@
-"""The status of a CephCluster in Rook's schema, made from spec, facts, plan and outcome.
+"""Builds the `status` field of a CephCluster, in Rook's schema.
 
-Each value is found in Ceph's output by its own jmespath expression. So if a build of Ceph prints
-one section in an odd way, only that field is lost. Conditions follow Rook's rules: Progressing is
-temporary, and Ready stays once it is reached.
+The inputs are the spec, the facts, the plan and the outcome of the last Ansible run. Each
+value is read from Ceph's output with its own JMESPath expression. So if one section of that
+output has an unexpected format, only that field is lost.
+
+Conditions follow Rook's rules: Progressing is temporary, and Ready stays once it is
+reached.
 """
 
 import math
@@ -81,10 +84,12 @@ DELETING = "Deleting the CephCluster"
 PROCESSING = "Processing OSD"
 
 
-def working(step: Step, *, deleting: bool = False) -> Condition:
+def running_step_condition(step: Step, *, deleting: bool = False) -> Condition:
     """The condition while a step runs."""
     return (
-        being_deleted() if deleting else _progressing_condition(_step_message(step)[:LONGEST_TEXT])
+        deleting_condition()
+        if deleting
+        else _progressing_condition(_step_message(step)[:LONGEST_TEXT])
     )
 
 
@@ -95,12 +100,12 @@ def _step_message(step: Step) -> str:
     return ", ".join(named) or MESSAGES[type(step)]
 
 
-def detecting() -> Condition:
+def detecting_version_condition() -> Condition:
     """The condition while we find out which Ceph release an image contains."""
     return _progressing_condition("Detecting Ceph version")
 
 
-def being_deleted(why: str = "") -> Condition:
+def deleting_condition(obstacle: str = "") -> Condition:
     """Return the condition for a cluster that is being deleted.
 
     The optional text explains what blocks the deletion.
@@ -109,7 +114,7 @@ def being_deleted(why: str = "") -> Condition:
         type="Deleting",
         status=True,
         reason="ClusterDeleting",
-        message=f"{DELETING}: {why}"[:LONGEST_TEXT] if why else DELETING,
+        message=f"{DELETING}: {obstacle}"[:LONGEST_TEXT] if obstacle else DELETING,
         phase="Deleting",
         state="Deleting",
         cause=Cause.DELETING,
@@ -128,7 +133,9 @@ def _progressing_condition(message: str, cause: Cause = Cause.CHANGES_PENDING) -
     )
 
 
-def ended(plan: Plan, outcome: Outcome | None, *, deleting: bool = False) -> Condition:
+def end_of_pass_condition(
+    plan: Plan, outcome: Outcome | None, *, deleting: bool = False
+) -> Condition:
     """Return the condition to report at the end of a reconcile pass.
 
     There are four cases: all work is done, a run failed, work is blocked, or steps remain.
@@ -138,14 +145,16 @@ def ended(plan: Plan, outcome: Outcome | None, *, deleting: bool = False) -> Con
     failed = bool(outcome and not outcome.ok)
     failures = "; ".join(str(one) for one in outcome.failures) if outcome else ""
     if deleting:
-        blocked = "; ".join(sentence(reason) for reason in plan.blocked)
-        return being_deleted((failures or "canceled") if failed else "" if plan.steps else blocked)
+        blocked = "; ".join(format_reason(reason) for reason in plan.blocked)
+        return deleting_condition(
+            (failures or "canceled") if failed else "" if plan.steps else blocked
+        )
     if failed:
         return _error_condition(failures or "canceled", Cause.RUN_FAILED)
     if plan.steps:
-        return working(plan.steps[0])
+        return running_step_condition(plan.steps[0])
     if plan.blocked:
-        text = "; ".join(sentence(reason) for reason in plan.blocked)
+        text = "; ".join(format_reason(reason) for reason in plan.blocked)
         passing = all(reason.transient for reason in plan.blocked)
         if passing:
             return _progressing_condition(text[:LONGEST_TEXT], Cause.WAITING)
@@ -183,7 +192,7 @@ def _unused_disk_messages(decisions: Iterable[Decision]) -> Iterator[str]:
             )
 
 
-def connecting() -> Condition:
+def connecting_condition() -> Condition:
     """The condition while we connect to an external cluster for the first time."""
     return Condition(
         type="Connecting",
@@ -196,7 +205,7 @@ def connecting() -> Condition:
     )
 
 
-def connected() -> Condition:
+def connected_condition() -> Condition:
     """The condition when an external cluster has answered."""
     return Condition(
         type="Connected",
@@ -209,12 +218,12 @@ def connected() -> Condition:
     )
 
 
-def unreached(why: str) -> Condition:
+def unreachable_condition(message: str) -> Condition:
     """The condition when an external cluster has not answered."""
-    return _error_condition(why, Cause.BLOCKED)
+    return _error_condition(message, Cause.BLOCKED)
 
 
-def sentence(reason: Reason) -> str:
+def format_reason(reason: Reason) -> str:
     """Format a Reason as one line. If it concerns a host, the line starts with the host name."""
     return f"{reason.host}: {reason.message}" if reason.host else reason.message
 
@@ -231,15 +240,19 @@ def _error_condition(text: str, cause: Cause) -> Condition:
     )
 
 
-def invalid(message: str, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
+def for_invalid_manifest(
+    message: str, previous: Mapping[str, Any], now: datetime
+) -> dict[str, Any]:
     """Return the status for an invalid manifest. Fields such as `ceph` keep their old values."""
     return {
         **previous,
-        **condition_times.applied(_error_condition(message, Cause.MANIFEST_INVALID), previous, now),
+        **condition_times.status_fields(
+            _error_condition(message, Cause.MANIFEST_INVALID), previous, now
+        ),
     }
 
 
-def unattended(previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
+def mark_no_active_run(previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
     """Return the status to show while no run is active.
 
     A leftover message such as "Configuring Ceph OSDs" is changed to say that no run is active.
@@ -251,11 +264,13 @@ def unattended(previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
     text = f"no run is active; `orchestrator run` continues with this: {message}"
     return {
         **previous,
-        **condition_times.applied(_error_condition(text, Cause.CHANGES_PENDING), previous, now),
+        **condition_times.status_fields(
+            _error_condition(text, Cause.CHANGES_PENDING), previous, now
+        ),
     }
 
 
-def summarise(
+def build_status(
     cluster: CephCluster,
     facts: Facts | None,
     condition: Condition,
@@ -269,8 +284,8 @@ def summarise(
     """
     final = cluster.deleting or previous.get("phase") == "Deleting"
     if final and condition.type != "Deleting":
-        condition = being_deleted()
-    status: dict[str, Any] = {**previous, **condition_times.applied(condition, previous, now)}
+        condition = deleting_condition()
+    status: dict[str, Any] = {**previous, **condition_times.status_fields(condition, previous, now)}
     if condition.type in {"Ready", "Connected"}:
         status["observedGeneration"] = cluster.generation
     if facts is None:
@@ -287,11 +302,13 @@ def summarise(
         status |= key_generations.cluster_status(facts)
         status["version"] = _version(cluster, facts.cluster, previous.get("version") or {})
         status = {name: value for name, value in status.items() if name != "mon"}
-        status |= {"mon": note} if (note := mon_outages.note(facts.outages, now)) else {}
+        status |= (
+            {"mon": note} if (note := mon_outages.build_mon_status(facts.outages, now)) else {}
+        )
     return status
 
 
-def checked(
+def after_health_check(
     cluster: Cluster | None, previous: Mapping[str, Any], now: datetime, why: str = ""
 ) -> dict[str, Any]:
     """Return the status after a periodic health check. Only Ceph's health is updated.
@@ -320,7 +337,7 @@ def with_devices(status: Mapping[str, Any], devices: Sequence[Decision]) -> dict
         return dict(status)
     storage = status.get("storage") or {}
     kept = {name: value for name, value in storage.items() if name != "devicesOmitted"}
-    return {**status, "storage": {**kept, **device_report.bounded(devices)}}
+    return {**status, "storage": {**kept, **device_report.status_fields(devices)}}
 
 
 def _ceph_status(
@@ -401,14 +418,16 @@ def _summary_message(summary: object) -> str:
 
 
 def _capacity(
-    found: Mapping[str, Any], previous: Mapping[str, Any], now: datetime
+    ceph_values: Mapping[str, Any], previous: Mapping[str, Any], now: datetime
 ) -> dict[str, Any]:
     """Return the capacity of the cluster.
 
     Returns the previous values if Ceph reports no capacity, for example before the OSDs are up.
     """
     names = ("bytesTotal", "bytesUsed", "bytesAvailable")
-    values = {name: _bytes(found[name]) for name in names if _bytes(found[name]) is not None}
+    values = {
+        name: _bytes(ceph_values[name]) for name in names if _bytes(ceph_values[name]) is not None
+    }
     if not values.get("bytesTotal"):
         return dict(previous)
     return {**values, "lastUpdated": condition_times.timestamp(now)}
@@ -435,12 +454,14 @@ def _versions(raw: object) -> dict[str, dict[str, int]]:
     return {name: found for name, found in counted if found}
 
 
-def _count_by_version(found: Mapping[str, object]) -> dict[str, int]:
+def _count_by_version(raw_counts: Mapping[str, object]) -> dict[str, int]:
     """The number of daemons for each version.
 
     The result has at most MOST_NAMES versions, in case Ceph's output is malformed.
     """
-    counts = {str(key)[:LONGEST_NAME]: value for key, value in list(found.items())[:MOST_NAMES]}
+    counts = {
+        str(key)[:LONGEST_NAME]: value for key, value in list(raw_counts.items())[:MOST_NAMES]
+    }
     return {key: value for key, value in counts.items() if type(value) is int}
 
 

@@ -27,7 +27,7 @@ def describe(
     seen: Facts, *, name: str, take_options: bool = False, variables: Collection[str] = ()
 ) -> Description:
     """`variables` has the names of all variables in the inventory."""
-    facts, cluster = cluster_hosts.of(seen), seen.cluster
+    facts, cluster = cluster_hosts.drop_unrelated_hosts(seen), seen.cluster
     refused = tuple(refusals.of(facts, take_options=take_options))
     if refused or cluster is None:
         return Description(refused=refused)

@@ -67,7 +67,7 @@ def _taken(facts: Facts) -> Iterator[tuple[str, str, str]]:
 def _pinned(spec: Fields, facts: Facts, cluster: Cluster) -> Iterator[tuple[str, str, str]]:
     """Options that a field would set to another value, or that an earlier manifest has set."""
     try:
-        wanted = config.wanted(
+        wanted = config.settings_from_spec(
             parse(Document(kind="CephCluster", name="ceph", spec=spec)).cluster.spec
         )
     except SpecError:
@@ -77,7 +77,7 @@ def _pinned(spec: Fields, facts: Facts, cluster: Cluster) -> Iterator[tuple[str,
     for (section, name), value in implied.items():
         common = _common_value(facts, cluster, name) if section == "global" else ""
         present = common or stored.get((section, name), value)
-        if not option_values.same(present, value):
+        if not option_values.are_equivalent(present, value):
             yield section, name, present
     for (section, name), value in stored.items():
         if name in cluster.owned.settings.get(section, {}) and (section, name) not in implied:
@@ -137,7 +137,7 @@ def _network(facts: Facts, cluster: Cluster) -> Fields:
         encryption=given(enabled=secure),
         compression=given(enabled=value("ms_osd_compress_mode") == "force"),
     )
-    has_v1 = any(endpoints.read(mon.addrs)[1].v1 for mon in cluster.mons)
+    has_v1 = any(endpoints.parse_ip_and_ports(mon.addrs)[1].v1 for mon in cluster.mons)
     return given(
         addressRanges=given(**ranges),
         ipFamily=ipv6 and not ipv4 and "IPv6",

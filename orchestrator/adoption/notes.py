@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Sequence
 from orchestrator.adoption import ceph_ansible, cluster_spec
 from orchestrator.adoption.documents import Document
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.model.wording import counted, some
+from orchestrator.model.wording import join_limited, pluralize
 from orchestrator.planning.adoption import file_options
 from orchestrator.planning.crush.crush_names import DECIDING
 
@@ -51,18 +51,20 @@ def _crush(facts: Facts, cluster: Cluster) -> Iterator[str]:
         if above.keys() - {"root"}:
             places.setdefault(" ".join(map("=".join, above.items())), []).append(bucket)
     for place, buckets in places.items():
-        yield f"{some(buckets, SHOWN)}: in {place}; a new host gets there by `ceph_labels`"
+        yield f"{join_limited(buckets, SHOWN)}: in {place}; a new host gets there by `ceph_labels`"
     for name in sorted(DECIDING):
         hosts = [one.name for one in facts.hosts.values() if file_options.lines(one, name)]
         if where := [*hosts, *(one.who for one in cluster.config if one.name == name)]:
-            yield f"`{name}` is set for {some(where, SHOWN)}"
+            yield f"`{name}` is set for {join_limited(where, SHOWN)}"
     yield "weights of OSDs, CRUSH rules, erasure code profiles and numbers of placement groups"
 
 
 def _disks(facts: Facts) -> Iterator[str]:
     for host in facts.hosts.values():
         if osds := [f"osd.{one.id}" for one in host.osds_lvm if one.db or one.wal]:
-            yield f"{some(osds, SHOWN)}: names and sizes of the volumes for database and WAL"
+            yield (
+                f"{join_limited(osds, SHOWN)}: names and sizes of the volumes for database and WAL"
+            )
 
 
 def _options(facts: Facts, cluster: Cluster, main: Document) -> Iterator[str]:
@@ -74,4 +76,4 @@ def _options(facts: Facts, cluster: Cluster, main: Document) -> Iterator[str]:
             staying.setdefault(why, []).append(option.name)
     yield from (f"in ceph.conf ({why}): {', '.join(names)}" for why, names in staying.items())
     if stored := [one for one in cluster.config if one.name not in taken]:
-        yield f"{counted(len(stored), 'option')} in the mons: see `ceph config dump`"
+        yield f"{pluralize(len(stored), 'option')} in the mons: see `ceph config dump`"

@@ -26,7 +26,7 @@ def reason(text: str, host: HostName | None = None) -> Reason:
 
 
 def of(facts: Facts, *, take_options: bool) -> Iterator[Reason]:
-    yield from planning.silent(facts)
+    yield from planning.unreachable_host_reasons(facts)
     if others := [
         one for host in facts.hosts.values() for one in _other_tools(host, facts.cluster)
     ]:
@@ -71,7 +71,7 @@ def _cluster_problems(cluster: Cluster) -> Iterator[str]:
     for mon in cluster.mons:
         if mon.name not in cluster.quorum_names:
             yield f"mon.{mon.name} is out of quorum; bring it back, or remove it from the monmap"
-        if not endpoints.read(mon.addrs)[1].v2:
+        if not endpoints.parse_ip_and_ports(mon.addrs)[1].v2:
             yield f"mon.{mon.name} has no v2 address; run `ceph mon enable-msgr2` first"
 
 

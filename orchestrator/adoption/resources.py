@@ -31,7 +31,7 @@ def _block_pools(cluster: Cluster) -> Iterator[Document]:
         if not own and not pool.name.startswith("."):
             more = given(
                 application="rbd" not in pool.applications and next(iter(pool.applications), ""),
-                enableRBDStats=statistics.wanted(pool.name, PoolSpec(), cluster) is False,
+                enableRBDStats=statistics.state_to_set(pool.name, PoolSpec(), cluster) is False,
             )
             yield Document(kind="CephBlockPool", name=pool.name, spec=_pool(pool, cluster) | more)
 
@@ -82,10 +82,14 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
     zones: dict[str, list[tuple[Host, Daemon]]] = {}
     for host, daemon in facts.daemons(DaemonType.RGW):
         zone = _option(host, daemon, cluster, "rgw_zone") or (known[0] if len(known) == 1 else "")
-        if zone and daemon.running and not (daemon.record and gateways.is_of(zone, daemon.id)):
+        if (
+            zone
+            and daemon.running
+            and not (daemon.record and gateways.belongs_to_store(zone, daemon.id))
+        ):
             zones.setdefault(zone, []).append((host, daemon))
     for zone, found in zones.items():
-        *names, data = stores.names(zone)
+        *names, data = stores.pool_names(zone)
         metadata = [_pool(pools[name], cluster) for name in names if name in pools]
         frontends = _option(*found[0], cluster, "rgw_frontends") or "beast port=7480"
         spec = given(
@@ -109,7 +113,7 @@ def _clients(cluster: Cluster) -> Iterator[Document]:
     for user in cluster.auth:
         kind, _, name = user.entity.partition(".")
         internal = name.startswith(("bootstrap-", "osd-lockbox.", "crash.", "rbd-mirror."))
-        if kind == "client" and not internal and not client_rules.refusal(name):
+        if kind == "client" and not internal and not client_rules.name_error(name):
             label = re.sub(r"[^a-z0-9]+", "-", name.lower()).strip("-")
             spec = {**given(name=label != name and name), "caps": dict(user.caps)}
             yield Document(kind="CephClient", name=label, spec=spec)

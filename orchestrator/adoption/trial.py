@@ -53,7 +53,9 @@ def _objections(main: Document, resource: Document, facts: Facts) -> Iterator[st
     except SpecError as error:
         yield _problems(error)
         return
-    for plan in kinds.plans(Objects(cluster=manifest.cluster, children=manifest.children), facts):
+    for plan in kinds.plan_each_kind(
+        Objects(cluster=manifest.cluster, children=manifest.children), facts
+    ):
         yield from (reason.message for reason in plan.blocked)
         yield from (_would(change) for change in plan.changes if not _is_harmless(change))
 
@@ -63,7 +65,7 @@ def _is_harmless(change: Change) -> bool:
     return (
         change.reason == NOT_SET_UP
         or change.subject in {CONF, "crash"}
-        or change == takeover.change(change.subject)
+        or change == takeover.announcement(change.subject)
     )
 
 

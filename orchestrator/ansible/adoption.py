@@ -11,7 +11,7 @@ from orchestrator.model.plan import AdoptionStep
 def of_step(step: AdoptionStep) -> dict[str, Any]:
     return {
         "adoption_state": "released" if step.releases else "adopted",
-        "adoption_intents": unsafe.plain({INTENT: step.record} if step.record else {}),
+        "adoption_intents": unsafe.mark_strings({INTENT: step.record} if step.record else {}),
         "adoption_settings": [
             {"section": one.section, "name": one.name, "value": one.value} for one in step.settings
         ],

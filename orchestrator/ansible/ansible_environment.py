@@ -137,11 +137,11 @@ class AnsibleEnvironment:
             found["ANSIBLE_SSH_ARGS"] = f"{bounds}{given or _SSH_ARGS}"
         return found
 
-    def _ssh_limit_options(self, given: str) -> str:
+    def _ssh_limit_options(self, ssh_args: str) -> str:
         common = self.config.get("ANSIBLE_SSH_COMMON_ARGS", (_SSH, "ssh_common_args"))
         extra = self.config.get("ANSIBLE_SSH_EXTRA_ARGS", (_SSH, "ssh_extra_args"))
         seconds = self.config.number("ANSIBLE_TIMEOUT", ("defaults", "timeout"))
-        attempts = _ATTEMPTS.search(f"{given} {common} {extra}")
+        attempts = _ATTEMPTS.search(f"{ssh_args} {common} {extra}")
         return "".join(
             (
                 "-o ConnectionAttempts=1 " if attempts else "",
@@ -149,16 +149,16 @@ class AnsibleEnvironment:
             )
         )
 
-    def collections(self, own: Path) -> str:
+    def collections(self, own_directory: Path) -> str:
         """Return Ansible's search path for collections, with our own directory first."""
         variable = "ANSIBLE_COLLECTIONS_PATH"
         said = self.config.get(variable, ("defaults", "collections_path"))
         start = self.config.start(variable, self.here)
-        theirs = [str(start / config_file.expanded(one)) for one in said.split(":")]
-        return ":".join((str(own), *(theirs if said else _COLLECTIONS)))
+        theirs = [str(start / config_file.expand_path(one)) for one in said.split(":")]
+        return ":".join((str(own_directory), *(theirs if said else _COLLECTIONS)))
 
 
-def found(environment: Mapping[str, str]) -> AnsibleEnvironment:
+def load_environment(environment: Mapping[str, str]) -> AnsibleEnvironment:
     """Read the ansible.cfg that applies to this process. Raises ConfigError if it is broken."""
     here = Path.cwd()
     return AnsibleEnvironment(config_file.find(environment, here), here)

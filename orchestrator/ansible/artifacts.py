@@ -21,7 +21,7 @@ MOST_REPORTED = 200
 _KEPT_LINES = 50
 
 
-def trouble(path: Path, error: OSError) -> str:
+def write_error_message(path: Path, error: OSError) -> str:
     """Return a one-line error message for a file that cannot be written."""
     return f"cannot write {error.filename or path}: {error.strerror or error}"
 
@@ -43,9 +43,9 @@ class Artifacts:
         The environment of the command isn't written, because it may hold secrets.
         """
         try:
-            processes.make(self._folder / "job_events")
+            processes.make_private_directory(self._folder / "job_events")
         except OSError as error:
-            self.problem = trouble(self._folder, error)
+            self.problem = write_error_message(self._folder, error)
         self._write("command", json.dumps({"command": list(command), "cwd": str(Path.cwd())}))
 
     def keep(self, event: Mapping[str, Any]) -> None:
@@ -73,20 +73,20 @@ class Artifacts:
             with open(path, "a", encoding="utf-8", opener=_open_private) as file:
                 file.write(text)
         except OSError as error:
-            self.problem = trouble(path, error)
+            self.problem = write_error_message(path, error)
 
 
 def _open_private(path: str, flags: int) -> int:
     return os.open(path, flags, 0o600)
 
 
-def rotate(folder: Path, at_work: Iterable[str]) -> None:
+def rotate(folder: Path, active_runs: Iterable[str]) -> None:
     """Remove the folders of old runs.
 
-    The newest runs, the active runs (`at_work`) and the runs in the last report are kept. Several
-    processes may do this at the same time, so a folder may be gone already.
+    The newest runs, the active runs (`active_runs`) and the runs in the last report are kept.
+    Several processes may do this at the same time, so a folder may be gone already.
     """
-    kept = {*at_work, *_runs_in_report(folder.with_name("last-run.json"))}
+    kept = {*active_runs, *_runs_in_report(folder.with_name("last-run.json"))}
     try:
         others = sorted(path for path in folder.iterdir() if path.name not in kept)
     except OSError:

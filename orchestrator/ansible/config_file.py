@@ -43,24 +43,24 @@ class Config:
         text = self.get(variable, *keys).strip()
         return int(text) if text.isdecimal() else 0
 
-    def start(self, variable: str, here: Path) -> Path:
+    def start(self, variable: str, working_dir: Path) -> Path:
         """Return the base directory for relative paths in an Ansible setting.
 
         This is the directory of ansible.cfg. If the setting comes from an environment variable, it
         is the working directory.
         """
-        return self.path.parent if self.path and variable not in self.environment else here
+        return self.path.parent if self.path and variable not in self.environment else working_dir
 
 
-def find(environment: Mapping[str, str], here: Path) -> Config:
+def find(environment: Mapping[str, str], working_dir: Path) -> Config:
     """Read the ansible.cfg that Ansible itself would choose. Raises ConfigError if it is broken."""
     path = next(
-        (one for one in _candidate_paths(environment, here) if os.access(one, os.R_OK)), None
+        (one for one in _candidate_paths(environment, working_dir) if os.access(one, os.R_OK)), None
     )
-    return Config(path, environment, _read_options(path, here) if path else {})
+    return Config(path, environment, _read_options(path, working_dir) if path else {})
 
 
-def expanded(text: str) -> Path:
+def expand_path(text: str) -> Path:
     """Return the path with environment variables and `~` replaced.
 
     In a pod the user may have no home directory. Then `~` stays in the path.
@@ -68,17 +68,17 @@ def expanded(text: str) -> Path:
     return Path(os.path.expanduser(os.path.expandvars(text)))  # noqa: PTH111 - Path's own raises
 
 
-def _candidate_paths(environment: Mapping[str, str], here: Path) -> tuple[Path, ...]:
+def _candidate_paths(environment: Mapping[str, str], working_dir: Path) -> tuple[Path, ...]:
     given = environment.get("ANSIBLE_CONFIG")
-    usual = (here / NAME, expanded(f"~/.{NAME}"), Path("/etc/ansible") / NAME)
+    usual = (working_dir / NAME, expand_path(f"~/.{NAME}"), Path("/etc/ansible") / NAME)
     if not given:
         return usual
-    path = here / expanded(given)
+    path = working_dir / expand_path(given)
     return (path / NAME if path.is_dir() else path, *usual)
 
 
-def _read_options(path: Path, here: Path) -> dict[Key, str]:
-    shown = path.relative_to(here) if path.is_relative_to(here) else path
+def _read_options(path: Path, working_dir: Path) -> dict[Key, str]:
+    shown = path.relative_to(working_dir) if path.is_relative_to(working_dir) else path
     parser = configparser.RawConfigParser(inline_comment_prefixes=(";",))
     try:
         parser.read_string(path.read_text(encoding="utf-8"))

@@ -28,7 +28,7 @@ def link_collection(directory: Path) -> Path:
     return directory
 
 
-def importable(directory: Path) -> Path:
+def link_for_import(directory: Path) -> Path:
     """Link this collection into `directory`, so that Python can import its modules from there."""
     path = link_collection(directory)
     # Python uses the first `ansible_collections` package that it finds. Without this file that

@@ -12,18 +12,21 @@ from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Difference
 
 
-def hidden(host: HostName, count: int) -> Difference:
+def secret_changes_summary(host: HostName, count: int) -> Difference:
     """Return one Difference that says only how many secret changes a host has."""
     text = f"{count} more changes, whose content is secret\n"
     return Difference(host=host, task="", subject="keys and secrets", before="", after=text)
 
 
-def differences(data: Mapping[str, Any]) -> Iterator[Difference]:
-    """Return the changes that a task would make on one host. `data` is the event of the task."""
-    result = data.get("res") or {}
-    task = str(data.get("task", ""))
+def task_differences(event_data: Mapping[str, Any]) -> Iterator[Difference]:
+    """Return the changes that a task would make on one host.
+
+    `event_data` is the event of the task.
+    """
+    result = event_data.get("res") or {}
+    task = str(event_data.get("task", ""))
     entries = result.get("diff") or []
-    host = HostName(str(data.get("host", "")))
+    host = HostName(str(event_data.get("host", "")))
     for subject, before, after in _changed_entries(
         entries if isinstance(entries, list) else [entries]
     ):

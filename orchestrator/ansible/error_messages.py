@@ -43,14 +43,14 @@ def with_remedy(text: str) -> str:
     return f"{text.rstrip('.')}; remedy: {found}" if found else text
 
 
-def refusal(said: str, lines_of: Lines = lambda _: []) -> str:
+def inventory_error_message(stderr: str, lines_of: Lines = lambda _: []) -> str:
     """Turn the stderr of a failed `ansible-inventory` into an error message for the user.
 
     The callback `lines_of` returns the lines of a file.
     """
-    if failed := _FAILED.search(said):
-        return _parse_failure_message(failed["path"].strip(), said, lines_of)
-    lines = [line.strip() for line in said.splitlines() if line.strip()]
+    if failed := _FAILED.search(stderr):
+        return _parse_failure_message(failed["path"].strip(), stderr, lines_of)
+    lines = [line.strip() for line in stderr.splitlines() if line.strip()]
     marked = next((index for index, line in enumerate(lines) if _MARK.match(line)), None)
     kept = lines[marked:] if marked is not None else lines
     text = _MARK.sub("", " ".join(kept[-_KEPT_LINES:]))
@@ -60,13 +60,13 @@ def refusal(said: str, lines_of: Lines = lambda _: []) -> str:
     return f"the inventory cannot be read: {text.rstrip('.')}{remedy}"
 
 
-def skipped(said: str) -> str:
+def skipped_keys_message(stderr: str) -> str:
     """Return a message about keys that Ansible skipped in a YAML inventory, or "".
 
     For example, Ansible skips all hosts below a misspelled `hosts`. Without this message, the plan
     would act as if the user had removed these hosts.
     """
-    found = [f"{key} in group {group}" for key, group in _SKIPPED.findall(said)]
+    found = [f"{key} in group {group}" for key, group in _SKIPPED.findall(stderr)]
     if not found:
         return ""
     return (
@@ -75,13 +75,13 @@ def skipped(said: str) -> str:
     )
 
 
-def _parse_failure_message(path: str, said: str, lines_of: Lines) -> str:
-    reason = _relevant_plugin_error(path, said)
+def _parse_failure_message(path: str, stderr: str, lines_of: Lines) -> str:
+    reason = _relevant_plugin_error(path, stderr)
     if not reason:
         return f"{path}: holds no inventory; remedy: write one, or give another path with -i"
-    lines = (one["line"] for one in _ORIGIN.finditer(said) if one["path"] == path)
+    lines = (one["line"] for one in _ORIGIN.finditer(stderr) if one["path"] == path)
     line = next(lines, "")
-    if line and (trace := traces.behind(lines_of(path), int(line))):
+    if line and (trace := traces.find_syntax_error_cause(lines_of(path), int(line))):
         number, message, remedy = trace
         return f"{path}:{number}: {message}; remedy: {remedy}"
     place = f"{path}:{line}" if line else path
@@ -89,13 +89,13 @@ def _parse_failure_message(path: str, said: str, lines_of: Lines) -> str:
     return f"{place}: is no inventory: {text}; remedy: correct it, or leave it out"
 
 
-def _relevant_plugin_error(path: str, said: str) -> str:
+def _relevant_plugin_error(path: str, stderr: str) -> str:
     """Find in Ansible's stderr the error of the plugin that handles this inventory file.
 
     The file's `plugin` key selects the plugin. Without that key, the file extension selects the
     YAML or the INI plugin.
     """
-    reasons = dict(_plugin_errors(said))
+    reasons = dict(_plugin_errors(stderr))
     named = reasons.pop("auto", "")
     if named and _NO_PLUGIN not in named:
         return named
@@ -103,6 +103,6 @@ def _relevant_plugin_error(path: str, said: str) -> str:
     return likely or next(iter(reasons.values()), "")
 
 
-def _plugin_errors(said: str) -> Iterator[tuple[str, str]]:
-    for one in _REASON.finditer(said):
+def _plugin_errors(stderr: str) -> Iterator[tuple[str, str]]:
+    for one in _REASON.finditer(stderr):
         yield one["plugin"], one["reason"].strip()

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from orchestrator.ansible import error_messages
-from orchestrator.ansible.differences import differences, hidden
+from orchestrator.ansible.differences import secret_changes_summary, task_differences
 from orchestrator.model.facts import Lock
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Difference, Failure, Outcome
@@ -83,7 +83,9 @@ class Fold:
         self.lost = frozenset({*data.get("failures", {}), *data.get("dark", {})})
         for host, changes in data.get("changed", {}).items() if self.check else ():
             if changes > self.told[host]:
-                self.differences.append(hidden(HostName(host), changes - self.told[host]))
+                self.differences.append(
+                    secret_changes_summary(HostName(host), changes - self.told[host])
+                )
 
     def _record_task_result(self, kind: str, data: Mapping[str, Any]) -> None:
         result = data.get("res") or {}
@@ -95,7 +97,7 @@ class Fold:
             self.changed += bool(result.get("changed"))
             if self.check and result.get("changed"):
                 self.told[host] += 1
-                self.differences.extend(differences(data))
+                self.differences.extend(task_differences(data))
             if module == FACTS_MODULE:
                 self._record_facts(host, data, result)
         elif kind in {"failed", "unreachable"}:
@@ -119,7 +121,7 @@ class Fold:
         self.failures[host] = Failure(
             host=host,
             task=str(data.get("task", "")),
-            message=message_of(result),
+            message=failure_message(result),
             unreachable=kind == "unreachable",
         )
 
@@ -132,7 +134,7 @@ class Fold:
             task=str(data.get("task", "")),
             host=str(data.get("host", "")),
             changed=bool(result.get("changed")),
-            message=message_of(result) if kind in {"failed", "unreachable"} else "",
+            message=failure_message(result) if kind in {"failed", "unreachable"} else "",
             seconds=float(data.get("duration") or 0.0),
         )
 
@@ -166,7 +168,7 @@ def _parse_lock(raw: Mapping[str, Any]) -> Lock:
     return Lock(owner=str(raw["owner"]), id=str(raw["id"]), seconds_left=float(raw["seconds_left"]))
 
 
-def message_of(result: Mapping[str, Any]) -> str:
+def failure_message(result: Mapping[str, Any]) -> str:
     """Return the reason why a task failed: its message, or else the output of its command.
 
     For a loop, this joins the messages of the failed items, because the loop's own message says
@@ -174,7 +176,7 @@ def message_of(result: Mapping[str, Any]) -> str:
     """
     items = [item for item in result.get("results") or () if _is_failed_item(item)]
     if items:
-        return "; ".join(dict.fromkeys(message_of(item) for item in items))[:LONGEST_MESSAGE]
+        return "; ".join(dict.fromkeys(failure_message(item) for item in items))[:LONGEST_MESSAGE]
     for name in ("msg", "stderr", "module_stderr", "stdout", "censored"):
         text = str(result.get(name) or "").strip()
         if text:

@@ -54,23 +54,23 @@ class Member:
     taints: tuple[Taint, ...] = ()
 
 
-def gathered(members: Iterable[Member], outcome: Outcome) -> Facts:
+def build_facts(members: Iterable[Member], outcome: Outcome) -> Facts:
     """Build the Facts for all inventory hosts from the outcome of the facts playbook.
 
     A host that didn't answer is marked as unreachable.
     """
     hosts = {member.name: _host_from_outcome(member, outcome) for member in members}
-    return Facts(hosts=MappingProxyType(hosts), cluster=cluster_of(outcome))
+    return Facts(hosts=MappingProxyType(hosts), cluster=reported_cluster_state(outcome))
 
 
-def refreshed(facts: Facts, outcome: Outcome) -> Facts:
+def update_facts(facts: Facts, outcome: Outcome) -> Facts:
     """Return `facts`, updated with what the hosts reported at the end of a run."""
     seen = {
         name: _updated(facts.hosts[name], outcome, facts.hosts[name].packages.offers)
         for name in (*outcome.reports, *(failure.host for failure in outcome.unreachable))
         if name in facts.hosts
     }
-    return facts.merged(seen, cluster_of(outcome)) if seen else facts
+    return facts.merged(seen, reported_cluster_state(outcome)) if seen else facts
 
 
 def with_offers(facts: Facts, asked: Iterable[HostName], outcome: Outcome) -> Facts:
@@ -87,7 +87,7 @@ def _updated(old: Host, outcome: Outcome, offers: Offers | None) -> Host:
     return replace(host, packages=replace(host.packages, offers=host.packages.offers or offers))
 
 
-def without(facts: Facts, failed: Mapping[HostName, Failure]) -> Facts:
+def mark_failed_hosts(facts: Facts, failed: Mapping[HostName, Failure]) -> Facts:
     """Return a copy of the facts in which the failed hosts are marked as unreachable.
 
     The plan then does nothing on these hosts.
@@ -137,7 +137,7 @@ def _parse_and_verify_host(name: HostName, raw: Mapping[str, Any]) -> Host:
     """
     host = parse_host(name, raw)
     names = [one for one in (host.hostname, host.fqdn) if one]
-    if not host.reachable or not names or any(is_named(name, one) for one in names):
+    if not host.reachable or not names or any(names_match(name, one) for one in names):
         return host
     text = (
         f"the machine calls itself {host.hostname} and the inventory calls it {name}; "
@@ -146,13 +146,13 @@ def _parse_and_verify_host(name: HostName, raw: Mapping[str, Any]) -> Host:
     return Host(name=name, reachable=False, error=text, refusal="HostnameMismatch")
 
 
-def is_named(name: HostName, hostname: str) -> bool:
+def names_match(inventory_name: HostName, hostname: str) -> bool:
     """Whether an inventory name and a machine's hostname may refer to the same host.
 
     Upper and lower case don't matter, and a short name matches its full name. An IP address or
     localhost in the inventory matches any name.
     """
-    ours, theirs = name.lower(), hostname.lower()
+    ours, theirs = inventory_name.lower(), hostname.lower()
     if not theirs or endpoints.is_address(ours) or is_localhost(ours):
         return True
     return ours == theirs or ours.split(".")[0] == theirs.split(".")[0]
@@ -174,7 +174,7 @@ def parse_host(name: HostName, raw: Mapping[str, Any]) -> Host:
         return Host(name=name, reachable=False, error=text)
 
 
-def speaker(outcome: Outcome) -> HostName | None:
+def fallback_reporting_host(outcome: Outcome) -> HostName | None:
     """Choose a fallback host to report Ceph's state, if no host has reported it in this run.
 
     Usually the host of the leader mon reports the state. But that host may be unreachable or
@@ -195,7 +195,7 @@ def _has_peon_mon(host: object) -> bool:
     return any(isinstance(one, Mapping) and one.get("mon_state") == "peon" for one in listed)
 
 
-def cluster_of(outcome: Outcome) -> Cluster | None:
+def reported_cluster_state(outcome: Outcome) -> Cluster | None:
     """Return the state of the Ceph cluster from the host that reported it, or None."""
     for report in outcome.reports.values():
         if report.get("cluster"):

@@ -56,12 +56,12 @@ def taints(variables: Mapping[str, Any]) -> tuple[Taint, ...]:
     return tuple(_parse_taint(one) for one in given)
 
 
-def _parse_taint(given: object) -> Taint:
-    fields = dict(_taint_fields(given))
+def _parse_taint(raw_taint: object) -> Taint:
+    fields = dict(_taint_fields(raw_taint))
     effect = str(fields.get("effect") or "")
     if effect not in EFFECTS or set(fields) - _FIELDS:
         raise LabelError(
-            f"ceph_taints has {given!r}; write key=value:effect, "
+            f"ceph_taints has {raw_taint!r}; write key=value:effect, "
             f"where effect is one of {', '.join(EFFECTS)}"
         )
     key, value = fields.get("key"), fields.get("value")
@@ -72,10 +72,10 @@ def _parse_taint(given: object) -> Taint:
     )
 
 
-def _taint_fields(given: object) -> Iterator[tuple[str, object]]:
-    if isinstance(given, Mapping):
-        yield from given.items()
-    elif found := _TAINT.fullmatch(str(given)):
+def _taint_fields(raw_taint: object) -> Iterator[tuple[str, object]]:
+    if isinstance(raw_taint, Mapping):
+        yield from raw_taint.items()
+    elif found := _TAINT.fullmatch(str(raw_taint)):
         yield from found.groupdict().items()
 
 

@@ -31,7 +31,7 @@ REMOVING = frozenset({DaemonType.MON, DaemonType.MGR, DaemonType.OSD})
 """Daemon types that are removed by their own role. The role `daemon` removes all other types."""
 
 
-def of(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:  # noqa: PLR0911 - one for each kind of step
+def variables_by_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:  # noqa: PLR0911 - one for each kind of step
     match step:
         case PackageStep():
             return {host: packages.installation(order) for host, order in step.hosts.items()}
@@ -46,7 +46,7 @@ def of(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:  # noqa
         case ConfigStep() | HostStep():
             return {}
         case ObjectStep():
-            return {host: unsafe.plain(given) for host, given in step.hosts.items()}
+            return {host: unsafe.mark_strings(given) for host, given in step.hosts.items()}
         case AbsentStep():
             return _removal_variables(step, facts)
         case CleanupStep():
@@ -120,15 +120,19 @@ def _removal_variables(step: AbsentStep, facts: Facts) -> dict[HostName, dict[st
     return found
 
 
-def _removal_entry(one: RemovedDaemon) -> tuple[str, dict[str, str]]:
+def _removal_entry(daemon: RemovedDaemon) -> tuple[str, dict[str, str]]:
     """Describe one daemon's removal for Ansible.
 
     Returns the name of a list variable, such as `mon_removed`, and the item to add to that list.
     """
-    entry = {"id": one.id, "data": str(one.data)}
-    if one.type in REMOVING:
-        return f"{one.type}_removed", entry
-    known = {"type": str(one.type), "data_dir": one.type.about.folder(one.id), "state": "absent"}
+    entry = {"id": daemon.id, "data": str(daemon.data)}
+    if daemon.type in REMOVING:
+        return f"{daemon.type}_removed", entry
+    known = {
+        "type": str(daemon.type),
+        "data_dir": daemon.type.about.folder(daemon.id),
+        "state": "absent",
+    }
     return "daemon_removed", {**entry, **known}
 
 

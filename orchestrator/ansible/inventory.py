@@ -34,7 +34,7 @@ class InventoryError(Exception):
     """The inventory cannot be used. The text says why and what to do."""
 
 
-def members(listing: Mapping[str, Any]) -> tuple[Member, ...]:
+def parse_hosts(listing: Mapping[str, Any]) -> tuple[Member, ...]:
     """Read the hosts from the JSON of `ansible-inventory --list`.
 
     They are in natural order (`ceph-2` before `ceph-10`). Only the values that planning needs are
@@ -167,7 +167,7 @@ def _natural_sort_key(name: str) -> list[tuple[int, str]]:
     return [(int(part), "") if part.isdigit() else (-1, part) for part in re.split(r"(\d+)", name)]
 
 
-def overlay(variables: Variables) -> dict[str, Any]:
+def step_inventory(variables: Variables) -> dict[str, Any]:
     """Make the inventory that a step adds to the user's inventory.
 
     It has the group of hosts that the step works on, and the variables of each host.

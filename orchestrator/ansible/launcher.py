@@ -35,32 +35,32 @@ def fingerprint(files: list[Path]) -> str:
     return hashlib.sha256(repr(marks).encode()).hexdigest()[:16]
 
 
-def restore(saved: Path, packed: Path) -> None:
-    """Link the modules from the folder `saved` into Ansible's folder `packed`."""
-    if _is_private(saved.parent):  # Ansible runs the content of these files
-        packed.mkdir(exist_ok=True)
-        for path in _modules(saved):
-            (packed / path.name).symlink_to(path)
+def restore_modules(cache_dir: Path, ansible_dir: Path) -> None:
+    """Link the packed modules from our cache into the directory where Ansible reads them."""
+    if _is_private(cache_dir.parent):  # Ansible runs the content of these files
+        ansible_dir.mkdir(exist_ok=True)
+        for path in _modules(cache_dir):
+            (ansible_dir / path.name).symlink_to(path)
 
 
-def save(packed: Path, saved: Path) -> None:
-    """Copy newly packed modules to the folder `saved`, and delete those of older sources."""
-    new = [path for path in _modules(packed) if not path.is_symlink()]
+def save_modules(ansible_dir: Path, cache_dir: Path) -> None:
+    """Copy newly packed modules into our cache. Delete the caches of older source code."""
+    new = [path for path in _modules(ansible_dir) if not path.is_symlink()]
     if not new:
         return
-    saved.parent.mkdir(mode=0o700, exist_ok=True)
-    if not _is_private(saved.parent):
+    cache_dir.parent.mkdir(mode=0o700, exist_ok=True)
+    if not _is_private(cache_dir.parent):
         return
-    saved.mkdir(mode=0o700, exist_ok=True)
-    for outdated in set(saved.parent.iterdir()) - {saved}:
+    cache_dir.mkdir(mode=0o700, exist_ok=True)
+    for outdated in set(cache_dir.parent.iterdir()) - {cache_dir}:
         shutil.rmtree(outdated, ignore_errors=True)
     for path in new:
         # The file gets its name only when it is complete, also after a power cut.
-        with tempfile.NamedTemporaryFile(dir=saved) as copy, suppress(FileExistsError):
+        with tempfile.NamedTemporaryFile(dir=cache_dir) as copy, suppress(FileExistsError):
             copy.write(path.read_bytes())
             copy.flush()
             os.fsync(copy.fileno())
-            os.link(copy.name, saved / path.name)
+            os.link(copy.name, cache_dir / path.name)
 
 
 def _modules(folder: Path) -> list[Path]:
@@ -85,13 +85,13 @@ def main() -> None:
     saved = None
     with suppress(OSError):  # without the cache, the run is only slower
         saved = Path(cache) / fingerprint([Path(cli.__file__), *Path(sources).rglob("*.py")])
-        restore(saved, packed)
+        restore_modules(saved, packed)
     try:
         runpy.run_path(sys.argv[0], run_name="__main__")
     finally:
         if saved:
             with suppress(OSError):
-                save(packed, saved)
+                save_modules(packed, saved)
         gc.freeze()  # Python would examine all objects once more before it exits
 
 

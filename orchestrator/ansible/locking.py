@@ -18,7 +18,7 @@ lock on the hosts.
 """
 
 
-def places(found: Variables, facts: Facts) -> tuple[HostName, ...]:
+def hosts_to_lock(found: Variables, facts: Facts) -> tuple[HostName, ...]:
     """Return the hosts on which a run takes the cluster lock.
 
     The admin host is always included. Usually this is enough, because the lock is also saved in the
@@ -30,22 +30,22 @@ def places(found: Variables, facts: Facts) -> tuple[HostName, ...]:
     return tuple(dict.fromkeys((admin, *(holding if mons else ()))))
 
 
-def locked(
-    found: Variables, facts: Facts, owner: Owner, *, last: bool, kept: bool = False
+def add_lock_variables(
+    variables: Variables, facts: Facts, owner: Owner, *, last: bool, kept: bool = False
 ) -> Variables:
     """Add the variables that make a playbook take the cluster lock before it starts its work.
 
     With `last=True`, the playbook also releases the lock at its end. Pass `kept=True` if we already
     hold the lock. It is then not taken again, but is still renewed during a long run.
     """
-    holding = places(found, facts)
+    holding = hosts_to_lock(variables, facts)
     ours = (name for name, host in facts.hosts.items() if host.lock and host.lock.id == owner.id)
     released = tuple(dict.fromkeys((*holding, *ours))) if last else ()
     return replace(
-        found,
-        hosts={**{key: {} for key in (*found.hosts, *holding, *released)}, **found.hosts},
+        variables,
+        hosts={**{key: {} for key in (*variables.hosts, *holding, *released)}, **variables.hosts},
         extra={
-            **found.extra,
+            **variables.extra,
             "lock_hosts": [] if kept else [str(name) for name in holding],
             "lock_renewal_hosts": [str(name) for name in holding],
             "lock_release_hosts": [str(name) for name in released],
@@ -57,22 +57,22 @@ def locked(
     )
 
 
-def held(found: Variables, before: Variables | None) -> Variables:
+def merge_locked_hosts(current: Variables, previous: Variables | None) -> Variables:
     """Merge the locked hosts of the previous playbook run into the current run's variables.
 
     One release then unlocks the hosts of both runs.
     """
-    if before is None:
-        return found
-    holding = (*found.extra["lock_renewal_hosts"], *before.extra["lock_renewal_hosts"])
-    stored = found.extra["lock_in_cluster"] or before.extra["lock_in_cluster"]
+    if previous is None:
+        return current
+    holding = (*current.extra["lock_renewal_hosts"], *previous.extra["lock_renewal_hosts"])
+    stored = current.extra["lock_in_cluster"] or previous.extra["lock_in_cluster"]
     both = {"lock_renewal_hosts": list(dict.fromkeys(holding)), "lock_in_cluster": stored}
-    hosts = {**before.hosts, **found.hosts}
-    return replace(found, hosts=hosts, extra={**found.extra, **both})
+    hosts = {**previous.hosts, **current.hosts}
+    return replace(current, hosts=hosts, extra={**current.extra, **both})
 
 
-def unlocked(found: Variables) -> Variables:
+def unlock_variables(variables: Variables) -> Variables:
     """Return the variables for `unlock.yml`, which releases a run's lock on all its hosts."""
-    hosts = found.extra["lock_renewal_hosts"]
-    extra = {**found.extra, "lock_hosts": [], "lock_release_hosts": hosts}
-    return replace(found, playbook="unlock.yml", extra={**extra, "lock_renewal_hosts": []})
+    hosts = variables.extra["lock_renewal_hosts"]
+    extra = {**variables.extra, "lock_hosts": [], "lock_release_hosts": hosts}
+    return replace(variables, playbook="unlock.yml", extra={**extra, "lock_renewal_hosts": []})

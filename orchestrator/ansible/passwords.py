@@ -43,11 +43,13 @@ class Passwords:
 NONE = Passwords()
 
 
-def _option(name: str, typed: str, given: Path | None, folder: Path) -> Iterator[str]:
-    path = given
-    if typed:
+def _option(
+    name: str, typed_password: str, password_file: Path | None, folder: Path
+) -> Iterator[str]:
+    path = password_file
+    if typed_password:
         path = folder / name.removeprefix("--")
         path.touch(mode=0o600)
-        path.write_text(f"{typed}\n", encoding="utf-8")
+        path.write_text(f"{typed_password}\n", encoding="utf-8")
     if path is not None:
         yield from (name, str(path))

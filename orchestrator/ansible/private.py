@@ -16,27 +16,27 @@ TMPFS = Path("/dev/shm")  # noqa: S108 - a fresh 0700 directory is made inside i
 @contextmanager
 def directory() -> Iterator[Path]:
     """Make a private folder for one run. It is removed when the block ends."""
-    with tempfile.TemporaryDirectory(prefix=PRIVATE, dir=parent()) as name:
+    with tempfile.TemporaryDirectory(prefix=PRIVATE, dir=base_directory()) as name:
         yield Path(name)
 
 
-def home(whose: object, processes: Processes) -> Path:
+def long_lived_directory(owner: object, processes: Processes) -> Path:
     """Create a private directory that is removed when the given object is garbage-collected.
 
     If an earlier orchestrator process was killed, its Ansible runs and directories are cleaned up
     first.
     """
     processes.end_leftovers()
-    made = Path(tempfile.mkdtemp(prefix=PRIVATE, dir=parent()))
-    weakref.finalize(whose, _remove, made, processes.keep(made))
+    made = Path(tempfile.mkdtemp(prefix=PRIVATE, dir=base_directory()))
+    weakref.finalize(owner, _remove, made, processes.keep(made))
     return made
 
 
-def parent() -> Path:
+def base_directory() -> Path:
     """Return the folder in which private folders are made."""
     return TMPFS if os.access(TMPFS, os.W_OK) else Path(tempfile.gettempdir())
 
 
-def _remove(made: Path, note: Run) -> None:
-    shutil.rmtree(made, ignore_errors=True)
-    note.forget()
+def _remove(path: Path, record: Run) -> None:
+    shutil.rmtree(path, ignore_errors=True)
+    record.forget()

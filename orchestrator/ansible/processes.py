@@ -69,11 +69,11 @@ class Processes:
     def _register_run(self, run: str, private: Path | None = None) -> "Run":
         """Register a run on disk. If the disk is full, the run continues unregistered."""
         found = Run(self._folder / f"{run}-{uuid.uuid4().hex[:8]}")
-        mine = of(os.getpid())
+        mine = find_process(os.getpid())
         note = {"boot": _boot_id(), "parent": asdict(mine) if mine else None}
         note |= {"private": str(private)} if private else {}
         with suppress(OSError):
-            make(found.folder)
+            make_private_directory(found.folder)
             (found.folder / "parent.json").write_text(json.dumps(note))
         return found
 
@@ -110,7 +110,7 @@ class Run:
     def abandoned(self) -> bool:
         note = _read_record(self.folder / "parent.json")
         parent = note.get("parent") or {}
-        found = of(int(parent.get("pid", 0)))
+        found = find_process(int(parent.get("pid", 0)))
         return found is None or note.get("boot") != _boot_id() or asdict(found) != parent
 
     def end(self, *, private: bool = False) -> int:
@@ -147,7 +147,7 @@ class Run:
 
     def _live_pids(self) -> Iterator[int]:
         main = self._main_process()
-        if main and of(main.pid) == main:
+        if main and find_process(main.pid) == main:
             yield main.pid
         wanted = f"{TOKEN}={self.token}".encode()
         for path in PROC.glob("[0-9]*/environ"):
@@ -166,7 +166,7 @@ class Run:
         return _parse_proc_stat(text)
 
 
-def make(directory: Path) -> None:
+def make_private_directory(directory: Path) -> None:
     """Make a directory and its missing parents, all with mode 0700.
 
     `Path.mkdir` would give this mode only to the last directory.
@@ -176,7 +176,7 @@ def make(directory: Path) -> None:
         path.mkdir(exist_ok=True, mode=0o700)
 
 
-def of(pid: int) -> Process | None:
+def find_process(pid: int) -> Process | None:
     """The process that has this pid now. None if there is none, or if it has ended already."""
     text = _read_bytes_or_empty(PROC / str(pid) / "stat").decode(errors="replace")
     state = text.rpartition(")")[2].split()[:1]

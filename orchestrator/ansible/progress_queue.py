@@ -14,14 +14,14 @@ Tell = Callable[[Progress], None]
 
 
 @contextmanager
-def queued(tell: Tell) -> Iterator[Tell]:
+def report_in_background(on_progress: Tell) -> Iterator[Tell]:
     """Yield a function that queues progress events. A thread passes them to the callback.
 
     When the block ends, this waits up to 10 s until the queue is empty. If the queue is full,
     further progress is dropped, so that memory stays small.
     """
     waiting: queue.Queue[Progress | None] = queue.Queue(MOST_WAITING)
-    teller = threading.Thread(target=_forward_progress, args=(waiting, tell), daemon=True)
+    teller = threading.Thread(target=_forward_progress, args=(waiting, on_progress), daemon=True)
     teller.start()
 
     def put(progress: Progress) -> None:
@@ -48,7 +48,7 @@ def _put_end_mark(waiting: "queue.Queue[Progress | None]") -> None:
             return
 
 
-def _forward_progress(waiting: "queue.Queue[Progress | None]", tell: Tell) -> None:
+def _forward_progress(waiting: "queue.Queue[Progress | None]", on_progress: Tell) -> None:
     while (progress := waiting.get()) is not None:
         with suppress(OSError):  # a full disk or a closed pipe; the next write may work
-            tell(progress)
+            on_progress(progress)

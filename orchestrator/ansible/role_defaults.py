@@ -16,14 +16,19 @@ from orchestrator.ansible import content
 USERS = frozenset({"daemon_supervisor"})
 
 
-def neutral(names: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the role defaults for inventory variables that are also arguments of our roles.
+def defaults_to_restore(inventory_variables: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the role defaults that a host's inventory variables would override.
 
+    This happens if an inventory variable has the same name as an argument of our roles.
     Arguments that users may set in their inventory, such as timeouts, are left out.
     """
-    roles = {name.partition("_")[0] for name in names}
+    roles = {name.partition("_")[0] for name in inventory_variables}
     known = {name: value for role in roles for name, value in _defaults(role).items()}
-    return {name: known[name] for name in names if name in known and not _is_user_settable(name)}
+    return {
+        name: known[name]
+        for name in inventory_variables
+        if name in known and not _is_user_settable(name)
+    }
 
 
 def _is_user_settable(name: str) -> bool:

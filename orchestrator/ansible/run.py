@@ -36,13 +36,13 @@ from orchestrator.ansible import (
 )
 from orchestrator.ansible.artifacts import Artifacts
 from orchestrator.ansible.events import Fold, Progress
-from orchestrator.ansible.facts import Member, speaker
+from orchestrator.ansible.facts import Member, fallback_reporting_host
 from orchestrator.ansible.inventory import InventoryError
 from orchestrator.ansible.passwords import NONE, Passwords
 from orchestrator.ansible.processes import TOKEN, Processes
-from orchestrator.ansible.progress_queue import queued
-from orchestrator.ansible.ssh_keys import with_keys
-from orchestrator.ansible.variables import Variables, asking
+from orchestrator.ansible.progress_queue import report_in_background
+from orchestrator.ansible.ssh_keys import write_key_files
+from orchestrator.ansible.variables import Variables, osd_query_variables
 from orchestrator.model.facts import NO_RESTARTS, Lock, Restarts
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
@@ -68,7 +68,7 @@ class Callbacks:
     on_detection: Callable[[], None] = lambda: None
 
 
-def silent(canceled: Callable[[], bool]) -> Callbacks:
+def silent_callbacks(canceled: Callable[[], bool]) -> Callbacks:
     """Return callbacks for a run in the background, which reports no progress."""
     return Callbacks(on_progress=lambda _progress: None, canceled=canceled)
 
@@ -107,7 +107,7 @@ class Runner:
     ) -> None:
         self._on_trouble = on_trouble
         self._passwords = passwords
-        self._around = ansible_environment.found(os.environ)
+        self._around = ansible_environment.load_environment(os.environ)
         self._given = dict(environment or {})
         self._inventories = [str(path.resolve()) for path in inventories]
         self._artifacts = artifacts
@@ -130,14 +130,18 @@ class Runner:
             with private.directory() as folder:
                 done = self._run_ansible_inventory(folder)
         except OSError as error:
-            raise InventoryError(artifacts.trouble(private.parent(), error)) from error
+            raise InventoryError(
+                artifacts.write_error_message(private.base_directory(), error)
+            ) from error
         if done.returncode != 0:
-            raise InventoryError(error_messages.refusal(done.stderr, _lines))
+            raise InventoryError(error_messages.inventory_error_message(done.stderr, _lines))
         listing = json.loads(done.stdout)
         variables = listing.get("_meta", {}).get("hostvars", {})
         self.variable_names = frozenset(name for own in variables.values() for name in own)
         self._keys = self._repaired_ssh_keys(variables)
-        self._neutral = {name: role_defaults.neutral(own) for name, own in variables.items()}
+        self._neutral = {
+            name: role_defaults.defaults_to_restore(own) for name, own in variables.items()
+        }
         try:
             return _parse_inventory_hosts(listing, done.stderr)
         except InventoryError as error:  # Ansible merges all files and does not say which is wrong
@@ -179,7 +183,9 @@ class Runner:
     def _repaired_ssh_keys(self, variables: Mapping[str, Mapping[str, Any]]) -> dict[str, str]:
         path = Path(self._inventories[0])
         try:
-            return ssh_keys.replaced(variables, path if path.is_dir() else path.parent, os.environ)
+            return ssh_keys.repair_keys(
+                variables, path if path.is_dir() else path.parent, os.environ
+            )
         except ssh_keys.KeyRefusedError as error:
             raise InventoryError(str(error)) from error
 
@@ -188,7 +194,7 @@ class Runner:
 
         This changes nothing on the hosts.
         """
-        order = Order(playbook=LOOK, extra=asking(restarts), forks=LOOKING_FORKS)
+        order = Order(playbook=LOOK, extra=osd_query_variables(restarts), forks=LOOKING_FORKS)
         outcome = self.run(order)
         if outcome.unreachable and self._listed.wait(LISTING_SECONDS):
             lacking = {failure.host for failure in outcome.unreachable} & self._keys.keys()
@@ -202,7 +208,7 @@ class Runner:
         Usually the host of the leader mon reports this state. If it did not, another mon host is
         asked.
         """
-        host = speaker(outcome)
+        host = fallback_reporting_host(outcome)
         if host is None or outcome.canceled:
             return outcome
         asked = {name: value for name, value in extra.items() if name.startswith("facts_")}
@@ -235,14 +241,14 @@ class Runner:
         return self._run_on_step_hosts(variables, callbacks)
 
     def credentials(
-        self, host: HostName, asked: Mapping[str, Any]
+        self, host: HostName, variables: Mapping[str, Any]
     ) -> tuple[Outcome, Mapping[str, Any]]:
         """Read the credentials of an application, with a playbook on `host`.
 
         The credentials are never written to a file on this machine.
         """
-        with secret_pipe.opened() as pipe:
-            extra = {**asked, "credentials_host": str(host), "credentials_pipe": str(pipe.path)}
+        with secret_pipe.open_pipe() as pipe:
+            extra = {**variables, "credentials_host": str(host), "credentials_pipe": str(pipe.path)}
             order = Order(playbook="credentials.yml", extra=extra, limit=[str(host)], forks=1)
             return self.run(order), pipe.read()
 
@@ -252,9 +258,9 @@ class Runner:
         order = Order(
             playbook=variables.playbook,
             extra=variables.extra,
-            overlay=inventory.overlay(variables),
+            overlay=inventory.step_inventory(variables),
             limit=[str(name) for name in variables.hosts],
-            forks=forks(variables),
+            forks=fork_count(variables),
             check=check,
         )
         return self.run(order, callbacks)
@@ -269,11 +275,11 @@ class Runner:
         order = Order(
             playbook="lock.yml",
             extra={**variables.extra, "lock_hosts": hosts, "lock_renew": True},
-            overlay=inventory.overlay(variables),
+            overlay=inventory.step_inventory(variables),
             limit=hosts,
             forks=FEWEST_FORKS,
         )
-        outcome = self.run(order, silent(ended))
+        outcome = self.run(order, silent_callbacks(ended))
         if outcome.ok or outcome.canceled:  # there are many such runs, and nobody reads their files
             shutil.rmtree(self._artifacts / outcome.run, ignore_errors=True)
         return (outcome.holder,) if outcome.holder else ()
@@ -289,7 +295,7 @@ class Runner:
             said = kept.output()
         except OSError as error:  # `fold` has all events before the error
             rc, canceled = 1, False
-            said = artifacts.trouble(private.parent(), error)
+            said = artifacts.write_error_message(private.base_directory(), error)
         if kept.problem:
             self._on_trouble(kept.problem)
         return fold.outcome(
@@ -297,41 +303,43 @@ class Runner:
         )
 
     def _run_playbook(
-        self, order: Order, callbacks: Callbacks, fold: Fold, kept: Artifacts
+        self, order: Order, callbacks: Callbacks, collector: Fold, run_artifacts: Artifacts
     ) -> tuple[int, bool]:
         """Run a playbook. Returns Ansible's exit code, and whether the run was cancelled."""
         with (
             private.directory() as folder,
-            self._processes.noted(fold.run, folder) as noted,
-            queued(callbacks.on_progress) as tell,
+            self._processes.noted(collector.run, folder) as noted,
+            report_in_background(callbacks.on_progress) as tell,
         ):
             result = ansible_runner.interface.init_runner(
                 **self._prepare_runner_arguments(order, folder, noted.token),
-                ident=fold.run,
-                event_handler=_event_handler(fold, kept, tell),
+                ident=collector.run,
+                event_handler=_event_handler(collector, run_artifacts, tell),
                 cancel_callback=callbacks.canceled,
                 quiet=True,
             )
             result.config.cwd = str(self._around.here)  # base of the user's relative paths
             artifacts.rotate(self._artifacts, self._processes.at_work())
-            kept.begin(result.config.command)
+            run_artifacts.begin(result.config.command)
             program, *arguments = result.config.command
             result.config.command = noted.command([*self._program_command(program), *arguments])
             result.run()
             canceled = result.status == "canceled"
             if canceled:
                 noted.end()
-            kept.end(result.status, result.rc)
+            run_artifacts.end(result.status, result.rc)
         return result.rc, canceled
 
     def _prepare_runner_arguments(self, order: Order, folder: Path, token: str) -> dict[str, Any]:
         """Write the variable files for a playbook run. Returns ansible-runner's arguments."""
-        overlay = with_keys(folder, variable_files.under(self._neutral, order.overlay), self._keys)
-        written = variable_files.written(folder, overlay, order.extra)
+        overlay = write_key_files(
+            folder, variable_files.add_host_defaults(self._neutral, order.overlay), self._keys
+        )
+        written = variable_files.write_variables(folder, overlay, order.extra)
         limit = folder / "env" / "limit"
         words = shlex.join(
             [
-                *variable_files.arguments(order.limit, limit, check=order.check),
+                *variable_files.playbook_options(order.limit, limit, check=order.check),
                 *self._passwords.for_playbook(folder),
             ]
         )
@@ -339,7 +347,11 @@ class Runner:
         return {
             "private_data_dir": str(folder),
             "playbook": str(content.playbook(order.playbook)),
-            "inventory": [variable_files.usual(folder), *self._inventories, *written],
+            "inventory": [
+                variable_files.write_default_inventory(folder),
+                *self._inventories,
+                *written,
+            ],
             "artifact_dir": str(folder / "artifacts"),
             "cmdline": words or None,
             "envvars": {
@@ -355,7 +367,7 @@ class Runner:
         }
 
 
-def forks(variables: Variables) -> int:
+def fork_count(variables: Variables) -> int:
     """Return the number of hosts on which a step works at the same time."""
     return max(FEWEST_FORKS, min(MOST_FORKS, len(variables.hosts)))
 
@@ -368,23 +380,22 @@ def _lines(path: str) -> list[str]:
         return []
 
 
-def _parse_inventory_hosts(listing: Mapping[str, Any], said: str) -> tuple[Member, ...]:
+def _parse_inventory_hosts(listing: Mapping[str, Any], stderr: str) -> tuple[Member, ...]:
     """Parse the hosts from the output of `ansible-inventory`.
 
-    Raises InventoryError if the program's stderr (`said`) reports that a part of the inventory was
-    skipped.
+    Raises InventoryError if `stderr` reports that a part of the inventory was skipped.
     """
-    if skipped := error_messages.skipped(said):
+    if skipped := error_messages.skipped_keys_message(stderr):
         raise InventoryError(skipped)
-    return inventory.members(listing)
+    return inventory.parse_hosts(listing)
 
 
 def _event_handler(
-    fold: Fold, kept: Artifacts, on_progress: OnProgress
+    collector: Fold, run_artifacts: Artifacts, on_progress: OnProgress
 ) -> Callable[[dict[str, Any]], bool]:
     def handle(event: dict[str, Any]) -> bool:
-        kept.keep(event)
-        progress = fold.feed(event)
+        run_artifacts.keep(event)
+        progress = collector.feed(event)
         if progress:
             on_progress(progress)
         return False  # so ansible-runner doesn't store the event too

@@ -34,7 +34,7 @@ class SecretPipe:
 
 
 @contextmanager
-def opened() -> Iterator[SecretPipe]:
+def open_pipe() -> Iterator[SecretPipe]:
     """Make a pipe that only this user can open.
 
     This process keeps the pipe open, so that the run can write to it without waiting for a reader.

@@ -14,7 +14,7 @@ from orchestrator.model.plan import ConfigSetting, ConfigStep, MgrStep, ModuleSe
 from orchestrator.planning.options import option_values
 
 
-def of_new_cluster(step: MonStep) -> dict[str, Any]:
+def new_cluster_variables(step: MonStep) -> dict[str, Any]:
     """Return the variables with the settings for a new cluster.
 
     Settings with `owned=False` are only initial values. Users may change them later.
@@ -28,7 +28,7 @@ def of_new_cluster(step: MonStep) -> dict[str, Any]:
     }
 
 
-def of_config(step: ConfigStep) -> dict[str, Any]:
+def config_variables(step: ConfigStep) -> dict[str, Any]:
     hidden = [one for one in step.settings if _is_secret_setting(one)]
     named = {
         "config_secret_settings": [_setting(one) for one in hidden],
@@ -54,7 +54,7 @@ def of_config(step: ConfigStep) -> dict[str, Any]:
     }
 
 
-def of_mgrs(step: MgrStep) -> dict[str, Any]:
+def mgr_variables(step: MgrStep) -> dict[str, Any]:
     dashboard = asdict(step.dashboard) if step.dashboard else {}
     return {
         "mgr_modules": [_module(one) for one in step.modules],
@@ -88,5 +88,5 @@ def _drop_empty_keep_false(values: Mapping[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in values.items() if value is False or value}
 
 
-def _drop_empty(named: Mapping[str, Any]) -> dict[str, Any]:
-    return {name: value for name, value in named.items() if value}
+def _drop_empty(values: Mapping[str, Any]) -> dict[str, Any]:
+    return {name: value for name, value in values.items() if value}

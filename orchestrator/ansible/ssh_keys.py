@@ -22,21 +22,23 @@ class KeyRefusedError(Exception):
     """An SSH key cannot be used. The text says why and what to do."""
 
 
-def replaced(
-    variables: Mapping[str, Mapping[str, Any]], folder: Path, environment: Mapping[str, str]
+def repair_keys(
+    variables_by_host: Mapping[str, Mapping[str, Any]],
+    inventory_dir: Path,
+    environment: Mapping[str, str],
 ) -> dict[str, str]:
     """Return repaired copies of the private keys that ssh would refuse, by host.
 
-    `folder` is the folder of the inventory. A key with a passphrase is accepted only if an
+    `inventory_dir` is the folder of the inventory. A key with a passphrase is accepted only if an
     ssh-agent runs, because the agent may hold the key.
     """
-    found = {host: _key_path(own, folder) for host, own in variables.items()}
+    found = {host: _key_path(own, inventory_dir) for host, own in variables_by_host.items()}
     texts = {path: _repaired_key(path, environment) for path in {*found.values()} if path}
     return {host: texts[path] for host, path in found.items() if path and texts[path]}
 
 
-def with_keys(
-    private: Path, overlay: Mapping[str, Any] | None, keys: Mapping[str, str]
+def write_key_files(
+    private_dir: Path, overlay: Mapping[str, Any] | None, keys: Mapping[str, str]
 ) -> Mapping[str, Any] | None:
     """Write the repaired SSH keys to files in the run's private folder.
 
@@ -48,7 +50,7 @@ def with_keys(
     whole = dict((overlay or {}).get("all") or {})
     hosts = {name: dict(own) for name, own in (whole.get("hosts") or {}).items()}
     wanted = keys if not overlay else {name: keys[name] for name in keys if name in hosts}
-    folder = private / "keys"
+    folder = private_dir / "keys"
     folder.mkdir(mode=0o700)
     for number, (name, text) in enumerate(wanted.items()):
         path = folder / str(number)
@@ -58,8 +60,8 @@ def with_keys(
     return {"all": {**whole, "hosts": hosts}}
 
 
-def _key_path(own: Mapping[str, Any], folder: Path) -> Path | None:
-    value = next((str(own[name]) for name in VARIABLES if own.get(name)), "")
+def _key_path(host_variables: Mapping[str, Any], folder: Path) -> Path | None:
+    value = next((str(host_variables[name]) for name in VARIABLES if host_variables.get(name)), "")
     value = value.replace("{{ inventory_dir }}", str(folder))
     path = Path(value).expanduser()
     return path if value and "{{" not in value and path.is_file() else None

@@ -14,7 +14,7 @@ class Unsafe(str):
     __slots__ = ()
 
 
-def plain(value: Any) -> Any:  # noqa: ANN401 - any JSON
+def mark_strings(value: Any) -> Any:  # noqa: ANN401 - any JSON
     """Mark each string in a nested value as `!unsafe` if Ansible could take it for a template.
 
     Other strings get no tag, because Ansible 2.19 reads `!unsafe "off"` as a boolean. Keys of
@@ -23,9 +23,9 @@ def plain(value: Any) -> Any:  # noqa: ANN401 - any JSON
     if isinstance(value, str):
         return Unsafe(value) if "{" in value or value.startswith("#jinja2") else str(value)
     if isinstance(value, Mapping):
-        return {key: plain(item) for key, item in value.items()}
+        return {key: mark_strings(item) for key, item in value.items()}
     if isinstance(value, list | tuple):
-        return [plain(item) for item in value]
+        return [mark_strings(item) for item in value]
     return value
 
 

@@ -8,7 +8,11 @@ from orchestrator.model.upgrade import ORDER, TIMES_PREFIX
 
 
 def variables(step: Step, facts: Facts) -> dict[str, Any]:
-    """Name the daemons that the step upgrades, and the record that gets the time of the run."""
+    """Return the Ansible variables for a step that upgrades daemons, or {} for others.
+
+    They list the daemons to upgrade. They also name the record in the cluster where the
+    playbook stores how long the upgrade took.
+    """
     prefixes = tuple(f"{kind}." for kind in ORDER)
     upgraded = (one for one in step.changes if one.action is Action.UPGRADE)
     changes = [one for one in upgraded if one.subject.startswith(prefixes)]

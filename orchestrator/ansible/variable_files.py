@@ -24,23 +24,25 @@ the newest Python that it finds.
 """
 
 
-def written(folder: Path, overlay: Overlay | None, extra: Mapping[str, Any]) -> list[str]:
+def write_variables(
+    folder: Path, overlay: Overlay | None, extra_vars: Mapping[str, Any]
+) -> list[str]:
     """Write a run's extra variables and its extra inventory (`overlay`) to files.
 
     Returns the paths of the written inventories. Ansible must read them after the user's inventory.
     """
     env = folder / "env"
     env.mkdir(mode=0o700)
-    (env / "extravars").write_text(yaml.safe_dump(dict(extra)))
+    (env / "extravars").write_text(yaml.safe_dump(dict(extra_vars)))
     if overlay is None:
         return []
     path = folder / "overlay.yml"
     path.write_text(yaml.safe_dump(dict(overlay)))
-    _write_host_vars(folder / "host_vars", hosts(overlay))
+    _write_host_vars(folder / "host_vars", variables_by_host(overlay))
     return [str(path)]
 
 
-def usual(folder: Path) -> str:
+def write_default_inventory(folder: Path) -> str:
     """Write an inventory with default values. Returns its path.
 
     Ansible must read it first, so that the user's inventories can override these values.
@@ -51,37 +53,42 @@ def usual(folder: Path) -> str:
     return str(path)
 
 
-def hosts(overlay: Overlay | None) -> dict[str, dict[str, Any]]:
+def variables_by_host(overlay: Overlay | None) -> dict[str, dict[str, Any]]:
     """Return the variables of each host in a run's extra inventory."""
     whole = (overlay or {}).get("all") or {}
     return {name: dict(own or {}) for name, own in (whole.get("hosts") or {}).items()}
 
 
-def under(neutral: Mapping[str, Mapping[str, Any]], overlay: Overlay | None) -> Overlay | None:
-    """Add default values (`neutral`) to each host in a run's extra inventory (`overlay`).
+def add_host_defaults(
+    defaults_by_host: Mapping[str, Mapping[str, Any]], overlay: Overlay | None
+) -> Overlay | None:
+    """Add default values to each host in a run's extra inventory (`overlay`).
 
     Values that this inventory already sets are kept.
     """
     if not overlay:
         return overlay
-    found = {name: {**neutral.get(name, {}), **own} for name, own in hosts(overlay).items()}
+    found = {
+        name: {**defaults_by_host.get(name, {}), **own}
+        for name, own in variables_by_host(overlay).items()
+    }
     return {**overlay, "all": {**overlay["all"], "hosts": found}}
 
 
-def _write_host_vars(folder: Path, found: Mapping[str, Mapping[str, Any]]) -> None:
+def _write_host_vars(folder: Path, host_vars: Mapping[str, Mapping[str, Any]]) -> None:
     folder.mkdir(mode=0o700)
-    for name, own in found.items():
+    for name, own in host_vars.items():
         if own and "/" not in name:
             (folder / name).write_text(yaml.safe_dump(dict(own)))
 
 
-def arguments(limit: Sequence[str] | None, path: Path, *, check: bool) -> list[str]:
+def playbook_options(limit: Sequence[str] | None, limit_file: Path, *, check: bool) -> list[str]:
     """Return the options for ansible-playbook.
 
     The host list for `--limit` is written to the given file, because it may have a thousand names.
     """
     words = ["--check", "--diff"] if check else []
     if limit is not None:
-        path.write_text("\n".join(limit) + "\n")
-        words += ["--limit", f"@{path}"]
+        limit_file.write_text("\n".join(limit) + "\n")
+        words += ["--limit", f"@{limit_file}"]
     return words

@@ -71,7 +71,7 @@ def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
     speaker = _ceph_reporting_host(step, facts)
     reported = (*targets, *served, *(speaker or _mon_hosts(step, facts)))
     own = _merge_host_variables(
-        _merge_host_variables(host_variables.of(step, facts), served), speaker
+        _merge_host_variables(host_variables.variables_by_host(step, facts), served), speaker
     )
     return Variables(
         playbook=playbook(step),
@@ -128,10 +128,10 @@ def _service_variables(services: Sequence[WantedService]) -> dict[str, Any]:
 
 
 def _merge_host_variables(
-    own: Mapping[HostName, Mapping[str, Any]], more: Mapping[HostName, Mapping[str, Any]]
+    base: Mapping[HostName, Mapping[str, Any]], overrides: Mapping[HostName, Mapping[str, Any]]
 ) -> dict[HostName, dict[str, Any]]:
-    names = dict.fromkeys((*own, *more))
-    return {name: {**own.get(name, {}), **more.get(name, {})} for name in names}
+    names = dict.fromkeys((*base, *overrides))
+    return {name: {**base.get(name, {}), **overrides.get(name, {})} for name in names}
 
 
 PLAYBOOKS: Mapping[type[Step], str] = {
@@ -213,7 +213,7 @@ def _common_variables(step: PlainStep, fsid: Fsid) -> dict[str, Any]:
 
 def _mon(mon: PlacedMon) -> dict[str, str]:
     host = str(mon.host or "")
-    heard = {"heard": endpoints.vector(mon.address, mon.heard)} if mon.heard else {}
+    heard = {"heard": endpoints.address_vector(mon.address, mon.heard)} if mon.heard else {}
     return {"name": mon.name, "host": host, "address": mon.address, "addrs": mon.addrs, **heard}
 
 
@@ -222,21 +222,21 @@ def _step_variables(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one f
         case MonStep():
             return {
                 "mon_new_cluster": step.new_cluster,
-                **settings.of_new_cluster(step),
+                **settings.new_cluster_variables(step),
                 **({"mon_readdressed": list(step.readdressed)} if step.readdressed else {}),
                 **({"mon_restarts": list(step.restarts)} if step.restarts else {}),
             }
         case AdoptionStep():
             return adoption.of_step(step)
         case ConfigStep():
-            return settings.of_config(step)
+            return settings.config_variables(step)
         case MgrStep():
-            return settings.of_mgrs(step)
+            return settings.mgr_variables(step)
         case OsdStep():
             return {
                 "osd_look_first": False,
                 **_restart_consent_variables(step),
-                **asking(step.next),
+                **osd_query_variables(step.next),
             }
         case HostStep() | PackageStep():
             return {}
@@ -259,7 +259,7 @@ def _restart_consent_variables(step: OsdStep) -> dict[str, Any]:
     return {"osd_restarts_need_consent": step.need_consent} if restarts else {}
 
 
-def asking(restarts: Restarts) -> dict[str, Any]:
+def osd_query_variables(restarts: Restarts) -> dict[str, Any]:
     """Return the variables that enable extra OSD queries in the role `facts`.
 
     For example, the role asks which of the waiting OSDs may restart now.

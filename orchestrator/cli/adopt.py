@@ -38,7 +38,7 @@ MANIFESTS, NOTES = "cluster.yaml", "NOTES.md"
     help="Put the options of ceph.conf into cephConfig; the next run moves them to the mons.",
 )
 @passwords.password_options
-@ending.clear_errors
+@ending.report_user_errors
 def adopt(
     inventories: tuple[Path, ...],
     folder: Path,
@@ -57,7 +57,7 @@ def adopt(
     found = adoption.describe(facts, name=name, take_options=take_options, variables=variables)
     if found.refused:
         lines = (f"blocked: {plans.reason_text(reason)}" for reason in found.refused)
-        ending.complain("\n".join((*lines, *links.help_lines(found.refused))))
+        ending.print_to_stderr("\n".join((*lines, *links.help_lines(found.refused))))
         sys.exit(ending.BLOCKED)
     _write(folder, {NOTES: found.notes, MANIFESTS: found.manifests})
     sources = [word for path in inventories for word in ("-i", str(path))]
@@ -67,7 +67,7 @@ def adopt(
 
 
 def _check_arguments(name: str, folder: Path, inventories: tuple[Path, ...]) -> None:
-    for finding in metadata.names(metadata.Metadata(name=name)):
+    for finding in metadata.check_names(metadata.Metadata(name=name)):
         raise click.UsageError(f"--name {name!r} {finding.message}")
     if any(folder.resolve().is_relative_to(path.resolve()) for path in inventories):
         text = "is inside the inventory, where Ansible would read it; choose another folder"
@@ -79,22 +79,22 @@ def _check_arguments(name: str, folder: Path, inventories: tuple[Path, ...]) -> 
 
 def _look(inventories: tuple[Path, ...], asked: passwords.Asked) -> tuple[Facts, frozenset[str]]:
     """Returns the facts and the names of the inventory's variables. No state is kept."""
-    interruption, given = app.Interruption(), passwords.passwords(asked)
+    interruption, given = app.Interruption(), passwords.prompt_for_passwords(asked)
     with tempfile.TemporaryDirectory() as scratch, interruption.noticed():
         runner = Runner(
             inventories=inventories,
             artifacts=Path(scratch) / "runs",
-            on_progress=reading.silent().on_progress,
+            on_progress=reading.quiet_progress_view().on_progress,
             canceled=interruption.event.is_set,
             passwords=given,
         )
         members, seen = runner.members(), runner.observe()
     if seen.canceled:
         sys.exit(ending.INTERRUPTED + interruption.number)
-    if reconcile.asked_nobody(seen):
-        ending.complain(ending.failure_text(seen))
+    if reconcile.failed_before_any_result(seen):
+        ending.print_to_stderr(ending.failure_text(seen))
         sys.exit(ending.FAILED)
-    return answers.gathered(members, seen), runner.variable_names
+    return answers.build_facts(members, seen), runner.variable_names
 
 
 def _write(folder: Path, files: Mapping[str, str]) -> None:

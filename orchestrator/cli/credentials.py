@@ -40,7 +40,7 @@ GRANTING = tuple((kind, kind.access) for kind in CHILDREN if kind.access)
     help="Write the credentials to this file, with mode 0600, instead of printing them.",
 )
 @passwords.password_options
-@ending.clear_errors
+@ending.report_user_errors
 def credentials(  # noqa: PLR0913, PLR0917 - one for each option
     wanted: str,
     manifest: Path,
@@ -62,15 +62,17 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
         _check_output_path(target, (manifest, *inventories))
     found = reading.manifest(manifest, name, warn=False)
     child = _find_resource(found.children, kind, called)
-    given = passwords.passwords(asked)
-    station = app.workstation(found, inventories, reading.home(), reading.silent(), given)
+    given = passwords.prompt_for_passwords(asked)
+    station = app.build_workstation(
+        found, inventories, reading.state_directory(), reading.quiet_progress_view(), given
+    )
     shown, seen = station.credentials(child, grant)
-    ending.leave_if_unseen(station, seen)
+    ending.exit_if_no_facts(station, seen)
     if shown.access.problem:
-        ending.complain(f"Error: {child.key}: {shown.access.problem}")
+        ending.print_to_stderr(f"Error: {child.key}: {shown.access.problem}")
         sys.exit(ending.BLOCKED)
     if not shown.secrets:
-        ending.complain(ending.failure_text(seen) if seen else "Error: nothing was read")
+        ending.print_to_stderr(ending.failure_text(seen) if seen else "Error: nothing was read")
         sys.exit(ending.FAILED)
     text = printed.FORMS[output](shown)
     if target:
@@ -108,18 +110,18 @@ def _write(target: Path, text: str) -> None:
         raise click.FileError(str(target), error.strerror) from error
 
 
-def _parse_kind_and_name(wanted: str) -> tuple[Kind, Granting, str]:
+def _parse_kind_and_name(argument: str) -> tuple[Kind, Granting, str]:
     """Parse an argument such as `CephClient/app` into (kind, access function, name).
 
     The kind may have any name that kubectl accepts. The access function describes the credentials
     of this kind.
     """
-    word, _, name = wanted.partition("/")
+    word, _, name = argument.partition("/")
     for kind, grant in GRANTING:
         if name and kind.answers_to(word):
             return kind, grant, name
     known = ", ".join(f"{kind.name}/NAME" for kind, _ in GRANTING)
-    raise click.UsageError(f"{wanted!r} has no credentials; use {known}")
+    raise click.UsageError(f"{argument!r} has no credentials; use {known}")
 
 
 def _find_resource(children: Children, kind: Kind, name: str) -> Child[Any]:

@@ -23,7 +23,7 @@ from orchestrator.console import documents, plans
 @options.patience_option
 @options.lock_option
 @passwords.password_options
-@ending.clear_errors
+@ending.report_user_errors
 def delete(  # noqa: PLR0913, PLR0917 - one for each option
     objects: tuple[str, ...],
     manifest: Path,
@@ -48,23 +48,23 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
     An object that still has something inside, such as images, is not deleted.
     """
     view = reading.progress_view(output)
-    kinds = [object_deletion.kind(one) for one in objects]
+    kinds = [object_deletion.parse_kind(one) for one in objects]
     found = reading.manifest(manifest, name)
     cluster = replace(found.cluster, deleting=not objects)
     found = replace(found, cluster=cluster)
-    given = passwords.passwords(asked)
-    station = app.workstation(found, inventories, reading.home(), view, given)
+    given = passwords.prompt_for_passwords(asked)
+    station = app.build_workstation(found, inventories, reading.state_directory(), view, given)
     if objects:
         with view.showing():
             wanted = object_deletion.plan(station, dict(zip(objects, kinds, strict=True)))
         what, lost = " ".join(objects), object_deletion.LOST
     else:
         wanted, seen = station.plan()
-        ending.leave_if_unseen(station, seen)
+        ending.exit_if_no_facts(station, seen)
         what, lost = f"the cluster {wanted.fsid}", plans.deletion_text(wanted)
     if check or (objects and wanted.blocked):
         click.echo(plans.plan_text(cluster.key, wanted), err=output == "json")
-        sys.exit(ending.BLOCKED if objects and wanted.blocked else ending.plan_code(wanted))
+        sys.exit(ending.BLOCKED if objects and wanted.blocked else ending.plan_exit_code(wanted))
     if wanted.steps:  # without steps, the reason is printed at the end
         click.echo(plans.plan_text(cluster.key, wanted), err=output == "json")
         click.echo(lost, err=output == "json")
@@ -88,5 +88,5 @@ def _confirm_deletion(what: str, *, yes: bool) -> None:
         raise click.UsageError("there is no terminal to ask at; use --yes to delete without asking")
     answer = click.prompt(f"Type yes to delete {what}", default="", err=True)
     if answer.strip() != "yes":
-        ending.complain("nothing was changed")
+        ending.print_to_stderr("nothing was changed")
         sys.exit(ending.FAILED)

@@ -14,13 +14,13 @@ WIDE = 240  # the width in columns if the output is no terminal
 
 @click.command()
 @options.target_options
-@options.form_option("table")
-@ending.clear_errors
+@options.output_format_option("table")
+@ending.report_user_errors
 def devices(target: options.Target, output: str) -> None:
     """Show every disk of every host, whether it is used, and why. Nothing is changed."""
-    station = stations.of(target, reading.silent(), preview=True)
+    station = stations.build_workstation(target, reading.quiet_progress_view(), preview=True)
     listing, seen = station.devices()
-    ending.leave_if_unseen(station, seen)
+    ending.exit_if_no_facts(station, seen)
     if output == "table":
         console = Console() if sys.stdout.isatty() else Console(width=WIDE)
         console.print(device_lists.devices_table(listing))

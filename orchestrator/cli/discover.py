@@ -27,7 +27,7 @@ WHOLE = "60m"
     show_envvar=True,
     help="The namespace of the ConfigMap.",
 )
-@ending.clear_errors
+@ending.report_user_errors
 def discover(interval: str, node: str, namespace: str) -> None:
     """Report the node's disks in the ConfigMap local-device-<node>, until SIGTERM.
 

@@ -16,7 +16,7 @@ from orchestrator.kinds import leaving
 from orchestrator.model.manifest import SpecError
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import Plan
-from orchestrator.reconcile import Result, asked_nobody
+from orchestrator.reconcile import Result, failed_before_any_result
 from orchestrator.stores import AccessError, SilentError, StoreError
 
 CONVERGED, FAILED, USAGE, BLOCKED, PENDING = 0, 1, 2, 3, 10
@@ -33,7 +33,7 @@ Exit codes: 0 converged (plan: nothing to do), 1 a run failed,
 """
 
 
-def clear_errors(command: Callable[P, R]) -> Callable[P, R]:
+def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
     """A decorator that prints a short message for errors that the user can correct.
 
     Only a bug shows a traceback.
@@ -44,18 +44,20 @@ def clear_errors(command: Callable[P, R]) -> Callable[P, R]:
         try:
             return command(*args, **kwargs)
         except (SpecError, InventoryError, AccessError) as error:
-            complain(f"Error: {error}")
+            print_to_stderr(f"Error: {error}")
             sys.exit(USAGE)
         except click.FileError as error:  # click would exit with 1, which means a failed run
-            complain(f"Error: {error.format_message()}")
+            print_to_stderr(f"Error: {error.format_message()}")
             sys.exit(USAGE)
         except StoreError as error:
-            complain(f"Error: {error}")
+            print_to_stderr(f"Error: {error}")
             sys.exit(FAILED if isinstance(error, SilentError) else BLOCKED)
         except OSError as error:
             if error.errno not in FULL:
                 raise
-            complain(f"Error: cannot write {error.filename or 'the output'}: {error.strerror}")
+            print_to_stderr(
+                f"Error: cannot write {error.filename or 'the output'}: {error.strerror}"
+            )
             sys.exit(FAILED)
         except KeyboardInterrupt:
             sys.exit(INTERRUPTED + signal.SIGINT)
@@ -71,31 +73,31 @@ refused takeovers belong beside it.
 """
 
 
-def leave_if_unseen(station: app.Workstation, seen: Outcome | None) -> None:
+def exit_if_no_facts(station: app.Workstation, outcome: Outcome | None) -> None:
     """Exit if the gathering of facts was cancelled, or if Ansible itself failed."""
-    if seen and seen.canceled:
+    if outcome and outcome.canceled:
         sys.exit(INTERRUPTED + station.interruption.number)
-    if seen and asked_nobody(seen):
-        complain(failure_text(seen))
+    if outcome and failed_before_any_result(outcome):
+        print_to_stderr(failure_text(outcome))
         sys.exit(FAILED)
 
 
-def plan_code(wanted: Plan) -> int:
+def plan_exit_code(plan: Plan) -> int:
     """Return the exit code of `plan` and of `run --check`."""
-    if wanted.steps:
+    if plan.steps:
         return PENDING
-    return BLOCKED if wanted.blocked else CONVERGED
+    return BLOCKED if plan.blocked else CONVERGED
 
 
 def finish(station: app.Workstation, result: Result) -> NoReturn:
     """Print the result of a run, and exit with the matching exit code."""
-    code, words = last_words(station, result)
+    code, words = exit_code_and_messages(station, result)
     for line in words:
-        complain(line)
+        print_to_stderr(line)
     sys.exit(code)
 
 
-def last_words(station: app.Workstation, result: Result) -> tuple[int, tuple[str, ...]]:
+def exit_code_and_messages(station: app.Workstation, result: Result) -> tuple[int, tuple[str, ...]]:
     """Return the exit code of a run and its last messages."""
     key = station.cluster.key
     unwritten = (one for one in result.plan.notices if one.code == "StateNotWritten")
@@ -135,6 +137,6 @@ def failure_text(outcome: Outcome) -> str:
     return "\n".join(f"failed: {failure}" for failure in outcome.failures)
 
 
-def complain(text: str) -> None:
+def print_to_stderr(text: str) -> None:
     """Print to standard error, so that JSON on standard output stays valid."""
     click.echo(text, err=True)

@@ -26,7 +26,7 @@ MISSING = (
 HIGHEST_PORT = 65535
 
 
-def composition() -> ModuleType:
+def import_operator() -> ModuleType:
     """Import the module `orchestrator.operator`.
 
     If a package is missing, the error message says how to install it.
@@ -38,13 +38,13 @@ def composition() -> ModuleType:
     return operator
 
 
-def station(target: Target, view: ProgressView, *, preview: bool) -> Workstation:
+def build_workstation(target: Target, view: ProgressView, *, preview: bool) -> Workstation:
     """Make the Workstation that works on a CephCluster in Kubernetes."""
-    composed = composition()
+    composed = import_operator()
     from orchestrator import station as stations  # noqa: PLC0415 - see above
 
     settings = composed.Settings(
-        home=reading.home(),
+        home=reading.state_directory(),
         operator_namespace=target.operator_namespace,
         kubeconfig=target.kubeconfig,
         namespace=target.namespace,
@@ -56,12 +56,12 @@ def station(target: Target, view: ProgressView, *, preview: bool) -> Workstation
         key=_key(target),
         preview=preview and bool(manifest),
     )
-    return stations.station(settings, wanted, view, composed.runner_for)
+    return stations.build_station(settings, wanted, view, composed.runner_for)
 
 
 def status(target: Target) -> tuple[ClusterKey, dict[str, Any]]:
     """Return the name of the CephCluster and its present status in Kubernetes."""
-    composition()
+    import_operator()
     from orchestrator import station as stations  # noqa: PLC0415 - see above
     from orchestrator.stores.kubernetes import clusters, connection  # noqa: PLC0415 - see above
 
@@ -102,7 +102,7 @@ def _key(target: Target) -> ClusterKey | None:
     return ClusterKey(target.namespace, target.name) if named else None
 
 
-def address(text: str) -> tuple[str, int]:
+def parse_listen_address(text: str) -> tuple[str, int]:
     """Split `[ADDRESS]:PORT`. An empty address means all addresses."""
     host, _, port = text.rpartition(":")
     if not port.isdecimal() or int(port) > HIGHEST_PORT:

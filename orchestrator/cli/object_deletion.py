@@ -23,7 +23,7 @@ def plan(station: app.Workstation, wanted: Mapping[str, Kind]) -> Plan:
     asks Ceph about this.
     """
     known, seen = station.deletable()
-    ending.leave_if_unseen(station, seen)
+    ending.exit_if_no_facts(station, seen)
     station.world.leaving = tuple(
         _find_resource(name, kind, known) for name, kind in wanted.items()
     )
@@ -38,7 +38,7 @@ def plan(station: app.Workstation, wanted: Mapping[str, Kind]) -> Plan:
     return replace(found, steps=(), blocked=reasons) if reasons else found
 
 
-def kind(name: str) -> Kind:
+def parse_kind(name: str) -> Kind:
     """Return the Kind for an argument such as `CephBlockPool/replicapool`."""
     word, _, called = name.partition("/")
     found = next((one for one in leaving.DELETABLE if one.answers_to(word)), None)
@@ -48,12 +48,12 @@ def kind(name: str) -> Kind:
     return found
 
 
-def _find_resource(name: str, wanted: Kind, known: Children) -> Child[Any]:
-    called = name.partition("/")[2]
-    own = [child for child in known if child.key.kind == wanted.name]
-    found = [child for child in own if called in {child.key.name, wanted.called(child)}]
+def _find_resource(argument: str, resource_kind: Kind, resources: Children) -> Child[Any]:
+    called = argument.partition("/")[2]
+    own = [child for child in resources if child.key.kind == resource_kind.name]
+    found = [child for child in own if called in {child.key.name, resource_kind.called(child)}]
     if len(found) == 1:
         return found[0]
     names = ", ".join(leaving.label(child) for child in found or own) or "none"
     text = "several objects have this name" if found else "there is no such object"
-    raise click.UsageError(f"{name}: {text}; these can be deleted: {names}")
+    raise click.UsageError(f"{argument}: {text}; these can be deleted: {names}")

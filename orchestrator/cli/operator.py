@@ -50,7 +50,7 @@ ROOK_CUSTOM_HOSTNAME_LABEL.
     show_default=True,
     help="Check all objects and clusters again after this many seconds, even without a change.",
 )
-@ending.clear_errors
+@ending.report_user_errors
 def operator(  # noqa: PLR0913, PLR0917 - one for each option
     kubeconfig: Path | None,
     operator_namespace: str,
@@ -60,14 +60,14 @@ def operator(  # noqa: PLR0913, PLR0917 - one for each option
     resync: int,
 ) -> None:
     """Manage the CephClusters of a Kubernetes cluster. This can run in a pod or outside."""
-    composed = kubernetes.composition()
+    composed = kubernetes.import_operator()
     own = os.environ.get("ROOK_CURRENT_NAMESPACE_ONLY", "").lower() == "true"
     settings = composed.Settings(
-        home=reading.home(),
+        home=reading.state_directory(),
         operator_namespace=operator_namespace,
         kubeconfig=kubeconfig,
         namespace=namespace or (operator_namespace if own else ""),
-        listen=kubernetes.address(listen),
+        listen=kubernetes.parse_listen_address(listen),
         level=log_level,
         resync_seconds=resync,
     )

@@ -20,9 +20,9 @@ MANIFEST = click.Path(exists=True, dir_okay=False, allow_dash=True, path_type=Pa
 Decorator = Callable[[Callable[..., Any]], Callable[..., Any]]
 
 
-def _manifest(words: str, *, required: bool = False) -> Decorator:
+def _manifest(help_text: str, *, required: bool = False) -> Decorator:
     return click.option(
-        "-f", "--filename", "manifest", required=required, type=MANIFEST, help=words
+        "-f", "--filename", "manifest", required=required, type=MANIFEST, help=help_text
     )
 
 
@@ -54,14 +54,19 @@ output_option = click.option(
 )
 
 
-def form_option(plain: str) -> Decorator:
+def output_format_option(human_format: str) -> Decorator:
     """Make the option -o, which chooses the output format.
 
-    `plain` is the name of the format for people. The formats yaml and json are for programs.
+    `human_format` is the name of the format for people. The formats yaml and json are for programs.
     """
-    forms = click.Choice([plain, "yaml", "json"])
+    forms = click.Choice([human_format, "yaml", "json"])
     return click.option(
-        "-o", "--output", type=forms, default=plain, show_default=True, help="How to show it."
+        "-o",
+        "--output",
+        type=forms,
+        default=human_format,
+        show_default=True,
+        help="How to show it.",
     )
 
 
@@ -114,7 +119,7 @@ def target_options(command: Callable[..., R]) -> Callable[..., R]:
 
     @wraps(command)
     def called(**given: Any) -> R:  # noqa: ANN401 - whatever the other options are
-        asked = passwords.taken(given)
+        asked = passwords.pop_password_options(given)
         names = Target.__dataclass_fields__.keys() - {"asked"}
         chosen = {name: given.pop(name) for name in names}
         return command(target=Target(**chosen, asked=asked), **given)

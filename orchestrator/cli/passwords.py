@@ -80,9 +80,9 @@ OPTIONS = (
 )
 
 
-def taken(given: dict[str, Any]) -> Asked:
+def pop_password_options(arguments: dict[str, Any]) -> Asked:
     """Remove the password options from a command's arguments, and return their values."""
-    return Asked(**{name: given.pop(name) for name in Asked.__dataclass_fields__})
+    return Asked(**{name: arguments.pop(name) for name in Asked.__dataclass_fields__})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -124,19 +124,19 @@ VAULT = _Kind(
 )
 
 
-def passwords(asked: Asked) -> Passwords:
+def prompt_for_passwords(options: Asked) -> Passwords:
     """Ask for the passwords that the options or ansible.cfg demand.
 
     Raises click.UsageError if there is no terminal where the user can type.
     """
-    config = ansible_environment.found(os.environ).config
+    config = ansible_environment.load_environment(os.environ).config
     given = {
-        SSH: asked.connection_password_file,
-        BECOME: asked.become_password_file,
-        VAULT: asked.vault_password_files,
+        SSH: options.connection_password_file,
+        BECOME: options.become_password_file,
+        VAULT: options.vault_password_files,
     }
     reasons = {
-        kind: _prompting_setting(kind, asked, config) for kind, file in given.items() if not file
+        kind: _prompting_setting(kind, options, config) for kind, file in given.items() if not file
     }
     wanted = {kind: reason for kind, reason in reasons.items() if reason}
     if wanted and not _is_interactive():
@@ -151,9 +151,9 @@ def passwords(asked: Asked) -> Passwords:
         if BECOME in wanted
         else "",
         vault=_prompt_password(VAULT.prompt) if VAULT in wanted else "",
-        connection_file=asked.connection_password_file,
-        become_file=asked.become_password_file,
-        vault_files=asked.vault_password_files,
+        connection_file=options.connection_password_file,
+        become_file=options.become_password_file,
+        vault_files=options.vault_password_files,
     )
 
 
@@ -161,12 +161,12 @@ def _prompt_password(prompt: str) -> str:
     return str(click.prompt(prompt, default="", show_default=False, hide_input=True, err=True))
 
 
-def _prompting_setting(kind: _Kind, asked: Asked, config: Config) -> str:
+def _prompting_setting(kind: _Kind, options: Asked, config: Config) -> str:
     """Return the option or setting that makes a command ask for this password.
 
     Returns "" if there is none, or if a file has the password.
     """
-    if getattr(asked, kind.option):
+    if getattr(options, kind.option):
         return f"--{kind.option.replace('_', '-')}"
     variable, place = kind.asks
     if not config.wants(variable, place) or config.get(kind.file[0], kind.file[1]):
@@ -193,7 +193,7 @@ def password_options(command: Callable[..., R]) -> Callable[..., R]:
 
     @wraps(command)
     def called(**given: Any) -> R:  # noqa: ANN401 - whatever the other options are
-        return command(asked=taken(given), **given)
+        return command(asked=pop_password_options(given), **given)
 
     with_options: Callable[..., R] = called
     for option in reversed(OPTIONS):

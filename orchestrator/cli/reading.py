@@ -24,7 +24,7 @@ TO_BE_DELETED = "metadata.deletionTimestamp is set; `orchestrator delete` remove
 """The error of `run` for a manifest with a deletionTimestamp: `run` asks for no confirmation."""
 
 
-def key(home: files.Home, path: Path | None, name: str, *, warn: bool = True) -> ClusterKey:
+def cluster_key(home: files.Home, path: Path | None, name: str, *, warn: bool = True) -> ClusterKey:
     """Return the namespace and name of the cluster in the manifest file.
 
     If no file is given, return the only cluster whose status is stored on this workstation.
@@ -40,7 +40,7 @@ def _only_cluster(home: files.Home) -> ClusterKey:
     raise click.UsageError(f"clusters known here: {names}; name the manifest with -f")
 
 
-def home() -> files.Home:
+def state_directory() -> files.Home:
     """Return the folder with the state of this user's clusters."""
     return files.Home(files.state_home(os.environ))
 
@@ -57,13 +57,13 @@ def manifest(
 
     Raises click.UsageError if the file can't be read, and SpecError if its content is wrong.
     """
-    text = texts.text(path)
+    text = texts.read_manifest_text(path)
     found = parse_manifest(
-        text, source=texts.source(path), name=name, platform=platform, kinds=kinds
+        text, source=texts.source_name(path), name=name, platform=platform, kinds=kinds
     )
     if warn:
         for warning in found.warnings:
-            ending.complain(f"Warning: {warning}")
+            ending.print_to_stderr(f"Warning: {warning}")
     return found
 
 
@@ -77,9 +77,9 @@ def progress_view(output: str) -> progress.ProgressView:
     return progress.Plain(click.echo)
 
 
-def silent() -> progress.ProgressView:
+def quiet_progress_view() -> progress.ProgressView:
     """Return a progress view that prints only the names of slow hosts.
 
     Commands such as `orchestrator plan` use it.
     """
-    return Waiting(ending.complain)
+    return Waiting(ending.print_to_stderr)

@@ -21,7 +21,7 @@ from orchestrator.console import documents, plans
 @options.patience_option
 @options.lock_option
 @passwords.password_options
-@ending.clear_errors
+@ending.report_user_errors
 def release(  # noqa: PLR0913 - one for each option
     *,
     manifest: Path,
@@ -40,17 +40,21 @@ def release(  # noqa: PLR0913 - one for each option
     """
     view, found = reading.progress_view(output), reading.manifest(manifest, name, warn=False)
     found = replace(found, cluster=replace(found.cluster, deleting=False))
-    given = passwords.passwords(asked)
-    station = app.workstation(
-        found, inventories, reading.home(), reading.silent() if check else view, given
+    given = passwords.prompt_for_passwords(asked)
+    station = app.build_workstation(
+        found,
+        inventories,
+        reading.state_directory(),
+        reading.quiet_progress_view() if check else view,
+        given,
     )
     station.world.releasing = True
     if check:
         wanted, seen = station.plan()
-        ending.leave_if_unseen(station, seen)
+        ending.exit_if_no_facts(station, seen)
         as_json = documents.dumps_line("check", documents.plan_document(wanted))
         click.echo(as_json if output == "json" else plans.plan_text(found.cluster.key, wanted))
-        sys.exit(ending.plan_code(wanted))
+        sys.exit(ending.plan_exit_code(wanted))
     with view.showing():
         result = station.run(patience_seconds=patience, lock_seconds=lock_seconds)
     if output == "json":

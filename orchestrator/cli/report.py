@@ -24,18 +24,20 @@ from orchestrator.report import making
     show_default=True,
     help="Where to write the page; - prints it.",
 )
-@ending.clear_errors
+@ending.report_user_errors
 def report(manifest: Path | None, name: str, output: Path) -> None:
     """Write an HTML page about the last run: its changes with reasons, times, and hosts."""
-    home = reading.home()
-    key = reading.key(home, manifest, name, warn=False)
-    page = making.last_run(home, key, app.last_status(home, key), datetime.now(UTC))
+    home = reading.state_directory()
+    key = reading.cluster_key(home, manifest, name, warn=False)
+    page = making.render_last_run(home, key, app.last_status(home, key), datetime.now(UTC))
     if not page:
-        ending.complain(f"Error: no run of {key} is known here; use `orchestrator run` first")
+        ending.print_to_stderr(
+            f"Error: no run of {key} is known here; use `orchestrator run` first"
+        )
         sys.exit(ending.FAILED)
     _write(output, page)
     if str(output) != "-":
-        ending.complain(f"{key}: the report of the last run is in {output}")
+        ending.print_to_stderr(f"{key}: the report of the last run is in {output}")
 
 
 def _write(output: Path, page: str) -> None:
@@ -53,12 +55,12 @@ def _write(output: Path, page: str) -> None:
         raise click.FileError(str(output), error.strerror) from error
 
 
-def _replace(place: Path, page: str) -> None:
-    new = place.with_name(f".{place.name}.{os.getpid()}")
+def _replace(path: Path, page: str) -> None:
+    new = path.with_name(f".{path.name}.{os.getpid()}")
     try:
         new.write_text(page, encoding="utf-8")
-        if place.exists():
-            shutil.copymode(place, new)
-        new.replace(place)
+        if path.exists():
+            shutil.copymode(path, new)
+        new.replace(path)
     finally:
         new.unlink(missing_ok=True)

@@ -52,7 +52,7 @@ _OPTIONS = (
     ),
     options.output_option,
     options.lock_option,
-    ending.clear_errors,
+    ending.report_user_errors,
 )
 
 
@@ -94,7 +94,7 @@ def carry_out(call: Invocation, propose: Propose) -> NoReturn:
         rest = Plan(steps=others, blocked=session.plan.blocked)
         call.say(f"\nThe rest of the plan for {plans.plan_text(session.station.cluster.key, rest)}")
     if call.check:
-        sys.exit(ending.PENDING if session.step else ending.plan_code(session.plan))
+        sys.exit(ending.PENDING if session.step else ending.plan_exit_code(session.plan))
     if session.step or others:
         _confirm(yes=call.yes)
     session.store()
@@ -117,7 +117,7 @@ class _Session:
     def __init__(self, call: Invocation, propose: Propose) -> None:
         self._call = call
         self._view = reading.progress_view(call.output)
-        self.station: app.Workstation = stations.of(call.target, self._view)
+        self.station: app.Workstation = stations.build_workstation(call.target, self._view)
         if self.station.cluster.deleting:
             _refuse("the cluster is being deleted")
         facts = self._look()[1]
@@ -132,7 +132,7 @@ class _Session:
 
     def _look(self) -> tuple[Plan, Facts]:
         plan, seen = self.station.plan()
-        ending.leave_if_unseen(self.station, seen)
+        ending.exit_if_no_facts(self.station, seen)
         return plan, self.station.world.facts[self.station.cluster.key]
 
     def store(self) -> None:
@@ -206,7 +206,7 @@ class _Session:
 
 def _proposal(propose: Propose, facts: Facts) -> Proposal:
     try:
-        return propose(cluster_hosts.of(facts))
+        return propose(cluster_hosts.drop_unrelated_hosts(facts))
     except NotFoundError as error:
         _exit(ending.USAGE, f"Error: {error}")
     except RefusedError as error:
@@ -219,9 +219,11 @@ def _is_stuck(plan: Plan) -> bool:
 
 def _print_reasons(plan: Plan) -> None:
     for one in plan.notices:
-        ending.complain(f"note: {plans.reason_text(one)}")
+        ending.print_to_stderr(f"note: {plans.reason_text(one)}")
     for one in plan.blocked:
-        ending.complain(f"{'waiting' if one.transient else 'blocked'}: {plans.reason_text(one)}")
+        ending.print_to_stderr(
+            f"{'waiting' if one.transient else 'blocked'}: {plans.reason_text(one)}"
+        )
 
 
 def _confirm(*, yes: bool) -> None:
@@ -238,5 +240,5 @@ def _refuse(why: str) -> NoReturn:
 
 
 def _exit(code: int, text: str) -> NoReturn:
-    ending.complain(text)
+    ending.print_to_stderr(text)
     sys.exit(code)

@@ -31,7 +31,7 @@ from orchestrator.reconcile import Result
     help="With --watch: run again after this many seconds, even if nothing has changed. "
     "With 3 or more mons, half of their timeout is the limit.",
 )
-@ending.clear_errors
+@ending.report_user_errors
 def run(  # noqa: PLR0913 - one for each option
     target: options.Target,
     output: str,
@@ -56,9 +56,9 @@ def run(  # noqa: PLR0913 - one for each option
 
     if watching:
         watch.watch(target, view, bring, output=output, interval=interval)
-    station = stations.of(target, view)
+    station = stations.build_workstation(target, view)
     if station.cluster.deleting and target.manifest and not target.kubeconfig:
-        raise click.UsageError(f"{texts.source(target.manifest)}: {reading.TO_BE_DELETED}")
+        raise click.UsageError(f"{texts.source_name(target.manifest)}: {reading.TO_BE_DELETED}")
     if check:
         _run_check_mode(station, view, output)
     ending.finish(station, bring(station))
@@ -68,15 +68,15 @@ def _run_check_mode(station: app.Workstation, view: progress.ProgressView, outpu
     """Show what a run would change. The exit code is the same as for `plan`."""
     with view.showing():
         wanted, seen = station.plan()
-        ending.leave_if_unseen(station, seen)
+        ending.exit_if_no_facts(station, seen)
         rehearsed = station.rehearse()
     if output == "json":
         document = {
             **documents.plan_document(wanted),
-            "differences": differences.documents(rehearsed),
+            "differences": differences.dry_run_documents(rehearsed),
         }
         click.echo(documents.dumps_line("check", document))
     else:
         click.echo(plans.plan_text(station.cluster.key, wanted))
-        click.echo(differences.rehearsal_text(rehearsed))
-    sys.exit(ending.plan_code(wanted))
+        click.echo(differences.dry_run_text(rehearsed))
+    sys.exit(ending.plan_exit_code(wanted))

@@ -8,7 +8,7 @@ from orchestrator.cli.options import Target
 from orchestrator.console.progress import ProgressView
 
 
-def of(
+def build_workstation(
     target: Target, view: ProgressView, *, preview: bool = False, warn: bool = True
 ) -> app.Workstation:
     """Build the Workstation for the command's options, either for hosts or for Kubernetes.
@@ -20,11 +20,11 @@ def of(
             raise click.UsageError("-i is for hosts, --kubeconfig is for Kubernetes; use only one")
         if target.asked:
             raise click.UsageError("passwords are for hosts, and not for --kubeconfig")
-        return kubernetes.station(target, view, preview=preview)
+        return kubernetes.build_workstation(target, view, preview=preview)
     if target.manifest is None:
         raise click.UsageError("Missing option '-f' / '--filename'.")
     if not target.inventories:
         raise click.UsageError("Missing option '-i' / '--inventory'.")
     found = reading.manifest(target.manifest, target.name, warn=warn)
-    given = passwords.passwords(target.asked)
-    return app.workstation(found, target.inventories, reading.home(), view, given)
+    given = passwords.prompt_for_passwords(target.asked)
+    return app.build_workstation(found, target.inventories, reading.state_directory(), view, given)

@@ -22,7 +22,7 @@ Without --wait, the last value is always true.
 
 @click.command()
 @options.target_options
-@options.form_option("table")
+@options.output_format_option("table")
 @click.option(
     "--wait",
     "wait_seconds",
@@ -31,7 +31,7 @@ Without --wait, the last value is always true.
     help="Seconds to wait for HEALTH_OK (needs -f and -i, or --kubeconfig); exit code 1 if it does "
     "not come.",
 )
-@ending.clear_errors
+@ending.report_user_errors
 def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn:
     """Show the cluster's status, in the fields of Rook's CephCluster.
 
@@ -43,7 +43,7 @@ def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn
     if not found:
         where = "in Kubernetes yet" if target.kubeconfig else "here"
         text = f"Error: nothing is known about {key} {where}; run `orchestrator run`, or give -i"
-        ending.complain(text)
+        ending.print_to_stderr(text)
         sys.exit(ending.FAILED)
     if output == "table":
         Console().print(statuses.status_table(key, found))
@@ -69,8 +69,8 @@ def _status_from_kubernetes(target: options.Target, wait_seconds: float) -> Seen
 def _status_from_hosts(target: options.Target, wait_seconds: float) -> Seen:
     if (target.inventories or wait_seconds) and not (target.manifest and target.inventories):
         raise click.UsageError("looking at the hosts needs both -f and -i")
-    home = reading.home()
-    key = reading.key(home, target.manifest, target.name)
+    home = reading.state_directory()
+    key = reading.cluster_key(home, target.manifest, target.name)
     healthy = _refresh_status(target, wait_seconds) if target.manifest else True
     return key, app.last_status(home, key), healthy
 
@@ -78,15 +78,15 @@ def _status_from_hosts(target: options.Target, wait_seconds: float) -> Seen:
 def _refresh_status(target: options.Target, wait_seconds: float) -> bool:
     if not target.inventories:
         return True
-    station = stations.of(target, reading.silent(), warn=False)
-    ending.leave_if_unseen(station, station.refresh(wait_seconds=wait_seconds))
+    station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
+    ending.exit_if_no_facts(station, station.refresh(wait_seconds=wait_seconds))
     return not wait_seconds or station.health() == HEALTHY
 
 
-def _status_document(key: ClusterKey, found: dict[str, object]) -> dict[str, object]:
+def _status_document(key: ClusterKey, cluster_status: dict[str, object]) -> dict[str, object]:
     return {
         "apiVersion": "ceph.rook.io/v1",
         "kind": "CephCluster",
         "metadata": {"name": key.name, "namespace": key.namespace},
-        "status": found,
+        "status": cluster_status,
     }

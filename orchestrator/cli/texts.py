@@ -15,22 +15,22 @@ _MARKS = (
 """Byte order marks and their encodings. PowerShell writes UTF-16."""
 
 
-def source(path: Path) -> str:
+def source_name(path: Path) -> str:
     """Return the name of a manifest's source for messages: its path or `standard input`."""
     return "standard input" if path == STANDARD_INPUT else str(path)
 
 
-def passes_by(path: Path) -> bool:
+def is_stream(path: Path) -> bool:
     """Whether the manifest can be read only once, for example because it comes from a pipe."""
     return path == STANDARD_INPUT or (path.exists() and not path.is_file())
 
 
-def text(path: Path) -> str:
+def read_manifest_text(path: Path) -> str:
     """Return the text of a manifest. Raises click.UsageError if it can't be read.
 
     Text from a pipe is kept in memory, because a command may need it twice.
     """
-    if not passes_by(path):
+    if not is_stream(path):
         return _read_text(path)
     kept: dict[Path, str] = click.get_current_context().meta.setdefault(__name__, {})
     if path not in kept:
@@ -45,7 +45,7 @@ def _read_text(path: Path) -> str:
         decoded = found.decode(encoding)
     except UnicodeDecodeError as error:
         words = "is no text in UTF-8; remedy: name a YAML file, or save it in UTF-8"
-        raise click.UsageError(f"{source(path)}: {words}") from error
+        raise click.UsageError(f"{source_name(path)}: {words}") from error
     return decoded.replace("\r\n", "\n").replace("\r", "\n")
 
 

@@ -24,15 +24,15 @@ def upgrade() -> None:
 
 @upgrade.command()
 @options.target_options
-@options.form_option("text")
-@ending.clear_errors
+@options.output_format_option("text")
+@ending.report_user_errors
 def status(target: options.Target, output: str) -> NoReturn:
     """Show how far the upgrade is, and what it waits for."""
-    station = stations.of(target, reading.silent(), warn=False)
+    station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
     plan, seen = station.plan()
-    ending.leave_if_unseen(station, seen)
+    ending.exit_if_no_facts(station, seen)
     if output == "text":
-        lines = [*upgrades.path_lines(plan.upgrade)] if plan.upgrade else []
+        lines = [*upgrades.progress_lines(plan.upgrade)] if plan.upgrade else []
         lines += [f"blocked: {plans.reason_text(reason)}" for reason in plan.blocked]
         click.echo("\n".join(lines) or "no upgrade is in progress")
     else:
@@ -48,7 +48,7 @@ def status(target: options.Target, output: str) -> NoReturn:
     type=click.Choice([str(kind) for kind in ORDER]),
     help="Go on until it is the turn of these daemons.",
 )
-@ending.clear_errors
+@ending.report_user_errors
 def pause(target: options.Target, before: str | None) -> None:
     """Upgrade no more daemons until `upgrade resume`. Restarts that have begun are finished.
 
@@ -63,7 +63,7 @@ def pause(target: options.Target, before: str | None) -> None:
 
 @upgrade.command()
 @options.target_options
-@ending.clear_errors
+@ending.report_user_errors
 def resume(target: options.Target) -> None:
     """End a pause. The next `run`, `run --watch` or the operator goes on with the upgrade."""
     if target.kubeconfig:
@@ -72,20 +72,24 @@ def resume(target: options.Target) -> None:
         return
     cluster = _store_pause(target, paused=False)
     if cluster.annotations.get(PAUSE_ANNOTATION, "false") != "false":
-        ending.complain(f"Error: the annotation {PAUSE_ANNOTATION} still pauses it; remove that")
+        ending.print_to_stderr(
+            f"Error: the annotation {PAUSE_ANNOTATION} still pauses it; remove that"
+        )
         sys.exit(ending.BLOCKED)
     click.echo(f"{cluster.key}: upgrades are not paused; the next run goes on")
 
 
 def _store_pause(target: options.Target, *, paused: bool, before: str = "") -> CephCluster:
-    station = stations.of(target, reading.silent(), warn=False)
+    station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
     with station.interruption.noticed():
-        facts, seen = reconcile.observed(station.cluster.key, station.world, station.cluster)
-        ending.leave_if_unseen(station, seen)
+        facts, seen = reconcile.get_or_gather_facts(
+            station.cluster.key, station.world, station.cluster
+        )
+        ending.exit_if_no_facts(station, seen)
         cluster, mons = facts.cluster, facts.daemons(DaemonType.MON)
         hosts = [host.name for host, mon in mons if cluster and mon.id in cluster.quorum_names]
         if cluster is None or not hosts:
-            ending.complain(
+            ending.print_to_stderr(
                 "Error: the pause is stored in the mons, and they do not answer; try again, or "
                 f"use the annotation {PAUSE_ANNOTATION}"
             )
@@ -102,6 +106,6 @@ def _store_pause(target: options.Target, *, paused: bool, before: str = "") -> C
         )
         outcome = station.world.ansible.apply(run)
     if not outcome.ok:
-        ending.complain(ending.failure_text(outcome))
+        ending.print_to_stderr(ending.failure_text(outcome))
         sys.exit(ending.FAILED)
     return station.cluster

@@ -50,13 +50,13 @@ class Manifest:
         warnings = tuple(f"Warning: {warning}" for warning in found.warnings)
         if warnings != self._warned:
             for line in warnings:
-                ending.complain(line)
+                ending.print_to_stderr(line)
         self._warned = warnings
         self.children = found.children
         return found.cluster
 
     def station(
-        self, cluster: CephCluster, view: ProgressView, given: Passwords
+        self, cluster: CephCluster, view: ProgressView, ansible_passwords: Passwords
     ) -> app.Workstation:
         """Build the Workstation for one run.
 
@@ -64,8 +64,12 @@ class Manifest:
         manifest. So a pool that is added during a long run is created in that same run, without
         cancelling it.
         """
-        found = app.workstation(
-            manifest.Manifest(cluster=cluster), self.target.inventories, reading.home(), view, given
+        found = app.build_workstation(
+            manifest.Manifest(cluster=cluster),
+            self.target.inventories,
+            reading.state_directory(),
+            view,
+            ansible_passwords,
         )
         found.world.children = lambda _cluster: self.children
         return found
@@ -85,11 +89,11 @@ def watch(
     """
     if target.manifest is None or not target.inventories or target.kubeconfig:
         raise click.UsageError("--watch needs -f and -i; in Kubernetes the operator watches")
-    if texts.passes_by(target.manifest):
-        where = texts.source(target.manifest)
+    if texts.is_stream(target.manifest):
+        where = texts.source_name(target.manifest)
         words = f"--watch reads the manifest again and again, but {where} can be read only once"
         raise click.UsageError(f"{words}; save it to a file, and name that with -f")
-    given = passwords.passwords(target.asked)  # ask now: later nobody may be there
+    given = passwords.prompt_for_passwords(target.asked)  # ask now: later nobody may be there
     reader = Manifest(target=target)
     loop = Watch(
         manifest=target.manifest,
@@ -107,17 +111,17 @@ def watch(
     try:
         number = loop.until_ended()
     except UnusableError as error:
-        ending.complain(str(error))
+        ending.print_to_stderr(str(error))
         sys.exit(ending.USAGE)
     sys.exit(ending.INTERRUPTED + number)
 
 
 def _summarize_run(station: app.Workstation, result: Result) -> Conclusion:
-    code, words = ending.last_words(station, result)
+    code, words = ending.exit_code_and_messages(station, result)
     return Conclusion(text="\n".join(words), converged=code == ending.CONVERGED)
 
 
 def _message_printer(output: str) -> Callable[[str], None]:
     if output != "json":
-        return ending.complain
+        return ending.print_to_stderr
     return lambda text: click.echo(documents.dumps_line("watch", {"message": text}))

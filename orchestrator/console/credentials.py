@@ -7,65 +7,66 @@ from collections.abc import Callable, Mapping
 from orchestrator.model.access import Credentials
 
 
-def as_text(found: Credentials) -> str:
+def as_text(credentials: Credentials) -> str:
     """Return the text of a file that is both a ceph.conf and a keyring.
 
     Ceph's programs can use this one file for both. For a user of an object store, this returns a
     configuration file for S3 clients.
     """
-    access = found.access
+    access = credentials.access
     if access.store:
-        return _s3_config_file(found)
+        return _s3_config_file(credentials)
     more = (f"# {name}: {value}" for name, value in access.values.items())
     return "\n".join(
         (
             *(("# for example: " + access.example,) if access.example else ()),
             *more,
             "[global]",
-            f"fsid = {found.fsid}",
-            f"mon_host = {found.mon_host}",
+            f"fsid = {credentials.fsid}",
+            f"mon_host = {credentials.mon_host}",
             "",
             f"[{access.user}]",
-            *(f"{name} = {value}" for name, value in found.secrets.items()),
+            *(f"{name} = {value}" for name, value in credentials.secrets.items()),
         )
     )
 
 
-def _s3_config_file(found: Credentials) -> str:
+def _s3_config_file(credentials: Credentials) -> str:
     """Return a configuration file for the AWS CLI. Other S3 clients can read it too."""
     names = {"AWS_ENDPOINT_URL": "endpoint_url"}
     lines = (
-        f"{names.get(key, key.lower())} = {text}" for key, text in _aws_variables(found).items()
+        f"{names.get(key, key.lower())} = {text}"
+        for key, text in _aws_variables(credentials).items()
     )
-    return "\n".join((f"# for example: {found.access.example}", "[default]", *lines))
+    return "\n".join((f"# for example: {credentials.access.example}", "[default]", *lines))
 
 
-def _aws_variables(found: Credentials) -> dict[str, str]:
+def _aws_variables(credentials: Credentials) -> dict[str, str]:
     return {
-        "AWS_ACCESS_KEY_ID": found.secrets["access_key"],
-        "AWS_SECRET_ACCESS_KEY": found.secrets["secret_key"],
-        "AWS_ENDPOINT_URL": found.access.values["endpoint"],
+        "AWS_ACCESS_KEY_ID": credentials.secrets["access_key"],
+        "AWS_SECRET_ACCESS_KEY": credentials.secrets["secret_key"],
+        "AWS_ENDPOINT_URL": credentials.access.values["endpoint"],
     }
 
 
-def as_json(found: Credentials) -> str:
-    return json.dumps(_credential_fields(found), indent=2)
+def as_json(credentials: Credentials) -> str:
+    return json.dumps(_credential_fields(credentials), indent=2)
 
 
-def as_environment(found: Credentials) -> str:
+def as_environment(credentials: Credentials) -> str:
     """Return the credentials as shell lines that set environment variables.
 
     Ceph's programs read the variable CEPH_ARGS, so they need no ceph.conf.
     """
-    if found.access.store:
-        return _shell_assignments(_aws_variables(found))
-    values = _credential_fields(found)
+    if credentials.access.store:
+        return _shell_assignments(_aws_variables(credentials))
+    values = _credential_fields(credentials)
     words = {
         "conf": "/dev/null",
         "id": values["user"],
-        **found.secrets,
-        "fsid": found.fsid,
-        "mon-host": found.mon_host,
+        **credentials.secrets,
+        "fsid": credentials.fsid,
+        "mon-host": credentials.mon_host,
     }
     own = {f"CEPH_{name.upper()}": value for name, value in values.items()}
     arguments = " ".join(f"--{name}={value}" for name, value in words.items())
@@ -76,16 +77,16 @@ def _shell_assignments(lines: Mapping[str, str]) -> str:
     return "\n".join(f"{name}={shlex.quote(value)}" for name, value in lines.items())
 
 
-def _credential_fields(found: Credentials) -> dict[str, str]:
-    if found.access.store:
-        own = {"user": found.access.user, "store": found.access.store}
-        return {**own, **found.secrets, **found.access.values}
+def _credential_fields(credentials: Credentials) -> dict[str, str]:
+    if credentials.access.store:
+        own = {"user": credentials.access.user, "store": credentials.access.store}
+        return {**own, **credentials.secrets, **credentials.access.values}
     return {
-        "user": found.access.user.removeprefix("client."),
-        **found.secrets,
-        "fsid": str(found.fsid),
-        "mon_host": found.mon_host,
-        **found.access.values,
+        "user": credentials.access.user.removeprefix("client."),
+        **credentials.secrets,
+        "fsid": str(credentials.fsid),
+        "mon_host": credentials.mon_host,
+        **credentials.access.values,
     }
 
 

@@ -10,7 +10,7 @@ from rich.text import Text
 from orchestrator.console import links
 from orchestrator.model import wording
 from orchestrator.model.decisions import State
-from orchestrator.model.device_report import Listing, entry
+from orchestrator.model.device_report import Listing, device_entry
 from orchestrator.model.plan import Reason
 
 STYLES = {State.OSD: "green", State.SELECTED: "cyan", State.SKIPPED: ""}
@@ -22,7 +22,12 @@ def devices_table(listing: Listing) -> RenderableType:
     for name in ("HOST", "DEVICE", "SIZE", "MODEL", "STATE", "CODE", "REASON"):
         table.add_column(name, overflow="fold")
     for one in listing.devices:
-        cells = (one.host, one.disk.stable_path, wording.size(one.disk.size), one.disk.model)
+        cells = (
+            one.host,
+            one.disk.stable_path,
+            wording.format_bytes(one.disk.size),
+            one.disk.model,
+        )
         state = Text(one.standing, style=STYLES[one.state])
         table.add_row(*map(Text, cells), state, one.code, Text(one.reason))
     others = (*listing.aside, *listing.unmatched)
@@ -38,7 +43,7 @@ def devices_document(listing: Listing) -> dict[str, Any]:
     host or device. In `unmatched`, `host` is null if the name applies to no specific host.
     """
     return {
-        "devices": [entry(one) for one in listing.devices],
+        "devices": [device_entry(one) for one in listing.devices],
         "hosts": [_reason_document(one) for one in listing.aside],
         "unmatched": [_reason_document(one) for one in listing.unmatched],
     }

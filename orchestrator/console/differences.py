@@ -9,10 +9,12 @@ from orchestrator.model.outcome import Difference, Outcome
 from orchestrator.model.plan import Step
 
 
-def rehearsal_text(rehearsed: Iterable[tuple[Step, Outcome]]) -> str:
+def dry_run_text(step_outcomes: Iterable[tuple[Step, Outcome]]) -> str:
     """Format the result of a dry run: the diffs of each step, in the order of the plan."""
     return "\n".join(
-        line for number, one in enumerate(rehearsed, 1) for line in _step_diff_lines(number, *one)
+        line
+        for number, one in enumerate(step_outcomes, 1)
+        for line in _step_diff_lines(number, *one)
     )
 
 
@@ -27,15 +29,15 @@ def _step_diff_lines(number: int, step: Step, outcome: Outcome) -> Iterator[str]
         yield "no file and no option differs"
 
 
-def _unified_diff(one: Difference) -> Iterator[str]:
-    name = f"{one.host}: {one.subject}"
+def _unified_diff(difference: Difference) -> Iterator[str]:
+    name = f"{difference.host}: {difference.subject}"
     lines = difflib.unified_diff(
-        one.before.splitlines(), one.after.splitlines(), name, name, lineterm="", n=1
+        difference.before.splitlines(), difference.after.splitlines(), name, name, lineterm="", n=1
     )
     yield from lines
 
 
-def documents(rehearsed: Iterable[tuple[Step, Outcome]]) -> list[dict[str, object]]:
+def dry_run_documents(step_outcomes: Iterable[tuple[Step, Outcome]]) -> list[dict[str, object]]:
     """Return the diffs and failures of each step, for JSON or YAML output."""
     return [
         {
@@ -43,5 +45,5 @@ def documents(rehearsed: Iterable[tuple[Step, Outcome]]) -> list[dict[str, objec
             "differences": [asdict(one) for one in outcome.differences],
             "failures": [asdict(one) for one in outcome.failures],
         }
-        for step, outcome in rehearsed
+        for step, outcome in step_outcomes
     ]

@@ -19,7 +19,7 @@ def explanations() -> dict[str, tuple[str, ...]]:
     The result is empty if the documentation isn't installed.
     """
     try:
-        text = links.page().read_text(encoding="utf-8")
+        text = links.troubleshooting_file().read_text(encoding="utf-8")
     except OSError:
         return {}
     titles = TITLE.split(text)[1:]

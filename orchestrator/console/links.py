@@ -15,7 +15,7 @@ PAGE = "troubleshooting"
 SITE = "ORCHESTRATOR_DOCS"
 
 
-def page() -> Path:
+def troubleshooting_file() -> Path:
     """Return the path of the file that explains all reason codes."""
     return content.root() / "docs" / f"{PAGE}.md"
 
@@ -39,6 +39,6 @@ def _troubleshooting_url() -> str:
     site = os.environ.get(SITE)
     if site:
         return f"{site.rstrip('/')}/{PAGE}/"
-    file = page()
+    file = troubleshooting_file()
     here = Path.cwd()
     return str(file.relative_to(here)) if file.is_relative_to(here) else file.as_uri()

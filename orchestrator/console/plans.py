@@ -12,7 +12,7 @@ from orchestrator.planning.daemons.daemon_repair import NOT_SET_UP
 
 def plan_text(key: ClusterKey, plan: Plan) -> str:
     """Format the whole plan as text. The output is deterministic, so you can diff it."""
-    path = ("", *upgrades.path_lines(plan.upgrade)) if plan.upgrade else ()
+    path = ("", *upgrades.progress_lines(plan.upgrade)) if plan.upgrade else ()
     return "\n".join([_headline(key, plan), *path, *_step_lines(plan), *_reason_lines(plan)])
 
 
@@ -26,8 +26,8 @@ def deletion_text(plan: Plan) -> str:
 
 def _headline(key: ClusterKey, plan: Plan) -> str:
     if plan.steps:
-        changes = wording.counted(len(plan.changes), "change")
-        runs = wording.counted(len(plan.steps), "run")
+        changes = wording.pluralize(len(plan.changes), "change")
+        runs = wording.pluralize(len(plan.steps), "run")
         return f"{key}: {changes} in {runs}"
     if plan.blocked:
         return f"{key}: nothing can be done now"
@@ -50,7 +50,7 @@ def _folded(changes: tuple[Change, ...], plan: Plan) -> tuple[Change, ...]:
     rest = tuple(one for one in changes if one.reason != NOT_SET_UP or one.host not in hosts)
     if rest == changes:
         return changes
-    subject = wording.counted(len(changes) - len(rest), "daemon")
+    subject = wording.pluralize(len(changes) - len(rest), "daemon")
     return (Change(action=Action.UPDATE, subject=subject, reason="taken over, no restart"), *rest)
 
 

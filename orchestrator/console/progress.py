@@ -132,7 +132,7 @@ class Terminal:
             self._spinner.update(text="starting Ansible")
             return self._spinner
         elapsed = int(time.monotonic() - self._since)
-        names = wording.some(tuple(self._awaited), MOST_NAMES)
+        names = wording.join_limited(tuple(self._awaited), MOST_NAMES)
         awaited = f", waiting for {names}" if names else ""
         self._spinner.update(text=Text(f"{self._run}: {self._task}  {elapsed} s{awaited}"))
         return self._spinner
@@ -153,5 +153,5 @@ def step_line(plan: Plan, step: Step) -> str:
         for change in step.changes
     )
     left = len(plan.steps) - 1
-    after = f"; {wording.counted(left, 'more run')} planned" if left else ""
-    return f"run {playbook(step)}: {wording.some(changes, MOST_NAMES)}{after}"
+    after = f"; {wording.pluralize(left, 'more run')} planned" if left else ""
+    return f"run {playbook(step)}: {wording.join_limited(changes, MOST_NAMES)}{after}"

@@ -1,4 +1,7 @@
-"""Prints the whole path of an upgrade: its parts in order, their progress and their last times."""
+"""Prints the stages of an upgrade in order. There is one stage for each daemon type.
+
+Each stage shows its progress, and how long it took in the previous upgrade.
+"""
 
 from collections.abc import Iterator
 
@@ -17,7 +20,7 @@ METHODS = {
 }
 
 
-def path_lines(upgrade: Upgrade) -> Iterator[str]:
+def progress_lines(upgrade: Upgrade) -> Iterator[str]:
     yield f"upgrade from Ceph {' and '.join(upgrade.sources)} to {upgrade.target}"
     for part in upgrade.parts:
         state = "now" if part.type is upgrade.current else "later" if part.left else "done"
@@ -29,13 +32,13 @@ def path_lines(upgrade: Upgrade) -> Iterator[str]:
 
 def _details(part: Part) -> Iterator[str]:
     if part.waiting:
-        yield f"left: {wording.some(part.waiting, SHOWN)}"
+        yield f"left: {wording.join_limited(part.waiting, SHOWN)}"
     if part.last_time:
-        yield _last_time(part.last_time)
+        yield _previous_duration_text(part.last_time)
 
 
-def _last_time(last: Duration) -> str:
-    daemons = wording.counted(last.daemons, "daemon")
+def _previous_duration_text(last: Duration) -> str:
+    daemons = wording.pluralize(last.daemons, "daemon")
     text = f"last time (to {last.version}): {_time(last.seconds)} for {daemons}"
     waited = last.elapsed - last.seconds
     return f"{text}, and {_time(waited)} of waits and pauses" if waited >= MINUTE else text

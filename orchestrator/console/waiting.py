@@ -51,4 +51,4 @@ class Waiting:
     def _print_slow_hosts(self) -> None:
         names = list(self._awaited)
         if names:
-            self._echo(f"waiting for an answer from {wording.some(names, MOST_NAMES)}")
+            self._echo(f"waiting for an answer from {wording.join_limited(names, MOST_NAMES)}")

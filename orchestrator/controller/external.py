@@ -39,8 +39,8 @@ IMPORTED: tuple[tuple[Kind, str], ...] = (
 Say = Callable[[Condition], None]
 
 
-def connected(
-    managed: ManagedCluster, cluster: CephCluster, say: Say
+def connect_and_report(
+    managed: ManagedCluster, cluster: CephCluster, set_condition: Say
 ) -> tuple[Verdict, Cluster | None]:
     """Ask the external cluster for its state, and write the status of the CephCluster.
 
@@ -48,21 +48,23 @@ def connected(
     answer.
     """
     if managed.statuses.get(managed.key).get("phase") != "Connected":
-        say(status.connecting())
+        set_condition(status.connecting_condition())
     found, why = _query_cluster(managed)
     if found is None:
-        say(status.unreached(why))
+        set_condition(status.unreachable_condition(why))
         return Verdict(ending=Ending.FAILED, backoff=True, text=why), None
     now = managed.world.now()
     facts = Facts(hosts={}, cluster=found)
     managed.statuses.change(
         managed.key,
-        lambda before: status.summarise(cluster, facts, status.connected(), before, now),
+        lambda before: status.build_status(
+            cluster, facts, status.connected_condition(), before, now
+        ),
     )
     return Verdict(ending=Ending.CONVERGED, again=RESYNC_SECONDS), found
 
 
-def forgotten(connection: Connection, managed: ManagedCluster) -> None:
+def delete_imported_objects(connection: Connection, managed: ManagedCluster) -> None:
     """Delete the Secrets and ConfigMaps with the addresses and keys of the external cluster.
 
     The external cluster itself isn't changed.

@@ -99,7 +99,7 @@ class Beside:
         """Ask the API server and Ceph for the present state."""
         self.rights.check()
         seen = self.inner.glance(self.rights.canceled)
-        return answers.gathered(self.inner.members(), seen)
+        return answers.build_facts(self.inner.members(), seen)
 
     def apply(self, variables: Variables) -> Outcome:
         """Run a playbook that needs no disks. Raises CanceledError if the run was cancelled."""

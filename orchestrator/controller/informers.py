@@ -222,14 +222,14 @@ class Informer:
         if self._seen_objects.gone(raw) is not News.NONE:
             self._report_change(News.DELETED, raw)
 
-    def _report_change(self, news: News, raw: dict[str, Any]) -> None:
+    def _report_change(self, change: News, raw: dict[str, Any]) -> None:
         """Report the change of an object to the informer's callback.
 
         If the callback raises, log the error, because the client's informer would hide it. Also
         forget the object, so that the next event or list reports it again as added.
         """
         try:
-            self.told(news, raw)
+            self.told(change, raw)
         except Exception:  # noqa: BLE001 - logged, whatever it is
             self._seen_objects.gone(raw)
             log.exception("what was seen could not be acted on", kind=str(self.subject.kind))

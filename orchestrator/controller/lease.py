@@ -57,7 +57,7 @@ class Times:
     retry: int = RETRY_SECONDS
 
 
-def boot_time() -> float:
+def seconds_since_boot() -> float:
     """Return the seconds since boot, including the time while the machine was asleep."""
     return time.clock_gettime(time.CLOCK_BOOTTIME)
 
@@ -70,7 +70,7 @@ class Lease:
     namespace: str
     identity: str
     times: Times = field(default_factory=Times)
-    clock: Callable[[], float] = boot_time
+    clock: Callable[[], float] = seconds_since_boot
     _election: LeaderElection = field(init=False)
     _lock: threading.Lock = field(default_factory=threading.Lock)
     _renewed: float | None = None

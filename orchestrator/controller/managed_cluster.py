@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from orchestrator.controller.guard import Beside
-from orchestrator.controller.object_changes import Raw, cluster_view, stops_run
+from orchestrator.controller.object_changes import Raw, cluster_view, must_cancel_pass
 from orchestrator.controller.tokens import Rights
 from orchestrator.model.names import ClusterKey
 from orchestrator.reconcile import World
@@ -46,7 +46,7 @@ class ManagedCluster:
         For example, a change of the spec cancels the pass. Returns whether the pass was cancelled.
         """
         read = self.source.latest
-        outdated = bool(read) and stops_run(cluster_view(read), cluster_view(raw))
+        outdated = bool(read) and must_cancel_pass(cluster_view(read), cluster_view(raw))
         if outdated:
             self.rights.token.cancel("the CephCluster was edited")
         return outdated

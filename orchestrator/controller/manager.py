@@ -26,7 +26,7 @@ from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.manifest import kind as kinds
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.spec.health import HealthCheck
-from orchestrator.stores.kubernetes.clusters import deleting, key_of, uid_of
+from orchestrator.stores.kubernetes.clusters import is_being_deleted, key_of, uid_of
 from orchestrator.stores.kubernetes.connection import (
     CEPH_CLUSTER,
     CONFIG_MAP,
@@ -206,25 +206,25 @@ class Manager:
             ),
         ]
 
-    def _informer(self, subject: Subject, told: Callable[[News, Raw], None]) -> Informer:
+    def _informer(self, subject: Subject, on_change: Callable[[News, Raw], None]) -> Informer:
         return Informer(
-            self.inputs.connection, subject, told, _log_watch_error, self.inputs.resync_seconds
+            self.inputs.connection, subject, on_change, _log_watch_error, self.inputs.resync_seconds
         )
 
-    def _on_cluster(self, news: News, raw: Raw) -> None:
+    def _on_cluster(self, change: News, raw: Raw) -> None:
         key, uid = key_of(raw), uid_of(raw)
-        if news is News.DELETED:
+        if change is News.DELETED:
             self._stop_managing(key, uid)
             self._release_orphans(key.namespace)
-        elif news is News.ADDED:
+        elif change is News.ADDED:
             self._start_managing(key, raw)
         elif (known := self.managed_clusters.get(key)) and known.uid == uid:
             if known.edited(raw):
                 log.info("the CephCluster was edited: its run is cancelled", cluster=str(key))
             self.worker.backoff.succeeded(key)
-        if news is not News.CHANGED:
+        if change is not News.CHANGED:
             self._queue_other_clusters(key)
-        if news is not News.DELETED:
+        if change is not News.DELETED:
             self.queue.add(key)
 
     def _start_managing(self, key: ClusterKey, raw: Raw) -> None:
@@ -270,31 +270,31 @@ class Manager:
             if other.namespace == key.namespace and other != key:
                 self.queue.add(other)
 
-    def _on_node(self, news: News, raw: Raw) -> None:
-        del news, raw
+    def _on_node(self, change: News, raw: Raw) -> None:
+        del change, raw
         for key in tuple(self.managed_clusters):
             self.queue.wake(key, NODE_SECONDS)
 
-    def _on_discovery(self, news: News, raw: Raw) -> None:
+    def _on_discovery(self, change: News, raw: Raw) -> None:
         """Queue a pass for all clusters, because the disks of a node have changed.
 
         This does not shorten the backoff after a failure, because the failed pass itself may have
         changed the disks.
         """
-        del news, raw
+        del change, raw
         for key in tuple(self.managed_clusters):
             self.queue.nudge(key, NODE_SECONDS)
 
-    def _on_settings(self, news: News, raw: Raw) -> None:
-        if raw["metadata"]["name"] == SETTINGS and news is not News.DELETED:
+    def _on_settings(self, change: News, raw: Raw) -> None:
+        if raw["metadata"]["name"] == SETTINGS and change is not News.DELETED:
             self.inputs.settings_changed()
 
-    def _on_owned(self, news: News, raw: Raw) -> None:
+    def _on_owned(self, change: News, raw: Raw) -> None:
         """Queue a pass if an owned object, such as a Deployment, was changed or deleted.
 
         Added objects are ignored, because the operator has just created them itself.
         """
-        if news is News.ADDED:
+        if change is News.ADDED:
             return
         owner = object_changes.owner_of(raw)
         if owner in self.managed_clusters and owner:
@@ -307,22 +307,22 @@ class Manager:
             if key.namespace == namespace and (lane := self.lanes.get(managed.uid)):
                 lane.wake()
 
-    def _on_child(self, kind: kinds.Kind, news: News, raw: Raw) -> None:
+    def _on_child(self, kind: kinds.Kind, change: News, raw: Raw) -> None:
         """Reconcile a namespace's child resources after one of them, such as a pool, changed.
 
         The CephCluster is queued too if it is being deleted, because it may be waiting for this
         resource to disappear. It is also queued if the operator does not support the resource's
         kind. Its pass then writes a warning.
         """
-        del news
+        del change
         for key, managed in tuple(self.managed_clusters.items()):
             if key.namespace != key_of(raw).namespace:
                 continue
-            if not kind.is_kept_in_kubernetes or deleting(managed.source.latest):
+            if not kind.is_kept_in_kubernetes or is_being_deleted(managed.source.latest):
                 managed.children_changed = True
                 self.queue.nudge(key)
         self._wake_child_reconcilers(key_of(raw).namespace)
-        if deleting(raw):
+        if is_being_deleted(raw):
             self._release_orphans(key_of(raw).namespace)
 
     def _release_orphans(self, namespace: str) -> None:

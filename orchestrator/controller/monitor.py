@@ -120,7 +120,9 @@ class Monitor:
 
     def _write_health(self, cluster: Cluster | None, why: str) -> None:
         key, now = self.managed.key, self.managed.world.now()
-        self.managed.statuses.change(key, lambda before: status.checked(cluster, before, now, why))
+        self.managed.statuses.change(
+            key, lambda before: status.after_health_check(cluster, before, now, why)
+        )
         found = self.managed.statuses.get(key).get("ceph") or {}
         self.metrics.healthy(key, str(found.get("health", "")))
 

@@ -96,12 +96,12 @@ def cluster_view(raw: Raw) -> ClusterView:
     )
 
 
-def stops_run(before: ClusterView, now: ClusterView) -> bool:
+def must_cancel_pass(before: ClusterView, after: ClusterView) -> bool:
     """Whether this edit of a CephCluster must cancel the running pass."""
     return (
-        now.generation != before.generation
-        or now.deleting != before.deleting
-        or (now.skipped and not before.skipped)
+        after.generation != before.generation
+        or after.deleting != before.deleting
+        or (after.skipped and not before.skipped)
     )
 
 

@@ -83,7 +83,9 @@ class ObjectPasses:
             return WAITING_SECONDS
         if cluster.spec.external.enable:
             return self._reconcile_external(cluster)
-        return self._reconcile_children(managed, cluster, usable=is_usable(raw.get("status") or {}))
+        return self._reconcile_children(
+            managed, cluster, usable=is_ceph_usable(raw.get("status") or {})
+        )
 
     def _reconcile_external(self, cluster: CephCluster) -> float:
         """Reconcile the child resources of an external cluster, without changing that cluster.
@@ -101,7 +103,7 @@ class ObjectPasses:
             if one.deleting:
                 self.objects.release(one)
             elif self._validate(one) and self._add_finalizer(one):
-                fields = states.reported(one.kind, one.child, unknown)
+                fields = states.status_fields(one.kind, one.child, unknown)
                 self._write_profile_and_status(
                     one, profiles, State(phase=Phase.READY, fields=fields)
                 )
@@ -136,23 +138,25 @@ class ObjectPasses:
         self,
         managed: ManagedCluster,
         cluster: CephCluster,
-        staying: Sequence[Found],
-        leaving: Sequence[Found],
+        to_apply: Sequence[Found],
+        to_remove: Sequence[Found],
     ) -> float | None:
         """Create or update child resources in Ceph, and remove the deleted ones from Ceph.
 
         One playbook run does both. Then the status of each resource is written. Returns the seconds
         until the next pass, or None after a failure.
         """
-        free = [one for one in leaving if not self._check_dependents(one)]
-        valid = [one for one in staying if self._validate(one) and self._add_finalizer(one)]
+        free = [one for one in to_remove if not self._check_dependents(one)]
+        valid = [one for one in to_apply if self._validate(one) and self._add_finalizer(one)]
         if not free and not valid:
-            return WAITING_SECONDS if leaving else RESYNC_SECONDS
+            return WAITING_SECONDS if to_remove else RESYNC_SECONDS
         for one in free:
             if one.phase != Phase.DELETING:
-                self._write_status(one, states.leaving(one.kind, one.child))
+                self._write_status(one, states.deleting_state(one.kind, one.child))
         wanted = Objects(cluster=cluster, children=tuple(one.child for one in valid))
-        facts = turns.marked(cluster.spec, managed.beside.facts(), cluster.annotations)
+        facts = turns.mark_daemons_for_upgrade(
+            cluster.spec, managed.beside.facts(), cluster.annotations
+        )
         if facts.cluster is None:
             return WAITING_SECONDS
         failures: tuple[Failure, ...] = ()
@@ -160,7 +164,9 @@ class ObjectPasses:
         if step:
             fsid, before = step.fsid or Fsid(""), facts.upgrade
             failures = managed.beside.apply(variables.for_step(step, facts, fsid)).failures
-            facts = turns.marked(cluster.spec, managed.beside.facts(), cluster.annotations)
+            facts = turns.mark_daemons_for_upgrade(
+                cluster.spec, managed.beside.facts(), cluster.annotations
+            )
             if before and before != facts.upgrade and not failures:
                 return NEXT_PART_SECONDS  # the work that is due now is new, and has not failed
         settled, profiles = _up_to_date_keys(valid, wanted, facts), self._profiles(valid)
@@ -168,9 +174,9 @@ class ObjectPasses:
             self._write_profile_and_status(
                 one,
                 profiles,
-                states.ready(one.kind, one.child, facts)
+                states.ready_state(one.kind, one.child, facts)
                 if one.child.key in settled
-                else states.judged(one.kind, one.child, wanted, facts, failures),
+                else states.compute_after_run(one.kind, one.child, wanted, facts, failures),
             )
             for one in valid
         }
@@ -179,69 +185,78 @@ class ObjectPasses:
             return WAITING_SECONDS
         if key_generations.is_rotating(facts, "mds", "rgw"):  # no event tells of its end
             return WAITING_SECONDS
-        return RESYNC_SECONDS if phases <= {Phase.READY} and gone == [True] * len(leaving) else None
+        return (
+            RESYNC_SECONDS if phases <= {Phase.READY} and gone == [True] * len(to_remove) else None
+        )
 
-    def _release_if_shared(self, one: Found, every: Sequence[Found]) -> bool:
+    def _release_if_shared(self, resource: Found, all_resources: Sequence[Found]) -> bool:
         """Remove a deleted resource's finalizer if another resource uses the same Ceph object.
 
         For example, two CephBlockPools may name the same pool. The pool then stays in Ceph. Returns
         whether the Ceph object is shared.
         """
-        name = one.kind.called(one.child)
+        name = resource.kind.called(resource.child)
         shared = any(
-            other.kind is one.kind and not other.deleting and other.kind.called(other.child) == name
-            for other in every
+            other.kind is resource.kind
+            and not other.deleting
+            and other.kind.called(other.child) == name
+            for other in all_resources
         )
         if shared:
-            self.objects.release(one)
+            self.objects.release(resource)
         return shared
 
-    def _check_dependents(self, one: Found) -> bool:
+    def _check_dependents(self, resource: Found) -> bool:
         """Return True if other resources depend on this resource, and list them in its status."""
-        dependents = self.objects.dependents(one)
+        dependents = self.objects.dependents(resource)
         if dependents:
-            self._write_status(one, states.needed(one.kind, one.child, dependents))
+            self._write_status(
+                resource,
+                states.blocked_by_dependents_state(resource.kind, resource.child, dependents),
+            )
         return bool(dependents)
 
-    def _validate(self, one: Found) -> bool:
+    def _validate(self, resource: Found) -> bool:
         """Return True if the resource is valid. Otherwise write the problems to its status."""
-        if one.problems:
-            self._write_status(one, State(phase=Phase.FAILURE, message=one.problems))
-        return not one.problems
+        if resource.problems:
+            self._write_status(resource, State(phase=Phase.FAILURE, message=resource.problems))
+        return not resource.problems
 
-    def _add_finalizer(self, one: Found) -> bool:
+    def _add_finalizer(self, resource: Found) -> bool:
         """Add the finalizer to a resource, before anything is created for it in Ceph.
 
         Returns False if the resource was deleted or edited in the meantime. That change triggers
         another pass.
         """
-        held = self.objects.hold(one) if one.kind.remove else True
-        if held and not one.phase:
-            self._write_status(one, BEGUN)
+        held = self.objects.hold(resource) if resource.kind.remove else True
+        if held and not resource.phase:
+            self._write_status(resource, BEGUN)
         return held
 
-    def _write_profile_and_status(self, one: Found, profiles: Profiles, found: State) -> Phase:
-        state = self._ensure_client_profile(one, profiles, found)
-        self._write_status(one, state)
+    def _write_profile_and_status(
+        self, resource: Found, profiles: Profiles, computed_state: State
+    ) -> Phase:
+        state = self._ensure_client_profile(resource, profiles, computed_state)
+        self._write_status(resource, state)
         return state.phase
 
-    def _profiles(self, found: Sequence[Found]) -> Profiles:
+    def _profiles(self, resources: Sequence[Found]) -> Profiles:
         """List all ClientProfiles. The request is skipped if none of the resources needs one."""
-        namespaces = [one.child.key.namespace for one in found if one.kind.profile]
+        namespaces = [one.child.key.namespace for one in resources if one.kind.profile]
         try:
             return self.objects.profiles.held(namespaces[0]) if namespaces else {}
         except StoreError:
             return {}  # each resource then reports the error in its own status
 
-    def _ensure_client_profile(self, one: Found, profiles: Profiles, state: State) -> State:
+    def _ensure_client_profile(self, resource: Found, profiles: Profiles, state: State) -> State:
         """Create or update the ClientProfile of a resource, if its kind needs a profile.
 
         Returns the resource's state, with a message added if CSI drivers cannot use the resource.
         """
-        if one.kind.profile is None or state.phase is not Phase.READY:
+        if resource.kind.profile is None or state.phase is not Phase.READY:
             return state
-        wanted, namespace = one.kind.profile(one.child), one.child.key.namespace
-        if profiles and client_profiles.is_kept(profiles, namespace, wanted):
+        wanted, namespace = resource.kind.profile(resource.child), resource.child.key.namespace
+        if profiles and client_profiles.is_up_to_date(profiles, namespace, wanted):
             return state
         try:
             unserved = profiles is None
@@ -252,37 +267,41 @@ class ObjectPasses:
         text = "; ".join(part for part in (state.message, told) if part)
         return replace(state, phase=phase, message=text)
 
-    def _release_if_removed(self, one: Found, facts: Facts, failures: Sequence[Failure]) -> bool:
+    def _release_if_removed(
+        self, resource: Found, facts: Facts, failures: Sequence[Failure]
+    ) -> bool:
         """Remove the finalizer of a deleted resource if its removal from Ceph is complete.
 
         Returns whether the finalizer was removed.
         """
-        state = states.removed(one.kind, one.child, facts, failures)
+        state = states.state_after_removal(resource.kind, resource.child, facts, failures)
         if state:
-            self._write_status(one, state)
+            self._write_status(resource, state)
         else:
-            self.objects.release(one)
+            self.objects.release(resource)
         return state is None
 
-    def _write_status(self, one: Found, state: State) -> None:
+    def _write_status(self, resource: Found, state: State) -> None:
         """Write the status of a child resource.
 
         If the status has changed, write an Event too.
         """
-        if not self.objects.put(one, state):
+        if not self.objects.put(resource, state):
             return
-        name = f'{one.kind.name} "{key_of(one.raw)}"'
+        name = f'{resource.kind.name} "{key_of(resource.raw)}"'
         if state.phase is Phase.READY:
-            self.tell(one.raw, NORMAL, "ReconcileSucceeded", f"successfully configured {name}")
+            self.tell(resource.raw, NORMAL, "ReconcileSucceeded", f"successfully configured {name}")
         elif state.message == states.LEAVING:
-            self.tell(one.raw, NORMAL, "Deleting", f"deleting {name}")
-            self.tell(one.raw, NORMAL, "ReconcileStarted", f"starting the deletion of {name}")
+            self.tell(resource.raw, NORMAL, "Deleting", f"deleting {name}")
+            self.tell(resource.raw, NORMAL, "ReconcileStarted", f"starting the deletion of {name}")
         elif state.phase is Phase.PROGRESSING:
             if state is not BEGUN:
-                self.tell(one.raw, NORMAL, "ReconcileRequeuing", f"{name} waits: {state.message}")
+                self.tell(
+                    resource.raw, NORMAL, "ReconcileRequeuing", f"{name} waits: {state.message}"
+                )
         else:
             text = f"failed to reconcile {name}. {state.message}"
-            self.tell(one.raw, WARNING, "ReconcileFailed", text)
+            self.tell(resource.raw, WARNING, "ReconcileFailed", text)
 
 
 def _up_to_date_keys(valid: Sequence[Found], wanted: Objects, facts: Facts) -> frozenset[ObjectKey]:
@@ -290,11 +309,11 @@ def _up_to_date_keys(valid: Sequence[Found], wanted: Objects, facts: Facts) -> f
     return frozenset(
         key
         for name, kind in kinds.items()
-        for key in states.settled(kind, wanted.of(name), wanted, facts)
+        for key in states.up_to_date_keys(kind, wanted.of(name), wanted, facts)
     )
 
 
-def _plan_step(wanted: Objects, leaving: Sequence[Found], facts: Facts) -> ObjectStep | None:
+def _plan_step(wanted: Objects, to_remove: Sequence[Found], facts: Facts) -> ObjectStep | None:
     """Plan all work of this pass as one step. Returns None if there is nothing to do.
 
     If the plan for the CephCluster names no admin host, any node is used as the admin host.
@@ -305,16 +324,16 @@ def _plan_step(wanted: Objects, leaving: Sequence[Found], facts: Facts) -> Objec
         mons=found.mons,
         admin_host=found.admin_host or next(iter(facts.hosts), None),
     )
-    removals = [one.kind.remove(one.child, facts) for one in leaving if one.kind.remove]
-    return beside.step([*beside.plans(wanted, facts), *removals], known)
+    removals = [one.kind.remove(one.child, facts) for one in to_remove if one.kind.remove]
+    return beside.merge_into_step([*beside.plan_each_kind(wanted, facts), *removals], known)
 
 
-def is_usable(status: Mapping[str, Any]) -> bool:
+def is_ceph_usable(cluster_status: Mapping[str, Any]) -> bool:
     """Whether Ceph is healthy enough to create pools and other child resources.
 
-    `status` is the status of the CephCluster.
+    `cluster_status` is the status of the CephCluster.
     """
-    ceph = status.get("ceph") or {}
+    ceph = cluster_status.get("ceph") or {}
     checks = (ceph.get("details") or {}).items()
     errors = {code for code, check in checks if check.get("severity") != "HEALTH_WARN"}
     harmless = all(code in HARMLESS or code.startswith(OF_FILESYSTEMS) for code in errors)

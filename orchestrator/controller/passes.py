@@ -38,11 +38,11 @@ from orchestrator.stores.kubernetes.client_profiles import (
     CLIENT_PROFILE,
     ClientProfiles,
 )
-from orchestrator.stores.kubernetes.clusters import deleting, key_of, uid_of
+from orchestrator.stores.kubernetes.clusters import is_being_deleted, key_of, uid_of
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Connection, Object
 from orchestrator.stores.kubernetes.events import NORMAL, WARNING
 from orchestrator.stores.kubernetes.external_metrics import Metrics
-from orchestrator.stores.kubernetes.identities import owning
+from orchestrator.stores.kubernetes.identities import owns_ceph_cluster
 
 ANNOUNCED = frozenset(
     {
@@ -91,12 +91,12 @@ class Passes:
 
     def _check_and_reconcile(self, managed: ManagedCluster, raw: Object, token: Token) -> Verdict:
         rivals = self._other_cluster_names(managed)
-        if deleting(raw) and rivals and not self._owns_ceph_cluster(managed):
+        if is_being_deleted(raw) and rivals and not self._owns_ceph_cluster(managed):
             managed.source.release()
             return Verdict(ending=Ending.GONE)
         manifest = parse_object(raw, source=f"CephCluster {managed.key}")
         cluster = manifest.cluster
-        if deleting(raw):
+        if is_being_deleted(raw):
             return self._delete_cluster(managed, cluster, raw, token)
         if rivals:
             return self._report_blocked(managed, raw, _several_clusters_reason(rivals))
@@ -110,7 +110,7 @@ class Passes:
     def _connect_external(
         self, managed: ManagedCluster, cluster: CephCluster, raw: Object
     ) -> Verdict:
-        found, seen = external.connected(
+        found, seen = external.connect_and_report(
             managed, cluster, lambda condition: self._write_condition(managed, condition)
         )
         if seen:
@@ -119,27 +119,29 @@ class Passes:
         self._write_result_events(managed, raw, found)
         return found
 
-    def _write_metrics_objects(self, cluster: CephCluster, raw: Object, seen: Cluster) -> None:
+    def _write_metrics_objects(
+        self, cluster: CephCluster, raw: Object, ceph_state: Cluster
+    ) -> None:
         """Write the Service, Endpoints and ServiceMonitor for an external cluster's metrics.
 
         If this fails, an Event says so and the pass goes on.
         """
         try:
-            complete = Metrics(self.connection, raw).keep(cluster, seen)
+            complete = Metrics(self.connection, raw).keep(cluster, ceph_state)
         except StoreError as error:
             self.tell(raw, WARNING, "ExternalMetricsFailed", str(error))
             return
         if not complete:
             self.tell(raw, WARNING, UNSERVED.code, UNSERVED.message)
 
-    def _write_csi_objects(self, cluster: CephCluster, raw: Object, seen: Cluster) -> None:
+    def _write_csi_objects(self, cluster: CephCluster, raw: Object, ceph_state: Cluster) -> None:
         """Write the CephConnection and ClientProfile of an external cluster for CSI drivers.
 
         If this fails, an Event says so and the pass goes on.
         """
         specs = {
-            CEPH_CONNECTION: external_drivers.connection(cluster, seen),
-            CLIENT_PROFILE: external_drivers.profile(cluster, seen),
+            CEPH_CONNECTION: external_drivers.ceph_connection_spec(cluster, ceph_state),
+            CLIENT_PROFILE: external_drivers.client_profile_spec(cluster, ceph_state),
         }
         try:
             self.profiles.connect(cluster.key.namespace, specs)
@@ -157,28 +159,28 @@ class Passes:
 
     def _owns_ceph_cluster(self, managed: ManagedCluster) -> bool:
         """Whether the namespace's Ceph cluster belongs to this CephCluster, or has no owner."""
-        return owning(self.connection, managed.key.namespace, managed.uid)
+        return owns_ceph_cluster(self.connection, managed.key.namespace, managed.uid)
 
     def _report_invalid_spec(self, managed: ManagedCluster, raw: Object, text: str) -> Verdict:
         """Report that the spec is invalid. No daemon is changed.
 
         If the CephCluster is being deleted and never had any daemons, its finalizer is removed.
         """
-        if deleting(raw) and managed.world.identities.remembered(managed.key) is None:
+        if is_being_deleted(raw) and managed.world.identities.remembered(managed.key) is None:
             managed.source.release()
             return Verdict(ending=Ending.GONE)
         world = managed.world
         managed.statuses.change(
-            managed.key, lambda before: status.invalid(text, before, world.now())
+            managed.key, lambda before: status.for_invalid_manifest(text, before, world.now())
         )
         self._write_failure_event(raw, text)
         return Verdict(ending=Ending.INVALID, text=text)
 
-    def _report_blocked(self, managed: ManagedCluster, raw: Object, why: Reason) -> Verdict:
-        result = Result(plan=Plan(blocked=(why,)))
-        self._write_condition(managed, status.ended(result.plan, None))
-        self._write_failure_event(raw, why.message)
-        return verdict.of(result)
+    def _report_blocked(self, managed: ManagedCluster, raw: Object, reason: Reason) -> Verdict:
+        result = Result(plan=Plan(blocked=(reason,)))
+        self._write_condition(managed, status.end_of_pass_condition(result.plan, None))
+        self._write_failure_event(raw, reason.message)
+        return verdict.from_result(result)
 
     def _delete_cluster(
         self, managed: ManagedCluster, cluster: CephCluster, raw: Object, token: Token
@@ -186,16 +188,16 @@ class Passes:
         """Delete the cluster, but wait while child resources or PersistentVolumes depend on it."""
         held = self._dependents(cluster)
         if held:
-            blocked = condition_times.deletion_blocked(managed.key, held)
-            self._write_condition(managed, status.being_deleted())
+            blocked = condition_times.deletion_blocked_condition(managed.key, held)
+            self._write_condition(managed, status.deleting_condition())
             self._write_condition(managed, blocked)
             again = verdict.DEPENDENTS_SECONDS
             return Verdict(ending=Ending.BLOCKED, again=again, text=blocked.message)
         before = managed.statuses.get(managed.key)
-        if condition_times.found(before, condition_times.DELETION_IS_BLOCKED):
-            self._write_condition(managed, condition_times.deletion_free(managed.key))
+        if condition_times.find_condition(before, condition_times.DELETION_IS_BLOCKED):
+            self._write_condition(managed, condition_times.deletion_allowed_condition(managed.key))
         if cluster.spec.external.enable:
-            external.forgotten(self.connection, managed)
+            external.delete_imported_objects(self.connection, managed)
             return self._finish_deletion(managed)
         found = self._converge_and_report(managed, raw, token)
         return self._finish_deletion(managed) if found.ending is Ending.CONVERGED else found
@@ -229,17 +231,19 @@ class Passes:
             managed.key, managed.world, Patience(seconds=self.patience_seconds, sleep=token.sleep)
         )
         token.check()
-        found = verdict.of(result)
+        found = verdict.from_result(result)
         self._write_result_events(managed, raw, found)
         return found
 
-    def _write_result_events(self, managed: ManagedCluster, raw: Object, found: Verdict) -> None:
-        for notice in found.result.plan.notices if found.result else ():
+    def _write_result_events(
+        self, managed: ManagedCluster, raw: Object, pass_result: Verdict
+    ) -> None:
+        for notice in pass_result.result.plan.notices if pass_result.result else ():
             if notice.code in ANNOUNCED:
-                self.tell(raw, WARNING, notice.code, status.sentence(notice))
-        if found.text:
-            self._write_failure_event(raw, found.text)
-        elif found.ending is Ending.CONVERGED:
+                self.tell(raw, WARNING, notice.code, status.format_reason(notice))
+        if pass_result.text:
+            self._write_failure_event(raw, pass_result.text)
+        elif pass_result.ending is Ending.CONVERGED:
             text = f'successfully configured CephCluster "{managed.key}"'
             self.tell(raw, NORMAL, "ReconcileSucceeded", text)
             self._warn_unsupported_kinds(managed, raw)
@@ -277,14 +281,14 @@ class Passes:
             managed.key,
             lambda before: (
                 before
-                if condition_times.said(condition, before)
-                else {**before, **condition_times.applied(condition, before, now)}
+                if condition_times.is_in_status(condition, before)
+                else {**before, **condition_times.status_fields(condition, before, now)}
             ),
         )
 
 
-def _several_clusters_reason(rivals: tuple[str, ...]) -> Reason:
-    names = ", ".join(rivals)
+def _several_clusters_reason(other_names: tuple[str, ...]) -> Reason:
+    names = ", ".join(other_names)
     return Reason(
         code="SeveralClusters",
         message=f"the namespace has other CephClusters too: {names}; it has room for one, so none "

@@ -41,14 +41,14 @@ class Pages:
                 return HTTPStatus.NOT_FOUND, PLAIN, b"not found\n"
 
 
-def _probe_response(trouble: str) -> tuple[HTTPStatus, str, bytes]:
-    if trouble:
-        return HTTPStatus.SERVICE_UNAVAILABLE, PLAIN, f"{trouble}\n".encode()
+def _probe_response(error: str) -> tuple[HTTPStatus, str, bytes]:
+    if error:
+        return HTTPStatus.SERVICE_UNAVAILABLE, PLAIN, f"{error}\n".encode()
     return HTTPStatus.OK, PLAIN, b"ok\n"
 
 
 @contextmanager
-def serving(address: tuple[str, int], pages: Pages) -> Iterator[int]:
+def serve_in_background(address: tuple[str, int], pages: Pages) -> Iterator[int]:
     """Serve the pages until the block ends. Yields the port.
 
     If the port in `address` is 0, the system chooses a free port.

@@ -5,7 +5,7 @@ import threading
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
 
-from orchestrator.signals import handled
+from orchestrator.signals import temporary_handler
 
 
 @dataclass(slots=True)
@@ -18,7 +18,9 @@ class Signals:
 
     def noticed(self) -> AbstractContextManager[None]:
         """Handle the signals within a block. Afterwards the old handlers are restored."""
-        return handled((signal.SIGTERM, signal.SIGINT, signal.SIGHUP), self._record_signal)
+        return temporary_handler(
+            (signal.SIGTERM, signal.SIGINT, signal.SIGHUP), self._record_signal
+        )
 
     def _record_signal(self, number: int) -> None:
         if number == signal.SIGHUP:

@@ -43,7 +43,7 @@ class Verdict:
     result: Result | None = None
 
 
-def of(result: Result) -> Verdict:
+def from_result(result: Result) -> Verdict:
     """Decide from the result of a reconcile when the next pass comes."""
     return replace(_classify_result(result), result=result)
 

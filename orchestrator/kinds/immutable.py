@@ -13,7 +13,7 @@ from orchestrator.model.manifest.kind import Kind
 Raw = Mapping[str, Any]
 
 
-def record(kind: Kind, raw: Raw, *, valid: bool) -> dict[str, str]:
+def values_to_store(kind: Kind, raw: Raw, *, valid: bool) -> dict[str, str]:
     """Return the original values of the immutable fields, to be stored in `status.info`.
 
     A stored value never changes. New values are added only if the spec is valid.
@@ -22,14 +22,14 @@ def record(kind: Kind, raw: Raw, *, valid: bool) -> dict[str, str]:
     return {f"spec.{name}": value for name, value in values.items()}
 
 
-def refusals(kind: Kind, raw: Raw) -> Iterator[str]:
+def edit_errors(kind: Kind, raw: Raw) -> Iterator[str]:
     """Yield an error message for each immutable field that was edited."""
     for name, value in _values_before_edit(kind, raw).items():
         undo = f'set it back to "{value}"' if value else "remove it"
         yield f"spec.{name} is immutable: {undo}, or create another {kind.name}"
 
 
-def restored(kind: Kind, raw: Raw) -> Raw:
+def with_original_values(kind: Kind, raw: Raw) -> Raw:
     """The object with the original values of its immutable fields.
 
     A deletion needs these values. The edited values could refer to something else in Ceph, which

@@ -20,46 +20,46 @@ Identity = tuple[str, str]
 DELETABLE = tuple(kind for kind in CHILDREN if kind.made and kind.remove)
 
 
-def identity(child: Child[Any]) -> Identity:
+def kind_and_ceph_name(child: Child[Any]) -> Identity:
     """The resource's kind and its name in Ceph."""
     return child.key.kind, _kind(child).called(child)
 
 
 def label(child: Child[Any]) -> str:
     """The resource's name for `orchestrator delete`, such as `CephBlockPool/replicapool`."""
-    return "/".join(identity(child))
+    return "/".join(kind_and_ceph_name(child))
 
 
 def _kind(child: Child[Any]) -> Kind:
     return next(kind for kind in CHILDREN if kind.name == child.key.kind)
 
 
-def made(facts: Facts) -> Children:
+def created_resources(facts: Facts) -> Children:
     """The pools and other resources that we created and that still exist in Ceph."""
     return tuple(child for kind in DELETABLE if kind.made for child in kind.made(facts))
 
 
-def known(wanted: Objects, facts: Facts) -> Children:
+def deletable_resources(wanted: Objects, facts: Facts) -> Children:
     """The resources that a user can name in `orchestrator delete`.
 
     These are the resources in the manifest and those that we created earlier. Kinds that cannot be
     deleted are left out.
     """
-    listed = {identity(child): child for child in made(facts)}
+    listed = {kind_and_ceph_name(child): child for child in created_resources(facts)}
     names = {kind.name for kind in DELETABLE}
     described = (child for child in wanted.children if child.key.kind in names)
-    return tuple({**listed, **{identity(child): child for child in described}}.values())
+    return tuple({**listed, **{kind_and_ceph_name(child): child for child in described}}.values())
 
 
-def with_notices(plan: Plan, wanted: Objects, facts: Facts) -> Plan:
+def add_not_in_manifest_notices(plan: Plan, wanted: Objects, facts: Facts) -> Plan:
     """Return the plan with a notice for each resource that was removed from the manifest.
 
     This covers only resources that we created and that still exist in Ceph.
     """
     if facts.in_kubernetes:
         return plan  # in Kubernetes, users delete resources with kubectl
-    named = {identity(child) for child in wanted.children}
-    left = (child for child in made(facts) if identity(child) not in named)
+    named = {kind_and_ceph_name(child) for child in wanted.children}
+    left = (child for child in created_resources(facts) if kind_and_ceph_name(child) not in named)
     return replace(plan, notices=(*plan.notices, *map(_not_in_manifest_notice, left)))
 
 
@@ -71,19 +71,21 @@ def _not_in_manifest_notice(child: Child[Any]) -> Reason:
     return Reason(code="NotInManifest", message=text)
 
 
-def deletion(chosen: Sequence[Child[Any]], wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
+def plan_deletion(
+    to_delete: Sequence[Child[Any]], wanted: Objects, facts: Facts, cluster_plan: Plan
+) -> Plan:
     """The plan that deletes the given resources, and nothing else.
 
-    `cluster` is the plan for the whole cluster. It says on which host `ceph` commands run.
+    `cluster_plan` is the plan for the whole cluster. It says on which host `ceph` commands run.
     """
-    if cluster.admin_host is None:
-        return Plan(blocked=cluster.blocked, fsid=cluster.fsid)
-    found = [(child, _removal_plan(child, facts)) for child in in_order(chosen)]
+    if cluster_plan.admin_host is None:
+        return Plan(blocked=cluster_plan.blocked, fsid=cluster_plan.fsid)
+    found = [(child, _removal_plan(child, facts)) for child in sort_for_deletion(to_delete)]
     refused = (
         *_refuse_foreign_resources(found, facts),
         *_refuse_if_depended_on(found, wanted, facts),
     )
-    work = planning.step([one for _, one in found], cluster)
+    work = planning.merge_into_step([one for _, one in found], cluster_plan)
     blocked = tuple(reason for _, one in found for reason in one.blocked)
     return Plan(
         steps=(work,) if work and not refused else (),
@@ -91,15 +93,15 @@ def deletion(chosen: Sequence[Child[Any]], wanted: Objects, facts: Facts, cluste
         notices=tuple(
             _still_in_manifest_notice(child) for child, one in found if one.changes and child.source
         ),
-        fsid=cluster.fsid,
-        mons=cluster.mons,
-        admin_host=cluster.admin_host,
+        fsid=cluster_plan.fsid,
+        mons=cluster_plan.mons,
+        admin_host=cluster_plan.admin_host,
     )
 
 
-def in_order(chosen: Sequence[Child[Any]]) -> list[Child[Any]]:
+def sort_for_deletion(resources: Sequence[Child[Any]]) -> list[Child[Any]]:
     """Sort resources for deletion: each one comes before the resources that it depends on."""
-    return sorted(chosen, key=lambda child: _deletion_rank(child.key.kind))
+    return sorted(resources, key=lambda child: _deletion_rank(child.key.kind))
 
 
 def _deletion_rank(name: str) -> int:
@@ -118,12 +120,12 @@ def _removal_plan(child: Child[Any], facts: Facts) -> ObjectPlan:
 
 
 def _refuse_foreign_resources(
-    found: Sequence[tuple[Child[Any], ObjectPlan]], facts: Facts
+    removal_plans: Sequence[tuple[Child[Any], ObjectPlan]], facts: Facts
 ) -> Iterator[Reason]:
     """Refuse to delete resources that we did not create, even if the manifest describes them."""
-    ours = {identity(child) for child in made(facts)}
-    for child, plan in found:
-        if plan.changes and identity(child) not in ours:
+    ours = {kind_and_ceph_name(child) for child in created_resources(facts)}
+    for child, plan in removal_plans:
+        if plan.changes and kind_and_ceph_name(child) not in ours:
             what = ", ".join(change.subject for change in plan.changes)
             text = f"{label(child)} was not made here, so it is not deleted. If nobody needs it, "
             yield Reason(
@@ -132,12 +134,16 @@ def _refuse_foreign_resources(
 
 
 def _refuse_if_depended_on(
-    found: Sequence[tuple[Child[Any], ObjectPlan]], wanted: Objects, facts: Facts
+    removal_plans: Sequence[tuple[Child[Any], ObjectPlan]], wanted: Objects, facts: Facts
 ) -> Iterator[Reason]:
     """Refuse to delete a resource that has dependents, unless the dependents are deleted too."""
-    leaving = {identity(child) for child, _ in found}
-    staying = [child for child in known(wanted, facts) if identity(child) not in leaving]
-    for child, plan in found:
+    leaving = {kind_and_ceph_name(child) for child, _ in removal_plans}
+    staying = [
+        child
+        for child in deletable_resources(wanted, facts)
+        if kind_and_ceph_name(child) not in leaving
+    ]
+    for child, plan in removal_plans:
         fields = _kind(child).needed_by
         names = [
             label(other)

@@ -21,8 +21,8 @@ def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
     The step is not added if no host can run `ceph` commands. The cluster's plan already reports
     that problem.
     """
-    found = plans(wanted, facts)
-    work = step(found, cluster)
+    found = plan_each_kind(wanted, facts)
+    work = merge_into_step(found, cluster)
     return replace(
         cluster,
         steps=_insert_step(work, cluster.steps) if work else cluster.steps,
@@ -35,13 +35,13 @@ def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
     )
 
 
-def _placement_group_excess(found: Sequence[ObjectPlan], facts: Facts) -> tuple[Reason, ...]:
+def _placement_group_excess(kind_plans: Sequence[ObjectPlan], facts: Facts) -> tuple[Reason, ...]:
     """Warn if the pools of each resource fit into the cluster, but not all of them together."""
-    added = sum(one.placement_groups for one in found)
+    added = sum(one.placement_groups for one in kind_plans)
     return Budget(facts.cluster).excess("all planned pools", added) if facts.cluster else ()
 
 
-def _insert_step(work: ObjectStep, steps: tuple[Step, ...]) -> tuple[Step, ...]:
+def _insert_step(object_step: ObjectStep, steps: tuple[Step, ...]) -> tuple[Step, ...]:
     """Insert the step for pools and other resources into the steps of the cluster's plan.
 
     It comes after the creation of OSDs, because a pool may need them. It comes before any later OSD
@@ -54,41 +54,41 @@ def _insert_step(work: ObjectStep, steps: tuple[Step, ...]) -> tuple[Step, ...]:
             break
         if any(host.restarts for host in hosts):
             place = index
-    return (*steps[:place], work, *steps[place:])
+    return (*steps[:place], object_step, *steps[place:])
 
 
-def plans(wanted: Objects, facts: Facts) -> list[ObjectPlan]:
+def plan_each_kind(wanted: Objects, facts: Facts) -> list[ObjectPlan]:
     """One plan for each kind that occurs in the manifests, ordered as in the table of kinds."""
     return [_plan_kind(kind, wanted, facts) for kind in CHILDREN if wanted.of(kind.name)]
 
 
-def step(found: Sequence[ObjectPlan], cluster: Plan) -> ObjectStep | None:
+def merge_into_step(kind_plans: Sequence[ObjectPlan], cluster_plan: Plan) -> ObjectStep | None:
     """Merge the plans of several kinds into one step.
 
     None if there are no changes, or if no host for `ceph` commands is known.
     """
-    changes = tuple(chain.from_iterable(one.changes for one in found))
-    if not changes or cluster.admin_host is None:
+    changes = tuple(chain.from_iterable(one.changes for one in kind_plans))
+    if not changes or cluster_plan.admin_host is None:
         return None
     return ObjectStep(
         changes=changes,
-        fsid=cluster.fsid,
-        mons=cluster.mons,
-        admin_host=cluster.admin_host,
-        roles=_merge_variables(one.roles for one in found),
-        hosts=_merge_variables(one.hosts for one in found),
+        fsid=cluster_plan.fsid,
+        mons=cluster_plan.mons,
+        admin_host=cluster_plan.admin_host,
+        roles=_merge_variables(one.roles for one in kind_plans),
+        hosts=_merge_variables(one.hosts for one in kind_plans),
     )
 
 
 def _merge_variables(
-    found: Iterable[Mapping[Name, Mapping[str, Any]]],
+    variable_sets: Iterable[Mapping[Name, Mapping[str, Any]]],
 ) -> dict[Name, dict[str, Any]]:
     """Merge the variables of each role or host from the plans of all kinds.
 
     If several kinds set the same list variable, the lists are concatenated.
     """
     joined: dict[Name, dict[str, Any]] = {}
-    for name, given in (pair for one in found for pair in one.items()):
+    for name, given in (pair for one in variable_sets for pair in one.items()):
         own = joined.setdefault(name, {})
         for variable, value in given.items():
             more = isinstance(value, list) and variable in own

@@ -1,7 +1,7 @@
 """Plans the daemons of a resource in Kubernetes, such as the MDS of a CephFilesystem.
 
 These daemons have no fixed node, because Kubernetes schedules them. But Ansible needs a host for
-each role. `place` therefore picks one node as the Ansible host for all of them.
+each role. `ansible_host` therefore picks one node as the Ansible host for all of them.
 """
 
 from collections.abc import Iterator, Mapping
@@ -14,7 +14,7 @@ from orchestrator.model.plan import Action, Change
 from orchestrator.model.spec.base import Section
 from orchestrator.planning.daemons.daemon_repair import needed_repair
 from orchestrator.planning.mons import mon_members
-from orchestrator.planning.options.records import record
+from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.upgrades import turns
 
 _OF_PODS = frozenset(
@@ -32,7 +32,7 @@ _OF_PODS = frozenset(
 """The fields about pods that a section of a manifest can have, with Rook's names."""
 
 
-def place(facts: Facts) -> HostName:
+def ansible_host(facts: Facts) -> HostName:
     """The node to use as the Ansible host for the roles that create MDS and RGW pods.
 
     The pods need not run on this node: Kubernetes schedules them.
@@ -40,7 +40,7 @@ def place(facts: Facts) -> HostName:
     return next(name for name, host in facts.hosts.items() if host.reachable)
 
 
-def owner(child: Child[Any], section: Section, staying: int) -> dict[str, Any]:
+def describe_owner(child: Child[Any], section: Section, staying: int) -> dict[str, Any]:
     """Describe the resource that owns a daemon, such as the CephFilesystem of an MDS.
 
     The module `ceph_kubernetes_daemon` gets the result under the key `object`.
@@ -58,28 +58,28 @@ def owner(child: Child[Any], section: Section, staying: int) -> dict[str, Any]:
     }
 
 
-def description(kind: DaemonType, daemon_id: str, **own: Any) -> dict[str, Any]:  # noqa: ANN401 - any JSON
+def describe_daemon(kind: DaemonType, daemon_id: str, **own: Any) -> dict[str, Any]:  # noqa: ANN401 - any JSON
     """Describe a daemon as input for its Ansible role.
 
     The key `record` in the result identifies the daemon's settings, so that a later plan can detect
     changes.
     """
-    return {"id": daemon_id, "record": record(type=str(kind), id=daemon_id, **own), **own}
+    return {"id": daemon_id, "record": config_hash(type=str(kind), id=daemon_id, **own), **own}
 
 
-def present(kind: DaemonType, facts: Facts) -> Mapping[str, tuple[Host, Daemon]]:
+def existing_daemons(kind: DaemonType, facts: Facts) -> Mapping[str, tuple[Host, Daemon]]:
     """All daemons of this type, by id."""
     return {one.id: (host, one) for host, one in facts.daemons(kind)}
 
 
-def change(
+def plan_change(
     kind: DaemonType, wanted: Mapping[str, Any], facts: Facts, reason: str
 ) -> Iterator[Change]:
     """Yield a change if the daemon is missing or differs from its desired configuration.
 
     `reason` is the text that the plan shows for a new daemon.
     """
-    found = present(kind, facts).get(wanted["id"])
+    found = existing_daemons(kind, facts).get(wanted["id"])
     if found is None:
         yield Change(action=Action.CREATE, subject=f"{kind}.{wanted['id']}", reason=reason)
         return

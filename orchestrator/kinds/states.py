@@ -57,7 +57,7 @@ class State:
     held: tuple[tuple[str, bool, str, str], ...] = ()
 
 
-def judged(
+def compute_after_run(
     kind: Kind, child: Child[Any], wanted: Objects, facts: Facts, failures: Sequence[Failure]
 ) -> State:
     """Compute the state of a resource after a run.
@@ -69,7 +69,7 @@ def judged(
     others = (one for one in wanted.children if one.key.kind != kind.name)
     peers = tuple(one for one in wanted.of(kind.name) if one.key != child.key)
     found = kind.plan(replace(wanted, children=(*others, child), peers=peers), facts)
-    own = reported(kind, child, facts)
+    own = status_fields(kind, child, facts)
     if found.blocked:
         waiting = all(reason.transient for reason in found.blocked)
         phase = Phase.PROGRESSING if waiting else Phase.FAILURE
@@ -83,7 +83,7 @@ def judged(
     return State(phase=Phase.READY, message=_join_messages(found.notices), fields=own)
 
 
-def settled(
+def up_to_date_keys(
     kind: Kind, children: Sequence[Child[Any]], wanted: Objects, facts: Facts
 ) -> Iterator[ObjectKey]:
     """Yield the keys of the resources that need no change, are not blocked and have no notices.
@@ -101,16 +101,16 @@ def settled(
         yield from (one.key for one in children)
     elif len(children) > 1:
         middle = len(children) // 2
-        yield from settled(kind, children[:middle], wanted, facts)
-        yield from settled(kind, children[middle:], wanted, facts)
+        yield from up_to_date_keys(kind, children[:middle], wanted, facts)
+        yield from up_to_date_keys(kind, children[middle:], wanted, facts)
 
 
-def ready(kind: Kind, child: Child[Any], facts: Facts) -> State:
+def ready_state(kind: Kind, child: Child[Any], facts: Facts) -> State:
     """The `Ready` state, for a resource that matches its manifest."""
-    return State(phase=Phase.READY, fields=reported(kind, child, facts))
+    return State(phase=Phase.READY, fields=status_fields(kind, child, facts))
 
 
-def reported(kind: Kind, child: Child[Any], facts: Facts) -> Mapping[str, Any]:
+def status_fields(kind: Kind, child: Child[Any], facts: Facts) -> Mapping[str, Any]:
     """The kind-specific status fields of a resource, plus the `clusterID` for StorageClasses."""
     own = kind.reported(child, facts)
     if kind.profile is None:
@@ -119,7 +119,7 @@ def reported(kind: Kind, child: Child[Any], facts: Facts) -> Mapping[str, Any]:
     return {**own, "info": {**(own.get("info") or {}), **known}}
 
 
-def removed(
+def state_after_removal(
     kind: Kind, child: Child[Any], facts: Facts, failures: Sequence[Failure]
 ) -> State | None:
     """The state of a deleted resource after a run. None if its removal is complete."""
@@ -138,7 +138,7 @@ def removed(
     return State(phase=Phase.DELETING, message=text, held=(held,) if NOT_EMPTY in text else ())
 
 
-def leaving(kind: Kind, child: Child[Any]) -> State:
+def deleting_state(kind: Kind, child: Child[Any]) -> State:
     """The state of a deleted resource that has no dependents."""
     text = f"{_resource_label(kind, child)} can be deleted safely"
     held = (DEPENDENTS, False, "ObjectHasNoDependents", text)
@@ -149,7 +149,9 @@ def _resource_label(kind: Kind, child: Child[Any]) -> str:
     return f'{kind.name} "{child.key.namespace}/{child.key.name}"'
 
 
-def needed(kind: Kind, child: Child[Any], dependents: Mapping[str, Sequence[str]]) -> State:
+def blocked_by_dependents_state(
+    kind: Kind, child: Child[Any], dependents: Mapping[str, Sequence[str]]
+) -> State:
     """The state of a resource whose deletion is blocked by dependent resources.
 
     `dependents` maps the plural name of a kind to the names of its dependent resources.
@@ -184,12 +186,12 @@ def _is_about(text: str, changes: Sequence[Change]) -> bool:
     return bool(colon) and any(f" {one.subject}".endswith(f" {subject}") for one in changes)
 
 
-def status(
+def build_status(
     state: State, previous: Mapping[str, Any], generation: int, now: datetime
 ) -> dict[str, Any]:
     """Build the complete new status. Existing fields that we do not manage are preserved."""
     before = [dict(one) for one in previous.get("conditions") or ()]
-    entries = [condition_times.entry(*one) for one in _conditions(state, before)]
+    entries = [condition_times.condition_entry(*one) for one in _conditions(state, before)]
     types = {one["type"] for one in entries}
     found = {
         **previous,
@@ -197,7 +199,7 @@ def status(
         "phase": str(state.phase),
         "conditions": [
             *(one for one in before if one.get("type") not in types),
-            *(condition_times.kept_or_stamped(one, before, now) for one in entries),
+            *(condition_times.add_or_keep_timestamps(one, before, now) for one in entries),
         ],
     }
     return {**found, "observedGeneration": generation} if state.phase is Phase.READY else found

@@ -23,7 +23,7 @@ def is_allowed(child: Child[Any]) -> bool:
     return child.annotations.get(ANNOTATION) == CONSENT
 
 
-def option(child: Child[Any]) -> dict[str, bool]:
+def module_option(child: Child[Any]) -> dict[str, bool]:
     """Return the Ansible module option `take_over`, if the resource's annotation allows it.
 
     This is for modules that compare the existing settings with the manifest themselves.
@@ -31,7 +31,7 @@ def option(child: Child[Any]) -> dict[str, bool]:
     return {"take_over": True} if is_allowed(child) else {}
 
 
-def outlook(child: Child[Any]) -> str:
+def if_exists_message(child: Child[Any]) -> str:
     """A text for the plan that says what happens if the resource already exists in Ceph.
 
     It is used when the plan cannot know this, because only the Ansible module can check it.
@@ -40,7 +40,7 @@ def outlook(child: Child[Any]) -> str:
     return f"if it exists already, it is taken over {how}"
 
 
-def record(key: str, cluster: Cluster | None) -> str:
+def stored_record(key: str, cluster: Cluster | None) -> str:
     """The record that we stored in the mons when we created or took over a resource.
 
     `key` names the resource, such as `CephClient/client.app`. The result is empty if there is no
@@ -49,26 +49,29 @@ def record(key: str, cluster: Cluster | None) -> str:
     return (cluster.made or {}).get(key, "") if cluster else ""
 
 
-def was_taken(key: str, cluster: Cluster | None) -> bool:
+def was_taken_over(key: str, cluster: Cluster | None) -> bool:
     """Whether somebody else created the resource and we took it over."""
-    return record(key, cluster).startswith(TAKEN)
+    return stored_record(key, cluster).startswith(TAKEN)
 
 
-def change(subject: str) -> Change:
+def announcement(subject: str) -> Change:
     """The line of the plan that announces a takeover."""
     reason = "somebody else created it; it is taken over, and follows the manifest from now on"
     return Change(action=Action.UPDATE, subject=subject, reason=reason)
 
 
-def refusal(
-    subject: str, changes: Iterable[Change], others: Iterable[Reason] = ()
+def refuse_if_different(
+    subject: str, fixable: Iterable[Change], unfixable: Iterable[Reason] = ()
 ) -> tuple[Reason, ...]:
     """The reason to refuse a takeover. Empty if the existing resource matches the manifest.
 
-    `changes` has the differences that a run would fix. `others` has the differences that would
+    `fixable` has the differences that a run would fix. `unfixable` has the differences that would
     remain.
     """
-    found = [*(f"{one.subject}: {one.reason}" for one in changes), *(one.message for one in others)]
+    found = [
+        *(f"{one.subject}: {one.reason}" for one in fixable),
+        *(one.message for one in unfixable),
+    ]
     text = (
         f"{subject} exists already, was not created for this resource, and differs from the "
         f"manifest ({'; '.join(found)}). Make the manifest agree, or add the annotation "
@@ -77,10 +80,10 @@ def refusal(
     return (Reason(code="TakeoverRefused", message=text),) if found else ()
 
 
-def left_alone(cluster: Cluster, unknown: Reason) -> ObjectPlan:
+def skip_deletion_plan(cluster: Cluster, reason_if_unknown: Reason) -> ObjectPlan:
     """A plan that deletes nothing, for a Ceph resource that we neither created nor took over.
 
     If our ownership records could not be read from the mons, the resource may still be ours. The
-    plan is then blocked, and `unknown` is the reason that it shows.
+    plan is then blocked, and `reason_if_unknown` is the reason that it shows.
     """
-    return ObjectPlan(blocked=(unknown,) if cluster.made is None else ())
+    return ObjectPlan(blocked=(reason_if_unknown,) if cluster.made is None else ())

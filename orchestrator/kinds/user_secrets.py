@@ -40,15 +40,19 @@ class Work:
     entries: tuple[dict[str, Any], ...] = ()
 
 
-def held(child: Child[Any], facts: Facts) -> tuple[UserSecret, ...]:
+def owned_secrets(child: Child[Any], facts: Facts) -> tuple[UserSecret, ...]:
     """The Secrets that the resource owns."""
     every = (one for host in facts.hosts.values() for one in host.user_secrets)
     return tuple(one for one in every if child.uid and one.owner == child.uid)
 
 
-def kept(child: Child[Any], wanted: Wanted, facts: Facts, *, renewed: bool = False) -> Work:
-    """Plan to create or update one Secret of a resource, and to remove its other Secrets."""
-    there = {one.name: one for one in held(child, facts)}
+def plan_secret(child: Child[Any], wanted: Wanted, facts: Facts, *, renewed: bool = False) -> Work:
+    """Plan to create or update one Secret of a resource, and to remove its other Secrets.
+
+    With `renewed=True`, the Secret is passed to the Ansible role even if it seems up to date.
+    Use this if the same run creates or changes the user.
+    """
+    there = {one.name: one for one in owned_secrets(child, facts)}
     found = there.pop(wanted.name, None)
     more = _plan_secret_removals(child, there)
     right = found is not None and _is_up_to_date(found, wanted)
@@ -68,9 +72,9 @@ def kept(child: Child[Any], wanted: Wanted, facts: Facts, *, renewed: bool = Fal
     return Work(changes=(*changes, *more.changes), entries=(entry, *more.entries))
 
 
-def removed(child: Child[Any], facts: Facts) -> Work:
+def plan_removal(child: Child[Any], facts: Facts) -> Work:
     """Plan to remove all Secrets of the resource."""
-    return _plan_secret_removals(child, [one.name for one in held(child, facts)])
+    return _plan_secret_removals(child, [one.name for one in owned_secrets(child, facts)])
 
 
 def _plan_secret_removals(child: Child[Any], names: Iterable[str]) -> Work:
@@ -88,7 +92,7 @@ def _owner(child: Child[Any]) -> dict[str, str]:
     return {"kind": child.key.kind, "name": child.key.name, "uid": child.uid}
 
 
-def _is_up_to_date(found: UserSecret, wanted: Wanted) -> bool:
+def _is_up_to_date(existing: UserSecret, wanted: Wanted) -> bool:
     """Whether the Secret has the wanted values.
 
     If the digest of a key is unknown, check instead that nobody changed the Secret since we wrote
@@ -96,7 +100,9 @@ def _is_up_to_date(found: UserSecret, wanted: Wanted) -> bool:
     """
     digests = {name: wanted.digests.get(key, "") for name, key in wanted.keys.items()}
     values = {**wanted.texts, **digests}
-    if set(found.values) != set(values) or not (found.intact or all(digests.values())):
+    if set(existing.values) != set(values) or not (existing.intact or all(digests.values())):
         return False
     known = {name: value for name, value in values.items() if value}
-    return all(option_values.same(found.values[name], value) for name, value in known.items())
+    return all(
+        option_values.are_equivalent(existing.values[name], value) for name, value in known.items()
+    )

@@ -57,7 +57,7 @@ Granting = Callable[[Child[Any], Objects, Facts], Access]
 """A function that returns the `Access` for one resource of a kind."""
 
 
-def granted(access: Access, cluster: Cluster) -> Access:
+def check_user_exists(access: Access, cluster: Cluster) -> Access:
     """Check that the application's Ceph user exists. If it does, return the input unchanged.
 
     Otherwise return an `Access` that has only an error message. The message says that `orchestrator

@@ -27,7 +27,7 @@ class ClientProfile:
     fields: Mapping[str, Any]
 
 
-def of_rados_namespace(
+def for_rados_namespace(
     namespace: str, pool: str, name: str, *, chosen: str | None = None
 ) -> ClientProfile:
     """The profile of a CephBlockPoolRadosNamespace.
@@ -37,13 +37,13 @@ def of_rados_namespace(
     """
     inner = "" if name == IMPLICIT else name
     return ClientProfile(
-        cluster_id=chosen or kube_names.hashed(f"{namespace}-{pool}-block-{inner}"),
+        cluster_id=chosen or kube_names.short_hash(f"{namespace}-{pool}-block-{inner}"),
         section="rbd",
         fields={"radosNamespace": inner},
     )
 
 
-def of_subvolume_group(
+def for_subvolume_group(
     namespace: str, filesystem: str, name: str, *, chosen: str | None = None, notes: str = ""
 ) -> ClientProfile:
     """The profile of a CephFilesystemSubVolumeGroup.
@@ -53,7 +53,7 @@ def of_subvolume_group(
     RADOS namespace for CSI metadata; if it is empty, the drivers use their default.
     """
     return ClientProfile(
-        cluster_id=chosen or kube_names.hashed(f"{namespace}-{filesystem}-file-{name}"),
+        cluster_id=chosen or kube_names.short_hash(f"{namespace}-{filesystem}-file-{name}"),
         section="cephFs",
         fields={"subVolumeGroup": name, **({"radosNamespace": notes} if notes else {})},
     )

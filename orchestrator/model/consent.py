@@ -10,7 +10,7 @@ DESPITE = "ceph-orchestrator/new-cluster-despite"
 """The annotation of a CephCluster. Its value names the other clusters by their fsids."""
 
 
-def despite(annotations: Mapping[str, str]) -> frozenset[Fsid]:
+def tolerated_fsids(annotations: Mapping[str, str]) -> frozenset[Fsid]:
     """The fsids in the annotation `new-cluster-despite`.
 
     Data or daemons of these clusters on the hosts do not block the creation of a new cluster.
@@ -20,7 +20,7 @@ def despite(annotations: Mapping[str, str]) -> frozenset[Fsid]:
     )
 
 
-def misspelt(annotations: Mapping[str, str]) -> Iterator[str]:
+def invalid_fsids(annotations: Mapping[str, str]) -> Iterator[str]:
     """The words in the annotation `new-cluster-despite` that are not valid fsids."""
     return (word for word in _annotation_words(annotations) if not _is_fsid(word))
 

@@ -73,7 +73,7 @@ class Description:
         return self.entities.replace(ANY, daemon_id)
 
 
-def usual(name: str) -> Description:
+def default_description(name: str) -> Description:
     """Return the default properties of a daemon type, such as the unit name `ceph-mds@ID`."""
     return Description(
         singular=f"a {name}",
@@ -89,7 +89,7 @@ def usual(name: str) -> Description:
 
 DESCRIPTIONS: Mapping[DaemonType, Description] = {
     DaemonType.MON: replace(
-        usual("mon"),
+        default_description("mon"),
         ports=("3300/tcp", "6789/tcp"),
         least_memory=64,
         enough_memory=1024,
@@ -97,7 +97,7 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
         kept=True,
     ),
     DaemonType.MGR: replace(
-        usual("mgr"),
+        default_description("mgr"),
         caps={"mds": "allow *", "mon": "allow profile mgr", "osd": "allow *"},
         least_memory=128,
         enough_memory=512,
@@ -105,7 +105,7 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
         kept=True,
     ),
     DaemonType.OSD: replace(
-        usual("osd"),
+        default_description("osd"),
         singular="an OSD",
         caps={"mgr": "allow profile osd", "mon": "allow profile osd", "osd": "allow *"},
         placement=("osd", "prepareosd"),
@@ -117,7 +117,7 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
     ),
     # Placement and resources of MDS daemons come from the CephFilesystem.
     DaemonType.MDS: replace(
-        usual("mds"),
+        default_description("mds"),
         singular="an MDS",
         caps={"mds": "allow", "mon": "allow profile mds", "osd": "allow *"},
         least_memory=64,
@@ -127,7 +127,7 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
     ),
     # Placement and resources of gateways come from the CephObjectStore.
     DaemonType.RGW: replace(
-        usual("rgw"),
+        default_description("rgw"),
         singular="a gateway",
         program="radosgw",
         units=f"ceph-radosgw@rgw.{ANY}",
@@ -142,7 +142,7 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
 }
 
 
-def with_resources(key: str) -> Description | None:
+def find_by_resources_key(key: str) -> Description | None:
     """Look up the daemon type for a key of `spec.resources`. Return its description, or None.
 
     OSDs also have a key for each device class, such as `osd-ssd`.

@@ -31,7 +31,7 @@ class Listing:
     unmatched: tuple[Reason, ...] = ()
 
 
-def told_once(decisions: Sequence[Decision]) -> tuple[Decision, ...]:
+def drop_redundant_volumes(decisions: Sequence[Decision]) -> tuple[Decision, ...]:
     """Remove redundant entries for LVM and dm-crypt volumes from the device list.
 
     A volume is left out if the entry of its parent device already shows the same OSD.
@@ -44,15 +44,19 @@ def told_once(decisions: Sequence[Decision]) -> tuple[Decision, ...]:
     )
 
 
-def _is_shown_by_parent(volume: Decision, below: Decision | None) -> bool:
-    if below is None or volume.disk.type not in VOLUMES or (volume.asked_by and not below.asked_by):
+def _is_shown_by_parent(volume: Decision, parent: Decision | None) -> bool:
+    if (
+        parent is None
+        or volume.disk.type not in VOLUMES
+        or (volume.asked_by and not parent.asked_by)
+    ):
         return False
     if volume.osds:
-        return set(volume.osds) <= set(below.osds)
-    return volume.code == "OsdDatabase" and below.code in DATABASES
+        return set(volume.osds) <= set(parent.osds)
+    return volume.code == "OsdDatabase" and parent.code in DATABASES
 
 
-def entry(decision: Decision) -> dict[str, Any]:
+def device_entry(decision: Decision) -> dict[str, Any]:
     """Convert the decision about a device to a dict. The key `device` has the persistent path."""
     return {
         "host": str(decision.host),
@@ -66,16 +70,16 @@ def entry(decision: Decision) -> dict[str, Any]:
     }
 
 
-def bounded(decisions: Sequence[Decision]) -> dict[str, Any]:
+def status_fields(decisions: Sequence[Decision]) -> dict[str, Any]:
     """The status fields about devices: a count for each state, and a list of limited length."""
-    decisions = told_once(decisions)
+    decisions = drop_redundant_volumes(decisions)
     shown = _devices_to_list(decisions)
     omitted = len(decisions) - len(shown)
     return {
         "deviceCounts": {
             str(state): sum(one.state is state for one in decisions) for state in State
         },
-        "devices": [entry(one) for one in shown],
+        "devices": [device_entry(one) for one in shown],
         **({"devicesOmitted": omitted} if omitted else {}),
     }
 

@@ -47,29 +47,29 @@ class Endpoint:
 
     @property
     def addrs(self) -> str:
-        return vector(self.address, self.ports)
+        return address_vector(self.address, self.ports)
 
 
-def vector(address: str, ports: Ports) -> str:
+def address_vector(address: str, ports: Ports) -> str:
     """All addresses of a mon in Ceph's form: `[v2:[fd00::1]:3300,v1:[fd00::1]:6789]`."""
-    host = bracketed(address)
+    host = bracket_ipv6(address)
     spoken = (("v2", ports.v2), ("v1", ports.v1))
     return "[" + ",".join(f"{kind}:{host}:{port}" for kind, port in spoken if port) + "]"
 
 
-def bracketed(address: str) -> str:
+def bracket_ipv6(address: str) -> str:
     return f"[{address}]" if ":" in address else address
 
 
-def parts(text: str) -> tuple[tuple[str, str, int], ...]:
+def parse_address_vector(text: str) -> tuple[tuple[str, str, int], ...]:
     """Parse an address vector or a `mon_host` value into (messenger, IP, port) tuples."""
     found = _PARTS.findall(text)
     return tuple((kind or "any", host.strip("[]"), int(port)) for kind, host, port in found)
 
 
-def read(addrs: Sequence[str]) -> tuple[str, Ports]:
+def parse_ip_and_ports(addrs: Sequence[str]) -> tuple[str, Ports]:
     """Parse the addresses of one mon, such as `v2:192.0.2.1:3300/0`, into its IP and ports."""
-    found = [part for text in addrs for part in parts(text)]
+    found = [part for text in addrs for part in parse_address_vector(text)]
     if not found:
         return "", BOTH
     ports = {kind: port for kind, _, port in reversed(found)}
@@ -104,7 +104,7 @@ def bind_address(address: str, *, require_msgr2: bool, dual_stack: bool = False)
     """
     if dual_stack or not require_msgr2:
         return address
-    return f"{bracketed(address)}:{MSGR2_PORT}"
+    return f"{bracket_ipv6(address)}:{MSGR2_PORT}"
 
 
 def with_msgr2(endpoint: str) -> str:

@@ -19,12 +19,12 @@ _WORDS = re.compile(r"[a-z]+")
 _OTHERS = frozenset({"no", "non", "not", "without", "client", "clients"})
 
 
-def existing(hosts: Iterable[Host]) -> frozenset[str]:
+def group_names(hosts: Iterable[Host]) -> frozenset[str]:
     """The inventory groups to which at least one of the hosts belongs."""
     return frozenset(group for host in hosts for group in host.groups)
 
 
-def alike(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]:
+def similar_groups(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]:
     """Find groups with a name similar to the standard name, such as `ceph-osd` for `osds`.
 
     Empty if the inventory has a group with the standard name.
@@ -34,9 +34,9 @@ def alike(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]:
     return tuple(sorted(group for group in groups if _is_group_for(kind, group, groups)))
 
 
-def restricting(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]:
+def allowed_groups(kind: DaemonType, groups: Collection[str]) -> tuple[str, ...]:
     """The inventory groups to which new daemons of this type are restricted, if any."""
-    return (GROUPS[kind],) if GROUPS[kind] in groups else alike(kind, groups)
+    return (GROUPS[kind],) if GROUPS[kind] in groups else similar_groups(kind, groups)
 
 
 def _is_group_for(kind: DaemonType, group: str, groups: Collection[str]) -> bool:
@@ -56,10 +56,10 @@ def _is_ceph_group(words: Collection[str], groups: Collection[str]) -> bool:
     It is for Ceph if the inventory also has a group for OSDs.
     """
     osds = GROUPS[DaemonType.OSD]
-    return len(words) == 1 and (osds in groups or bool(alike(DaemonType.OSD, groups)))
+    return len(words) == 1 and (osds in groups or bool(similar_groups(DaemonType.OSD, groups)))
 
 
-def outside(host: Host, groups: Collection[str]) -> str:
+def exclusion_message(host: Host, groups: Collection[str]) -> str:
     """Return a message if the host is outside all the given inventory groups.
 
     Empty if the host is in one of the groups, or if no groups are given.

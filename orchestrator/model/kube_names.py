@@ -34,12 +34,12 @@ def job_name(template: str, node: str) -> str:
 def _name_within_limit(template: str, node: str, limit: int) -> str:
     name = template.format(node)
     valid = len(name) <= limit and VALID.fullmatch(name)
-    return name if valid else template.format(hashed(node))
+    return name if valid else template.format(short_hash(node))
 
 
-def hashed(node: str) -> str:
+def short_hash(name: str) -> str:
     """The first 16 bytes of the name's SHA-256, in hexadecimal."""
-    return hashlib.sha256(node.encode()).digest()[:HASH_BYTES].hex()
+    return hashlib.sha256(name.encode()).digest()[:HASH_BYTES].hex()
 
 
 def label_value(text: str) -> str:

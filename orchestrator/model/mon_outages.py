@@ -20,22 +20,24 @@ Rook checks every 45 seconds.
 """
 
 
-def measured(
-    cluster: Cluster | None, noted: Mapping[str, Any], now: datetime
+def measure_outages(
+    cluster: Cluster | None, stored_status: Mapping[str, Any], now: datetime
 ) -> Mapping[str, Outage]:
     """Measure how long each missing mon has been out of quorum.
 
-    The argument `noted` is the stored `status.mon` from the last check.
+    The argument `stored_status` is the stored `status.mon` from the last check.
     """
     if cluster is None:
         return {}
     begun = _quorum_start_time(cluster, now)
-    earlier = _stored_outage_starts(noted) if _is_same_outage(begun, noted, now) else {}
+    earlier = (
+        _stored_outage_starts(stored_status) if _is_same_outage(begun, stored_status, now) else {}
+    )
     outside = [mon.name for mon in cluster.mons if mon.name not in cluster.quorum_names]
     return {name: _outage(min(begun, earlier.get(name, begun)), now) for name in outside}
 
 
-def note(outages: Mapping[str, Outage], now: datetime) -> dict[str, Any]:
+def build_mon_status(outages: Mapping[str, Outage], now: datetime) -> dict[str, Any]:
     """Build `status.mon`, which records the outages. Empty if all mons are in quorum."""
     if not outages:
         return {}
@@ -63,17 +65,19 @@ def _quorum_start_time(cluster: Cluster, now: datetime) -> datetime:
         return now
 
 
-def _is_same_outage(begun: datetime, noted: Mapping[str, Any], now: datetime) -> bool:
-    looked = _parse_time(noted.get("lastChecked"))
-    return looked is not None and (begun <= looked or now - looked <= MOMENT)
+def _is_same_outage(
+    quorum_start: datetime, stored_status: Mapping[str, Any], now: datetime
+) -> bool:
+    looked = _parse_time(stored_status.get("lastChecked"))
+    return looked is not None and (quorum_start <= looked or now - looked <= MOMENT)
 
 
-def _stored_outage_starts(noted: Mapping[str, Any]) -> dict[str, datetime]:
+def _stored_outage_starts(stored_status: Mapping[str, Any]) -> dict[str, datetime]:
     """Read the start time of each mon's outage from the stored `status.mon`.
 
     Entries that cannot be read are ignored, for example after a manual change.
     """
-    entries = noted.get("outOfQuorum")
+    entries = stored_status.get("outOfQuorum")
     found = {
         str(one.get("name")): _parse_time(one.get("since"))
         for one in (entries if isinstance(entries, list) else ())

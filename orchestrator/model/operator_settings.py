@@ -76,7 +76,7 @@ def read(environment: Mapping[str, str]) -> OperatorSettings:
     )
 
 
-def doubts(environment: Mapping[str, str]) -> Iterator[str]:
+def invalid_value_warnings(environment: Mapping[str, str]) -> Iterator[str]:
     """Yield a warning for each operator setting that has an invalid value."""
     for name, least in ((SECONDS, 1), (REVISIONS, 0)):
         text = environment.get(name, "")

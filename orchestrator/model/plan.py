@@ -86,7 +86,7 @@ class PlacedMon:
         """All addresses of the mon in Ceph's form."""
         if not self.address:
             return ""
-        return endpoints.vector(self.address, self.ports)
+        return endpoints.address_vector(self.address, self.ports)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -12,7 +12,7 @@ FIELD = "restartsRefusedSince"
 """The name of the field in `status.storage`."""
 
 
-def noted(status: Mapping[str, Any]) -> datetime | None:
+def read_refused_since(status: Mapping[str, Any]) -> datetime | None:
     """The time in `status.storage.restartsRefusedSince`. None if it is missing or invalid."""
     storage = status.get("storage")
     text = storage.get(FIELD) if isinstance(storage, Mapping) else None
@@ -23,7 +23,7 @@ def noted(status: Mapping[str, Any]) -> datetime | None:
     return found if found.tzinfo else None
 
 
-def with_note(status: Mapping[str, Any], since: datetime | None) -> dict[str, Any]:
+def with_refused_since(status: Mapping[str, Any], since: datetime | None) -> dict[str, Any]:
     """Return the status with `storage.restartsRefusedSince` set. None removes the field."""
     storage = status.get("storage")
     before = dict(storage) if isinstance(storage, Mapping) else {}

@@ -20,9 +20,10 @@ TIMES_PREFIX = "upgrade/times/"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Duration:
-    """How long one part of an earlier upgrade took.
+    """How long an earlier upgrade took for the daemons of one type.
 
-    `seconds` counts the runs that restarted daemons. `elapsed` also counts the time between them.
+    `seconds` is the total time of the Ansible runs that restarted the daemons. `elapsed` also
+    includes the time between these runs.
     """
 
     version: str
@@ -33,11 +34,12 @@ class Duration:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Part:
-    """The upgrade of all daemons of one type.
+    """The progress of the upgrade for all daemons of one type.
 
-    - `waiting`: the names of the daemons that still have another version
-    - `unseen`: how many more Ceph lists with another version, such as those on unreachable hosts
-    - `absent`: how many daemons Ceph should list with the new version, but does not
+    - `waiting`: the names of the daemons that do not have the target version yet
+    - `unseen`: the number of other such daemons that only Ceph reports, for example because
+      their hosts are unreachable
+    - `absent`: the number of upgraded daemons that Ceph does not report with the target version
     """
 
     type: DaemonType

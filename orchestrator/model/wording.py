@@ -5,18 +5,18 @@ from collections.abc import Sequence
 UNITS = ("B", "KiB", "MiB", "GiB", "TiB", "PiB")
 
 
-def some(names: Sequence[str], most: int) -> str:
+def join_limited(names: Sequence[str], limit: int) -> str:
     """Join names up to a maximum number, and count the rest: `a, b and 3 more`."""
-    more = f" and {len(names) - most} more" if len(names) > most else ""
-    return ", ".join(names[:most]) + more
+    more = f" and {len(names) - limit} more" if len(names) > limit else ""
+    return ", ".join(names[:limit]) + more
 
 
-def counted(number: int, noun: str, plural: str = "") -> str:
+def pluralize(number: int, noun: str, plural: str = "") -> str:
     """Format a number with its noun: `1 run`, `2 runs`. The default plural adds an s."""
     return f"{number} {noun if number == 1 else plural or f'{noun}s'}"
 
 
-def size(count: float) -> str:
+def format_bytes(count: float) -> str:
     """A number of bytes for people, such as `3.6 TiB`."""
     for unit in UNITS[:-1]:
         if count < 1024:  # noqa: PLR2004 - what each unit has of the one before

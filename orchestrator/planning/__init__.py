@@ -74,20 +74,20 @@ def plan(
     stop = tuple(_refusal_reasons(spec, facts, deleting=deleting))
     if stop:
         return Plan(blocked=stop)
-    doubled = () if deleting else cluster_hosts.doubled(facts)
+    doubled = () if deleting else cluster_hosts.duplicate_machine_reasons(facts)
     noted = (*doubled, *cluster_hosts.notices(facts))
     if doubled and facts.cluster is None and not any(host.daemons for host in facts.hosts.values()):
         return Plan(blocked=doubled)
-    facts = cluster_hosts.of(facts, deleting=deleting)
+    facts = cluster_hosts.drop_unrelated_hosts(facts, deleting=deleting)
     if deleting:
         return deletion_order.plan(spec, facts)
-    spec = host_names.resolved(spec, facts)
+    spec = host_names.resolve_in_spec(spec, facts)
     usable, excluded = foreign_hosts.exclude(facts)
     known = frozenset(reason.host for reason in excluded)
-    usable = turns.marked(spec, usable)
+    usable = turns.mark_daemons_for_upgrade(spec, usable)
     found = _plan_create_or_update(spec, in_service.of(usable), known, despite)
     found = retirement_plan.added(spec, found, usable)
-    found = upgrade_reasons.added(found, usable)
+    found = upgrade_reasons.add_to_plan(found, usable)
     found = first_step.prepended(found, usable)
     others = (reason for reason in found.blocked if reason.host not in known)
     return replace(found, blocked=(*excluded, *others), notices=(*noted, *found.notices))
@@ -98,15 +98,15 @@ def survey(spec: CephClusterSpec, facts: Facts) -> tuple[Survey, tuple[Reason, .
 
     This works even if the plan is blocked.
     """
-    usable, excluded = foreign_hosts.exclude(cluster_hosts.of(facts))
+    usable, excluded = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(facts))
     known = frozenset(reason.host for reason in excluded)
-    candidates = host_choice.eligible(usable, DaemonType.MON)
+    candidates = host_choice.eligible_hosts(usable, DaemonType.MON)
     identity = identify(usable, [host for host in candidates if host.name not in known])
     stored = facts.identity.fsid if facts.identity else None
     fsid = stored if isinstance(identity, Unknown) else identity.fsid
-    others = (reason for reason in silent(usable) if reason.host not in known)
-    excluded = (*excluded, *cluster_hosts.doubled(facts))
-    meant = host_names.resolved(spec, usable)
+    others = (reason for reason in unreachable_host_reasons(usable) if reason.host not in known)
+    excluded = (*excluded, *cluster_hosts.duplicate_machine_reasons(facts))
+    meant = host_names.resolve_in_spec(spec, usable)
     return Survey(spec=meant, facts=usable, fsid=fsid), (*excluded, *others)
 
 
@@ -114,8 +114,8 @@ def first_mons(spec: CephClusterSpec, facts: Facts) -> tuple[HostName, ...]:
     """The hosts for the mons of a new cluster. Empty if the cluster cannot be created now."""
     if any(_refusal_reasons(spec, facts, deleting=False)):
         return ()
-    usable, _ = foreign_hosts.exclude(cluster_hosts.of(facts))
-    found = mon_places.locate(host_names.resolved(spec, usable), usable, Fresh(fsid=None))
+    usable, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(facts))
+    found = mon_places.locate(host_names.resolve_in_spec(spec, usable), usable, Fresh(fsid=None))
     return tuple(dict.fromkeys(mon.host for mon in found.missing if mon.host))
 
 
@@ -123,30 +123,30 @@ def _plan_create_or_update(
     spec: CephClusterSpec,
     facts: Facts,
     excluded: Collection[HostName | None],
-    despite: Collection[Fsid],
+    tolerated_fsids: Collection[Fsid],
 ) -> Plan:
     """The plan for a cluster that is created or changed, but not deleted.
 
     `excluded` names hosts that another cluster or another tool uses. Nothing is done on these
     hosts, and they need not answer.
     """
-    candidates = host_choice.eligible(facts, DaemonType.MON)
+    candidates = host_choice.eligible_hosts(facts, DaemonType.MON)
     contacts = [host for host in candidates if host.name not in excluded]
-    identity = identify(facts, contacts, despite)
+    identity = identify(facts, contacts, tolerated_fsids)
     if isinstance(identity, Unknown):
         return Plan(blocked=identity.reasons)
-    found = mon_places.locate(spec, mon_stores.treated(facts), identity)
+    found = mon_places.locate(spec, mon_stores.without_damaged_mons(facts), identity)
     begun = found.wanted if found.forming else ()
     busy = (
-        *mon_folders.taken(facts, begun, despite),
-        *other_clusters.busy_ports(facts, begun),
+        *mon_folders.leftover_data_reasons(facts, begun, tolerated_fsids),
+        *other_clusters.port_conflict_reasons(facts, begun),
     )
     if busy:
-        return Plan(blocked=(*busy, *silent(facts)), fsid=identity.fsid)
+        return Plan(blocked=(*busy, *unreachable_host_reasons(facts)), fsid=identity.fsid)
     if found.blocked and not found.contacts:
-        return Plan(blocked=(*found.blocked, *silent(facts)), fsid=identity.fsid)
+        return Plan(blocked=(*found.blocked, *unreachable_host_reasons(facts)), fsid=identity.fsid)
     if not mons.reachable_hosts(facts, found.contacts):
-        return Plan(blocked=(NO_MON_HOST, *silent(facts)), fsid=identity.fsid)
+        return Plan(blocked=(NO_MON_HOST, *unreachable_host_reasons(facts)), fsid=identity.fsid)
     return _plan_steps_in_order(spec, facts, identity.fsid, found)
 
 
@@ -160,70 +160,74 @@ def _refusal_reasons(spec: CephClusterSpec, facts: Facts, *, deleting: bool) -> 
     if not facts.hosts:
         yield Reason(code="NoHosts", message="there is no host, or no node")
     if not deleting:
-        yield from unbuilt.refused(spec, facts)
-        yield from data_dir.refused(spec, facts)
-        yield from upgrade_refusals.refused(spec, facts)
+        yield from unbuilt.blocking_reasons(spec, facts)
+        yield from data_dir.blocking_reasons(spec, facts)
+        yield from upgrade_refusals.blocking_reasons(spec, facts)
 
 
 def _plan_steps_in_order(
-    spec: CephClusterSpec, seen: Facts, fsid: Fsid | None, found: mon_places.Mons
+    spec: CephClusterSpec, gathered_facts: Facts, fsid: Fsid | None, mon_layout: mon_places.Mons
 ) -> Plan:
-    facts = mon_stores.treated(seen)
+    facts = mon_stores.without_damaged_mons(gathered_facts)
     context = Context(
         spec=spec,
         facts=facts,
         fsid=fsid,
-        mons=found.wanted,
-        admin_host=mons.admin_host(facts, found.contacts),
+        mons=mon_layout.wanted,
+        admin_host=mons.admin_host(facts, mon_layout.contacts),
     )
-    context = replace(context, mgrs=mgr_ports.sharing(spec, facts, mgrs.places(context)))
+    context = replace(
+        context, mgrs=mgr_ports.mgrs_on_host_network(spec, facts, mgrs.hosts_by_mgr_id(context))
+    )
     beginning = mons.Beginning(
         settings=(
             *config.for_new_cluster(
-                spec, found.wanted, context.mgrs, mon_release.unknown_options(context)
+                spec, mon_layout.wanted, context.mgrs, mon_release.unknown_options(context)
             ),
-            *osd_faults.settings(context),
+            *osd_faults.workaround_settings(context),
         ),
-        muting=mutes.planned(spec, None, csi_users.muted(spec, facts)),
-        full_ratios=full_ratios.wanted(spec),
+        muting=mutes.plan_mutes(spec, None, csi_users.warnings_to_mute(spec, facts)),
+        full_ratios=full_ratios.ratios_from_spec(spec),
     )
     mon_steps = (
-        *mon_stores.steps(seen, fsid, found, context.admin_host),
-        *mons.steps(facts, fsid, found, beginning),
+        *mon_stores.steps(gathered_facts, fsid, mon_layout, context.admin_host),
+        *mons.steps(facts, fsid, mon_layout, beginning),
     )
     begun = Plan(
         steps=mon_steps,
         blocked=(
-            *found.blocked,
-            *mons.postponed(facts, fsid, found),
-            *mon_stores.troubled(seen),
-            *silent(facts),
-            *unanswered(facts),
+            *mon_layout.blocked,
+            *mons.postponed_restart_reasons(facts, fsid, mon_layout),
+            *mon_stores.store_problem_reasons(gathered_facts),
+            *unreachable_host_reasons(facts),
+            *unanswered_query_reasons(facts),
         ),
-        notices=(*found.notices, *mon_failover.notices(spec, facts, found)),
+        notices=(*mon_layout.notices, *mon_failover.notices(spec, facts, mon_layout)),
         fsid=fsid,
         mons=context.mons,
         admin_host=context.admin_host,
     )
-    if not found.forming and facts.cluster is None:
+    if not mon_layout.forming and facts.cluster is None:
         return _plan_without_quorum(begun, facts)
-    whole = _add_remaining_steps(begun, facts_after_steps.after(context, mon_steps), facts)
+    whole = _add_remaining_steps(
+        begun, facts_after_steps.predict_context(context, mon_steps), facts
+    )
     return rotation.added(whole, context)
 
 
-def _plan_without_quorum(begun: Plan, facts: Facts) -> Plan:
+def _plan_without_quorum(mon_plan: Plan, facts: Facts) -> Plan:
     """The plan while the mons have no quorum. It has only the steps for mons.
 
     Later steps need data from Ceph, and Ceph does not answer without a quorum. The plan has no
     admin host either. This prevents the steps for pools, which would create existing pools again.
     """
-    begun = replace(begun, admin_host=None)
-    if begun.steps:
-        return replace(begun, notices=(*begun.notices, FIRST_QUORUM))
-    return replace(begun, blocked=(*begun.blocked, _no_quorum(facts)))
+    mon_plan = replace(mon_plan, admin_host=None)
+    if mon_plan.steps:
+        return replace(mon_plan, notices=(*mon_plan.notices, FIRST_QUORUM))
+    return replace(mon_plan, blocked=(*mon_plan.blocked, _no_quorum(facts)))
 
 
-def _add_remaining_steps(begun: Plan, context: Context, facts: Facts) -> Plan:
+def _add_remaining_steps(mon_plan: Plan, context: Context, facts: Facts) -> Plan:
     """Adds all remaining steps to a plan that has only the steps for mons.
 
     `context` describes the state after the steps for mons. `facts` describe the present state.
@@ -234,10 +238,10 @@ def _add_remaining_steps(begun: Plan, context: Context, facts: Facts) -> Plan:
         *mgrs.steps(context),
         *mgr_removal.mgr_steps(context),
     )
-    later = facts_after_steps.after(context, mgr_steps)
-    disks = osds.planned(later)
+    later = facts_after_steps.predict_context(context, mgr_steps)
+    disks = osds.plan_osds(later)
     steps: tuple[Step, ...] = (
-        *begun.steps,
+        *mon_plan.steps,
         *settings,
         *moved_options.steps(context),
         *mgr_steps,
@@ -246,45 +250,45 @@ def _add_remaining_steps(begun: Plan, context: Context, facts: Facts) -> Plan:
         *osd_removal.steps(later),
         *bootstrap_users.steps(later, disks.steps),
     )
-    joined = joined_steps.joined(host_services.added(context, steps), facts)
+    joined = joined_steps.merge_creation_steps(host_services.add_to_steps(context, steps), facts)
     return Plan(
-        steps=(*joined, *mgrs.last_steps(context, restarted)),
+        steps=(*joined, *mgrs.module_and_dashboard_steps(context, restarted)),
         blocked=(
-            *begun.blocked,
-            *config.blocked(context),
+            *mon_plan.blocked,
+            *config.blocking_reasons(context),
             *mgrs.delayed_restarts(context),
-            *readiness.starting(later),
-            *dashboard.starting(context),
+            *readiness.starting_daemon_reasons(later),
+            *dashboard.still_starting_reasons(context),
             *disks.blocked,
         ),
         notices=(
-            *begun.notices,
+            *mon_plan.notices,
             *firewall.notices(later, steps),
             *_notices(context, later, facts),
             *disks.notices,
         ),
-        fsid=begun.fsid,
-        mons=begun.mons,
-        admin_host=begun.admin_host,
+        fsid=mon_plan.fsid,
+        mons=mon_plan.mons,
+        admin_host=mon_plan.admin_host,
         devices=later.survey.devices,
         restarts=disks.restarts,
         asks=disks.asks,
-        again=host_services.next_look(context),
+        again=host_services.budget_recheck_seconds(context),
     )
 
 
-def _notices(context: Context, later: Context, facts: Facts) -> Iterator[Reason]:
+def _notices(context: Context, after_mgr_steps: Context, facts: Facts) -> Iterator[Reason]:
     yield from takeover.notices(context, facts)
     yield from mgrs.notices(context)
     yield from config.notices(context)
     yield from resources.notices(context.spec)
-    yield from osd_updates.Updates(context=later).notices
+    yield from osd_updates.Updates(context=after_mgr_steps).notices
     yield from host_services.notices(context.spec, tuple(facts.hosts.values()))
     yield from csi_users.notices(context.spec, facts)
     yield from read_affinity.notices(context.spec, facts.hosts.values())
 
 
-def silent(facts: Facts) -> Iterator[Reason]:
+def unreachable_host_reasons(facts: Facts) -> Iterator[Reason]:
     """Reports each host that did not answer. Nothing can be done on such a host."""
     for host in facts.hosts.values():
         if not host.reachable:
@@ -292,7 +296,7 @@ def silent(facts: Facts) -> Iterator[Reason]:
             yield Reason(code=host.refusal, host=host.name, message=text)
 
 
-def unanswered(facts: Facts) -> Iterator[Reason]:
+def unanswered_query_reasons(facts: Facts) -> Iterator[Reason]:
     """Reports queries that Ceph did not answer. Steps that need the answers are not planned."""
     if facts.cluster and facts.cluster.unanswered:
         sections = ", ".join(facts.cluster.unanswered)

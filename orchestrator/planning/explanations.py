@@ -20,8 +20,8 @@ def explain(spec: CephClusterSpec, facts: Facts, plan: Plan) -> tuple[HostVerdic
 
     For each type of daemon, the hosts are in inventory order.
     """
-    usable, _ = foreign_hosts.exclude(cluster_hosts.of(facts))
-    spec = host_names.resolved(spec, usable)
+    usable, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(facts))
+    spec = host_names.resolve_in_spec(spec, usable)
     survey = Survey(spec=spec, facts=usable, fsid=plan.fsid)
     return (
         *_explain_daemon_type(Rules(spec=spec, facts=usable, kind=DaemonType.MON), plan),
@@ -29,7 +29,7 @@ def explain(spec: CephClusterSpec, facts: Facts, plan: Plan) -> tuple[HostVerdic
         *_explain_osds(survey),
         *(
             HostVerdict(daemon=kind, host=name, standing=Standing.EXCLUDED, reason=why)
-            for name, why in cluster_hosts.left_out(facts)
+            for name, why in cluster_hosts.unrelated_hosts(facts)
             for kind in (DaemonType.MON, DaemonType.MGR, DaemonType.OSD)
         ),
     )

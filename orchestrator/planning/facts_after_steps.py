@@ -12,7 +12,7 @@ from orchestrator.planning.context import Context
 Foreseen = MonStep | MgrStep | AbsentStep
 
 
-def after(context: Context, steps: Iterable[Foreseen]) -> Context:
+def predict_context(context: Context, steps: Iterable[Foreseen]) -> Context:
     """Predicts the planning context after the given steps have run.
 
     The result has the ceph.conf files that the steps write. It omits the daemons that the steps

@@ -17,7 +17,7 @@ _WITH_RANGE = (DaemonType.MGR, DaemonType.OSD, DaemonType.MDS)
 """The daemons that choose their ports from Ceph's range."""
 
 
-def closed(host: Host, ports: Iterable[str]) -> tuple[str, ...]:
+def blocked_ports(host: Host, ports: Iterable[str]) -> tuple[str, ...]:
     """Filters the given ports, and returns those that the host's firewall blocks.
 
     A port range counts as blocked if any port in it is blocked.
@@ -35,14 +35,14 @@ def _range(port: str) -> tuple[int, int]:
     return int(first), int(last or first)
 
 
-def closed_for_mgr(context: Context, mgr: str, name: HostName) -> tuple[str, ...]:
+def blocked_mgr_ports(context: Context, mgr: str, host_name: HostName) -> tuple[str, ...]:
     """The mgr's dashboard and metrics ports that are blocked by the host's firewall."""
-    host = context.facts.hosts[name]
-    return closed(host, _web_ports(context, mgr)) if host.closed_ports else ()
+    host = context.facts.hosts[host_name]
+    return blocked_ports(host, _web_ports(context, mgr)) if host.closed_ports else ()
 
 
 def _web_ports(context: Context, mgr: str) -> Iterator[str]:
-    wanted = config.wanted(context.spec, context.mons, context.mgrs)
+    wanted = config.settings_from_spec(context.spec, context.mons, context.mgrs)
     options = {one.name: one.value for one in wanted if one.section == module_options.SECTION}
     for module, (option, usual) in module_options.ports(context.spec).items():
         common = options.get(f"mgr/{module}/{option}", str(usual))
@@ -51,7 +51,7 @@ def _web_ports(context: Context, mgr: str) -> Iterator[str]:
             yield f"{int(port)}/tcp"
 
 
-def opening(host: Host, daemon: str, ports: Sequence[str]) -> Change | None:
+def open_ports_change(host: Host, daemon: str, ports: Sequence[str]) -> Change | None:
     """The plan entry that opens firewall ports for an existing daemon.
 
     None if there are no ports to open, the host is unreachable, or we do not manage its firewall.
@@ -72,16 +72,20 @@ def notices(context: Context, steps: Sequence[Step]) -> Iterator[Reason]:
                 if host.firewall_managed
                 else set()
             )
-            if ports := closed(host, set(_needed_ports(context, host)) - opened):
-                yield notice(host, ports, "Ceph's daemons listen")
+            if ports := blocked_ports(host, set(_needed_ports(context, host)) - opened):
+                yield closed_ports_notice(host, ports, "Ceph's daemons listen")
 
 
-def notice(host: Host, ports: Sequence[str], use: str) -> Reason:
-    """Tells the user how to open these ports. The argument `use` describes who listens on them."""
+def closed_ports_notice(host: Host, ports: Sequence[str], purpose: str) -> Reason:
+    """Tells the user how to open these ports.
+
+    `purpose` completes the message "firewalld keeps PORTS closed, where ...". An example is
+    "Ceph's daemons listen".
+    """
     add = " ".join(f"--add-port={port}" for port in ports)
     allow = "set ceph_firewall: managed in the inventory, and the roles open what they need, or "
     text = (
-        f"firewalld keeps {', '.join(ports)} closed, where {use}; "
+        f"firewalld keeps {', '.join(ports)} closed, where {purpose}; "
         f"{'' if host.firewall_managed else allow}"
         f"run `firewall-cmd {add}`, and the same with --permanent"
     )

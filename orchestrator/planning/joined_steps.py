@@ -10,13 +10,13 @@ from itertools import chain
 
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import CreationStep, MgrStep, MonStep, OsdStep, Part, Step
-from orchestrator.planning.daemons.daemon_repair import shared_lines
+from orchestrator.planning.daemons.daemon_repair import merge_ceph_conf_changes
 
 ORDER: tuple[type[Part], ...] = (MonStep, MgrStep, OsdStep)
 """The order of the plays in `site.yml`."""
 
 
-def joined(steps: Sequence[Step], facts: Facts) -> tuple[Step, ...]:
+def merge_creation_steps(steps: Sequence[Step], facts: Facts) -> tuple[Step, ...]:
     """Merges the steps that create a new cluster into one step. Later steps stay as they are.
 
     In Kubernetes they stay separate. There the disks are examined while the mons are created, so
@@ -44,15 +44,19 @@ def _joinable_steps(steps: Sequence[Step]) -> tuple[Part, ...]:
     return tuple(parts)
 
 
-def _can_share_run(step: MgrStep | OsdStep, before: Part) -> bool:
+def _can_share_run(step: MgrStep | OsdStep, previous: Part) -> bool:
     """Whether this step can share an Ansible run with the previous step.
 
     Both steps must have the same cluster, mons and admin host. A dashboard setup needs its own run,
     because it waits for an active mgr. An OSD restart needs its own run, because it waits for `ceph
     osd ok-to-stop`.
     """
-    told = (step.fsid, step.mons, step.admin_host) == (before.fsid, before.mons, before.admin_host)
-    if not told or ORDER.index(type(step)) <= ORDER.index(type(before)):
+    told = (step.fsid, step.mons, step.admin_host) == (
+        previous.fsid,
+        previous.mons,
+        previous.admin_host,
+    )
+    if not told or ORDER.index(type(step)) <= ORDER.index(type(previous)):
         return False
     if isinstance(step, MgrStep):
         return step.dashboard is None
@@ -61,7 +65,7 @@ def _can_share_run(step: MgrStep | OsdStep, before: Part) -> bool:
 
 def _creation(parts: tuple[Part, ...]) -> CreationStep:
     return CreationStep(
-        changes=tuple(shared_lines([one for part in parts for one in part.changes])),
+        changes=tuple(merge_ceph_conf_changes([one for part in parts for one in part.changes])),
         fsid=parts[0].fsid,
         mons=parts[0].mons,
         admin_host=parts[0].admin_host,

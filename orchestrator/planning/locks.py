@@ -11,27 +11,28 @@ from orchestrator.model.names import HostName
 from orchestrator.model.plan import Plan, Reason
 
 
-def respected(plan: Plan, facts: Facts) -> Plan:
-    """Returns the plan, with its steps removed if somebody else holds a lock on the cluster.
+def block_if_locked(plan: Plan, facts: Facts) -> Plan:
+    """Returns the plan, with its steps removed if somebody else holds the cluster lock.
 
-    The lock then replaces all other reasons in `blocked`, because unfinished work can look like a
-    fault. For example, ceph.conf may name a mon that does not exist yet. A plan that has no steps
-    is returned unchanged.
+    The lock then replaces all other reasons in `blocked`, because unfinished work can look like
+    a fault. For example, ceph.conf may name a mon that does not exist yet.
+
+    A converged plan (no steps, nothing blocked) is returned unchanged.
     """
-    reasons = others(facts)
+    reasons = foreign_lock_reasons(facts)
     return plan if plan.converged or not reasons else replace(plan, steps=(), blocked=reasons)
 
 
-def others(facts: Facts) -> tuple[Reason, ...]:
+def foreign_lock_reasons(facts: Facts) -> tuple[Reason, ...]:
     """Reports the locks that others hold on the cluster, with one message per owner."""
     longest: dict[str, Lock] = {}
     for lock in _locks(facts):
         if lock.id != facts.owner and lock.seconds_left > 0:
             longest[lock.id] = max(lock, longest.get(lock.id, lock), key=_seconds)
-    return tuple(reason(lock) for lock in longest.values())
+    return tuple(locked_reason(lock) for lock in longest.values())
 
 
-def kept(facts: Facts, hosts: Iterable[HostName], seconds: float) -> bool:
+def is_own_lock_valid(facts: Facts, hosts: Iterable[HostName], seconds: float) -> bool:
     """Whether our lock on each of these hosts is still valid for the given number of seconds.
 
     If so, the lock need not be renewed.
@@ -44,7 +45,7 @@ def kept(facts: Facts, hosts: Iterable[HostName], seconds: float) -> bool:
     )
 
 
-def reason(lock: Lock) -> Reason:
+def locked_reason(lock: Lock) -> Reason:
     """Reports that the cluster is locked, by whom, and when the lock expires."""
     return Reason(
         code="Locked",

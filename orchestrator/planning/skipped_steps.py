@@ -17,11 +17,11 @@ The reason of the change is left out, because it may differ between attempts.
 """
 
 
-def work(step: Step) -> tuple[Work, ...]:
+def change_keys(step: Step) -> tuple[Work, ...]:
     return tuple((type(step), change.subject, change.host) for change in step.changes)
 
 
-def without(plan: Plan, given_up: Mapping[Work, str]) -> Plan:
+def drop_failed_steps(plan: Plan, given_up: Mapping[Work, str]) -> Plan:
     """Removes failed steps from the plan, and reports their changes in `Plan.blocked`.
 
     `given_up` maps each failed change to the cause. A step is dropped if all its changes have
@@ -29,7 +29,7 @@ def without(plan: Plan, given_up: Mapping[Work, str]) -> Plan:
     """
     if not given_up:
         return plan
-    left = tuple(step for step in plan.steps if given_up.keys() >= set(work(step)))
+    left = tuple(step for step in plan.steps if given_up.keys() >= set(change_keys(step)))
     mons = any(changes_mons(step) for step in left)
     steps = tuple(
         step for step in plan.steps if step not in left and not (mons and changes_mons(step))
@@ -49,8 +49,10 @@ def changes_mons(step: Step) -> bool:
     )
 
 
-def _reasons(left: tuple[Step, ...], given_up: Mapping[Work, str]) -> Iterator[Reason]:
-    for step in left:
-        for change, one in zip(step.changes, work(step), strict=True):
-            text = f"{change.action} {change.subject} was tried in this run: {given_up[one]}"
+def _reasons(
+    dropped_steps: tuple[Step, ...], failed_changes: Mapping[Work, str]
+) -> Iterator[Reason]:
+    for step in dropped_steps:
+        for change, one in zip(step.changes, change_keys(step), strict=True):
+            text = f"{change.action} {change.subject} was tried in this run: {failed_changes[one]}"
             yield Reason(code="StepFailed", host=change.host, message=text)

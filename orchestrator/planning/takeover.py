@@ -48,12 +48,14 @@ def _format_daemons(daemons: Sequence[Daemon]) -> str:
     return ", ".join((*others, *(osds if len(osds) < 3 else [f"{len(osds)} OSDs"])))  # noqa: PLR2004
 
 
-def _files_to_write(context: Context, host: Host, taken: Sequence[Daemon]) -> Iterator[str]:
+def _files_to_write(
+    context: Context, host: Host, adopted_daemons: Sequence[Daemon]
+) -> Iterator[str]:
     lines = list(_changed_conf_options(context, host))
     if lines:
         yield f"{', '.join(lines)} in /etc/ceph/ceph.conf"
     yield "a drop-in orchestrator.conf for the unit of each"
-    kinds = {one.type for one in taken}
+    kinds = {one.type for one in adopted_daemons}
     if DaemonType.MON in kinds:
         yield KEYRINGS
     if DaemonType.OSD in kinds:
@@ -63,7 +65,7 @@ def _files_to_write(context: Context, host: Host, taken: Sequence[Daemon]) -> It
 def _changed_conf_options(context: Context, host: Host) -> Iterator[str]:
     """The names of the ceph.conf options that change when the host is adopted."""
     listed = ",".join(mon.addrs for mon in context.mons if mon.address)
-    place = crush_line.wanted(context.spec, context.survey.buckets, host)
+    place = crush_line.desired_location(context.spec, context.survey.buckets, host)
     if host.conf.fsid != context.fsid:
         yield "fsid"
     if host.conf.mon_host != listed:

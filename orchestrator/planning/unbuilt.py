@@ -19,7 +19,7 @@ MULTUS = "pods can only use the network of Kubernetes or of their host; leave it
 STRETCH = "mons are not placed by zones yet; leave it out, or let Rook keep this cluster"
 
 
-def refused(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
+def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     """One reason for each field in the manifest that does not work in Kubernetes yet.
 
     On bare hosts, these fields only cause a warning.

@@ -11,7 +11,9 @@ from orchestrator.report.tasks import read
 from orchestrator.stores import StoreError, files
 
 
-def last_run(home: files.Home, key: ClusterKey, status: Mapping[str, Any], made: datetime) -> str:
+def render_last_run(
+    home: files.Home, key: ClusterKey, status: Mapping[str, Any], created_at: datetime
+) -> str:
     """Return the HTML report of the cluster's last run, or "" if no run was recorded."""
     noted = files.LastRunFile(home).get(key)
     if not noted:
@@ -20,4 +22,4 @@ def last_run(home: files.Home, key: ClusterKey, status: Mapping[str, Any], made:
     if record is None:
         raise StoreError(f"{key}: another version noted the last run; run again and then report")
     tasks = {run.run: read(home.runs(key), run.run, run.playbook) for run in record.runs}
-    return page(record, tasks, status, made, running=files.FileLock(home).held(key))
+    return page(record, tasks, status, created_at, running=files.FileLock(home).held(key))

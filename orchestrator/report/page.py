@@ -11,7 +11,7 @@ from orchestrator import __version__
 from orchestrator.console.explanations import explanations
 from orchestrator.model import wording
 from orchestrator.model.plan import Reason
-from orchestrator.model.wording import size
+from orchestrator.model.wording import format_bytes
 from orchestrator.report import sections
 from orchestrator.report.cleaning import clean
 from orchestrator.report.record import Ending, Record
@@ -35,19 +35,19 @@ def page(
     record: Record,
     tasks: sections.Tasks,
     status: Mapping[str, Any],
-    made: datetime,
+    created_at: datetime,
     *,
     running: bool = False,
 ) -> str:
     """Render the HTML report of a recorded `orchestrator run`.
 
     - `tasks`: the task results of each playbook run
-    - `made`: the time at which the report is created
+    - `created_at`: the time at which the report is created
     - `running`: whether an orchestrator is working on the cluster now
     """
     spans = sections.spans(record, tasks)
     rows = sections.run_rows(record, tasks, spans)
-    results = sections.by_host_order(record, tasks)
+    results = sections.results_in_host_order(record, tasks)
     cards, reasons = sections.host_cards(record, status), _reasons(record)
     return _template().render(
         record=record,
@@ -56,15 +56,15 @@ def page(
         ceph=status.get("ceph") or {},
         storage=status.get("storage") or {},
         runs=rows,
-        slowest=sections.slowest(rows),
+        slowest=sections.slowest_tasks(rows),
         timeline=timeline(spans, results),
         hosts=cards,
         reasons=reasons,
         meanings=_code_explanations(reasons, cards),
-        took=sections.took(record, spans),
+        took=sections.total_seconds(record, spans),
         results=len(results),
         changed=sum(len(run.changes) for run in record.runs),
-        made=made,
+        made=created_at,
         version=__version__,
     )
 
@@ -99,7 +99,7 @@ def _template() -> jinja2.Template:
         lstrip_blocks=True,
     )
     environment.filters.update(
-        duration=duration, size=size, instant=_format_timestamp, counted=wording.counted
+        duration=duration, size=format_bytes, instant=_format_timestamp, counted=wording.pluralize
     )
     environment.globals.update(mark=_css_class)
     return environment.get_template("page.html.j2")

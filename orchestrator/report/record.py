@@ -111,7 +111,7 @@ def with_end(record: Record, result: Result, ended: str) -> Record:
         blocked=result.plan.blocked,
         notices=result.plan.notices,
         failures=outcome.failures if outcome else (),
-        hosts=seen_hosts(result.facts) if result.facts else record.hosts,
+        hosts=host_summaries(result.facts) if result.facts else record.hosts,
     )
 
 
@@ -123,7 +123,7 @@ def _ending(result: Result) -> Ending:
     return Ending.BLOCKED if result.plan.blocked else Ending.CONVERGED
 
 
-def seen_hosts(facts: Facts) -> tuple[SeenHost, ...]:
+def host_summaries(facts: Facts) -> tuple[SeenHost, ...]:
     """Every host of the inventory with its daemons."""
     return tuple(_host_summary(host, facts) for host in facts.hosts.values())
 

@@ -15,7 +15,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Change, Plan, Reason, Step
 from orchestrator.model.spec import CephCluster
 from orchestrator.reconcile import Result
-from orchestrator.report.record import PlaybookRun, Record, seen_hosts, with_end
+from orchestrator.report.record import PlaybookRun, Record, host_summaries, with_end
 from orchestrator.stores import StoreError
 
 
@@ -73,7 +73,7 @@ class Recorder:
         run = PlaybookRun(run=progress.run, playbook=progress.playbook, changes=self._planned)
         self._planned = ()
         facts = self._known()
-        hosts = seen_hosts(facts) if facts else record.hosts
+        hosts = host_summaries(facts) if facts else record.hosts
         self._save_record(replace(record, runs=(*record.runs, run), hosts=hosts))
 
     def end(self, result: Result) -> Result:

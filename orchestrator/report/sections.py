@@ -73,7 +73,7 @@ def _run_row(number: int, run: PlaybookRun, results: Sequence[TaskResult], span:
         seconds=span.end - span.start,
         known=bool(results),
         hosts=len({one.host for one in results}),
-        changed_on=wording.some(tuple(dict.fromkeys(changed)), NAMES),
+        changed_on=wording.join_limited(tuple(dict.fromkeys(changed)), NAMES),
         changes=run.changes,
         tasks=task_rows(results, span.name),
         failed=any(one.state in BAD for one in results),
@@ -102,7 +102,7 @@ def _task_row(run: str, role: str, task: str, results: Sequence[TaskResult]) -> 
     )
 
 
-def slowest(rows: Sequence[RunRow]) -> tuple[TaskRow, ...]:
+def slowest_tasks(rows: Sequence[RunRow]) -> tuple[TaskRow, ...]:
     """Return the tasks that took the longest time on a single host."""
     every = [task for row in rows for task in row.tasks]
     return tuple(sorted(every, key=lambda task: task.seconds, reverse=True)[:SLOWEST])
@@ -145,7 +145,7 @@ def host_cards(record: Record, status: Mapping[str, Any]) -> tuple[HostCard, ...
     )
 
 
-def by_host_order(record: Record, tasks: Tasks) -> list[TaskResult]:
+def results_in_host_order(record: Record, tasks: Tasks) -> list[TaskResult]:
     """Return all task results, sorted by the order of hosts in the inventory."""
     return _sort_by_host(record, [one for found in tasks.values() for one in found])
 
@@ -155,7 +155,7 @@ def _sort_by_host(record: Record, results: Sequence[TaskResult]) -> list[TaskRes
     return sorted(results, key=lambda one: order.get(one.host, len(order)))
 
 
-def took(record: Record, found: Sequence[Span]) -> float:
+def total_seconds(record: Record, run_spans: Sequence[Span]) -> float:
     """Return the length of the run in seconds.
 
     If the run has no end, the last known task counts as its end.
@@ -163,4 +163,4 @@ def took(record: Record, found: Sequence[Span]) -> float:
     begun = datetime.fromisoformat(record.started).timestamp()
     if record.ended:
         return datetime.fromisoformat(record.ended).timestamp() - begun
-    return max((span.end - begun for span in found), default=0.0)
+    return max((span.end - begun for span in run_spans), default=0.0)

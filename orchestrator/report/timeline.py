@@ -131,13 +131,13 @@ def _bar(result: TaskResult, begin: float, seconds: float) -> Bar:
     return Bar(x=x, width=width, kind=str(result.state), title=title)
 
 
-def _bar_position(after: float, lasted: float, seconds: float) -> tuple[float, float]:
+def _bar_position(offset: float, length: float, axis_seconds: float) -> tuple[float, float]:
     """Return the start and the width of a bar.
 
     The bar stays on the axis and is wide enough to be seen.
     """
-    width = min(max(lasted / seconds * AXIS, THINNEST), AXIS)
-    x = min(max(after / seconds * AXIS, 0.0), AXIS - width)
+    width = min(max(length / axis_seconds * AXIS, THINNEST), AXIS)
+    x = min(max(offset / axis_seconds * AXIS, 0.0), AXIS - width)
     return round(x, 1), round(width, 1)
 
 
@@ -146,7 +146,7 @@ def _lane_summary(name: str, results: Sequence[TaskResult]) -> str:
     bad = sum(one.state in BAD for one in results)
     busy = duration(sum(one.seconds for one in results))
     failed = f", {bad} failed" if bad else ""
-    tasks = wording.counted(len(results), "task")
+    tasks = wording.pluralize(len(results), "task")
     return f"{name}: {tasks}, {changed} changed{failed}, {busy} of work"
 
 

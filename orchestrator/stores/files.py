@@ -60,22 +60,22 @@ class OneSpec:
         return self.cluster if key == self.cluster.key else None
 
 
-def numbered(home: Home, cluster: CephCluster) -> CephCluster:
+def with_generation(home: Home, cluster: CephCluster) -> CephCluster:
     """Return a copy of the CephCluster with its `generation` field set.
 
     As in Kubernetes, the generation grows with each change of the spec. This function writes
-    nothing. `accept` stores the new generation.
+    nothing. `store_generation` stores the new generation.
     """
     seen, digest = _read(_generation_path(home, cluster)), _digest(cluster)
     known = int(seen.get("generation", 0))
     return replace(cluster, generation=known if seen.get("spec") == digest else known + 1)
 
 
-def accept(home: Home, cluster: CephCluster) -> None:
+def store_generation(home: Home, cluster: CephCluster) -> None:
     """Store the CephCluster's generation when `orchestrator run` starts to apply its spec."""
     path, digest = _generation_path(home, cluster), _digest(cluster)
     if _read(path).get("spec") != digest:
-        _write(path, {"generation": numbered(home, cluster).generation, "spec": digest})
+        _write(path, {"generation": with_generation(home, cluster).generation, "spec": digest})
 
 
 def _generation_path(home: Home, cluster: CephCluster) -> Path:
@@ -170,10 +170,10 @@ class IdentityFile:
         _remove(self._path(key))
 
 
-def owner(home: Home, key: ClusterKey) -> Owner:
+def read_lock_owner(home: Home, key: ClusterKey) -> Owner:
     """Return this user's identity as the owner of cluster locks.
 
-    The owner's id is empty until the function `own()` creates one for this cluster.
+    The owner's id is empty until `ensure_lock_owner` creates one for this cluster.
     """
     stored = str(_read(_owner_path(home, key)).get("id", ""))
     name = f"{_user()}@{socket.gethostname()}"
@@ -182,14 +182,14 @@ def owner(home: Home, key: ClusterKey) -> Owner:
     return Owner(name=name, id=hashlib.sha256(text.encode()).hexdigest()[:16] if stored else "")
 
 
-def own(home: Home, key: ClusterKey) -> Owner:
+def ensure_lock_owner(home: Home, key: ClusterKey) -> Owner:
     """Return this user's identity as the owner of cluster locks.
 
     The first call creates the owner's id and stores it.
     """
-    if not owner(home, key).id:
+    if not read_lock_owner(home, key).id:
         _write(_owner_path(home, key), {"id": str(uuid.uuid4())})
-    return owner(home, key)
+    return read_lock_owner(home, key)
 
 
 def _owner_path(home: Home, key: ClusterKey) -> Path:

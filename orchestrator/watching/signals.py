@@ -4,7 +4,7 @@ import signal
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
 
-from orchestrator.signals import handled
+from orchestrator.signals import temporary_handler
 
 
 @dataclass(slots=True)
@@ -19,7 +19,9 @@ class Signals:
 
     def noticed(self) -> AbstractContextManager[None]:
         """Handle the signals within a block. Afterwards the old handlers are restored."""
-        return handled((signal.SIGHUP, signal.SIGINT, signal.SIGTERM), self._record_signal)
+        return temporary_handler(
+            (signal.SIGHUP, signal.SIGINT, signal.SIGTERM), self._record_signal
+        )
 
     def _record_signal(self, number: int) -> None:
         if number == signal.SIGHUP:

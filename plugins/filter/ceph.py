@@ -48,7 +48,7 @@ def addressed(
 ) -> list[dict[str, Any]]:
     """Fill in the address of each mon that has none.
 
-    The second argument maps mon ids to their addresses.
+    `known` maps each mon id to the fields to add, such as `{"a": {"address": "10.0.0.1"}}`.
     """
     return [
         {**mon, **known.get(str(mon["id"]), {})} if not mon.get("address") else dict(mon)
@@ -78,7 +78,7 @@ def lowest_rank_last(monmap: str, mon: str) -> list[str]:
     up to 10 seconds for the other mons. A new cluster then elects its leader faster. For any other
     mon, the command ends immediately.
     """
-    return mon_election.words(mon, monmap)
+    return mon_election.wait_command(mon, monmap)
 
 
 def daemon_descriptions(
@@ -114,11 +114,11 @@ def booting(
     restarted: Iterable[str] = (),
     booted: Mapping[str, int] | None = None,
 ) -> list[dict[str, Any]]:
-    """Add `booted_after` to each OSD, so that a later check can tell whether the OSD has restarted.
+    """Add the field `booted_after` to each OSD, for the readiness check.
 
-    `booted_after` is an OSD map epoch: the OSD counts as ready only if it booted later. A restarted
-    OSD gets the epoch of its previous boot. The parameter `booted` has these epochs by OSD id. All
-    other OSDs get -1, so any boot counts.
+    An OSD counts as ready only if it booted after this OSD map epoch. `booted` maps OSD ids to
+    the epoch of their previous boot. Each OSD in `restarted`, such as "osd.3", gets that epoch.
+    All other OSDs get -1, so any boot counts.
     """
     epochs = {f"osd.{osd}": epoch for osd, epoch in (booted or {}).items()}
     last = {name: epochs.get(name, -1) for name in restarted}
@@ -130,11 +130,12 @@ def classed(
     classes: Mapping[str, Mapping[str, Any]],
     known: Mapping[str, str] | None = None,
 ) -> list[dict[str, Any]]:
-    """Return the OSDs, each extended with the options for its device class.
+    """Add the options for its device class to each OSD.
 
-    The parameter `classes` maps device classes to options. Its key "" has the default options. The
-    parameter `known` maps OSD ids to their current class in Ceph. For any other OSD, use its field
-    `device_class`, or else its disk type: hdd or ssd.
+    `classes` maps device classes to options. Its key "" has the default options.
+
+    `known` maps OSD ids to their current class in Ceph. If an OSD is not in `known`, its field
+    `device_class` is used. If that is empty too, the class is the disk type: hdd or ssd.
     """
     if not classes:
         return [dict(osd) for osd in osds]
@@ -143,9 +144,9 @@ def classed(
     ]
 
 
-def _device_class(osd: Mapping[str, Any], known: Mapping[str, str]) -> str:
+def _device_class(osd: Mapping[str, Any], current_classes: Mapping[str, str]) -> str:
     own = "hdd" if osd.get("rotational") else "ssd"
-    return known.get(str(osd["id"])) or str(osd.get("device_class") or own)
+    return current_classes.get(str(osd["id"])) or str(osd.get("device_class") or own)
 
 
 def with_keys(
@@ -161,10 +162,10 @@ def with_keys(
 def with_objects(
     entries: Iterable[Mapping[str, Any]], daemons: Iterable[Mapping[str, Any]]
 ) -> list[dict[str, Any]]:
-    """Return the entries, each with the owner of the daemon at the same list index.
+    """Copy the field `object` from each daemon to the entry at the same list index.
 
-    The owner is a Kubernetes resource, such as the CephFilesystem of an MDS. It is copied from the
-    daemon's field `object`, if that field is set.
+    The field describes the Kubernetes resource that owns the daemon, such as the CephFilesystem
+    of an MDS. If a daemon has no such field, its entry stays unchanged.
     """
     return [
         {**entry, **({"object": daemon["object"]} if daemon.get("object") else {})}
@@ -175,11 +176,13 @@ def with_objects(
 def for_users(
     secrets: Iterable[Mapping[str, Any]], keys: Mapping[str, Any]
 ) -> list[dict[str, Any]]:
-    """Fill the users' keys into descriptions of Kubernetes Secrets.
+    """Replace the user names in descriptions of Kubernetes Secrets with the users' keys.
 
-    Each description has user names as placeholders in its field `keys`. The second argument maps
-    user names to keys. If a user has several keys, a name such as `alice/access_key` selects one. A
-    Secret is left out if a key is missing, which means that the user could not be created.
+    For example, `keys: {userKey: alice}` becomes `keys: {userKey: <alice's key>}`. The argument
+    `keys` maps user names to keys. If a user has several keys, a name such as
+    `alice/access_key` selects one.
+
+    A missing key means that the user could not be created. Its Secret is left out.
     """
     known = dict(_named_keys(keys))
     return [
@@ -271,7 +274,7 @@ def present_mons(
 
 def unit(kind: str, daemon_id: str) -> str:
     """Return the name of a daemon's systemd unit."""
-    return daemon_types.of(kind).unit(str(daemon_id))
+    return daemon_types.by_name(kind).unit(str(daemon_id))
 
 
 def with_addrs(mons: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:

@@ -195,19 +195,19 @@ def _newest_key(entity: str, found: Mapping[str, Any]) -> str:
 def difference(
     current: Mapping[str, User],
     users: Sequence[Mapping[str, Any]],
-    lent: Mapping[str, dict[str, str]] | None = None,
+    original_caps: Mapping[str, dict[str, str]] | None = None,
 ) -> list[Change]:
     """List the changes needed to create users, correct their caps or remove users.
 
-    The parameter `lent` has the original caps of users whose caps we changed temporarily. For such
-    a user, `state: absent` restores the original caps instead of removing the user. The order of
-    caps does not matter.
+    The parameter `original_caps` has the original caps of users whose caps we changed temporarily.
+    For such a user, `state: absent` restores the original caps instead of removing the user. The
+    order of caps does not matter.
     """
     changes = []
     for user in users:
         entity, caps, present = user["entity"], _caps(user), user["state"] == "present"
-        if not present and entity in (lent or {}):
-            caps, present = dict((lent or {})[entity]), entity in current
+        if not present and entity in (original_caps or {}):
+            caps, present = dict((original_caps or {})[entity]), entity in current
         if present and entity not in current:
             changes.append(Change("add", entity, caps, user.get("key_type", "")))
         elif present and current[entity].caps != caps and not user["keep_caps"]:
@@ -217,7 +217,7 @@ def difference(
     return changes
 
 
-def lending(
+def record_original_caps(
     record: owned.Owned, current: Mapping[str, User], users: Sequence[Mapping[str, Any]]
 ) -> owned.Owned:
     """Save the current caps of users who are about to get temporary caps.
@@ -233,7 +233,7 @@ def lending(
     return noted
 
 
-def returned(
+def without_released_users(
     record: owned.Owned, users: Sequence[Mapping[str, Any]], refused: Collection[str] = ()
 ) -> owned.Owned:
     """Return a copy of the ownership record without the users that we no longer manage.
@@ -286,7 +286,7 @@ def _retry_new_key_type(client: CephClient, change: Change, error: CephError) ->
 
     Return None if a retry succeeds. Otherwise return the last error.
     """
-    if not cephx_keys.is_early(error):
+    if not cephx_keys.is_key_type_refused(error):
         return error
     prefix, given = _command(change)
     try:
@@ -296,8 +296,8 @@ def _retry_new_key_type(client: CephClient, change: Change, error: CephError) ->
     return None
 
 
-def settled(
-    client: CephClient, users: Sequence[Mapping[str, Any]], wanted: Sequence[str]
+def resolve_names_and_key_types(
+    client: CephClient, users: Sequence[Mapping[str, Any]], wanted_key_types: Sequence[str]
 ) -> tuple[Sequence[Mapping[str, Any]], list[str]]:
     """Return the users with their current entity names, and the key types to allow on the mons.
 
@@ -305,13 +305,17 @@ def settled(
     types is empty if `auth_allowed_ciphers` is already correct, or if this Ceph release has only
     one type.
     """
-    if not wanted and not any(user["key_type"] or user["generations"] for user in users):
+    if not wanted_key_types and not any(user["key_type"] or user["generations"] for user in users):
         return users, []
     monmap = client.command("quorum_status")["monmap"]
-    accepted, there = cephx_keys.accepted(monmap), cephx_keys.keys(client)
+    accepted, there = cephx_keys.accepted_types(monmap), cephx_keys.read_all_keys(client)
     typed = [{**user, "key_type": user["key_type"] if accepted else ""} for user in users]
-    placed = [{**user, "entity": cephx_keys.named(there, user)} for user in typed]
-    ciphers = cephx_keys.to_accept(monmap, wanted, there) if accepted and wanted else []
+    placed = [{**user, "entity": cephx_keys.choose_entity_name(there, user)} for user in typed]
+    ciphers = (
+        cephx_keys.types_to_accept(monmap, wanted_key_types, there)
+        if accepted and wanted_key_types
+        else []
+    )
     return placed, [] if set(ciphers) == set(accepted) else ciphers
 
 
@@ -324,11 +328,11 @@ def diff(current: Mapping[str, User], changes: Sequence[Change]) -> dict[str, An
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     users = module.params["users"]
-    if module.check_mode and cluster.is_unknown():
+    if module.check_mode and cluster.lacks_connection_files():
         changes = difference({}, users)
         return {"changed": bool(changes), "fsid": "", "keys": {}, "diff": diff({}, changes)}
-    with cluster.connected(module.params) as client:
-        users, ciphers = settled(client, users, module.params["ciphers"])
+    with cluster.connect(module.params) as client:
+        users, ciphers = resolve_names_and_key_types(client, users, module.params["ciphers"])
         entities = [user["entity"] for user in users]
         current = observe(client, entities)
         record = _read_ownership_record(client, users)
@@ -337,7 +341,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         rotated = _due_for_rotation(client, users)
         if not module.check_mode:
             _allow_ciphers(client, ciphers)
-            noted = lending(record, current, users)
+            noted = record_original_caps(record, current, users)
             # New users are recorded first, so that an interrupted creation counts as ours.
             new = {one.entity for one in changes if one.verb == "add"}
             noted.clients.update(new & {user["entity"] for user in users if user["noted"]})
@@ -346,7 +350,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
                 refused = apply(client, changes)
                 current = observe(client, entities)
             done = [user for user in users if user["entity"] not in refused]
-            owned.write(client, noted, returned(noted, done, new & refused.keys()))
+            owned.write(client, noted, without_released_users(noted, done, new & refused.keys()))
             current.update(_set_generations(client, done, rotated))
             _record_adopted_users(client, done, current)
         fsid = cluster.fsid_of(client)
@@ -392,7 +396,7 @@ def _record_adopted_users(
     """
     for entity in (user["entity"] for user in users if user["taken_over"]):
         text = f"{made_objects.TAKEN}{owned.digest(current[entity].key)}"
-        made_objects.keep(client, "CephClient", entity, text)
+        made_objects.write_record(client, "CephClient", entity, text)
 
 
 def _allow_ciphers(client: CephClient, ciphers: Sequence[str]) -> None:
@@ -440,7 +444,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconcile)
+    cluster.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

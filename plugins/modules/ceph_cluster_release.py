@@ -73,7 +73,7 @@ def record_removals(keys: Iterable[str]) -> Iterator[commands.Command]:
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    with cluster.connected(module.params) as client:
+    with cluster.connect(module.params) as client:
         known = {one["entity"] for one in client.command("auth ls")["auth_dump"]}
         users = sorted(known.intersection(module.params["users"]))
         due = [
@@ -91,7 +91,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={**cluster.ARGUMENTS, "users": users}, supports_check_mode=True
     )
-    cluster.finish(module, _reconcile)
+    cluster.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

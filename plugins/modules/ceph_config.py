@@ -137,7 +137,7 @@ Failures = dict[Setting, CephError]
 def observe(client: CephClient) -> dict[Setting, str]:
     return {
         Setting(_section(entry), str(entry["name"])): str(entry["value"])
-        for entry in config_dump.ask(client)
+        for entry in config_dump.read_options(client)
     }
 
 
@@ -153,10 +153,10 @@ def _option_name(name: str) -> str:
     return scope + slash + option.replace(" ", "_").replace("-", "_")
 
 
-def wanted(entries: Sequence[Mapping[str, Any]]) -> Changes:
+def parse_settings(entries: Sequence[Mapping[str, Any]]) -> Changes:
     return {
         Setting(entry["section"], _option_name(entry["name"])): Wanted(
-            config_value.text(entry["value"]) if entry["state"] == "present" else None,
+            config_value.format_value(entry["value"]) if entry["state"] == "present" else None,
             owned=entry["owned"],
             secret=entry["secret"],
             released=entry["state"] == "released",
@@ -165,7 +165,7 @@ def wanted(entries: Sequence[Mapping[str, Any]]) -> Changes:
     }
 
 
-def with_hidden(settings: Mapping[Setting, Wanted], record: owned.Owned) -> Changes:
+def mark_secrets_hidden(settings: Mapping[Setting, Wanted], record: owned.Owned) -> Changes:
     """Return the settings, with each current or former secret marked as hidden in the output.
 
     An option counts as a secret if its name suggests so, or if our ownership record lists it as a
@@ -189,7 +189,7 @@ def difference(current: Mapping[Setting, str], settings: Mapping[Setting, Wanted
 def _is_same(current: str | None, value: str | None) -> bool:
     if current is None or value is None:
         return current is value
-    return config_value.same(current, value)
+    return config_value.are_equivalent(current, value)
 
 
 def apply(client: CephClient, changes: Mapping[Setting, Wanted]) -> Failures:
@@ -200,24 +200,24 @@ def apply(client: CephClient, changes: Mapping[Setting, Wanted]) -> Failures:
     return {setting: failure for setting, failure in tried if failure}
 
 
-def _try_apply_setting(client: CephClient, setting: Setting, wish: Wanted) -> CephError | None:
+def _try_apply_setting(client: CephClient, setting: Setting, desired: Wanted) -> CephError | None:
     try:
-        _apply_setting(client, setting, wish)
+        _apply_setting(client, setting, desired)
     except CephError as error:
         return error
     return None
 
 
-def _apply_setting(client: CephClient, setting: Setting, wish: Wanted) -> None:
+def _apply_setting(client: CephClient, setting: Setting, desired: Wanted) -> None:
     try:
-        if wish.value is None:
+        if desired.value is None:
             client.command("config rm", who=setting.section, name=setting.name)
         else:
-            _set(client, setting, wish.value)
+            _set(client, setting, desired.value)
     except CephError as error:
         text = error.message
-        if (wish.secret or wish.hidden) and wish.value:
-            text = text.replace(wish.value, redact.HIDDEN)
+        if (desired.secret or desired.hidden) and desired.value:
+            text = text.replace(desired.value, redact.HIDDEN)
         place = f"{setting.name} of {setting.section}"
         raise CephError(error.errno, f"{place}: {text}") from None
 
@@ -237,7 +237,7 @@ def _set(client: CephClient, setting: Setting, value: str) -> None:
         client.command("config set", **arguments, force=True)
 
 
-def claimed(
+def record_planned_changes(
     record: owned.Owned,
     settings: Mapping[Setting, Wanted],
     changes: Changes,
@@ -257,8 +257,8 @@ def claimed(
             record.keep(*setting, wish.value, None if wish.hidden else current.get(setting))
 
 
-def settled(
-    record: owned.Owned, settings: Mapping[Setting, Wanted], stored: Mapping[Setting, str]
+def record_applied_changes(
+    record: owned.Owned, settings: Mapping[Setting, Wanted], stored_values: Mapping[Setting, str]
 ) -> None:
     """Update the ownership record after the settings were applied.
 
@@ -267,15 +267,15 @@ def settled(
     """
     for setting, wish in settings.items():
         given_back = wish.value is not None and not wish.owned
-        if wish.released or given_back or (wish.value is None and setting not in stored):
+        if wish.released or given_back or (wish.value is None and setting not in stored_values):
             record.forget(*setting)
-        elif wish.secret and wish.value is not None and setting in stored:
-            record.keep_secret(*setting, given=wish.value, stored=stored[setting])
+        elif wish.secret and wish.value is not None and setting in stored_values:
+            record.keep_secret(*setting, given=wish.value, stored=stored_values[setting])
 
 
-def disclaimed(
+def roll_back_refused(
     record: owned.Owned,
-    before: owned.Owned,
+    old_record: owned.Owned,
     current: Mapping[Setting, str],
     failures: Failures,
 ) -> None:
@@ -285,7 +285,7 @@ def disclaimed(
     """
     for setting, failure in failures.items():
         if failure.refused and setting in current:
-            record.take_back(*setting, before)
+            record.take_back(*setting, old_record)
         elif failure.refused:
             record.forget(*setting)
 
@@ -306,15 +306,17 @@ def diff(current: Mapping[Setting, str], changes: Changes) -> dict[str, dict[str
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    settings = wanted(module.params["settings"])
+    settings = parse_settings(module.params["settings"])
     if not settings:
         return result({}, {}, forgotten=False)
-    if module.check_mode and cluster.is_unknown():
-        return result({}, difference({}, with_hidden(settings, owned.Owned())), forgotten=False)
-    with cluster.connected(module.params) as client:
+    if module.check_mode and cluster.lacks_connection_files():
+        return result(
+            {}, difference({}, mark_secrets_hidden(settings, owned.Owned())), forgotten=False
+        )
+    with cluster.connect(module.params) as client:
         current = observe(client)
         record = owned.read(client) if module.params["record"] else owned.Owned()
-        settings = with_hidden(settings, record)
+        settings = mark_secrets_hidden(settings, record)
         changes = difference(current, settings)
         if module.check_mode:
             released = any(wish.released for wish in settings.values())
@@ -331,7 +333,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 
 def _apply_and_record(
     client: CephClient,
-    before: owned.Owned,
+    old_record: owned.Owned,
     current: Mapping[Setting, str],
     settings: Mapping[Setting, Wanted],
     changes: Changes,
@@ -341,17 +343,17 @@ def _apply_and_record(
     Return a flag and the errors by setting. The flag is true if the record needed an update after
     the changes, for example to drop an option.
     """
-    record = owned.Owned(before.document())
-    claimed(record, settings, changes, current)
-    owned.write(client, before, record)
+    record = owned.Owned(old_record.document())
+    record_planned_changes(record, settings, changes, current)
+    owned.write(client, old_record, record)
     claim = owned.Owned(record.document())
     failures = apply(client, changes)
-    disclaimed(record, before, current, failures)
+    roll_back_refused(record, old_record, current, failures)
     done = {
         one: wish for one, wish in settings.items() if wish.value is None or one not in failures
     }
     secrets = any(wish.secret or wish.value is None for wish in done.values())
-    settled(record, done, observe(client) if secrets else {})
+    record_applied_changes(record, done, observe(client) if secrets else {})
     owned.write(client, claim, record)
     return claim.document() != record.document(), failures
 
@@ -400,7 +402,7 @@ def main() -> None:
     for entry in module.params["settings"]:
         if entry["state"] == "present" and entry["value"] is None:
             module.fail_json(msg=f"{entry['section']} {entry['name']}: a value is missing")
-    cluster.finish(module, _reconcile)
+    cluster.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

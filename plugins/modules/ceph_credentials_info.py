@@ -83,14 +83,16 @@ if TYPE_CHECKING:
     )
 
 
-def keys(client: CephClient, users: Sequence[str]) -> dict[str, dict[str, str]]:
+def read_cephx_keys(client: CephClient, users: Sequence[str]) -> dict[str, dict[str, str]]:
     return {user: {"key": str(client.command("auth get", entity=user)[0]["key"])} for user in users}
 
 
-def of_store(user: Mapping[str, str]) -> dict[str, str]:
+def read_s3_keys(user: Mapping[str, str]) -> dict[str, str]:
     """Return the first S3 access key and secret key of an object store user."""
     try:
-        found = object_stores.ask(user["store"], ("user", "info", f"--uid={user['name']}"))["keys"]
+        found = object_stores.query_admin(user["store"], ("user", "info", f"--uid={user['name']}"))[
+            "keys"
+        ]
     except HostError as error:
         raise CephError(errno.ENOENT, str(error)) from error
     if not found:
@@ -100,7 +102,7 @@ def of_store(user: Mapping[str, str]) -> dict[str, str]:
 
 def _s3_keys_by_user(user: Mapping[str, str], *, lenient: bool) -> dict[str, dict[str, str]]:
     try:
-        return {user["name"]: of_store(user)}
+        return {user["name"]: read_s3_keys(user)}
     except CephError:
         if lenient:
             return {}
@@ -108,8 +110,8 @@ def _s3_keys_by_user(user: Mapping[str, str], *, lenient: bool) -> dict[str, dic
 
 
 def _read(module: AnsibleModule) -> dict[str, Any]:
-    with cluster.connected(module.params) as client:
-        found = keys(client, module.params["users"])
+    with cluster.connect(module.params) as client:
+        found = read_cephx_keys(client, module.params["users"])
     for one in module.params["object_users"]:
         found.update(_s3_keys_by_user(one, lenient=module.params["lenient"]))
     return {"changed": False, "credentials": found}
@@ -134,7 +136,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _read)
+    cluster.run_and_exit(module, _read)
 
 
 if __name__ == "__main__":

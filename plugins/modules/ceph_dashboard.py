@@ -128,18 +128,18 @@ def observe(client: CephClient, username: str) -> Seen:
     )
 
 
-def difference(seen: Seen, wanted: Wanted) -> list[str]:
+def difference(current: Seen, wanted: Wanted) -> list[str]:
     """List what must change: the certificate, the user or the password.
 
     An existing certificate always stays. An existing user's password changes only if the task gives
     a new one.
     """
     changes = []
-    if wanted.certificate and not seen.certificate:
+    if wanted.certificate and not current.certificate:
         changes.append("certificate")
-    if wanted.username not in seen.users:
+    if wanted.username not in current.users:
         changes.append("user")
-    elif wanted.password and wanted.password != seen.password:
+    elif wanted.password and wanted.password != current.password:
         changes.append("password")
     return changes
 
@@ -179,7 +179,7 @@ class Mgr:
         self, prefix: str, inbuf: bytes, arguments: dict[str, Any]
     ) -> CephError | None:
         try:
-            with cluster.connected(self._parameters) as client:
+            with cluster.connect(self._parameters) as client:
                 client.command(prefix, inbuf=inbuf, target="mgr", **arguments)
         except CephError as error:
             return error
@@ -189,38 +189,42 @@ class Mgr:
 def apply(
     changes: list[str],
     wanted: Wanted,
-    seen: Seen,
-    tell: Callable[..., None],
-    keep: Callable[..., None],
+    current: Seen,
+    send_to_mgr: Callable[..., None],
+    save_password: Callable[..., None],
 ) -> None:
-    """Apply the dashboard changes: create the certificate, create the user or set the password.
+    """Create the dashboard's certificate and user, or set the password, as needed.
 
-    The callback `tell` sends a command to the mgr. The callback `keep` saves the password in the
-    cluster. A generated password is saved first, so that it cannot be lost. A password from the
-    task is saved only after the dashboard has accepted it.
+    `save_password` stores the password in the cluster. A generated password is saved first, so
+    that it cannot be lost. A password from the task is saved only after the dashboard has
+    accepted it.
     """
     if "certificate" in changes:
-        tell("dashboard create-self-signed-cert")
+        send_to_mgr("dashboard create-self-signed-cert")
     if "user" not in changes and "password" not in changes:
         return
-    password = wanted.password or seen.password or random_password()
+    password = wanted.password or current.password or random_password()
     if not wanted.password:
-        keep(password)
+        save_password(password)
     inbuf, forced = password.encode(), {"force_password": True}
     if "user" in changes:
         role = {"rolename": "administrator"}
-        tell("dashboard ac-user-create", inbuf=inbuf, username=wanted.username, **role, **forced)
+        send_to_mgr(
+            "dashboard ac-user-create", inbuf=inbuf, username=wanted.username, **role, **forced
+        )
     else:
-        tell("dashboard ac-user-set-password", inbuf=inbuf, username=wanted.username, **forced)
+        send_to_mgr(
+            "dashboard ac-user-set-password", inbuf=inbuf, username=wanted.username, **forced
+        )
     if wanted.password:
-        keep(password)
+        save_password(password)
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = Wanted(*(module.params[name] for name in Wanted._fields))
     seen = Seen(certificate=False, users=frozenset(), password="")
-    if not (module.check_mode and cluster.is_unknown()):
-        with cluster.connected(module.params) as client:
+    if not (module.check_mode and cluster.lacks_connection_files()):
+        with cluster.connect(module.params) as client:
             seen = observe(client, wanted.username)
     changes = difference(seen, wanted)
     if changes and not module.check_mode:
@@ -230,7 +234,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 
 def _save_password(module: AnsibleModule, password: str) -> None:
     login = {"username": module.params["username"], "password": password}
-    with cluster.connected(module.params) as client:
+    with cluster.connect(module.params) as client:
         config_keys.put(client, owned.DASHBOARD, login)
 
 

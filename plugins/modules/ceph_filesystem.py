@@ -146,11 +146,11 @@ def observe(client: CephClient) -> dict[str, Mapping[str, Any]]:
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["filesystems"]
-    if module.check_mode and cluster.is_unknown():
+    if module.check_mode and cluster.lacks_connection_files():
         new = (one for each in wanted for one in filesystems.commands(each, None))
         return commands.result([one.shown for one in new])
     done: list[str] = []
-    with cluster.connected(module.params) as client:
+    with cluster.connect(module.params) as client:
         found = observe(client)
         until = time.monotonic() + module.params["wait"]
         failures = [
@@ -167,85 +167,86 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
                 client, one, found, done, None if module.check_mode else until
             )
         ]
-    return commands.checked(module, done, failures)
+    return commands.result_or_fail(module, done, failures)
 
 
 def _ensure_filesystem(
     client: CephClient,
     wanted: Mapping[str, Any],
-    found: Mapping[str, Mapping[str, Any]],
-    done: list[str],
-    until: float | None,
+    existing: Mapping[str, Mapping[str, Any]],
+    command_log: list[str],
+    deadline: float | None,
 ) -> Iterator[str]:
     """Create or update one CephFS filesystem.
 
-    Stop at the first failure and yield its message. The Ceph commands for this change are logged in
-    the list `done`. The parameter `until` is the deadline for an MDS to become active. None means
-    check mode: no command is sent.
+    Stop at the first failure and yield its message. Append the Ceph commands to `command_log`.
+    An MDS must become active before `deadline`. In check mode, `deadline` is None and no
+    command is sent.
     """
     try:
-        if wanted["taken_over"] and wanted["name"] in found:
-            text = f"{made_objects.TAKEN}{found[wanted['name']]['id']}"
-            if until is not None:
-                made_objects.keep(client, "CephFilesystem", wanted["name"], text)
-            done.append(f"take over filesystem {wanted['name']}")
-        for command in filesystems.commands(wanted, found.get(wanted["name"])):
-            if until is not None:
+        if wanted["taken_over"] and wanted["name"] in existing:
+            text = f"{made_objects.TAKEN}{existing[wanted['name']]['id']}"
+            if deadline is not None:
+                made_objects.write_record(client, "CephFilesystem", wanted["name"], text)
+            command_log.append(f"take over filesystem {wanted['name']}")
+        for command in filesystems.commands(wanted, existing.get(wanted["name"])):
+            if deadline is not None:
                 client.command(command.prefix, **command.arguments)
-            done.append(command.shown)
-        if until is not None:
-            _wait_and_add_csi_group(client, wanted, until)
+            command_log.append(command.shown)
+        if deadline is not None:
+            _wait_and_add_csi_group(client, wanted, deadline)
     except CephError as error:
         yield f"filesystem {wanted['name']}: {error}"
 
 
 def _remove_filesystem(
     client: CephClient,
-    gone: Mapping[str, Any],
-    found: Mapping[str, Mapping[str, Any]],
-    done: list[str],
-    until: float | None,
+    filesystem: Mapping[str, Any],
+    existing: Mapping[str, Mapping[str, Any]],
+    command_log: list[str],
+    deadline: float | None,
 ) -> Iterator[str]:
     """Delete a filesystem and its pools. If that is not possible, yield the reason.
 
-    Nothing is deleted if the filesystem has the option `preserve`, or in check mode (`until=None`).
+    Nothing is deleted if the filesystem has the option `preserve`, or in check mode
+    (`deadline=None`).
     """
-    name = gone["name"]
-    if gone["preserve"] and not found.get(name, {}).get("active"):
+    name = filesystem["name"]
+    if filesystem["preserve"] and not existing.get(name, {}).get("active"):
         return
     try:
-        left = _contents(client, found[name], until) if name in found else ""
+        left = _contents(client, existing[name], deadline) if name in existing else ""
         if left:
             yield f"filesystem {name}: it {pool_removal.NOT_EMPTY}: {left}"
-        if left or gone["preserve"]:
+        if left or filesystem["preserve"]:
             return
         rules = client.command("osd crush rule dump")
         there = {one["name"]: one for one in pools.pools(client.command("osd dump"), rules, {})}
-        for command in filesystem_removal.commands(name, found, gone["pools"], there):
-            if until is not None:
+        for command in filesystem_removal.commands(name, existing, filesystem["pools"], there):
+            if deadline is not None:
                 client.command(command.prefix, **command.arguments)
-            done.append(command.shown)
+            command_log.append(command.shown)
     except CephError as error:
         yield f"filesystem {name}: {error}"
 
 
-def _contents(client: CephClient, found: Mapping[str, Any], until: float | None) -> str:
+def _contents(client: CephClient, existing: Mapping[str, Any], deadline: float | None) -> str:
     """Describe the contents of an existing filesystem. Return "" if it is empty.
 
     This needs an active MDS, but an earlier removal attempt may have stopped all of them. In that
     case, make the filesystem joinable and wait for an MDS. A filesystem that never had an MDS is
     empty.
     """
-    if not found["ranks"] and not _has_stopped_ranks(client, found["name"]):
+    if not existing["ranks"] and not _has_stopped_ranks(client, existing["name"]):
         return ""
-    if not found["active"] and until is not None:
-        name = found["name"]
+    if not existing["active"] and deadline is not None:
+        name = existing["name"]
         client.command("fs set", fs_name=name, var="joinable", val="true")
         while not observe(client)[name]["active"]:
-            if time.monotonic() > until:
+            if time.monotonic() > deadline:
                 raise CephError(errno.ETIMEDOUT, "no MDS is active, which could tell what is in it")
             time.sleep(_PAUSE_SECONDS)
-    return filesystem_removal.contents(client, found["name"])
+    return filesystem_removal.describe_contents(client, existing["name"])
 
 
 def _has_stopped_ranks(client: CephClient, name: str) -> bool:
@@ -254,10 +255,10 @@ def _has_stopped_ranks(client: CephClient, name: str) -> bool:
     return any(one["fs_name"] == name and one.get("stopped") for one in maps)
 
 
-def _wait_and_add_csi_group(client: CephClient, wanted: Mapping[str, Any], until: float) -> None:
+def _wait_and_add_csi_group(client: CephClient, wanted: Mapping[str, Any], deadline: float) -> None:
     """Wait until an MDS serves the filesystem, then create the subvolume group `csi`."""
-    while why := filesystems.waiting(wanted, observe(client).get(wanted["name"])):
-        if time.monotonic() > until:
+    while why := filesystems.not_ready_reason(wanted, observe(client).get(wanted["name"])):
+        if time.monotonic() > deadline:
             raise CephError(errno.ETIMEDOUT, why)
         time.sleep(_PAUSE_SECONDS)
     client.command(_GROUP, target="mgr", vol_name=wanted["name"], group_name="csi")
@@ -287,7 +288,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconcile)
+    cluster.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -58,7 +58,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     errors: list[str] = []
     ports = [*daemon_types.ports(module.params["daemons"]), *module.params["ports"]]
-    closed = firewall.closed(errors, dict.fromkeys(ports))
+    closed = firewall.closed_ports(errors, dict.fromkeys(ports))
     if errors:
         raise managed_file.HostError(errors[0])
     if closed and not module.check_mode:
@@ -73,7 +73,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={"daemons": daemons, "ports": ports}, supports_check_mode=True
     )
-    managed_file.finish(module, _reconcile)
+    managed_file.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

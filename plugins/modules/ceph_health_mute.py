@@ -81,28 +81,30 @@ def difference(
     return on, [code for code in unmuted if code in current and code not in muted]
 
 
-def apply(client: CephClient, on: Collection[str], off: Collection[str]) -> None:
-    for code in on:
+def apply(client: CephClient, to_mute: Collection[str], to_unmute: Collection[str]) -> None:
+    for code in to_mute:
         client.command("health mute", code=code, sticky=True)
-    for code in off:
+    for code in to_unmute:
         client.command("health unmute", code=code)
 
 
-def recorded(before: owned.Owned, on: Collection[str], gone: Collection[str]) -> owned.Owned:
-    after = owned.Owned(before.document())
-    after.mutes = (after.mutes | set(on)) - set(gone)
+def updated_record(
+    old_record: owned.Owned, added_codes: Collection[str], removed_codes: Collection[str]
+) -> owned.Owned:
+    after = owned.Owned(old_record.document())
+    after.mutes = (after.mutes | set(added_codes)) - set(removed_codes)
     return after
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     muted, unmuted = module.params["muted"], module.params["unmuted"]
-    if module.check_mode and cluster.is_unknown():
+    if module.check_mode and cluster.lacks_connection_files():
         return result({}, muted, [], changed=bool(muted))
-    with cluster.connected(module.params) as client:
+    with cluster.connect(module.params) as client:
         current, record = observe(client), owned.read(client)
         on, off = difference(current, muted, unmuted)
-        claimed = recorded(record, on, ())
-        released = recorded(claimed, (), set(unmuted) - set(muted))
+        claimed = updated_record(record, on, ())
+        released = updated_record(claimed, (), set(unmuted) - set(muted))
         if not module.check_mode:
             owned.write(client, record, claimed)
             _apply_mutes(client, on, off, record)
@@ -112,31 +114,42 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 
 
 def _apply_mutes(
-    client: CephClient, on: Collection[str], off: Collection[str], before: owned.Owned
+    client: CephClient,
+    to_mute: Collection[str],
+    to_unmute: Collection[str],
+    old_record: owned.Owned,
 ) -> None:
-    """Mute the health codes in the first list, and unmute those in the second list.
+    """Mute and unmute the given health codes.
 
     If Ceph refuses a command, some new mutes may not have taken effect. Remove those from the
     record of the mutes that we own. Then raise the error.
     """
     try:
-        apply(client, on, off)
+        apply(client, to_mute, to_unmute)
     except CephError as error:
         if error.refused:
             current = observe(client)
-            made = [code for code in on if current.get(code)]
-            owned.write(client, recorded(before, on, ()), recorded(before, made, ()))
+            made = [code for code in to_mute if current.get(code)]
+            owned.write(
+                client,
+                updated_record(old_record, to_mute, ()),
+                updated_record(old_record, made, ()),
+            )
         raise
 
 
 def result(
-    current: Mapping[str, bool], on: Collection[str], off: Collection[str], *, changed: bool
+    current: Mapping[str, bool],
+    to_mute: Collection[str],
+    to_unmute: Collection[str],
+    *,
+    changed: bool,
 ) -> dict[str, Any]:
-    after = (set(current) | set(on)) - set(off)
+    after = (set(current) | set(to_mute)) - set(to_unmute)
     return {
         "changed": changed,
-        "muted": list(on),
-        "unmuted": list(off),
+        "muted": list(to_mute),
+        "unmuted": list(to_unmute),
         "diff": {"before": {"muted": sorted(current)}, "after": {"muted": sorted(after)}},
     }
 
@@ -147,7 +160,7 @@ def main() -> None:
         argument_spec={**cluster.ARGUMENTS, "muted": {**codes}, "unmuted": {**codes}},
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconcile)
+    cluster.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

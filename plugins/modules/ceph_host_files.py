@@ -142,10 +142,10 @@ class Changes:
         return [self.conf.path] if self.conf else []
 
 
-def observe(fsid: str, given: list[daemon_description.Daemon]) -> State:
+def observe(fsid: str, daemons: list[daemon_description.Daemon]) -> State:
     text = managed_file.read(cluster.CONF)
     aside = found_daemons.DATA.glob(f"*/{found_daemons.ASIDE_PREFIX}*-{fsid}-*")
-    folders = [Path(one.data_dir) for one in given] + sorted(aside)
+    folders = [Path(one.data_dir) for one in daemons] + sorted(aside)
     in_use = any(_SYSTEMD.glob(_DROP_INS))
     return State(
         conf=text,
@@ -165,7 +165,7 @@ def _keyrings() -> list[str]:
     Also include our index file, which lists the application keyrings, and an adoption's records.
     """
     records = (client_keyrings.RECORD, as_found.record_path(), as_found.conf_path())
-    return [*file_paths.KEYRINGS, *client_keyrings.whole(), *map(str, records)]
+    return [*file_paths.KEYRINGS, *client_keyrings.deletable_paths(), *map(str, records)]
 
 
 def _local_fsids() -> Iterator[str]:
@@ -179,13 +179,15 @@ def _local_fsids() -> Iterator[str]:
 def difference(state: State, fsid: str, *, data: bool) -> Changes:
     """Decide which of the cluster's files to remove from this host.
 
-    Keyrings and crash reports contain no fsid. They are treated as this cluster's files if
-    ceph.conf has this cluster's fsid. The same applies if ceph.conf has no fsid and no other
-    cluster has data here. The file that tracks our lines in ceph.conf is removed only together with
-    ceph.conf.
+    Keyrings and crash reports contain no fsid. They count as this cluster's files in two cases:
+
+    - ceph.conf has this cluster's fsid.
+    - ceph.conf has no fsid, and no other cluster has data here.
+
+    The file that tracks our lines in ceph.conf is removed only together with ceph.conf.
     """
     mine = state.whose == fsid or (not state.whose and not state.shared)
-    left = conf_record.without(state.conf) if mine else state.conf
+    left = conf_record.revert_our_lines(state.conf) if mine else state.conf
     changed = left != state.conf
     return Changes(
         folders=state.folders if data else (),
@@ -204,7 +206,7 @@ def apply(changes: Changes) -> None:
     for path in changes.keyrings:
         Path(path).unlink(missing_ok=True)
     for record in changes.records:
-        prepare_records.forget(record)
+        prepare_records.delete(record)
     if changes.conf and changes.conf.content:
         managed_file.write(changes.conf)
     elif changes.conf:
@@ -249,7 +251,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    managed_file.finish(module, _reconcile)
+    managed_file.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

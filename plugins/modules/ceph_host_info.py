@@ -535,29 +535,30 @@ _LVM_SECONDS = 20.0
 def observe(
     device_timeout: float,
     cluster_timeout: float,
-    digests: Mapping[str, Any] | None = None,
-    waiting: cluster_view.Waiting = cluster_view.NONE_WAITING,
+    secret_digests: Mapping[str, Any] | None = None,
+    restart_queue: cluster_view.Waiting = cluster_view.NONE_WAITING,
     *,
     speaks: bool = False,
 ) -> dict[str, Any]:
     """Gather all facts about the host and its cluster.
 
-    This fails only if the host's disks cannot be listed.
+    The cluster is queried only if this host's mon is the leader. With `speaks`, any mon in
+    quorum is enough. The function fails only if the host's disks cannot be listed.
     """
     errors: list[str] = []
     found, views = found_daemons.collect(errors)
     disks = devices.collect(device_timeout, errors)
     unfinished = _find_unfinished_osds(disks)
-    conf = ceph_install.conf(errors)
+    conf = ceph_install.conf_facts(errors)
     labels = [device.osd for device in disks if device.osd]
-    found_daemons.complete_osds(found, labels, conf["fsid"])
+    found_daemons.fill_osd_uuids(found, labels, conf["fsid"])
     on_volumes, unlisted = _lvm_osds(disks)
     errors += unlisted
     machine = _machine_facts(errors)
     unknown = bool(unlisted) and not on_volumes and "ceph-volume" in machine["binaries"]
     host = {
         **machine,
-        "secrets": digests or {},
+        "secrets": secret_digests or {},
         "conf": conf,
         "running_options": running_options.collect(
             f"{one.type}.{one.id}" for one in found if one.active == "active"
@@ -573,17 +574,20 @@ def observe(
         "unfinished": unfinished,
         "services": found_services.collect(errors),
         "keyrings": client_keyrings.collect(),
-        "lock": locks.on_host(time.time()),
+        "lock": locks.describe_host_lock(time.time()),
         "errors": errors,
     }
     speaking = {
         name: view for name, view in views.items() if view.leads or (speaks and view.follows)
     }
-    return {"host": host, "cluster": _cluster(speaking, cluster_timeout, digests or {}, waiting)}
+    return {
+        "host": host,
+        "cluster": _cluster(speaking, cluster_timeout, secret_digests or {}, restart_queue),
+    }
 
 
-def _has_mon(found: Sequence[found_daemons.Daemon]) -> bool:
-    return any(daemon.type == "mon" and daemon.active == "active" for daemon in found)
+def _has_mon(daemons: Sequence[found_daemons.Daemon]) -> bool:
+    return any(daemon.type == "mon" and daemon.active == "active" for daemon in daemons)
 
 
 def _find_unfinished_osds(disks: Sequence[devices.Device]) -> list[dict[str, Any]]:
@@ -601,12 +605,12 @@ def _lvm_osds(disks: Sequence[devices.Device]) -> tuple[list[lvm_list.LvmOsd], l
     ceph-volume is slow, so it is asked only if it may know more than the labels on the disks.
     """
     errors: list[str] = []
-    found = lvm_list.ask(_LVM_SECONDS, errors) if lvm_list.may_hold_osds(disks) else []
+    found = lvm_list.list_osds(_LVM_SECONDS, errors) if lvm_list.may_hold_osds(disks) else []
     return found, errors
 
 
 def _machine_facts(errors: list[str]) -> dict[str, Any]:
-    hostname, fqdn = addresses.names(_NAMES_SECONDS)
+    hostname, fqdn = addresses.hostname_and_fqdn(_NAMES_SECONDS)
     known = addresses.collect()
     packages = installation.facts()
     return {
@@ -614,14 +618,14 @@ def _machine_facts(errors: list[str]) -> dict[str, Any]:
         "fqdn": fqdn,
         "addresses": sorted({one.text for one in known}),
         "moving_addresses": sorted({one.text for one in known if one.moves}),
-        "reached_at": addresses.reached(known),
+        "reached_at": addresses.connection_address(known),
         "boot_id": addresses.boot_id(),
         "ceph_version": "" if packages["unfinished"] else ceph_install.version(errors),
         "packages": packages,
         "binaries": ceph_install.programs(),
         "mgr_modules": ceph_install.mgr_modules(),
         "admin_keyring": ceph_install.ADMIN_KEYRING.is_file(),
-        "put_aside": found_daemons.put_aside(),
+        "put_aside": found_daemons.removed_with_kept_data(),
         "crash_dumps": len(file_paths.crash_dumps()),
         "memory_bytes": os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE"),
     }
@@ -630,14 +634,14 @@ def _machine_facts(errors: list[str]) -> dict[str, Any]:
 def _cluster(
     views: dict[str, monmap.MonView],
     timeout: float,
-    digests: Mapping[str, Any],
-    waiting: cluster_view.Waiting,
+    secret_digests: Mapping[str, Any],
+    restart_queue: cluster_view.Waiting,
 ) -> dict[str, Any] | None:
     if not views:
         return None
     mon_id, view = next(iter(views.items()))
-    secrets = {digest for keys in digests.values() for digest in keys.values()}
-    return cluster_view.collect(view, timeout, _keyrings(mon_id), secrets, waiting)
+    secrets = {digest for keys in secret_digests.values() for digest in keys.values()}
+    return cluster_view.collect(view, timeout, _keyrings(mon_id), secrets, restart_queue)
 
 
 def _keyrings(mon_id: str) -> list[tuple[str, str]]:

@@ -59,7 +59,7 @@ def observe() -> dict[str, str]:
     return {path: managed_file.read(path) for path in paths}
 
 
-def refusal(current: dict[str, str], fsid: str, keys: dict[str, tuple[str, str]]) -> str:
+def conflict_message(current: dict[str, str], fsid: str, keys: dict[str, tuple[str, str]]) -> str:
     """Return an error message if an existing file has a different fsid or key, else "".
 
     The message never contains a key.
@@ -73,7 +73,7 @@ def refusal(current: dict[str, str], fsid: str, keys: dict[str, tuple[str, str]]
     return ""
 
 
-def wanted(
+def wanted_files(
     current: dict[str, str], fsid: str, keys: dict[str, tuple[str, str]]
 ) -> list[managed_file.ManagedFile]:
     """Return ceph.conf, the admin keyring and the mon keyring, with their wanted content.
@@ -122,10 +122,10 @@ def main() -> None:
     )
     fsid, keys = module.params["fsid"].lower(), _keys(module.params)
     current = observe()
-    problem = refusal(current, fsid, keys)
+    problem = conflict_message(current, fsid, keys)
     if problem:
         module.fail_json(msg=problem)
-    changes = managed_file.difference(wanted(current, fsid, keys))
+    changes = managed_file.outdated_files(wanted_files(current, fsid, keys))
     diff = managed_file.diff(changes)
     if not module.check_mode:
         for file in changes:

@@ -186,17 +186,17 @@ def _osd_fsids() -> tuple[str, ...]:
     return tuple(sorted({str(device.osd["fsid"]) for device in found if device.osd} - {""}))
 
 
-def conflict(held: Held, wanted: str) -> str:
+def conflict_message(identity: Held, wanted_fsid: str) -> str:
     """Return an error message if this host may belong to a different cluster, else "".
 
     The fsids in ceph.conf and in the mon stores must match the expected fsid. An unreadable mon
-    store is an error too, unless an fsid is given and ceph.conf contains it.
+    store is accepted only if ceph.conf contains `wanted_fsid`.
     """
-    unread = [f"{mon.path}: {mon.problem}" for mon in held.mons if mon.problem]
-    if unread and (not wanted or held.conf_fsid != wanted):
+    unread = [f"{mon.path}: {mon.problem}" for mon in identity.mons if mon.problem]
+    if unread and (not wanted_fsid or identity.conf_fsid != wanted_fsid):
         return f"cluster state unknown: {'; '.join(unread)}"
-    expected = wanted or held.fsid
-    foreign = {place: fsid for place, fsid in held.places.items() if fsid != expected}
+    expected = wanted_fsid or identity.fsid
+    foreign = {place: fsid for place, fsid in identity.places.items() if fsid != expected}
     if not foreign:
         return ""
     named = ", ".join(f"{place} belongs to {fsid}" for place, fsid in sorted(foreign.items()))
@@ -206,23 +206,23 @@ def conflict(held: Held, wanted: str) -> str:
     )
 
 
-def result(held: Held) -> dict[str, Any]:
+def result(identity: Held) -> dict[str, Any]:
     return {
-        "fsid": held.fsid,
-        "mon_key": held.mon_key,
-        "admin_key": held.admin_key,
-        "mons": [asdict(mon) for mon in held.mons],
-        "formed": any(mon.formed for mon in held.mons),
-        "osd_fsids": list(held.osd_fsids),
-        "other_clusters": list(held.other_clusters),
-        "offer": keyring.offer(held.mon_key, held.admin_key),
+        "fsid": identity.fsid,
+        "mon_key": identity.mon_key,
+        "admin_key": identity.admin_key,
+        "mons": [asdict(mon) for mon in identity.mons],
+        "formed": any(mon.formed for mon in identity.mons),
+        "osd_fsids": list(identity.osd_fsids),
+        "other_clusters": list(identity.other_clusters),
+        "offer": keyring.generate_identity(identity.mon_key, identity.admin_key),
     }
 
 
 def _gather_identity(module: AnsibleModule) -> dict[str, Any]:
     program.require(module.params["programs"])
     held = observe()
-    problem = conflict(held, module.params["fsid"].lower())
+    problem = conflict_message(held, module.params["fsid"].lower())
     if problem:
         raise managed_file.HostError(problem)
     return {"changed": False, **result(held)}
@@ -240,7 +240,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    managed_file.finish(module, _gather_identity)
+    managed_file.run_and_exit(module, _gather_identity)
 
 
 if __name__ == "__main__":

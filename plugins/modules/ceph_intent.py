@@ -56,9 +56,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["intents"]
-    if module.check_mode and cluster.is_unknown():
+    if module.check_mode and cluster.lacks_connection_files():
         return _result(list(wanted), [])
-    with cluster.connected(module.params) as client:
+    with cluster.connect(module.params) as client:
         stored = {
             name: config_keys.get(client, f"{intents.PREFIX}{name}")
             for name in (*wanted, *module.params["removed"])
@@ -94,7 +94,7 @@ def main() -> None:
     for name, intent in module.params["intents"].items():
         if not isinstance(intent, dict):
             module.fail_json(msg=f"intents: {name} is {intent!r}; it must be a dictionary")
-    cluster.finish(module, _reconcile)
+    cluster.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

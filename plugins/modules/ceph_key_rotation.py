@@ -132,7 +132,7 @@ def begin(given: Mapping[str, Any]) -> dict[str, Any]:
     daemon = given["restarted"]
     if daemon and (given["osds_need_consent"] or not daemon.startswith("osd.")):
         _wait(given, "may not restart", lambda client: restart_checks.objection(client, daemon))
-    with cluster.connected(given) as client:
+    with cluster.connect(given) as client:
         if given["cipher"]:
             key_rotation.prefer_type(client, given["cipher"])
         instances = restart_checks.instances(client, daemon) if daemon else set()
@@ -147,7 +147,7 @@ def begin(given: Mapping[str, Any]) -> dict[str, Any]:
 def tell(given: Mapping[str, Any]) -> dict[str, Any]:
     """Try each daemon, then fail if one did not take its key."""
     errors = []
-    with cluster.connected(given) as client:
+    with cluster.connect(given) as client:
         for user in given["live"]:
             try:
                 key_rotation.tell_active_key(client, user)
@@ -160,11 +160,11 @@ def tell(given: Mapping[str, Any]) -> dict[str, Any]:
 
 def finish(given: Mapping[str, Any]) -> dict[str, Any]:
     if given["users"] and not given["commit_first"] and not _must_keep_mon_key(given):
-        with cluster.connected(given) as client:
+        with cluster.connect(given) as client:
             _commit(client, given)
     if given["restarted"]:
         _wait(given, "is not back after its restart", lambda client: _absence(client, given))
-    with cluster.connected(given) as client:
+    with cluster.connect(given) as client:
         _record(client, given)
     return {}
 
@@ -201,7 +201,7 @@ def _wait(given: Mapping[str, Any], failure: str, obstacle: Callable[[CephClient
     end = time.monotonic() + given["wait"]
     while True:
         try:
-            with cluster.connected(given) as client:
+            with cluster.connect(given) as client:
                 why = obstacle(client)
         except CephError as error:
             why = error.message
@@ -241,7 +241,7 @@ def main() -> None:
         required_if=[("state", state, ["generation"]) for state in ("begun", "finished")],
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconcile)
+    cluster.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -110,7 +110,7 @@ _SHARED_FOLDER_MODE = 0o755
 _EVERYBODY = 0o007
 
 
-def wanted(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
+def wanted_keyrings(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
     """Return the keyring files with their wanted content.
 
     A file that already has the right key keeps its whole content.
@@ -126,7 +126,7 @@ def _keyring_file(entry: dict[str, Any]) -> managed_file.ManagedFile:
     return managed_file.ManagedFile(entry["path"], text, 0o600, entry["owner"], keep=keep)
 
 
-def shared(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
+def application_keyrings(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
     """Return the keyring files of applications, with their wanted content.
 
     Several users may be in one file. The file may belong to an application's account.
@@ -137,7 +137,9 @@ def shared(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
         if entry["state"] == "present" or Path(path).exists():
             text = files[path].content if path in files else managed_file.read(path)
             if entry["state"] == "absent":
-                text = ceph_conf.without(text, {entity: ceph_conf.parse(text).get(entity, {})})
+                text = ceph_conf.remove_options(
+                    text, {entity: ceph_conf.parse(text).get(entity, {})}
+                )
             elif keyring.key_of(text, entity) != entry["key"]:
                 text = ceph_conf.edit(text, {entity: {"key": entry["key"]}})
             closed = Path(path).exists() and not Path(path).stat().st_mode & _EVERYBODY
@@ -145,11 +147,11 @@ def shared(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
     return list(files.values())
 
 
-def notes(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
+def record_files(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
     """Return the files that record the original content of each service's keyrings."""
     kept = [entry for entry in entries if entry["state"] == "present"]
     found = [
-        keyring_record.noted(
+        keyring_record.build_record_file(
             service, [_keyring_file(entry) for entry in kept if entry["service"] == service]
         )
         for service in sorted({entry["service"] for entry in kept} - {""})
@@ -157,14 +159,14 @@ def notes(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
     return [note for note in found if note]
 
 
-def restored(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
+def keyrings_to_restore(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
     """Return the keyring files that stay on the host when their service is removed.
 
     A keyring that existed before we wrote it gets its original content back. A keyring that
     somebody edited afterwards keeps the edited content.
     """
     texts = {
-        entry["path"]: keyring_record.without(entry["service"], entry["path"])
+        entry["path"]: keyring_record.content_after_removal(entry["service"], entry["path"])
         for entry in entries
         if entry["state"] == "absent" and entry["service"] and Path(entry["path"]).exists()
     }
@@ -175,13 +177,13 @@ def restored(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
     ]
 
 
-def unwanted(entries: list[dict[str, Any]]) -> list[str]:
+def paths_to_remove(entries: list[dict[str, Any]]) -> list[str]:
     """List the paths of the keyring files to remove.
 
     Our record of their original content stays until the service is removed, because this task may
     run again.
     """
-    staying = {file.path for file in restored(entries)}
+    staying = {file.path for file in keyrings_to_restore(entries)}
     paths = [entry["path"] for entry in entries if entry["state"] == "absent"]
     staying |= set(filter(as_found.had_keyring, paths))
     return [path for path in paths if path not in staying and Path(path).exists()]
@@ -226,16 +228,16 @@ def main() -> None:
         module.fail_json(msg=f"no key given for {', '.join(empty)}")
     try:
         program.require(module.params["programs"])
-        records = managed_file.difference(notes(entries))
-        files = shared(entries) if noted else wanted(entries)
+        records = managed_file.outdated_files(record_files(entries))
+        files = application_keyrings(entries) if noted else wanted_keyrings(entries)
         emptied = [one.path for one in files if noted and not ceph_conf.parse(one.content)]
         files = [one for one in files if one.path not in emptied]
-        changes = managed_file.difference([*files, *restored(entries)])
-        removals = emptied if noted else unwanted(entries)
+        changes = managed_file.outdated_files([*files, *keyrings_to_restore(entries)])
+        removals = emptied if noted else paths_to_remove(entries)
         diff = managed_file.diff(changes)
         if not module.check_mode:
             if noted:
-                client_keyrings.note(file.path for file in files)
+                client_keyrings.record_paths(file.path for file in files)
             mode = _SHARED_FOLDER_MODE if noted else _FOLDER_MODE
             apply([*records, *changes], removals, mode)
     except managed_file.HostError as error:

@@ -157,7 +157,7 @@ class Run:
     mons: list[str] = field(default_factory=list)
 
 
-def address(daemon: Mapping[str, Any]) -> str:
+def mon_address(daemon: Mapping[str, Any]) -> str:
     """Return a mon's IP address, from its setting `public_addrv` or else `public_addr`."""
     settings = daemon.get("settings") or {}
     found = _ADDRESS.search(str(settings.get("public_addrv") or ""))
@@ -178,7 +178,7 @@ class Keeper:
             cluster=self._cluster,
             fsid=str(parameters["fsid"] or section.get("fsid") or ""),
             node=self._node,
-            mons={str(one["id"]): address(one) for one in daemons if one["type"] == "mon"},
+            mons={str(one["id"]): mon_address(one) for one in daemons if one["type"] == "mon"},
             conf=parameters["conf"],
             programs={str(one["path"]): str(one["content"]) for one in parameters["files"]},
             override=self._conf_map_name(),
@@ -191,17 +191,17 @@ class Keeper:
         return kubernetes_versions.labels(self._cluster.image, detected)
 
     def _conf_map_name(self) -> str:
-        name = kubernetes_cluster.named(kubernetes_pod.CONF_MAP_OF_NODE, self._node)
+        name = kubernetes_cluster.object_name(kubernetes_pod.CONF_MAP_OF_NODE, self._node)
         there = [name] if self._api.get("ConfigMap", name) else []
-        return kubernetes_pod.conf_map(self._node, there)
+        return kubernetes_pod.conf_map_name(self._node, there)
 
-    def present(self, given: Sequence[Mapping[str, Any]]) -> None:
-        daemons = [self._with_certificate_type(one) for one in given]
+    def present(self, descriptions: Sequence[Mapping[str, Any]]) -> None:
+        daemons = [self._with_certificate_type(one) for one in descriptions]
         kinds = {str(one["type"]) for one in daemons}
         version = self._api.newest(kubernetes_cluster.BUDGET)
-        for body in kubernetes_desired.shared(self._cluster, kinds, version):
+        for body in kubernetes_desired.shared_objects(self._cluster, kinds, version):
             self._ensure_object(body)
-        for name in kubernetes_desired.unwanted(self._cluster, kinds):
+        for name in kubernetes_desired.unwanted_services(self._cluster, kinds):
             self._delete("Service", name)
         if "mgr" in kinds and self._cluster.section("dashboard").get("enabled"):
             self._ensure_dashboard_password()
@@ -217,14 +217,14 @@ class Keeper:
         if status:
             self._api.delete("ConfigMap", status["metadata"]["name"])
         if not self._check:
-            kubernetes_api.until(self._can_stop_waiting, self._wait)
+            kubernetes_api.wait_until(self._can_stop_waiting, self._wait)
             self._raise_if_mon_refused()
 
     def _with_certificate_type(self, daemon: Mapping[str, Any]) -> Mapping[str, Any]:
         """Return the daemon's description. For RGW with TLS, add the format of its TLS Secret."""
-        name = kubernetes_rgw.certificate(daemon)
+        name = kubernetes_rgw.certificate_secret_name(daemon)
         secret = self._api.get("Secret", name) if name else None
-        return kubernetes_rgw.certified(daemon, secret) if name else daemon
+        return kubernetes_rgw.with_certificate_type(daemon, secret) if name else daemon
 
     def _may_update_now(self, daemon: Mapping[str, Any]) -> bool:
         """Whether the daemon may be updated now. For MDS and RGW, first wait for earlier rollouts.
@@ -234,7 +234,7 @@ class Keeper:
         """
         if not self.run.rolling or daemon["type"] not in kubernetes_cluster.OF_OBJECTS:
             return True
-        return kubernetes_api.until(self._can_stop_waiting, self._wait)
+        return kubernetes_api.wait_until(self._can_stop_waiting, self._wait)
 
     def _ensure_supporting_objects(self, daemons: Sequence[Mapping[str, Any]]) -> None:
         """Write the Services, ConfigMaps and disruption budgets of MDS and RGW daemons.
@@ -284,29 +284,36 @@ class Keeper:
         wanted["metadata"]["labels"].update(self._version_labels)
         name = wanted["metadata"]["name"]
         live = self._api.get("Deployment", name)
-        if kubernetes_cluster.is_left_alone(live) or self._is_in_maintenance(daemon):
+        if kubernetes_cluster.has_do_not_reconcile(live) or self._is_in_maintenance(daemon):
             return
         if daemon["type"] == "mon":  # only a mon's init container may refuse the start
             self.run.mons.append(name)
-        if live and kubernetes_adoption.is_strange(live):
+        if live and kubernetes_adoption.is_unmanaged(live):
             self._adopt(live, wanted, str(daemon["type"]))
             return
         if live:
-            wanted = kubernetes_renewal.noted(live, wanted, self._cluster, str(daemon["type"]))
+            wanted = kubernetes_renewal.with_compatible_hash(
+                live, wanted, self._cluster, str(daemon["type"])
+            )
         keep: tuple[str, ...] = ("selector",)
-        if live and not kubernetes_renewal.is_asked(live, wanted):
-            wanted, keep = kubernetes_renewal.kept(live, wanted), ("selector", "template")
+        if live and not kubernetes_renewal.needs_new_pod(live, wanted):
+            wanted, keep = (
+                kubernetes_renewal.with_previous_template(live, wanted),
+                ("selector", "template"),
+            )
         body = (
-            kubernetes_api.merged(live, kubernetes_drift.marked(wanted), keep) if live else wanted
+            kubernetes_api.merged(live, kubernetes_drift.with_last_applied(wanted), keep)
+            if live
+            else wanted
         )
         differing = kubernetes_drift.differences(live, body) if live else ["all of it"]
-        fresh = kubernetes_drift.template_differs(live, body) if live else []
+        fresh = kubernetes_drift.template_differences(live, body) if live else []
         if fresh and not daemon.get("restart", True):
             self.run.waiting.append(f"{daemon['type']}.{daemon['id']}")
             return
         if not differing:
             return
-        self.run.before[name] = kubernetes_drift.told(differing)
+        self.run.before[name] = kubernetes_drift.summarize_paths(differing)
         self.run.actions.append(f"{'change' if live else 'create'} Deployment {name}")
         if fresh:
             self.run.restarted.append(f"{daemon['type']}.{daemon['id']}")
@@ -316,13 +323,15 @@ class Keeper:
 
     def _is_in_maintenance(self, daemon: Mapping[str, Any]) -> bool:
         """Whether the daemon is in maintenance: it has a Deployment labelled `do-not-reconcile`."""
-        return (daemon["type"], str(daemon["id"])) in kubernetes_maintenance.told(self._api)
+        return (daemon["type"], str(daemon["id"])) in kubernetes_maintenance.fetch_daemons(
+            self._api
+        )
 
     def _adopt(self, live: dict[str, Any], wanted: dict[str, Any], kind: str) -> None:
         """Adopt a Deployment from Rook by annotating it. The next run applies other changes."""
         self.run.actions.append(f"adopt Deployment {wanted['metadata']['name']}")
         if not self._check:
-            self._api.replace(kubernetes_adoption.adopted(live, wanted, kind))
+            self._api.replace(kubernetes_adoption.build_adopted_deployment(live, wanted, kind))
 
     def _can_stop_waiting(self) -> bool:
         """Whether the module can stop waiting for the pods.
@@ -332,14 +341,14 @@ class Keeper:
         than the pod's probes. The wait also ends if an init container refuses to start its daemon.
         """
         found = [live for name in self.run.rolling if (live := self._api.get("Deployment", name))]
-        waiting = [live for live in found if not kubernetes_desired.rolled_out(live)]
+        waiting = [live for live in found if not kubernetes_desired.is_rolled_out(live)]
         if waiting:
             return bool(self._refusals(waiting))
         return all(map(self._has_finished_init, set(self.run.made) & set(self.run.mons)))
 
     def _has_finished_init(self, mon: str) -> bool:
         live = self._api.get("Deployment", mon)
-        return live is None or kubernetes_desired.begun(self._pods(live))
+        return live is None or kubernetes_desired.has_finished_init(self._pods(live))
 
     def _raise_if_mon_refused(self) -> None:
         """Raise HostError with the init container's message if a mon refuses to start.
@@ -352,21 +361,23 @@ class Keeper:
             raise managed_file.HostError("; ".join(refused))
 
     def _refusals(self, deployments: Sequence[Mapping[str, Any]]) -> list[str]:
-        return kubernetes_desired.refusals([pod for one in deployments for pod in self._pods(one)])
+        return kubernetes_desired.permanent_init_errors(
+            [pod for one in deployments for pod in self._pods(one)]
+        )
 
     def _pods(self, deployment: Mapping[str, Any]) -> list[dict[str, Any]]:
         wanted = deployment["spec"]["selector"]["matchLabels"]
-        return self._api.list("Pod", kubernetes_cluster.as_text(wanted))
+        return self._api.list("Pod", kubernetes_cluster.format_selector(wanted))
 
     def absent(self, daemons: Sequence[Mapping[str, Any]]) -> None:
         if not daemons:
             return
-        self.run.actions += kubernetes_absence.take_away(
+        self.run.actions += kubernetes_absence.remove_daemons(
             self._api, self._cluster, daemons, self._wait, check=self._check
         )
         if all(one["type"] in kubernetes_cluster.OF_OBJECTS for one in daemons):
             return  # the crash collector and the exporter belong to the CephCluster
-        self.run.actions += kubernetes_absence.beside(
+        self.run.actions += kubernetes_absence.remove_node_services(
             self._api, self._cluster, self._node, check=self._check
         )
 
@@ -412,7 +423,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    kubernetes_api.finish(module, _reconcile)
+    kubernetes_api.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -52,7 +52,7 @@ if TYPE_CHECKING:
 _LINES = 3
 
 
-def words(pod: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+def container_problems(pod: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     """Yield (container name, reason) for each container of `pod` that is waiting or has failed.
 
     For an unscheduled pod, yield the scheduler's reason with an empty name.
@@ -76,16 +76,20 @@ def words(pod: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
             yield one["name"], f"container {one['name']} ended with {ended['exitCode']}"
 
 
-def _explain_daemon(api: kubernetes_api.Api, cluster: kubernetes_cluster.Cluster, one: Any) -> str:  # noqa: ANN401
-    name = kubernetes_cluster.deployment_name(one["type"], str(one["id"]))
-    selector = kubernetes_cluster.selector(cluster, one["type"], str(one["id"]))
-    pods = api.list("Pod", kubernetes_cluster.as_text(selector))
+def _explain_daemon(
+    api: kubernetes_api.Api,
+    cluster: kubernetes_cluster.Cluster,
+    daemon: Any,  # noqa: ANN401
+) -> str:
+    name = kubernetes_cluster.deployment_name(daemon["type"], str(daemon["id"]))
+    selector = kubernetes_cluster.selector(cluster, daemon["type"], str(daemon["id"]))
+    pods = api.list("Pod", kubernetes_cluster.format_selector(selector))
     if not pods:
         return f"{name}: no pod"
     found = [
         f"{text} {api.log(pod['metadata']['name'], container, _LINES) if container else ''}".strip()
         for pod in pods
-        for container, text in words(pod)
+        for container, text in container_problems(pod)
     ]
     return f"{name}: {'; '.join(found) or 'its pod runs'}"
 

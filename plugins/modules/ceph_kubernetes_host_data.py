@@ -83,13 +83,13 @@ _OSD = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}_.+")
 _MON = re.compile(r"mon-[a-z]+")
 
 
-def stores(root: Path) -> list[Path]:
+def mon_store_folders(root: Path) -> list[Path]:
     """List the folders that contain mons' stores."""
     found = root.iterdir() if root.is_dir() else iter(())
     return sorted(path for path in found if _MON.fullmatch(path.name) and path.is_dir())
 
 
-def is_ours(store: Path, key: str) -> bool:
+def belongs_to_cluster(store: Path, mon_key: str) -> bool:
     """Whether a mon's store belongs to this cluster.
 
     It does if its keyring contains the given `mon.` key, or if the store is empty. If the given key
@@ -98,16 +98,16 @@ def is_ours(store: Path, key: str) -> bool:
     text = managed_file.read(str(store / "data" / "keyring"))
     if not text:
         return not any((store / "data").glob("*"))
-    return key != "" and keyring.key_of(text, "mon.") == key
+    return mon_key != "" and keyring.key_of(text, "mon.") == mon_key
 
 
-def _folders(home: Path) -> list[Path]:
-    return sorted(home.iterdir()) if home.is_dir() else []
+def _folders(namespace_dir: Path) -> list[Path]:
+    return sorted(namespace_dir.iterdir()) if namespace_dir.is_dir() else []
 
 
-def _osd_folders(home: Path, fsid: str) -> tuple[list[Path], list[Path]]:
+def _osd_folders(namespace_dir: Path, fsid: str) -> tuple[list[Path], list[Path]]:
     """Return the folders of this cluster's OSDs, and the folders of other clusters' OSDs."""
-    found = [path for path in _folders(home) if _OSD.fullmatch(path.name)]
+    found = [path for path in _folders(namespace_dir) if _OSD.fullmatch(path.name)]
     ours = [path for path in found if path.name.startswith(f"{fsid}_")]
     return ours, [path for path in found if path not in ours]
 
@@ -115,7 +115,9 @@ def _osd_folders(home: Path, fsid: str) -> tuple[list[Path], list[Path]]:
 def _remove_cluster_data(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     root = Path(parameters["root"])
     home = root / parameters["namespace"]
-    mons = {store: is_ours(store, parameters["mon_key"]) for store in stores(root)}
+    mons = {
+        store: belongs_to_cluster(store, parameters["mon_key"]) for store in mon_store_folders(root)
+    }
     osds, others = _osd_folders(home, parameters["fsid"])
     kept = [*(store for store, own in mons.items() if not own), *others]
     shared = [] if kept else [path for path in _folders(home) if path.name in _SHARED]
@@ -164,9 +166,9 @@ def _remove_tree(path: Path) -> None:
             raise
 
 
-def _remove_if_empty(home: Path) -> None:
-    if home.is_dir() and not any(home.iterdir()):
-        home.rmdir()
+def _remove_if_empty(namespace_dir: Path) -> None:
+    if namespace_dir.is_dir() and not any(namespace_dir.iterdir()):
+        namespace_dir.rmdir()
 
 
 def main() -> None:

@@ -105,12 +105,12 @@ if TYPE_CHECKING:
     )
 
 
-def refusal(stored: Mapping[str, Any] | None, parameters: Mapping[str, Any]) -> str:
+def conflict_message(mon_secret: Mapping[str, Any] | None, parameters: Mapping[str, Any]) -> str:
     """Return an error message if the existing Secret conflicts with the task, else "".
 
     The fsid and the keys are compared. The message never contains a key.
     """
-    held = kubernetes_identity.read_identity(stored)
+    held = kubernetes_identity.read_identity(mon_secret)
     where = f"the Secret {kubernetes_identity.MON}"
     if held.fsid and held.fsid != parameters["fsid"].lower():
         return f"{where} belongs to the cluster {held.fsid}, not to {parameters['fsid']}: refused"
@@ -131,12 +131,14 @@ class Writer:
         self.written: list[str] = []
 
     def once(self, body: dict[str, Any], *, users: bool = False) -> None:
-        """Create a Secret or ConfigMap, or add its missing data keys. Existing values never change.
+        """Create a Secret or ConfigMap, or add its missing data keys.
 
-        Also add a missing ownerReference, so that a manually restored object is deleted with the
-        cluster. If Rook created the ConfigMap, add our label, so that we notice changes to it.
-        `users=True` means that users manage the object: a missing owner or label then causes no
-        update.
+        Existing values never change. Missing metadata is added too:
+
+        - the ownerReference, so that a manually restored object is deleted with the cluster
+        - our label on a ConfigMap from Rook, so that we notice changes to it
+
+        Pass `users=True` for an object that users manage. Missing metadata then causes no update.
         """
         live = self._api.get(body["kind"], body["metadata"]["name"]) or {}
         held = live.get("data") or {}
@@ -157,8 +159,11 @@ class Writer:
         A different order of the addresses is not a change.
         """
         live = self._api.get("Secret", body["metadata"]["name"])
-        held, wanted = kubernetes_identity.values(live), kubernetes_identity.values(body)
-        same = kubernetes_identity.same_config(held, wanted)
+        held, wanted = (
+            kubernetes_identity.secret_values(live),
+            kubernetes_identity.secret_values(body),
+        )
+        same = kubernetes_identity.has_same_mons(held, wanted)
         if live is None or not same or _lacks_owner_or_label(live, body):
             self.kept(body)
 
@@ -177,12 +182,12 @@ def _lacks_owner_or_label(live: Mapping[str, Any], body: Mapping[str, Any]) -> b
     return not owned or not (labelled or body["kind"] == "Secret")
 
 
-def addressed(
+def assign_mon_addresses(
     cluster: Cluster,
     writer: Writer,
     api: Api,
     mons: Sequence[Mapping[str, Any]],
-    known: kubernetes_identity.MonMap,
+    mon_map: kubernetes_identity.MonMap,
 ) -> dict[str, Mon]:
     """Return the mons with their addresses, by name.
 
@@ -191,7 +196,7 @@ def addressed(
     nodes = api.nodes(cluster.hostname_label)
     found = {}
     for mon in mons:
-        held = known.mons.get(mon["name"])
+        held = mon_map.mons.get(mon["name"])
         address = mon["address"] or (held.address if held else "")
         own = nodes.get(mon["host"], "")
         if not cluster.host_network and (not address or address != own):
@@ -226,26 +231,26 @@ def _ensure_mon_service(cluster: Cluster, writer: Writer, api: Api, mon: str, ad
 def _write_identity(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
-    problem = refusal(api.get("Secret", kubernetes_identity.MON), parameters)
+    problem = conflict_message(api.get("Secret", kubernetes_identity.MON), parameters)
     if problem:
         raise managed_file.HostError(problem)
     keys = parameters["mon_key"], parameters["admin_key"]
     writer = Writer(api, check=check)
-    for body in kubernetes_identity.identity(cluster, parameters["fsid"].lower(), *keys):
+    for body in kubernetes_identity.identity_secrets(cluster, parameters["fsid"].lower(), *keys):
         writer.once(body)
-    writer.once(kubernetes_identity.override(cluster), users=True)
+    writer.once(kubernetes_identity.override_config_map(cluster), users=True)
     stored = api.get("ConfigMap", kubernetes_identity.ENDPOINTS) or {}
-    known = kubernetes_client_conf.mon_map(api)
-    mons = addressed(cluster, writer, api, parameters["mons"], known)
+    known = kubernetes_client_conf.read_mon_map(api)
+    mons = assign_mon_addresses(cluster, writer, api, parameters["mons"], known)
     wanted = replace(known, mons=mons)
-    endpoints = kubernetes_identity.endpoints(cluster, wanted)
+    endpoints = kubernetes_identity.endpoints_config_map(cluster, wanted)
     if wanted != known or not stored or _lacks_owner_or_label(stored, endpoints):
         writer.kept(endpoints)
-    writer.config(kubernetes_identity.config(cluster, wanted))
+    writer.config(kubernetes_identity.mon_host_secret(cluster, wanted))
     if not check:
         if wanted != known:
             listed = kubernetes_identity.mon_endpoints(wanted)
-            kubernetes_csi_objects.follow(api, cluster, listed)
+            kubernetes_csi_objects.update_mon_addresses(api, cluster, listed)
         hosts = kubernetes_identity.mon_host(wanted)
         fsid, admin = parameters["fsid"].lower(), parameters["admin_key"]
         user = kubernetes_identity.ADMIN
@@ -270,7 +275,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    kubernetes_api.finish(module, _write_identity)
+    kubernetes_api.run_and_exit(module, _write_identity)
 
 
 if __name__ == "__main__":

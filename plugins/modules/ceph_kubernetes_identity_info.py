@@ -98,48 +98,48 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 )
 
 
-def conflict(held: kubernetes_identity.Identity, wanted: str) -> str:
-    if not wanted or held.fsid in ("", wanted):
+def conflict_message(identity: kubernetes_identity.Identity, wanted_fsid: str) -> str:
+    if not wanted_fsid or identity.fsid in ("", wanted_fsid):
         return ""
     return (
-        f"the Secret {kubernetes_identity.MON} belongs to {held.fsid}, not to {wanted}. "
+        f"the Secret {kubernetes_identity.MON} belongs to {identity.fsid}, not to {wanted_fsid}. "
         "Nothing was changed. If that cluster is gone, remove the Secret by hand"
     )
 
 
 def result(
-    held: kubernetes_identity.Identity,
-    found: kubernetes_identity.MonMap,
+    identity: kubernetes_identity.Identity,
+    mon_map: kubernetes_identity.MonMap,
     node: str,
-    offer: dict[str, str],
+    new_identity: dict[str, str],
 ) -> dict[str, Any]:
-    epoch = int(found.formed)
+    epoch = int(mon_map.formed)
     mons = [
-        {"id": mon.name, "path": "", "fsid": held.fsid, "epoch": epoch, "problem": ""}
-        for mon in found.mons.values()
-        if mon.node == node and held.fsid
+        {"id": mon.name, "path": "", "fsid": identity.fsid, "epoch": epoch, "problem": ""}
+        for mon in mon_map.mons.values()
+        if mon.node == node and identity.fsid
     ]
     return {
-        "fsid": held.fsid,
-        "mon_key": held.mon_key,
-        "admin_key": held.admin_key,
+        "fsid": identity.fsid,
+        "mon_key": identity.mon_key,
+        "admin_key": identity.admin_key,
         "mons": mons,
-        "formed": found.formed and bool(held.fsid),
+        "formed": mon_map.formed and bool(identity.fsid),
         "osd_fsids": [],
-        "offer": offer,
+        "offer": new_identity,
     }
 
 
 def _gather_identity(parameters: dict[str, Any]) -> dict[str, Any]:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
-    held, found = kubernetes_client_conf.from_secrets(api)
-    problem = conflict(held, parameters["fsid"].lower())
+    held, found = kubernetes_client_conf.load_and_write_conf(api)
+    problem = conflict_message(held, parameters["fsid"].lower())
     if problem:
         raise managed_file.HostError(problem)
     detected = api.get("ConfigMap", kubernetes_versions.DETECTED)
     only_aes = kubernetes_versions.knows_only_aes(cluster.image, detected)
-    offer = keyring.offer(held.mon_key, held.admin_key, only_aes=only_aes)
+    offer = keyring.generate_identity(held.mon_key, held.admin_key, only_aes=only_aes)
     return result(held, found, parameters["node"], offer)
 
 

@@ -93,11 +93,11 @@ def with_key(values: Mapping[str, str], user: str, key: str) -> dict[str, str]:
 
 def restart(api: kubernetes_api.Api, daemon: str, seconds: float) -> None:
     for deployment in _deployments(api, daemon):
-        selector = kubernetes_cluster.as_text(deployment["spec"]["selector"]["matchLabels"])
+        selector = kubernetes_cluster.format_selector(deployment["spec"]["selector"]["matchLabels"])
         ready = _ready_pods(api, selector)
         for number, pod in enumerate(api.list("Pod", selector)):
             recovered = partial(_has_ready_pods, api, selector, ready)
-            if number and not kubernetes_api.until(recovered, seconds):
+            if number and not kubernetes_api.wait_until(recovered, seconds):
                 text = f"the new pod of {daemon} is not ready, so its other pods are not replaced"
                 raise kubernetes_api.KubernetesError(text)
             api.delete("Pod", pod["metadata"]["name"])
@@ -109,7 +109,7 @@ def _deployments(api: kubernetes_api.Api, daemon: str) -> list[dict[str, Any]]:
     else:
         kind, daemon_id = daemon_types.of_entity(daemon)
         found = list(filter(None, [api.get("Deployment", kind.deployment(daemon_id))]))
-    return [one for one in found if not kubernetes_cluster.is_left_alone(one)]
+    return [one for one in found if not kubernetes_cluster.has_do_not_reconcile(one)]
 
 
 def _has_ready_pods(api: kubernetes_api.Api, selector: str, count: int) -> bool:
@@ -131,13 +131,13 @@ def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     for user, key in parameters["new_keys"].items():
         for name in secret_names(user):
             live = api.get("Secret", name)
-            values = with_key(identity.values(live), user, key)
-            if live and values != identity.values(live):
+            values = with_key(identity.secret_values(live), user, key)
+            if live and values != identity.secret_values(live):
                 written.append(name)
                 if not check:
                     api.replace({**live, "data": identity.secret(cluster, name, values)["data"]})
     if not check:
-        client_conf.from_secrets(api)  # the next task may need the admin's new key
+        client_conf.load_and_write_conf(api)  # the next task may need the admin's new key
         for daemon in parameters["restarts"]:
             restart(api, daemon, parameters["wait"])
     return {"changed": bool(written or parameters["restarts"]), "written": written}
@@ -153,7 +153,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    kubernetes_api.finish(module, _reconcile)
+    kubernetes_api.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -109,13 +109,17 @@ class Keyrings:
     def written(self, entry: dict[str, Any]) -> bool:
         entity, key = entry["entity"], entry["key"]
         name = kubernetes_identity.keyring_name(entity)
-        held = kubernetes_identity.values(self._api.get("Secret", name))
+        held = kubernetes_identity.secret_values(self._api.get("Secret", name))
         drivers = bool(kubernetes_csi.secret_name(entity))
-        if kubernetes_csi.is_held(held, entity, key) if drivers else _has_key(held, entity, key):
+        if (
+            kubernetes_csi.secret_has_user(held, entity, key)
+            if drivers
+            else _has_key(held, entity, key)
+        ):
             return False
         cluster = self._cluster.seen_by({"type": "", "object": entry.get("object")})
         if drivers:
-            values = kubernetes_csi.user(entity, key)
+            values = kubernetes_csi.user_secret_data(entity, key)
             wanted = kubernetes_identity.secret(self._cluster, name, values)
         else:
             text = keyring.render(entity, key)
@@ -137,8 +141,8 @@ class Keyrings:
         return not uids if not self._cluster.uid else self._cluster.uid in uids
 
 
-def _has_key(held: dict[str, str], entity: str, key: str) -> bool:
-    return keyring.key_of(held.get("keyring", ""), entity) == key
+def _has_key(secret_data: dict[str, str], entity: str, key: str) -> bool:
+    return keyring.key_of(secret_data.get("keyring", ""), entity) == key
 
 
 def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
@@ -185,7 +189,7 @@ def main() -> None:
     empty = [one["entity"] for one in entries if one["state"] == "present" and not one["key"]]
     if empty and not module.check_mode:
         module.fail_json(msg=f"no key given for {', '.join(empty)}")
-    kubernetes_api.finish(module, _reconcile)
+    kubernetes_api.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -61,18 +61,20 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 )
 
 
-def raised(found: kubernetes_identity.MonMap, mons: list[str]) -> kubernetes_identity.MonMap:
-    return replace(found, highest=max([found.highest, *map(letters.place, mons)]))
+def with_raised_max_mon_id(
+    mon_map: kubernetes_identity.MonMap, mons: list[str]
+) -> kubernetes_identity.MonMap:
+    return replace(mon_map, highest=max([mon_map.highest, *map(letters.place, mons)]))
 
 
 def _record_quorum(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
     stored = api.get("ConfigMap", kubernetes_identity.ENDPOINTS) or {}
-    found = kubernetes_identity.read_map(stored.get("data"))
-    wanted = raised(found, parameters["mons"])
+    found = kubernetes_identity.parse_mon_map(stored.get("data"))
+    wanted = with_raised_max_mon_id(found, parameters["mons"])
     if wanted != found and not check:
-        api.ensure(kubernetes_identity.endpoints(cluster, wanted))
+        api.ensure(kubernetes_identity.endpoints_config_map(cluster, wanted))
     return {"changed": wanted != found, "highest": wanted.highest}
 
 
@@ -84,7 +86,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    kubernetes_api.finish(module, _record_quorum)
+    kubernetes_api.run_and_exit(module, _record_quorum)
 
 
 if __name__ == "__main__":

@@ -92,8 +92,10 @@ def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
             if not check:
                 api.replace(wanted)
         if osd["stage"] == "stopped" and not check:
-            stopped.append(kubernetes_cluster.as_text(live["spec"]["selector"]["matchLabels"]))
-    kubernetes_api.until(
+            stopped.append(
+                kubernetes_cluster.format_selector(live["spec"]["selector"]["matchLabels"])
+            )
+    kubernetes_api.wait_until(
         lambda: not any(api.list("Pod", selector) for selector in stopped), parameters["wait"]
     )
     return {"changed": bool(actions), "actions": actions}
@@ -112,7 +114,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    kubernetes_api.finish(module, _reconcile)
+    kubernetes_api.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

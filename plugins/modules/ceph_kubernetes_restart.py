@@ -67,13 +67,13 @@ if TYPE_CHECKING:
 def _restart_daemons(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
-    held = kubernetes_maintenance.told(api)
+    held = kubernetes_maintenance.fetch_daemons(api)
     names = [name for name in map(_type_and_id, parameters["daemons"]) if name not in held]
     pods = {one["metadata"]["name"] for name in names for one in _pods(api, cluster, *name)}
     if not check:
         for pod in sorted(pods):
             api.delete("Pod", pod)
-        kubernetes_api.until(
+        kubernetes_api.wait_until(
             lambda: _are_pods_replaced(api, cluster, names, pods), float(parameters["wait"])
         )
     return {"changed": bool(pods), "actions": [f"delete Pod {pod}" for pod in sorted(pods)]}
@@ -87,21 +87,21 @@ def _pods(
     api: kubernetes_api.Api, cluster: kubernetes_cluster.Cluster, kind: str, daemon_id: str
 ) -> list[dict[str, Any]]:
     selector = kubernetes_cluster.selector(cluster, kind, daemon_id)
-    return api.list("Pod", kubernetes_cluster.as_text(selector))
+    return api.list("Pod", kubernetes_cluster.format_selector(selector))
 
 
 def _are_pods_replaced(
     api: kubernetes_api.Api,
     cluster: kubernetes_cluster.Cluster,
     names: Sequence[tuple[str, str]],
-    old: set[str],
+    old_pod_names: set[str],
 ) -> bool:
     """Whether the old pods are gone and every Deployment has a new pod that runs."""
     for name in names:
-        if old & {one["metadata"]["name"] for one in _pods(api, cluster, *name)}:
+        if old_pod_names & {one["metadata"]["name"] for one in _pods(api, cluster, *name)}:
             return False
         live = api.get("Deployment", kubernetes_cluster.deployment_name(*name))
-        if live and not kubernetes_desired.rolled_out(live):
+        if live and not kubernetes_desired.is_rolled_out(live):
             return False
     return True
 
@@ -115,7 +115,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    kubernetes_api.finish(module, _restart_daemons)
+    kubernetes_api.run_and_exit(module, _restart_daemons)
 
 
 if __name__ == "__main__":

@@ -110,7 +110,7 @@ class Secrets:
         name, present = entry["name"], entry["state"] == "present"
         try:
             live = self._api.get("Secret", name)
-            if live and kubernetes_user_secrets.owner(live) != entry["owner"]["uid"]:
+            if live and kubernetes_user_secrets.owner_uid(live) != entry["owner"]["uid"]:
                 if present:
                     self.failures.append(f"Secret {name}: {_name_conflict_message(entry)}")
             elif present:
@@ -123,7 +123,7 @@ class Secrets:
     def _write(self, entry: Mapping[str, Any], live: dict[str, Any] | None) -> None:
         wanted = kubernetes_user_secrets.secret(self._cluster, entry)
         if live:
-            wanted = kubernetes_user_secrets.over(live, wanted)
+            wanted = kubernetes_user_secrets.build_replacement(live, wanted)
             if not kubernetes_user_secrets.differs(live, wanted):
                 return
         if not self._check:
@@ -176,7 +176,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    kubernetes_api.finish(module, _reconcile)
+    kubernetes_api.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

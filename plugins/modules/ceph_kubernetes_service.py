@@ -121,7 +121,7 @@ class Keeper:
             return
         if name == kubernetes_pruner.NAME:
             version = self._api.newest(kubernetes_cluster.CRON_JOB)
-            self._ensure_object(kubernetes_pruner.job(self._cluster, version, record))
+            self._ensure_object(kubernetes_pruner.cron_job(self._cluster, version, record))
             return
         made = kubernetes_services.deployment(self._cluster, name, self._node, record)
         for wanted in (made, *kubernetes_services.services(self._cluster, name)):
@@ -134,7 +134,7 @@ class Keeper:
         after an interruption, the next run repeats the work.
         """
         stored = self._api.get("ConfigMap", kubernetes_identity.ENDPOINTS) or {}
-        mons = kubernetes_identity.read_map(stored.get("data"))
+        mons = kubernetes_identity.parse_mon_map(stored.get("data"))
         version = self._api.newest(kubernetes_slices.KIND)
         wanted = kubernetes_slices.slices(self._cluster, mons, version)
         for one in wanted:
@@ -146,38 +146,40 @@ class Keeper:
             self._api, self._cluster, listed, check=self._check
         )
         live = self._api.get("ConfigMap", kubernetes_csi.CONFIG)
-        self._ensure_object(kubernetes_csi.config(self._cluster, listed, record, live))
+        self._ensure_object(kubernetes_csi.config_map(self._cluster, listed, record, live))
 
-    def _ensure_osd_budgets(self, asked: Mapping[str, Any], record: str) -> None:
+    def _ensure_osd_budgets(self, drain_settings: Mapping[str, Any], record: str) -> None:
         """Write the wanted PodDisruptionBudgets for OSDs, then delete the obsolete ones.
 
         The drain state ConfigMap is written last, because its `record` annotation marks the work as
         done. So after an interruption, the next run repeats the work.
         """
         version = self._api.newest(kubernetes_cluster.BUDGET)
-        wanted = kubernetes_budgets.budgets(self._cluster, version, asked)
+        wanted = kubernetes_budgets.budgets(self._cluster, version, drain_settings)
         for one in wanted:
             self._ensure_object(one)
         self._delete_osd_budgets({one["metadata"]["name"] for one in wanted})
         live = self._api.get("ConfigMap", kubernetes_budgets.STATE)
         now = datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
-        self._ensure_object(kubernetes_budgets.state(self._cluster, asked, record, live, now))
+        self._ensure_object(
+            kubernetes_budgets.drain_config_map(self._cluster, drain_settings, record, live, now)
+        )
 
-    def _delete_osd_budgets(self, but: set[str]) -> None:
+    def _delete_osd_budgets(self, names_to_keep: set[str]) -> None:
         found = self._api.list(kubernetes_cluster.BUDGET, f"rook_cluster={self._cluster.namespace}")
         names = {one["metadata"]["name"] for one in found}
-        for name in sorted(filter(kubernetes_budgets.is_of_osds, names - but)):
+        for name in sorted(filter(kubernetes_budgets.is_osd_budget, names - names_to_keep)):
             self._delete_object(kubernetes_cluster.BUDGET, name)
 
     def _ensure_object(self, wanted: dict[str, Any]) -> None:
         kind, name = wanted["kind"], wanted["metadata"]["name"]
         live = self._api.get(kind, name)
-        if kubernetes_cluster.is_left_alone(live):
+        if kubernetes_cluster.has_do_not_reconcile(live):
             return
-        differing = kubernetes_drift.unlike(live, wanted) if live else ["all of it"]
+        differing = kubernetes_drift.paths_to_update(live, wanted) if live else ["all of it"]
         if not differing:
             return
-        self.before[name] = kubernetes_drift.told(differing)
+        self.before[name] = kubernetes_drift.summarize_paths(differing)
         self.actions.append(f"{'change' if live else 'create'} {kind} {name}")
         if not self._check:
             self._api.ensure(wanted, keep=_KEPT.get(kind, ()))
@@ -212,10 +214,10 @@ class Keeper:
             if not self._check:
                 self._api.delete(kind, name)
 
-    def _runs_on_other_nodes(self, name: str, own: str) -> bool:
+    def _runs_on_other_nodes(self, name: str, own_deployment: str) -> bool:
         selector = f"app={kubernetes_services.APPS[name]},rook_cluster={self._cluster.namespace}"
         found = self._api.list("Deployment", selector)
-        return any(one["metadata"]["name"] != own for one in found)
+        return any(one["metadata"]["name"] != own_deployment for one in found)
 
 
 _KEPT = {"Deployment": ("selector",), "Service": kubernetes_api.SERVICE_KEEPS}
@@ -244,7 +246,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    kubernetes_api.finish(module, _reconcile)
+    kubernetes_api.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

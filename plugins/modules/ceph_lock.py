@@ -91,10 +91,10 @@ if TYPE_CHECKING:
 class Locks:
     """The cluster lock: a file on this host, and optionally an entry in the config-key store."""
 
-    def __init__(self, mine: Claim, store: claims.Store | None) -> None:
+    def __init__(self, own_claim: Claim, store: claims.Store | None) -> None:
         self._here = locks.HostStore(locks.FILE)
         self._store = store
-        self.mine = mine
+        self.mine = own_claim
 
     def observe(self) -> dict[str, Claim]:
         """Return the claims on the lock by id. Each is from a run that holds or requests it."""
@@ -110,12 +110,14 @@ class Locks:
         """
         with self._here.alone():
             found = self._here.claim()
-            holder = claims.rival([found] if found else [], self.mine.id, time.time())
+            holder = claims.find_competing_claim(
+                [found] if found else [], self.mine.id, time.time()
+            )
             if holder:
                 return holder
             self._here.put(replace(self.mine, expires=time.time() + self.mine.seconds))
         if self._store:
-            holder = claims.take(self._store, self.mine, time.time, time.sleep)
+            holder = claims.acquire_lock(self._store, self.mine, time.time, time.sleep)
         if holder:
             self._release_host_lock()
         return holder
@@ -135,39 +137,49 @@ class Locks:
 
 
 @contextmanager
-def opened(parameters: Mapping[str, Any], *, check: bool) -> Iterator[Locks]:
+def open_locks(parameters: Mapping[str, Any], *, check: bool) -> Iterator[Locks]:
     """Yield the cluster lock. It is connected to Ceph if the option `in_cluster` is true.
 
-    Exception: in check mode or with `state: absent`, only the local lock file is used if this host
-    lacks the files needed to connect.
+    This host may lack the files needed to connect. That is allowed in check mode and with
+    `state: absent`. Only the local lock file is used then.
     """
     mine = claims.Claim(parameters["owner"], parameters["id"], parameters["seconds"], 0.0)
     optional = check or parameters["state"] == "absent"
-    if not parameters["in_cluster"] or (optional and cluster.is_unknown()):
+    if not parameters["in_cluster"] or (optional and cluster.lacks_connection_files()):
         yield Locks(mine, None)
         return
-    with cluster.connected(parameters) as client:
+    with cluster.connect(parameters) as client:
         yield Locks(mine, locks.CephStore(client))
 
 
-def difference(seen: Mapping[str, Claim], mine: Claim, state: str, now: float) -> dict[str, str]:
+def difference(
+    current_claims: Mapping[str, Claim], own_claim: Claim, state: str, now: float
+) -> dict[str, str]:
     """Return the lock's owner before and after the task.
 
     Both names are the same if the lock keeps its owner.
     """
-    held = claims.rival(seen.values(), mine.id, now)
-    ours = mine.owner if mine.id in seen and claims.seconds_left(seen[mine.id], now) else ""
+    held = claims.find_competing_claim(current_claims.values(), own_claim.id, now)
+    ours = (
+        own_claim.owner
+        if own_claim.id in current_claims and claims.seconds_left(current_claims[own_claim.id], now)
+        else ""
+    )
     if held:
         return {"before": held.owner, "after": held.owner}
-    return {"before": ours, "after": mine.owner if state == "present" else ""}
+    return {"before": ours, "after": own_claim.owner if state == "present" else ""}
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted, now = module.params["state"], time.time()
-    with opened(module.params, check=module.check_mode) as places:
+    with open_locks(module.params, check=module.check_mode) as places:
         seen, mine = places.observe(), places.mine
         diff = difference(seen, mine, wanted, now)
-        holder = claims.rival(seen.values(), mine.id, now) if wanted == "present" else None
+        holder = (
+            claims.find_competing_claim(seen.values(), mine.id, now)
+            if wanted == "present"
+            else None
+        )
         ours = mine.id in seen
         if module.check_mode:
             pass
@@ -181,7 +193,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             holder = places.take()
     return {
         "changed": diff["before"] != diff["after"] and not holder,
-        "holder": claims.shown(holder, now) if holder else None,
+        "holder": claims.describe_claim(holder, now) if holder else None,
         "diff": diff,
     }
 
@@ -204,7 +216,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconcile)
+    cluster.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -140,7 +140,7 @@ def difference(current: Modules, wanted: Sequence[Mapping[str, Any]]) -> dict[st
     }
 
 
-def misplaced(current: Modules, wanted: Sequence[Mapping[str, Any]]) -> list[str]:
+def modules_to_restart(current: Modules, wanted: Sequence[Mapping[str, Any]]) -> list[str]:
     """List the mgr modules that need a restart.
 
     A module needs one if the task requests it, or if the module serves the wrong URL.
@@ -156,20 +156,22 @@ def _must_restart(current: Modules, module: Mapping[str, Any]) -> bool:
     return bool(url) and not _url_matches(url, place)
 
 
-def _url_matches(url: str, place: Mapping[str, Any]) -> bool:
+def _url_matches(url: str, wanted_parts: Mapping[str, Any]) -> bool:
     parts = urlsplit(url)
     found = {"port": parts.port, "scheme": parts.scheme, "path": parts.path}
-    return all(str(found[part]) == str(place[part]) for part in found if place.get(part))
+    return all(
+        str(found[part]) == str(wanted_parts[part]) for part in found if wanted_parts.get(part)
+    )
 
 
-def settled(client: CephClient, wanted: Sequence[Mapping[str, Any]]) -> Modules:
+def wait_for_urls(client: CephClient, wanted: Sequence[Mapping[str, Any]]) -> Modules:
     """Wait a few seconds for the mgr modules to serve the wanted URLs. Return their state.
 
     Some modules move to a new URL without a restart.
     """
     until = time.monotonic() + _MOVING_SECONDS
     current = observe(client)
-    while time.monotonic() < until and misplaced(current, _without_forced_restart(wanted)):
+    while time.monotonic() < until and modules_to_restart(current, _without_forced_restart(wanted)):
         time.sleep(_PAUSE)
         current = observe(client)
     return current
@@ -230,8 +232,8 @@ def _force_enable(client: CephClient, name: str) -> None:
         client.command("mgr module enable", module=name, force="--force")
 
 
-def _enable(client: CephClient, name: str, until: float) -> None:
-    while not _try_enable(client, name, last=time.monotonic() > until):
+def _enable(client: CephClient, name: str, deadline: float) -> None:
+    while not _try_enable(client, name, last=time.monotonic() > deadline):
         time.sleep(_PAUSE)
 
 
@@ -252,13 +254,13 @@ def _try_enable(client: CephClient, name: str, *, last: bool) -> bool:
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["modules"]
     current = Modules(available=False, enabled=frozenset(), always_on=frozenset())
-    if module.check_mode and cluster.is_unknown():
+    if module.check_mode and cluster.lacks_connection_files():
         changes = difference(current, wanted)
         restarts = []
     else:
-        with cluster.connected(module.params) as client:
-            current = observe(client) if module.check_mode else settled(client, wanted)
-            changes, restarts = difference(current, wanted), misplaced(current, wanted)
+        with cluster.connect(module.params) as client:
+            current = observe(client) if module.check_mode else wait_for_urls(client, wanted)
+            changes, restarts = difference(current, wanted), modules_to_restart(current, wanted)
             if not module.check_mode:
                 force, patience = not current.available, module.params["patience"]
                 apply(client, changes, force=force, patience=patience)
@@ -290,7 +292,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconcile)
+    cluster.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

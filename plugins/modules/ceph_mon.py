@@ -137,7 +137,7 @@ def _addresses(mon: Mapping[str, Any]) -> frozenset[str]:
     return frozenset(f"{one['type']}:{one['addr']}" for one in vector)
 
 
-def parse(addrs: str) -> frozenset[str]:
+def parse_addresses(addrs: str) -> frozenset[str]:
     """Read addresses in a form like `[v2:[fd00::1]:3300,v1:[fd00::1]:6789]`.
 
     The order of the addresses does not matter.
@@ -153,12 +153,12 @@ def difference(current: Members, mons: Sequence[Mapping[str, Any]]) -> Changes:
         {
             name: addrs
             for name, addrs in wanted.items()
-            if addrs and name in current.addrs and parse(addrs) != current.addrs[name]
+            if addrs and name in current.addrs and parse_addresses(addrs) != current.addrs[name]
         },
     )
 
 
-def refusal(current: Members, changes: Changes) -> str:
+def refusal_reason(current: Members, changes: Changes) -> str:
     """Return why the changes are not allowed, or "" if they are."""
     return _removal_refusal(current, changes.removals) or _address_change_refusal(current, changes)
 
@@ -192,7 +192,7 @@ def _address_change_refusal(current: Members, changes: Changes) -> str:
 
 
 def apply(
-    client: CephClient, changes: Changes, current: Members, seconds: float
+    client: CephClient, changes: Changes, current: Members, timeout: float
 ) -> tuple[list[str], list[str]]:
     """Remove mons and change mon addresses, one mon at a time.
 
@@ -202,18 +202,22 @@ def apply(
     staying, done = set(current.quorum), []
     for name in changes.removals:
         staying.discard(name)
-        _change_monmap(client, "mon rm", {"name": name}, staying, seconds)
+        _change_monmap(client, "mon rm", {"name": name}, staying, timeout)
     for name, addrs in changes.addresses.items():
         arguments = {"name": name, "addrs": addrs}
-        epoch = _change_monmap(client, "mon set-addrs", arguments, staying - {name}, seconds)
+        epoch = _change_monmap(client, "mon set-addrs", arguments, staying - {name}, timeout)
         done.append(name)
-        if _wait_for_quorum(client, epoch, {name}, min(seconds, _REJOIN_SECONDS)):
+        if _wait_for_quorum(client, epoch, {name}, min(timeout, _REJOIN_SECONDS)):
             return done, [name]
     return done, []
 
 
 def _change_monmap(
-    client: CephClient, command: str, arguments: dict[str, Any], voters: set[str], seconds: float
+    client: CephClient,
+    command: str,
+    arguments: dict[str, Any],
+    required_mons: set[str],
+    timeout: float,
 ) -> int:
     """Change the monmap, and wait until the given mons are in the new quorum.
 
@@ -226,19 +230,19 @@ def _change_monmap(
         # The mon may join the election before it answers. The new quorum shows whether it worked.
         if error.errno != errno.ETIMEDOUT:
             raise
-    missing = _wait_for_quorum(client, before, voters, seconds)
+    missing = _wait_for_quorum(client, before, required_mons, timeout)
     if missing:
         raise CephError(0, f"after {command} {arguments['name']} not in quorum: {missing}")
     return before
 
 
 def _wait_for_quorum(
-    client: CephClient, before: int, voters: set[str], seconds: float
+    client: CephClient, old_epoch: int, required_mons: set[str], timeout: float
 ) -> list[str]:
     """Wait until a new election has ended with the given mons in quorum.
 
-    The parameter `before` is the old election epoch. Return [] on success. After a timeout, return
-    what is still missing, such as `mon.a`.
+    The parameter `old_epoch` is the old election epoch. Return [] on success. After a timeout,
+    return what is still missing, such as `mon.a`.
     """
 
     def look() -> readiness.Look:
@@ -246,19 +250,19 @@ def _wait_for_quorum(
             status = client.command("quorum_status")
         except CephError as error:
             return readiness.Look([f"an answer ({error.message})"], {})
-        if int(status["election_epoch"]) == before:
+        if int(status["election_epoch"]) == old_epoch:
             return readiness.Look(["a new election"], {})
-        missing = sorted(voters - set(status["quorum_names"]))
+        missing = sorted(required_mons - set(status["quorum_names"]))
         return readiness.Look([f"mon.{name}" for name in missing], {})
 
-    return readiness.until_ready(look, seconds)[0].missing
+    return readiness.wait_until_ready(look, timeout)[0].missing
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    with cluster.connected(module.params) as client:
+    with cluster.connect(module.params) as client:
         current = observe(client)
         changes = difference(current, module.params["mons"])
-        problem = refusal(current, changes)
+        problem = refusal_reason(current, changes)
         if problem:
             module.fail_json(msg=problem)
         removals, addresses = changes
@@ -293,7 +297,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconcile)
+    cluster.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

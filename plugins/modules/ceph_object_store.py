@@ -108,10 +108,10 @@ _REMOVED = {name: _STORE[name] for name in ("name", "pools")}
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["stores"]
-    if module.check_mode and cluster.is_unknown():
+    if module.check_mode and cluster.lacks_connection_files():
         return commands.result([line for store in wanted for line in _creation_commands(store)])
     done: list[str] = []
-    with cluster.connected(module.params) as client:
+    with cluster.connect(module.params) as client:
         there = {str(pool["pool_name"]) for pool in client.command("osd dump")["pools"]}
         failures = [
             failure
@@ -123,7 +123,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             for store in module.params["removed"]
             for failure in _remove_store(client, store, done, check=module.check_mode)
         ]
-    return commands.checked(module, done, failures)
+    return commands.result_or_fail(module, done, failures)
 
 
 def _creation_commands(store: Mapping[str, Any]) -> Iterator[str]:
@@ -132,17 +132,21 @@ def _creation_commands(store: Mapping[str, Any]) -> Iterator[str]:
 
 
 def _ensure_store(
-    store: Mapping[str, Any], there: Collection[str], done: list[str], *, check: bool
+    store: Mapping[str, Any],
+    existing_pools: Collection[str],
+    command_log: list[str],
+    *,
+    check: bool,
 ) -> Iterator[str]:
     """Create or update an object store's realm, zone group and zone.
 
     Stop at the first failure and yield its message. The Ceph commands for this change are logged in
-    the list `done`.
+    the list `command_log`.
     """
     name = store["name"]
-    missing = object_stores.missing_pools(store, there)
+    missing = object_stores.missing_pools(store, existing_pools)
     if missing and check:
-        done.extend(_creation_commands(store))
+        command_log.extend(_creation_commands(store))
         return
     if missing:
         yield f"object store {name}: the pools {', '.join(missing)} are not there"
@@ -150,43 +154,43 @@ def _ensure_store(
     try:
         for words in object_stores.commands(store, object_stores.observe(name)):
             if not check:
-                object_stores.send(name, words)
-            done.append(_format_command(store, words))
+                object_stores.run_admin(name, words)
+            command_log.append(_format_command(store, words))
     except HostError as error:
         yield f"object store {name}: {error}"
 
 
 def _remove_store(
-    client: CephClient, store: Mapping[str, Any], done: list[str], *, check: bool
+    client: CephClient, store: Mapping[str, Any], command_log: list[str], *, check: bool
 ) -> Iterator[str]:
     """Remove an object store unless it has buckets.
 
     Stop at the first failure and yield its message. The Ceph commands for this change are logged in
-    the list `done`.
+    the list `command_log`.
     """
     name = store["name"]
     try:
         rules = client.command("osd crush rule dump")
         there = {one["name"]: one for one in pools.pools(client.command("osd dump"), rules, {})}
         found = object_store_removal.observe(name, there)
-        if left := object_store_removal.buckets(name, there, found):
+        if left := object_store_removal.describe_buckets(name, there, found):
             yield f"object store {name}: it {pool_removal.NOT_EMPTY}: buckets: [{left}]"
             return
         for words in object_store_removal.realm_commands(name, found):
             if not check:
-                object_stores.send(name, words)
-            done.append(_format_command(store, words))
-        last = object_store_removal.is_last(name, found)
+                object_stores.run_admin(name, words)
+            command_log.append(_format_command(store, words))
+        last = object_store_removal.is_last_store(name, found)
         for command in object_store_removal.pool_commands(store, there, last=last):
             if not check:
                 client.command(command.prefix, **command.arguments)
-            done.append(command.shown)
+            command_log.append(command.shown)
     except (CephError, HostError) as error:
         yield f"object store {name}: {error}"
 
 
-def _format_command(store: Mapping[str, Any], words: Collection[str]) -> str:
-    return f"{store['name']}: {' '.join(words)}"
+def _format_command(store: Mapping[str, Any], arguments: Collection[str]) -> str:
+    return f"{store['name']}: {' '.join(arguments)}"
 
 
 def main() -> None:
@@ -198,7 +202,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconcile)
+    cluster.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

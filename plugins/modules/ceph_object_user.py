@@ -147,7 +147,7 @@ _REMOVED = {name: _USER[name] for name in ("name", "store")}
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["users"]
-    if module.check_mode and cluster.is_unknown():
+    if module.check_mode and cluster.lacks_connection_files():
         new = (
             _format_command(one, words)
             for one in wanted
@@ -157,7 +157,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     done: list[str] = []
     failures: list[str] = []
     foreign: list[dict[str, str]] = []
-    with cluster.connected(module.params) as client:
+    with cluster.connect(module.params) as client:
         pools = {
             str(pool["pool_name"]): pool["pool"] for pool in client.command("osd dump")["pools"]
         }
@@ -173,21 +173,21 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             for user in module.params["removed"]
             for failure in _remove_user(client, user, pools, done, check=module.check_mode)
         ]
-    return commands.checked(module, done, failures, foreign=foreign)
+    return commands.result_or_fail(module, done, failures, foreign=foreign)
 
 
 def _ensure_user(
     client: CephClient,
     user: Mapping[str, Any],
     pools: Mapping[str, int],
-    done: list[str],
+    command_log: list[str],
     *,
     check: bool,
 ) -> Iterator[str]:
     """Create, adopt or update one object store user.
 
     Yield a message if the object store is missing. Other failures raise an error. The Ceph commands
-    for this change are logged in the list `done`.
+    for this change are logged in the list `command_log`.
     """
     name, store = user["name"], user["store"]
     there = pools.get(f"{store}.rgw.meta")
@@ -201,8 +201,8 @@ def _ensure_user(
         record.claim(exists=found is not None, differences=differing)
     for words in object_users.commands(user, found):
         if not check:
-            object_stores.send(store, words)
-        done.append(_format_command(user, words))
+            object_stores.run_admin(store, words)
+        command_log.append(_format_command(user, words))
     if user["record"]:
         record.write(user["record"])
 
@@ -211,7 +211,7 @@ def _remove_user(
     client: CephClient,
     user: Mapping[str, Any],
     pools: Collection[str],
-    done: list[str],
+    command_log: list[str],
     *,
     check: bool,
 ) -> Iterator[str]:
@@ -224,15 +224,15 @@ def _remove_user(
     try:
         if f"{store}.rgw.meta" in pools and _read_user(user) is not None:
             if buckets := _buckets(store, name):
-                left = f"buckets: {pool_removal.some(buckets)}"
+                left = f"buckets: {pool_removal.abbreviate_names(buckets)}"
                 yield f"user {name} of object store {store}: it {pool_removal.NOT_EMPTY}: {left}"
                 return
             words = ("user", "rm", f"--uid={name}")
             if not check:
-                object_stores.send(store, words)
-            done.append(_format_command(user, words))
+                object_stores.run_admin(store, words)
+            command_log.append(_format_command(user, words))
         if not check:
-            made_objects.forget(client, KIND, f"{store}/{name}")
+            made_objects.delete_record(client, KIND, f"{store}/{name}")
     except (CephError, HostError) as error:
         yield f"user {name} of object store {store}: {error}"
 
@@ -240,7 +240,7 @@ def _remove_user(
 def _buckets(store: str, name: str) -> list[str]:
     """List the first few buckets of a user. Older Ceph releases ignore the limit and list all."""
     asked = ("bucket", "list", f"--max-entries={pool_removal.NAMED + 1}", f"--uid={name}")
-    answer = object_stores.ask(store, asked)
+    answer = object_stores.query_admin(store, asked)
     listed = answer.get("buckets", answer) if isinstance(answer, dict) else answer
     return [str(one) for one in listed]
 
@@ -252,7 +252,7 @@ def _read_user(user: Mapping[str, Any]) -> Mapping[str, Any] | None:
     `object_users`.
     """
     try:
-        found: Mapping[str, Any] = object_stores.ask(
+        found: Mapping[str, Any] = object_stores.query_admin(
             user["store"], ("user", "info", f"--uid={user['name']}")
         )
     except HostError as error:
@@ -262,8 +262,8 @@ def _read_user(user: Mapping[str, Any]) -> Mapping[str, Any] | None:
     return found
 
 
-def _format_command(user: Mapping[str, Any], words: Collection[str]) -> str:
-    return f"{user['store']}: {' '.join(words)}"
+def _format_command(user: Mapping[str, Any], arguments: Collection[str]) -> str:
+    return f"{user['store']}: {' '.join(arguments)}"
 
 
 def main() -> None:
@@ -275,7 +275,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconcile)
+    cluster.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -209,11 +209,11 @@ class Plan:
 
 
 def observe(wanted: Sequence[Mapping[str, Any]]) -> dict[str, blank.Look]:
-    return blank.looks(entry["path"] for entry in wanted)
+    return blank.inspect_devices(entry["path"] for entry in wanted)
 
 
 def difference(
-    seen: Mapping[str, blank.Look],
+    inspections: Mapping[str, blank.Look],
     wanted: Sequence[Mapping[str, Any]],
     fsid: str,
     *,
@@ -227,12 +227,14 @@ def difference(
     prepare: dict[str, Mapping[str, Any]] = {}
     refused = []
     for entry in wanted:
-        look = seen[entry["path"]]
-        there = len(prepare_orders.on_device(on_volumes, look.device, fsid))
-        if osd_prepare.is_ours(look.label, fsid) or there >= (entry.get("osds_per_device") or 1):
+        look = inspections[entry["path"]]
+        there = len(prepare_orders.osds_on_device(on_volumes, look.device, fsid))
+        if osd_prepare.is_finished_cluster_osd(look.label, fsid) or there >= (
+            entry.get("osds_per_device") or 1
+        ):
             continue
-        reason = "" if there else blank.refusal(look, allow_loop=allow_loop)
-        reason = reason or ceph_volume_commands.problem(entry, look.type, look.size)
+        reason = "" if there else blank.refusal_reason(look, allow_loop=allow_loop)
+        reason = reason or ceph_volume_commands.refusal_reason(entry, look.type, look.size)
         if reason and not osd_prepare.is_unfinished(look):
             refused.append((entry["path"], reason))
         else:
@@ -240,21 +242,21 @@ def difference(
     return Plan(tuple(prepare.values()), tuple(refused))
 
 
-def _lvm_osds(seen: Mapping[str, blank.Look]) -> list[lvm_list.LvmOsd]:
+def _lvm_osds(inspections: Mapping[str, blank.Look]) -> list[lvm_list.LvmOsd]:
     """List the OSDs on logical volumes.
 
     This is slow, so ceph-volume is asked only if a wanted device has logical volumes.
     """
     marks = {"LVM2_member", "crypto_LUKS"}
-    if any(marks & set(look.signatures) or look.type == "lvm" for look in seen.values()):
-        return prepare_orders.listed()
+    if any(marks & set(look.signatures) or look.type == "lvm" for look in inspections.values()):
+        return prepare_orders.list_lvm_osds()
     return []
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     parameters = module.params
     program.require(["ceph-volume", "ceph-osd", "ceph-bluestore-tool"])
-    with osd_prepare.alone() as lock:
+    with osd_prepare.hold_host_lock() as lock:
         settled = [] if module.check_mode else _recover_unfinished_osds(parameters)
         seen = observe(parameters["devices"])
         plan = difference(
@@ -273,11 +275,11 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 
 
 def _recover_unfinished_osds(parameters: Mapping[str, Any]) -> list[str]:
-    osd_prepare.sweep()
+    osd_prepare.remove_leftover_secrets()
     records = prepare_records.all_records()
     if not records:
         return []
-    with osd_prepare.connected(parameters) as osds:
+    with osd_prepare.connect_for_cleanup(parameters) as osds:
         return prepare_recovery.recover(parameters["fsid"], osds, records)
 
 
@@ -290,7 +292,7 @@ def _prepare_devices(
         raise HostError(
             "no keys of client.bootstrap-osd and client.ceph-orchestrator-osd were given"
         )
-    with osd_prepare.connected(parameters) as osds:
+    with osd_prepare.connect_for_cleanup(parameters) as osds:
         return osd_prepare.prepare_all(plan.prepare, parameters, osds, lock)
 
 

@@ -85,9 +85,9 @@ def apply(client: CephClient, current: Mapping[int, str], changes: Mapping[int, 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     osds = module.params["osds"]
-    if module.check_mode and cluster.is_unknown():
+    if module.check_mode and cluster.lacks_connection_files():
         return {"changed": False, "classes": {}}
-    with cluster.connected(module.params) as client:
+    with cluster.connect(module.params) as client:
         current = readiness.device_classes(client)
         changes = difference(current, osds)
         if not module.check_mode:
@@ -114,7 +114,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconcile)
+    cluster.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

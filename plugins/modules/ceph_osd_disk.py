@@ -115,8 +115,8 @@ class Done(NamedTuple):
 
 
 def observe(owner: sanitize.Owner, devices: Sequence[str]) -> list[sanitize.Verdict]:
-    seen = blank.looks(devices)
-    return [sanitize.judge(seen[path], owner) for path in dict.fromkeys(devices)]
+    seen = blank.inspect_devices(devices)
+    return [sanitize.decide_wipe(seen[path], owner) for path in dict.fromkeys(devices)]
 
 
 def owner_of(fsid: str) -> sanitize.Owner:
@@ -129,12 +129,14 @@ def owner_of(fsid: str) -> sanitize.Owner:
     return sanitize.Owner(fsid, frozenset(uuid for one in records for uuid in one.uuids()))
 
 
-def of_volumes(uuids: Sequence[str], fsid: str, known: Sequence[lvm_list.LvmOsd]) -> list[Done]:
+def decide_lvm_removals(
+    uuids: Sequence[str], fsid: str, lvm_osds: Sequence[lvm_list.LvmOsd]
+) -> list[Done]:
     """Decide which of the OSDs on logical volumes may be removed.
 
     The volumes' tags must name this cluster. An OSD that is not found counts as already removed.
     """
-    by_uuid = {osd.uuid: osd for osd in known}
+    by_uuid = {osd.uuid: osd for osd in lvm_osds}
     found = []
     for uuid in dict.fromkeys(uuids):
         osd = by_uuid.get(uuid)
@@ -148,24 +150,26 @@ def of_volumes(uuids: Sequence[str], fsid: str, known: Sequence[lvm_list.LvmOsd]
 
 
 def apply(
-    verdicts: Sequence[sanitize.Verdict], owner: sanitize.Owner, way: sanitize.Way
+    verdicts: Sequence[sanitize.Verdict], owner: sanitize.Owner, wipe_options: sanitize.Way
 ) -> list[Done]:
     """Wipe the disks that passed the safety check, in parallel because large disks are slow."""
     with ThreadPoolExecutor(max_workers=_AT_ONCE) as pool:
-        return list(pool.map(lambda verdict: _wipe_disk(verdict, owner, way), verdicts))
+        return list(pool.map(lambda verdict: _wipe_disk(verdict, owner, wipe_options), verdicts))
 
 
-def _wipe_disk(verdict: sanitize.Verdict, owner: sanitize.Owner, way: sanitize.Way) -> Done:
+def _wipe_disk(
+    verdict: sanitize.Verdict, owner: sanitize.Owner, wipe_options: sanitize.Way
+) -> Done:
     if not verdict.clear:
         return Done(verdict.path, reason=verdict.refusal)
     try:
-        sanitize.clear(verdict.device, owner, way)
+        sanitize.clear(verdict.device, owner, wipe_options)
     except HostError as error:
         return Done(verdict.path, reason=str(error))
     return Done(verdict.path, changed=True)
 
 
-def _zap_lvm_osd(osd: lvm_list.LvmOsd, way: sanitize.Way) -> Done:
+def _zap_lvm_osd(osd: lvm_list.LvmOsd, wipe_options: sanitize.Way) -> Done:
     """Remove an OSD's logical volumes.
 
     The OSD is named by its uuid, because two clusters may have the same OSD number. An encrypted
@@ -174,8 +178,8 @@ def _zap_lvm_osd(osd: lvm_list.LvmOsd, way: sanitize.Way) -> Done:
     command = ["ceph-volume", "lvm", "zap", "--destroy", "--osd-fsid", osd.uuid]
     try:
         _raise_if_running(osd)
-        if way.method == sanitize.COMPLETE and blank.look(osd.path).label:
-            sanitize.clear(osd.path, sanitize.Owner(osd.fsid), way)
+        if wipe_options.method == sanitize.COMPLETE and blank.inspect_device(osd.path).label:
+            sanitize.clear(osd.path, sanitize.Owner(osd.fsid), wipe_options)
         program.run(command, _ZAP_SECONDS)
     except HostError as error:
         return Done(osd.uuid, reason=str(error))
@@ -201,7 +205,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     owner = owner_of(given["fsid"])
     verdicts = observe(owner, given["devices"])
     known = _list_lvm_osds(module) if given["osds"] else []
-    volumes = of_volumes(given["osds"], given["fsid"], known)
+    volumes = decide_lvm_removals(given["osds"], given["fsid"], known)
     if module.check_mode:
         done = [Done(one.path, one.clear, one.refusal) for one in verdicts] + volumes
     else:
@@ -219,7 +223,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 
 def _list_lvm_osds(module: AnsibleModule) -> list[lvm_list.LvmOsd]:
     errors: list[str] = []
-    known = lvm_list.ask(_LIST_SECONDS, errors)
+    known = lvm_list.list_osds(_LIST_SECONDS, errors)
     if errors:
         module.fail_json(msg="; ".join(errors))
     return known
@@ -228,7 +232,7 @@ def _list_lvm_osds(module: AnsibleModule) -> list[lvm_list.LvmOsd]:
 def _rescan_devices(devices: Sequence[str]) -> None:
     """Make udev rescan the devices, because the next disk listing uses udev's data."""
     if devices:
-        systemctl.triggered(devices, _LIST_SECONDS)
+        systemctl.trigger_udev(devices, _LIST_SECONDS)
 
 
 def main() -> None:
@@ -243,7 +247,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    managed_file.finish(module, _reconcile)
+    managed_file.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

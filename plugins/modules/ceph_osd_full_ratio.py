@@ -89,10 +89,12 @@ def apply(client: CephClient, kinds: list[str], wanted: Mapping[str, float]) -> 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     given = {kind: module.params[kind] for kind in full_ratios.KINDS}
-    wanted = {kind: full_ratios.exact(value) for kind, value in given.items() if value is not None}
-    if module.check_mode and cluster.is_unknown():
+    wanted = {
+        kind: full_ratios.round_ratio(value) for kind, value in given.items() if value is not None
+    }
+    if module.check_mode and cluster.lacks_connection_files():
         return result(_DEFAULTS, difference(_DEFAULTS, wanted), wanted)
-    with cluster.connected(module.params) as client:
+    with cluster.connect(module.params) as client:
         current = observe(client)
         kinds = difference(current, wanted)
         if not module.check_mode:
@@ -120,7 +122,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconcile)
+    cluster.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -89,7 +89,7 @@ def apply(client: CephClient, changes: Changes) -> None:
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    with cluster.connected(module.params) as client:
+    with cluster.connect(module.params) as client:
         current = observe(client)
         changes = difference(current, module.params["present"], module.params["absent"])
         after = (current | set(changes.set)) - set(changes.unset)
@@ -110,7 +110,7 @@ def main() -> None:
         argument_spec={**cluster.ARGUMENTS, "present": names, "absent": names},
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconcile)
+    cluster.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -62,7 +62,7 @@ if TYPE_CHECKING:
 
 
 def observe(client: CephClient, osds: Sequence[int]) -> dict[str, Any]:
-    found = stoppable.ask(client, osds)
+    found = stoppable.check_osds(client, osds)
     return {"ok": found.ok, "reason": found.reason, "booted": _boot_epochs(client, osds)}
 
 
@@ -72,7 +72,7 @@ def _boot_epochs(client: CephClient, osds: Sequence[int]) -> Mapping[str, int]:
 
 
 def _check_ok_to_stop(module: AnsibleModule) -> dict[str, Any]:
-    with cluster.connected(module.params) as client:
+    with cluster.connect(module.params) as client:
         return {"changed": False, **observe(client, module.params["osds"])}
 
 
@@ -84,7 +84,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _check_ok_to_stop)
+    cluster.run_and_exit(module, _check_ok_to_stop)
 
 
 if __name__ == "__main__":

@@ -68,7 +68,7 @@ def apply(client: CephClient, release: str) -> None:
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = str(module.params["release"])
-    with cluster.connected(module.params) as client:
+    with cluster.connect(module.params) as client:
         current = observe(client)
         rises = difference(current, wanted)
         if rises and not module.check_mode:
@@ -82,7 +82,7 @@ def main() -> None:
         argument_spec={**cluster.ARGUMENTS, "release": {"type": "str", "required": True}},
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconcile)
+    cluster.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -174,9 +174,9 @@ def apply(client: CephClient, changes: Changes, crush_location: str) -> None:
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    if module.check_mode and cluster.is_unknown():
+    if module.check_mode and cluster.lacks_connection_files():
         return {"changed": False, "weights": {}, "affinities": {}}
-    with cluster.connected(module.params) as client:
+    with cluster.connect(module.params) as client:
         current = observe(client)
         place = module.params["crush_location"]
         changes = difference(current, module.params["osds"], placing=bool(place))

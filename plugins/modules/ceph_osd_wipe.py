@@ -105,7 +105,7 @@ def labelled(found: Sequence[devices.Device], given: Mapping[str, Any]) -> list[
 
 
 def _zap_volume(path: str) -> None:
-    if Path(path).exists() and device_lock.is_running(path):
+    if Path(path).exists() and device_lock.has_running_osd(path):
         raise HostError(f"an OSD runs on {path}, so it is left alone")
     destroy = ["--destroy"] if Path(path).name.startswith(_MADE_BY_CEPH_VOLUME) else []
     program.run(["ceph-volume", "lvm", "zap", *destroy, path], _ZAP_SECONDS)
@@ -113,7 +113,9 @@ def _zap_volume(path: str) -> None:
 
 def _wipe(given: Mapping[str, Any], *, check: bool) -> list[str]:
     found = devices.collect(_LIST_SECONDS)
-    volumes = tagged(prepare_volumes.volumes(), given) if lvm_list.may_hold_osds(found) else []
+    volumes = (
+        tagged(prepare_volumes.read_volume_tags(), given) if lvm_list.may_hold_osds(found) else []
+    )
     if check:
         return volumes or labelled(found, given)
     for path in volumes:
@@ -122,13 +124,13 @@ def _wipe(given: Mapping[str, Any], *, check: bool) -> list[str]:
     owner = sanitize.Owner(given["fsid"], frozenset([given["uuid"]]), only=given["uuid"])
     for path in disks:
         sanitize.clear(path, owner, sanitize.Way())
-        systemctl.triggered([path], _LIST_SECONDS)
+        systemctl.trigger_udev([path], _LIST_SECONDS)
     return [*volumes, *disks]
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     try:
-        with osd_prepare.alone():
+        with osd_prepare.hold_host_lock():
             wiped = _wipe(module.params, check=module.check_mode)
     except (OSError, devices.DeviceError) as error:
         raise HostError(str(error)) from error
@@ -144,7 +146,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    managed_file.finish(module, _reconcile)
+    managed_file.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -207,10 +207,12 @@ def observe(client: CephClient) -> tuple[dict[str, Mapping[str, Any]], set[str]]
     return {pool["name"]: pool for pool in found}, {rule["rule_name"] for rule in rules}
 
 
-def send(client: CephClient, wave: Mapping[str, commands.Command]) -> dict[str, Exception]:
+def send_batch(
+    client: CephClient, command_by_pool: Mapping[str, commands.Command]
+) -> dict[str, Exception]:
     """Send one Ceph command per pool, all at the same time. Return the errors by pool."""
-    new = [pool for pool, command in wave.items() if command.prefix == pool_setup.INIT]
-    others = {pool: command for pool, command in wave.items() if pool not in new}
+    new = [pool for pool, command in command_by_pool.items() if command.prefix == pool_setup.INIT]
+    others = {pool: command for pool, command in command_by_pool.items() if pool not in new}
     answers = client.together([(one.prefix, one.arguments) for one in others.values()])
     pairs = (*zip(others, answers), *zip(new, _init_rbd_pools(new)))
     return {pool: answer for pool, answer in pairs if isinstance(answer, Exception)}
@@ -234,11 +236,11 @@ def _init_rbd_pool(pool: str) -> HostError | None:
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["pools"]
-    if module.check_mode and cluster.is_unknown():
+    if module.check_mode and cluster.lacks_connection_files():
         new = (one for pool in wanted for one in pool_setup.commands(pool, None, ()))
         return commands.result([one.shown for one in new])
     done: list[str] = []
-    with cluster.connected(module.params) as client:
+    with cluster.connect(module.params) as client:
         found, rules = observe(client)
         owned = any(pool["owner"] for pool in wanted)
         begun = client.command("config-key dump", key=made_objects.NEW_POOL) if owned else ()
@@ -256,33 +258,33 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         stay = {one.partition(": ")[0] for one in failures}
         gone = [name for name in module.params["removed"] if f"pool {name}" not in stay]
         failures += _set_rbd_statistics(client, wanted, gone, done, check=module.check_mode)
-    return commands.checked(module, done, failures)
+    return commands.result_or_fail(module, done, failures)
 
 
 def _add_crush_rules(
     client: CephClient,
-    due: dict[str, list[commands.Command]],
-    done: list[str],
+    pending_commands: dict[str, list[commands.Command]],
+    command_log: list[str],
     *,
     check: bool,
 ) -> Iterator[str]:
     """Add the CRUSH rules that require rewriting the whole CRUSH map, one at a time.
 
-    The parameter `due` maps each pool to its pending Ceph commands. The commands for these rules
-    are removed from it. If adding a rule fails, yield the error and drop all commands of that pool,
-    so that the pool is not created.
+    The parameter `pending_commands` maps each pool to its pending Ceph commands. The commands for
+    these rules are removed from it. If adding a rule fails, yield the error and drop all commands
+    of that pool, so that the pool is not created.
     """
-    for pool, found in due.items():
+    for pool, found in pending_commands.items():
         rules = [one for one in found if one.prefix == pool_setup.TEXT_RULE]
         try:
             for rule in rules:
                 program.require([crush_text.PROGRAM])
                 if not check:
-                    crush_text.add(client, **rule.arguments)
-                done.append(rule.shown)
-            due[pool] = [one for one in found if one not in rules]
+                    crush_text.add_rule(client, **rule.arguments)
+                command_log.append(rule.shown)
+            pending_commands[pool] = [one for one in found if one not in rules]
         except (CephError, HostError) as error:
-            due[pool] = []
+            pending_commands[pool] = []
             yield f"pool {pool}: {error}"
 
 
@@ -290,7 +292,7 @@ def _start_emptying_pools(client: CephClient, names: Iterable[str]) -> Iterator[
     """Start deleting the RBD images in the named pools. Yield a message for each failure."""
     for name in names:
         try:
-            pool_emptying.begin(client, name)
+            pool_emptying.start_for_pool(client, name)
         except (CephError, HostError) as error:  # noqa: PERF203 - the others go on
             yield f"pool {name}: {error}"
 
@@ -298,41 +300,41 @@ def _start_emptying_pools(client: CephClient, names: Iterable[str]) -> Iterator[
 def _remove_pools(
     client: CephClient,
     names: Iterable[str],
-    found: Mapping[str, Mapping[str, Any]],
-    done: list[str],
+    existing_pools: Mapping[str, Mapping[str, Any]],
+    command_log: list[str],
     *,
     check: bool,
 ) -> Iterator[str]:
     """Delete the named pools if they are empty. If a pool cannot be deleted, yield the reason."""
     for name in names:
-        used = {str(pool["rule"]) for pool in found.values() if pool["name"] != name}
+        used = {str(pool["rule"]) for pool in existing_pools.values() if pool["name"] != name}
         try:
-            left = _rbd_contents(found[name]) if name in found else ""
+            left = _rbd_contents(existing_pools[name]) if name in existing_pools else ""
         except (CephError, HostError) as error:
             yield f"pool {name}: {error}"
             continue
         if left:
             yield f"pool {name}: it {pool_removal.NOT_EMPTY}: {left}"
         else:
-            due = {name: list(pool_removal.commands(name, found.get(name), used))}
-            yield from _send_commands(client, due, done, check=check)
+            due = {name: list(pool_removal.commands(name, existing_pools.get(name), used))}
+            yield from _send_commands(client, due, command_log, check=check)
 
 
 def _set_rbd_statistics(
     client: CephClient,
     pools: Iterable[Mapping[str, Any]],
-    gone: Iterable[str],
-    done: list[str],
+    deleted_pools: Iterable[str],
+    command_log: list[str],
     *,
     check: bool,
 ) -> Iterator[str]:
     """Enable or disable RBD statistics as each pool requests. Disable them for deleted pools."""
     told = {one["name"]: one["statistics"] for one in pools}
     wanted = {name: on for name, on in told.items() if on is not None}
-    wanted.update(dict.fromkeys(gone, False))
+    wanted.update(dict.fromkeys(deleted_pools, False))
     if wanted:
-        due = list(pool_statistics.commands(pool_statistics.current(client), wanted))
-        yield from _send_commands(client, {", ".join(wanted): due}, done, check=check)
+        due = list(pool_statistics.commands(pool_statistics.read_option(client), wanted))
+        yield from _send_commands(client, {", ".join(wanted): due}, command_log, check=check)
 
 
 def _rbd_contents(pool: Mapping[str, Any]) -> str:
@@ -340,14 +342,14 @@ def _rbd_contents(pool: Mapping[str, Any]) -> str:
 
     Only a replicated pool can contain images. But any pool can be the data pool of an image.
     """
-    listed = "" if pool["erasure_coded"] else pool_removal.contents(pool["name"])
-    return listed or pool_removal.data(pool["name"])
+    listed = "" if pool["erasure_coded"] else pool_removal.describe_images(pool["name"])
+    return listed or pool_removal.describe_remaining_objects(pool["name"])
 
 
 def _send_commands(
     client: CephClient,
-    due: Mapping[str, Sequence[commands.Command]],
-    done: list[str],
+    pending_commands: Mapping[str, Sequence[commands.Command]],
+    command_log: list[str],
     *,
     check: bool,
 ) -> Iterator[str]:
@@ -355,22 +357,22 @@ def _send_commands(
 
     The commands are sent in rounds, with one command per pool in each round. If a command fails,
     yield the error and skip the remaining commands of that pool. Successful commands are logged in
-    the list `done`.
+    the list `command_log`.
     """
     failed: set[str] = set()
-    for number in range(max(map(len, due.values()), default=0)):
+    for number in range(max(map(len, pending_commands.values()), default=0)):
         wave = {
             pool: found[number]
-            for pool, found in due.items()
+            for pool, found in pending_commands.items()
             if number < len(found) and pool not in failed
         }
         try:
-            errors = {} if check else send(client, wave)
+            errors = {} if check else send_batch(client, wave)
         except CephError as error:  # the connection is lost
             yield f"pools {', '.join(wave)}: {error}"
             return
         failed |= errors.keys()
-        done.extend(command.shown for pool, command in wave.items() if pool not in errors)
+        command_log.extend(command.shown for pool, command in wave.items() if pool not in errors)
         yield from (f"pool {pool}: {error}" for pool, error in errors.items())
 
 
@@ -384,7 +386,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconcile)
+    cluster.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

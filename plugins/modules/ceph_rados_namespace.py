@@ -133,7 +133,7 @@ class Namespaces:
     def empty(self, pool: str, name: str) -> None:
         """Start deleting the RBD images in a RADOS namespace."""
         if pool in self._pools and name in _namespace_names(pool):
-            pool_emptying.begin_part(self._client, f"{pool}/{name}")
+            pool_emptying.start_for_namespace(self._client, f"{pool}/{name}")
 
     def remove(self, pool: str, name: str) -> None:
         """Remove a RADOS namespace and our record of it. Raise HostError if it has images."""
@@ -142,7 +142,7 @@ class Namespaces:
                 raise HostError(f"it {pool_removal.NOT_EMPTY}: {left}")
             self._run("remove", pool, name)
         if not self._check:
-            made_objects.forget(self._client, KIND, f"{pool}/{name}")
+            made_objects.delete_record(self._client, KIND, f"{pool}/{name}")
 
     def _run(self, verb: str, pool: str, name: str) -> None:
         if not self._check:
@@ -165,11 +165,11 @@ def _namespace_names(pool: str) -> set[str]:
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted, removed = module.params["namespaces"], module.params["removed"]
-    if module.check_mode and cluster.is_unknown():
+    if module.check_mode and cluster.lacks_connection_files():
         return commands.result(
             [_format_command("create", one["pool"], one["name"]) for one in wanted]
         )
-    with cluster.connected(module.params) as client:
+    with cluster.connect(module.params) as client:
         pools = {one["pool_name"]: one["pool"] for one in client.command("osd dump")["pools"]}
         work = Namespaces(client, pools, check=module.check_mode)
         forced = [one for one in removed if one["emptied"] and not module.check_mode]
@@ -178,13 +178,13 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             *_apply_to_each(work.empty, forced),
             *_apply_to_each(work.remove, removed),
         ]
-    return commands.checked(module, work.done, failures)
+    return commands.result_or_fail(module, work.done, failures)
 
 
-def _apply_to_each(act: Any, places: list[dict[str, str]]) -> Iterator[str]:  # noqa: ANN401 - a method
-    for one in places:
+def _apply_to_each(action: Any, namespaces: list[dict[str, str]]) -> Iterator[str]:  # noqa: ANN401 - a method
+    for one in namespaces:
         try:
-            act(one["pool"], one["name"])
+            action(one["pool"], one["name"])
         except (CephError, HostError) as error:  # noqa: PERF203 - the others go on
             yield f"namespace {one['name']} of pool {one['pool']}: {error}"
 
@@ -197,7 +197,7 @@ def main() -> None:
         argument_spec={**cluster.ARGUMENTS, "namespaces": places, "removed": removed},
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconcile)
+    cluster.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

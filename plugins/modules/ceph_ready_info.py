@@ -142,12 +142,12 @@ _PAUSE = 0.5
 
 def observe(client: CephClient, parameters: Mapping[str, Any]) -> Look:
     """Check whether the task's mons, mgrs and OSDs are ready. Skip unneeded queries."""
-    looks = [readiness.mons(client.command("mon dump"), parameters["mons"])]
+    looks = [readiness.check_mons(client.command("mon dump"), parameters["mons"])]
     if parameters["mgrs"]:
-        looks.append(readiness.mgrs(client.command("mgr dump"), parameters["mgrs"]))
+        looks.append(readiness.check_mgrs(client.command("mgr dump"), parameters["mgrs"]))
     found: dict[str, Any] = {"osds": [], "unknown_osds": []}
     if parameters["osds"]:
-        looks.append(readiness.osds(client.command("osd dump"), parameters["osds"]))
+        looks.append(readiness.check_osds(client.command("osd dump"), parameters["osds"]))
     for look in looks:
         found.update(look.found)
     return Look([name for look in looks for name in look.missing], found)
@@ -159,7 +159,7 @@ def _local_quorum_check(parameters: Mapping[str, Any]) -> Callable[[], Look]:
     def look() -> Look:
         if parameters["first_quorum"]:
             hastener.look()
-        return readiness.local_quorum(parameters["mons"], parameters["fsid"])
+        return readiness.check_local_quorum(parameters["mons"], parameters["fsid"])
 
     return look
 
@@ -174,7 +174,7 @@ def _connect_with_retries(parameters: Mapping[str, Any], seconds: float) -> Iter
     while True:
         with contextlib.ExitStack() as stack:
             try:
-                client = stack.enter_context(cluster.connected(parameters))
+                client = stack.enter_context(cluster.connect(parameters))
             except CephError as error:
                 early = parameters["mons"] and error.errno in _NOT_YET
                 if not early or time.monotonic() >= until:
@@ -188,14 +188,14 @@ def _connect_with_retries(parameters: Mapping[str, Any], seconds: float) -> Iter
 def _wait(parameters: Mapping[str, Any], seconds: float) -> tuple[Look, float]:
     waited = 0.0
     if parameters["mons"] and mon_store.local_ids():
-        look, waited = readiness.until_ready(_local_quorum_check(parameters), seconds)
+        look, waited = readiness.wait_until_ready(_local_quorum_check(parameters), seconds)
         if look.missing:
             return look, waited
     start = time.monotonic()
     with _connect_with_retries(parameters, seconds) as client:
         waited += time.monotonic() - start
         left = max(0.0, seconds - waited)
-        look, longer = readiness.until_ready(lambda: observe(client, parameters), left)
+        look, longer = readiness.wait_until_ready(lambda: observe(client, parameters), left)
         look.found["fsid"] = cluster.fsid_of(client)
         classes = readiness.device_classes(client) if look.found["osds"] else {}
     for osd in look.found["osds"]:
@@ -233,7 +233,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    if module.check_mode and cluster.is_unknown():
+    if module.check_mode and cluster.lacks_connection_files():
         module.exit_json(changed=False, missing=[], waited=0.0, **_NOTHING)
     seconds = 0.0 if module.check_mode else module.params["wait"]
     try:

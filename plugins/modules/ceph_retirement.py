@@ -89,7 +89,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     done: list[str] = []
     objections = []
-    with cluster.connected(module.params) as client:
+    with cluster.connect(module.params) as client:
         for given in module.params["orders"]:
             order = retirement_orders.Order(client, given, check=module.check_mode)
             if given["action"] == "check":
@@ -118,7 +118,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={**cluster.ARGUMENTS, "orders": orders}, supports_check_mode=True
     )
-    cluster.finish(module, _reconcile)
+    cluster.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

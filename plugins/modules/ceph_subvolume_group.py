@@ -158,12 +158,12 @@ def observe(client: CephClient, group: Mapping[str, Any]) -> Mapping[str, Any] |
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted, check = module.params["groups"], module.check_mode
-    if check and cluster.is_unknown():
+    if check and cluster.lacks_connection_files():
         return commands.result(
             [one.shown for each in wanted for one in subvolume_groups.commands(each, None)]
         )
     done: list[str] = []
-    with cluster.connected(module.params) as client:
+    with cluster.connect(module.params) as client:
         ids = {
             one["mdsmap"]["fs_name"]: one["id"] for one in client.command("fs dump")["filesystems"]
         }
@@ -175,26 +175,31 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             for group in module.params["removed"]
             for failure in _remove_group(client, group, ids, done, check=check)
         ]
-    return commands.checked(module, done, failures)
+    return commands.result_or_fail(module, done, failures)
 
 
 def _ensure_group(
     client: CephClient,
     group: Mapping[str, Any],
-    ids: Mapping[str, int],
-    done: list[str],
+    filesystem_ids: Mapping[str, int],
+    command_log: list[str],
     *,
     check: bool,
 ) -> Iterator[str]:
     """Create or update one subvolume group.
 
     Stop at the first failure and yield its message. The Ceph commands for this change are logged in
-    the list `done`.
+    the list `command_log`.
     """
     try:
         # In check mode the filesystem may not be there yet.
-        found = None if check and group["filesystem"] not in ids else observe(client, group)
-        name, parent = f"{group['filesystem']}/{group['name']}", ids.get(group["filesystem"], 0)
+        found = (
+            None if check and group["filesystem"] not in filesystem_ids else observe(client, group)
+        )
+        name, parent = (
+            f"{group['filesystem']}/{group['name']}",
+            filesystem_ids.get(group["filesystem"], 0),
+        )
         record = made_objects.Record(client, KIND, name, parent, check=check)
         if group["record"] and not group["ours"]:
             differing = list(subvolume_groups.differences(group, found)) if found else []
@@ -203,11 +208,11 @@ def _ensure_group(
             )
         create = not record.taken or subvolume_groups.changes_pool(group, found or {})
         for command in subvolume_groups.commands(
-            group, subvolume_groups.limit(found), create=create
+            group, subvolume_groups.quota_bytes(found), create=create
         ):
             if not check:
                 client.command(command.prefix, target="mgr", **command.arguments)
-            done.append(command.shown)
+            command_log.append(command.shown)
         if group["record"]:
             record.write(group["record"])
     except (CephError, made_objects.ForeignError) as error:
@@ -218,7 +223,7 @@ def _remove_group(
     client: CephClient,
     group: Mapping[str, Any],
     filesystems: Collection[str],
-    done: list[str],
+    command_log: list[str],
     *,
     check: bool,
 ) -> Iterator[str]:
@@ -228,16 +233,16 @@ def _remove_group(
     try:
         if filesystem in filesystems and observe(client, group) is not None:
             if held := client.command("fs subvolume ls", target="mgr", **place):
-                names = pool_removal.some([str(one["name"]) for one in held])
+                names = pool_removal.abbreviate_names([str(one["name"]) for one in held])
                 why = f"it {pool_removal.NOT_EMPTY}: subvolumes: {names}{group['hint']}"
                 yield f"group {name} of filesystem {filesystem}: {why}"
                 return
             removal = commands.Command("fs subvolumegroup rm", place)
             if not check:
                 client.command(removal.prefix, target="mgr", **place)
-            done.append(removal.shown)
+            command_log.append(removal.shown)
         if not check:
-            made_objects.forget(client, KIND, f"{filesystem}/{name}")
+            made_objects.delete_record(client, KIND, f"{filesystem}/{name}")
     except CephError as error:
         yield f"group {name} of filesystem {filesystem}: {error}"
 
@@ -251,7 +256,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.finish(module, _reconcile)
+    cluster.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -171,7 +171,7 @@ _DAEMON: dict[str, dict[str, Any]] = {
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    files = [daemon_description.file(entry) for entry in module.params["files"]]
+    files = [daemon_description.parse_file(entry) for entry in module.params["files"]]
     entries = module.params["daemons"]
     gone = [daemon_description.parse(entry) for entry in entries if entry["state"] == "absent"]
     given = [
@@ -207,10 +207,10 @@ def _remove_daemons(
 
 
 def _ensure_daemons(
-    module: AnsibleModule, given: list[daemon_description.Daemon]
+    module: AnsibleModule, wanted_daemons: list[daemon_description.Daemon]
 ) -> dict[str, Any]:
-    known = [daemon_setup.keeping_record(one) for one in given]
-    waiting = daemon_setup.waiting(known)
+    known = [daemon_setup.fill_from_record(one) for one in wanted_daemons]
+    waiting = daemon_setup.with_postponed_restart(known)
     daemons = [one for one in known if one not in waiting]
     program.require(sorted({one.program for one in daemons}))
     conf = daemon_setup.Conf(module.params["conf"], module.params["conf_defaults"])
@@ -258,7 +258,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    managed_file.finish(module, _reconcile)
+    managed_file.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

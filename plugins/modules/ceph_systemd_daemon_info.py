@@ -52,12 +52,13 @@ if TYPE_CHECKING:
 
 
 def observe(daemons: list[dict[str, Any]]) -> dict[str, systemctl.Unit]:
-    return systemctl.show([daemon_types.of(one["type"]).unit(one["id"]) for one in daemons])
+    return systemctl.show([daemon_types.by_name(one["type"]).unit(one["id"]) for one in daemons])
 
 
 def explanation(units: Mapping[str, systemctl.Unit]) -> str:
     return "; ".join(
-        f"{name} ({unit.active}, started again {unit.restarts} times): {systemctl.last_words(name)}"
+        f"{name} ({unit.active}, started again {unit.restarts} times): "
+        f"{systemctl.journal_tail(name)}"
         for name, unit in units.items()
     )
 
@@ -82,7 +83,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    managed_file.finish(module, _explain_daemons)
+    managed_file.run_and_exit(module, _explain_daemons)
 
 
 if __name__ == "__main__":

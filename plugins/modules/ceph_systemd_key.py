@@ -78,8 +78,10 @@ def wanted(user: str, key: str) -> list[ManagedFile]:
     if user == "client.crash":
         files = _edited([ETC / f"ceph.{user}.keyring"], user, key)
         # The record must show that a file is still ours, so that it goes with the service.
-        ours = [one for one in files if keyring_record.without("crash", one.path) is None]
-        return [*filter(None, [keyring_record.noted("crash", ours)]), *files]
+        ours = [
+            one for one in files if keyring_record.content_after_removal("crash", one.path) is None
+        ]
+        return [*filter(None, [keyring_record.build_record_file("crash", ours)]), *files]
     return _daemon_files(user, key)
 
 
@@ -109,14 +111,14 @@ def _restart(daemon: str) -> None:
     kind, daemon_id = daemon_types.of_entity(daemon)
     unit = kind.unit(daemon_id)
     if systemctl.show([unit])[unit].running:
-        systemctl.tell("reset-failed", [unit])  # Ceph's units allow only a few starts in 30 min
-        systemctl.tell("restart", [unit], seconds=_RESTART_SECONDS)
+        systemctl.run("reset-failed", [unit])  # Ceph's units allow only a few starts in 30 min
+        systemctl.run("restart", [unit], seconds=_RESTART_SECONDS)
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     written, restarts = [], module.params["restarts"]
     for user, key in module.params["new_keys"].items():
-        for file in managed_file.difference(wanted(user, key)):
+        for file in managed_file.outdated_files(wanted(user, key)):
             written.append(file.path)
             if not module.check_mode:
                 managed_file.write(file)
@@ -133,7 +135,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    managed_file.finish(module, _reconcile)
+    managed_file.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -170,7 +170,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    managed_file.finish(module, _reconcile)
+    managed_file.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

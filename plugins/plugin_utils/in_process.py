@@ -68,7 +68,7 @@ class _Action(Normal):  # type: ignore[misc]  # Ansible has no types
             result = result.as_result_dict(for_round_trip=True)
         return dict(result)
 
-    def _run_in_process(self, given: dict[str, Any]) -> str:
+    def _run_in_process(self, arguments: dict[str, Any]) -> str:
         """Run the module in this process with the given arguments, and return its stdout.
 
         Changing global state is safe here: this process is a fork that ends with the task.
@@ -76,7 +76,7 @@ class _Action(Normal):  # type: ignore[misc]  # Ansible has no types
         from ansible.module_utils.common import json as profiles  # noqa: PLC0415 - may be missing
 
         encoder = profiles.get_module_encoder(_PROFILE, profiles.Direction.CONTROLLER_TO_MODULE)
-        text = json.dumps({"ANSIBLE_MODULE_ARGS": given}, cls=encoder)
+        text = json.dumps({"ANSIBLE_MODULE_ARGS": arguments}, cls=encoder)
         vars(basic).update(_ANSIBLE_ARGS=text.encode(), _ANSIBLE_PROFILE=_PROFILE)
         said = io.StringIO()
         with contextlib.redirect_stdout(said), contextlib.suppress(SystemExit):

@@ -133,6 +133,6 @@ def test_every_status_we_write_is_named_in_the_schema(path):
 
 def test_what_the_status_keeps_of_mons_is_named_in_the_schema():
     now = datetime(2030, 1, 1, tzinfo=UTC)
-    noted = mon_outages.note({"c": Outage(since=now, seconds=0.0)}, now)
+    noted = mon_outages.build_mon_status({"c": Outage(since=now, seconds=0.0)}, now)
 
     Status.model_validate({"mon": noted}, strict=False)

@@ -13,16 +13,16 @@ ALL = {"useAllNodes": True, "useAllDevices": True}
 def lines(found, **spec):
     return [
         [f"{one.action} {one.subject} on {one.host}: {one.reason}" for one in step.changes]
-        for step in osds.planned(facts.context(found, **spec)).steps
+        for step in osds.plan_osds(facts.context(found, **spec)).steps
     ]
 
 
 def notices(found, **spec):
-    return [(one.code, one.host) for one in osds.planned(facts.context(found, **spec)).notices]
+    return [(one.code, one.host) for one in osds.plan_osds(facts.context(found, **spec)).notices]
 
 
 def blocked(found, **spec):
-    return [(one.code, one.host) for one in osds.planned(facts.context(found, **spec)).blocked]
+    return [(one.code, one.host) for one in osds.plan_osds(facts.context(found, **spec)).blocked]
 
 
 def with_disks(found: Facts, name, *disks):

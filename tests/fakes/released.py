@@ -17,4 +17,4 @@ DAEMONS: list[dict[str, Any]] = _HELD["daemons"]
 
 def deployments() -> list[dict[str, Any]]:
     """The Deployments, with the annotation of that release."""
-    return [kubernetes_drift.marked(one) for one in _HELD["deployments"]]
+    return [kubernetes_drift.with_last_applied(one) for one in _HELD["deployments"]]

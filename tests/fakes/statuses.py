@@ -12,7 +12,7 @@ NOW = datetime(2030, 1, 2, 3, 4, 5, tzinfo=UTC)
 STAMP = "2030-01-02T03:04:05Z"
 BASE = {"changes": (), "fsid": facts.OURS, "mons": (), "admin_host": "store-a"}
 MON = MonStep(targets=(), new_cluster=True, **BASE)
-READY = status.ended(Plan(), None)
+READY = status.end_of_pass_condition(Plan(), None)
 TENTACLE = "ceph version 20.2.4 (0123abcd) tentacle (stable)"
 SILENT = Reason(code="HostUnreachable", host="store-c", message="nothing is done: timed out")
 
@@ -28,7 +28,7 @@ def healthy(health="HEALTH_OK", **view):
 
 def summary(seen, condition=READY, previous=None, now=NOW, **spec):
     wanted = cluster(**spec)
-    return status.summarise(wanted, seen, condition, previous or {}, now)
+    return status.build_status(wanted, seen, condition, previous or {}, now)
 
 
 def condition(found, kind):

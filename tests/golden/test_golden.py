@@ -51,7 +51,7 @@ def known(raw):
     members = [_member(member) for member in raw["members"]]
     stored = raw.get("identity")
     identity = StoredIdentity(**stored) if stored else None
-    return replace(answers.gathered(members, observed(raw)), identity=identity)
+    return replace(answers.build_facts(members, observed(raw)), identity=identity)
 
 
 def _member(raw):
@@ -68,7 +68,7 @@ def runs(plan, facts):
         {
             "playbook": one.playbook,
             "extra": dict(one.extra),
-            "inventory": inventory.overlay(one),
+            "inventory": inventory.step_inventory(one),
         }
         for one in found
     ]
@@ -86,10 +86,10 @@ def outputs(folder):
     cluster = parse_manifest((folder / "cluster.yaml").read_text(), source="cluster.yaml").cluster
     raw = yaml.safe_load((folder / "facts.yaml").read_text())
     facts = known(raw)
-    despite = consent.despite(cluster.annotations)
+    despite = consent.tolerated_fsids(cluster.annotations)
     plan = planning.plan(cluster.spec, facts, deleting=cluster.deleting, despite=despite)
-    condition = status.ended(plan, None, deleting=cluster.deleting)
-    found = status.summarise(cluster, facts, condition, raw.get("previous") or {}, NOW)
+    condition = status.end_of_pass_condition(plan, None, deleting=cluster.deleting)
+    found = status.build_status(cluster, facts, condition, raw.get("previous") or {}, NOW)
     found = status.with_devices(found, plan.devices)
     return {
         "plan.txt": _plan_text(cluster, plan, facts) + "\n",

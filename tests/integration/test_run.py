@@ -12,7 +12,7 @@ import pytest
 
 from orchestrator.ansible import artifacts, content, private
 from orchestrator.ansible.events import Progress
-from orchestrator.ansible.facts import gathered
+from orchestrator.ansible.facts import build_facts
 from orchestrator.ansible.inventory import InventoryError
 from orchestrator.ansible.run import Order, Runner
 from orchestrator.ansible.variables import Variables
@@ -62,7 +62,7 @@ def test_a_look_reports_every_host_and_leaves_only_artifacts(
     seen: list[Progress] = []
     before = signal.getsignal(signal.SIGINT), signal.getsignal(signal.SIGTERM)
     one = runner(inventory, tmp_path, seen, threading.Event())
-    facts = gathered(one.members(), outcome := one.observe())
+    facts = build_facts(one.members(), outcome := one.observe())
     assert outcome.ok, outcome.failures
     assert (outcome.changed, outcome.canceled) == (0, False)
     assert list(facts.hosts) == ["127.0.0.1", "127.0.0.2", "127.0.0.10"]
@@ -103,7 +103,7 @@ def test_a_look_ignores_the_ansible_cfg_of_another_project(
     inventory = tmp_path / "hosts.ini"
     inventory.write_text("127.0.0.1 ansible_connection=local\n")
     one = runner(inventory, tmp_path, [], threading.Event())
-    facts = gathered(one.members(), outcome := one.observe())
+    facts = build_facts(one.members(), outcome := one.observe())
     assert outcome.ok, outcome.failures
     assert [host.reachable for host in facts.hosts.values()] == [True]
 

@@ -35,8 +35,8 @@ def services(
     )
     order = Order(
         playbook=variables.playbook,
-        extra=inventory.told(variables, []),
-        overlay=inventory.hosts(variables, raw, {}),
+        extra=inventory.extra_variables(variables, []),
+        overlay=inventory.step_inventory(variables, raw, {}),
         forks=5,
     )
     return runner.run(order)

@@ -147,7 +147,7 @@ def test_a_quorum_is_noted_and_stays_so(raw: dict[str, Any], api: kubernetes_api
     less = ceph_kubernetes_quorum._record_quorum({"cluster": raw, "mons": ["a"]}, check=False)
     assert (less["changed"], less["highest"]) == (False, 2)
     stored = api.get("ConfigMap", "rook-ceph-mon-endpoints") or {}
-    assert kubernetes_identity.read_map(stored["data"]).formed
+    assert kubernetes_identity.parse_mon_map(stored["data"]).formed
     assert stored["metadata"]["finalizers"] == ["ceph.rook.io/disaster-protection"]
 
 
@@ -162,7 +162,12 @@ def test_daemons_that_are_as_described_are_not_written(
     assert names <= set(before)
     assert daemons(raw, *wanted)["actions"] == []
     assert versions(api) == before
-    assert [kubernetes_drift.edited(one) for one in api.list("Deployment")] == [[], [], [], []]
+    assert [kubernetes_drift.edited_paths(one) for one in api.list("Deployment")] == [
+        [],
+        [],
+        [],
+        [],
+    ]
     assert {one["metadata"]["name"] for one in api.list("PodDisruptionBudget")} == {
         "rook-ceph-mds-files",
         "rook-ceph-mgr-pdb",
@@ -193,7 +198,7 @@ def test_an_edit_by_hand_is_seen_and_undone(raw: dict[str, Any], api: kubernetes
         deployments=api.list("Deployment"),
         budgets={one["metadata"]["name"]: one for one in api.list("PodDisruptionBudget")},
     )
-    (seen,) = kubernetes_daemons.of_node(known, "node-a", first=False)
+    (seen,) = kubernetes_daemons.list_on_node(known, "node-a", first=False)
     assert seen["drifted"] == ["Deployment rook-ceph-mon-a was edited: spec.replicas"]
     assert daemons(raw, MON)["actions"] == ["change Deployment rook-ceph-mon-a"]
     repaired = api.get("Deployment", "rook-ceph-mon-a")
@@ -254,15 +259,15 @@ def test_a_mon_that_goes_for_good_takes_its_service_and_place(
     identity(raw)
     daemons(raw, MON)
     cluster = kubernetes_cluster.parse(raw)
-    kept = kubernetes_absence.take_away(api, cluster, [{"type": "mon", "id": "a"}], 0.0)
+    kept = kubernetes_absence.remove_daemons(api, cluster, [{"type": "mon", "id": "a"}], 0.0)
     assert kept == ["delete Deployment rook-ceph-mon-a"]
     assert api.get("Service", "rook-ceph-mon-a")
     gone = [{"type": "mon", "id": "a", "data": "aside"}]
-    kubernetes_absence.take_away(api, cluster, gone, 0.0)
+    kubernetes_absence.remove_daemons(api, cluster, gone, 0.0)
     assert api.get("Service", "rook-ceph-mon-a") is None
     stored = api.get("ConfigMap", "rook-ceph-mon-endpoints") or {}
-    assert set(kubernetes_identity.read_map(stored["data"]).mons) == {"b", "c"}
-    config = kubernetes_identity.values(api.get("Secret", "rook-ceph-config"))
+    assert set(kubernetes_identity.parse_mon_map(stored["data"]).mons) == {"b", "c"}
+    config = kubernetes_identity.secret_values(api.get("Secret", "rook-ceph-config"))
     assert config["mon_initial_members"] == "b,c"
 
 
@@ -271,7 +276,7 @@ def test_the_dashboards_service_goes_with_the_dashboard(
 ) -> None:
     daemons(raw, MGR)
     assert api.get("Service", "rook-ceph-mgr-dashboard")
-    password = kubernetes_identity.values(api.get("Secret", "rook-ceph-dashboard-password"))
+    password = kubernetes_identity.secret_values(api.get("Secret", "rook-ceph-dashboard-password"))
     assert len(password["password"]) == 20
     off = {**raw, "spec": {**raw["spec"], "dashboard": {"enabled": False}}}
     daemons(off, MGR)
@@ -340,7 +345,10 @@ def test_drivers_find_their_users_and_the_mons(
     assert keyrings(raw, user)["written"] == ["rook-csi-rbd-node"]
     assert keyrings(raw, user)["written"] == []
     stored = api.get("Secret", "rook-csi-rbd-node")
-    assert kubernetes_identity.values(stored) == {"userID": "csi-rbd-node", "userKey": "S0VZ"}
+    assert kubernetes_identity.secret_values(stored) == {
+        "userID": "csi-rbd-node",
+        "userKey": "S0VZ",
+    }
     csi = {"cluster": raw, "node": "node-a", "services": [{"name": "csi", "record": "r"}]}
     made = ceph_kubernetes_service._reconcile(csi, check=False)
     assert made["actions"] == [
@@ -409,5 +417,7 @@ def test_a_daemon_starts_again_by_a_new_pod(raw: dict[str, Any], api: kubernetes
 
 def test_objects_that_all_daemons_share_are_few() -> None:
     raw = {"metadata": {"name": "c", "namespace": "n"}, "spec": {"mon": {"count": 3}}}
-    found = kubernetes_desired.shared(kubernetes_cluster.parse(raw), {"mon", "mgr"}, "policy/v1")
+    found = kubernetes_desired.shared_objects(
+        kubernetes_cluster.parse(raw), {"mon", "mgr"}, "policy/v1"
+    )
     assert [one["metadata"]["name"] for one in found] == ["rook-ceph-mgr"]

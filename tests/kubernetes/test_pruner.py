@@ -44,7 +44,7 @@ def looked(days: int) -> dict[str, Any]:
     """What a look tells of it."""
     cluster = kubernetes_cluster.parse(manifest(days))
     live = kubernetes_api.Api("default").get("CronJob", kubernetes_pruner.OBJECT)
-    return kubernetes_pruner.told(cluster, live)
+    return kubernetes_pruner.report_state(cluster, live)
 
 
 def test_it_follows_the_manifest_and_goes_with_it(

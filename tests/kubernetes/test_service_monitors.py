@@ -41,7 +41,7 @@ def looked(raw: dict[str, Any]) -> dict[str, Any]:
     api = kubernetes_api.Api(cluster.namespace)
     selector = f"rook_cluster={cluster.namespace}"
     found = api.custom(kubernetes_monitors.VERSION, kubernetes_monitors.PLURAL, selector)
-    return kubernetes_monitors.told(cluster, found)
+    return kubernetes_monitors.report_state(cluster, found)
 
 
 def test_they_are_made_repaired_and_taken_away_where_the_kind_is_served(

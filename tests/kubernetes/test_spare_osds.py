@@ -24,7 +24,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_kubernetes_daemon
 
 from lab.kubernetes.plane import ControlPlane
-from orchestrator.ansible.facts import Member, gathered
+from orchestrator.ansible.facts import Member, build_facts
 from orchestrator.model.facts import Facts, Osd
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.outcome import Outcome
@@ -75,8 +75,8 @@ def reports(raw: dict[str, Any], *nodes: str, later: float = 0.0) -> dict[str, A
     return {
         name: {
             "host": {
-                **kubernetes_view.report(known, name, {"first": not place}, {}),
-                **kubernetes_view.stranded(known, nodes, first=not place),
+                **kubernetes_view.node_facts(known, name, {"first": not place}, {}),
+                **kubernetes_view.cluster_wide_facts(known, nodes, first=not place),
             },
             "cluster": None,
         }
@@ -87,7 +87,7 @@ def reports(raw: dict[str, Any], *nodes: str, later: float = 0.0) -> dict[str, A
 def removed(raw: dict[str, Any], *nodes: str, later: float = 0.0) -> list[tuple[str, str]]:
     """The OSDs that the plan takes away when Ceph has osd.0 down, out and safe to destroy."""
     told = Outcome(ok=True, run="", playbook="", reports=reports(raw, *nodes, later=later))
-    hosts = gathered([Member(name=HostName(name), pods=True) for name in nodes], told).hosts
+    hosts = build_facts([Member(name=HostName(name), pods=True) for name in nodes], told).hosts
     osd = Osd(id=OsdId(0), uuid=facts.uuid(0), up=False)
     found = Facts(hosts=hosts, cluster=facts.view(osds=(osd,), safe_to_destroy=(osd.id,)))
     context = facts.context(found, removeOSDsIfOutAndSafeToRemove=True)

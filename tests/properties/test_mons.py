@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from orchestrator import planning
 from orchestrator.converge import Patience, converge
-from orchestrator.reconcile import Result, World, observed
+from orchestrator.reconcile import Result, World, get_or_gather_facts
 from tests.fakes.clusters import cluster, room
 from tests.fakes.machines import Machines
 from tests.fakes.stores import NOW, world
@@ -202,7 +202,7 @@ def test_a_run_does_what_the_plan_lists(
     found.ask(second[0], **second[1])
     found.world.facts.clear()
     asked = found.world.specs.cluster  # type: ignore[attr-defined]
-    facts, _ = observed(asked.key, found.world, asked)
+    facts, _ = get_or_gather_facts(asked.key, found.world, asked)
     plan = planning.plan(asked.spec, facts)
     done: list[tuple[str, str]] = []
     found.world.on_step = lambda _plan, step: done.extend(

@@ -112,7 +112,7 @@ def test_status_and_plan_survive_any_odd_value(path: tuple[Any, ...], odd: Any) 
     planning.plan(
         facts.spec(cleanupPolicy={"confirmation": "yes-really-destroy-data"}), seen, deleting=True
     )
-    told = status.summarise(cluster(), seen, status.ended(Plan(), None), {}, NOW)
+    told = status.build_status(cluster(), seen, status.end_of_pass_condition(Plan(), None), {}, NOW)
     text = json.dumps(told, allow_nan=False)
     assert len(text) < 20_000
     if path[:2] != ("status", "health") and path != ("status",):
@@ -172,7 +172,7 @@ def test_a_run_with_odd_reports_gives_no_view_of_a_cluster(report: Any, other: A
             HostName("store-a"): {"host": {}, "cluster": {**SEEN, "mons": other, "x": report}}
         },
     )
-    found = answers.cluster_of(outcome)
+    found = answers.reported_cluster_state(outcome)
     assert found is None or found.mons
 
 

@@ -89,7 +89,7 @@ def test_a_host_is_refused_if_it_has_a_hard_taint_that_nothing_tolerates(given_t
         if taint.effect != "PreferNoSchedule" and not any(covers(one, taint) for one in asked)
     ]
 
-    assert list(tolerations.refusing(given_taints, asked)) == bad
+    assert list(tolerations.blocking_taints(given_taints, asked)) == bad
 
 
 zones = st.lists(st.one_of(st.none(), st.sampled_from("xyz")), min_size=1, max_size=7)

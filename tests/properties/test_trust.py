@@ -9,7 +9,7 @@ from orchestrator import planning
 from orchestrator.converge import Patience, converge
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Plan, Step
-from orchestrator.reconcile import World, observed
+from orchestrator.reconcile import World, get_or_gather_facts
 from tests.fakes.clusters import cluster, room
 from tests.fakes.stores import world
 
@@ -62,7 +62,7 @@ def lines(steps: tuple[Step, ...]) -> list[tuple[str, str, str, str | None]]:
 def planned(the_world: World) -> Plan:
     the_world.facts.clear()
     asked = the_world.specs.cluster  # type: ignore[attr-defined]
-    facts, _ = observed(KEY, the_world, asked)
+    facts, _ = get_or_gather_facts(KEY, the_world, asked)
     return planning.plan(asked.spec, facts)
 
 

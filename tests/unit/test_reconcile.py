@@ -11,10 +11,10 @@ from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.plan import CreationStep, MgrStep
 from orchestrator.reconcile import (
     GONE,
-    asked_nobody,
-    look,
+    dry_run,
+    failed_before_any_result,
     reconcile,
-    rehearse,
+    refresh_status,
 )
 from tests.fakes.clusters import cluster, room
 from tests.fakes.stores import NOW, world
@@ -187,7 +187,7 @@ def test_a_cluster_that_is_gone_needs_nothing(the_world, machines):
 
 
 def test_a_look_changes_nothing_but_facts_and_status(the_world, machines):
-    seen = look(KEY, the_world)
+    seen = refresh_status(KEY, the_world)
 
     assert seen.ok
     assert machines.runs == ["facts.yml"]
@@ -202,7 +202,7 @@ def test_a_look_that_was_cut_short_says_nothing_new(the_world, machines, monkeyp
     seen = replace(machines.observe(), ok=False, canceled=True, reports={})
     monkeypatch.setattr(type(machines), "observe", lambda *_: seen)
 
-    assert look(KEY, the_world) is seen
+    assert refresh_status(KEY, the_world) is seen
     assert the_world.statuses.status is before
 
 
@@ -222,7 +222,7 @@ def test_a_look_that_was_cut_short_says_nothing_new(the_world, machines, monkeyp
     ],
 )
 def test_asked_nobody_is_true_if_no_host_answered_or_refused(values, expected):
-    assert asked_nobody(Outcome(run="1", playbook="facts.yml", **values)) is expected
+    assert failed_before_any_result(Outcome(run="1", playbook="facts.yml", **values)) is expected
 
 
 def test_how_long_a_mon_is_out_is_kept_in_the_status_and_dropped_when_it_is_back(
@@ -246,7 +246,7 @@ def test_how_long_a_mon_is_out_is_kept_in_the_status_and_dropped_when_it_is_back
 
 
 def test_a_rehearsal_checks_each_step_and_remembers_nothing(with_dashboard, machines):
-    rehearsed = [type(step) for _, step, _ in rehearse(KEY, with_dashboard)]
+    rehearsed = [type(step) for _, step, _ in dry_run(KEY, with_dashboard)]
 
     assert rehearsed == [CreationStep, MgrStep]
     assert machines.runs == ["facts.yml", "site.yml --check", "mgr.yml --check"]
@@ -261,5 +261,5 @@ def test_a_rehearsal_checks_each_step_and_remembers_nothing(with_dashboard, mach
 )
 def test_sizes_of_osds_are_asked_for_only_where_the_manifest_needs_them(machines, storage, asked):
     given = cluster(**THREE, storage={"useAllNodes": True, "useAllDevices": True, **storage})
-    look(KEY, world(given, machines))
+    refresh_status(KEY, world(given, machines))
     assert machines.asked == asked

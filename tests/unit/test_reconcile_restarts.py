@@ -6,7 +6,7 @@ import pytest
 
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
-from orchestrator.reconcile import observed, planned, reconcile
+from orchestrator.reconcile import compute_plan, get_or_gather_facts, reconcile
 from tests.fakes.clusters import cluster, room
 from tests.fakes.machines import Disk
 from tests.fakes.stores import NOW, world
@@ -140,19 +140,19 @@ def test_new_osds_come_before_the_question(built, machines):
 
 def test_a_plan_shows_restarts_behind_other_steps_too(built, machines):
     machines.machines["store-2"].disks.append(Disk("sdz"))
-    facts, _ = observed(KEY, built, None)
+    facts, _ = get_or_gather_facts(KEY, built, None)
 
-    _, plan = planned(built.specs.cluster, built, facts, thorough=True)
+    _, plan = compute_plan(built.specs.cluster, built, facts, thorough=True)
 
     assert [len(step.hosts) for step in plan.steps] == [1, 1]
     assert machines.runs == ["facts.yml", "facts.yml"]
 
 
 def test_without_an_answer_of_ceph_nothing_restarts(built, machines, monkeypatch):
-    facts, _ = observed(KEY, built, None)
+    facts, _ = get_or_gather_facts(KEY, built, None)
     broken = Outcome(ok=False, run="1", playbook="facts.yml", canceled=True)
     monkeypatch.setattr(type(machines), "observe", lambda *_: broken)
 
-    _, plan = planned(built.specs.cluster, built, facts)
+    _, plan = compute_plan(built.specs.cluster, built, facts)
 
     assert (plan.steps, plan.asks) == ((), True)

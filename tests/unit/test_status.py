@@ -85,7 +85,7 @@ def restarting(host, *osds):
 
 
 def test_asking_an_image_has_rooks_message():
-    found = summary(None, status.detecting())
+    found = summary(None, status.detecting_version_condition())
     assert (found["phase"], found["state"]) == ("Progressing", "Creating")
     one = condition(found, "Progressing")
     assert (one["status"], one["reason"]) == ("True", "ClusterProgressing")
@@ -94,12 +94,14 @@ def test_asking_an_image_has_rooks_message():
 
 def test_a_thousand_osds_make_no_long_message():
     step = OsdStep(hosts=(restarting("node-1", *range(1000)),), **BASE)
-    assert len(summary(None, status.working(step))["message"]) <= 2000
+    assert len(summary(None, status.running_step_condition(step))["message"]) <= 2000
 
 
 def test_interrupted_restarts_are_not_called_progress():
-    left = summary(None, status.working(OsdStep(hosts=(restarting("node-1", 0),), **BASE)))
-    assert status.unattended(left, NOW)["message"].startswith("no run is active; ")
+    left = summary(
+        None, status.running_step_condition(OsdStep(hosts=(restarting("node-1", 0),), **BASE))
+    )
+    assert status.mark_no_active_run(left, NOW)["message"].startswith("no run is active; ")
 
 
 @pytest.mark.parametrize(
@@ -120,7 +122,7 @@ def test_interrupted_restarts_are_not_called_progress():
     ],
 )
 def test_each_step_has_rooks_message(step, message):
-    found = summary(None, status.working(step))
+    found = summary(None, status.running_step_condition(step))
 
     assert (found["phase"], found["state"], found["message"]) == (
         "Progressing",
@@ -160,7 +162,7 @@ def test_each_step_has_rooks_message(step, message):
     ids=["failed", "canceled", "blocked", "blocked twice"],
 )
 def test_an_error_is_progressing_false_with_the_text(plan, outcome, message):
-    found = summary(healthy(), status.ended(plan, outcome))
+    found = summary(healthy(), status.end_of_pass_condition(plan, outcome))
 
     assert (found["phase"], found["state"], found["message"]) == ("Progressing", "Error", message)
     assert condition(found, "Progressing")["status"] == "False"
@@ -169,8 +171,8 @@ def test_an_error_is_progressing_false_with_the_text(plan, outcome, message):
 def test_a_transient_block_is_progress_and_no_error():
     electing = Reason(code="NoQuorum", message="the mons elect a leader", transient=True)
 
-    passing = summary(None, status.ended(Plan(blocked=(electing,)), None))
-    mixed = summary(None, status.ended(Plan(blocked=(electing, SILENT)), None))
+    passing = summary(None, status.end_of_pass_condition(Plan(blocked=(electing,)), None))
+    mixed = summary(None, status.end_of_pass_condition(Plan(blocked=(electing, SILENT)), None))
 
     assert (passing["state"], passing["message"]) == ("Creating", "the mons elect a leader")
     assert condition(passing, "Progressing")["status"] == "True"
@@ -178,7 +180,9 @@ def test_a_transient_block_is_progress_and_no_error():
 
 
 def test_a_pass_with_steps_left_is_at_the_next_of_them():
-    found = summary(healthy(), status.ended(Plan(steps=(MON,), blocked=(SILENT,)), None))
+    found = summary(
+        healthy(), status.end_of_pass_condition(Plan(steps=(MON,), blocked=(SILENT,)), None)
+    )
 
     assert found["message"] == "Configuring Ceph Mons"
 
@@ -186,12 +190,15 @@ def test_a_pass_with_steps_left_is_at_the_next_of_them():
 def test_a_long_text_is_cut():
     text = Reason(code="x", message="y" * 5000)
 
-    assert len(summary(None, status.ended(Plan(blocked=(text,)), None))["message"]) == 2000
+    assert (
+        len(summary(None, status.end_of_pass_condition(Plan(blocked=(text,)), None))["message"])
+        == 2000
+    )
 
 
 def test_ready_stays_true_while_work_goes_on_and_progressing_goes_when_it_ends():
     ready = summary(healthy())
-    working = summary(None, status.working(MON), ready, NOW + timedelta(seconds=1))
+    working = summary(None, status.running_step_condition(MON), ready, NOW + timedelta(seconds=1))
     done = summary(healthy(), READY, working, NOW + timedelta(seconds=2))
 
     kinds = ["Healthy", "Ready", "UpToDate", "Progressing"]
@@ -205,10 +212,13 @@ def test_ready_stays_true_while_work_goes_on_and_progressing_goes_when_it_ends()
 
 
 def test_a_transition_is_another_status_or_another_message():
-    first = summary(None, status.working(MON))
-    same = summary(None, status.working(MON), first, NOW + timedelta(minutes=1))
+    first = summary(None, status.running_step_condition(MON))
+    same = summary(None, status.running_step_condition(MON), first, NOW + timedelta(minutes=1))
     other = summary(
-        None, status.working(OsdStep(hosts=(), **BASE)), same, NOW + timedelta(minutes=2)
+        None,
+        status.running_step_condition(OsdStep(hosts=(), **BASE)),
+        same,
+        NOW + timedelta(minutes=2),
     )
 
     assert condition(same, "Progressing")["lastTransitionTime"] == STAMP
@@ -220,14 +230,19 @@ def test_conditions_that_rook_keeps_are_kept(kind):
     reason = "ClusterConnected" if kind == "Connected" else "ClusterDeleting"
     old = {"conditions": [{"type": kind, "status": "True", "reason": reason, "message": "m"}]}
 
-    assert condition(summary(None, status.working(MON), old), kind) == old["conditions"][0]
+    assert (
+        condition(summary(None, status.running_step_condition(MON), old), kind)
+        == old["conditions"][0]
+    )
 
 
 def test_the_generation_is_that_of_the_manifest_that_was_reached():
     wanted = replace(cluster(), generation=7)
 
-    working = status.summarise(wanted, None, status.working(MON), {"observedGeneration": 6}, NOW)
-    ready = status.summarise(wanted, healthy(), READY, working, NOW)
+    working = status.build_status(
+        wanted, None, status.running_step_condition(MON), {"observedGeneration": 6}, NOW
+    )
+    ready = status.build_status(wanted, healthy(), READY, working, NOW)
 
     assert (working["observedGeneration"], ready["observedGeneration"]) == (6, 7)
 
@@ -242,9 +257,9 @@ def test_the_verdicts_on_devices_are_in_the_status_and_stay_while_there_are_no_n
 
 
 def test_a_killed_run_is_not_called_progress():
-    dead = status.summarise(cluster(), None, status.working(MON), {}, NOW)
+    dead = status.build_status(cluster(), None, status.running_step_condition(MON), {}, NOW)
 
-    told = status.unattended(dead, NOW)
+    told = status.mark_no_active_run(dead, NOW)
 
     one = condition(told, "Progressing")
     assert one["status"] == "False"
@@ -258,18 +273,20 @@ def test_a_killed_run_is_not_called_progress():
     [{}, {"phase": "Ready", "message": "x"}, {"phase": "Progressing", "message": "no quorum"}],
 )
 def test_other_statuses_of_a_killed_run_stay(found):
-    assert status.unattended(found, NOW) == found
+    assert status.mark_no_active_run(found, NOW) == found
 
 
 DELETING = replace(cluster(), deleting=True)
-GONE = status.ended(Plan(), None, deleting=True)
+GONE = status.end_of_pass_condition(Plan(), None, deleting=True)
 
 
 def test_deleting_is_final():
-    begun = status.summarise(DELETING, healthy(), status.working(MON, deleting=True), {}, NOW)
-    ready = status.summarise(DELETING, healthy(), READY, begun, NOW)
-    stale = status.summarise(cluster(), healthy("HEALTH_WARN"), READY, ready, NOW)
-    failed = status.summarise(cluster(), None, status.working(MON), stale, NOW)
+    begun = status.build_status(
+        DELETING, healthy(), status.running_step_condition(MON, deleting=True), {}, NOW
+    )
+    ready = status.build_status(DELETING, healthy(), READY, begun, NOW)
+    stale = status.build_status(cluster(), healthy("HEALTH_WARN"), READY, ready, NOW)
+    failed = status.build_status(cluster(), None, status.running_step_condition(MON), stale, NOW)
 
     for found in (begun, ready, stale, failed):
         assert (found["phase"], found["state"], found["message"]) == (
@@ -286,8 +303,8 @@ def test_deleting_is_final():
 def test_a_blocked_deletion_says_why():
     failure = Failure(host="store-a", task="Clear", message="EIO")
     outcome = Outcome(ok=False, run="1", playbook="cleanup.yml", failures=(failure,))
-    held = status.ended(Plan(blocked=(SILENT,)), None, deleting=True)
-    failed = status.ended(Plan(steps=(MON,)), outcome, deleting=True)
+    held = status.end_of_pass_condition(Plan(blocked=(SILENT,)), None, deleting=True)
+    failed = status.end_of_pass_condition(Plan(steps=(MON,)), outcome, deleting=True)
 
     assert held.message == "Deleting the CephCluster: store-c: nothing is done: timed out"
     assert failed.message == 'Deleting the CephCluster: store-a: task "Clear": EIO'
@@ -310,7 +327,9 @@ def test_a_blocked_deletion_says_why():
     ids=["converged", "steps left", "blocked", "waiting", "failed"],
 )
 def test_up_to_date_says_whether_the_hosts_are_as_the_manifest_says(plan, outcome, expected):
-    found = summary(healthy("HEALTH_WARN"), status.ended(plan, outcome), summary(healthy()))
+    found = summary(
+        healthy("HEALTH_WARN"), status.end_of_pass_condition(plan, outcome), summary(healthy())
+    )
 
     one = condition(found, "UpToDate")
     assert (one["status"], one["reason"]) == expected
@@ -321,7 +340,9 @@ def test_a_host_with_only_refused_disks_is_not_up_to_date():
     refused = decisions(
         {"useAllNodes": True, "devices": [{"name": "sdb"}, {"name": "sdc"}]}, *disks
     )
-    found = summary(healthy(), status.ended(Plan(devices=refused), None), summary(healthy()))
+    found = summary(
+        healthy(), status.end_of_pass_condition(Plan(devices=refused), None), summary(healthy())
+    )
 
     one = condition(found, "UpToDate")
     assert (one["status"], one["reason"]) == ("False", "DisksRefused")
@@ -337,12 +358,12 @@ def test_a_host_with_only_refused_disks_is_not_up_to_date():
 )
 def test_a_refused_disk_does_not_matter_if_others_are_used(storage):
     found = decisions(storage, facts.disk("sda", filesystem="xfs"), facts.disk("sdb"))
-    ended = status.ended(Plan(devices=found), None)
+    ended = status.end_of_pass_condition(Plan(devices=found), None)
     assert ended.cause == "AsDescribed"
 
 
 def test_a_manifest_that_is_not_understood_is_not_up_to_date():
-    found = status.invalid("spec.mon.count: -1", summary(healthy()), NOW)
+    found = status.for_invalid_manifest("spec.mon.count: -1", summary(healthy()), NOW)
 
     one = condition(found, "UpToDate")
     assert (one["status"], one["reason"], one["message"]) == (

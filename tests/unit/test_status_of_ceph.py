@@ -131,7 +131,7 @@ def test_a_thousand_looks_do_not_grow_the_status():
     sizes = []
     for number in range(1000):
         now = NOW + timedelta(minutes=number)
-        found = status.summarise(wanted, looks[number % 2], READY, found, now)
+        found = status.build_status(wanted, looks[number % 2], READY, found, now)
         sizes.append(len(json.dumps(found)))
 
     assert sizes[-1] == sizes[1]
@@ -164,8 +164,8 @@ def test_a_look_that_failed_is_urgent_and_the_next_one_clears_it():
 
 
 def test_health_checks_move_neither_phase_nor_message():
-    working = summary(healthy(), status.working(MON))
-    seen = summary(healthy("HEALTH_WARN"), status.working(MON), working)
+    working = summary(healthy(), status.running_step_condition(MON))
+    seen = summary(healthy("HEALTH_WARN"), status.running_step_condition(MON), working)
 
     assert (seen["phase"], seen["message"]) == ("Progressing", "Configuring Ceph Mons")
     assert seen["conditions"][1:] == working["conditions"][1:]
@@ -286,6 +286,6 @@ def test_the_largest_status_is_far_below_what_etcd_takes():
         errors=(long,),
     )
 
-    found = summary(seen, status.ended(Plan(blocked=(SILENT,) * 5000), None))
+    found = summary(seen, status.end_of_pass_condition(Plan(blocked=(SILENT,) * 5000), None))
 
     assert len(json.dumps(found)) < 300_000

@@ -40,7 +40,7 @@ def parse(text: str) -> Discovered:
     return Discovered({str(name): bool(empty) for name, empty in devices.items()})
 
 
-def of_rook(text: str) -> Discovered:
+def parse_rook_devices(text: str) -> Discovered:
     """Read the field `devices` of Rook's ConfigMap local-device-<node>.
 
     Invalid input gives an empty report.
@@ -57,8 +57,8 @@ def _parse_json(text: str) -> object:
         return None
 
 
-def _dict_items(found: object) -> Iterable[Mapping[str, Any]]:
-    return [one for one in found if isinstance(one, dict)] if isinstance(found, list) else []
+def _dict_items(value: object) -> Iterable[Mapping[str, Any]]:
+    return [one for one in value if isinstance(one, dict)] if isinstance(value, list) else []
 
 
 def _device_identity(device: Mapping[str, Any]) -> str:

@@ -19,5 +19,5 @@ def program(seconds: float) -> tuple[list[str], Mapping[str, str]]:
 
     The argument is the interval between two disk scans, in seconds.
     """
-    path = content.importable(Path(tempfile.mkdtemp(prefix="ceph-orchestrator-")))
+    path = content.link_for_import(Path(tempfile.mkdtemp(prefix="ceph-orchestrator-")))
     return [sys.executable, "-m", MODULE, str(seconds)], {**os.environ, "PYTHONPATH": str(path)}

@@ -50,8 +50,8 @@ class Note:
 NO_NOTE = Note(basis=Basis(), report={})
 
 
-def bases(
-    found: Sequence[nodes.Node], spec: Raw, discovered: Mapping[str, Discovered]
+def node_states(
+    all_nodes: Sequence[nodes.Node], spec: Raw, discovery_reports: Mapping[str, Discovered]
 ) -> dict[HostName, Basis]:
     """Return each node's current state, which shows whether its cached disk scan is outdated.
 
@@ -59,15 +59,17 @@ def bases(
     """
     return {
         node.member.name: Basis(
-            signature=nodes.signature(node, disk_selection.of_node(spec, node.member.name)),
-            discovered=discovered.get(node.object_name, Discovered()),
+            signature=nodes.disk_scan_hash(
+                node, disk_selection.fields_for_node(spec, node.member.name)
+            ),
+            discovered=discovery_reports.get(node.object_name, Discovered()),
         )
-        for node in found
+        for node in all_nodes
     }
 
 
 def possible_osd_nodes(
-    raw: Raw, found: Sequence[nodes.Node], outcome: Outcome, *, asked: bool
+    cluster: Raw, all_nodes: Sequence[nodes.Node], outcome: Outcome, *, asked: bool
 ) -> list[Host]:
     """Return the nodes that may have OSDs on their disks, now or later.
 
@@ -76,29 +78,31 @@ def possible_osd_nodes(
     During cluster deletion, only the cleanup policy matters. If it wipes the disks, all nodes are
     returned. Otherwise the result is empty.
     """
-    deleting = "deletionTimestamp" in raw["metadata"]
-    spec = _spec(raw)
+    deleting = "deletionTimestamp" in cluster["metadata"]
+    spec = _spec(cluster)
     wanted = spec.cleanup_policy.confirmation == DESTROY if deleting else asked
     if not wanted:
         return []
-    seen = answers.gathered(tuple(node.member for node in found), outcome)
+    seen = answers.build_facts(tuple(node.member for node in all_nodes), outcome)
     if deleting:
         return list(seen.hosts.values())
     survey, _ = planning.survey(spec, seen)
     return [host for host in survey.hosts if survey.selector(host) is not None]
 
 
-def first_mons(raw: Raw, found: Sequence[nodes.Node], outcome: Outcome) -> tuple[HostName, ...]:
+def first_mons(
+    cluster: Raw, all_nodes: Sequence[nodes.Node], outcome: Outcome
+) -> tuple[HostName, ...]:
     """Return the nodes that get the first mons of a new cluster.
 
     Returns no nodes if the cluster has mons already or is being deleted.
     """
-    if "deletionTimestamp" in raw["metadata"]:
+    if "deletionTimestamp" in cluster["metadata"]:
         return ()
-    seen = answers.gathered(tuple(node.member for node in found), outcome)
+    seen = answers.build_facts(tuple(node.member for node in all_nodes), outcome)
     if seen.cluster or any(mon.data for _, mon in seen.daemons(DaemonType.MON)):
         return ()  # each later mon checks its own data directory
-    return planning.first_mons(_spec(raw), seen)
+    return planning.first_mons(_spec(cluster), seen)
 
 
 def _spec(raw: Raw) -> CephClusterSpec:
@@ -106,7 +110,7 @@ def _spec(raw: Raw) -> CephClusterSpec:
     return parse_object(manifest, source="the CephCluster").cluster.spec
 
 
-def outdated(
+def hosts_to_rescan(
     hosts: Sequence[Host], now: Mapping[HostName, Basis], notes: Mapping[HostName, Note]
 ) -> list[HostName]:
     """Return the reachable hosts whose cached disk scan is missing or outdated."""

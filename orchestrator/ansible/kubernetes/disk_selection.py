@@ -18,7 +18,7 @@ OF_CEPH = frozenset({"crushRoot", "deviceClass", "initialWeight", "primaryAffini
 Raw = Mapping[str, Any]
 
 
-def of_node(spec: Raw, node: HostName) -> dict[str, Any]:
+def fields_for_node(spec: Raw, node: HostName) -> dict[str, Any]:
     """Return the fields of the CephCluster spec that select the disks of one node."""
     storage = spec.get("storage") or {}
     policy = spec.get("cleanupPolicy") or {}

@@ -29,7 +29,7 @@ PAUSE_SECONDS = 0.3
 Raw = Mapping[str, Any]
 
 
-def noted(report: Raw) -> dict[str, Any]:
+def disk_fields(report: Raw) -> dict[str, Any]:
     """Extract the disk fields from a node's report, to cache them in a ConfigMap.
 
     If the node's OSDs couldn't be listed, this includes the error.
@@ -73,7 +73,7 @@ class Disks:
 
     @contextmanager
     def looked_into(
-        self, wanted: Iterable[HostName], purpose: Purpose = jobs.PREPARE
+        self, node_names: Iterable[HostName], purpose: Purpose = jobs.PREPARE
     ) -> Iterator[dict[HostName, str]]:
         """Start pods for a disk scan on the given nodes, and yield the pod name for each node.
 
@@ -82,7 +82,7 @@ class Disks:
         """
         pods = dict[HostName, str]()
         try:
-            pods = self._reuse_or_start_pods(list(dict.fromkeys(wanted)), purpose)
+            pods = self._reuse_or_start_pods(list(dict.fromkeys(node_names)), purpose)
             yield pods
         finally:
             if self._staying and pods:
@@ -113,7 +113,9 @@ class Disks:
 
         A node is left out if its pod hasn't finished the search.
         """
-        words = {str(pod["metadata"]["name"]): mon_folders.told(pod) for pod in self._pods()}
+        words = {
+            str(pod["metadata"]["name"]): mon_folders.parse_pod_report(pod) for pod in self._pods()
+        }
         found = ((name, words.get(pod)) for name, pod in pods.items())
         return {name: folders for name, folders in found if folders is not None}
 
@@ -220,7 +222,7 @@ class Disks:
     def note(self, node: HostName, basis: Basis, report: Raw) -> None:
         """Cache the result of a node's disk scan in a ConfigMap."""
         metadata = self._cluster()["metadata"]
-        kept = noted(report)
+        kept = disk_fields(report)
         self._api().put_config_map(
             {
                 "apiVersion": "v1",
@@ -252,7 +254,9 @@ class Disks:
         """
         found = self._discovery().config_maps("app=rook-discover")
         return {
-            _node_name(one): discovery.of_rook(str((one.get("data") or {}).get("devices", "")))
+            _node_name(one): discovery.parse_rook_devices(
+                str((one.get("data") or {}).get("devices", ""))
+            )
             for one in found
         }
 

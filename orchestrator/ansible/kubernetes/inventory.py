@@ -18,7 +18,7 @@ OPERATOR = HostName("the-operator")
 CONTAINER = "provision"
 
 
-def hosts(
+def step_inventory(
     variables: Variables,
     cluster: Mapping[str, Any],
     pods: Mapping[HostName, str],
@@ -31,27 +31,27 @@ def hosts(
     If the step needs a node's disks, the mapping `pods` names the pod in which its tasks run.
     """
     named = {
-        str(name): {**values, **connection(cluster, pods.get(name, ""))}
+        str(name): {**values, **connection_variables(cluster, pods.get(name, ""))}
         for name, values in variables.hosts.items()
     }
     targets: dict[str, dict[str, Any]] = {str(name): {} for name in variables.targets}
     return {
         "all": {
-            "hosts": {**named, str(OPERATOR): local()},
+            "hosts": {**named, str(OPERATOR): local_connection_variables()},
             "vars": {
                 "daemon_supervisor": "kubernetes",
-                "daemon_cluster": unsafe.plain(cluster),
+                "daemon_cluster": unsafe.mark_strings(cluster),
                 "ceph_allow_loop_devices": allow_loop_devices,
-                "ceph_secrets": unsafe.plain(secrets or {}),
+                "ceph_secrets": unsafe.mark_strings(secrets or {}),
             },
             "children": {TARGETS: {"hosts": targets}},
         }
     }
 
 
-def connection(cluster: Mapping[str, Any], pod: str) -> dict[str, Any]:
+def connection_variables(cluster: Mapping[str, Any], pod: str) -> dict[str, Any]:
     if not pod:
-        return local()
+        return local_connection_variables()
     return {
         "ansible_connection": "kubernetes.core.kubectl",
         "ansible_kubectl_namespace": cluster["metadata"]["namespace"],
@@ -62,7 +62,7 @@ def connection(cluster: Mapping[str, Any], pod: str) -> dict[str, Any]:
     }
 
 
-def local() -> dict[str, Any]:
+def local_connection_variables() -> dict[str, Any]:
     return {
         "ansible_connection": "local",
         "ansible_python_interpreter": sys.executable,
@@ -70,7 +70,7 @@ def local() -> dict[str, Any]:
     }
 
 
-def told(variables: Variables, facts_hosts: list[str]) -> dict[str, Any]:
+def extra_variables(variables: Variables, facts_hosts: list[str]) -> dict[str, Any]:
     """Return the extra variables for a run: the variables of its step, and a few fixed ones.
 
     The admin host is always the operator itself. Locks on hosts are always off, because the

@@ -36,7 +36,7 @@ class Looker:
 
     def __init__(self, home: Path, environment: Mapping[str, str]) -> None:
         self._home = home
-        self._path = content.importable(home / "collections")
+        self._path = content.link_for_import(home / "collections")
         self._environment = environment
 
     def look(

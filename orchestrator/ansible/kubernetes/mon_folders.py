@@ -58,7 +58,7 @@ class Folder:
     key: str
 
 
-def told(pod: Raw) -> tuple[Folder, ...] | None:
+def parse_pod_report(pod: Raw) -> tuple[Folder, ...] | None:
     """Return the mon data directories that a pod reported. None if its search did not finish."""
     statuses = (pod.get("status") or {}).get("initContainerStatuses") or ()
     words = [_termination_message(one) for one in statuses if one.get("name") == STEP]
@@ -76,7 +76,9 @@ def _termination_message(status: Raw) -> str:
     return str(ended.get("message") or "").strip()
 
 
-def others(found: tuple[Folder, ...], secret: Raw | None, data_dir: str) -> list[dict[str, str]]:
+def from_other_clusters(
+    folders: tuple[Folder, ...], secret: Raw | None, data_dir: str
+) -> list[dict[str, str]]:
     """Return the mon data directories that belong to other clusters.
 
     The Secret holds the fsid and the mon key of our own cluster. A directory with this fsid or this
@@ -85,7 +87,7 @@ def others(found: tuple[Folder, ...], secret: Raw | None, data_dir: str) -> list
     fsid, key = _own_fsid_and_key_digest(secret)
     return [
         {"id": one.mon, "fsid": one.fsid, "path": f"{data_dir}/mon-{one.mon}"}
-        for one in found
+        for one in folders
         if not (fsid and fsid == one.fsid) and not (key and key == one.key)
     ]
 

@@ -97,7 +97,7 @@ def _quantity_to_bytes(quantity: str) -> int:
     return int(quantity) if quantity.isdigit() else 0
 
 
-def failures(nodes: Iterable[Node]) -> tuple[Failure, ...]:
+def not_ready_failures(nodes: Iterable[Node]) -> tuple[Failure, ...]:
     """Return an "unreachable" Failure for each NotReady node."""
     return tuple(
         Failure(host=node.member.name, task="", message=node.trouble, unreachable=True)
@@ -106,11 +106,11 @@ def failures(nodes: Iterable[Node]) -> tuple[Failure, ...]:
     )
 
 
-def signature(node: Node, asked: Mapping[str, Any]) -> str:
+def disk_scan_hash(node: Node, disk_selection: Mapping[str, Any]) -> str:
     """Return a hash that changes when the node's disks must be scanned again.
 
     The hash covers the node's disk selection in the manifest, its device class and its boot ID.
     """
     own = {key: value for key, value in node.member.labels.items() if key == NODE_CLASS}
-    text = json.dumps([asked, node.boot, own], sort_keys=True, default=str)
+    text = json.dumps([disk_selection, node.boot, own], sort_keys=True, default=str)
     return hashlib.sha256(text.encode()).hexdigest()[:16]

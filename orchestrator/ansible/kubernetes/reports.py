@@ -6,7 +6,7 @@ from typing import Any
 
 from orchestrator.ansible.kubernetes import nodes
 from orchestrator.ansible.kubernetes.disk_notes import NO_NOTE, Note
-from orchestrator.ansible.kubernetes.disks import noted
+from orchestrator.ansible.kubernetes.disks import disk_fields
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Failure, Outcome
 
@@ -19,16 +19,18 @@ REACHING = "Reach the disks of the node"
 Raw = Mapping[str, Any]
 
 
-def ready(found: Sequence[nodes.Node]) -> list[nodes.Node]:
+def ready_nodes(found: Sequence[nodes.Node]) -> list[nodes.Node]:
     return [node for node in found if not node.trouble]
 
 
-def told(found: Sequence[nodes.Node], answer: Raw, notes: Mapping[HostName, Note]) -> Outcome:
+def build_outcome(
+    found: Sequence[nodes.Node], answer: Raw, notes: Mapping[HostName, Note]
+) -> Outcome:
     """Build an Outcome with a report for each node, including the node's cached disk scan.
 
     The report of the first ready node also has the state of the Ceph cluster.
     """
-    up = ready(found)
+    up = ready_nodes(found)
     reports = {
         HostName(name): {
             "host": {
@@ -40,15 +42,15 @@ def told(found: Sequence[nodes.Node], answer: Raw, notes: Mapping[HostName, Note
         }
         for name, host in answer["hosts"].items()
     }
-    failures = nodes.failures(found)
+    failures = nodes.not_ready_failures(found)
     return Outcome(ok=not failures, run="", playbook=LOOK, reports=reports, failures=failures)
 
 
 def _cached_disk_fields(note: Note) -> dict[str, Any]:
-    return noted(note.report)
+    return disk_fields(note.report)
 
 
-def unseen(names: Sequence[HostName], outcome: Outcome) -> tuple[Failure, ...]:
+def missing_report_failures(names: Sequence[HostName], outcome: Outcome) -> tuple[Failure, ...]:
     """Return a Failure for each of the given nodes that sent no report.
 
     If the whole run failed, these failures get the message of that run.
@@ -62,28 +64,32 @@ def unseen(names: Sequence[HostName], outcome: Outcome) -> tuple[Failure, ...]:
     )
 
 
-def with_mons(
-    outcome: Outcome, names: Iterable[HostName], others: Mapping[HostName, list[dict[str, str]]]
+def add_foreign_mons(
+    outcome: Outcome,
+    names: Iterable[HostName],
+    mons_by_node: Mapping[HostName, list[dict[str, str]]],
 ) -> Outcome:
     """Add the mon data directories of other clusters to the nodes' reports.
 
-    The argument `others` has the search result for each node. If a requested node has no result,
-    its search failed, and the node is marked as unreachable.
+    The argument `mons_by_node` has the search result for each node. If a requested node has no
+    result, its search failed, and the node is marked as unreachable.
     """
     told = {
-        name: {**report, "host": {**report["host"], "other_mons": others[name]}}
+        name: {**report, "host": {**report["host"], "other_mons": mons_by_node[name]}}
         for name, report in outcome.reports.items()
-        if name in others
+        if name in mons_by_node
     }
     text = "no pod came up to look for mons of another cluster; see the events of the node's Job"
     silent = tuple(
-        Failure(host=name, task=REACHING, message=text) for name in names if name not in others
+        Failure(host=name, task=REACHING, message=text)
+        for name in names
+        if name not in mons_by_node
     )
     seen = replace(outcome, reports={**outcome.reports, **told})
-    return with_doubts(seen, silent) if silent else seen
+    return mark_failed_scans(seen, silent) if silent else seen
 
 
-def with_doubts(outcome: Outcome, failures: Sequence[Failure]) -> Outcome:
+def mark_failed_scans(outcome: Outcome, failures: Sequence[Failure]) -> Outcome:
     """Mark each host whose disk scan failed as unreachable.
 
     Otherwise the plan would treat these disks as empty.
@@ -107,14 +113,14 @@ def _mark_unreachable(report: Raw, failure: Failure) -> dict[str, Any]:
     return {**report, "host": {**report["host"], **refused}}
 
 
-def podless(playbook: str, names: Iterable[HostName], *, canceled: bool) -> Outcome:
+def missing_pod_outcome(playbook: str, names: Iterable[HostName], *, canceled: bool) -> Outcome:
     """Make an outcome with a failure for each node whose pod didn't start."""
     text = "no pod came up to look into the disks; see the events of the node's Job"
     failures = tuple(Failure(host=name, task=REACHING, message=text) for name in names)
     return Outcome(ok=False, run="", playbook=playbook, failures=failures, canceled=canceled)
 
 
-def lost(playbook: str, message: str) -> Outcome:
+def failed_outcome(playbook: str, message: str) -> Outcome:
     """Make the outcome of a run that failed before it had any result."""
     failure = Failure(host=HostName("localhost"), task="", message=message)
     return Outcome(ok=False, run="", playbook=playbook, failures=(failure,))

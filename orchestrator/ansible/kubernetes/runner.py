@@ -33,7 +33,14 @@ from orchestrator.ansible.kubernetes.looking import Looker, LookError
 from orchestrator.ansible.kubernetes.reports import LOOK
 from orchestrator.ansible.kubernetes.versions import Detector
 from orchestrator.ansible.processes import Processes
-from orchestrator.ansible.run import Callbacks, OnProgress, Order, Runner, forks, silent
+from orchestrator.ansible.run import (
+    Callbacks,
+    OnProgress,
+    Order,
+    Runner,
+    fork_count,
+    silent_callbacks,
+)
 from orchestrator.ansible.variables import Variables
 from orchestrator.model import consent, mon_objects
 from orchestrator.model.facts import NO_RESTARTS, Restarts
@@ -91,7 +98,7 @@ class ClusterRunner:
         self._alone = alone
         self._canceled = canceled
         self._dynamic = dynamic
-        home = private.home(self, Processes(artifacts.with_name("processes")))
+        home = private.long_lived_directory(self, Processes(artifacts.with_name("processes")))
         environment = {
             "CEPH_CONF": str(home / "ceph" / "ceph.conf"),
             IN_PROCESS: "1",
@@ -159,7 +166,7 @@ class ClusterRunner:
 
         If the run was cancelled, the outcome says so.
         """
-        return replace(reports.lost(playbook, why), canceled=self._canceled())
+        return replace(reports.failed_outcome(playbook, why), canceled=self._canceled())
 
     def glance(self, canceled: Callable[[], bool]) -> Outcome:
         """Read the state of the nodes, their daemons and Ceph.
@@ -168,14 +175,16 @@ class ClusterRunner:
         """
         found = self._nodes()
         answer = self._query_cluster(found, NO_RESTARTS, canceled)
-        return reports.told(found, answer, self._disks.notes())
+        return reports.build_outcome(found, answer, self._disks.notes())
 
     def beside(self, variables: Variables, canceled: Callable[[], bool]) -> Outcome:
         """Run a playbook that needs no disks. Another playbook may run at the same time."""
         try:
-            return self._run_playbook(variables, {}, silent(canceled))
+            return self._run_playbook(variables, {}, silent_callbacks(canceled))
         except OSError as error:
-            return replace(reports.lost(variables.playbook, str(error)), canceled=canceled())
+            return replace(
+                reports.failed_outcome(variables.playbook, str(error)), canceled=canceled()
+            )
 
     def at_work(self) -> AbstractContextManager[None]:
         """Within this block, steps share the pods that give access to the disks."""
@@ -229,7 +238,7 @@ class ClusterRunner:
             yield
             return
         with ThreadPoolExecutor(max_workers=1) as pool:
-            looked = pool.submit(self._scan_disks, names, silent(self._canceled))
+            looked = pool.submit(self._scan_disks, names, silent_callbacks(self._canceled))
             yield
         with suppress(OSError):
             looked.result()
@@ -242,30 +251,30 @@ class ClusterRunner:
         *,
         check: bool = False,
     ) -> Outcome:
-        overlay = inventory.hosts(
+        overlay = inventory.step_inventory(
             variables,
-            read_affinity.applied(self._cluster_object(), self._images.found().version),
+            read_affinity.remove_if_unsafe(self._cluster_object(), self._images.found().version),
             pods,
             allow_loop_devices=self._settings.allow_loop_devices,
             secrets=self._secrets(),
         )
         order = Order(
             playbook=variables.playbook,
-            extra=inventory.told(variables, [str(name) for name in pods]),
+            extra=inventory.extra_variables(variables, [str(name) for name in pods]),
             overlay=overlay,
-            forks=forks(variables),
+            forks=fork_count(variables),
             check=check,
         )
         return self._runner.run(order, callbacks)
 
     def _refresh_reports(
-        self, outcome: Outcome, variables: Variables, made_on: Mapping[HostName, Basis]
+        self, outcome: Outcome, variables: Variables, states_before_scan: Mapping[HostName, Basis]
     ) -> Outcome:
         """Cache the disk reports of a playbook run, then read the cluster's state again.
 
         Returns the run's outcome with the new state.
         """
-        self._cache_disk_scans(outcome, made_on)
+        self._cache_disk_scans(outcome, states_before_scan)
         restarts = Restarts(
             waiting=tuple(variables.extra.get("facts_restarting_osds") or ()),
             at_once=int(variables.extra.get("facts_restarting_at_once") or 1),
@@ -280,8 +289,8 @@ class ClusterRunner:
         """Read the state of the whole cluster, and repeat each disk scan that is outdated."""
         found = self._nodes()
         answer, began = self._query_cluster(found, restarts), time.monotonic()
-        outcome = reports.told(found, answer, self._disks.notes())
-        asked = answers.cluster_of(outcome) is not None
+        outcome = reports.build_outcome(found, answer, self._disks.notes())
+        asked = answers.reported_cluster_state(outcome) is not None
         if not asked and self._alone():
             outcome = self._find_foreign_mons(found, outcome)
         stale = self._nodes_to_rescan(found, outcome, asked=asked) if self._alone() else []
@@ -293,10 +302,10 @@ class ClusterRunner:
         if failures or time.monotonic() - began > LASTING_SECONDS:
             found = self._nodes()
             answer = self._query_cluster(found, restarts)
-        outcome = reports.told(found, answer, self._disks.notes())
-        return reports.with_doubts(outcome, failures)
+        outcome = reports.build_outcome(found, answer, self._disks.notes())
+        return reports.mark_failed_scans(outcome, failures)
 
-    def _find_foreign_mons(self, found: Sequence[nodes.Node], outcome: Outcome) -> Outcome:
+    def _find_foreign_mons(self, all_nodes: Sequence[nodes.Node], outcome: Outcome) -> Outcome:
         """Check the nodes chosen for the first mons for mon data of other clusters.
 
         The results are added to the reports of these nodes.
@@ -304,7 +313,7 @@ class ClusterRunner:
         names = (
             ()
             if self._is_secret_lost()
-            else disk_notes.first_mons(self._cluster_object(), found, outcome)
+            else disk_notes.first_mons(self._cluster_object(), all_nodes, outcome)
         )
         if not names:
             return outcome
@@ -314,33 +323,37 @@ class ClusterRunner:
             self._api.secret(mon_objects.SECRET),
             jobs.data_dir(self._cluster_object()["spec"]),
         )
-        others = {name: mon_folders.others(one, secret, folder) for name, one in seen.items()}
-        return reports.with_mons(outcome, names, others)
+        others = {
+            name: mon_folders.from_other_clusters(one, secret, folder) for name, one in seen.items()
+        }
+        return reports.add_foreign_mons(outcome, names, others)
 
     def _is_secret_lost(self) -> bool:
         """Whether the cluster's Secret is lost, and the user hasn't agreed to a new cluster."""
         raw = self._cluster()
         fsid = ((raw.get("status") or {}).get("ceph") or {}).get("fsid")
-        despite = consent.despite(raw["metadata"].get("annotations") or {})
+        despite = consent.tolerated_fsids(raw["metadata"].get("annotations") or {})
         return bool(fsid) and fsid not in despite and self._api.secret(mon_objects.SECRET) is None
 
-    def _cache_disk_scans(self, outcome: Outcome, made_on: Mapping[HostName, Basis]) -> None:
+    def _cache_disk_scans(
+        self, outcome: Outcome, states_before_scan: Mapping[HostName, Basis]
+    ) -> None:
         for name, report in outcome.reports.items():
-            self._disks.note(name, made_on.get(name, Basis()), report["host"])
+            self._disks.note(name, states_before_scan.get(name, Basis()), report["host"])
 
     def _query_cluster(
         self,
-        found: Sequence[nodes.Node],
+        all_nodes: Sequence[nodes.Node],
         restarts: Restarts,
         canceled: Callable[[], bool] | None = None,
     ) -> Raw:
         """Ask the API server about all nodes that are ready, and ask Ceph for its state."""
-        ready = reports.ready(found)
+        ready = reports.ready_nodes(all_nodes)
         digests = manifest_secrets.digests(self._secrets())
         image = self._images.found() if self._alone() else self._images.presumed()
         answer = self._looker.look(
             {
-                "cluster": read_affinity.applied(self._cluster_object(), image.version),
+                "cluster": read_affinity.remove_if_unsafe(self._cluster_object(), image.version),
                 "nodes": {
                     str(node.member.name): {
                         "memory_bytes": node.memory_bytes,
@@ -360,12 +373,14 @@ class ClusterRunner:
         return {**answer, "digests": digests}
 
     def _nodes_to_rescan(
-        self, found: Sequence[nodes.Node], outcome: Outcome, *, asked: bool
+        self, all_nodes: Sequence[nodes.Node], outcome: Outcome, *, asked: bool
     ) -> list[HostName]:
         """Return the nodes that may hold OSDs and need a new disk scan."""
-        hosts = disk_notes.possible_osd_nodes(self._cluster_object(), found, outcome, asked=asked)
+        hosts = disk_notes.possible_osd_nodes(
+            self._cluster_object(), all_nodes, outcome, asked=asked
+        )
         return (
-            disk_notes.outdated(hosts, self._node_states(found), self._disks.notes())
+            disk_notes.hosts_to_rescan(hosts, self._node_states(all_nodes), self._disks.notes())
             if hosts
             else []
         )
@@ -387,13 +402,15 @@ class ClusterRunner:
                 looked = self._run_playbook(wanted, pods, callbacks)
                 outcome = replace(looked, failures=(*outcome.failures, *looked.failures))
         self._cache_disk_scans(outcome, made_on)
-        return reports.unseen(names, outcome)
+        return reports.missing_report_failures(names, outcome)
 
     def _missing_pod_outcome(self, playbook: str, names: list[HostName]) -> Outcome:
-        return reports.podless(playbook, names, canceled=self._canceled())
+        return reports.missing_pod_outcome(playbook, names, canceled=self._canceled())
 
-    def _node_states(self, found: Sequence[nodes.Node]) -> dict[HostName, Basis]:
-        return disk_notes.bases(found, self._cluster_object()["spec"], self._disks.discovered())
+    def _node_states(self, all_nodes: Sequence[nodes.Node]) -> dict[HostName, Basis]:
+        return disk_notes.node_states(
+            all_nodes, self._cluster_object()["spec"], self._disks.discovered()
+        )
 
     def _secrets(self) -> manifest_secrets.Values:
         return manifest_secrets.read(self._cluster_object()["spec"], self._api.secret)

@@ -43,29 +43,32 @@ class Image:
     programs: tuple[str, ...] | None = None
 
 
-def version_of(told: str) -> str:
-    found = _VERSION.search(told)
+def parse_version(output: str) -> str:
+    found = _VERSION.search(output)
     return ".".join(found.groups()) if found else ""
 
 
-def _version_line(told: str) -> str:
+def _version_line(output: str) -> str:
     """Extract the line with the Ceph version from the output of the detection Job."""
-    return next((line for line in told.splitlines() if _VERSION.search(line)), told)
+    return next((line for line in output.splitlines() if _VERSION.search(line)), output)
 
 
-def programs_of(told: str) -> tuple[str, ...]:
-    words = (line.split() for line in told.splitlines())
+def parse_programs(output: str) -> tuple[str, ...]:
+    words = (line.split() for line in output.splitlines())
     return tuple(one[1] for one in words if one[:1] == ["program"] and one[1:2])
 
 
-def trouble(told: str, image: str, *, allow_unsupported: bool) -> str:
+def image_error(version_output: str, image: str, *, allow_unsupported: bool) -> str:
     """Say why an image may not be used. Returns "" if it may be used.
 
-    `told` is the output of `ceph --version` in the image.
+    `version_output` is the output of `ceph --version` in the image.
     """
-    found = _VERSION.search(told)
+    found = _VERSION.search(version_output)
     if found is None:
-        return f"no version of Ceph can be read from the image {image}: {told[:200] or 'no answer'}"
+        return (
+            f"no version of Ceph can be read from the image {image}: "
+            f"{version_output[:200] or 'no answer'}"
+        )
     version = tuple(int(part) for part in found.groups())
     text = ".".join(map(str, version))
     if version < OLDEST:
@@ -82,7 +85,7 @@ def trouble(told: str, image: str, *, allow_unsupported: bool) -> str:
     return ""
 
 
-def job(cluster: Raw) -> Object:
+def detection_job(cluster: Raw) -> Object:
     """Make the Job that asks the image for its version of Ceph.
 
     The answer is the termination message of the Job's pod.
@@ -177,19 +180,23 @@ class Detector:
         known = self._cached_result(image)
         told = str(known.get("stdout", "")) if "programs" in known else ""
         told = told or self._run_detection_job(image)
-        return trouble(told, image, allow_unsupported=bool(version.get("allowUnsupported")))
+        return image_error(told, image, allow_unsupported=bool(version.get("allowUnsupported")))
 
     def found(self) -> Image:
         """Return the cached version and programs of the manifest's image. This starts no Job."""
         known = self._cached_result(str(self._ceph_version_spec().get("image") or ""))
         programs = known.get("programs")
         return Image(
-            version=version_of(str(known.get("stdout", ""))),
+            version=parse_version(str(known.get("stdout", ""))),
             programs=None if programs is None else tuple(programs.split()),
         )
 
     def presumed(self) -> Image:
-        """Like `found`, but trust the tag of an image that no Job has checked. For previews."""
+        """Return what is known about the manifest's image, for a preview. This starts no Job.
+
+        If no detection result is cached, the version is taken from the image's tag, such as
+        `v19.2.1`.
+        """
         found, tag = self.found(), _TAG.search(str(self._ceph_version_spec().get("image") or ""))
         return Image(version=tag[1]) if tag and not found.version else found
 
@@ -206,7 +213,7 @@ class Detector:
         self._begun()
         self._delete_job_and_pods(api)
         try:
-            api.create_job(job(cluster), SECONDS, self._canceled)
+            api.create_job(detection_job(cluster), SECONDS, self._canceled)
             told = self._wait_for_output(api)
         finally:
             self._delete_job_and_pods(api)
@@ -234,7 +241,7 @@ class Detector:
     def _selector(self) -> str:
         return f"app={NAME},rook_cluster={self._cluster()['metadata']['namespace']}"
 
-    def _cache_result(self, api: Api, image: str, told: str) -> None:
+    def _cache_result(self, api: Api, image: str, output: str) -> None:
         metadata = self._cluster()["metadata"]
         api.put_config_map(
             {
@@ -248,10 +255,10 @@ class Detector:
                 },
                 "data": {
                     "image": image,
-                    "stdout": _version_line(told),
+                    "stdout": _version_line(output),
                     "stderr": "",
                     "retcode": "0",
-                    "programs": " ".join(programs_of(told)),
+                    "programs": " ".join(parse_programs(output)),
                 },
             }
         )

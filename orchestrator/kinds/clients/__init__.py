@@ -25,9 +25,9 @@ CLIENT = Kind(
     immutable=("secretName",),
     first_status={"cephx": {"keyGeneration": 1}},
     plan=planning.plan,
-    access=access.of_client,
+    access=access.client_access,
     remove=removal.plan,
-    reported=secrets.reported,
-    made=removal.made,
-    called=lambda child: access.entity(child).removeprefix("client."),
+    reported=secrets.status_fields,
+    made=removal.created_clients,
+    called=lambda child: access.ceph_user_name(child).removeprefix("client."),
 )

@@ -11,26 +11,28 @@ from orchestrator.model.objects import Child, Objects
 KIND = "CephClient"
 
 
-def entity(child: Child[ClientSpec]) -> str:
+def ceph_user_name(child: Child[ClientSpec]) -> str:
     """The user's name in Ceph."""
     return f"client.{child.spec.name or child.key.name}"
 
 
-def of_client(child: Child[ClientSpec], wanted: Objects, facts: Facts) -> Access:
+def client_access(child: Child[ClientSpec], wanted: Objects, facts: Facts) -> Access:
     del wanted, facts
-    user = entity(child)
+    user = ceph_user_name(child)
     return Access(user=user, example=f"ceph --id {user.removeprefix('client.')} status")
 
 
-def of_pool(child: Child[Any], wanted: Objects, facts: Facts) -> Access:
-    """How an application reaches a pool: with the first CephClient whose caps name this pool.
+def pool_access(child: Child[Any], wanted: Objects, facts: Facts) -> Access:
+    """Return the connection details for a pool.
 
-    If no CephClient names the pool, the result only says which CephClient to add. The application
-    never gets the key of an unrelated user.
+    They use the first CephClient whose caps name this pool. If there is none, the result only
+    says which CephClient to add. The application never gets the key of an unrelated user.
     """
     del facts
     pool = child.spec.name or child.key.name
-    user = next((entity(one) for one in wanted.of(KIND) if _caps_name_pool(one.spec, pool)), "")
+    user = next(
+        (ceph_user_name(one) for one in wanted.of(KIND) if _caps_name_pool(one.spec, pool)), ""
+    )
     if not user:
         text = (
             f"no CephClient of the manifest may use the pool {pool}; add one with the caps "

@@ -32,10 +32,13 @@ class Files:
         return tuple(change.host for change in self.changes if change.host)
 
 
-def of(client: Child[ClientSpec], entity: str, found: AuthEntity | None, facts: Facts) -> Files:
+def plan_files(
+    client: Child[ClientSpec], entity: str, existing_user: AuthEntity | None, facts: Facts
+) -> Files:
     """Plan the keyring files of one Ceph user.
 
-    `entity` is the user's name. `found` is the existing user, or None if it does not exist yet.
+    `entity` is the user's name. `existing_user` is the existing user, or None if it does not exist
+    yet.
     """
     path = client.annotations.get(PATH) or f"/etc/ceph/ceph.{entity}.keyring"
     words = re.split(r"[,\s]+", client.annotations.get(HOSTS, ""))
@@ -47,7 +50,9 @@ def of(client: Child[ClientSpec], entity: str, found: AuthEntity | None, facts: 
     return Files(
         path=path,
         changes=tuple(
-            change for host in usable.values() for change in _changes(host, path, entity, found)
+            change
+            for host in usable.values()
+            for change in _changes(host, path, entity, existing_user)
         ),
         blocked=tuple(
             _not_written_reason(name, path, facts) for name in names if name not in usable
@@ -69,7 +74,9 @@ def _not_written_reason(name: HostName, path: str, facts: Facts) -> Reason:
     return Reason(code="KeyringNotWritten", host=name, message=f"{path} is not written: {why}")
 
 
-def _changes(host: Host, path: str, entity: str, found: AuthEntity | None) -> Iterator[Change]:
+def _changes(
+    host: Host, path: str, entity: str, existing_user: AuthEntity | None
+) -> Iterator[Change]:
     """The change that writes the keyring on a host.
 
     There is no change if the file already has the same key as Ceph.
@@ -78,6 +85,6 @@ def _changes(host: Host, path: str, entity: str, found: AuthEntity | None) -> It
     if not there:
         reason = f"applications there are {entity}"
         yield Change(action=Action.CREATE, subject=path, host=host.name, reason=reason)
-    elif found is None or (found.key_digest and found.key_digest != there):
+    elif existing_user is None or (existing_user.key_digest and existing_user.key_digest != there):
         reason = f"{entity} has another key in Ceph"
         yield Change(action=Action.UPDATE, subject=path, host=host.name, reason=reason)

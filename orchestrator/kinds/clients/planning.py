@@ -45,7 +45,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     clients = [child for child in wanted.of(access.KIND) if not child.deleting]
     if facts.cluster is not None and not facts.cluster.auth:
         return ObjectPlan(blocked=(UNKNOWN,))
-    named = Counter(access.entity(one) for one in (*clients, *wanted.peers))
+    named = Counter(access.ceph_user_name(one) for one in (*clients, *wanted.peers))
     refused = {client.key: _refusal_text(client, named, facts.cluster) for client in clients}
     users = {one.entity: one for one in (facts.cluster.auth if facts.cluster else ())}
     found = [_plan_client(client, users, facts) for client in clients if not refused[client.key]]
@@ -73,22 +73,24 @@ def is_managed(user: AuthEntity, cluster: Cluster) -> bool:
     A takeover is recorded with the digest of the user's key. If somebody creates a new user with
     the same name, that user does not count as taken over.
     """
-    record = takeover.record(f"{access.KIND}/{user.entity}", cluster)
+    record = takeover.stored_record(f"{access.KIND}/{user.entity}", cluster)
     return user.entity in cluster.owned.clients or record == f"{takeover.TAKEN}{user.key_digest}"
 
 
-def _variables(due: list[_Client]) -> dict[str, Any]:
-    entries = [entry for one in due for entry in one.secrets]
-    users = {"clients_wanted": [one.entry for one in due]}
+def _variables(changed_clients: list[_Client]) -> dict[str, Any]:
+    entries = [entry for one in changed_clients for entry in one.secrets]
+    users = {"clients_wanted": [one.entry for one in changed_clients]}
     return {**users, "clients_secrets": entries} if entries else users
 
 
-def _refusal_text(client: Child[ClientSpec], named: Counter[str], cluster: Cluster | None) -> str:
+def _refusal_text(
+    client: Child[ClientSpec], name_counts: Counter[str], cluster: Cluster | None
+) -> str:
     """The reason to refuse and skip the CephClient. Empty if it is valid."""
-    entity, cipher = access.entity(client), client.spec.security.cephx.key_type
-    if message := rules.refusal(entity.removeprefix("client.")):
+    entity, cipher = access.ceph_user_name(client), client.spec.security.cephx.key_type
+    if message := rules.name_error(entity.removeprefix("client.")):
         return f"its name {message}"
-    if named[entity] > 1:
+    if name_counts[entity] > 1:
         return f"another CephClient has the same user {entity}; give them different names"
     if cipher and cluster and cluster.ciphers and cipher not in cluster.ciphers:
         return (
@@ -105,19 +107,21 @@ def _refusal_reason(client: Child[ClientSpec], why: str) -> Reason:
 def _plan_client(
     client: Child[ClientSpec], users: Mapping[str, AuthEntity], facts: Facts
 ) -> _Client:
-    entity, spec = access.entity(client), client.spec
+    entity, spec = access.ceph_user_name(client), client.spec
     found = users.get(entity)
     own = tuple(_changes(spec, entity, found))
     entry: dict[str, Any] = {"entity": entity, "caps": dict(spec.caps)}
     if found and facts.cluster and not is_managed(found, facts.cluster):
         if own and not takeover.is_allowed(client):
-            return _Client(entry=entry, changes=(), blocked=takeover.refusal(f"user {entity}", own))
-        own = (takeover.change(f"user {entity}"), *own)
+            return _Client(
+                entry=entry, changes=(), blocked=takeover.refuse_if_different(f"user {entity}", own)
+            )
+        own = (takeover.announcement(f"user {entity}"), *own)
         entry["taken_over"] = True
     if key_type := spec.security.cephx.key_type:
         entry["key_type"] = key_type
     key = rotation.plan(client, facts, managed=found is not None and "taken_over" not in entry)
-    if key.changes and takeover.was_taken(f"{access.KIND}/{entity}", facts.cluster):
+    if key.changes and takeover.was_taken_over(f"{access.KIND}/{entity}", facts.cluster):
         entry["taken_over"] = True  # its record must get the digest of the new key
     user = _Client(
         entry={**entry, **key.options}, changes=(*own, *key.changes), blocked=key.blocked
@@ -130,23 +134,26 @@ def _with_key_copies(
 ) -> _Client:
     """Add the work on the Secret or the keyrings. `found` is None if the key will be new."""
     if facts.in_kubernetes:
-        work, notices = secrets.work(client, found, facts), tuple(secrets.left_out(client))
+        work, notices = (
+            secrets.plan_secret(client, found, facts),
+            tuple(secrets.ignored_annotation_notices(client)),
+        )
         changes = (*user.changes, *work.changes)
         return replace(user, changes=changes, secrets=work.entries, notices=notices)
-    files = keyrings.of(client, access.entity(client), found, facts)
+    files = keyrings.plan_files(client, access.ceph_user_name(client), found, facts)
     return replace(user, changes=(*user.changes, *files.changes), files=files)
 
 
-def _changes(spec: ClientSpec, entity: str, found: AuthEntity | None) -> Iterator[Change]:
-    if found is None:
+def _changes(spec: ClientSpec, entity: str, existing_user: AuthEntity | None) -> Iterator[Change]:
+    if existing_user is None:
         caps = ", ".join(f"{service} {cap}" for service, cap in sorted(spec.caps.items()))
         yield Change(action=Action.CREATE, subject=f"user {entity}", reason=f"caps: {caps}")
         return
     differing = [
         f"{service} {spec.caps.get(service) or 'nothing'} instead of "
-        f"{found.caps.get(service) or 'nothing'}"
-        for service in sorted({*spec.caps, *found.caps})
-        if spec.caps.get(service, "") != found.caps.get(service, "")
+        f"{existing_user.caps.get(service) or 'nothing'}"
+        for service in sorted({*spec.caps, *existing_user.caps})
+        if spec.caps.get(service, "") != existing_user.caps.get(service, "")
     ]
     if differing:
         reason = f"{', '.join(differing)}; its key stays"

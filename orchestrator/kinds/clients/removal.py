@@ -17,15 +17,15 @@ def plan(child: Child[ClientSpec], facts: Facts) -> ObjectPlan:
     The plan is empty if the name is invalid or reserved, such as `client.admin`. We never created
     that user, and the cluster itself may need it.
     """
-    entity = access.entity(child)
-    if rules.refusal(entity.removeprefix("client.")):
+    entity = access.ceph_user_name(child)
+    if rules.name_error(entity.removeprefix("client.")):
         return ObjectPlan()
     if facts.cluster is None or not facts.cluster.auth:
         return ObjectPlan(blocked=(planning.UNKNOWN,))
     keyrings = dict(_keyrings(entity, facts))
     there = next((one for one in facts.cluster.auth if one.entity == entity), None)
     if facts.in_kubernetes and there and not planning.is_managed(there, facts.cluster):
-        return takeover.left_alone(facts.cluster, planning.UNKNOWN)
+        return takeover.skip_deletion_plan(facts.cluster, planning.UNKNOWN)
     if not there and not keyrings:
         return ObjectPlan()
     return ObjectPlan(
@@ -38,7 +38,7 @@ def plan(child: Child[ClientSpec], facts: Facts) -> ObjectPlan:
     )
 
 
-def made(facts: Facts) -> Iterator[Child[ClientSpec]]:
+def created_clients(facts: Facts) -> Iterator[Child[ClientSpec]]:
     """Yield a CephClient for each Ceph user that we created.
 
     A user is skipped if neither the user nor any of its keyring files still exists.
@@ -50,7 +50,7 @@ def made(facts: Facts) -> Iterator[Child[ClientSpec]]:
     left = users.union(*(one.keys for one in files))
     for entity in facts.cluster.owned.clients:
         name = entity.removeprefix("client.")
-        if entity in left and not rules.refusal(name):
+        if entity in left and not rules.name_error(name):
             key = ObjectKey(access.KIND, facts.namespace, name)
             yield Child(key=key, spec=ClientSpec(caps={}))
 

@@ -24,7 +24,10 @@ class Rotation:
 
 def plan(client: Child[ClientSpec], facts: Facts, *, managed: bool) -> Rotation:
     """A user that is created or taken over now begins with the generation of its manifest."""
-    entity, wanted = access.entity(client), key_generations.wanted(client.spec.security.cephx)
+    entity, wanted = (
+        access.ceph_user_name(client),
+        key_generations.wanted(client.spec.security.cephx),
+    )
     present = key_generations.generation(record(client, facts) or client.cephx_status)
     if not managed:
         return Rotation(options={} if wanted == present else {"key_generation": wanted})
@@ -39,12 +42,15 @@ def plan(client: Child[ClientSpec], facts: Facts, *, managed: bool) -> Rotation:
 
 
 def record(client: Child[ClientSpec], facts: Facts) -> Mapping[str, Any]:
-    return key_generations.record(facts, f"client/{access.entity(client)}")
+    return key_generations.record(facts, f"client/{access.ceph_user_name(client)}")
 
 
 def _obstacle(client: Child[ClientSpec], facts: Facts) -> str:
     if facts.cluster is None or facts.cluster.intents is None:
         return "Ceph did not tell which generation the key has"
-    if not facts.in_kubernetes and keyrings.of(client, access.entity(client), None, facts).blocked:
+    if (
+        not facts.in_kubernetes
+        and keyrings.plan_files(client, access.ceph_user_name(client), None, facts).blocked
+    ):
         return "one of its keyrings cannot be written now"
     return releases.refusal(facts.cluster)

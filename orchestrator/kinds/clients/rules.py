@@ -24,7 +24,7 @@ _LONGEST = 253
 _NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.@+:-]*")
 
 
-def refusal(name: str) -> str:
+def name_error(name: str) -> str:
     """Why a CephClient must not have this name in Ceph. Empty if the name is allowed."""
     if not _NAME.fullmatch(name):
         return "must begin with a letter, a digit or _, and may only have these and . @ + : -"
@@ -34,7 +34,7 @@ def refusal(name: str) -> str:
 
 
 def _check_name(spec: ClientSpec) -> Iterator[Finding]:
-    if spec.name and (message := refusal(spec.name)):
+    if spec.name and (message := name_error(spec.name)):
         yield Finding(("name",), message, "use another name", spec.name)
 
 

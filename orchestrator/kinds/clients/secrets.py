@@ -16,38 +16,41 @@ _KEY = re.compile(r"[-._a-zA-Z0-9]+")
 """The characters that Kubernetes allows in the keys of a Secret's `data`."""
 
 
-def name_of(client: Child[ClientSpec]) -> str:
+def secret_name(client: Child[ClientSpec]) -> str:
     return client.spec.secret_name or f"rook-ceph-client-{client.key.name}"
 
 
-def work(client: Child[ClientSpec], found: AuthEntity | None, facts: Facts) -> Work:
-    """Plan the changes to a CephClient's Secret. `found` is the existing Ceph user, if any."""
+def plan_secret(client: Child[ClientSpec], found: AuthEntity | None, facts: Facts) -> Work:
+    """Plan the changes to a CephClient's Secret.
+
+    `found` is None if the Ceph user does not exist yet.
+    """
     if client.spec.remove_secret:
-        return user_secrets.removed(client, facts)
-    entity = access.entity(client)
+        return user_secrets.plan_removal(client, facts)
+    entity = access.ceph_user_name(client)
     user = entity.removeprefix("client.")
     names = ("userKey", user) if _KEY.fullmatch(user) else ("userKey",)
     wanted = Wanted(
-        name=name_of(client),
+        name=secret_name(client),
         texts={"userID": user},
         keys=dict.fromkeys(names, entity),
         digests={entity: found.key_digest} if found else {},
     )
-    return user_secrets.kept(client, wanted, facts, renewed=found is None)
+    return user_secrets.plan_secret(client, wanted, facts, renewed=found is None)
 
 
-def left_out(client: Child[ClientSpec]) -> Iterator[Reason]:
+def ignored_annotation_notices(client: Child[ClientSpec]) -> Iterator[Reason]:
     if client.annotations.get(keyrings.HOSTS):
         text = (
             f"CephClient {client.key.name}: {keyrings.HOSTS} has no effect in Kubernetes; "
-            f"applications read the Secret {name_of(client)}"
+            f"applications read the Secret {secret_name(client)}"
         )
         yield Reason(code="KeyringNotWritten", message=text)
 
 
-def reported(client: Child[ClientSpec], facts: Facts) -> Mapping[str, Any]:
+def status_fields(client: Child[ClientSpec], facts: Facts) -> Mapping[str, Any]:
     """The fields of the status that only CephClients have."""
-    name = name_of(client)
-    there = any(one.name == name for one in user_secrets.held(client, facts))
+    name = secret_name(client)
+    there = any(one.name == name for one in user_secrets.owned_secrets(client, facts))
     key = rotation.record(client, facts)
     return {"info": {"secretName": name} if there else {}, **({"cephx": dict(key)} if key else {})}

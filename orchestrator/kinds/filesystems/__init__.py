@@ -33,13 +33,13 @@ FILESYSTEM = Kind(
     ),
     refusals=rules.REFUSALS,
     warnings=rules.WARNINGS,
-    fits=rules.fits,
+    fits=rules.check_against_cluster,
     effects=field_effects.FILESYSTEM,
     first_status={"cephx": {"daemon": {"keyGeneration": 1}}},
     plan=planning.plan,
     reported=lambda _child, facts: key_generations.daemon_status(facts, "mds"),
     remove=removal.plan,
-    made=removal.made,
+    made=removal.created_filesystems,
     needed_by={"CephFilesystemSubVolumeGroup": "filesystemName"},
 )
 
@@ -67,8 +67,8 @@ SUB_VOLUME_GROUP = Kind(
     immutable=("clusterID", "csiMetadataRadosNamespace", "filesystemName", "name"),
     plan=groups.plan,
     remove=group_removal.plan,
-    made=group_removal.made,
-    called=group_removal.called,
-    reported=groups.reported,
-    profile=groups.profile,
+    made=group_removal.created_groups,
+    called=group_removal.qualified_name,
+    reported=groups.status_fields,
+    profile=groups.client_profile,
 )

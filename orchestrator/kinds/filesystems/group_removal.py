@@ -21,9 +21,9 @@ def plan(child: Child[GroupSpec], facts: Facts) -> ObjectPlan:
     cluster = facts.cluster
     if cluster is None or cluster.made is None or cluster.filesystems is None:
         return ObjectPlan(blocked=(groups.UNKNOWN,))
-    if groups.key_of(child) not in groups.made(cluster):
+    if groups.record_key(child) not in groups.stored_records(cluster):
         return ObjectPlan()
-    name, filesystem = groups.name_of(child), child.spec.filesystem_name
+    name, filesystem = groups.group_name(child), child.spec.filesystem_name
     hint = f" ({FORCED} has no effect on groups)" if child.annotations.get(FORCED) == "true" else ""
     change = Change(
         action=Action.REMOVE,
@@ -36,15 +36,15 @@ def plan(child: Child[GroupSpec], facts: Facts) -> ObjectPlan:
     )
 
 
-def called(child: Child[GroupSpec]) -> str:
+def qualified_name(child: Child[GroupSpec]) -> str:
     """Return `<filesystem>/<group>`. A group's name is unique only within its filesystem."""
-    return groups.key_of(child).removeprefix(f"{groups.KIND}/")
+    return groups.record_key(child).removeprefix(f"{groups.KIND}/")
 
 
-def made(facts: Facts) -> Iterator[Child[GroupSpec]]:
+def created_groups(facts: Facts) -> Iterator[Child[GroupSpec]]:
     """Yield a CephFilesystemSubVolumeGroup for each subvolume group that we created."""
-    for name in groups.made(facts.cluster) if facts.cluster else ():
+    for name in groups.stored_records(facts.cluster) if facts.cluster else ():
         filesystem, _, group = name.removeprefix(f"{groups.KIND}/").partition("/")
         key = ObjectKey(groups.KIND, facts.namespace, group)
-        if not takeover.was_taken(name, facts.cluster):
+        if not takeover.was_taken_over(name, facts.cluster):
             yield Child(key=key, spec=GroupSpec(filesystem_name=filesystem))

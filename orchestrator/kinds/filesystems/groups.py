@@ -15,7 +15,7 @@ from orchestrator.model.client_profiles import ClientProfile
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
-from orchestrator.planning.options.records import record
+from orchestrator.planning.options.records import config_hash
 
 KIND = "CephFilesystemSubVolumeGroup"
 CSI = "csi"
@@ -34,13 +34,13 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     children = [child for child in wanted.of(KIND) if not child.deleting]
     if facts.cluster and None in (facts.cluster.made, facts.cluster.filesystems):
         return ObjectPlan(blocked=(UNKNOWN,) if children else ())
-    known = made(facts.cluster) if facts.cluster else {}
-    usable = planning.usable(wanted, facts)
+    known = stored_records(facts.cluster) if facts.cluster else {}
+    usable = planning.usable_filesystem_names(wanted, facts)
     waiting = [child for child in children if child.spec.filesystem_name not in usable]
     due = [
         child
         for child in children
-        if child not in waiting and known.get(key_of(child)) != entry(child)["record"]
+        if child not in waiting and known.get(record_key(child)) != module_input(child)["record"]
     ]
     return ObjectPlan(
         changes=tuple(_change(child, known) for child in due),
@@ -58,7 +58,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     )
 
 
-def made(cluster: Cluster) -> dict[str, str]:
+def stored_records(cluster: Cluster) -> dict[str, str]:
     """Return our records of the subvolume groups that we created or took over.
 
     A key is `<kind>/<filesystem>/<group>`. Its value is a hash of the group's settings, or `new` if
@@ -76,54 +76,54 @@ def made(cluster: Cluster) -> dict[str, str]:
     return found
 
 
-def name_of(child: Child[GroupSpec]) -> str:
+def group_name(child: Child[GroupSpec]) -> str:
     return child.spec.name or child.key.name
 
 
-def key_of(child: Child[GroupSpec]) -> str:
-    return f"{KIND}/{child.spec.filesystem_name}/{name_of(child)}"
+def record_key(child: Child[GroupSpec]) -> str:
+    return f"{KIND}/{child.spec.filesystem_name}/{group_name(child)}"
 
 
-def profile(child: Child[GroupSpec]) -> ClientProfile:
+def client_profile(child: Child[GroupSpec]) -> ClientProfile:
     """The ClientProfile with which CSI drivers access the subvolume group."""
     spec = child.spec
-    return client_profiles.of_subvolume_group(
+    return client_profiles.for_subvolume_group(
         child.key.namespace,
         spec.filesystem_name,
-        name_of(child),
+        group_name(child),
         chosen=spec.cluster_id,
         notes=spec.csi_metadata_rados_namespace or "",
     )
 
 
-def reported(child: Child[GroupSpec], facts: Facts) -> Mapping[str, Any]:
+def status_fields(child: Child[GroupSpec], facts: Facts) -> Mapping[str, Any]:
     """The status fields that are specific to a CephFilesystemSubVolumeGroup."""
     del facts
     way, value = (child.spec.pinning.chosen or SPREAD)[0]
     return {"info": {"pinning": f"{way}={value:g}"}}
 
 
-def _change(child: Child[GroupSpec], made_before: Mapping[str, str]) -> Change:
+def _change(child: Child[GroupSpec], records: Mapping[str, str]) -> Change:
     known, size = (
-        made_before.get(key_of(child), takeover.NEW) != takeover.NEW,
+        records.get(record_key(child), takeover.NEW) != takeover.NEW,
         _quota_bytes(child.spec),
     )
-    limit = f"at most {wording.size(size)}" if size else "no limit"
+    limit = f"at most {wording.format_bytes(size)}" if size else "no limit"
     outlook = (
         ""
-        if key_of(child) in made_before or name_of(child) == CSI
-        else f"; {takeover.outlook(child)}"
+        if record_key(child) in records or group_name(child) == CSI
+        else f"; {takeover.if_exists_message(child)}"
     )
     return Change(
         action=Action.UPDATE if known else Action.CREATE,
-        subject=f"group {name_of(child)} of filesystem {child.spec.filesystem_name}",
+        subject=f"group {group_name(child)} of filesystem {child.spec.filesystem_name}",
         reason=f"{'its description changed' if known else 'for subvolumes'}; {limit}{outlook}",
     )
 
 
 def _wait_reason(child: Child[GroupSpec], wanted: Objects) -> Reason:
     filesystem = child.spec.filesystem_name
-    text = f"group {name_of(child)} waits for filesystem {filesystem}"
+    text = f"group {group_name(child)} waits for filesystem {filesystem}"
     if any(one.key.name == filesystem for one in wanted.of(planning.KIND)):
         return Reason(code="SubVolumeGroupWaits", message=text, transient=True)
     text += (
@@ -140,7 +140,9 @@ def _ignored_field_notices(child: Child[GroupSpec]) -> Iterator[Reason]:
     }
     named = [f"spec.{field}" for field, value in fields.items() if value]
     if named:
-        text = f"group {name_of(child)} is made without {' and '.join(named)}: no effect on hosts"
+        text = (
+            f"group {group_name(child)} is made without {' and '.join(named)}: no effect on hosts"
+        )
         yield Reason(code="FilesystemIncomplete", message=text)
 
 
@@ -153,22 +155,26 @@ def _entry_with_takeover(child: Child[GroupSpec], facts: Facts) -> dict[str, Any
 
     These options say what the module does if the group exists already.
     """
-    ours = name_of(child) == CSI and not planning.is_of_others(
+    ours = group_name(child) == CSI and not planning.was_created_by_others(
         child.spec.filesystem_name, facts.cluster
     )
-    return {**entry(child), **takeover.option(child), **({"ours": True} if ours else {})}
+    return {
+        **module_input(child),
+        **takeover.module_option(child),
+        **({"ours": True} if ours else {}),
+    }
 
 
-def entry(child: Child[GroupSpec]) -> dict[str, Any]:
+def module_input(child: Child[GroupSpec]) -> dict[str, Any]:
     """The subvolume group as input for the Ansible module `ceph_subvolume_group`."""
     spec = child.spec
     way, value = (spec.pinning.chosen or SPREAD)[0]
     given = {
         "filesystem": spec.filesystem_name,
-        "name": name_of(child),
+        "name": group_name(child),
         "size": _quota_bytes(spec),
         "pool": spec.data_pool_name,
         "pinning": way,
         "pinned": f"{value:g}",
     }
-    return {**given, "record": record(**given)}
+    return {**given, "record": config_hash(**given)}

@@ -18,7 +18,7 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.daemons.daemon_repair import Repair, did_not_come_back, needed_repair
 from orchestrator.planning.mons import mon_members
 from orchestrator.planning.options import option_values, resources
-from orchestrator.planning.options.records import record
+from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.placement import host_choice, host_rules, pods
 from orchestrator.planning.placement.host_rules import Rules
 
@@ -41,12 +41,12 @@ class Work:
     daemon: Mapping[str, Any]
 
 
-def subjects(work: Collection[Work]) -> str:
+def daemon_names(work: Collection[Work]) -> str:
     """The names of the MDS daemons in these planned changes, separated by commas."""
     return ", ".join(one.change.subject for one in work)
 
 
-def is_of(filesystem: str, daemon_id: str) -> bool:
+def belongs_to_filesystem(filesystem: str, daemon_id: str) -> bool:
     """Whether an MDS belongs to the filesystem. For example, `files-a` belongs to `files`."""
     name, _, letter = daemon_id.rpartition("-")
     return name == filesystem and letter.isascii() and letter.isalpha() and letter.islower()
@@ -75,7 +75,7 @@ class Daemons:
         return {
             one.id: (host, one)
             for host, one in self.facts.daemons(DaemonType.MDS)
-            if (is_of(self.name, one.id) or one.id in self.adopted)
+            if (belongs_to_filesystem(self.name, one.id) or one.id in self.adopted)
             and (one.data or one.running or one.record)
         }
 
@@ -92,7 +92,7 @@ class Daemons:
 
     @cached_property
     def candidates(self) -> tuple[Host, ...]:
-        return host_choice.eligible(self.facts, DaemonType.MDS)
+        return host_choice.eligible_hosts(self.facts, DaemonType.MDS)
 
     @cached_property
     def new(self) -> Mapping[str, Host]:
@@ -136,7 +136,7 @@ class Daemons:
         return resources.read(given.limits, given.requests)
 
     def _target(self, daemon_id: str, host: HostName) -> PlacedDaemon:
-        text = record(type="mds", id=daemon_id, **resources.recorded(self.limits))
+        text = config_hash(type="mds", id=daemon_id, **resources.config_hash_fields(self.limits))
         return PlacedDaemon(id=daemon_id, host=host, record=text, resources=self.limits)
 
     def _work(self, change: Change, target: PlacedDaemon) -> Work:
@@ -162,14 +162,15 @@ class Daemons:
             yield from self._work_without_restart
             return
         first, *later = self._restarts
-        more = f"; next to restart: {subjects(later)}" if later else ""
+        more = f"; next to restart: {daemon_names(later)}" if later else ""
         yield replace(first, change=replace(first.change, reason=first.change.reason + more))
 
     @cached_property
     def is_upgrade(self) -> bool:
         """Whether the MDS daemons are being upgraded. Ceph then requires a single active MDS.
 
-        This stays true during a pause, if the daemons have different versions or may have them.
+        This stays true while the upgrade is paused, if the daemons have mixed versions. Daemons on
+        unreachable hosts count too, because they may still have the old version.
         """
         upgrade = self.facts.upgrade
         if upgrade is None:
@@ -255,7 +256,7 @@ class Daemons:
         config = self.facts.cluster.config if self.facts.cluster else ()
         known = {(one.section, one.name): one.value for one in config if not one.mask}
         for section, name, value in self.settings():
-            if not option_values.same(known.get((section, name), ""), value):
+            if not option_values.are_equivalent(known.get((section, name), ""), value):
                 yield section, name, value
 
     def left_settings(self, entities: Collection[str]) -> Iterator[dict[str, str]]:
@@ -264,7 +265,9 @@ class Daemons:
         `entities` has the names of these daemons, such as `mds.files-a`.
         """
         for one in self.facts.cluster.config if self.facts.cluster else ():
-            if one.section in entities and is_of(self.name, one.section.partition(".")[2]):
+            if one.section in entities and belongs_to_filesystem(
+                self.name, one.section.partition(".")[2]
+            ):
                 yield {"section": one.section, "name": one.name}
 
     def _cache_limit_bytes(self) -> int:
@@ -295,7 +298,7 @@ class Daemons:
     def _delayed_restarts(self) -> Iterator[Reason]:
         for host, daemon in self._down_after_restart if self._restarts else ():
             text = f"{daemon.name} is not running with its new configuration; the restart of "
-            text += f"{subjects(self._restarts)} waits until it is"
+            text += f"{daemon_names(self._restarts)} waits until it is"
             yield Reason(code="MdsNotBack", host=host.name, message=text)
 
     def without_standby(self) -> Iterator[Reason]:
@@ -311,4 +314,4 @@ class Daemons:
                 text = f"{program} is not installed; install the package {program} to place an MDS "
                 yield Reason(code="MissingPackage", host=host.name, message=f"{text}here")
         ready = [host for host in self.candidates if program in host.binaries]
-        yield from host_rules.excluded(self.rules, ready, tuple(self.new.values()))
+        yield from host_rules.excluded_host_reasons(self.rules, ready, tuple(self.new.values()))

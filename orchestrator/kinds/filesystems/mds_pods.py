@@ -6,7 +6,7 @@ from functools import cached_property
 from typing import Any
 
 from orchestrator.kinds import pod_daemons
-from orchestrator.kinds.filesystems.mds import Daemons, Work, subjects
+from orchestrator.kinds.filesystems.mds import Daemons, Work, daemon_names
 from orchestrator.kinds.filesystems.spec import FilesystemSpec
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.objects import Child
@@ -45,7 +45,8 @@ class PodDaemons(Daemons):
             return
         yield from (one for one in self._deployment_changes() if one not in self._delayed_changes)
         reason = (
-            f"its pod is not running; the restart of {subjects(self._delayed_changes)} waits for it"
+            "its pod is not running; "
+            f"the restart of {daemon_names(self._delayed_changes)} waits for it"
         )
         for name in self._down_daemon_ids if self._delayed_changes else ():
             change = Change(action=Action.START, subject=f"mds.{name}", reason=reason)
@@ -76,22 +77,22 @@ class PodDaemons(Daemons):
 
         Stopped daemons come first, then standby daemons, and then active daemons.
         """
-        place = pod_daemons.place(self.facts)
+        place = pod_daemons.ansible_host(self.facts)
         for daemon_id in sorted(
             self.wanted, key=lambda one: (self._is_running(one), one in self.active)
         ):
             daemon = self._daemon_description(daemon_id)
-            for change in pod_daemons.change(DaemonType.MDS, daemon, self.facts, self.reason):
+            for change in pod_daemons.plan_change(DaemonType.MDS, daemon, self.facts, self.reason):
                 yield Work(change=change, host=place, daemon=daemon)
 
     def _daemon_description(self, daemon_id: str) -> dict[str, Any]:
         server = self.spec.metadata_server
         staying = server.active_count - (0 if server.active_standby else 1)
-        owner = pod_daemons.owner(self.child, server, staying)
-        return pod_daemons.description(DaemonType.MDS, daemon_id, object=owner)
+        owner = pod_daemons.describe_owner(self.child, server, staying)
+        return pod_daemons.describe_daemon(DaemonType.MDS, daemon_id, object=owner)
 
     def surplus(self) -> Iterator[Work]:
-        place = pod_daemons.place(self.facts)
+        place = pod_daemons.ansible_host(self.facts)
         for daemon_id, (_, daemon) in self.present.items():
             if daemon_id not in self.wanted and daemon.record:
                 reason = f"filesystem {self.name} wants {len(self.wanted)} MDS"

@@ -9,7 +9,7 @@ from typing import Any
 from orchestrator.kinds import takeover
 from orchestrator.kinds.filesystems.mds import Daemons, Work
 from orchestrator.kinds.filesystems.mds_pods import PodDaemons
-from orchestrator.kinds.filesystems.pool_names import Renamed, reordered
+from orchestrator.kinds.filesystems.pool_names import Renamed, refuse_if_reordered
 from orchestrator.kinds.filesystems.spec import FilesystemSpec, NamedPool
 from orchestrator.kinds.pools import owners
 from orchestrator.kinds.pools import planning as pools
@@ -54,7 +54,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     )
 
 
-def usable(wanted: Objects, facts: Facts) -> frozenset[str]:
+def usable_filesystem_names(wanted: Objects, facts: Facts) -> frozenset[str]:
     """The names of filesystems that exist already, or will exist after this run."""
     there = facts.cluster.filesystems or () if facts.cluster else ()
     found = (_Judged(child, wanted, facts) for child in wanted.of(KIND) if not child.deleting)
@@ -62,28 +62,28 @@ def usable(wanted: Objects, facts: Facts) -> frozenset[str]:
     return frozenset((*(one.name for one in there), *new))
 
 
-def is_managed(found: Filesystem, cluster: Cluster) -> bool:
+def is_managed(filesystem: Filesystem, cluster: Cluster) -> bool:
     """Whether we created the filesystem or took it over.
 
     This checks the owner tag of its metadata pool, and the takeover record in the mons.
     """
-    tagged = {pool.name for pool in owners.managed(KIND, found.name, cluster)}
-    record = takeover.record(f"{KIND}/{found.name}", cluster)
-    return found.metadata_pool in tagged or record == f"{takeover.TAKEN}{found.id}"
+    tagged = {pool.name for pool in owners.managed_pools(KIND, filesystem.name, cluster)}
+    record = takeover.stored_record(f"{KIND}/{filesystem.name}", cluster)
+    return filesystem.metadata_pool in tagged or record == f"{takeover.TAKEN}{filesystem.id}"
 
 
-def is_of_others(name: str, cluster: Cluster | None) -> bool:
+def was_created_by_others(name: str, cluster: Cluster | None) -> bool:
     """Whether the filesystem exists and somebody else created its metadata pool."""
     if cluster is None:
         return False
-    own = {pool.name for pool in owners.pools_of(KIND, name, cluster)}
+    own = {pool.name for pool in owners.created_pools(KIND, name, cluster)}
     return any(
         one.name == name and one.metadata_pool not in own for one in cluster.filesystems or ()
     )
 
 
 def _mds(
-    child: Child[FilesystemSpec], wanted: Objects, facts: Facts, found: Filesystem | None
+    child: Child[FilesystemSpec], wanted: Objects, facts: Facts, existing: Filesystem | None
 ) -> Daemons:
     cluster = wanted.cluster.spec
     if not facts.in_kubernetes:
@@ -97,7 +97,7 @@ def _mds(
         cluster=cluster,
         facts=facts,
         child=child,
-        active=found.active if found else (),
+        active=existing.active if existing else (),
     )
 
 
@@ -126,10 +126,14 @@ class _Judged:
         self.differences = () if self.held else tuple(self._differences())
 
     def _pool_plan(self, cluster: Cluster | None) -> ObjectPlan:
-        moved = reordered(self.pools[1:], self.found, cluster) if self.found and cluster else ()
+        moved = (
+            refuse_if_reordered(self.pools[1:], self.found, cluster)
+            if self.found and cluster
+            else ()
+        )
         if moved:
             return ObjectPlan(blocked=self.renamed.blocked or moved)
-        return pools.of(self.renamed.made(self.pools), cluster)
+        return pools.plan_pools(self.renamed.made(self.pools), cluster)
 
     def _takeover_refusal(self) -> tuple[Reason, ...]:
         """The reason to refuse the takeover of a filesystem that somebody else created.
@@ -141,7 +145,7 @@ class _Judged:
             return ()
         changed = self._setting_changes(self.found, "max_mds", "standby_replay")
         kept = _metadata_pool_notices(self.name, self.pools, self.found)
-        return takeover.refusal(f"filesystem {self.name}", changed, kept)
+        return takeover.refuse_if_different(f"filesystem {self.name}", changed, kept)
 
     @property
     def _has_enough_active_mds(self) -> bool:
@@ -203,21 +207,21 @@ class _Judged:
             yield Change(action=Action.CREATE, subject=subject, reason=reason)
             return
         if not self.is_ours:
-            yield takeover.change(subject)
+            yield takeover.announcement(subject)
         yield from self._setting_changes(found, "max_mds", "standby_replay", "standbys_wanted")
         if not self._has_enough_active_mds:
             reason = f"{len(found.active)} of {self.entry['max_mds']} MDS are active"
             yield Change(action=Action.START, subject=subject, reason=reason)
 
-    def _setting_changes(self, found: Filesystem, *settings: str) -> Iterator[Change]:
+    def _setting_changes(self, existing: Filesystem, *settings: str) -> Iterator[Change]:
         subject, entry = f"filesystem {self.name}", self.entry
         for pool in entry["data_pools"]:
-            if pool not in found.data_pools:
+            if pool not in existing.data_pools:
                 reason = "it is one of its dataPools"
                 yield Change(action=Action.SET, subject=f"pool {pool} of {subject}", reason=reason)
         for name in settings:
-            if entry[name] != getattr(found, name):
-                reason = f"{entry[name]} instead of {getattr(found, name)}"
+            if entry[name] != getattr(existing, name):
+                reason = f"{entry[name]} instead of {getattr(existing, name)}"
                 if self.mds.is_upgrade and name in SINGLE_MDS:
                     reason += ", until its MDS are upgraded"
                 yield Change(action=Action.SET, subject=f"{name} of {subject}", reason=reason)
@@ -267,11 +271,12 @@ class _Judged:
 
 
 def _metadata_pool_notices(
-    name: str, wanted: list[WantedPool], found: Filesystem | None
+    name: str, wanted: list[WantedPool], existing: Filesystem | None
 ) -> Iterator[Reason]:
-    if found and wanted and found.metadata_pool != wanted[0].name:
+    if existing and wanted and existing.metadata_pool != wanted[0].name:
         text = (
-            f"filesystem {name} keeps its metadata in the pool {found.metadata_pool}, and not in "
+            f"filesystem {name} keeps its metadata in the "
+            f"pool {existing.metadata_pool}, and not in "
         )
         text += f"{wanted[0].name}: that of an existing filesystem never changes"
         yield Reason(code="FilesystemDiffers", message=text)
@@ -292,71 +297,71 @@ def wanted_pools(name: str, spec: FilesystemSpec, *, take_over: bool = False) ->
         ),
     ]
     stays = spec.preserve_filesystem_on_delete or spec.preserve_pools_on_delete
-    note = owners.note(KIND, name, stays=stays)
+    note = owners.build_tag(KIND, name, stays=stays)
     return [
         WantedPool(name=full, application=APPLICATION, spec=pool, owner=note, take_over=take_over)
         for full, pool in named
     ]
 
 
-def _pool_name(name: str, spec: FilesystemSpec, pool: NamedPool, usual: str) -> str:
+def _pool_name(name: str, spec: FilesystemSpec, pool: NamedPool, default_suffix: str) -> str:
     if spec.preserve_pool_names and pool.name:
         return pool.name
-    return f"{name}-{pool.name or usual}"
+    return f"{name}-{pool.name or default_suffix}"
 
 
-def _roles(due: list[_Judged]) -> dict[str, dict[str, Any]]:
+def _roles(filesystems: list[_Judged]) -> dict[str, dict[str, Any]]:
     """The Ansible roles to run, in order, with their variables.
 
     Pools and MDS daemons come first, then the filesystem. Surplus MDS daemons are removed last.
     """
     settings = [
         {"section": section, "name": name, "value": value}
-        for one in due
+        for one in filesystems
         for section, name, value in one.settings
     ]
-    changed = [one.entry for one in due if one.differences or one.surplus or one.is_shaken]
-    stored = [pool for one in due for pool in _pool_entries(one)]
+    changed = [one.entry for one in filesystems if one.differences or one.surplus or one.is_shaken]
+    stored = [pool for one in filesystems for pool in _pool_entries(one)]
     roles: dict[str, dict[str, Any]] = {}
     if stored:
         roles[pools.ROLE] = {pools.VARIABLE: stored}
-    if settings or any(one.work for one in due):
-        alone = [one.reduced for one in due if one.reduced]
+    if settings or any(one.work for one in filesystems):
+        alone = [one.reduced for one in filesystems if one.reduced]
         roles["mds"] = {"mds_settings": settings, **({"mds_alone": alone} if alone else {})}
     if changed:
         roles["filesystems"] = {
             "filesystems_wanted": changed,
-            **_mds_pods_variable(due),
-            **_removal_variables(due),
+            **_mds_pods_variable(filesystems),
+            **_removal_variables(filesystems),
         }
     return roles
 
 
-def _mds_pods_variable(due: list[_Judged]) -> dict[str, Any]:
+def _mds_pods_variable(filesystems: list[_Judged]) -> dict[str, Any]:
     """The role variable that lists the MDS pods. Empty on hosts.
 
     If a filesystem does not become active, the role gets the cause from these pods.
     """
-    names = [name for one in due if one.in_pods for name in one.mds.wanted]
+    names = [name for one in filesystems if one.in_pods for name in one.mds.wanted]
     return {"filesystems_mds": [{"type": "mds", "id": name} for name in names]} if names else {}
 
 
-def _pool_entries(one: _Judged) -> list[dict[str, Any]]:
-    made: list[dict[str, Any]] = one.stored.roles.get(pools.ROLE, {}).get(pools.VARIABLE, [])
+def _pool_entries(filesystem: _Judged) -> list[dict[str, Any]]:
+    made: list[dict[str, Any]] = filesystem.stored.roles.get(pools.ROLE, {}).get(pools.VARIABLE, [])
     return made
 
 
-def _removal_variables(due: list[_Judged]) -> dict[str, Any]:
+def _removal_variables(filesystems: list[_Judged]) -> dict[str, Any]:
     """The role variables that remove the Ceph users and options of surplus MDS daemons."""
-    users = [work.change.subject for one in due for work in one.surplus]
-    settings = [setting for one in due for setting in one.mds.left_settings(users)]
+    users = [work.change.subject for one in filesystems for work in one.surplus]
+    settings = [setting for one in filesystems for setting in one.mds.left_settings(users)]
     found = {"mds_removed_users": users, "mds_removed_settings": settings}
     return {name: value for name, value in found.items() if value}
 
 
-def _host_variables(due: list[_Judged]) -> Mapping[HostName, Mapping[str, Any]]:
+def _host_variables(filesystems: list[_Judged]) -> Mapping[HostName, Mapping[str, Any]]:
     found: dict[HostName, dict[str, Any]] = {}
-    for one in due:
+    for one in filesystems:
         for work in one.work:
             _add_host_daemon(found, work, "mds_daemons")
         for work in one.surplus:
@@ -364,5 +369,9 @@ def _host_variables(due: list[_Judged]) -> Mapping[HostName, Mapping[str, Any]]:
     return found
 
 
-def _add_host_daemon(found: dict[HostName, dict[str, Any]], work: Work, name: str) -> None:
-    found.setdefault(work.host, {}).setdefault(name, []).append(dict(work.daemon))
+def _add_host_daemon(
+    variables_by_host: dict[HostName, dict[str, Any]], work: Work, variable_name: str
+) -> None:
+    variables_by_host.setdefault(work.host, {}).setdefault(variable_name, []).append(
+        dict(work.daemon)
+    )

@@ -27,19 +27,23 @@ class Renamed:
         self,
         name: str,
         wanted: Sequence[WantedPool],
-        found: Filesystem | None,
+        filesystem: Filesystem | None,
         cluster: Cluster | None,
     ) -> None:
         self._name = name
         names = [pool.name for pool in wanted]
-        there = found.data_pools if found else ()
+        there = filesystem.data_pools if filesystem else ()
         tagged = (
-            {one.name for one in owners.managed("CephFilesystem", name, cluster)} if cluster else ()
+            {one.name for one in owners.managed_pools("CephFilesystem", name, cluster)}
+            if cluster
+            else ()
         )
         own = [pool for pool in there if pool in tagged or pool.startswith(f"{name}-")]
         self.left = [pool for pool in own if pool not in names]
-        self.new = [pool for pool in names[1:] if pool not in there] if found and self.left else []
-        other_metadata = bool(found and names and found.metadata_pool != names[0])
+        self.new = (
+            [pool for pool in names[1:] if pool not in there] if filesystem and self.left else []
+        )
+        other_metadata = bool(filesystem and names and filesystem.metadata_pool != names[0])
         self._unmade = {*self.new, *(names[:1] if other_metadata else ())}
 
     def made(self, wanted: Sequence[WantedPool]) -> list[WantedPool]:
@@ -60,20 +64,23 @@ class Renamed:
         return (Reason(code="FilesystemPoolRenamed", message=text),)
 
 
-def reordered(
-    wanted: Sequence[WantedPool], found: Filesystem, cluster: Cluster
+def refuse_if_reordered(
+    wanted: Sequence[WantedPool], filesystem: Filesystem, cluster: Cluster
 ) -> tuple[Reason, ...]:
     """Return a blocking reason if unnamed entries of `dataPools` seem to be reordered.
 
-    An unnamed entry gets its pool by its position in the list. The entry counts as moved if its
-    settings do not match that pool, but match another pool. That other pool must have no named or
-    matching entry of its own.
+    An unnamed entry gets its pool by position: the first entry of the filesystem `files` means
+    the pool `files-data0`. The entry counts as moved if all of these are true:
+
+    - Its settings do not match that pool.
+    - Its settings match another numbered pool, such as `files-data1`.
+    - That other pool has no entry of its own that names it or matches its settings.
     """
-    numbered = re.compile(rf"{re.escape(found.name)}-data\d+")
+    numbered = re.compile(rf"{re.escape(filesystem.name)}-data\d+")
     there = [
         one
         for one in cluster.pools or ()
-        if one.name in found.data_pools and numbered.fullmatch(one.name)
+        if one.name in filesystem.data_pools and numbered.fullmatch(one.name)
     ]
     fitting = {
         one.name: {pool.name for pool in there if not any(differences(one, pool, cluster))}
@@ -84,7 +91,8 @@ def reordered(
     for name, pools in fitting.items():
         if name not in settled and pools - settled:
             text = (
-                f"filesystem {found.name}: the entry of dataPools for {name} describes the pool "
+                f"filesystem {filesystem.name}: "
+                f"the entry of dataPools for {name} describes the pool "
                 f"{min(pools - settled)}. A pool without a name is known by its position. Restore "
                 "the order, or give each entry the name of the pool that it means"
             )

@@ -10,7 +10,7 @@ from orchestrator.kinds import takeover
 from orchestrator.kinds.filesystems import mds, planning
 from orchestrator.kinds.filesystems.spec import FilesystemSpec, MetadataServer, NamedPool
 from orchestrator.kinds.pools import owners
-from orchestrator.kinds.pools.removal import lost
+from orchestrator.kinds.pools.removal import data_loss_message
 from orchestrator.kinds.pools.spec import Replicated
 from orchestrator.model.facts import Cluster, DaemonType, Facts, Filesystem
 from orchestrator.model.names import ObjectKey
@@ -37,7 +37,7 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
     data = () if stays else tuple(_storage_to_delete(child, facts, cluster))
     there = next((one for one in cluster.filesystems if one.name == name), None)
     if facts.in_kubernetes and there and not planning.is_managed(there, cluster):
-        return takeover.left_alone(cluster, planning.UNKNOWN)
+        return takeover.skip_deletion_plan(cluster, planning.UNKNOWN)
     entry: dict[str, Any] = {
         "name": name if data or there else "",
         "preserve": stays,
@@ -54,26 +54,28 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
     return ObjectPlan(
         changes=changes,
         roles={ROLE: {VARIABLE: [entry]}} if changes else {},
-        hosts={host.name: {} for host, one in hosts if mds.is_of(name, one.id)} if changes else {},
+        hosts={host.name: {} for host, one in hosts if mds.belongs_to_filesystem(name, one.id)}
+        if changes
+        else {},
     )
 
 
 def _reason(subject: str, child: Child[FilesystemSpec], cluster: Cluster) -> str:
     if subject.startswith(_POOL):
-        return lost([subject.removeprefix(_POOL)], cluster)
+        return data_loss_message([subject.removeprefix(_POOL)], cluster)
     if subject.startswith(_FILESYSTEM):
         return "all its files are lost; only subvolumes would prevent that"
     return f"it goes with {child.key}"
 
 
-def made(facts: Facts) -> Iterator[Child[FilesystemSpec]]:
+def created_filesystems(facts: Facts) -> Iterator[Child[FilesystemSpec]]:
     """Yield a CephFilesystem for each filesystem that we created.
 
     The owner tags of the pools show which filesystems these are.
     """
-    for name in owners.names(planning.KIND, facts.cluster) if facts.cluster else ():
-        own = owners.pools_of(planning.KIND, name, facts.cluster) if facts.cluster else ()
-        if planning.is_of_others(name, facts.cluster):
+    for name in owners.creator_names(planning.KIND, facts.cluster) if facts.cluster else ():
+        own = owners.created_pools(planning.KIND, name, facts.cluster) if facts.cluster else ()
+        if planning.was_created_by_others(name, facts.cluster):
             continue
         copies = Replicated(size=1)
         pools = tuple(NamedPool(name=pool.name, replicated=copies) for pool in own)
@@ -82,7 +84,7 @@ def made(facts: Facts) -> Iterator[Child[FilesystemSpec]]:
             data_pools=pools,
             metadata_server=MetadataServer(active_count=1),
             preserve_pool_names=True,
-            preserve_filesystem_on_delete=owners.stay(own),
+            preserve_filesystem_on_delete=owners.must_preserve(own),
         )
         child = Child(key=ObjectKey(planning.KIND, facts.namespace, name), spec=spec)
         if plan(child, facts).changes:
@@ -105,7 +107,7 @@ def _storage_to_delete(
         yield f"{_FILESYSTEM}{name}"
     others = {pool for one in cluster.filesystems or () if one != own for pool in _pools(one)}
     named = {*(one.name for one in planning.wanted_pools(name, spec)), *_pools(own)}
-    owned = owners.managed if facts.in_kubernetes else owners.pools_of
+    owned = owners.managed_pools if facts.in_kubernetes else owners.created_pools
     for pool in owned(planning.KIND, name, cluster):
         safe = pool.name in _pools(own) or owners.is_disposable(pool, cluster)
         if (
@@ -116,14 +118,18 @@ def _storage_to_delete(
             yield f"{_POOL}{pool.name}"
 
 
-def _pools(found: Filesystem | None) -> tuple[str, ...]:
-    return (found.metadata_pool, *found.data_pools) if found else ()
+def _pools(filesystem: Filesystem | None) -> tuple[str, ...]:
+    return (filesystem.metadata_pool, *filesystem.data_pools) if filesystem else ()
 
 
 def _mds_leftovers(name: str, facts: Facts, cluster: Cluster) -> dict[str, list[Any]]:
     """The MDS ids, Ceph users and Ceph options that still exist for a filesystem."""
     prefix = DaemonType.MDS.about.entity("")
-    ids = [{"id": one.id} for _, one in facts.daemons(DaemonType.MDS) if mds.is_of(name, one.id)]
+    ids = [
+        {"id": one.id}
+        for _, one in facts.daemons(DaemonType.MDS)
+        if mds.belongs_to_filesystem(name, one.id)
+    ]
     users = [one.entity for one in cluster.auth if _is_mds_entity(name, one.entity, prefix)]
     settings = [
         {"section": one.section, "name": one.name}
@@ -134,4 +140,6 @@ def _mds_leftovers(name: str, facts: Facts, cluster: Cluster) -> dict[str, list[
 
 
 def _is_mds_entity(name: str, entity: str, prefix: str) -> bool:
-    return entity.startswith(prefix) and mds.is_of(name, entity.removeprefix(prefix))
+    return entity.startswith(prefix) and mds.belongs_to_filesystem(
+        name, entity.removeprefix(prefix)
+    )

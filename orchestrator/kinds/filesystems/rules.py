@@ -26,8 +26,8 @@ def _pools_with_paths(spec: FilesystemSpec) -> Iterator[tuple[Path, NamedPool]]:
             yield ("dataPools", index), pool
 
 
-def _prefix_path(path: Path, found: Finding) -> Finding:
-    return Finding((*path, *found.path), found.message, found.remedy, found.value)
+def _prefix_path(path: Path, finding: Finding) -> Finding:
+    return Finding((*path, *finding.path), finding.message, finding.remedy, finding.value)
 
 
 def _check_pools(spec: FilesystemSpec) -> Iterator[Finding]:
@@ -60,12 +60,16 @@ def _check_pool_names(spec: FilesystemSpec) -> Iterator[Finding]:
 
 def _check_resources(spec: FilesystemSpec) -> Iterator[Finding]:
     path = ("metadataServer", "resources")
-    return resource_rules.of_daemon(path, DaemonType.MDS, spec.metadata_server.resources)
+    return resource_rules.check_daemon_resources(
+        path, DaemonType.MDS, spec.metadata_server.resources
+    )
 
 
-def fits(spec: FilesystemSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
+def check_against_cluster(spec: FilesystemSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
     for path, pool in _pools_with_paths(spec):
-        yield from (_prefix_path(path, found) for found in pools.fits(pool, cluster))
+        yield from (
+            _prefix_path(path, found) for found in pools.check_against_cluster(pool, cluster)
+        )
 
 
 def _warn_unnamed_pools(spec: FilesystemSpec) -> Iterator[Finding]:

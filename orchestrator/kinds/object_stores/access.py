@@ -8,9 +8,9 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 
 
-def of_user(child: Child[ObjectStoreUserSpec], wanted: Objects, facts: Facts) -> Access:
+def user_access(child: Child[ObjectStoreUserSpec], wanted: Objects, facts: Facts) -> Access:
     name, store = child.key.name, child.spec.store
-    if not facts.cluster or users.name_of(child) not in users.made(facts.cluster):
+    if not facts.cluster or users.record_key(child) not in users.stored_records(facts.cluster):
         text = f"object store {store} has no user {name} yet; `orchestrator run` makes it"
         return Access(problem=text)
     found = (one.spec for one in wanted.of(planning.KIND) if one.key.name == store)
@@ -27,7 +27,7 @@ def _endpoint(store: str, spec: ObjectStoreSpec, facts: Facts) -> str:
     if spec.hosting and spec.hosting.advertise_endpoint:
         told = spec.hosting.advertise_endpoint
         return f"http{'s' if told.use_tls else ''}://{told.dns_name}:{told.port}"
-    hosts = (host for host, one in gateways.present(store, facts) if one.running)
+    hosts = (host for host, one in gateways.existing_gateways(store, facts) if one.running)
     addresses = (host.address or host.reached_at or str(host.name) for host in hosts)
     bare = next(addresses, "")
     address = f"[{bare}]" if ":" in bare else bare

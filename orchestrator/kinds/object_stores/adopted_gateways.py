@@ -15,7 +15,7 @@ from orchestrator.model import adoption
 from orchestrator.model.facts import Daemon, Host
 from orchestrator.model.plan import Reason
 from orchestrator.planning.options import resources
-from orchestrator.planning.options.records import record
+from orchestrator.planning.options.records import config_hash
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -47,7 +47,7 @@ class AdoptedGateways(Gateways):
         """Unknown: each gateway has its own `rgw_frontends`."""
 
     def record(self, name: str) -> str:
-        return record(type=str(RGW), id=name, **resources.recorded(self._limits))
+        return config_hash(type=str(RGW), id=name, **resources.config_hash_fields(self._limits))
 
     def entry(self, name: str) -> dict[str, Any]:
         return {**super().entry(name), "settings": {}}

@@ -16,7 +16,7 @@ from orchestrator.planning import firewall
 from orchestrator.planning.daemons.daemon_repair import Repair, needed_repair
 from orchestrator.planning.mons import mon_members
 from orchestrator.planning.options import resources
-from orchestrator.planning.options.records import record
+from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.placement import host_choice, host_rules
 from orchestrator.planning.placement.host_rules import Rules
 
@@ -54,7 +54,7 @@ class Gateways:
 
     @cached_property
     def present(self) -> tuple[tuple[Host, Daemon], ...]:
-        return tuple(present(self.store, self.facts))
+        return tuple(existing_gateways(self.store, self.facts))
 
     @cached_property
     def _unreachable_ids(self) -> frozenset[str]:
@@ -70,7 +70,7 @@ class Gateways:
     def _ids_with_keys(self) -> frozenset[str]:
         users = self.facts.cluster.auth if self.facts.cluster else ()
         ids = (one.entity.removeprefix(RGW.about.entity("")) for one in users)
-        return frozenset(name for name in ids if is_of(self.store, name))
+        return frozenset(name for name in ids if belongs_to_store(self.store, name))
 
     @cached_property
     def _rules(self) -> Rules:
@@ -102,7 +102,7 @@ class Gateways:
 
     @property
     def _candidates(self) -> tuple[Host, ...]:
-        return host_choice.eligible(self.facts, RGW)
+        return host_choice.eligible_hosts(self.facts, RGW)
 
     @property
     def lacking(self) -> int:
@@ -133,22 +133,22 @@ class Gateways:
 
     def _firewall_changes(self) -> Iterator[Work]:
         for host, daemon in self.present:
-            change = firewall.opening(host, daemon.name, self._closed_ports(host))
+            change = firewall.open_ports_change(host, daemon.name, self._closed_ports(host))
             if change and not daemon.held:
                 yield Work(change=change, id=daemon.id, host=host.name)
 
     @property
     def _port(self) -> int | None:
         """The gateways' port. None if the manifest has its own `rgw_frontends`."""
-        return None if options.own_frontends(self.spec) else self.spec.gateway.port
+        return None if options.custom_frontends(self.spec) else self.spec.gateway.port
 
     def _closed_ports(self, host: Host) -> tuple[str, ...]:
-        return firewall.closed(host, [f"{self._port}/tcp"] if self._port else [])
+        return firewall.blocked_ports(host, [f"{self._port}/tcp"] if self._port else [])
 
     def _gateway_creations(self) -> Iterator[Work]:
         used = {daemon.id for _, daemon in self.present} | self._ids_with_keys
         taken = [name.removeprefix(f"{self.store}.") for name in used]
-        names = host_choice.next_names(len(self._new_gateway_hosts), taken)
+        names = host_choice.next_daemon_ids(len(self._new_gateway_hosts), taken)
         reason = f"{self.count} wanted, {len(self.present)} exist"
         for letter, host in zip(names, self._new_gateway_hosts, strict=True):
             yield self._work(Action.CREATE, f"{self.store}.{letter}", host, reason)
@@ -195,13 +195,15 @@ class Gateways:
         return resources.read(given.limits, given.requests)
 
     def record(self, name: str) -> str:
-        settings = options.of(self.store, self.spec)
-        return record(type=str(RGW), id=name, settings=settings, **resources.recorded(self._limits))
+        settings = options.ceph_conf_options(self.store, self.spec)
+        return config_hash(
+            type=str(RGW), id=name, settings=settings, **resources.config_hash_fields(self._limits)
+        )
 
     def entry(self, name: str) -> dict[str, Any]:
         """One gateway as input for the Ansible role `rgw`."""
         limits = self._limits.limits
-        settings = options.of(self.store, self.spec)
+        settings = options.ceph_conf_options(self.store, self.spec)
         own: dict[str, Any] = {"id": name, "record": self.record(name), "settings": settings}
         if self._port:
             own["port"] = self._port
@@ -212,14 +214,16 @@ class Gateways:
 
         `settings` in the result has the gateway's options in ceph.conf.
         """
-        return {"id": name, "settings": options.of(self.store, self.spec)}
+        return {"id": name, "settings": options.ceph_conf_options(self.store, self.spec)}
 
     def shortfall(self) -> Iterator[Reason]:
         """Report why gateways are missing or unreachable: too few hosts, or a closed port."""
         yield from self._placement_problems()
         for host in (*(host for host, _ in self.present), *self._new_gateway_hosts):
             if not host.firewall_managed and (ports := self._closed_ports(host)):
-                yield firewall.notice(host, ports, f"object store {self.store} is served")
+                yield firewall.closed_ports_notice(
+                    host, ports, f"object store {self.store} is served"
+                )
 
     def _placement_problems(self) -> Iterator[Reason]:
         if not self.lacking:
@@ -241,19 +245,19 @@ class Gateways:
         )
         yield Reason(code="GatewayPlacement", message=text)
         free = [host for host in self.facts.hosts.values() if host.name not in self.hosts]
-        yield from host_rules.excluded(self._rules, free, self._new_gateway_hosts)
+        yield from host_rules.excluded_host_reasons(self._rules, free, self._new_gateway_hosts)
 
 
-def is_of(store: str, name: str) -> bool:
+def belongs_to_store(store: str, gateway_id: str) -> bool:
     """Whether the gateway with this id belongs to the object store.
 
     The id of a gateway is the name of its store, a dot, and one or two letters.
     """
-    prefix, _, letters = name.rpartition(".")
+    prefix, _, letters = gateway_id.rpartition(".")
     return prefix == store and 0 < len(letters) <= host_choice.LONGEST_ID and letters.isalpha()
 
 
-def present(store: str, facts: Facts) -> Iterator[tuple[Host, Daemon]]:
+def existing_gateways(store: str, facts: Facts) -> Iterator[tuple[Host, Daemon]]:
     for host, daemon in facts.daemons(RGW):
-        if is_of(store, daemon.id) and (daemon.data or daemon.running or daemon.record):
+        if belongs_to_store(store, daemon.id) and (daemon.data or daemon.running or daemon.record):
             yield host, daemon

@@ -18,16 +18,18 @@ RGW = DaemonType.RGW
 def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> ObjectPlan:
     """The plan that removes the store, its gateways, and the pools that we created for it."""
     store, spec = child.key.name, child.spec
-    own = owners.pools_of(planning.KIND, store, cluster)
+    own = owners.created_pools(planning.KIND, store, cluster)
     names = [pool.name for pool in own if pool.name != planning.ROOT]  # all stores share ROOT
     pools = [] if spec.preserve_pools_on_delete else names
-    running = {daemon.id: host.name for host, daemon in gateways.present(store, facts)}
+    running = {daemon.id: host.name for host, daemon in gateways.existing_gateways(store, facts)}
     ids = sorted({*running, *_gateway_ids_with_keys(store, cluster)})
     if not pools and not ids:
         return ObjectPlan()
-    reason = removal.lost(pools, cluster) if pools else "its pools stay with their data"
+    reason = (
+        removal.data_loss_message(pools, cluster) if pools else "its pools stay with their data"
+    )
     change = Change(action=Action.REMOVE, subject=f"object store {store}", reason=reason)
-    settings = options.of(store, spec)
+    settings = options.ceph_conf_options(store, spec)
     entry: dict[str, Any] = {
         "name": store,
         "pools": pools,
@@ -45,7 +47,7 @@ def _gateway_ids_with_keys(store: str, cluster: Cluster) -> Iterator[str]:
     prefix = RGW.about.entity("")
     for one in cluster.auth:
         name = one.entity.removeprefix(prefix)
-        if name != one.entity and gateways.is_of(store, name):
+        if name != one.entity and gateways.belongs_to_store(store, name):
             yield name
 
 
@@ -55,15 +57,17 @@ def _gateway_removals(store: str, running: dict[str, HostName]) -> Iterator[Chan
         yield Change(action=Action.REMOVE, subject=f"{RGW}.{name}", host=host, reason=reason)
 
 
-def made(facts: Facts) -> Iterator[Child[ObjectStoreSpec]]:
+def created_stores(facts: Facts) -> Iterator[Child[ObjectStoreSpec]]:
     """Yield a CephObjectStore for each store that we created, based on the pools' owner tags."""
     if facts.cluster is None:
         return
     pool = PoolSpec(replicated=Replicated(size=1))
-    for name in owners.names(planning.KIND, facts.cluster):
-        if any(map(owners.was_taken, owners.managed(planning.KIND, name, facts.cluster))):
+    for name in owners.creator_names(planning.KIND, facts.cluster):
+        if any(
+            map(owners.was_taken_over, owners.managed_pools(planning.KIND, name, facts.cluster))
+        ):
             continue
-        stay = owners.stay(owners.pools_of(planning.KIND, name, facts.cluster))
+        stay = owners.must_preserve(owners.created_pools(planning.KIND, name, facts.cluster))
         spec = ObjectStoreSpec(metadata_pool=pool, data_pool=pool, preserve_pools_on_delete=stay)
         child = Child(key=ObjectKey(planning.KIND, facts.namespace, name), spec=spec)
         if plan(child, facts, facts.cluster).changes:

@@ -23,7 +23,7 @@ _RECORDED = {
 """The logging options that Rook always sets for its gateways."""
 
 
-def own_frontends(spec: ObjectStoreSpec) -> str:
+def custom_frontends(spec: ObjectStoreSpec) -> str:
     """The value that the manifest sets for the option `rgw_frontends`, or ""."""
     given = {**spec.gateway.rgw_config, **spec.gateway.rgw_command_flags}
     return _normalize_names(given).get(FRONTENDS, "")
@@ -31,11 +31,11 @@ def own_frontends(spec: ObjectStoreSpec) -> str:
 
 def http_port(spec: ObjectStoreSpec) -> int:
     """The port at which gateways on hosts serve HTTP."""
-    found = re.search(r"\b(?:port=|endpoint=\S+:)(\d+)(?!\S)", own_frontends(spec))
+    found = re.search(r"\b(?:port=|endpoint=\S+:)(\d+)(?!\S)", custom_frontends(spec))
     return int(found[1]) if found else spec.gateway.port
 
 
-def of(store: str, spec: ObjectStoreSpec) -> dict[str, str]:
+def ceph_conf_options(store: str, spec: ObjectStoreSpec) -> dict[str, str]:
     """The ceph.conf options for gateways on hosts. The manifest overrides our defaults."""
     gateway = spec.gateway
     given = _normalize_names({**gateway.rgw_config, **gateway.rgw_command_flags})
@@ -48,34 +48,34 @@ def of(store: str, spec: ObjectStoreSpec) -> dict[str, str]:
     }
 
 
-def arguments(store: ObjectKey, spec: ObjectStoreSpec) -> dict[str, str]:
+def command_line_options(store: ObjectKey, spec: ObjectStoreSpec) -> dict[str, str]:
     """The options that gateways in Kubernetes get as command-line arguments."""
     names = list(_dns_names(spec))
     if names:
-        names.append(service(store))
+        names.append(service_dns_name(store))
     return {
         **dict(_zone_and_api_options(store.name, spec, names)),
         **_normalize_names(spec.gateway.rgw_command_flags),
     }
 
 
-def live(spec: ObjectStoreSpec) -> dict[str, str]:
+def mon_config_options(spec: ObjectStoreSpec) -> dict[str, str]:
     """The options that gateways in Kubernetes read from the mon config database."""
     return {**_RECORDED, **dict(_swift_options(spec)), **_normalize_names(spec.gateway.rgw_config)}
 
 
-def service(store: ObjectKey) -> str:
+def service_dns_name(store: ObjectKey) -> str:
     """The DNS name of the store's Service inside Kubernetes."""
     return f"rook-ceph-rgw-{store.name}.{store.namespace}.svc"
 
 
-def certificate(spec: ObjectStoreSpec) -> str:
+def certificate_secret_name(spec: ObjectStoreSpec) -> str:
     """The name of the Secret with the gateways' certificate."""
     gateway = spec.gateway
     return gateway.ssl_certificate_ref or gateway.service.annotations.get(SERVING_CERTIFICATE, "")
 
 
-def probed_path(spec: ObjectStoreSpec) -> str:
+def health_probe_path(spec: ObjectStoreSpec) -> str:
     """The URL path for health probes, which needs no authentication. Empty if there is none."""
     served = spec.protocols.enable_apis
     if not served or "s3" in served:
@@ -84,9 +84,9 @@ def probed_path(spec: ObjectStoreSpec) -> str:
     return f"/{prefix.strip('/')}/info" if "swift" in served else ""
 
 
-def _normalize_names(given: Mapping[str, str]) -> dict[str, str]:
+def _normalize_names(options: Mapping[str, str]) -> dict[str, str]:
     """Normalize the names of Ceph options: `rgw-enable-apis` becomes `rgw_enable_apis`."""
-    return {name.replace("-", "_").replace(" ", "_"): value for name, value in given.items()}
+    return {name.replace("-", "_").replace(" ", "_"): value for name, value in options.items()}
 
 
 def _zone_and_api_options(

@@ -8,9 +8,9 @@ from typing import Any
 from orchestrator.kinds import takeover
 from orchestrator.kinds.object_stores import options, unbuilt
 from orchestrator.kinds.object_stores.adopted_gateways import AdoptedGateways
-from orchestrator.kinds.object_stores.gateways import RGW, Gateways, present
+from orchestrator.kinds.object_stores.gateways import RGW, Gateways, existing_gateways
 from orchestrator.kinds.object_stores.pod_gateways import PodGateways
-from orchestrator.kinds.object_stores.rules import own_pools
+from orchestrator.kinds.object_stores.rules import pools_in_spec
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.pools import owners
 from orchestrator.kinds.pools import planning as pools
@@ -46,7 +46,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     )
 
 
-def usable(wanted: Objects, facts: Facts) -> Mapping[str, bool]:
+def usability_by_store(wanted: Objects, facts: Facts) -> Mapping[str, bool]:
     """Map the name of each store in the manifest to whether it will exist after this run."""
     children = [one for one in wanted.of(KIND) if not one.deleting]
     return {one.name: not one.blocked for one in _compare_stores(children, wanted, facts)}
@@ -64,7 +64,7 @@ def _compare_stores(
     for child in children:
         ids = adoption.daemon_ids(child.annotations)
         adopted = (pair for pair in facts.daemons(RGW) if pair[1].id in ids)
-        for host, _ in (*present(child.key.name, facts), *adopted):
+        for host, _ in (*existing_gateways(child.key.name, facts), *adopted):
             ports.setdefault(host.name, set()).add(options.http_port(child.spec))
     named = {child.spec.name or child.key.name for child in wanted.of(pools.KIND)}
     if _has_root(facts):
@@ -89,7 +89,7 @@ def _has_root(facts: Facts) -> bool:
     return cluster is not None and any(
         pool.name == ROOT
         and APPLICATION in pool.applications
-        and not owners.unfinished(pool, cluster)
+        and not owners.interrupted_creation_tag(pool, cluster)
         for pool in cluster.pools or ()
     )
 
@@ -116,7 +116,7 @@ class _Store:
             replace(pool, take_over=takeover.is_allowed(child))
             for pool in (_as_found(own, self.spec, facts) if self.adopted else own)
         ]
-        self.stored = pools.of(self.wanted_pools, facts.cluster)
+        self.stored = pools.plan_pools(self.wanted_pools, facts.cluster)
         self._pods = facts.in_kubernetes
         self.gateways: Gateways | PodGateways = (
             PodGateways(child=child, facts=facts)
@@ -143,7 +143,7 @@ class _Store:
         return tuple(self._blocking_reasons())
 
     def _blocking_reasons(self) -> Iterator[Reason]:
-        yield from unbuilt.refused(self.name, self.spec, pods=self._pods)
+        yield from unbuilt.blocking_reasons(self.name, self.spec, pods=self._pods)
         yield from self.stored.blocked
         if not self.adopted and (missing := self._missing_pools()):
             text = (
@@ -162,7 +162,7 @@ class _Store:
             else set()
         )
         made = {pool.name for pool in self.wanted_pools}
-        return [name for name in names(self.name) if name not in there | made | {ROOT}]
+        return [name for name in pool_names(self.name) if name not in there | made | {ROOT}]
 
     @property
     def changes(self) -> tuple[Change, ...]:
@@ -179,37 +179,37 @@ class _Store:
     @property
     def notices(self) -> Iterator[Reason]:
         yield from self.stored.notices
-        yield from unbuilt.left_out(self.name, self.spec, pods=self._pods)
+        yield from unbuilt.ignored_field_notices(self.name, self.spec, pods=self._pods)
         if self.gateways.lacking < self.gateways.count:
             yield from self.gateways.shortfall()
 
     @property
     def entry(self) -> dict[str, Any]:
         """The store as input for the Ansible module `ceph_object_store`."""
-        entry = {"name": self.name, "pools": [ROOT, *names(self.name)]}
+        entry = {"name": self.name, "pools": [ROOT, *pool_names(self.name)]}
         return {**entry, "default": True} if self.spec.default_realm else entry
 
 
-def names(store: str) -> list[str]:
+def pool_names(store: str) -> list[str]:
     """The names of the pools that only this store uses. Ceph expects these names."""
     return [f"{store}.rgw.{part}" for part in (*METADATA, DATA)]
 
 
-def described(store: str, spec: ObjectStoreSpec) -> list[str]:
+def manifest_pool_names(store: str, spec: ObjectStoreSpec) -> list[str]:
     """The names of the store's pools in the manifest, without the shared pool `.rgw.root`."""
     return [pool.name for pool in _pools(store, spec, root=False)]
 
 
 def _pools(store: str, spec: ObjectStoreSpec, *, root: bool) -> Iterator[WantedPool]:
-    described = dict(own_pools(spec))
-    note = owners.note(KIND, store, stays=spec.preserve_pools_on_delete)
+    described = dict(pools_in_spec(spec))
+    note = owners.build_tag(KIND, store, stays=spec.preserve_pools_on_delete)
     if metadata := described.get("metadataPool"):
         parameters = {"pg_num_min": LEAST_PGS, **metadata.parameters}
         small = metadata.model_copy(update={"parameters": parameters})
-        for name in (*([ROOT] if root else []), *names(store)[:-1]):
+        for name in (*([ROOT] if root else []), *pool_names(store)[:-1]):
             yield WantedPool(name=name, application=APPLICATION, spec=small, owner=note)
     if data := described.get("dataPool"):
-        yield WantedPool(name=names(store)[-1], application=APPLICATION, spec=data, owner=note)
+        yield WantedPool(name=pool_names(store)[-1], application=APPLICATION, spec=data, owner=note)
 
 
 def _as_found(
@@ -222,30 +222,32 @@ def _as_found(
             yield pool if pool.name.endswith(DATA) else replace(pool, spec=spec.metadata_pool)
 
 
-def _roles(due: list[_Store]) -> Mapping[str, Mapping[str, Any]]:
+def _roles(stores: list[_Store]) -> Mapping[str, Mapping[str, Any]]:
     """The Ansible roles to run, in order, with their variables.
 
     The pools come first, because `radosgw-admin` would create missing pools with its own settings.
     """
     stored = [
-        pool for one in due for pool in one.stored.roles.get(pools.ROLE, {}).get(pools.VARIABLE, ())
+        pool
+        for one in stores
+        for pool in one.stored.roles.get(pools.ROLE, {}).get(pools.VARIABLE, ())
     ]
     roles: dict[str, Mapping[str, Any]] = {pools.ROLE: {pools.VARIABLE: stored}} if stored else {}
-    if zones := [one.entry for one in due if not one.adopted]:
+    if zones := [one.entry for one in stores if not one.adopted]:
         roles[ROLE] = {"object_stores_wanted": zones}
-    if any(one.gateways.work or one.gateways.surplus for one in due):
+    if any(one.gateways.work or one.gateways.surplus for one in stores):
         settings = [
             {"section": section, "name": name, "value": value}
-            for one in due
+            for one in stores
             for section, name, value in one.gateways.settings
         ]
         roles["rgw"] = {"rgw_settings": settings} if settings else {}
     return roles
 
 
-def _host_variables(due: list[_Store]) -> Mapping[HostName, Mapping[str, Any]]:
+def _host_variables(stores: list[_Store]) -> Mapping[HostName, Mapping[str, Any]]:
     found: dict[HostName, dict[str, Any]] = {}
-    for one in due:
+    for one in stores:
         for work in one.gateways.work:
             own = found.setdefault(work.host, {})
             own.setdefault("rgw_daemons", []).append(one.gateways.entry(work.id))

@@ -59,7 +59,7 @@ class PodGateways:
 
     @cached_property
     def present(self) -> tuple[Daemon, ...]:
-        found = pod_daemons.present(RGW, self.facts).get(self._id)
+        found = pod_daemons.existing_daemons(RGW, self.facts).get(self._id)
         return (found[1],) if found else ()
 
     @cached_property
@@ -67,12 +67,12 @@ class PodGateways:
         if self.present and self.present[0].held:
             return ()
         reason = f"{self.count} wanted for object store {self.child.key.name}"
-        found = list(pod_daemons.change(RGW, self.entry(self._id), self.facts, reason))
+        found = list(pod_daemons.plan_change(RGW, self.entry(self._id), self.facts, reason))
         if not found and self.settings:
             names = ", ".join(name for _, name, _ in self.settings)
             subject = f"{RGW}.{self._id}"
             found = [Change(action=Action.UPDATE, subject=subject, reason=f"options {names}")]
-        place = pod_daemons.place(self.facts)
+        place = pod_daemons.ansible_host(self.facts)
         return tuple(Work(change=one, id=self._id, host=place) for one in found)
 
     @cached_property
@@ -83,21 +83,21 @@ class PodGateways:
         known = {one.name: one.value for one in config if one.section == section and not one.mask}
         return tuple(
             (section, name, value)
-            for name, value in options.live(self.spec).items()
-            if not option_values.same(known.get(name, ""), value)
+            for name, value in options.mon_config_options(self.spec).items()
+            if not option_values.are_equivalent(known.get(name, ""), value)
         )
 
     def entry(self, name: str) -> dict[str, Any]:
         """The gateways as input for the Ansible role `rgw`."""
-        owner = pod_daemons.owner(self.child, self.spec.gateway, self.count - 1)
+        owner = pod_daemons.describe_owner(self.child, self.spec.gateway, self.count - 1)
         probes = self.spec.health_check.model_dump(mode="json", by_alias=True, exclude_unset=True)
         pods = {
             **owner,
             "settings": {**owner["settings"], **probes},
             "gateway": self._gateway_settings(),
         }
-        settings = options.arguments(self.child.key, self.spec)
-        return pod_daemons.description(RGW, name, settings=settings, object=pods)
+        settings = options.command_line_options(self.child.key, self.spec)
+        return pod_daemons.describe_daemon(RGW, name, settings=settings, object=pods)
 
     def _gateway_settings(self) -> dict[str, Any]:
         """The settings from which the Deployment and the Service of the gateways are built."""
@@ -107,10 +107,10 @@ class PodGateways:
             "instances": self.count,
             "port": gateway.port,
             "secure_port": gateway.secure_port,
-            "certificate": options.certificate(self.spec),
+            "certificate": options.certificate_secret_name(self.spec),
             "host_network": gateway.host_network,
             "service": service,
-            "path": options.probed_path(self.spec),
+            "path": options.health_probe_path(self.spec),
         }
 
     def removed(self, name: str) -> Mapping[str, Any]:

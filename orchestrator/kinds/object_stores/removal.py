@@ -26,10 +26,10 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
         return ObjectPlan(blocked=(UNKNOWN,))
     if not facts.in_kubernetes:
         return host_removal.plan(child, facts, cluster)
-    described = planning.described(store, spec)
+    described = planning.manifest_pool_names(store, spec)
     there = any(pool.name in described for pool in cluster.pools)
-    if there and not owners.managed(planning.KIND, store, cluster):
-        return takeover.left_alone(cluster, UNKNOWN)
+    if there and not owners.managed_pools(planning.KIND, store, cluster):
+        return takeover.skip_deletion_plan(cluster, UNKNOWN)
     pools = [] if spec.preserve_pools_on_delete else _pools_to_delete(store, described, cluster)
     if not _has_leftovers(store, pools, cluster):
         return ObjectPlan()
@@ -51,11 +51,12 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
     return ObjectPlan(changes=(change,), roles={planning.ROLE: {"object_stores_removed": [entry]}})
 
 
-def _pools_to_delete(store: str, described: list[str], cluster: Cluster) -> list[str]:
+def _pools_to_delete(store: str, manifest_pools: list[str], cluster: Cluster) -> list[str]:
     """The names of the pools to delete together with an object store.
 
-    `described` has the store's pools from the manifest. A pool that no longer exists is included,
-    because its CRUSH rule may remain. A pool that the store does not own is never included.
+    `manifest_pools` has the store's pools from the manifest. A pool that no longer exists is
+    included, because its CRUSH rule may remain. A pool that the store does not own is never
+    included.
 
     If the pool `<store>.rgw.meta` is missing, we cannot check whether the store has buckets. In
     that case, a pool that we took over is included only if it is empty.
@@ -63,10 +64,10 @@ def _pools_to_delete(store: str, described: list[str], cluster: Cluster) -> list
     there = {pool.name for pool in cluster.pools or ()}
     own = {
         pool.name
-        for pool in owners.managed(planning.KIND, store, cluster)
+        for pool in owners.managed_pools(planning.KIND, store, cluster)
         if f"{store}.rgw.meta" in there or owners.is_disposable(pool, cluster)
     }
-    return [name for name in described if name in own or name not in there]
+    return [name for name in manifest_pools if name in own or name not in there]
 
 
 def _unsupported_store_reason(store: str) -> Reason:

@@ -10,7 +10,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 
 
-def fields(child: Child[ObjectStoreSpec], facts: Facts) -> Mapping[str, Any]:
+def status_fields(child: Child[ObjectStoreSpec], facts: Facts) -> Mapping[str, Any]:
     """The status fields that are specific to a CephObjectStore.
 
     They are the endpoints, plus `replicas` and `selector` for the scale subresource.
@@ -34,7 +34,7 @@ def endpoints(child: Child[ObjectStoreSpec]) -> tuple[list[str], list[str]]:
     """
     gateway = child.spec.gateway
     others = [one.hostname or one.ip for one in gateway.external_rgw_endpoints]
-    names = [_bracket_ipv6(one) for one in others] or [options.service(child.key)]
+    names = [_bracket_ipv6(one) for one in others] or [options.service_dns_name(child.key)]
     plain = [f"http://{name}:{gateway.port}" for name in names if gateway.port]
     secure = [f"https://{name}:{gateway.secure_port}" for name in names if gateway.secure_port]
     told = child.spec.hosting and child.spec.hosting.advertise_endpoint

@@ -17,7 +17,7 @@ from orchestrator.model.spec import CephClusterSpec
 _HIGHEST_PORT = 65535
 
 
-def own_pools(spec: ObjectStoreSpec) -> Iterator[tuple[str, PoolSpec]]:
+def pools_in_spec(spec: ObjectStoreSpec) -> Iterator[tuple[str, PoolSpec]]:
     """Yield (field name, pool spec) for the store's `metadataPool` and `dataPool`.
 
     Pools without settings are left out, because they must exist already.
@@ -27,12 +27,12 @@ def own_pools(spec: ObjectStoreSpec) -> Iterator[tuple[str, PoolSpec]]:
             yield name, pool
 
 
-def _prefix_path(name: str, found: Finding) -> Finding:
-    return Finding((name, *found.path), found.message, found.remedy, found.value)
+def _prefix_path(name: str, finding: Finding) -> Finding:
+    return Finding((name, *finding.path), finding.message, finding.remedy, finding.value)
 
 
 def _check_pools(spec: ObjectStoreSpec) -> Iterator[Finding]:
-    for name, pool in own_pools(spec):
+    for name, pool in pools_in_spec(spec):
         for rule in pools.POOL_REFUSALS:
             yield from (_prefix_path(name, found) for found in rule.check(pool))
 
@@ -70,16 +70,18 @@ def _check_default_realm(spec: ObjectStoreSpec) -> Iterator[Finding]:
 
 def _check_resources(spec: ObjectStoreSpec) -> Iterator[Finding]:
     path = ("gateway", "resources")
-    return resource_rules.of_daemon(path, DaemonType.RGW, spec.gateway.resources)
+    return resource_rules.check_daemon_resources(path, DaemonType.RGW, spec.gateway.resources)
 
 
-def fits(spec: ObjectStoreSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
-    for name, pool in own_pools(spec):
-        yield from (_prefix_path(name, found) for found in pools.fits(pool, cluster))
+def check_against_cluster(spec: ObjectStoreSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
+    for name, pool in pools_in_spec(spec):
+        yield from (
+            _prefix_path(name, found) for found in pools.check_against_cluster(pool, cluster)
+        )
 
 
 def _pool_warnings(spec: ObjectStoreSpec) -> Iterator[Finding]:
-    for name, pool in own_pools(spec):
+    for name, pool in pools_in_spec(spec):
         for rule in pools.WARNINGS:
             yield from (_prefix_path(name, found) for found in rule.check(pool))
 

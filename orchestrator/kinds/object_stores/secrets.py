@@ -13,11 +13,11 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 
 
-def name_of(user: Child[ObjectStoreUserSpec]) -> str:
+def secret_name(user: Child[ObjectStoreUserSpec]) -> str:
     return f"rook-ceph-object-user-{user.spec.store}-{user.key.name}"
 
 
-def work(
+def plan_secret(
     user: Child[ObjectStoreUserSpec], store: Child[ObjectStoreSpec], facts: Facts, *, renewed: bool
 ) -> Work:
     """Plan the changes to the Secret of a CephObjectStoreUser.
@@ -26,9 +26,9 @@ def work(
     """
     if not facts.in_kubernetes:
         return Work()
-    name, certificate = user.key.name, options.certificate(store.spec)
+    name, certificate = user.key.name, options.certificate_secret_name(store.spec)
     secret = Wanted(
-        name=name_of(user),
+        name=secret_name(user),
         texts={
             "Endpoint": endpoint(store),
             **({"SSLCertSecretName": certificate} if certificate else {}),
@@ -40,7 +40,7 @@ def work(
             "rook_object_store": kube_names.label_value(store.key.name),
         },
     )
-    return user_secrets.kept(user, secret, facts, renewed=renewed)
+    return user_secrets.plan_secret(user, secret, facts, renewed=renewed)
 
 
 def endpoint(store: Child[ObjectStoreSpec]) -> str:
@@ -51,8 +51,8 @@ def endpoint(store: Child[ObjectStoreSpec]) -> str:
     return next(iter(ordered), "")
 
 
-def fields(user: Child[ObjectStoreUserSpec], facts: Facts) -> Mapping[str, Any]:
+def status_fields(user: Child[ObjectStoreUserSpec], facts: Facts) -> Mapping[str, Any]:
     """The fields of the status that only CephObjectStoreUsers have."""
-    name = name_of(user)
-    there = any(one.name == name for one in user_secrets.held(user, facts))
+    name = secret_name(user)
+    there = any(one.name == name for one in user_secrets.owned_secrets(user, facts))
     return {"info": {"secretName": name} if there else {}}

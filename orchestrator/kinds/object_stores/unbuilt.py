@@ -1,7 +1,7 @@
 """Finds fields of a CephObjectStore that are not implemented yet.
 
-`left_out` reports the fields that are ignored. `refused` reports the fields that block the store,
-because it would not work as the manifest says.
+`ignored_field_notices` reports the fields that are ignored. `blocking_reasons` reports the fields
+that block the store, because it would not work as the manifest says.
 """
 
 from collections.abc import Iterator
@@ -11,7 +11,7 @@ from orchestrator.kinds.object_stores.spec import LONGEST_NAME, ObjectStoreSpec
 from orchestrator.model.plan import Reason
 
 
-def refused(store: str, spec: ObjectStoreSpec, *, pods: bool = False) -> Iterator[Reason]:
+def blocking_reasons(store: str, spec: ObjectStoreSpec, *, pods: bool = False) -> Iterator[Reason]:
     """Yield the reasons not to create the store, such as unimplemented fields or a long name."""
     gateway, security = spec.gateway, spec.security
     fields = {
@@ -44,7 +44,7 @@ def _impossible_in_pods(store: str, spec: ObjectStoreSpec) -> Iterator[Reason]:
     if "." in store:
         text = f"object store {store}: names of Services cannot have dots; choose a name without"
         yield Reason(code="ObjectStoreImpossible", message=text)
-    if spec.gateway.secure_port and not options.certificate(spec):
+    if spec.gateway.secure_port and not options.certificate_secret_name(spec):
         text = (
             f"object store {store}: spec.gateway.securePort needs a certificate; name its Secret "
         )
@@ -52,7 +52,9 @@ def _impossible_in_pods(store: str, spec: ObjectStoreSpec) -> Iterator[Reason]:
         yield Reason(code="ObjectStoreImpossible", message=text)
 
 
-def left_out(store: str, spec: ObjectStoreSpec, *, pods: bool = False) -> Iterator[Reason]:
+def ignored_field_notices(
+    store: str, spec: ObjectStoreSpec, *, pods: bool = False
+) -> Iterator[Reason]:
     """Report the fields of `spec` that are ignored because they are not implemented yet."""
     gateway = spec.gateway
     fields = {

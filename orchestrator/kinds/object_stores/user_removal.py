@@ -20,7 +20,7 @@ def plan(child: Child[ObjectStoreUserSpec], facts: Facts) -> ObjectPlan:
     cluster = facts.cluster
     if cluster is None or cluster.made is None or cluster.pools is None:
         return ObjectPlan(blocked=(users.UNKNOWN,))
-    if users.name_of(child) not in users.made(cluster):
+    if users.record_key(child) not in users.stored_records(cluster):
         return ObjectPlan()
     name, store = child.key.name, child.spec.store
     change = Change(
@@ -32,15 +32,15 @@ def plan(child: Child[ObjectStoreUserSpec], facts: Facts) -> ObjectPlan:
     return ObjectPlan(changes=(change,), roles={"object_users": {"object_users_removed": [entry]}})
 
 
-def called(child: Child[ObjectStoreUserSpec]) -> str:
+def qualified_name(child: Child[ObjectStoreUserSpec]) -> str:
     """Return `<store>/<user>`. A user's name is unique only within its object store."""
-    return users.name_of(child).removeprefix(f"{users.KIND}/")
+    return users.record_key(child).removeprefix(f"{users.KIND}/")
 
 
-def made(facts: Facts) -> Iterator[Child[ObjectStoreUserSpec]]:
+def created_users(facts: Facts) -> Iterator[Child[ObjectStoreUserSpec]]:
     """Yield a CephObjectStoreUser for each RGW user that we created."""
-    for name in users.made(facts.cluster) if facts.cluster else ():
+    for name in users.stored_records(facts.cluster) if facts.cluster else ():
         store, _, user = name.removeprefix(f"{users.KIND}/").partition("/")
         key = ObjectKey(users.KIND, facts.namespace, user)
-        if not takeover.was_taken(name, facts.cluster):
+        if not takeover.was_taken_over(name, facts.cluster):
             yield Child(key=key, spec=ObjectStoreUserSpec(store=store))

@@ -13,7 +13,7 @@ from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.planning.options import quantities
-from orchestrator.planning.options.records import record
+from orchestrator.planning.options.records import config_hash
 
 KIND = "CephObjectStoreUser"
 ANY_NAMESPACE = "*"
@@ -34,17 +34,18 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     children = [one for one in wanted.of(KIND) if not one.deleting]
     if facts.cluster is not None and facts.cluster.made is None and children:
         return ObjectPlan(blocked=(UNKNOWN,))
-    known = made(facts.cluster) if facts.cluster else {}
-    usable = planning.usable(wanted, facts)
+    known = stored_records(facts.cluster) if facts.cluster else {}
+    usable = planning.usability_by_store(wanted, facts)
     stores = {one.key.name: one for one in wanted.of(planning.KIND) if one.key.name in usable}
     blocked = {
         one.key.name: tuple(_blocking_reasons(one, stores.get(one.spec.store), usable))
         for one in children
     }
     free = [one for one in children if not blocked[one.key.name]]
-    due = [one for one in free if known.get(name_of(one)) != entry(one)["record"]]
+    due = [one for one in free if known.get(record_key(one)) != module_input(one)["record"]]
     work = [
-        (one, secrets.work(one, stores[one.spec.store], facts, renewed=one in due)) for one in free
+        (one, secrets.plan_secret(one, stores[one.spec.store], facts, renewed=one in due))
+        for one in free
     ]
     variables = _variables(due, work)
     return ObjectPlan(
@@ -58,22 +59,31 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def _variables(
-    due: list[Child[ObjectStoreUserSpec]], work: list[tuple[Child[ObjectStoreUserSpec], Work]]
+    changed_users: list[Child[ObjectStoreUserSpec]],
+    secret_changes: list[tuple[Child[ObjectStoreUserSpec], Work]],
 ) -> dict[str, Any]:
     """The variables for the role `object_users`: the users and the Secrets to create or update."""
-    entries = [entry for _, one in work for entry in one.entries]
-    shown = [{"name": user.key.name, "store": user.spec.store} for user, one in work if one.entries]
+    entries = [entry for _, one in secret_changes for entry in one.entries]
+    shown = [
+        {"name": user.key.name, "store": user.spec.store}
+        for user, one in secret_changes
+        if one.entries
+    ]
     return {
         **(
-            {"object_users_wanted": [entry(one) | takeover.option(one) for one in due]}
-            if due
+            {
+                "object_users_wanted": [
+                    module_input(one) | takeover.module_option(one) for one in changed_users
+                ]
+            }
+            if changed_users
             else {}
         ),
         **({"object_users_secrets": entries, "object_users_shown": shown} if entries else {}),
     }
 
 
-def made(cluster: Cluster) -> dict[str, str]:
+def stored_records(cluster: Cluster) -> dict[str, str]:
     """Return our records of the RGW users that we created or took over.
 
     A key is `<kind>/<store>/<user>`. Its value is a hash of the user's settings, or `new` if the
@@ -91,18 +101,18 @@ def made(cluster: Cluster) -> dict[str, str]:
     return found
 
 
-def name_of(child: Child[ObjectStoreUserSpec]) -> str:
+def record_key(child: Child[ObjectStoreUserSpec]) -> str:
     return f"{KIND}/{child.spec.store}/{child.key.name}"
 
 
-def _change(child: Child[ObjectStoreUserSpec], made_before: Mapping[str, str]) -> Change:
-    known = made_before.get(name_of(child), takeover.NEW) != takeover.NEW
+def _change(child: Child[ObjectStoreUserSpec], records: Mapping[str, str]) -> Change:
+    known = records.get(record_key(child), takeover.NEW) != takeover.NEW
     return Change(
         action=Action.UPDATE if known else Action.CREATE,
         subject=f"user {child.key.name} of object store {child.spec.store}",
         reason="its description changed"
         if known
-        else f"it was not made by this manifest yet; {takeover.outlook(child)}",
+        else f"it was not made by this manifest yet; {takeover.if_exists_message(child)}",
     )
 
 
@@ -142,7 +152,7 @@ def _is_namespace_allowed(child: Child[ObjectStoreUserSpec], store: Child[Object
     return own == store.key.namespace or own in allowed or ANY_NAMESPACE in allowed
 
 
-def entry(child: Child[ObjectStoreUserSpec]) -> dict[str, Any]:
+def module_input(child: Child[ObjectStoreUserSpec]) -> dict[str, Any]:
     """The user as input for the Ansible module `ceph_object_user`."""
     spec, quotas = child.spec, child.spec.quotas
     caps = spec.capabilities.model_dump(by_alias=True, exclude_none=True)
@@ -161,4 +171,4 @@ def entry(child: Child[ObjectStoreUserSpec]) -> dict[str, Any]:
         "max_size": NO_LIMIT if size is None else quantities.whole(size),
         "max_objects": NO_LIMIT if objects is None else objects,
     }
-    return {**values, "record": record(**values)}
+    return {**values, "record": config_hash(**values)}

@@ -15,31 +15,31 @@ from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.planning.options import option_values
 
 
-def of(
-    name: str, application: str, spec: PoolSpec, found: Pool | None, cluster: Cluster | None
+def pool_changes(
+    name: str, application: str, spec: PoolSpec, existing: Pool | None, cluster: Cluster | None
 ) -> Iterator[Change]:
     subject = f"pool {name}"
-    if found is None:
+    if existing is None:
         yield Change(action=Action.CREATE, subject=subject, reason=_describe_redundancy(spec))
         return
     for what, reason in (
-        *_size_change(spec, found),
-        *_rule_change(spec, found, cluster),
-        *_parameter_changes(spec, found),
-        *_application_change(application, found),
-        *_quota_changes(spec, found),
+        *_size_change(spec, existing),
+        *_rule_change(spec, existing, cluster),
+        *_parameter_changes(spec, existing),
+        *_application_change(application, existing),
+        *_quota_changes(spec, existing),
     ):
         yield Change(action=Action.SET, subject=f"{what} of {subject}", reason=reason)
 
 
-def noted(owner: str, found: Pool, cluster: Cluster) -> Iterator[Change]:
+def owner_tag_changes(wanted_tag: str, existing: Pool, cluster: Cluster) -> Iterator[Change]:
     """Yield the change that sets the owner tag of an existing pool, if one is needed."""
-    subject, present = f"pool {found.name}", owners.tag(found, cluster)
-    if owners.unfinished(found, cluster):
+    subject, present = f"pool {existing.name}", owners.current_tag(existing, cluster)
+    if owners.interrupted_creation_tag(existing, cluster):
         yield Change(action=Action.UPDATE, subject=subject, reason="its creation is not finished")
-    elif owner and not present:
-        yield takeover.change(subject)
-    elif owner != present:
+    elif wanted_tag and not present:
+        yield takeover.announcement(subject)
+    elif wanted_tag != present:
         reason = "the manifest says something else about what stays after a deletion"
         yield Change(action=Action.SET, subject=f"our note about {subject}", reason=reason)
 
@@ -52,7 +52,7 @@ def _describe_redundancy(spec: PoolSpec) -> str:
             f"{coded.data_chunks} data and {coded.coding_chunks} coding chunks, "
             f"each {spec.failure_domain} with one of them{disks}"
         )
-    copies = wording.counted(spec.replicated.size, "copy", "copies")
+    copies = wording.pluralize(spec.replicated.size, "copy", "copies")
     spread = f", no two in the same {spec.failure_domain}" if spec.replicated.size > 1 else ""
     each, hybrid = spec.replicated.replicas_per_failure_domain or 1, spec.replicated.hybrid_storage
     if hybrid:
@@ -64,32 +64,39 @@ def _describe_redundancy(spec: PoolSpec) -> str:
     return f"{copies}{spread}{disks}"
 
 
-def _size_change(spec: PoolSpec, found: Pool) -> Iterator[tuple[str, str]]:
+def _size_change(spec: PoolSpec, existing: Pool) -> Iterator[tuple[str, str]]:
     """Yield the change of the replica count, with the amount of data that it copies or frees."""
     wanted = spec.replicated.size
-    if spec.is_erasure_coded or found.erasure_coded or wanted == found.size:
+    if spec.is_erasure_coded or existing.erasure_coded or wanted == existing.size:
         return
-    data = wording.size(abs(wanted - found.size) * found.stored)
-    effect = f"{data} are copied" if wanted > found.size else f"{data} become free"
-    yield "size", f"{wanted} copies instead of {found.size}; about {effect}"
+    data = wording.format_bytes(abs(wanted - existing.size) * existing.stored)
+    effect = f"{data} are copied" if wanted > existing.size else f"{data} become free"
+    yield "size", f"{wanted} copies instead of {existing.size}; about {effect}"
 
 
-def _rule_change(spec: PoolSpec, found: Pool, cluster: Cluster | None) -> Iterator[tuple[str, str]]:
-    if cluster and (wanted := next_rule(spec, found, cluster)):
-        data = wording.size(found.size * found.stored)
-        yield "CRUSH rule", f"{wanted} instead of {found.rule}; up to {data} move"
+def _rule_change(
+    spec: PoolSpec, existing: Pool, cluster: Cluster | None
+) -> Iterator[tuple[str, str]]:
+    if cluster and (wanted := new_crush_rule_name(spec, existing, cluster)):
+        data = wording.format_bytes(existing.size * existing.stored)
+        yield "CRUSH rule", f"{wanted} instead of {existing.rule}; up to {data} move"
 
 
-def next_rule(spec: PoolSpec, found: Pool, cluster: Cluster) -> str:
+def new_crush_rule_name(spec: PoolSpec, existing: Pool, cluster: Cluster) -> str:
     """The name of the CRUSH rule to which an existing pool moves. Empty if it keeps its rule.
 
     The rule is named as in Rook. If a different rule already has that name, a number is appended.
     This happens, for example, after a change of `crushRoot`.
     """
-    can_move = spec.enable_crush_updates and not (found.erasure_coded or spec.is_erasure_coded)
-    if not can_move or _rule_matches_spec(spec, _rule_of(found, cluster)):
+    can_move = spec.enable_crush_updates and not (existing.erasure_coded or spec.is_erasure_coded)
+    if not can_move or _rule_matches_spec(spec, _rule_of(existing, cluster)):
         return ""
-    parts = (found.name, spec.failure_domain, spec.device_class, crush_steps.mark(spec))
+    parts = (
+        existing.name,
+        spec.failure_domain,
+        spec.device_class,
+        crush_steps.rule_name_suffix(spec),
+    )
     usual = "_".join(part for part in parts if part)
     others = {rule.name for rule in cluster.crush_rules if not _rule_matches_spec(spec, rule)}
     names = (f"{usual}_{number}" if number > 1 else usual for number in count(1))
@@ -108,7 +115,7 @@ def _rule_matches_spec(spec: PoolSpec, rule: CrushRule | None) -> bool:
     """
     if rule is None:
         return True
-    steps = () if spec.is_erasure_coded else crush_steps.of(spec)
+    steps = () if spec.is_erasure_coded else crush_steps.rule_steps(spec)
     if steps or (rule.steps and not spec.is_erasure_coded):
         return steps == rule.steps
     wanted = (spec.crush_root, spec.device_class, spec.failure_domain)
@@ -125,58 +132,63 @@ def parameters(spec: PoolSpec) -> Mapping[str, str]:
     return {**{name: value for name, value in older.items() if value}, **spec.parameters}
 
 
-def _parameter_changes(spec: PoolSpec, found: Pool) -> Iterator[tuple[str, str]]:
+def _parameter_changes(spec: PoolSpec, existing: Pool) -> Iterator[tuple[str, str]]:
     for name, value in sorted(parameters(spec).items()):
-        current = found.parameters.get(name, "0")
-        if not option_values.same(current, value):
-            moved = _data_movement_text(found, name, value)
-            yield name, f"{value} instead of {found.parameters.get(name) or 'nothing'}{moved}"
+        current = existing.parameters.get(name, "0")
+        if not option_values.are_equivalent(current, value):
+            moved = _data_movement_text(existing, name, value)
+            yield name, f"{value} instead of {existing.parameters.get(name) or 'nothing'}{moved}"
 
 
-def _data_movement_text(found: Pool, parameter: str, value: str) -> str:
+def _data_movement_text(existing: Pool, parameter: str, value: str) -> str:
     if parameter in {"pg_num", "pgp_num"}:
-        return f"; about {wording.size(placement_groups.moved(found, parameter, value))} move"
-    everything = wording.size(found.size * found.stored)
+        return (
+            "; "
+            f"about {wording.format_bytes(placement_groups.estimate_moved_bytes(existing, parameter, value))} move"
+        )
+    everything = wording.format_bytes(existing.size * existing.stored)
     return f"; up to {everything} move" if parameter == "crush_rule" else ""
 
 
-def _application_change(application: str, found: Pool) -> Iterator[tuple[str, str]]:
-    if application and application not in found.applications:
-        others = f" beside {', '.join(found.applications)}" if found.applications else ""
+def _application_change(application: str, existing: Pool) -> Iterator[tuple[str, str]]:
+    if application and application not in existing.applications:
+        others = f" beside {', '.join(existing.applications)}" if existing.applications else ""
         yield "application", f"{application}{others}"
 
 
-def _quota_changes(spec: PoolSpec, found: Pool) -> Iterator[tuple[str, str]]:
+def _quota_changes(spec: PoolSpec, existing: Pool) -> Iterator[tuple[str, str]]:
     """Yield the changes to the pool's quotas.
 
     If the manifest omits a quota, that quota is not changed. The value 0 removes the quota.
     """
-    most = most_bytes(spec)
-    if most is not None and most != found.max_bytes:
-        yield "quota", f"{_byte_quota_text(most)} instead of {_byte_quota_text(found.max_bytes)}"
+    most = quota_bytes(spec)
+    if most is not None and most != existing.max_bytes:
+        yield "quota", f"{_byte_quota_text(most)} instead of {_byte_quota_text(existing.max_bytes)}"
     objects = spec.quotas.max_objects
-    if objects is not None and objects != found.max_objects:
+    if objects is not None and objects != existing.max_objects:
         yield (
             "quota",
-            f"{_object_quota_text(objects)} instead of {_object_quota_text(found.max_objects)}",
+            f"{_object_quota_text(objects)} instead of {_object_quota_text(existing.max_objects)}",
         )
 
 
-def most_bytes(spec: PoolSpec) -> int | None:
+def quota_bytes(spec: PoolSpec) -> int | None:
     if spec.quotas.max_size is not None:
         return quantities.whole(spec.quotas.max_size)
     return spec.quotas.max_bytes
 
 
 def _byte_quota_text(size: int) -> str:
-    return wording.size(size) if size else "no limit"
+    return wording.format_bytes(size) if size else "no limit"
 
 
 def _object_quota_text(objects: int) -> str:
     return f"{objects} objects" if objects else "no limit of objects"
 
 
-def kept(name: str, spec: PoolSpec, found: Pool, cluster: Cluster) -> Iterator[Reason]:
+def unapplied_setting_notices(
+    name: str, spec: PoolSpec, found: Pool, cluster: Cluster
+) -> Iterator[Reason]:
     """Report the settings of the manifest that will not be applied to the existing pool."""
     if spec.is_erasure_coded != found.erasure_coded:
         now = "chunks" if found.erasure_coded else "whole copies"
@@ -201,7 +213,7 @@ def _difference_notice(name: str, why: str) -> Reason:
     return Reason(code="PoolDiffers", message=f"pool {name} is not as the manifest says: {why}")
 
 
-def left_out(name: str, spec: PoolSpec) -> Iterator[Reason]:
+def ignored_field_notices(name: str, spec: PoolSpec) -> Iterator[Reason]:
     """Yield a notice if `spec` enables mirroring, which is not implemented yet and is ignored."""
     if spec.mirroring.enabled:
         text = f"pool {name} is made without spec.mirroring, which has no effect yet"

@@ -10,7 +10,7 @@ from orchestrator.kinds.pools.spec import PoolSpec
 EMIT = "emit"
 
 
-def of(spec: PoolSpec) -> tuple[str, ...]:
+def rule_steps(spec: PoolSpec) -> tuple[str, ...]:
     """The steps of the pool's rule. Empty if a simple rule is enough."""
     copies, domain = spec.replicated, spec.failure_domain
     if copies.hybrid_storage:
@@ -38,7 +38,7 @@ def of(spec: PoolSpec) -> tuple[str, ...]:
     return ()
 
 
-def mark(spec: PoolSpec) -> str:
+def rule_name_suffix(spec: PoolSpec) -> str:
     """The name suffix of a custom CRUSH rule, such as `ssd-hdd`. Empty for a simple rule."""
     copies = spec.replicated
     if copies.hybrid_storage:

@@ -17,7 +17,7 @@ OSD, HOST, ROOT = "osd", "host", "root"
 Reasons = tuple[Reason, ...]
 
 
-def judged(name: str, spec: PoolSpec, cluster: Cluster) -> tuple[Reasons, Reasons]:
+def check_pool(name: str, spec: PoolSpec, cluster: Cluster) -> tuple[Reasons, Reasons]:
     """Check that the cluster has enough failure domains for a pool.
 
     Returns two tuples of reasons: why the pool cannot work, and why it would be undersized.
@@ -54,7 +54,7 @@ def _check_failure_domains(name: str, spec: PoolSpec, cluster: Cluster) -> tuple
     wanted, least = _required_domain_counts(spec)
     disks = f" with OSDs of the class {spec.device_class}" if spec.device_class else " with OSDs"
     noun = "OSD" if spec.failure_domain == OSD else spec.failure_domain
-    there = f"{wording.counted(len(domains), noun)}{'' if noun == 'OSD' else disks}"
+    there = f"{wording.pluralize(len(domains), noun)}{'' if noun == 'OSD' else disks}"
     if len(domains) < least:
         text = (
             f"pool {name} needs {wanted} failure domains of the type {spec.failure_domain}, and "

@@ -38,9 +38,9 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     blocked = {child.key: tuple(_blocking_reasons(child, wanted, facts)) for child in children}
     there = _managed_namespaces(facts.cluster) if facts.cluster else frozenset()
     due = {
-        place_of(child): child
+        pool_and_namespace(child): child
         for child in children
-        if not blocked[child.key] and _is_named(child) and place_of(child) not in there
+        if not blocked[child.key] and _is_named(child) and pool_and_namespace(child) not in there
     }
     entries = [{"pool": pool, "name": name} for pool, name in due]
     return ObjectPlan(
@@ -51,7 +51,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     )
 
 
-def removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
+def plan_removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
     """The plan that removes the RADOS namespace of a deleted CephBlockPoolRadosNamespace.
 
     The Ansible role refuses to remove a namespace that still has images or trash, unless the
@@ -60,7 +60,7 @@ def removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
     cluster = facts.cluster
     if cluster is None or None in (cluster.made, cluster.pools):
         return ObjectPlan(blocked=(UNKNOWN,))
-    pool, name = place = place_of(child)
+    pool, name = place = pool_and_namespace(child)
     if not _is_named(child) or place not in _managed_namespaces(cluster, unfinished=True):
         return ObjectPlan()
     subject, reason = _subject(pool, name), "one with images stays"
@@ -71,31 +71,31 @@ def removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
     )
 
 
-def place_of(child: Child[NamespaceSpec]) -> tuple[str, str]:
+def pool_and_namespace(child: Child[NamespaceSpec]) -> tuple[str, str]:
     """The names of the pool and of the namespace in Ceph."""
     return child.spec.block_pool_name, child.spec.name or child.key.name
 
 
-def called(child: Child[NamespaceSpec]) -> str:
+def qualified_name(child: Child[NamespaceSpec]) -> str:
     """Return `<pool>/<namespace>`. A RADOS namespace's name is unique only within its pool."""
-    return "/".join(place_of(child))
+    return "/".join(pool_and_namespace(child))
 
 
-def made(facts: Facts) -> Iterator[Child[NamespaceSpec]]:
+def created_namespaces(facts: Facts) -> Iterator[Child[NamespaceSpec]]:
     """Yield a CephBlockPoolRadosNamespace for each RADOS namespace that we created."""
     for pool, name in (
         sorted(_managed_namespaces(facts.cluster, unfinished=True)) if facts.cluster else ()
     ):
         key = ObjectKey(KIND, facts.namespace, name)
-        if not takeover.was_taken(f"{KIND}/{pool}/{name}", facts.cluster):
+        if not takeover.was_taken_over(f"{KIND}/{pool}/{name}", facts.cluster):
             yield Child(key=key, spec=NamespaceSpec(block_pool_name=pool))
 
 
-def profile(child: Child[NamespaceSpec]) -> ClientProfile:
+def client_profile(child: Child[NamespaceSpec]) -> ClientProfile:
     """The ClientProfile with which CSI drivers access the RADOS namespace."""
-    pool, name = place_of(child)
+    pool, name = pool_and_namespace(child)
     own = child.key.namespace
-    return client_profiles.of_rados_namespace(own, pool, name, chosen=child.spec.cluster_id)
+    return client_profiles.for_rados_namespace(own, pool, name, chosen=child.spec.cluster_id)
 
 
 def _is_named(child: Child[NamespaceSpec]) -> bool:
@@ -128,7 +128,7 @@ def _managed_namespaces(
 def _blocking_reasons(
     child: Child[NamespaceSpec], wanted: Objects, facts: Facts
 ) -> Iterator[Reason]:
-    pool, name = place_of(child)
+    pool, name = pool_and_namespace(child)
     parent = next((one for one in wanted.of(planning.KIND) if one.key.name == pool), None)
     pools = (facts.cluster.pools if facts.cluster else None) or ()
     found = next((one for one in pools if one.name == pool), None)
@@ -161,5 +161,8 @@ def _change(pool: str, name: str) -> Change:
 
 def _ignored_field_notices(child: Child[NamespaceSpec]) -> Iterator[Reason]:
     if child.spec.mirroring:
-        text = f"{_subject(*place_of(child))} is not mirrored: spec.mirroring has no effect yet"
+        text = (
+            f"{_subject(*pool_and_namespace(child))} is not mirrored: "
+            "spec.mirroring has no effect yet"
+        )
         yield Reason(code="RadosNamespaceIncomplete", message=text)

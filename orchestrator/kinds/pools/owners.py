@@ -12,7 +12,7 @@ from orchestrator.model.facts import Cluster, Pool
 _STAYS, _TAKEN = "stays", "taken"
 
 
-def note(kind: str, name: str, *, stays: bool = False) -> str:
+def build_tag(kind: str, name: str, *, stays: bool = False) -> str:
     """Build an owner tag, such as `CephFilesystem=files`.
 
     If `stays` is true, the tag also says to preserve the pool when its owner is deleted.
@@ -20,7 +20,7 @@ def note(kind: str, name: str, *, stays: bool = False) -> str:
     return f"{kind}={name}={_STAYS}" if stays else f"{kind}={name}"
 
 
-def unfinished(pool: Pool, cluster: Cluster) -> str:
+def interrupted_creation_tag(pool: Pool, cluster: Cluster) -> str:
     """The owner tag of a pool whose creation was interrupted. Empty for all other pools.
 
     During the creation, the tag is stored in the mons. It may remain there after a failure, and
@@ -28,56 +28,58 @@ def unfinished(pool: Pool, cluster: Cluster) -> str:
     the CRUSH rule or erasure code profile that we would have given it.
     """
     own = pool.profile == f"{pool.name}_ecprofile" if pool.erasure_coded else pool.rule == pool.name
-    return takeover.record(f"NewPool/{pool.name}", cluster) if own else ""
+    return takeover.stored_record(f"NewPool/{pool.name}", cluster) if own else ""
 
 
-def tag(pool: Pool, cluster: Cluster) -> str:
+def current_tag(pool: Pool, cluster: Cluster) -> str:
     """The pool's owner tag. Empty if the pool has no owner.
 
     Also empty if the pool was created for a CephBlockPool and somebody has renamed it since.
     """
-    found = pool.owner or unfinished(pool, cluster)
+    found = pool.owner or interrupted_creation_tag(pool, cluster)
     kind, name = _parse_owner(found)
     return "" if kind == "CephBlockPool" and name != pool.name else found
 
 
-def is_foreign(wanted: str, pool: Pool, cluster: Cluster) -> bool:
+def is_foreign(expected_tag: str, pool: Pool, cluster: Cluster) -> bool:
     """Whether the pool has no owner, or a different owner than expected.
 
-    `wanted` is the expected owner tag.
+    `expected_tag` is the expected owner tag.
 
     Ceph's own pools, such as `.mgr`, are never foreign: any resource may configure them.
     """
-    return not pool.name.startswith(".") and _parse_owner(tag(pool, cluster)) != _parse_owner(
-        wanted
-    )
+    return not pool.name.startswith(".") and _parse_owner(
+        current_tag(pool, cluster)
+    ) != _parse_owner(expected_tag)
 
 
-def next_tag(wanted: str, pool: Pool, cluster: Cluster) -> str:
+def next_tag(resource_tag: str, pool: Pool, cluster: Cluster) -> str:
     """The owner tag that an existing pool should have after this run.
 
-    `wanted` is the tag of the resource that describes the pool. If another resource owns the pool,
-    the current tag is kept.
+    `resource_tag` is the tag of the resource that describes the pool. If another resource owns the
+    pool, the current tag is kept.
     """
-    found, taken = tag(pool, cluster), f"{wanted}={_TAKEN}"
-    if _parse_owner(found) == _parse_owner(wanted):
-        return taken if _has_flag(found, _TAKEN) else wanted
-    return taken if not found and is_foreign(wanted, pool, cluster) else found
+    found, taken = current_tag(pool, cluster), f"{resource_tag}={_TAKEN}"
+    if _parse_owner(found) == _parse_owner(resource_tag):
+        return taken if _has_flag(found, _TAKEN) else resource_tag
+    return taken if not found and is_foreign(resource_tag, pool, cluster) else found
 
 
-def managed(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
+def managed_pools(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
     """The pools that the given resource created or took over."""
     return tuple(
-        one for one in cluster.pools or () if _parse_owner(tag(one, cluster)) == (kind, name)
+        one
+        for one in cluster.pools or ()
+        if _parse_owner(current_tag(one, cluster)) == (kind, name)
     )
 
 
-def pools_of(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
+def created_pools(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
     """The pools that we created for the given resource. Pools that it took over are left out."""
-    return tuple(pool for pool in managed(kind, name, cluster) if not was_taken(pool))
+    return tuple(pool for pool in managed_pools(kind, name, cluster) if not was_taken_over(pool))
 
 
-def was_taken(pool: Pool) -> bool:
+def was_taken_over(pool: Pool) -> bool:
     """Whether somebody else created the pool, and a resource took it over."""
     return _has_flag(pool.owner, _TAKEN)
 
@@ -88,18 +90,20 @@ def is_disposable(pool: Pool, cluster: Cluster) -> bool:
     In both cases, its owner may delete it without further checks.
     """
     filled = cluster.df.get("pools")
-    return not was_taken(pool) or (filled is not None and pool.name not in filled)
+    return not was_taken_over(pool) or (filled is not None and pool.name not in filled)
 
 
-def names(kind: str, cluster: Cluster) -> Iterator[str]:
+def creator_names(kind: str, cluster: Cluster) -> Iterator[str]:
     """The names of the resources of one kind for which we created at least one pool."""
     found = (
-        _parse_owner(tag(pool, cluster)) for pool in cluster.pools or () if not was_taken(pool)
+        _parse_owner(current_tag(pool, cluster))
+        for pool in cluster.pools or ()
+        if not was_taken_over(pool)
     )
     yield from dict.fromkeys(name for owner, name in found if owner == kind)
 
 
-def stay(pools: tuple[Pool, ...]) -> bool:
+def must_preserve(pools: tuple[Pool, ...]) -> bool:
     """Whether these pools must be preserved when the resource that owns them is deleted."""
     return any(_has_flag(pool.owner, _STAYS) for pool in pools)
 

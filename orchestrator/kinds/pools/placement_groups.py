@@ -13,7 +13,10 @@ LEAST_OSDS = 3
 
 
 class Budget:
-    """Counts the copies of placement groups in a cluster, including those of planned pools."""
+    """Counts the placement group (PG) replicas in a cluster, including planned pools.
+
+    A pool has `pg_num * size` PG replicas.
+    """
 
     def __init__(self, cluster: Cluster) -> None:
         self._options = {
@@ -25,36 +28,39 @@ class Budget:
         self._osds = max(LEAST_OSDS, sum(osd.in_ for osd in cluster.osds))
         self._used = sum(pool.pg_num * pool.size for pool in cluster.pools or ())
 
-    def needed(self, spec: PoolSpec, found: Pool | None) -> int:
-        """The number of copies of placement groups that a new or changed pool adds.
+    def needed(self, spec: PoolSpec, existing: Pool | None) -> int:
+        """Return how many placement group replicas a new or changed pool adds.
 
         A lower `pg_num` frees nothing yet, because merging placement groups takes time.
         """
-        now = found.pg_num * found.size if found else 0
-        return max(0, self._pg_num(spec, found) * _copies(spec, found) - now)
+        now = existing.pg_num * existing.size if existing else 0
+        return max(0, self._pg_num(spec, existing) * _copies(spec, existing) - now)
 
-    def reserve(self, name: str, spec: PoolSpec, found: Pool | None) -> tuple[Reason, ...]:
+    def reserve(self, name: str, spec: PoolSpec, existing: Pool | None) -> tuple[Reason, ...]:
         """Add a pool to the total. If it does not fit, add nothing and return the reason."""
-        more = self.needed(spec, found)
-        excess = self.excess(f"pool {name} (pg_num {self._pg_num(spec, found)})", more)
+        more = self.needed(spec, existing)
+        excess = self.excess(f"pool {name} (pg_num {self._pg_num(spec, existing)})", more)
         if not excess:
             self._used += more
         return excess
 
-    def excess(self, pools: str, more: int) -> tuple[Reason, ...]:
-        """Return a reason if `more` copies would exceed the limit. `pools` names their cause."""
-        each = (self._used + more) // self._osds
+    def excess(self, pools_label: str, added_replicas: int) -> tuple[Reason, ...]:
+        """Return a reason if the added PG replicas would exceed `mon_max_pg_per_osd`.
+
+        `pools_label` names the pools in the message, such as "all planned pools".
+        """
+        each = (self._used + added_replicas) // self._osds
         limit = _int_or_default(self._options.get("mon_max_pg_per_osd"), MOST_PGS)
-        if not more or each <= limit:
+        if not added_replicas or each <= limit:
             return ()
         text = (
-            f"with {pools} each OSD would have {each} placement groups, and "
+            f"with {pools_label} each OSD would have {each} placement groups, and "
             f"Ceph refuses more than {limit}. Lower pg_num, add disks, or delete unused pools"
         )
         return (Reason(code="TooManyPlacementGroups", message=text),)
 
-    def _pg_num(self, spec: PoolSpec, found: Pool | None) -> int:
-        default = found.pg_num if found else self._initial_pg_num(spec)
+    def _pg_num(self, spec: PoolSpec, existing: Pool | None) -> int:
+        default = existing.pg_num if existing else self._initial_pg_num(spec)
         return _int_or_default(spec.parameters.get("pg_num"), default)
 
     def _initial_pg_num(self, spec: PoolSpec) -> int:
@@ -65,20 +71,20 @@ class Budget:
         return _int_or_default(self._options.get("osd_pool_default_pg_num"), DEFAULT_PGS)
 
 
-def moved(found: Pool, parameter: str, value: str) -> int:
+def estimate_moved_bytes(pool: Pool, parameter: str, value: str) -> int:
     """Estimate how many bytes Ceph moves if the pool's `pg_num` or `pgp_num` is changed.
 
     Doubling or halving the number moves half of the data. Coding chunks are not counted.
     """
-    now = _int_or_default(found.parameters.get(parameter), found.pg_num)
+    now = _int_or_default(pool.parameters.get(parameter), pool.pg_num)
     fewer, more = sorted((now, _int_or_default(value, now)))
-    data = found.stored * (1 if found.erasure_coded else found.size)
+    data = pool.stored * (1 if pool.erasure_coded else pool.size)
     return data * (more - fewer) // max(more, 1)
 
 
-def _copies(spec: PoolSpec, found: Pool | None) -> int:
-    if found and (found.erasure_coded or spec.is_erasure_coded):
-        return found.size
+def _copies(spec: PoolSpec, existing: Pool | None) -> int:
+    if existing and (existing.erasure_coded or spec.is_erasure_coded):
+        return existing.size
     return spec.erasure_coded.data_chunks + spec.erasure_coded.coding_chunks or spec.replicated.size
 
 

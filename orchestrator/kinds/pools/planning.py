@@ -49,28 +49,30 @@ class WantedPool:
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     """The plan for all CephBlockPools."""
-    return of([_wanted_pool(child, facts.cluster) for child in wanted.of(KIND)], facts.cluster)
+    return plan_pools(
+        [_wanted_pool(child, facts.cluster) for child in wanted.of(KIND)], facts.cluster
+    )
 
 
-def name_of(child: Child[BlockPoolSpec]) -> str:
+def pool_name(child: Child[BlockPoolSpec]) -> str:
     """The name of the pool in Ceph."""
     return child.spec.name or child.key.name
 
 
 def _wanted_pool(child: Child[BlockPoolSpec], cluster: Cluster | None) -> WantedPool:
-    name = name_of(child)
+    name = pool_name(child)
     own = {".mgr": "mgr", ".nfs": "nfs", ".rgw.root": "rgw"}.get(name, "rbd")
     return WantedPool(
         name=name,
         application=child.spec.application or own,
         spec=child.spec,
-        owner=owners.note(KIND, name),
+        owner=owners.build_tag(KIND, name),
         take_over=takeover.is_allowed(child),
-        statistics=statistics.wanted(name, child.spec, cluster),
+        statistics=statistics.state_to_set(name, child.spec, cluster),
     )
 
 
-def of(wanted: list[WantedPool], cluster: Cluster | None) -> ObjectPlan:
+def plan_pools(wanted: list[WantedPool], cluster: Cluster | None) -> ObjectPlan:
     """Plan the given pools. They may be block pools, or belong to a filesystem or object store.
 
     If `cluster` is None, the cluster is new, and all pools must be created.
@@ -85,7 +87,9 @@ def of(wanted: list[WantedPool], cluster: Cluster | None) -> ObjectPlan:
     due = [one for one in found if one.changes and not one.blocked]
     return ObjectPlan(
         changes=tuple(change for one in due for change in one.changes),
-        roles={ROLE: {VARIABLE: [entry(one.wanted, one.rule) for one in due]}} if due else {},
+        roles={ROLE: {VARIABLE: [module_input(one.wanted, one.rule) for one in due]}}
+        if due
+        else {},
         blocked=tuple(reason for one in found for reason in one.blocked),
         notices=tuple(reason for one in found for reason in one.notices),
         placement_groups=added,
@@ -93,67 +97,76 @@ def of(wanted: list[WantedPool], cluster: Cluster | None) -> ObjectPlan:
 
 
 def _reserve_placement_groups(
-    judged: list["_Judged"], pools: dict[str, Pool], budget: Budget
+    planned_pools: list["_Judged"], existing_pools: dict[str, Pool], budget: Budget
 ) -> int:
-    """Block the pools that exceed the limit. Return the number of copies that the others add."""
+    """Block each planned pool that would exceed Ceph's limit `mon_max_pg_per_osd`.
+
+    Returns how many placement group replicas the unblocked pools add.
+    """
     added = 0
-    for one in judged:
+    for one in planned_pools:
         name, spec = one.wanted.name, one.wanted.spec
-        one.blocked = one.blocked or budget.reserve(name, spec, pools.get(name))
-        added += 0 if one.blocked else budget.needed(spec, pools.get(name))
+        one.blocked = one.blocked or budget.reserve(name, spec, existing_pools.get(name))
+        added += 0 if one.blocked else budget.needed(spec, existing_pools.get(name))
     return added
 
 
 class _Judged:
     """Compares a wanted pool with the pool of this name in Ceph, if there is one."""
 
-    def __init__(self, wanted: WantedPool, found: Pool | None, cluster: Cluster | None) -> None:
+    def __init__(self, wanted: WantedPool, existing: Pool | None, cluster: Cluster | None) -> None:
         name, spec = wanted.name, wanted.spec
         self.wanted, self.rule = wanted, ""
-        self.changes = tuple(changes.of(name, wanted.application, spec, found, cluster))
-        self.blocked, late = feasible.judged(name, spec, cluster) if cluster else ((), ())
-        self.notices = (*late, *changes.left_out(name, spec))
-        if found and cluster:
-            self._compare(found, cluster)
+        self.changes = tuple(
+            changes.pool_changes(name, wanted.application, spec, existing, cluster)
+        )
+        self.blocked, late = feasible.check_pool(name, spec, cluster) if cluster else ((), ())
+        self.notices = (*late, *changes.ignored_field_notices(name, spec))
+        if existing and cluster:
+            self._compare(existing, cluster)
 
-    def _compare(self, found: Pool, cluster: Cluster) -> None:
+    def _compare(self, existing: Pool, cluster: Cluster) -> None:
         """Compare the existing pool with the manifest, and update the planned changes.
 
         A lack of OSDs blocks these changes only if the pool gets a new CRUSH rule, which moves its
         data.
         """
-        wanted, owner = self.wanted, owners.next_tag(self.wanted.owner, found, cluster)
+        wanted, owner = self.wanted, owners.next_tag(self.wanted.owner, existing, cluster)
         self.wanted = replace(wanted, owner=owner)
-        self.rule = changes.next_rule(wanted.spec, found, cluster)
+        self.rule = changes.new_crush_rule_name(wanted.spec, existing, cluster)
         self.changes += (
-            *changes.noted(owner, found, cluster),
+            *changes.owner_tag_changes(owner, existing, cluster),
             *statistics.changes(wanted.name, wanted.statistics),
         )
         if not self.rule:
             self.notices, self.blocked = (*self.blocked, *self.notices), ()
-        self.notices += tuple(changes.kept(wanted.name, wanted.spec, found, cluster))
-        if owners.is_foreign(wanted.owner, found, cluster) and not wanted.take_over:
-            differing = differences(wanted, found, cluster)
-            self.blocked += takeover.refusal(f"pool {wanted.name}", *differing)
+        self.notices += tuple(
+            changes.unapplied_setting_notices(wanted.name, wanted.spec, existing, cluster)
+        )
+        if owners.is_foreign(wanted.owner, existing, cluster) and not wanted.take_over:
+            differing = differences(wanted, existing, cluster)
+            self.blocked += takeover.refuse_if_different(f"pool {wanted.name}", *differing)
 
 
 def differences(
-    wanted: WantedPool, found: Pool, cluster: Cluster
+    wanted: WantedPool, existing: Pool, cluster: Cluster
 ) -> tuple[list[Change], list[Reason]]:
     """Compare an existing pool with its manifest.
 
     Returns two lists: the differences that a run would fix, and those that would remain. If the
     existing pool has no application, the application is not compared.
     """
-    application = wanted.application if found.applications else ""
+    application = wanted.application if existing.applications else ""
     changed = [
-        *changes.of(found.name, application, wanted.spec, found, cluster),
-        *statistics.changes(found.name, wanted.statistics),
+        *changes.pool_changes(existing.name, application, wanted.spec, existing, cluster),
+        *statistics.changes(existing.name, wanted.statistics),
     ]
-    return changed, list(changes.kept(found.name, wanted.spec, found, cluster))
+    return changed, list(
+        changes.unapplied_setting_notices(existing.name, wanted.spec, existing, cluster)
+    )
 
 
-def entry(wanted: WantedPool, rule: str = "") -> dict[str, Any]:
+def module_input(wanted: WantedPool, rule: str = "") -> dict[str, Any]:
     """The pool as input for the Ansible module `ceph_pool`.
 
     Values that are the same as the module's defaults are left out.
@@ -173,14 +186,14 @@ def entry(wanted: WantedPool, rule: str = "") -> dict[str, Any]:
         "failure_domain": spec.failure_domain,
         "root": spec.crush_root,
         "device_class": spec.device_class,
-        "steps": list(crush_steps.of(spec)),
+        "steps": list(crush_steps.rule_steps(spec)),
         "rule": rule,
         "application": wanted.application,
         "owner": wanted.owner,
         "parameters": changes.parameters(spec),
     }
     limits = {
-        "max_bytes": changes.most_bytes(spec),
+        "max_bytes": changes.quota_bytes(spec),
         "max_objects": spec.quotas.max_objects,
         "statistics": wanted.statistics,
     }

@@ -31,16 +31,22 @@ def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
     """
     if child.spec.name:
         return ObjectPlan()
-    name = planning.name_of(child)
+    name = planning.pool_name(child)
     if facts.cluster is None or facts.cluster.pools is None:
         return ObjectPlan(blocked=(planning.UNKNOWN,))
     if not _has_leftovers(name, facts.cluster):
         return ObjectPlan()
     there = any(pool.name == name for pool in facts.cluster.pools)
-    if facts.in_kubernetes and there and not owners.managed(planning.KIND, name, facts.cluster):
-        return takeover.left_alone(facts.cluster, planning.UNKNOWN)
+    if (
+        facts.in_kubernetes
+        and there
+        and not owners.managed_pools(planning.KIND, name, facts.cluster)
+    ):
+        return takeover.skip_deletion_plan(facts.cluster, planning.UNKNOWN)
     change = Change(
-        action=Action.REMOVE, subject=f"pool {name}", reason=lost([name], facts.cluster)
+        action=Action.REMOVE,
+        subject=f"pool {name}",
+        reason=data_loss_message([name], facts.cluster),
     )
     emptied = {"pools_emptied": [name]} if is_forced(child, facts) else {}
     return ObjectPlan(changes=(change,), roles={planning.ROLE: {VARIABLE: [name], **emptied}})
@@ -51,18 +57,18 @@ def is_forced(child: Child[Any], facts: Facts) -> bool:
     return facts.in_kubernetes and child.annotations.get(FORCED) == "true"
 
 
-def lost(names: Collection[str], cluster: Cluster) -> str:
+def data_loss_message(names: Collection[str], cluster: Cluster) -> str:
     """A message that says how much data is lost if the given pools are deleted."""
     stored = sum(pool.stored for pool in cluster.pools or () if pool.name in names)
-    return f"{wording.size(stored)} of data are lost" if stored else "it has no data"
+    return f"{wording.format_bytes(stored)} of data are lost" if stored else "it has no data"
 
 
-def made(facts: Facts) -> Iterator[Child[BlockPoolSpec]]:
+def created_block_pools(facts: Facts) -> Iterator[Child[BlockPoolSpec]]:
     """Yield a CephBlockPool for each block pool that we created.
 
     Built-in pools such as `.mgr` are skipped, because they are never deleted.
     """
-    for name in owners.names(planning.KIND, facts.cluster) if facts.cluster else ():
+    for name in owners.creator_names(planning.KIND, facts.cluster) if facts.cluster else ():
         if not name.startswith("."):
             key = ObjectKey(planning.KIND, facts.namespace, name)
             yield Child(key=key, spec=BlockPoolSpec())
@@ -80,9 +86,9 @@ def _has_leftovers(name: str, cluster: Cluster) -> bool:
     return name not in used and any(rule.name == name for rule in cluster.crush_rules or ())
 
 
-def reported(child: Child[BlockPoolSpec], facts: Facts) -> Mapping[str, Any]:
+def status_fields(child: Child[BlockPoolSpec], facts: Facts) -> Mapping[str, Any]:
     """The fields of the status that only pools have."""
-    name, spec = planning.name_of(child), child.spec
+    name, spec = planning.pool_name(child), child.spec
     pools = (facts.cluster.pools if facts.cluster else None) or ()
     known = next((pool.id for pool in pools if pool.name == name), None)
     kind = "Erasure Coded" if spec.is_erasure_coded else "Replicated"

@@ -123,7 +123,7 @@ def _check_builtin_pool(spec: BlockPoolSpec) -> Iterator[Finding]:
         yield Finding(("name",), message, "use replicated instead of erasureCoded", spec.name)
 
 
-def fits(spec: PoolSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
+def check_against_cluster(spec: PoolSpec, cluster: CephClusterSpec) -> Iterator[Finding]:
     """In a stretch cluster, refuses a pool unless it has 4 replicas: two in each data zone."""
     if cluster.mon.stretch_cluster is None:
         return

@@ -9,7 +9,7 @@ from orchestrator.model.plan import Action, Change
 SECTION, OPTION = "mgr", "mgr/prometheus/rbd_stats_pools"
 
 
-def wanted(name: str, spec: PoolSpec, cluster: Cluster | None) -> bool | None:
+def state_to_set(name: str, spec: PoolSpec, cluster: Cluster | None) -> bool | None:
     """Whether to turn the pool's RBD statistics on (True) or off (False). None for no change.
 
     Always None if the CephCluster sets `rbd_stats_pools` in `cephConfig`.

@@ -31,19 +31,19 @@ _KEPT = (
 )
 
 
-def schema(model: type[BaseModel], opened: Collection[str]) -> dict[str, Any]:
+def schema(model: type[BaseModel], free_form_paths: Collection[str]) -> dict[str, Any]:
     """Convert a pydantic model to a structural schema.
 
-    The argument `opened` lists the paths at which the API server must keep unknown fields.
+    The argument `free_form_paths` lists the paths at which the API server must keep unknown fields.
     """
     raw = model.model_json_schema(by_alias=True)
-    return _Writer(raw.get("$defs", {}), opened).write(raw, "")
+    return _Writer(raw.get("$defs", {}), free_form_paths).write(raw, "")
 
 
 class _Writer:
-    def __init__(self, definitions: Mapping[str, Any], opened: Collection[str]) -> None:
+    def __init__(self, definitions: Mapping[str, Any], free_form_paths: Collection[str]) -> None:
         self._definitions = definitions
-        self._opened = opened
+        self._opened = free_form_paths
 
     def write(self, raw: Mapping[str, Any], path: str) -> dict[str, Any]:
         """Convert the JSON schema of the field at the given path to a structural schema.
@@ -91,28 +91,28 @@ def _map_value_schemas(raw: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
     yield from raw.get("patternProperties", {}).values()
 
 
-def _use_integer_format(written: dict[str, Any]) -> dict[str, Any]:
+def _use_integer_format(field_schema: dict[str, Any]) -> dict[str, Any]:
     """Replace the limits of a 32-bit or 64-bit integer with `format: int32` or `int64`.
 
     Narrower limits stay as they are.
     """
-    written = {key: value for key, value in written.items() if value != ()}
-    if written.get("type") != "integer":
-        return written
+    field_schema = {key: value for key, value in field_schema.items() if value != ()}
+    if field_schema.get("type") != "integer":
+        return field_schema
     for (low, high), name in _FORMATS.items():
-        if written.get("minimum", low) >= low and written.get("maximum") == high:
-            written |= {"format": name}
-            del written["maximum"]
-    if written.get("minimum") in {low for low, _ in _FORMATS}:
-        del written["minimum"]
-    if written.get("maximum", 0) > 2**31 - 1:
-        written |= {"format": "int64"}
-    return written
+        if field_schema.get("minimum", low) >= low and field_schema.get("maximum") == high:
+            field_schema |= {"format": name}
+            del field_schema["maximum"]
+    if field_schema.get("minimum") in {low for low, _ in _FORMATS}:
+        del field_schema["minimum"]
+    if field_schema.get("maximum", 0) > 2**31 - 1:
+        field_schema |= {"format": "int64"}
+    return field_schema
 
 
-def _allow_null(written: dict[str, Any]) -> dict[str, Any]:
+def _allow_null(field_schema: dict[str, Any]) -> dict[str, Any]:
     """Allow null for an optional field, with the same meaning as a missing field.
 
     Null is not added to an `enum` list, because kubectl would refuse the CRD.
     """
-    return {**written, "nullable": True}
+    return {**field_schema, "nullable": True}

@@ -61,13 +61,13 @@ def kind_of(document: Document, kinds: Iterable[Kind]) -> Kind | None:
     return None
 
 
-def in_text(document: Document, kind: Kind, source: str, platform: Platform) -> Object:
+def from_document(document: Document, kind: Kind, source: str, platform: Platform) -> Object:
     """Wrap a document from a YAML file as a resource that is ready for validation."""
-    where = place.of_text(document.node, source)
+    where = place.for_yaml_document(document.node, source)
     return Object(kind=kind, raw=document.raw, place=where, platform=platform)
 
 
-def in_kubernetes(raw: Mapping[str, object], kind: Kind) -> Object:
+def from_api_object(raw: Mapping[str, object], kind: Kind) -> Object:
     """Wrap an object from the API server as a resource that is ready for validation.
 
     The resource has no line numbers, so messages contain its name instead.
@@ -97,31 +97,38 @@ def read(objects: Iterable[Object], cluster: CephCluster) -> Reading:
     return Reading(children=tuple(children.values()), refused=tuple(refused), told=tuple(told))
 
 
-def single(
-    one: Object, cluster: CephCluster
+def parse_one(
+    resource: Object, cluster: CephCluster
 ) -> tuple[Child[Any], tuple[Problem, ...], tuple[Problem, ...]]:
     """Parse one resource. Return (resource with invalid values removed, errors, warnings)."""
-    child, errors, warnings = _parse_resource(one, cluster)
-    refused = tuple(one.place.problems(_mark_if_only_warning(errors, one.kind)))
-    return child, refused, tuple(_all_warnings(one, child, warnings))
+    child, errors, warnings = _parse_resource(resource, cluster)
+    refused = tuple(resource.place.problems(_mark_if_only_warning(errors, resource.kind)))
+    return child, refused, tuple(_all_warnings(resource, child, warnings))
 
 
 def _all_warnings(
-    one: Object, child: Child[Any], warnings: Collection[Finding]
+    resource: Object, child: Child[Any], warnings: Collection[Finding]
 ) -> Iterator[Problem]:
     """Yield the given warnings. Then add one warning for all other fields that have no effect."""
-    yield from one.place.problems(warnings)
-    found = one.kind.effects.unsupported(child.spec, one.platform) if one.kind.plan else ()
+    yield from resource.place.problems(warnings)
+    found = (
+        resource.kind.effects.unsupported(child.spec, resource.platform)
+        if resource.kind.plan
+        else ()
+    )
     told = [warning.path[1:] for warning in warnings if warning.path[1:]]
     paths = tuple(path for path in found if not any(path[: len(at)] == at for at in told))
     if paths:
-        line, column = min(one.place.locate(("spec", *path)) for path in paths)
-        message = support.sentence(paths)
-        yield Problem(source=one.place.source, line=line, column=column, message=message)
+        line, column = min(resource.place.locate(("spec", *path)) for path in paths)
+        message = support.no_effect_message(paths)
+        yield Problem(source=resource.place.source, line=line, column=column, message=message)
 
 
-def astray(
-    documents: Iterable[Document], clusters: Collection[Document], chosen: Document, source: str
+def wrong_namespace_warnings(
+    documents: Iterable[Document],
+    clusters: Collection[Document],
+    selected_cluster: Document,
+    source: str,
 ) -> Iterator[Problem]:
     """Warn about each resource whose namespace has no CephCluster."""
     namespaces = {one.key.namespace for one in clusters}
@@ -130,10 +137,10 @@ def astray(
             found = Finding(
                 ("metadata", "namespace"),
                 f"is not the namespace of a CephCluster: this {one.kind} is ignored",
-                f"write namespace: {chosen.key.namespace}",
+                f"write namespace: {selected_cluster.key.namespace}",
                 one.key.namespace,
             )
-            yield from place.of_text(one.node, source).problems([found])
+            yield from place.for_yaml_document(one.node, source).problems([found])
 
 
 def _parse_resource(
@@ -145,16 +152,16 @@ def _parse_resource(
         raise AssertionError(f"{kind.name} has no model to read it with")
     meta = validation.check(metadata.Metadata, raw.get("metadata", {}), ("metadata",))
     spec = validation.check(kind.spec, raw.get("spec", {}), ("spec",), kind.name)
-    errors = texts.besides(
+    errors = texts.merge_findings(
         (
-            *frame.header(raw, kind.api_version, kind.name),
-            *frame.names(meta),
+            *frame.check_required_fields(raw, kind.api_version, kind.name),
+            *frame.check_metadata(meta),
             *spec.refused,
             *_cross_field_errors(kind, spec, cluster),
         ),
-        texts.findings(raw),
+        texts.check_strings(raw),
     )
-    strange = (*frame.strange(raw, kind.name, kind.spec), *spec.unknown)
+    strange = (*frame.find_unknown_fields(raw, kind.name, kind.spec), *spec.unknown)
     warnings = (
         *(replace(one, message=f"{one.message}: ignored") for one in strange),
         *_prefix_with_spec(rule.apply(kind.warnings, spec.model, _invalid_paths(spec))),

@@ -32,7 +32,7 @@ _NEVER_STORED = frozenset({"chdir", "daemonize", "fsid", "host", "mon_host", "mo
 """The mons refuse to store these options. In Ceph's sources they have the flag `no_mon_update`."""
 
 
-def refusals(spec: CephClusterSpec) -> Iterator[Finding]:
+def check_options(spec: CephClusterSpec) -> Iterator[Finding]:
     """Yield an error for each section or option that would make `ceph config set` fail."""
     for field, sections in (
         ("cephConfig", spec.ceph_config),
@@ -66,14 +66,14 @@ def _corrected_mask(mask: str) -> str:
         return mask
     if value in _LEVELS:
         return f"{value}:{kind}"
-    return f"{fields.closest(kind, _LEVELS) or kind}:{value}"
+    return f"{fields.closest_match(kind, _LEVELS) or kind}:{value}"
 
 
 def _suggest_section(section: str) -> str:
     repaired = _corrected_section(section)
     if repaired != section and _SECTION.fullmatch(repaired):
         return f"did you mean {repaired}?"
-    near = fields.closest(section, _TYPES)
+    near = fields.closest_match(section, _TYPES)
     forms = f"use {', '.join(_TYPES)}, an id as in osd.3, or a mask as in osd/class:ssd"
     return f"did you mean {near}?" if near else forms
 
@@ -87,7 +87,7 @@ def _refuse_unstorable_options(
             yield Finding(path, "is an option that Ceph's mons do not store", "leave it out")
 
 
-def taken_back(spec: CephClusterSpec) -> Iterator[Finding]:
+def warn_mclock_options(spec: CephClusterSpec) -> Iterator[Finding]:
     """Finds recovery options that the OSDs' mClock scheduler removes from the config database.
 
     Every run would set these options once more. This was seen with Ceph 20.

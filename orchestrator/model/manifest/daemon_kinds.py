@@ -46,7 +46,7 @@ _RESOURCES = (
 _OF_A_CLASS = "osd-"
 
 
-def unknown(spec: CephClusterSpec) -> Iterator[Finding]:
+def warn_unknown_types(spec: CephClusterSpec) -> Iterator[Finding]:
     """Finds keys that are not a known daemon type, in `spec.placement` and similar maps.
 
     In `resources`, a key may also be `osd-` with the name of a device class.
@@ -64,10 +64,10 @@ def unknown(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def _unknown_key_warnings(
-    field: str, keys: Collection[str], known: Collection[str]
+    field: str, keys: Collection[str], valid_keys: Collection[str]
 ) -> Iterator[Finding]:
     for key in keys:
-        if key not in known:
-            near = fields.closest(key, known)
-            remedy = f"did you mean {near}?" if near else f"use one of {', '.join(known)}"
+        if key not in valid_keys:
+            near = fields.closest_match(key, valid_keys)
+            remedy = f"did you mean {near}?" if near else f"use one of {', '.join(valid_keys)}"
             yield Finding((field, key), "is no kind of daemon: ignored", remedy)

@@ -54,7 +54,7 @@ def split(
     documents: list[Document] = []
     problems: list[Problem] = []
     for node in values:
-        raw = nodes.plain(node)
+        raw = nodes.to_python(node)
         if raw is None:
             continue
         if isinstance(raw, Mapping):
@@ -65,13 +65,13 @@ def split(
 
 
 def _not_an_object_error(node: nodes.Node, raw: object, source: str) -> Problem:
-    trace = traces.in_text(raw) if isinstance(raw, str) else None
+    trace = traces.find_pasted_character(raw) if isinstance(raw, str) else None
     message, remedy = trace or _NO_OBJECT
     line, column = node.line, node.column
     return Problem(source=source, line=line, column=column, message=message, remedy=remedy)
 
 
-def choose(documents: tuple[Document, ...], *, source: str, name: str) -> Document:
+def select_cluster(documents: tuple[Document, ...], *, source: str, name: str) -> Document:
     """Select the CephCluster with the given name from the YAML documents.
 
     If no name is given, there must be exactly one CephCluster.
@@ -88,7 +88,7 @@ def choose(documents: tuple[Document, ...], *, source: str, name: str) -> Docume
             raise SpecError([_several_clusters_error(clusters, source)])
 
 
-def others(documents: Iterable[Document], source: str) -> Iterator[Problem]:
+def ignored_kind_warnings(documents: Iterable[Document], source: str) -> Iterator[Problem]:
     """Yield one warning that the given documents are ignored. CephClusters are not listed."""
     ignored = [document for document in documents if not document.is_cluster]
     if ignored:
@@ -131,7 +131,7 @@ def _no_cluster_error(documents: tuple[Document, ...], *, source: str, name: str
             message=f"holds no CephCluster named {name}",
             remedy=f"choose one of: {_format_cluster_list(documents)}",
         )
-    return missing.problem([(one.node, one.raw) for one in documents], source)
+    return missing.no_cluster_error([(one.node, one.raw) for one in documents], source)
 
 
 def _several_clusters_error(clusters: list[Document], source: str) -> Problem:

@@ -32,11 +32,11 @@ def matters(finding: Finding, platform: Platform) -> bool:
     return _has_effect(finding.path[1:], support.EFFECTS[platform] | _ALWAYS)
 
 
-def told(finding: Finding) -> Finding:
+def add_no_effect_note(finding: Finding) -> Finding:
     return replace(finding, message=f"{finding.message}{WITHOUT}")
 
 
-def _has_effect(path: Path, table: frozenset[str]) -> bool:
+def _has_effect(path: Path, supported_fields: frozenset[str]) -> bool:
     """Whether the field at this path can have an effect.
 
     True if the table of supported fields lists the field, or a parent or child of the field. Also
@@ -47,15 +47,15 @@ def _has_effect(path: Path, table: frozenset[str]) -> bool:
         known = fields.names_at(CephClusterSpec, path[:depth])
         if part == _SETTINGS or (known and part not in known):
             return True
-        pattern = _extend_pattern(pattern, part, table)
-        if pattern in table:
+        pattern = _extend_pattern(pattern, part, supported_fields)
+        if pattern in supported_fields:
             return True
-        if not any(one.startswith((f"{pattern}.", f"{pattern}[")) for one in table):
+        if not any(one.startswith((f"{pattern}.", f"{pattern}[")) for one in supported_fields):
             return False
     return True
 
 
-def _extend_pattern(pattern: str, part: str | int, table: frozenset[str]) -> str:
+def _extend_pattern(pattern: str, part: str | int, supported_fields: frozenset[str]) -> str:
     """Append a key or a list index to a field pattern such as `storage.nodes[]`.
 
     A list index becomes `[]`. A key becomes `*` if the table of supported fields has a wildcard at
@@ -65,4 +65,4 @@ def _extend_pattern(pattern: str, part: str | int, table: frozenset[str]) -> str
         return f"{pattern}[]"
     exact = f"{pattern}.{part}".lstrip(".")
     any_key = f"{pattern}.*"
-    return any_key if any(one.startswith(any_key) for one in table) else exact
+    return any_key if any(one.startswith(any_key) for one in supported_fields) else exact

@@ -24,7 +24,7 @@ def names_at(model: type[BaseModel], path: Path) -> tuple[str, ...]:
     return tuple(alias for alias, _ in _fields(bare)) if _is_model(bare) else ()
 
 
-def closest(name: str, candidates: Collection[str]) -> str:
+def closest_match(name: str, candidates: Collection[str]) -> str:
     """The candidate that is most similar to `name`. Empty if none is similar enough."""
     by_lower = {candidate.lower(): candidate for candidate in candidates}
     found = difflib.get_close_matches(name.lower().replace("_", ""), by_lower, 1, _ALIKE)

@@ -11,7 +11,9 @@ from orchestrator.model.manifest.problems import ABSENT, Finding
 _TOP = ("apiVersion", "kind", "metadata", "spec", "status")
 
 
-def header(raw: Mapping[str, object], api_version: str, kind: str) -> Iterable[Finding]:
+def check_required_fields(
+    raw: Mapping[str, object], api_version: str, kind: str
+) -> Iterable[Finding]:
     for key, expected in (("apiVersion", api_version), ("kind", kind)):
         value = raw.get(key, ABSENT)
         if value != expected:
@@ -21,19 +23,21 @@ def header(raw: Mapping[str, object], api_version: str, kind: str) -> Iterable[F
         yield Finding(("spec",), "is required", "add spec")
 
 
-def strange(raw: Mapping[str, object], kind: str, spec: type[BaseModel]) -> Iterable[Finding]:
+def find_unknown_fields(
+    raw: Mapping[str, object], kind: str, spec: type[BaseModel]
+) -> Iterable[Finding]:
     """Report each unknown top-level field of a resource."""
     for key, value in raw.items():
         if key not in _TOP:
-            near = fields.closest(key, _TOP)
-            found = misplaced.of_the_top(key, value, kind, spec)
+            near = fields.closest_match(key, _TOP)
+            found = misplaced.unknown_top_level_field(key, value, kind, spec)
             yield replace(found, remedy=f"did you mean {near}?") if near else found
 
 
-def names(meta: validation.Checked[metadata.Metadata]) -> Iterable[Finding]:
+def check_metadata(meta: validation.Checked[metadata.Metadata]) -> Iterable[Finding]:
     """Yield the errors in a resource's name and other metadata, at most one for each field."""
     yield from meta.refused
     broken = {finding.path for finding in meta.refused}
-    for finding in (*metadata.names(meta.model), *metadata.words(meta.model)):
+    for finding in (*metadata.check_names(meta.model), *metadata.check_annotations(meta.model)):
         if finding.path not in broken and ("metadata",) not in broken:
             yield finding

@@ -30,18 +30,18 @@ class Metadata(Section):
     uid: str = ""
 
 
-def names(metadata: Metadata) -> tuple[Finding, ...]:
+def check_names(metadata: Metadata) -> tuple[Finding, ...]:
     """Checks that name and namespace are valid DNS-1123 names. Other names are built from them."""
     return (*_check_name(metadata.name), *_check_namespace(metadata.namespace))
 
 
-def words(metadata: Metadata) -> tuple[Finding, ...]:
+def check_annotations(metadata: Metadata) -> tuple[Finding, ...]:
     """Checks the values of the annotations `pause-upgrade` and `new-cluster-despite`."""
     path = ("metadata", "annotations", consent.DESPITE)
     remedy = "write its fsid; the message that refuses the new cluster shows it"
     return _check_pause(metadata) + tuple(
         Finding(path, "must be the fsid of another Ceph cluster", remedy, word)
-        for word in consent.misspelt(metadata.annotations)
+        for word in consent.invalid_fsids(metadata.annotations)
     )
 
 

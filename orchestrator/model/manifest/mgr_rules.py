@@ -9,7 +9,7 @@ _LOWEST_PORT = 1024
 _OTHER_FIELDS = {"dashboard": "spec.dashboard", "prometheus": "spec.monitoring"}
 
 
-def well_known_modules(spec: CephClusterSpec) -> Iterator[Finding]:
+def warn_reserved_modules(spec: CephClusterSpec) -> Iterator[Finding]:
     """Warns about `dashboard` and `prometheus` in `mgr.modules`, where they have no effect.
 
     `spec.dashboard` and `spec.monitoring` control these modules.
@@ -21,7 +21,7 @@ def well_known_modules(spec: CephClusterSpec) -> Iterator[Finding]:
             yield Finding(path, f"is turned on and off by {field}", "remove the entry", module.name)
 
 
-def shared_ports(spec: CephClusterSpec) -> Iterator[Finding]:
+def warn_shared_dashboard_port(spec: CephClusterSpec) -> Iterator[Finding]:
     """Warns if several mgrs may share a host, because only one can bind the dashboard port."""
     mgr = spec.mgr
     if mgr.allow_multiple_per_node and mgr.count > 1 and spec.dashboard.enabled:
@@ -33,7 +33,7 @@ def shared_ports(spec: CephClusterSpec) -> Iterator[Finding]:
         )
 
 
-def low_port(spec: CephClusterSpec) -> Iterator[Finding]:
+def warn_privileged_port(spec: CephClusterSpec) -> Iterator[Finding]:
     """Warns about a dashboard port below 1024. A mgr cannot bind it, because it is not root.
 
     Like Rook, we use the default port instead.

@@ -30,14 +30,14 @@ _HOSTS = "nodeAffinity"
 _PLACEMENT = "placement"
 
 
-def remedy(model: type[BaseModel], loc: Path, value: object) -> str:
+def suggest_fix(model: type[BaseModel], loc: Path, value: object) -> str:
     """Suggest a fix for an unknown field: different indentation, or a similar name."""
     name, above = str(loc[-1]), loc[:-1]
     if found := _suggest_outer_section(model, loc) or _suggest_inner_section(
         model, above, name, value
     ):
         return found
-    near = fields.closest(name, fields.names_at(model, above))
+    near = fields.closest_match(name, fields.names_at(model, above))
     return f"did you mean {near}?" if near else "remove it, or correct its name"
 
 
@@ -45,35 +45,37 @@ def _suggest_outer_section(model: type[BaseModel], loc: Path) -> str:
     """Suggest less indentation if an outer section has a field of this name. Otherwise empty."""
     for depth in range(len(loc) - 2, -1, -1):
         if loc[-1] in fields.names_at(model, loc[:depth]):
-            return wording.belongs_under(str(loc[-1]), loc[:depth])
+            return wording.indentation_advice(str(loc[-1]), loc[:depth])
     return ""
 
 
-def _suggest_inner_section(model: type[BaseModel], above: Path, name: str, value: object) -> str:
+def _suggest_inner_section(
+    model: type[BaseModel], parent_path: Path, name: str, value: object
+) -> str:
     """Suggest more indentation if the unknown field is valid in a sibling section, else ""."""
-    found = tuple(_sections_with_field(model, above, name, value))
-    return wording.belongs_under(name, *found) if 0 < len(found) <= len(_PLACED) else ""
+    found = tuple(_sections_with_field(model, parent_path, name, value))
+    return wording.indentation_advice(name, *found) if 0 < len(found) <= len(_PLACED) else ""
 
 
 def _sections_with_field(
-    model: type[BaseModel], above: Path, name: str, value: object
+    model: type[BaseModel], parent_path: Path, name: str, value: object
 ) -> Iterator[Path]:
-    for section in fields.names_at(model, above):
-        inside = fields.names_at(model, (*above, section))
-        keyed = fields.names_at(model, (*above, section, name)) if not inside else ()
+    for section in fields.names_at(model, parent_path):
+        inside = fields.names_at(model, (*parent_path, section))
+        keyed = fields.names_at(model, (*parent_path, section, name)) if not inside else ()
         if name in inside or (isinstance(value, Mapping) and set(value) & set(keyed)):
-            yield (*above, section)
+            yield (*parent_path, section)
 
 
-def of_the_top(key: str, value: object, kind: str, spec: type[BaseModel]) -> Finding:
+def unknown_top_level_field(key: str, value: object, kind: str, spec: type[BaseModel]) -> Finding:
     """Report an unknown top-level field of a resource, and suggest a fix."""
     found = Finding((key,), f"is not a field of {kind}", "", value)
     if key in fields.names_at(spec, ()):
-        return replace(found, remedy=wording.belongs_under(key, ()))
+        return replace(found, remedy=wording.indentation_advice(key, ()))
     return replace(found, remedy=_suggest_inner_section(spec, (), key, value) or "remove it")
 
 
-def narrows(finding: Finding) -> bool:
+def seems_to_limit_osds(finding: Finding) -> bool:
     """Whether an unknown field was probably meant to limit the disks or hosts for OSDs."""
     path = finding.path[1:] if finding.path[0] == "spec" else finding.path
     if path[0] == _STORAGE:
@@ -84,18 +86,20 @@ def narrows(finding: Finding) -> bool:
         return False
     name = str(path[0])
     known = (*fields.names_at(CephClusterSpec, ()), *_CHOOSING)
-    return fields.closest(name, known) in _CHOOSING or _sets_osd_node_affinity(name, finding.value)
+    return fields.closest_match(name, known) in _CHOOSING or _sets_osd_node_affinity(
+        name, finding.value
+    )
 
 
 def _is_node_affinity_path(path: Path) -> bool:
     """Whether an element of `path` is `nodeAffinity` or a misspelling of it."""
-    return any(fields.closest(str(part), (_HOSTS, "podAffinity")) == _HOSTS for part in path)
+    return any(fields.closest_match(str(part), (_HOSTS, "podAffinity")) == _HOSTS for part in path)
 
 
 def _sets_osd_node_affinity(name: str, value: object) -> bool:
     """Whether the given field sets a `nodeAffinity` for OSDs, directly or inside `placement`."""
     if not isinstance(value, Mapping):
         return False
-    if fields.closest(name, (_PLACEMENT,)):
+    if fields.closest_match(name, (_PLACEMENT,)):
         return any(_sets_osd_node_affinity(str(key), inner) for key, inner in value.items())
     return name in _PLACED and _HOSTS in value

@@ -24,7 +24,7 @@ _TOOLS: Mapping[str, str] = {
 Object = tuple[nodes.Node, Mapping[str, object]]
 
 
-def problem(objects: Sequence[Object], source: str) -> Problem:
+def no_cluster_error(objects: Sequence[Object], source: str) -> Problem:
     """The error for a YAML file that contains no CephCluster.
 
     It points to the most likely cause in the file, such as a misspelt `kind` or Helm values.
@@ -53,7 +53,7 @@ def _obsolete_kind_error(
 def _misspelt_kind_error(
     node: nodes.Node, raw: Mapping[str, object], source: str
 ) -> Problem | None:
-    near = fields.closest(str(raw.get("kind", "")), (KIND,))
+    near = fields.closest_match(str(raw.get("kind", "")), (KIND,))
     if not near or _GROUP not in str(raw.get("apiVersion", _GROUP)):
         return None
     return _error_at_kind_field(node, raw, source, f"is not a {KIND}", f"did you mean {near}?")
@@ -67,7 +67,7 @@ def _helm_values_error(node: nodes.Node, raw: Mapping[str, object], source: str)
     path = next(_helm_values_paths(raw, ()), None)
     if path is None:
         return None
-    line, column = nodes.place(node, path)
+    line, column = nodes.line_and_column(node, path)
     message = f"these are values of the chart {_CHART}, not a {KIND}"
     return Problem(source=source, line=line, column=column, message=message, remedy=_RENDERED)
 
@@ -106,7 +106,7 @@ def _wrong_kind_error(node: nodes.Node, raw: Mapping[str, object], source: str) 
 def _error_at_kind_field(
     node: nodes.Node, raw: Mapping[str, object], source: str, message: str, remedy: str
 ) -> Problem:
-    line, column = nodes.place(node, ("kind",))
+    line, column = nodes.line_and_column(node, ("kind",))
     kind = raw.get("kind")
     return Problem(
         source=source,

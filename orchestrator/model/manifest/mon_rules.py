@@ -7,7 +7,7 @@ from orchestrator.model.manifest.problems import Finding
 from orchestrator.model.spec import CephClusterSpec, durations
 
 
-def zones(spec: CephClusterSpec) -> Iterator[Finding]:
+def check_zone_count(spec: CephClusterSpec) -> Iterator[Finding]:
     if len(spec.mon.zones) > spec.mon.count:
         yield Finding(
             ("mon", "zones"),
@@ -16,7 +16,7 @@ def zones(spec: CephClusterSpec) -> Iterator[Finding]:
         )
 
 
-def network(spec: CephClusterSpec) -> Iterator[Finding]:
+def check_network_provider(spec: CephClusterSpec) -> Iterator[Finding]:
     network = spec.network
     if network.provider == "multus" and not network.selectors:
         yield Finding(
@@ -33,7 +33,7 @@ def network(spec: CephClusterSpec) -> Iterator[Finding]:
         )
 
 
-def families(spec: CephClusterSpec) -> Iterator[Finding]:
+def check_ip_families(spec: CephClusterSpec) -> Iterator[Finding]:
     """Check that `addressRanges` covers each IP version that `ipFamily` or `dualStack` needs."""
     network = spec.network
     wanted = {4, 6} if network.dual_stack else {4 if network.ip_family == "IPv4" else 6}
@@ -50,7 +50,7 @@ def families(spec: CephClusterSpec) -> Iterator[Finding]:
             )
 
 
-def mons_share_a_host(spec: CephClusterSpec) -> Iterator[Finding]:
+def check_multiple_per_node(spec: CephClusterSpec) -> Iterator[Finding]:
     """Refuses `allowMultiplePerNode` on the host network, where the mons' ports would conflict."""
     on_host = spec.network.provider == "host" or spec.network.host_network
     if on_host and spec.mon.allow_multiple_per_node and spec.mon.count > 1:
@@ -62,7 +62,7 @@ def mons_share_a_host(spec: CephClusterSpec) -> Iterator[Finding]:
         )
 
 
-def even_mons(spec: CephClusterSpec) -> Iterator[Finding]:
+def warn_even_count(spec: CephClusterSpec) -> Iterator[Finding]:
     count = spec.mon.count
     if count % 2 == 0:
         yield Finding(
@@ -73,7 +73,7 @@ def even_mons(spec: CephClusterSpec) -> Iterator[Finding]:
         )
 
 
-def timeouts(spec: CephClusterSpec) -> Iterator[Finding]:
+def warn_invalid_timeouts(spec: CephClusterSpec) -> Iterator[Finding]:
     health = spec.health_check.daemon_health
     for name, check in (("mon", health.mon), ("osd", health.osd), ("status", health.status)):
         found = durations.seconds(check.timeout) if check.timeout else 0.0

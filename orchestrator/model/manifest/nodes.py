@@ -40,20 +40,20 @@ class Fields(Node):
     merged: list[Node] = field(default_factory=list)
 
 
-def plain(node: Node) -> object:
+def to_python(node: Node) -> object:
     """Convert `node` to plain Python values. Keys with the value null are left out."""
     match node:
         case Fields(values=values):
-            pairs = ((key, plain(value)) for key, value in values.items())
+            pairs = ((key, to_python(value)) for key, value in values.items())
             return {key: value for key, value in pairs if value is not None}
         case Items(items=items):
-            return tuple(plain(item) for item in items)
+            return tuple(to_python(item) for item in items)
         case Scalar(value=value):
             return value
     raise TypeError(f"not a node: {node!r}")
 
 
-def place(node: Node, path: Path) -> tuple[int, int]:
+def line_and_column(node: Node, path: Path) -> tuple[int, int]:
     """Line and column of the field at a path.
 
     If the field does not exist, return the position of its nearest existing parent.
@@ -72,7 +72,7 @@ def place(node: Node, path: Path) -> tuple[int, int]:
     return line, column
 
 
-def written(node: Node, path: Path) -> str:
+def source_text(node: Node, path: Path) -> str:
     """The source text of the scalar at `path`, such as `0123`. Empty if there is no scalar."""
     for part in path:
         match node:

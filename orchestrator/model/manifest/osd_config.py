@@ -19,7 +19,7 @@ _CRUSH_NAME = re.compile(r"[A-Za-z0-9_.-]+")
 _DIGITS = re.compile(r"[0-9]{1,18}")
 
 
-def refusals(spec: CephClusterSpec) -> Iterator[Finding]:
+def check_values(spec: CephClusterSpec) -> Iterator[Finding]:
     for path, config in configs(spec):
         for key, value in config.items():
             # As in Rook, an empty value means that the key is not set.
@@ -32,7 +32,7 @@ def refusals(spec: CephClusterSpec) -> Iterator[Finding]:
                 yield Finding((*path, key), message, remedy, value)
 
 
-def unknown_keys(spec: CephClusterSpec) -> Iterator[Finding]:
+def warn_unknown_keys(spec: CephClusterSpec) -> Iterator[Finding]:
     """Warns about unknown keys in the `config` maps of `spec.storage`.
 
     Old manifests have keys that Rook no longer knows, such as storeType.
@@ -47,7 +47,7 @@ def _unknown_key_message(path: Path, key: str) -> tuple[str, str]:
     if key in _SELECTORS:
         where = "storage.config and in the config of nodes"
         return f"selects devices in {where} only: ignored", "move it there"
-    near = fields.closest(key, _checks_by_key(path))
+    near = fields.closest_match(key, _checks_by_key(path))
     return "is not a setting of OSDs: ignored", f"did you mean {near}?" if near else "remove it"
 
 

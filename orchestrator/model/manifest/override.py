@@ -16,7 +16,7 @@ _NAME = "rook-config-override"
 _TEXT: Path = ("data", "config")
 
 
-def is_one(document: Document, cluster: Document) -> bool:
+def is_override_config_map(document: Document, cluster: Document) -> bool:
     """Whether this is the cluster's ConfigMap `rook-config-override`, or a per-node variant."""
     name = document.key.name
     named = name == _NAME or name.startswith(f"{_NAME}-")
@@ -25,12 +25,14 @@ def is_one(document: Document, cluster: Document) -> bool:
     )
 
 
-def lost(document: Document, spec: CephClusterSpec, source: str) -> Iterator[Problem]:
+def ignored_option_warnings(
+    document: Document, spec: CephClusterSpec, source: str
+) -> Iterator[Problem]:
     """Warn about options that are in `rook-config-override` but not in `spec.cephConfig`.
 
     There is one warning for each section.
     """
-    line, column = nodes.place(document.node, _TEXT)
+    line, column = nodes.line_and_column(document.node, _TEXT)
     name = document.key.name
     for section, options in _options_by_section(document).items():
         target = _ceph_config_section(name, section)

@@ -26,7 +26,7 @@ from orchestrator.model.manifest import (
 )
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.manifest.place import Place
-from orchestrator.model.manifest.problems import Finding, Path, Problem, SpecError, in_order
+from orchestrator.model.manifest.problems import Finding, Path, Problem, SpecError, sort_by_position
 from orchestrator.model.manifest.support import Platform
 from orchestrator.model.objects import Children
 from orchestrator.model.spec import API_VERSION, KIND, CephCluster, CephClusterSpec
@@ -64,30 +64,33 @@ def parse_manifest(
     found, broken = documents.split(reading.documents, source)
     earlier = (*reading.problems, *broken)
     try:
-        chosen = documents.choose(found, source=source, name=name)
+        chosen = documents.select_cluster(found, source=source, name=name)
     except SpecError as error:
         raise SpecError((*earlier, *(() if earlier else error.problems))) from None
-    reader = _Reader(place=place.of_text(chosen.node, source), platform=platform)
+    reader = _Reader(place=place.for_yaml_document(chosen.node, source), platform=platform)
     manifest = reader.read(chosen.raw, earlier)
     known = [(one, kind) for one in found if (kind := children.kind_of(one, kinds))]
     here = [pair for pair in known if pair[0].key.namespace == chosen.key.namespace]
     beside = children.read(
-        (children.in_text(one, kind, source, platform) for one, kind in here), manifest.cluster
+        (children.from_document(one, kind, source, platform) for one, kind in here),
+        manifest.cluster,
     )
     if beside.refused:
         raise SpecError(beside.refused)
-    options = [one for one in found if override.is_one(one, chosen)]
+    options = [one for one in found if override.is_override_config_map(one, chosen)]
     objects = [one for one, _ in known]
     understood = {id(one) for one in (*options, *objects)}
     clusters = [one for one in found if one.is_cluster]
-    astray = children.astray(objects, clusters, chosen, source)
-    others = documents.others((one for one in found if id(one) not in understood), source)
+    astray = children.wrong_namespace_warnings(objects, clusters, chosen, source)
+    others = documents.ignored_kind_warnings(
+        (one for one in found if id(one) not in understood), source
+    )
     lost = (
         ()
         if platform is Platform.KUBERNETES
         else _override_warnings(options, manifest.cluster.spec, source)
     )
-    warnings = in_order((*others, *astray, *lost, *beside.told, *manifest.warnings))
+    warnings = sort_by_position((*others, *astray, *lost, *beside.told, *manifest.warnings))
     return replace(manifest, children=beside.children, warnings=warnings)
 
 
@@ -95,7 +98,7 @@ def _override_warnings(
     options: Iterable[documents.Document], spec: CephClusterSpec, source: str
 ) -> Iterable[Problem]:
     for one in options:
-        yield from override.lost(one, spec, source)
+        yield from override.ignored_option_warnings(one, spec, source)
 
 
 def parse_object(raw: Mapping[str, object], *, source: str) -> Manifest:
@@ -117,18 +120,21 @@ class _Reader:
     def read(self, raw: Mapping[str, object], earlier: Iterable[Problem]) -> Manifest:
         meta = validation.check(metadata.Metadata, raw.get("metadata", {}), ("metadata",))
         spec = validation.check(CephClusterSpec, raw.get("spec", {}), ("spec",))
-        strange = (*frame.strange(raw, KIND, CephClusterSpec), *spec.unknown)
+        strange = (*frame.find_unknown_fields(raw, KIND, CephClusterSpec), *spec.unknown)
         errors = (
-            *frame.header(raw, API_VERSION, KIND),
-            *frame.names(meta),
+            *frame.check_required_fields(raw, API_VERSION, KIND),
+            *frame.check_metadata(meta),
             *_spec_errors(spec, strange, self.platform),
         )
         costly = [error for error in errors if effects.matters(error, self.platform)]
-        refused = (*earlier, *self.place.problems(texts.besides(costly, texts.findings(raw))))
+        refused = (
+            *earlier,
+            *self.place.problems(texts.merge_findings(costly, texts.check_strings(raw))),
+        )
         if refused:
             raise SpecError(refused)
         harmless = [error for error in errors if not effects.matters(error, self.platform)]
-        warned = (*map(effects.told, harmless), *_warnings(spec, strange))
+        warned = (*map(effects.add_no_effect_note, harmless), *_warnings(spec, strange))
         ignored = tuple(one.path for one in warned if one.message.endswith(": ignored"))
         return Manifest(
             cluster=_cluster(meta.model, spec.model),
@@ -139,41 +145,43 @@ class _Reader:
         )
 
     def _no_effect_warnings(
-        self, spec: CephClusterSpec, told: tuple[Path, ...]
+        self, spec: CephClusterSpec, already_warned: tuple[Path, ...]
     ) -> tuple[Problem, ...]:
         """Warnings about fields that have no effect.
 
         Fields that already have a warning are skipped, and so are their children.
         """
-        found = [("spec", *path) for path in support.unsupported(spec, self.platform)]
-        below = [path for path in found if not any(path[: len(one)] == one for one in told)]
+        found = [("spec", *path) for path in support.unsupported_fields(spec, self.platform)]
+        below = [
+            path for path in found if not any(path[: len(one)] == one for one in already_warned)
+        ]
         if not below:
             return ()
         paths = tuple(path[1:] for path in below)
         line, column = min(self.place.locate(path) for path in below)
-        message = support.sentence(paths)
+        message = support.no_effect_message(paths)
         return (Problem(source=self.place.source, line=line, column=column, message=message),)
 
 
 def _spec_errors(
-    spec: validation.Checked[CephClusterSpec], strange: Iterable[Finding], platform: Platform
+    spec: validation.Checked[CephClusterSpec], unknown_fields: Iterable[Finding], platform: Platform
 ) -> Iterable[Finding]:
     yield from spec.refused
-    yield from (finding for finding in strange if misplaced.narrows(finding))
+    yield from (finding for finding in unknown_fields if misplaced.seems_to_limit_osds(finding))
     yield from _prefix_with_spec(
         rule.apply(rules.REFUSALS[platform], spec.model, _invalid_paths(spec))
     )
 
 
 def _warnings(
-    spec: validation.Checked[CephClusterSpec], strange: Iterable[Finding]
+    spec: validation.Checked[CephClusterSpec], unknown_fields: Iterable[Finding]
 ) -> Iterable[Finding]:
     """Yield the warnings about a CephCluster's spec, including those about unknown fields.
 
     An unknown field that seems to limit the disks is not included. It is reported as an error.
     """
-    for finding in strange:
-        if not misplaced.narrows(finding):
+    for finding in unknown_fields:
+        if not misplaced.seems_to_limit_osds(finding):
             yield replace(finding, message=f"{finding.message}: ignored")
     yield from _prefix_with_spec(rule.apply(rules.WARNINGS, spec.model, ()))
 

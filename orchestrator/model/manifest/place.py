@@ -21,15 +21,15 @@ class Place:
     def _problem(self, finding: Finding) -> Problem:
         line, column = self.locate(finding.path)
         written = self.spell(finding.path)
-        return problems.problem(
+        return problems.from_finding(
             finding, source=self.source, line=line, column=column, written=written
         )
 
 
-def of_text(node: nodes.Node, source: str) -> Place:
+def for_yaml_document(node: nodes.Node, source: str) -> Place:
     """Return a `Place` that looks up line numbers in one document of a YAML file."""
     return Place(
         source=source,
-        locate=lambda path: nodes.place(node, path),
-        spell=lambda path: nodes.written(node, path),
+        locate=lambda path: nodes.line_and_column(node, path),
+        spell=lambda path: nodes.source_text(node, path),
     )

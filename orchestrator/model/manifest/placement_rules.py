@@ -34,7 +34,7 @@ _HIGHEST_WEIGHT = 100
 _INTEGER = re.compile(r"[+-]?[0-9]{1,18}")
 
 
-def refusals(spec: CephClusterSpec) -> Iterator[Finding]:
+def check_placements(spec: CephClusterSpec) -> Iterator[Finding]:
     """Check every entry of `spec.placement`, even for daemon types that we do not deploy."""
     for kind, placement in spec.placement.items():
         yield from _check_placement(("placement", kind), placement)
@@ -73,14 +73,18 @@ def _check_node_term(path: Path, term: NodeSelectorTerm) -> Iterator[Finding]:
         yield from _check_requirement(here, one, _FIELD_OPERATORS)
 
 
-def _check_requirement(path: Path, one: Requirement, operators: Sequence[str]) -> Iterator[Finding]:
-    yield from _check_one_of((*path, "operator"), one.operator, operators)
-    values, name = (*path, "values"), one.operator
-    if name in {"In", "NotIn"} and not one.values:
+def _check_requirement(
+    path: Path, requirement: Requirement, operators: Sequence[str]
+) -> Iterator[Finding]:
+    yield from _check_one_of((*path, "operator"), requirement.operator, operators)
+    values, name = (*path, "values"), requirement.operator
+    if name in {"In", "NotIn"} and not requirement.values:
         yield Finding(values, f"must hold a value for the operator {name}", "add values")
-    if name in {"Exists", "DoesNotExist"} and one.values:
+    if name in {"Exists", "DoesNotExist"} and requirement.values:
         yield Finding(values, f"must be empty for the operator {name}", "remove the values")
-    if name in {"Gt", "Lt"} and not (len(one.values) == 1 and _INTEGER.fullmatch(one.values[0])):
+    if name in {"Gt", "Lt"} and not (
+        len(requirement.values) == 1 and _INTEGER.fullmatch(requirement.values[0])
+    ):
         message = f"must be one whole number for the operator {name}"
         yield Finding(values, message, 'write it as a text, such as ["5"]')
 
@@ -106,27 +110,29 @@ def _check_label_selector(path: Path, selector: LabelSelector | None) -> Iterato
         yield from _check_requirement((*path, "matchExpressions", index), one, _LABEL_OPERATORS)
 
 
-def _check_toleration(path: Path, one: Toleration) -> Iterator[Finding]:
-    yield from _check_one_of((*path, "operator"), one.operator, ("", "Equal", "Exists"))
-    yield from _check_one_of((*path, "effect"), one.effect, ("", *_EFFECTS))
-    if not one.key and one.operator in {"", "Equal"}:
+def _check_toleration(path: Path, toleration: Toleration) -> Iterator[Finding]:
+    yield from _check_one_of((*path, "operator"), toleration.operator, ("", "Equal", "Exists"))
+    yield from _check_one_of((*path, "effect"), toleration.effect, ("", *_EFFECTS))
+    if not toleration.key and toleration.operator in {"", "Equal"}:
         message = "must be Exists when no key is given"
         yield Finding((*path, "operator"), message, "add a key, or write operator: Exists")
-    if one.operator == "Exists" and one.value:
+    if toleration.operator == "Exists" and toleration.value:
         message = "must be empty for the operator Exists"
-        yield Finding((*path, "value"), message, "remove it, or use Equal", one.value)
+        yield Finding((*path, "value"), message, "remove it, or use Equal", toleration.value)
 
 
-def _check_topology_spread(path: Path, one: TopologySpreadConstraint) -> Iterator[Finding]:
-    yield from _check_topology_key(path, one.topology_key)
+def _check_topology_spread(path: Path, constraint: TopologySpreadConstraint) -> Iterator[Finding]:
+    yield from _check_topology_key(path, constraint.topology_key)
     wanted = ("DoNotSchedule", "ScheduleAnyway")
-    yield from _check_one_of((*path, "whenUnsatisfiable"), one.when_unsatisfiable, wanted)
-    yield from _check_one_of((*path, "nodeAffinityPolicy"), one.node_affinity_policy, _POLICIES)
-    yield from _check_one_of((*path, "nodeTaintsPolicy"), one.node_taints_policy, _POLICIES)
-    for name, number in (("maxSkew", one.max_skew), ("minDomains", one.min_domains)):
+    yield from _check_one_of((*path, "whenUnsatisfiable"), constraint.when_unsatisfiable, wanted)
+    yield from _check_one_of(
+        (*path, "nodeAffinityPolicy"), constraint.node_affinity_policy, _POLICIES
+    )
+    yield from _check_one_of((*path, "nodeTaintsPolicy"), constraint.node_taints_policy, _POLICIES)
+    for name, number in (("maxSkew", constraint.max_skew), ("minDomains", constraint.min_domains)):
         if number is not None and number < 1:
             yield Finding((*path, name), "must be at least 1", "use 1 or more", number)
-    yield from _check_label_selector((*path, "labelSelector"), one.label_selector)
+    yield from _check_label_selector((*path, "labelSelector"), constraint.label_selector)
 
 
 def _check_topology_key(path: Path, key: str) -> Iterator[Finding]:
@@ -140,7 +146,7 @@ def _check_weight(path: Path, weight: int) -> Iterator[Finding]:
         yield Finding((*path, "weight"), message, "use a number from that range", weight)
 
 
-def _check_one_of(path: Path, value: str, known: Collection[str]) -> Iterator[Finding]:
-    if value not in known:
-        names = ", ".join(name for name in known if name)
+def _check_one_of(path: Path, value: str, allowed: Collection[str]) -> Iterator[Finding]:
+    if value not in allowed:
+        names = ", ".join(name for name in allowed if name)
         yield Finding(path, f"must be one of {names}", "use one of them", value or ABSENT)

@@ -61,16 +61,16 @@ class SpecError(Exception):
     """The manifest is invalid, so a retry does not help. `problems` lists all errors."""
 
     def __init__(self, problems: Iterable[Problem]) -> None:
-        self.problems = in_order(problems)
+        self.problems = sort_by_position(problems)
         super().__init__("\n".join(str(problem) for problem in self.problems))
 
 
-def in_order(problems: Iterable[Problem]) -> tuple[Problem, ...]:
+def sort_by_position(problems: Iterable[Problem]) -> tuple[Problem, ...]:
     """The problems, sorted by their place in the text."""
     return tuple(sorted(problems, key=lambda problem: (problem.line, problem.column)))
 
 
-def problem(
+def from_finding(
     finding: Finding, *, source: str, line: int = 0, column: int = 0, written: str = ""
 ) -> Problem:
     """Convert a `Finding` to a `Problem` by adding its position in the file.

@@ -19,10 +19,12 @@ Amounts = Mapping[str, int | str]
 MIB = 1024**2
 
 
-def refusals(spec: CephClusterSpec) -> Iterator[Finding]:
+def check_cluster_resources(spec: CephClusterSpec) -> Iterator[Finding]:
     for kind, given in spec.resources.items():
         path = ("resources", kind)
-        yield from _check_minimum_memory(path, daemon_types.with_resources(kind), given.limits)
+        yield from _check_minimum_memory(
+            path, daemon_types.find_by_resources_key(kind), given.limits
+        )
         yield from _check_limits_vs_requests(path, given, Resources())
     common = spec.resources.get("osd", Resources())
     for index, node in enumerate(spec.storage.nodes):
@@ -31,10 +33,12 @@ def refusals(spec: CephClusterSpec) -> Iterator[Finding]:
         yield from _check_limits_vs_requests(place, node.resources, common)
 
 
-def of_daemon(path: Path, daemon: DaemonType, given: Resources) -> Iterator[Finding]:
+def check_daemon_resources(
+    path: Path, daemon: DaemonType, resources: Resources
+) -> Iterator[Finding]:
     """Check the limits and requests of a child resource's daemon, such as a filesystem's MDS."""
-    yield from _check_minimum_memory(path, daemon.about, given.limits)
-    yield from _check_limits_vs_requests(path, given, Resources())
+    yield from _check_minimum_memory(path, daemon.about, resources.limits)
+    yield from _check_limits_vs_requests(path, resources, Resources())
 
 
 def _check_minimum_memory(
@@ -50,19 +54,21 @@ def _check_minimum_memory(
         )
 
 
-def _check_limits_vs_requests(path: Path, own: Resources, common: Resources) -> Iterator[Finding]:
+def _check_limits_vs_requests(
+    path: Path, resources: Resources, cluster_wide: Resources
+) -> Iterator[Finding]:
     """Finds limits that are lower than the request. Kubernetes refuses pods with such limits.
 
     If a node does not set a limit or request, the cluster-wide value is used.
     """
-    limits = {**common.limits, **own.limits}
-    requests = {**common.requests, **own.requests}
+    limits = {**cluster_wide.limits, **resources.limits}
+    requests = {**cluster_wide.requests, **resources.requests}
     remedy = "raise the limit, or lower the request"
-    for name in {**own.limits, **own.requests}:
+    for name in {**resources.limits, **resources.requests}:
         limit, request = limits.get(name, 0), requests.get(name, 0)
         if not 0 < quantities.exact(limit) < quantities.exact(request):
             continue
-        if name in own.limits:
+        if name in resources.limits:
             message = f"is below the request, which is {request}"
             yield Finding((*path, "limits", name), message, remedy, limit)
         else:

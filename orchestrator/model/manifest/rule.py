@@ -23,18 +23,22 @@ class Rule(Generic[Spec]):
     check: Callable[[Spec], Iterator[Finding]]
     reads: tuple[str, ...] = ()
 
-    def readable(self, refused: tuple[Path, ...]) -> bool:
-        return not any(_affects_field(pattern, path) for pattern in self.reads for path in refused)
+    def readable(self, invalid_paths: tuple[Path, ...]) -> bool:
+        return not any(
+            _affects_field(pattern, path) for pattern in self.reads for path in invalid_paths
+        )
 
 
 def apply(
-    rules: tuple[Rule[Spec], ...], spec: Spec, refused: tuple[Path, ...]
+    rules: tuple[Rule[Spec], ...], spec: Spec, invalid_paths: tuple[Path, ...]
 ) -> tuple[Finding, ...]:
     """Run the validation rules on a spec, and return their findings.
 
-    A rule is skipped if it reads an invalid field. The argument `refused` lists those fields.
+    A rule is skipped if it reads an invalid field. The argument `invalid_paths` lists those fields.
     """
-    return tuple(found for rule in rules if rule.readable(refused) for found in rule.check(spec))
+    return tuple(
+        found for rule in rules if rule.readable(invalid_paths) for found in rule.check(spec)
+    )
 
 
 def _affects_field(pattern: str, path: Path) -> bool:

@@ -125,7 +125,7 @@ def _warn_if_no_nodes(spec: CephClusterSpec) -> Iterator[Finding]:
 
 def _warn_if_name_is_regex(spec: CephClusterSpec) -> Iterator[Finding]:
     for path, device in devices(spec):
-        if patterns.resembles(device.name):
+        if patterns.looks_like_regex(device.name):
             yield Finding(
                 (*path, "name"),
                 "looks like a pattern, but a device's name is taken literally",
@@ -147,11 +147,11 @@ def _warn_if_filter_is_path(spec: CephClusterSpec) -> Iterator[Finding]:
 
 _EVERYWHERE = (
     Rule(
-        mon_rules.families,
+        mon_rules.check_ip_families,
         ("network.ipFamily", "network.dualStack", "network.addressRanges.**"),
     ),
     Rule(
-        mon_rules.mons_share_a_host,
+        mon_rules.check_multiple_per_node,
         ("network.provider", "network.hostNetwork", "mon.allowMultiplePerNode", "mon.count"),
     ),
     Rule(_check_node_names, ("storage.nodes.*.name",)),
@@ -164,20 +164,23 @@ _EVERYWHERE = (
         ),
     ),
     Rule(_check_module_names, ("mgr.modules.*.name",)),
-    Rule(osd_config.refusals),
+    Rule(osd_config.check_values),
     Rule(
-        storage_rules.full_ratios,
+        storage_rules.check_full_ratio_order,
         ("storage.nearFullRatio", "storage.backfillFullRatio", "storage.fullRatio"),
     ),
-    Rule(placement_rules.refusals, ("placement.**",)),
-    Rule(resource_rules.refusals, ("resources.**", "storage.nodes.*.resources.**")),
-    Rule(config_rules.refusals, ("cephConfig", "cephConfigFromSecret")),
+    Rule(placement_rules.check_placements, ("placement.**",)),
+    Rule(resource_rules.check_cluster_resources, ("resources.**", "storage.nodes.*.resources.**")),
+    Rule(config_rules.check_options, ("cephConfig", "cephConfigFromSecret")),
 )
 # Rules for fields that only Kubernetes uses. On hosts, these fields only cause a warning.
 _IN_PODS = (
-    Rule(mon_rules.zones, ("mon.zones", "mon.count")),
+    Rule(mon_rules.check_zone_count, ("mon.zones", "mon.count")),
     Rule(_check_stretch_cluster, ("mon.stretchCluster.**", "mon.count")),
-    Rule(mon_rules.network, ("network.provider", "network.selectors.**", "network.hostNetwork")),
+    Rule(
+        mon_rules.check_network_provider,
+        ("network.provider", "network.selectors.**", "network.hostNetwork"),
+    ),
     Rule(_reserved_data_dir, ("dataDirHostPath",)),
     Rule(_missing_data_dir, ("dataDirHostPath", "storage.useAllNodes")),
 )
@@ -187,17 +190,17 @@ REFUSALS: Mapping[Platform, tuple[Rule[CephClusterSpec], ...]] = {
 }
 # These only run if the whole manifest is valid.
 WARNINGS = (
-    Rule(mon_rules.even_mons),
-    Rule(mon_rules.timeouts),
+    Rule(mon_rules.warn_even_count),
+    Rule(mon_rules.warn_invalid_timeouts),
     Rule(_warn_if_nodes_ignored),
     Rule(_warn_if_no_nodes),
-    Rule(storage_rules.outranked),
+    Rule(storage_rules.warn_overridden_selectors),
     Rule(_warn_if_name_is_regex),
     Rule(_warn_if_filter_is_path),
-    Rule(mgr_rules.well_known_modules),
-    Rule(mgr_rules.low_port),
-    Rule(mgr_rules.shared_ports),
-    Rule(osd_config.unknown_keys),
-    Rule(config_rules.taken_back),
-    Rule(daemon_kinds.unknown),
+    Rule(mgr_rules.warn_reserved_modules),
+    Rule(mgr_rules.warn_privileged_port),
+    Rule(mgr_rules.warn_shared_dashboard_port),
+    Rule(osd_config.warn_unknown_keys),
+    Rule(config_rules.warn_mclock_options),
+    Rule(daemon_kinds.warn_unknown_types),
 )

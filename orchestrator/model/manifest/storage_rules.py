@@ -15,7 +15,7 @@ If a node does not set a field, it gets the value of the whole cluster.
 """
 
 
-def full_ratios(spec: CephClusterSpec) -> Iterator[Finding]:
+def check_full_ratio_order(spec: CephClusterSpec) -> Iterator[Finding]:
     """Checks that `nearFullRatio` <= `backfillFullRatio` <= `fullRatio`.
 
     With any other order, Ceph reports an error and does not use the ratios as written.
@@ -34,7 +34,7 @@ def full_ratios(spec: CephClusterSpec) -> Iterator[Finding]:
             return
 
 
-def outranked(spec: CephClusterSpec) -> Iterator[Finding]:
+def warn_overridden_selectors(spec: CephClusterSpec) -> Iterator[Finding]:
     """Warns if one disk selector overrides another, as `devices` overrides `deviceFilter`."""
     for path, own in selections(spec):
         given = [one for one in _CHOICES if getattr(own, one) or getattr(spec.storage, one)]

@@ -198,7 +198,9 @@ GIVEN: Mapping[Platform, Mapping[str, object]] = {
 """Unsupported fields cause no warning with these values, which the platform always satisfies."""
 
 
-def unsupported(spec: CephClusterSpec, platform: Platform = Platform.HOSTS) -> tuple[Path, ...]:
+def unsupported_fields(
+    spec: CephClusterSpec, platform: Platform = Platform.HOSTS
+) -> tuple[Path, ...]:
     """The fields below spec that are set but have no effect, in the order of the schema."""
     return tuple(_Search(EFFECTS[platform], GIVEN[platform]).section((), "", spec))
 
@@ -306,7 +308,7 @@ def _non_default_fields(section: Section) -> Iterator[str]:
             yield name
 
 
-def sentence(paths: tuple[Path, ...]) -> str:
+def no_effect_message(paths: tuple[Path, ...]) -> str:
     """Return the text of the warning that the given fields have no effect.
 
     It names each field once, even if several entries of a list have it.

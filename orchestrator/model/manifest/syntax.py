@@ -12,7 +12,7 @@ _TAB_INDENT = re.compile(r"[ ]*\t")
 _TAB = ("is indented with a tab, which YAML does not allow", "indent with spaces")
 
 
-def unprintable(text: str, source: str) -> Problem | None:
+def illegal_character_error(text: str, source: str) -> Problem | None:
     """Return an error for the first character that YAML does not allow, or None."""
     found = _UNPRINTABLE.search(text)
     if found is None:
@@ -27,12 +27,12 @@ def unprintable(text: str, source: str) -> Problem | None:
     )
 
 
-def unrendered(text: str, source: str) -> Problem | None:
+def unrendered_template_error(text: str, source: str) -> Problem | None:
     """Return an error if `text` is an unrendered template, such as a Helm template.
 
     The caller then reports only this error, because it causes all other errors.
     """
-    place = unfilled.template(text)
+    place = unfilled.find_template_position(text)
     if place is None:
         return None
     line, column = place
@@ -40,7 +40,7 @@ def unrendered(text: str, source: str) -> Problem | None:
     return Problem(source=source, line=line, column=column, message=message, remedy=remedy)
 
 
-def problem(error: yaml.YAMLError, text: str, source: str) -> Problem:
+def explain_yaml_error(error: yaml.YAMLError, text: str, source: str) -> Problem:
     mark = getattr(error, "problem_mark", None) or getattr(error, "context_mark", None)
     line, column = (mark.line + 1, mark.column + 1) if mark else (0, 0)
     cause = _find_common_mistake(text.splitlines(), line)
@@ -56,9 +56,9 @@ def _find_common_mistake(lines: list[str], line: int) -> tuple[int, str, str] | 
         return None
     if _TAB_INDENT.match(lines[line - 1]):
         return line, *_TAB
-    if found := unfilled.in_text(lines[line - 1]):
+    if found := unfilled.find_placeholder(lines[line - 1]):
         return line, *found
-    return traces.behind(lines, line)
+    return traces.find_syntax_error_cause(lines, line)
 
 
 def _parser_error_message(error: yaml.YAMLError) -> tuple[str, str]:

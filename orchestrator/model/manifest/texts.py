@@ -32,18 +32,20 @@ _OPTIONS = ("spec", "cephConfig")
 """Ceph's options may have variables, free text and passwords, so fewer checks apply."""
 
 
-def findings(raw: Mapping[str, object]) -> tuple[Finding, ...]:
+def check_strings(raw: Mapping[str, object]) -> tuple[Finding, ...]:
     """Check all strings in a resource. Return at most one finding for each string."""
     return tuple(_check_nested_strings(raw, ()))
 
 
-def besides(errors: Iterable[Finding], found: tuple[Finding, ...]) -> Iterator[Finding]:
+def merge_findings(
+    errors: Iterable[Finding], string_findings: tuple[Finding, ...]
+) -> Iterator[Finding]:
     """Merge the findings of the string checks with the other validation errors.
 
     If both report the same field, keep only the finding of the string check.
     """
-    places = {one.path for one in found}
-    yield from found
+    places = {one.path for one in string_findings}
+    yield from string_findings
     yield from (error for error in errors if error.path not in places)
 
 
@@ -64,7 +66,7 @@ def _check_nested_strings(value: object, path: Path) -> Iterator[Finding]:
 
 def _check_string(text: str, path: Path) -> Iterator[Finding]:
     if path[: len(_OPTIONS)] == _OPTIONS:
-        if wrong := unfilled.in_option(text):
+        if wrong := unfilled.find_option_placeholder(text):
             yield Finding(path, *wrong)
     elif wrong := _problem_and_remedy(text):
         yield Finding(path, *wrong, text)
@@ -72,4 +74,4 @@ def _check_string(text: str, path: Path) -> Iterator[Finding]:
 
 @lru_cache(maxsize=256)  # objects of one kind repeat most of their words
 def _problem_and_remedy(text: str) -> tuple[str, str] | None:
-    return unfilled.in_text(text) or traces.in_text(text)
+    return unfilled.find_placeholder(text) or traces.find_pasted_character(text)

@@ -21,7 +21,7 @@ _BEFORE = 2
 """YAML may report an error up to this many lines after its cause."""
 
 
-def in_text(text: str) -> tuple[str, str] | None:
+def find_pasted_character(text: str) -> tuple[str, str] | None:
     """Return (message, remedy) for the first invisible or typographic character, or None."""
     for pattern, message, remedy in _TRACES:
         if found := pattern.search(text):
@@ -30,16 +30,16 @@ def in_text(text: str) -> tuple[str, str] | None:
     return None
 
 
-def behind(lines: list[str], line: int) -> tuple[int, str, str] | None:
+def find_syntax_error_cause(lines: list[str], error_line: int) -> tuple[int, str, str] | None:
     """Search for a pasted character or Markdown code fence that caused a YAML syntax error.
 
     Return (line, message, remedy), or None.
     """
-    for number in range(min(line, len(lines)), max(0, line - _BEFORE - 1), -1):
+    for number in range(min(error_line, len(lines)), max(0, error_line - _BEFORE - 1), -1):
         code = _COMMENT.sub("", lines[number - 1])
         fence = _FENCE.match(code)
         if fence:
             return number, f"begins with {fence[1]}, the mark of a code block", "remove it"
-        if found := in_text(code):
+        if found := find_pasted_character(code):
             return number, *found
     return None

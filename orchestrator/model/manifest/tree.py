@@ -37,7 +37,7 @@ class _StopReading(Exception):  # noqa: N818 (the text is not read further; not 
 
 def read(text: str, source: str) -> Reading:
     """Parse all YAML documents in the text. Return the documents and the YAML errors."""
-    if unprintable := syntax.unprintable(text, source):
+    if unprintable := syntax.illegal_character_error(text, source):
         return Reading((), (unprintable,))
     builder = _Builder(source)
     try:
@@ -46,8 +46,8 @@ def read(text: str, source: str) -> Reading:
     except _StopReading as stop:
         builder.problems.append(stop.problem)
     except yaml.YAMLError as error:
-        builder.problems.append(syntax.problem(error, text, source))
-    if builder.problems and (template := syntax.unrendered(text, source)):
+        builder.problems.append(syntax.explain_yaml_error(error, text, source))
+    if builder.problems and (template := syntax.unrendered_template_error(text, source)):
         return Reading((), (template,))
     return Reading(tuple(builder.documents), tuple(builder.problems))
 

@@ -21,12 +21,12 @@ Words = tuple[str, str]
 """A message and its remedy."""
 
 
-def in_text(text: str) -> Words | None:
+def find_placeholder(text: str) -> Words | None:
     """Return (message, remedy) if the string has an unreplaced placeholder, or None."""
     return _placeholder_message(text, _VARIABLE)
 
 
-def in_option(text: str) -> Words | None:
+def find_option_placeholder(text: str) -> Words | None:
     """Return (message, remedy) if a Ceph option has an unreplaced placeholder, or None."""
     return _placeholder_message(text, _NOT_CEPHS)
 
@@ -40,7 +40,7 @@ def _placeholder_message(text: str, variable: re.Pattern[str]) -> Words | None:
     return f"contains {names}, which no tool has replaced", "run it through `flux envsubst` first"
 
 
-def template(text: str) -> tuple[int, int] | None:
+def find_template_position(text: str) -> tuple[int, int] | None:
     """The line and column of the first unquoted `{{` in `text`, or None."""
     found = _UNQUOTED_TEMPLATE.search(text)
     if not found:

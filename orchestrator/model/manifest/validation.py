@@ -46,7 +46,7 @@ def check(model: type[Model], raw: object, root: Path, kind: str = KIND) -> Chec
             unknown.extend(one for one in found if one not in unknown)
             refused.extend(
                 _drop_repeated_errors(
-                    (wording.finding(details, root) for details in known), refused
+                    (wording.from_pydantic_error(details, root) for details in known), refused
                 )
             )
             if any(one["type"] == "missing" and len(one["loc"]) == 1 for one in round_):
@@ -105,7 +105,7 @@ def _unknown_field_finding(
     model: type[BaseModel], details: ErrorDetails, root: Path, kind: str
 ) -> Finding:
     loc, value = details["loc"], details["input"]
-    remedy = misplaced.remedy(model, loc, value)
+    remedy = misplaced.suggest_fix(model, loc, value)
     return Finding((*root, *loc), f"is not a field of {kind}", remedy, value)
 
 

@@ -31,7 +31,7 @@ _MESSAGES: Mapping[str, str] = {
 }
 
 
-def finding(details: ErrorDetails, root: Path) -> Finding:
+def from_pydantic_error(details: ErrorDetails, root: Path) -> Finding:
     loc = field_loc(details)
     return Finding(
         (*root, *loc),
@@ -47,7 +47,7 @@ def field_loc(details: ErrorDetails) -> Path:
     return loc[:-1] if loc and loc[-1] == _KEY else loc
 
 
-def belongs_under(name: str, *parents: Path) -> str:
+def indentation_advice(name: str, *parents: Path) -> str:
     """Return the advice to move a misplaced field into one of the given sections.
 
     The paths of these sections are relative to `spec`.
@@ -99,13 +99,13 @@ def _string_remedy(value: object, loc: Path) -> str:
     if isinstance(value, bool | int | float):
         return IN_QUOTES
     if loc[:2] == _STORAGE_CONFIG and len(loc) > len(_STORAGE_CONFIG):
-        return belongs_under(str(loc[-1]), loc[:1])
+        return indentation_advice(str(loc[-1]), loc[:1])
     return "write one text"
 
 
 def _enum_remedy(value: object, expected: str) -> str:
     choices = expected.replace("'", "").replace(" or ", ", ").split(", ")
-    near = fields.closest(str(value), choices)
+    near = fields.closest_match(str(value), choices)
     return f"did you mean {near}?" if near else "use one of them, or remove the field"
 
 

@@ -56,7 +56,7 @@ def refuse(message: str, remedy: str) -> PydanticCustomError:
     return PydanticCustomError("refused", "{message}", {"message": message, "remedy": remedy})
 
 
-def judged_bare(check: Callable[[str], object]) -> Callable[[object], object]:
+def check_unquoted_values(check: Callable[[str], object]) -> Callable[[object], object]:
     """Return a validator that applies a string check to unquoted booleans and numbers too.
 
     This gives a better message. For example, YAML reads `confirmation: yes` as true. The user then
@@ -95,7 +95,9 @@ class Matching:
         self, source: object, handler: GetCoreSchemaHandler
     ) -> CoreSchema:
         text = core_schema.no_info_after_validator_function(self._check, handler(source))
-        return core_schema.no_info_before_validator_function(judged_bare(self._check), text)
+        return core_schema.no_info_before_validator_function(
+            check_unquoted_values(self._check), text
+        )
 
     def __get_pydantic_json_schema__(
         self, schema: CoreSchema, handler: GetJsonSchemaHandler
@@ -112,7 +114,7 @@ def matching(pattern: str, message: str, remedy: str) -> Matching:
     return Matching(pattern, message, remedy)
 
 
-def confirming(word: str) -> Matching:
+def confirmation_validator(word: str) -> Matching:
     """Return a validator that accepts only the given confirmation word or an empty string."""
     remedy = f"write {word} to confirm, or remove the field"
     return matching(f"({word})?", f"must be empty or {word}", remedy)
@@ -148,12 +150,12 @@ def _validate_duration(value: str) -> str:
     return value
 
 
-def unique(what: str) -> Callable[[tuple[str, ...]], tuple[str, ...]]:
+def unique(noun: str) -> Callable[[tuple[str, ...]], tuple[str, ...]]:
     """Return a validator that refuses duplicates in a list. Its message uses the given noun."""
 
     def check(values: tuple[str, ...]) -> tuple[str, ...]:
         if len(set(values)) != len(values):
-            raise refuse(f"must name every {what} once", "remove the repeated one")
+            raise refuse(f"must name every {noun} once", "remove the repeated one")
         return values
 
     return check
@@ -175,7 +177,9 @@ Quantity = Annotated[
     WithJsonSchema({**_INT_OR_STRING, "pattern": f"^({_QUANTITY.pattern})$"}),
 ]
 Duration = Annotated[
-    str, BeforeValidator(judged_bare(_validate_duration)), AfterValidator(_validate_duration)
+    str,
+    BeforeValidator(check_unquoted_values(_validate_duration)),
+    AfterValidator(_validate_duration),
 ]
 Pattern = Annotated[str, AfterValidator(_validate_regex)]
 StringMap = Mapping[str, str]

@@ -8,7 +8,7 @@ from orchestrator.model.spec.base import (
     Pattern,
     Quantity,
     Section,
-    confirming,
+    confirmation_validator,
     matching,
     zero_means,
 )
@@ -30,7 +30,7 @@ class SanitizeDisks(Section):
 
 class CleanupPolicy(Section):
     allow_uninstall_with_volumes: bool = False
-    confirmation: Annotated[str, confirming(DESTROY)] = ""
+    confirmation: Annotated[str, confirmation_validator(DESTROY)] = ""
     sanitize_disks: SanitizeDisks = SanitizeDisks()
     wipe_devices_from_other_clusters: bool = False
 

@@ -6,7 +6,7 @@ from typing import Annotated, Literal
 
 from pydantic import AfterValidator, BeforeValidator, Field
 
-from orchestrator.model.spec.base import Section, StringMap, judged_bare, refuse
+from orchestrator.model.spec.base import Section, StringMap, check_unquoted_values, refuse
 
 _CIDR = re.compile(r"[0-9a-fA-F:.]{2,}/[0-9]{1,3}")
 
@@ -25,7 +25,7 @@ def _validate_cidr(value: str) -> str:
 
 Cidr = Annotated[
     str,
-    BeforeValidator(judged_bare(_validate_cidr)),
+    BeforeValidator(check_unquoted_values(_validate_cidr)),
     AfterValidator(_validate_cidr),
     Field(json_schema_extra={"pattern": f"^{_CIDR.pattern}$"}),
 ]

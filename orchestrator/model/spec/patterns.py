@@ -32,7 +32,7 @@ def search(pattern: str, text: str) -> bool:
     return _compile_pattern(pattern).search(text) is not None
 
 
-def resembles(text: str) -> bool:
+def looks_like_regex(text: str) -> bool:
     """Whether `text` looks like a regular expression, such as `^sd[a-c]`."""
     return _SIGNS.search(text) is not None
 

@@ -4,7 +4,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from orchestrator.model.spec.base import Int32, Pattern, Section, StringMap, confirming
+from orchestrator.model.spec.base import Int32, Pattern, Section, StringMap, confirmation_validator
 from orchestrator.model.spec.kube import Placement, Resources, VolumeClaimTemplate
 
 # A ratio of the cluster's capacity.
@@ -59,7 +59,7 @@ class StorageClassDeviceSet(Section):
 class Migration(Section):
     confirmation: Annotated[
         str,
-        confirming("yes-really-migrate-osds"),
+        confirmation_validator("yes-really-migrate-osds"),
     ] = ""
 
 
@@ -67,7 +67,7 @@ class Store(Section):
     type: Literal["bluestore", "bluestore-rdr"] = "bluestore"
     update_store: Annotated[
         str,
-        confirming("yes-really-update-store"),
+        confirmation_validator("yes-really-update-store"),
     ] = ""
 
 

@@ -87,7 +87,11 @@ def _keeps_value(
     daemon: Daemon, own: Mapping[str, str], stored: Mapping[str, str], moving: Mapping[str, str]
 ) -> bool:
     before, after = value_for(daemon, own, stored), value_for(daemon, {**stored, **moving})
-    return before == after if before is None or after is None else option_values.same(before, after)
+    return (
+        before == after
+        if before is None or after is None
+        else option_values.are_equivalent(before, after)
+    )
 
 
 def value_for(daemon: Daemon, *sources: Mapping[str, str]) -> str | None:

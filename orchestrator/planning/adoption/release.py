@@ -32,7 +32,10 @@ CRASH_USER = Change(
 
 def plan(usual: Plan, seen: Facts) -> Plan:
     """The plan of a release. `usual` is the plan of a run, which identifies the cluster."""
-    facts, cluster = foreign_hosts.exclude(cluster_hosts.of(seen))[0], seen.cluster
+    facts, cluster = (
+        foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(seen))[0],
+        seen.cluster,
+    )
     if cluster is None or usual.admin_host is None:
         return Plan(blocked=usual.blocked or (NO_ANSWER,), fsid=usual.fsid)
     if refused := tuple(_obstacles(facts, cluster)):
@@ -99,7 +102,7 @@ def _returning(host: Host, cluster: Cluster) -> Sections:
         name
         for section, options in host.adoption.moved.items()
         for name, value in options.items()
-        if not option_values.same(stored.get((section, name), ""), value)
+        if not option_values.are_equivalent(stored.get((section, name), ""), value)
     }
     return {
         section: {name: value for name, value in options.items() if name not in changed}

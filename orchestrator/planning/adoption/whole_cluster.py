@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.plan import Reason
-from orchestrator.model.wording import some
+from orchestrator.model.wording import join_limited
 
 SHOWN = 8
 
@@ -20,7 +20,8 @@ def missing_daemons(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
     )
     if missing := [name for name in known if name not in seen]:
         text = (
-            f"{some(missing, SHOWN)}: part of the cluster, but on no host that answers; add the "
+            f"{join_limited(missing, SHOWN)}: part of the cluster, "
+            "but on no host that answers; add the "
             "hosts to the inventory, or remove the daemons from Ceph"
         )
         yield Reason(code="DaemonsNotFound", message=text)

@@ -60,13 +60,13 @@ The first two are Rook's defaults. The last one closes the security hole CVE-202
 """
 
 
-def all_wanted(context: Context) -> tuple[ConfigSetting, ...]:
+def manifest_settings(context: Context) -> tuple[ConfigSetting, ...]:
     """All Ceph options that the manifest sets, except those that come from a Secret."""
     lacked = mon_release.unknown_options(context)
-    return wanted(context.spec, context.mons, context.mgrs, lacked)
+    return settings_from_spec(context.spec, context.mons, context.mgrs, lacked)
 
 
-def wanted(
+def settings_from_spec(
     spec: CephClusterSpec,
     mons: Sequence[PlacedMon] = (),
     mgrs: mgr_ports.Places = NOWHERE,
@@ -80,8 +80,8 @@ def wanted(
     """
     meant = network_options.settings(spec, mons).items()
     found: dict[Key, str] = {key: value for key, value in meant if key[1] not in lacked}
-    found |= host_services.settings(spec)
-    found |= module_options.wanted(spec) | mgr_ports.wanted(spec, mgrs)
+    found |= host_services.crash_retention_options(spec)
+    found |= module_options.options_from_spec(spec) | mgr_ports.port_options(spec, mgrs)
     for section, options in spec.ceph_config.items():
         for name, value in options.items():
             found[option_key(section, name)] = value
@@ -92,14 +92,18 @@ def for_new_cluster(
     spec: CephClusterSpec,
     mons: Sequence[PlacedMon] = (),
     mgrs: mgr_ports.Places = NOWHERE,
-    lacked: Collection[str] = (),
+    unsupported_options: Collection[str] = (),
 ) -> tuple[ConfigSetting, ...]:
     """The options of a new cluster: all options in the manifest, and some defaults of Rook.
 
     If somebody later changes one of these defaults, the new value stays. Secret values are left out
     here; a later step sets them.
     """
-    own = [one for one in wanted(spec, mons, mgrs, lacked) if not option_values.is_secret(one.name)]
+    own = [
+        one
+        for one in settings_from_spec(spec, mons, mgrs, unsupported_options)
+        if not option_values.is_secret(one.name)
+    ]
     named = {_key(setting) for setting in own}
     defaults = (
         ConfigSetting(section="global", name=name, value=value, owned=False)
@@ -129,19 +133,19 @@ def steps(context: Context) -> Iterator[ConfigStep]:
     owned = cluster.owned if cluster else Owned()
     current = _current_values(cluster)
     differing = tuple(_differing_settings(context, current, owned))
-    files = overruled.lines(context, differing)
+    files = overruled.find_overrides(context, differing)
     left, released = _dropped_options(context, current, owned)
     restored = tuple(_settings_to_restore(left, owned))
     removed = tuple(one for one in left if _key(one) not in {_key(back) for back in restored})
     # For a new cluster, the step that creates the mons also mutes the health warnings.
-    expected = csi_users.muted(context.spec, context.facts)
-    muting = mutes.planned(context.spec, cluster, expected) if cluster else mutes.NO_MUTES
+    expected = csi_users.warnings_to_mute(context.spec, context.facts)
+    muting = mutes.plan_mutes(context.spec, cluster, expected) if cluster else mutes.NO_MUTES
     collects = not context.spec.crash_collector.disable
-    repaired = tuple(caps.drifted(context.facts, crashes=collects))
+    repaired = tuple(caps.plan_repairs(context.facts, crashes=collects))
     changed = {one.name for one in differing} | {one.name for one in left}
     restarts = _modules_to_restart(context, changed)
-    ratios = full_ratios.differing(context.spec, cluster) if cluster else {}
-    release = "" if context.facts.upgrade else osd_release.due(cluster)
+    ratios = full_ratios.ratios_to_set(context.spec, cluster) if cluster else {}
+    release = "" if context.facts.upgrade else osd_release.release_to_require(cluster)
     updates = osd_updates.Updates(context=context)
     changes = (
         *(_set(setting, current, files) for setting in differing),
@@ -175,12 +179,12 @@ def steps(context: Context) -> Iterator[ConfigStep]:
         )
 
 
-def blocked(context: Context) -> Iterator[Reason]:
+def blocking_reasons(context: Context) -> Iterator[Reason]:
     """Reports options that ceph.conf overrides, missing secrets, and misordered full ratios."""
-    yield from overruled.reasons(overruled.lines(context, _required_settings(context)))
+    yield from overruled.reasons(overruled.find_overrides(context, _required_settings(context)))
     yield from moved_options.unapplied(context, "file")
-    yield from secrets.resolved(context).reasons()
-    yield from full_ratios.blocked(context.spec, context.facts.cluster)
+    yield from secrets.resolve_options(context).reasons()
+    yield from full_ratios.blocking_reasons(context.spec, context.facts.cluster)
 
 
 def notices(context: Context) -> Iterator[Reason]:
@@ -190,7 +194,9 @@ def notices(context: Context) -> Iterator[Reason]:
     yield from mon_release.notices(context)
     cluster = context.facts.cluster
     yield from mclock.notices(
-        mclock.taken_back(_required_settings(context), cluster, _current_values(cluster))
+        mclock.settings_removed_by_osds(
+            _required_settings(context), cluster, _current_values(cluster)
+        )
     )
 
 
@@ -198,7 +204,7 @@ def _differing_settings(
     context: Context, current: Current, owned: Owned
 ) -> Iterator[ConfigSetting]:
     due = _required_settings(context)
-    futile = mclock.taken_back(due, context.facts.cluster, current)
+    futile = mclock.settings_removed_by_osds(due, context.facts.cluster, current)
     if as_found.is_adopted(context.facts):
         due = tuple(one for one in due if not _would_change_clients(context, one, current))
         current = {**{("mgr", name): value for name, value in as_found.DEFAULTS.items()}, **current}
@@ -226,16 +232,16 @@ def _required_settings(context: Context) -> tuple[ConfigSetting, ...]:
     it. For an existing cluster, all options in the manifest are returned. Rook's defaults are added
     until the cluster has an OSD or a mgr, because an interrupted creation may not have set them.
     """
-    cluster, own = context.facts.cluster, all_wanted(context)
+    cluster, own = context.facts.cluster, manifest_settings(context)
     named = {_key(setting) for setting in own}
-    found = (one for one in secrets.resolved(context).settings if _key(one) not in named)
+    found = (one for one in secrets.resolve_options(context).settings if _key(one) not in named)
     if cluster is None:
         return _sort_settings((*(one for one in own if option_values.is_secret(one.name)), *found))
     begun = cluster.osds or context.facts.daemons(DaemonType.MGR)
     lacked = mon_release.unknown_options(context)
     first = () if begun else for_new_cluster(context.spec, context.mons, context.mgrs, lacked)
     defaults = (one for one in first if not one.owned)
-    return _sort_settings((*defaults, *own, *found, *osd_faults.settings(context)))
+    return _sort_settings((*defaults, *own, *found, *osd_faults.workaround_settings(context)))
 
 
 def _current_values(cluster: Cluster | None) -> Current:
@@ -252,9 +258,9 @@ def _has_wanted_value(current: str | None, setting: ConfigSetting, owned: Owned)
     if current is None:
         return False
     kept = owned.secrets.get(setting.section, {}).get(setting.name)
-    if kept and option_values.same(kept.given, setting.value):
-        return option_values.same(current, kept.stored)
-    return option_values.same(current, setting.value)
+    if kept and option_values.are_equivalent(kept.given, setting.value):
+        return option_values.are_equivalent(current, kept.stored)
+    return option_values.are_equivalent(current, setting.value)
 
 
 def _dropped_options(
@@ -268,24 +274,26 @@ def _dropped_options(
     cluster = context.facts.cluster
     if cluster is None:
         return (), ()
-    found = secrets.resolved(context)
-    wished = {_key(setting) for setting in (*all_wanted(context), *found.settings)}
+    found = secrets.resolve_options(context)
+    wished = {_key(setting) for setting in (*manifest_settings(context), *found.settings)}
     wished |= {key for key, _ in found.missing}
     left = {key: value for key, value in _recorded_values(owned) if key not in wished}
     ours = {
         key
         for key, value in left.items()
-        if key in current and option_values.same(current[key], value)
+        if key in current and option_values.are_equivalent(current[key], value)
     }
     return _options(ours), _options(set(left) - ours)
 
 
-def _settings_to_restore(left: Iterable[ConfigOption], owned: Owned) -> Iterator[ConfigSetting]:
+def _settings_to_restore(
+    dropped_options: Iterable[ConfigOption], owned: Owned
+) -> Iterator[ConfigSetting]:
     """Settings that restore the original values of options that were removed from the manifest.
 
     An option is left out if it had no value before the manifest set it.
     """
-    for one in left:
+    for one in dropped_options:
         before = owned.replaced.get(one.section, {}).get(one.name)
         if before is not None:
             yield ConfigSetting(section=one.section, name=one.name, value=before, owned=False)
@@ -313,30 +321,30 @@ def _modules_to_restart(context: Context, names: set[str]) -> tuple[str, ...]:
     if cluster is None or not cluster.mgr.available:
         return ()
     mgrs = {cluster.mgr.active, *cluster.mgr.standbys}
-    changed = {module_options.module_of(name, mgrs) for name in names}
+    changed = {module_options.module_to_restart(name, mgrs) for name in names}
     running = {name for name in module_options.SERVING if name in cluster.mgr_modules.enabled}
-    return tuple(sorted(changed & running & module_options.serving(context.spec)))
+    return tuple(sorted(changed & running & module_options.enabled_web_modules(context.spec)))
 
 
 def _set(setting: ConfigSetting, current: Current, files: overruled.Lines) -> Change:
     before = current.get(_key(setting))
-    was = "nothing" if before is None else option_values.shown(setting.name, before)
+    was = "nothing" if before is None else option_values.display_value(setting.name, before)
     if setting.secret and before is not None:
-        was = option_values.hidden(before)
-    reason = f"{shown(setting)} instead of {was}{overruled.beside(setting, files)}"
+        was = option_values.short_digest(before)
+    reason = f"{display_value(setting)} instead of {was}{overruled.override_note(setting, files)}"
     if setting.name == osd_faults.OPTION and not setting.owned:
         reason += f": {osd_faults.REASON}"
     return Change(action=Action.SET, subject=_subject(setting), reason=reason)
 
 
 def _restore_change(setting: ConfigSetting, current: Current) -> Change:
-    was = option_values.shown(setting.name, current[_key(setting)])
-    reason = f"{shown(setting)} again instead of {was}: the manifest no longer sets it"
+    was = option_values.display_value(setting.name, current[_key(setting)])
+    reason = f"{display_value(setting)} again instead of {was}: the manifest no longer sets it"
     return Change(action=Action.SET, subject=_subject(setting), reason=reason)
 
 
 def _unset(option: ConfigOption, current: Current) -> Change:
-    value = option_values.shown(option.name, current[_key(option)])
+    value = option_values.display_value(option.name, current[_key(option)])
     reason = f"it is {value}, and the manifest no longer sets it"
     return Change(action=Action.UNSET, subject=_subject(option), reason=reason)
 
@@ -350,7 +358,7 @@ def _release_change(option: ConfigOption, current: Current) -> Change:
     value = current.get(_key(option))
     fate = "it is not set"
     if value is not None:
-        shown = option_values.shown(option.name, value) or "empty"
+        shown = option_values.display_value(option.name, value) or "empty"
         fate = f"somebody else has set it to {shown}, and it stays so"
     reason = f"{fate}; the orchestrator no longer manages it"
     return Change(action=Action.RELEASE, subject=_subject(option), reason=reason)
@@ -365,6 +373,6 @@ def _subject(option: ConfigSetting | ConfigOption) -> str:
     return f"config {option.section}/{option.name}"
 
 
-def shown(setting: ConfigSetting) -> str:
+def display_value(setting: ConfigSetting) -> str:
     """The value as a plan may show it: secrets are hidden."""
-    return option_values.shown(setting.name, setting.value)
+    return option_values.display_value(setting.name, setting.value)

@@ -9,12 +9,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from orchestrator.model import mclock
 from orchestrator.model.facts import Cluster
 from orchestrator.model.plan import ConfigSetting, Reason
-from orchestrator.planning.upgrades.releases import version
+from orchestrator.planning.upgrades.releases import parse_version
 
 SINCE = 17
 
 
-def taken_back(
+def settings_removed_by_osds(
     settings: Sequence[ConfigSetting],
     cluster: Cluster | None,
     current: Mapping[tuple[str, str], str],
@@ -55,5 +55,5 @@ def notices(settings: Sequence[ConfigSetting]) -> Iterator[Reason]:
 
 def _all_osds_have_mclock(cluster: Cluster | None) -> bool:
     running = cluster.versions.get("osd") if cluster else None
-    found = [version(str(one)) for one in running] if isinstance(running, Mapping) else []
+    found = [parse_version(str(one)) for one in running] if isinstance(running, Mapping) else []
     return bool(found) and all(one is not None and one[0] >= SINCE for one in found)

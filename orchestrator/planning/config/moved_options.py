@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from orchestrator.model.adoption import RunningOption
 from orchestrator.model.facts import Daemon, Host
 from orchestrator.model.plan import Action, AdoptedHost, AdoptionStep, Change, ConfigSetting, Reason
-from orchestrator.model.wording import some
+from orchestrator.model.wording import join_limited
 from orchestrator.planning.adoption import as_found, file_options
 from orchestrator.planning.context import Context
 from orchestrator.planning.options import option_values
@@ -63,8 +63,9 @@ def unapplied(context: Context, *sources: str) -> Iterator[Reason]:
                 found.setdefault((one.name, one.running, one.wanted), []).append(one.daemon)
     for (name, running, wanted), daemons in found.items():
         text = (
-            f"{some(daemons, SHOWN)}: {name} is {option_values.shown(name, running.value)} instead "
-            f"of the manifest's {option_values.shown(name, wanted)}. The value comes from "
+            f"{join_limited(daemons, SHOWN)}: "
+            f"{name} is {option_values.display_value(name, running.value)} instead "
+            f"of the manifest's {option_values.display_value(name, wanted)}. The value comes from "
             f"{ORIGINS[running.source]}; once it is gone there, restart the daemons one at a time"
         )
         yield Reason(code="OverruledInDaemon", message=text)
@@ -103,7 +104,7 @@ def _moving(context: Context) -> Iterator[ConfigSetting]:
     for one in file_options.listed(context.facts) if wanted else ():
         given = wanted.get(one.name, {})
         if not one.obstacle and all(
-            section in given and option_values.same(value, given[section])
+            section in given and option_values.are_equivalent(value, given[section])
             for section, value in one.values.items()
         ):
             for section in one.values:
@@ -132,9 +133,9 @@ def _stale(context: Context, host: Host) -> Iterator[Stale]:
         for name in sorted(running.keys() & wanted.keys()):
             value = _expected(context, daemon, name, wanted[name])
             line = file_options.value_for(daemon, file_options.lines(host, name))
-            if value is None or option_values.same(running[name].value, value):
+            if value is None or option_values.are_equivalent(running[name].value, value):
                 continue
-            if line is None or option_values.same(line, value):
+            if line is None or option_values.are_equivalent(line, value):
                 yield Stale(
                     daemon=daemon.name,
                     name=name,

@@ -11,26 +11,26 @@ from orchestrator.model.plan import ConfigSetting
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import mon_release
 from orchestrator.planning.options.option_names import option_key
-from orchestrator.planning.upgrades.releases import version
+from orchestrator.planning.upgrades.releases import parse_version
 
 OPTION = "bluestore_elastic_shared_blobs"
 REASON = "OSDs that Ceph 19.2.0 to 19.2.3 makes with it can lose data of erasure-coded pools"
 _FIRST, _MENDED = (19, 2, 0), (19, 2, 4)
 
 
-def settings(context: Context) -> Iterator[ConfigSetting]:
+def workaround_settings(context: Context) -> Iterator[ConfigSetting]:
     """Turns off `bluestore_elastic_shared_blobs` before Ceph 19.2.0 to 19.2.3 creates an OSD.
 
     If somebody has set this option already, it keeps its value.
     """
     hosts = context.facts.hosts
     makers = (
-        version(hosts[name].ceph_version)
+        parse_version(hosts[name].ceph_version)
         for name, found in context.survey.decisions.items()
         if any(one.wanted for one in found)
     )
     concerned = any(_FIRST <= one < _MENDED for one in makers if one)
-    mons = mon_release.oldest(context)
+    mons = mon_release.oldest_version(context)
     if concerned and mons and mons >= _FIRST and not _is_set_by_others(context):
         yield ConfigSetting(section="osd", name=OPTION, value="false", owned=False)
 

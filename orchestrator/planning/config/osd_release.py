@@ -13,7 +13,7 @@ from orchestrator.model.plan import Action, Change
 _RELEASE = re.compile(r"ceph version \S+ \(\S*\) ([a-z]+)\b")
 
 
-def due(cluster: Cluster | None) -> str:
+def release_to_require(cluster: Cluster | None) -> str:
     """The new value for `require-osd-release`. Empty if the current value stays.
 
     The value changes only if all OSDs and mons run the same newer release. It does not change while

@@ -31,13 +31,13 @@ class Line:
 
     @property
     def agrees(self) -> bool:
-        return option_values.same(self.value, self.setting.value)
+        return option_values.are_equivalent(self.value, self.setting.value)
 
 
 Lines = Mapping[Line, Sequence[HostName]]
 
 
-def lines(context: Context, wanted: Sequence[ConfigSetting]) -> Lines:
+def find_overrides(context: Context, wanted: Sequence[ConfigSetting]) -> Lines:
     """Finds ceph.conf options that override the manifest's settings, and the hosts of each."""
     found: dict[Line, list[HostName]] = {}
     for host in context.facts.hosts.values():
@@ -66,7 +66,10 @@ def _is_for_other_host(setting: ConfigSetting, host: Host) -> bool:
 
 
 def _pair_with_setting(
-    section: str, value: str, meant: Sequence[ConfigSetting], places: Sequence[str]
+    section: str,
+    value: str,
+    candidates: Sequence[ConfigSetting],
+    sections_by_priority: Sequence[str],
 ) -> Line:
     """Pairs an option from ceph.conf with one of the manifest's settings for that option.
 
@@ -74,9 +77,13 @@ def _pair_with_setting(
     result has the setting that the daemon would use without ceph.conf.
     """
     found = sorted(
-        meant, key=lambda one: (places.index(_section_without_mask(one)), "/" not in one.section)
+        candidates,
+        key=lambda one: (
+            sections_by_priority.index(_section_without_mask(one)),
+            "/" not in one.section,
+        ),
     )
-    same = (one for one in found if option_values.same(value, one.value))
+    same = (one for one in found if option_values.are_equivalent(value, one.value))
     return Line(section=section, value=value, setting=next(same, found[0]))
 
 
@@ -104,8 +111,8 @@ def reasons(found: Lines) -> Iterator[Reason]:
     for line, hosts in found.items():
         if not line.agrees:
             name = line.setting.name
-            value = option_values.shown(name, line.value)
-            wanted = option_values.shown(name, line.setting.value)
+            value = option_values.display_value(name, line.value)
+            wanted = option_values.display_value(name, line.setting.value)
             text = (
                 f"ceph.conf on {_format_hosts(hosts)} sets "
                 f"{name} = {value} in [{line.section}], which "
@@ -114,12 +121,12 @@ def reasons(found: Lines) -> Iterator[Reason]:
             yield Reason(code="OverruledByFile", message=text)
 
 
-def beside(setting: ConfigSetting, found: Lines) -> str:
+def override_note(setting: ConfigSetting, overrides: Lines) -> str:
     """Text for the plan that lists the hosts that also set this option in their ceph.conf."""
     parts = []
-    for line, hosts in found.items():
+    for line, hosts in overrides.items():
         if line.setting == setting:
-            value = option_values.shown(setting.name, line.value)
+            value = option_values.display_value(setting.name, line.value)
             fate = "already" if line.agrees else "which wins"
             parts.append(f"; ceph.conf on {_format_hosts(hosts)} has {value}, {fate}")
     return "".join(parts)

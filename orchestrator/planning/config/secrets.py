@@ -39,7 +39,7 @@ def digest(context: Context, secret: SecretKey) -> str:
     return host.secrets.get(secret.name, {}).get(secret.key, "") if host else ""
 
 
-def resolved(context: Context) -> Secrets:
+def resolve_options(context: Context) -> Secrets:
     """Looks up the value of each option that the manifest takes from a Secret.
 
     If an optional value does not exist, its option is left out.

@@ -17,7 +17,7 @@ from orchestrator.planning.crush.crush_names import DECIDING, LOCATION, UPDATE, 
 from orchestrator.planning.options import option_values
 
 
-def wanted(spec: CephClusterSpec, buckets: Buckets, host: Host) -> str:
+def desired_location(spec: CephClusterSpec, buckets: Buckets, host: Host) -> str:
     """The text that the line `crush_location` in the host's ceph.conf must have.
 
     Empty if the line must stay as it is. In Kubernetes the text is never empty, because each pod
@@ -31,7 +31,7 @@ def wanted(spec: CephClusterSpec, buckets: Buckets, host: Host) -> str:
     if (
         not places
         and line
-        and not topology.labelled(host)
+        and not topology.location_from_labels(host)
         and buckets.is_called(host, _host_in_location(line))
     ):
         return line
@@ -51,7 +51,7 @@ def _default_bucket(host: Host) -> str:
     return host.hostname.split(".")[0]
 
 
-def arrival(spec: CephClusterSpec, buckets: Buckets, host: Host, osd: OsdId) -> str:
+def osd_move_note(spec: CephClusterSpec, buckets: Buckets, host: Host, osd: OsdId) -> str:
     """Text for the plan: where the OSD moves in the CRUSH map when it starts on its new host.
 
     Empty if the OSD keeps its place.
@@ -59,9 +59,9 @@ def arrival(spec: CephClusterSpec, buckets: Buckets, host: Host, osd: OsdId) -> 
     before = buckets.osds(host).get(osd, "")
     if not before or before in buckets.places(host) or _is_place_fixed(buckets, host):
         return ""
-    line = wanted(spec, buckets, host) or host.conf.crush_location or ""
+    line = desired_location(spec, buckets, host) or host.conf.crush_location or ""
     after = _host_in_location(line) or _default_bucket(host)
-    size = topology.amount(buckets.facts, [osd])
+    size = topology.data_amount_text(buckets.facts, [osd])
     return f"; in the CRUSH map it goes from host {before} to {after}, with {size}"
 
 
@@ -135,7 +135,8 @@ def _osd_move_notices(buckets: Buckets, host: Host, target: str) -> Iterator[Rea
         where = f"in host {bucket} of the CRUSH map" if bucket else "in no host of the CRUSH map"
         text = (
             f"{names}: now {where}, and in host {target} after the next start, with "
-            f"{topology.amount(buckets.facts, osds)}; `crush_location` in a section [osd.N] of "
+            f"{topology.data_amount_text(buckets.facts, osds)}; "
+            "`crush_location` in a section [osd.N] of "
             "this host's ceph.conf keeps an OSD where it is"
         )
         yield Reason(code="OsdMovesAtStart", host=host.name, message=text)

@@ -28,7 +28,7 @@ LEVELS: Mapping[str, str] = {
 ROOT = "default"
 
 
-def labelled(host: Host) -> dict[str, str]:
+def location_from_labels(host: Host) -> dict[str, str]:
     """The CRUSH location that the host's labels specify, by level. The widest level is first."""
     return {
         level: crush_name(host.labels[label])
@@ -46,7 +46,7 @@ def location(spec: CephClusterSpec, buckets: Buckets, host: Host, bucket: str = 
 
     `bucket` is the host's bucket, if its OSDs are already in one.
     """
-    wanted, present = labelled(host), buckets.above(host)
+    wanted, present = location_from_labels(host), buckets.above(host)
     if present is not None:
         wanted = {level: present[level] for level in wanted if level in present}
     levels = "".join(f" {level}={name}" for level, name in sorted(wanted.items()))
@@ -60,7 +60,7 @@ def notices(spec: CephClusterSpec, buckets: Buckets) -> Iterator[Reason]:
         if present is None:
             continue
         top = spec.storage.config.get("crushRoot") or present.get("root", ROOT)
-        wanted = {"root": top, **labelled(host)}
+        wanted = {"root": top, **location_from_labels(host)}
         if wanted.items() - {"root": top, **present}.items():
             yield _wrong_location_notice(buckets, host, wanted)
 
@@ -73,16 +73,17 @@ def _wrong_location_notice(buckets: Buckets, host: Host, wanted: Mapping[str, st
     name, words = buckets.of(host), " ".join(f"{level}={one}" for level, one in wanted.items())
     cluster = buckets.facts.cluster
     osds = [osd.id for osd in cluster.osds if osd.host == name] if cluster else []
-    said = " ".join(f"{level}={one}" for level, one in labelled(host).items())
+    said = " ".join(f"{level}={one}" for level, one in location_from_labels(host).items())
     who = f"its labels say {said}" if said else f"storage.config.crushRoot is {wanted['root']}"
     text = (
         f"{who}, but its OSDs are elsewhere in the CRUSH map; they stay there. "
-        f"`ceph osd crush move {name} {words}` moves them, and {amount(buckets.facts, osds)}"
+        f"`ceph osd crush move {name} {words}` moves them, "
+        f"and {data_amount_text(buckets.facts, osds)}"
     )
     return Reason(code="TopologyDiffers", host=host.name, message=text)
 
 
-def amount(facts: Facts, osds: Collection[OsdId]) -> str:
+def data_amount_text(facts: Facts, osds: Collection[OsdId]) -> str:
     """A text that says how much data these OSDs hold. It is estimated from their CRUSH weights."""
     weights = facts.cluster.crush_weights if facts.cluster else {}
     used = facts.cluster.df.get("total_used_raw_bytes") if facts.cluster else None
@@ -90,7 +91,7 @@ def amount(facts: Facts, osds: Collection[OsdId]) -> str:
     if not isinstance(used, int) or not total:
         return "data"
     share = sum(weights.get(osd, 0.0) for osd in osds) / total
-    return f"about {wording.size(used * share)} of data"
+    return f"about {wording.format_bytes(used * share)} of data"
 
 
 def conflicts(spec: CephClusterSpec, buckets: Buckets) -> dict[HostName, str]:
@@ -104,7 +105,7 @@ def conflicts(spec: CephClusterSpec, buckets: Buckets) -> dict[HostName, str]:
     above: dict[str, dict[str, str]] = {}
     found: dict[HostName, str] = {}
     for host, present in _hosts_with_locations(buckets):
-        levels = labelled(host) if present is None else present
+        levels = location_from_labels(host) if present is None else present
         why = next(_conflicts(levels, types, above), "") if present is None else ""
         if why:
             found[host.name] = why

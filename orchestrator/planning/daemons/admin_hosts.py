@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from orchestrator.model.facts import Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import PlacedMon
-from orchestrator.planning.daemons.daemon_repair import listed_mons
+from orchestrator.planning.daemons.daemon_repair import parse_mon_host
 
 
 def admin_host(facts: Facts, mons: Sequence[PlacedMon]) -> HostName:
@@ -29,7 +29,7 @@ def _conf_and_key_faults(host: Host, facts: Facts, mons: set[str]) -> tuple[bool
     An intact ceph.conf names this cluster and at least one of the addresses in `mons`.
     """
     ours = facts.cluster is None or host.conf.fsid == facts.cluster.fsid
-    listed = {address for _, address, _ in listed_mons(host.conf.mon_host)}
+    listed = {address for _, address, _ in parse_mon_host(host.conf.mon_host)}
     return not (ours and listed & mons), not host.admin_keyring
 
 

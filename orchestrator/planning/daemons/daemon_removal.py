@@ -7,18 +7,18 @@ from orchestrator.planning.context import Context
 
 
 def steps(
-    context: Context, gone: Sequence[tuple[Change, RemovedDaemon]], users: Sequence[str] = ()
+    context: Context, removals: Sequence[tuple[Change, RemovedDaemon]], users: Sequence[str] = ()
 ) -> Iterator[AbsentStep]:
     """One step that removes the given daemons and the keys of the given Ceph users.
 
     There is no step if there are no daemons to remove.
     """
-    if gone:
+    if removals:
         yield AbsentStep(
-            changes=tuple(change for change, _ in gone),
+            changes=tuple(change for change, _ in removals),
             fsid=context.fsid,
             mons=context.mons,
             admin_host=context.admin_host,
-            daemons=tuple(daemon for _, daemon in gone),
+            daemons=tuple(daemon for _, daemon in removals),
             users=tuple(users),
         )

@@ -70,7 +70,7 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     )
 
 
-def shared_lines(changes: Sequence[Change]) -> Iterator[Change]:
+def merge_ceph_conf_changes(changes: Sequence[Change]) -> Iterator[Change]:
     """Merges all changes to one host's ceph.conf into one entry. Other changes stay as they are.
 
     All daemons on a host share this file, so several daemons may need to change it.
@@ -136,7 +136,7 @@ def _ceph_conf_fault(
         return Action.REPAIR, "it is missing"
     if host.conf.fsid != (fsid or ""):
         return Action.REPAIR, "it does not name the cluster"
-    difference = _difference(listed_mons(host.conf.mon_host), _wanted_mon_addresses(mons))
+    difference = _difference(parse_mon_host(host.conf.mon_host), _wanted_mon_addresses(mons))
     return (Action.REPAIR, f"it {difference}") if difference else None
 
 
@@ -161,33 +161,37 @@ def _conf_writer_type(host: Host) -> DaemonType:
     return next((kind for kind in DaemonType if kind in present), DaemonType.OSD)
 
 
-def _difference(listed: set[Listed], wanted: set[Listed]) -> str:
-    had, has = {address for _, address, _ in listed}, {address for _, address, _ in wanted}
+def _difference(current: set[Listed], wanted: set[Listed]) -> str:
+    had, has = {address for _, address, _ in current}, {address for _, address, _ in wanted}
     lacking, foreign = ", ".join(sorted(has - had)), ", ".join(sorted(had - has))
-    if not lacking and not foreign and listed != wanted:
-        ports = sorted({address for _, address, _ in listed ^ wanted})
+    if not lacking and not foreign and current != wanted:
+        ports = sorted({address for _, address, _ in current ^ wanted})
         return f"has other ports for the mons {', '.join(ports)}"
     parts = (f"lacks the mons {lacking}" if lacking else "", foreign and f"lists {foreign} as mons")
     return " and ".join(part for part in parts if part)
 
 
 def _wanted_mon_addresses(mons: Sequence[PlacedMon]) -> set[Listed]:
-    return {part for mon in mons for part in endpoints.parts(mon.addrs) if mon.address}
+    return {
+        part for mon in mons for part in endpoints.parse_address_vector(mon.addrs) if mon.address
+    }
 
 
-def listed_mons(mon_host: str) -> set[Listed]:
+def parse_mon_host(mon_host: str) -> set[Listed]:
     """The addresses of mons in the line `mon_host` of ceph.conf.
 
     If an address has no port, it counts for both messengers (v1 and v2), because Ceph tries both.
     """
     found: set[Listed] = set()
     for word in re.split(r"[,\s]+", mon_host):
-        read = endpoints.parts(word)
+        read = endpoints.parse_address_vector(word)
         bare = word.strip("[]")
         if read and not addresses.family_of(bare):
             found |= {(_messenger(kind, port), host, port) for kind, host, port in read}
         elif word:
-            found |= set(endpoints.parts(endpoints.vector(bare, endpoints.BOTH)))
+            found |= set(
+                endpoints.parse_address_vector(endpoints.address_vector(bare, endpoints.BOTH))
+            )
     return found
 
 

@@ -4,14 +4,14 @@ from collections.abc import Iterator, Mapping
 
 from orchestrator.model.plan import Reason
 from orchestrator.planning.context import Context
-from orchestrator.planning.upgrades.releases import Version, version
+from orchestrator.planning.upgrades.releases import Version, parse_version
 
 COMPRESSION = "ms_osd_compress_mode"
 _SINCE: Mapping[str, Version] = {COMPRESSION: (17, 2, 0)}
 """The first Ceph release that knows each option. Only for options derived from manifest fields."""
 
 
-def oldest(context: Context) -> Version | None:
+def oldest_version(context: Context) -> Version | None:
     """The oldest release that a mon runs or will run. None if the release of any mon is unknown."""
     cluster, hosts = context.facts.cluster, context.facts.hosts
     listed = cluster.versions.get("mon") if cluster else None
@@ -22,13 +22,13 @@ def oldest(context: Context) -> Version | None:
             hosts[mon.host].ceph_version for mon in context.mons if mon.host and mon.host in hosts
         ]
     )
-    found = [version(text) for text in texts]
+    found = [parse_version(text) for text in texts]
     known = [one for one in found if one]
     return min(known) if known and len(known) == len(found) else None
 
 
 def unknown_options(context: Context) -> frozenset[str]:
-    found = oldest(context)
+    found = oldest_version(context)
     return frozenset(name for name, since in _SINCE.items() if found and found < since)
 
 

@@ -12,7 +12,7 @@ from orchestrator.model.plan import Reason
 from orchestrator.planning.context import Context
 
 
-def starting(context: Context) -> Iterator[Reason]:
+def starting_daemon_reasons(context: Context) -> Iterator[Reason]:
     """Names mgrs and OSDs that run, but have not reported to the mons yet."""
     cluster = context.facts.cluster
     if cluster is None:

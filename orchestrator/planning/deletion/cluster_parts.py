@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host, PutAside
 from orchestrator.model.names import Fsid, OsdId
-from orchestrator.planning.identity.identity import claims_of
+from orchestrator.planning.identity.identity import fsids_on_host
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -49,17 +49,17 @@ class ClusterParts:
 def fsid_of(facts: Facts) -> Fsid | None:
     """The fsid of the cluster on these hosts. None if there is no cluster.
 
-    First check with `identity.doubtful` that there are no conflicting fsids. Otherwise the hosts
+    First check with `identity.fsid_conflict` that all fsids are the same. Otherwise the hosts
     may have parts of several clusters, and the result may be the wrong fsid.
     """
     if facts.cluster and facts.cluster.fsid:
         return facts.cluster.fsid
     if facts.identity:
         return facts.identity.fsid
-    return next((one.fsid for host in facts.hosts.values() for one in claims_of(host)), None)
+    return next((one.fsid for host in facts.hosts.values() for one in fsids_on_host(host)), None)
 
 
-def of(host: Host, fsid: Fsid) -> ClusterParts:
+def find_on_host(host: Host, fsid: Fsid) -> ClusterParts:
     """Everything on `host` that belongs to the cluster. The host must have answered."""
     volumes = {osd.uuid: osd for osd in host.osds_lvm if osd.fsid == fsid}
     raw = {
@@ -118,12 +118,14 @@ def _is_host_of(host: Host, fsid: Fsid) -> bool:
     return all(daemon.fsid in {"", fsid} for daemon in host.daemons)
 
 
-def set_up(found: Sequence[ClusterParts], *kinds: DaemonType) -> list[tuple[Host, Daemon]]:
+def installed_daemons(
+    parts: Sequence[ClusterParts], *kinds: DaemonType
+) -> list[tuple[Host, Daemon]]:
     """The daemons of these kinds that still run or may start again, ordered by kind."""
     return [
         (one.host, daemon)
         for kind in kinds
-        for one in found
+        for one in parts
         for daemon in one.daemons
         if daemon.type is kind and _is_set_up(daemon)
     ]

@@ -26,7 +26,7 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.lifecycle import DESTROY
 from orchestrator.planning.deletion import cluster_parts, volumes
 from orchestrator.planning.deletion.cluster_parts import ClusterParts
-from orchestrator.planning.identity.identity import doubtful
+from orchestrator.planning.identity.identity import fsid_conflict
 from orchestrator.planning.osds import osd_reasons
 from orchestrator.planning.services import host_services
 
@@ -43,7 +43,7 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Plan:
 
     The data of the cluster stays, unless the manifest confirms that it may be destroyed.
     """
-    doubt = doubtful(facts)
+    doubt = fsid_conflict(facts)
     if doubt:
         return Plan(blocked=(doubt,))
     fsid = cluster_parts.fsid_of(facts)
@@ -51,8 +51,10 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Plan:
     silent = tuple(_unreachable_host_reasons(facts, destroy))
     if fsid is None:
         return Plan(blocked=silent)
-    found = [cluster_parts.of(host, fsid) for host in facts.hosts.values() if host.reachable]
-    holding = tuple(volumes.blocked(spec, facts, found)) if destroy else ()
+    found = [
+        cluster_parts.find_on_host(host, fsid) for host in facts.hosts.values() if host.reachable
+    ]
+    holding = tuple(volumes.blocking_reasons(spec, facts, found)) if destroy else ()
     if holding:
         return Plan(blocked=(*holding, *silent), fsid=fsid)
     steps: tuple[Step, ...] = (
@@ -109,14 +111,14 @@ def _unreachable_host_reasons(facts: Facts, destroy: Sanitizing | None) -> Itera
             )
             yield Reason(code=host.refusal, host=host.name, message=text)
         elif destroy and host.volumes_error:
-            yield osd_reasons.volumes_unknown(host)
+            yield osd_reasons.volumes_unknown_reason(host)
 
 
 def _stop_steps(
-    found: Sequence[ClusterParts], fsid: Fsid, kinds: tuple[DaemonType, ...]
+    parts: Sequence[ClusterParts], fsid: Fsid, kinds: tuple[DaemonType, ...]
 ) -> Iterator[AbsentStep]:
     """One step that stops and removes all daemons of these `kinds`. No step if there are none."""
-    pairs = cluster_parts.set_up(found, *kinds)
+    pairs = cluster_parts.installed_daemons(parts, *kinds)
     if pairs:
         yield AbsentStep(
             changes=tuple(_removal(host, daemon) for host, daemon in pairs),
@@ -135,9 +137,9 @@ def _removal(host: Host, daemon: Daemon) -> Change:
 
 
 def _cleanup_steps(
-    found: Sequence[ClusterParts], fsid: Fsid, destroy: Sanitizing | None
+    parts: Sequence[ClusterParts], fsid: Fsid, destroy: Sanitizing | None
 ) -> Iterator[CleanupStep]:
-    work = [one for one in found if one.configured or (destroy and one.holds_data)]
+    work = [one for one in parts if one.configured or (destroy and one.holds_data)]
     if work:
         yield CleanupStep(
             changes=tuple(line for one in work for line in _cleanup_changes(one, destroy)),
@@ -151,42 +153,42 @@ def _cleanup_steps(
         )
 
 
-def _services_only_cleanup(one: ClusterParts) -> CleanHost:
-    return CleanHost(host=one.host.name, services=one.services)
+def _services_only_cleanup(parts: ClusterParts) -> CleanHost:
+    return CleanHost(host=parts.host.name, services=parts.services)
 
 
-def _clean_host(one: ClusterParts) -> CleanHost:
+def _clean_host(parts: ClusterParts) -> CleanHost:
     return CleanHost(
-        host=one.host.name,
-        services=one.services,
-        daemons=tuple((daemon.type, daemon.id) for daemon in one.with_data),
-        devices=one.devices,
-        osds=one.volumes,
+        host=parts.host.name,
+        services=parts.services,
+        daemons=tuple((daemon.type, daemon.id) for daemon in parts.with_data),
+        devices=parts.devices,
+        osds=parts.volumes,
     )
 
 
-def _cleanup_changes(one: ClusterParts, destroy: Sanitizing | None) -> Iterator[Change]:
-    name = one.host.name
+def _cleanup_changes(parts: ClusterParts, destroy: Sanitizing | None) -> Iterator[Change]:
+    name = parts.host.name
     if destroy:
         how = f"{CONFIRMED}, {_describe_wipe(destroy)}"
-        for path, osd in one.disks:
+        for path, osd in parts.disks:
             yield _change(Action.DESTROY, f"osd.{osd} on {path}", name, how)
-        for daemon in one.with_data:
+        for daemon in parts.with_data:
             yield _change(Action.DESTROY, f"data of {daemon.name}", name, CONFIRMED)
-        for left in one.old_data:
+        for left in parts.old_data:
             yield _change(
                 Action.DESTROY, f"data of {left.type}.{left.id} that was put aside", name, CONFIRMED
             )
-        if one.keys:
+        if parts.keys:
             yield _change(Action.DESTROY, "keys of the cluster", name, CONFIRMED)
-        if one.crashes:
-            yield _change(Action.DESTROY, f"{one.crashes} dump(s) of crashes", name, CONFIRMED)
-    for service in one.host.services:
-        if service.name in one.services:
-            why = f"{DELETED}{host_services.staying(service)}"
+        if parts.crashes:
+            yield _change(Action.DESTROY, f"{parts.crashes} dump(s) of crashes", name, CONFIRMED)
+    for service in parts.host.services:
+        if service.name in parts.services:
+            why = f"{DELETED}{host_services.kept_items_note(service)}"
             yield _change(Action.REMOVE, f"service {service.name}", name, why)
-    if one.conf:
-        some = one.host.conf.ours == "lines"
+    if parts.conf:
+        some = parts.host.conf.ours == "lines"
         subject = f"lines of {CONF}" if some else CONF
         why = f"{DELETED}; what others wrote into it stays" if some else DELETED
         yield _change(Action.REMOVE, subject, name, why)

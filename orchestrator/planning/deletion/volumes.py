@@ -18,7 +18,9 @@ from orchestrator.planning.mons import mon_members
 REMEDY = "set spec.cleanupPolicy.allowUninstallWithVolumes"
 
 
-def blocked(spec: CephClusterSpec, facts: Facts, found: Sequence[ClusterParts]) -> Iterator[Reason]:
+def blocking_reasons(
+    spec: CephClusterSpec, facts: Facts, found: Sequence[ClusterParts]
+) -> Iterator[Reason]:
     """The reason why the cluster's data may not be destroyed yet.
 
     There is no such reason if the manifest allows the loss of data in pools.
@@ -28,7 +30,9 @@ def blocked(spec: CephClusterSpec, facts: Facts, found: Sequence[ClusterParts]) 
     pools = facts.cluster.df.get("pools") if facts.cluster else None
     if isinstance(pools, dict):
         yield from _nonempty_pool_reasons(pools)
-    elif cluster_parts.set_up(found, DaemonType.OSD) and _may_quorum_return(facts, found):
+    elif cluster_parts.installed_daemons(found, DaemonType.OSD) and _may_quorum_return(
+        facts, found
+    ):
         yield _pools_unknown_reason(facts)
 
 
@@ -48,7 +52,7 @@ def _pools_unknown_reason(facts: Facts) -> Reason:
     return Reason(code="VolumesUnknown", message=message, transient=True)
 
 
-def _may_quorum_return(facts: Facts, found: Sequence[ClusterParts]) -> bool:
+def _may_quorum_return(facts: Facts, parts: Sequence[ClusterParts]) -> bool:
     """Whether the mons have a quorum or can get one again.
 
     Mons on hosts that do not answer count too, because they may still run.
@@ -58,9 +62,11 @@ def _may_quorum_return(facts: Facts, found: Sequence[ClusterParts]) -> bool:
     members = mon_members.members(facts)
     if not members:
         return any(not host.reachable for host in facts.hosts.values())
-    here = {(host.name, mon.id) for host, mon in cluster_parts.set_up(found, DaemonType.MON)}
+    here = {
+        (host.name, mon.id) for host, mon in cluster_parts.installed_daemons(parts, DaemonType.MON)
+    }
     return 2 * sum(_may_run(mon, here) for mon in members) > len(members)
 
 
-def _may_run(mon: PlacedMon, here: set[tuple[HostName, str]]) -> bool:
-    return mon.host is None or (mon.host, mon.name) in here
+def _may_run(mon: PlacedMon, installed_mons: set[tuple[HostName, str]]) -> bool:
+    return mon.host is None or (mon.host, mon.name) in installed_mons

@@ -14,7 +14,7 @@ from orchestrator.model.facts import LvmOsd
 from orchestrator.model.names import Fsid
 from orchestrator.planning.disks.osd_settings import OsdSettings
 from orchestrator.planning.disks.refusals import Finding, Tree
-from orchestrator.planning.disks.selectors import Selector, named, names
+from orchestrator.planning.disks.selectors import Selector, device_names, find_device
 
 OURS = "/dev/mapper/ceph--"
 """The path prefix of all logical volumes that ceph-volume creates. Other volumes are not ours."""
@@ -42,13 +42,13 @@ def resolve(selector: Selector, tree: Tree) -> Metadata:
     asked = selector.metadata_names
     if not asked:
         return NONE
-    return Metadata(disks={name: named(name, tree.host.devices) for name in asked})
+    return Metadata(disks={name: find_device(name, tree.host.devices) for name in asked})
 
 
 Draft = tuple[Decision, OsdSettings]
 
 
-def applied(
+def check_metadata_devices(
     metadata: Metadata, tree: Tree, fsid: Fsid | None, drafts: Sequence[Draft]
 ) -> Iterator[Decision]:
     """Checks the metadata device of each selected disk, and yields the updated decisions.
@@ -147,7 +147,7 @@ def _unusable_reasons(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[str
 
 
 def _holds_db_of(disk: Disk, osd: LvmOsd) -> bool:
-    return any(name in osd.db_devices for name in names(disk))
+    return any(name in osd.db_devices for name in device_names(disk))
 
 
 def _holds_our_volumes(disk: Disk, tree: Tree) -> bool:

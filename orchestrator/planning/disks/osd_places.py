@@ -27,7 +27,7 @@ Places = Mapping[str, Sequence[Place]]
 """The places of each OSD, by its uuid. More than one place means a duplicate."""
 
 
-def places(facts: Facts, fsid: Fsid | None) -> Places:
+def locate_osds(facts: Facts, fsid: Fsid | None) -> Places:
     """The devices on which each OSD of this cluster was found, by the OSD's uuid.
 
     Several paths to one disk count as one place.
@@ -62,13 +62,13 @@ def _distinct_places(host: HostName, disks: Sequence[Device]) -> Iterator[Place]
         yield Place(host=host, osd=disk.osd.id, path=disk.stable_path)
 
 
-def duplicates(found: Places) -> frozenset[str]:
-    return frozenset(uuid for uuid, where in found.items() if len(where) > 1)
+def duplicate_uuids(locations: Places) -> frozenset[str]:
+    return frozenset(uuid for uuid, where in locations.items() if len(where) > 1)
 
 
-def refused(found: Places) -> Iterator[Reason]:
-    for uuid in sorted(duplicates(found)):
-        where = found[uuid]
+def duplicate_osd_reasons(locations: Places) -> Iterator[Reason]:
+    for uuid in sorted(duplicate_uuids(locations)):
+        where = locations[uuid]
         listed = " and ".join(f"{place.path} on {place.host}" for place in where)
         text = (
             f"osd.{where[0].osd}, uuid {uuid}, is on {listed}: a cloned disk, or one that both "
@@ -86,27 +86,29 @@ class Moved:
     new: Place
 
 
-def moved(facts: Facts, found: Places) -> Iterator[Moved]:
+def find_moved_osds(facts: Facts, locations: Places) -> Iterator[Moved]:
     for host in facts.hosts.values():
         for daemon in host.daemons_of(DaemonType.OSD):
-            place = _place_on_other_host(host, daemon, found)
+            place = _place_on_other_host(host, daemon, locations)
             if place:
                 yield Moved(daemon=daemon, old=host.name, new=place)
 
 
-def _place_on_other_host(host: Host, daemon: Daemon, found: Places) -> Place | None:
-    where = found.get(daemon.osd_uuid, ())
+def _place_on_other_host(host: Host, daemon: Daemon, locations: Places) -> Place | None:
+    where = locations.get(daemon.osd_uuid, ())
     if len(where) != 1 or where[0].host == host.name:
         return None
     return where[0]
 
 
-def advice(one: Moved) -> Reason:
+def moved_osd_notice(moved_osd: Moved) -> Reason:
     """Says that the disk of an OSD has moved, and what happens to the unit on the old host."""
-    unit = f"ceph-osd@{one.daemon.id}"
-    text = f"the disk of {one.daemon.name} is now {one.new.path} on {one.new.host}; "
-    if one.daemon.running:
+    unit = f"ceph-osd@{moved_osd.daemon.id}"
+    text = (
+        f"the disk of {moved_osd.daemon.name} is now {moved_osd.new.path} on {moved_osd.new.host}; "
+    )
+    if moved_osd.daemon.running:
         text += f"{unit} still runs here, so it is not started there: stop one of them"
     else:
         text += f"when it runs there, {unit} is removed here"
-    return Reason(code="OsdMoved", host=one.old, message=text)
+    return Reason(code="OsdMoved", host=moved_osd.old, message=text)

@@ -52,11 +52,10 @@ class OsdSettings:
         )
 
 
-def settings(config: Mapping[str, str], own: Mapping[str, str] | None = None) -> OsdSettings:
-    """The OSD settings for one device.
-
-    The device's config map (`own`) overrides the host's config map (`config`).
-    """
+def parse_osd_settings(
+    config: Mapping[str, str], own: Mapping[str, str] | None = None
+) -> OsdSettings:
+    """The OSD settings for one device. The device's `config` map overrides the host's."""
     mine = {key: value for key, value in (own or {}).items() if value}
     merged = {**config, **mine}
     return OsdSettings(
@@ -118,7 +117,7 @@ class Narrowing:
             yield "it rotates" if disk.rotational else "it does not rotate"
 
 
-def narrowing(config: Mapping[str, str]) -> Narrowing:
+def parse_device_filters(config: Mapping[str, str]) -> Narrowing:
     return Narrowing(
         size=config.get("size", ""),
         model=config.get("model", ""),

@@ -12,7 +12,7 @@ from functools import cached_property
 from orchestrator.model.facts import Device as Disk
 from orchestrator.model.facts import Host, LvmOsd, OsdLabel
 from orchestrator.model.names import Fsid, OsdId
-from orchestrator.planning.disks.selectors import Request, names
+from orchestrator.planning.disks.selectors import Request, device_names
 
 MINIMUM_BYTES = 5 * 1024**3
 """ceph-volume refuses smaller devices."""
@@ -68,7 +68,7 @@ class Tree:
             return ()
         found = {disk.osd.uuid: disk.osd} if disk.osd else {}
         if self._lvm_devices:
-            known = (self._lvm_devices.get(name, ()) for name in names(disk))
+            known = (self._lvm_devices.get(name, ()) for name in device_names(disk))
             found |= {label.uuid: label for labels in known for label in labels}
         for child in self.children(disk) if levels else ():
             if child.type in {"lvm", "crypt", "mpath"}:
@@ -82,7 +82,7 @@ class Tree:
         names them.
         """
         above = self.parent(disk) if disk.type == "crypt" else None
-        known = {*names(disk), *(names(above) if above else ())} - {""}
+        known = {*device_names(disk), *(device_names(above) if above else ())} - {""}
         return tuple(
             osd for osd in self.host.osds_lvm if known & {osd.db, osd.wal, *osd.db_devices}
         )
@@ -126,9 +126,9 @@ def _osd_data_refusals(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Fi
         yield "PhantomPartition", text
 
 
-def _database_refusal(served: Sequence[LvmOsd], fsid: Fsid | None) -> Finding:
-    foreign = [one for one in served if one.fsid != fsid]
-    text = f"holds the database of {', '.join(f'osd.{one.id}' for one in foreign or served)}"
+def _database_refusal(osds: Sequence[LvmOsd], fsid: Fsid | None) -> Finding:
+    foreign = [one for one in osds if one.fsid != fsid]
+    text = f"holds the database of {', '.join(f'osd.{one.id}' for one in foreign or osds)}"
     if foreign:
         return "ForeignOsd", f"{text} of cluster {foreign[0].fsid or 'unknown'}"
     return "OsdDatabase", text
@@ -200,7 +200,7 @@ def _is_partition(tree: Tree, name: str) -> bool:
     return child is not None and child.type == "part"
 
 
-def limits(disk: Disk, host: Host, request: Request) -> Iterator[Finding]:
+def request_refusals(disk: Disk, host: Host, request: Request) -> Iterator[Finding]:
     """Reasons why a device cannot be used in the way that the manifest asks for."""
     if disk.type == "loop" and not host.allow_loop_devices:
         yield "LoopNotAllowed", "set ceph_allow_loop_devices in the inventory to use loop devices"

@@ -7,7 +7,7 @@ from orchestrator.model.decisions import Decision, State
 from orchestrator.model.facts import Cluster, Device, Host
 from orchestrator.model.retirement import DESTROYED, OsdGoal, OsdRequest
 from orchestrator.planning.disks.refusals import Tree
-from orchestrator.planning.disks.selection import skipped
+from orchestrator.planning.disks.selection import mark_skipped
 
 UNKNOWN = ("RemovalsUnknown", "Ceph did not say which disks were removed or are being replaced")
 
@@ -20,7 +20,7 @@ def applied(
 ) -> tuple[Decision, ...]:
     """Correct the decisions about one host's disks, which so far follow only from the manifest."""
     if cluster and _is_unknown(cluster, requests):
-        return tuple(skipped(one, UNKNOWN) if one.wanted else one for one in decisions)
+        return tuple(mark_skipped(one, UNKNOWN) if one.wanted else one for one in decisions)
     if cluster is None or not requests or "osds" in cluster.unanswered:
         return decisions
     alive = {osd.uuid for osd in cluster.osds} - {DESTROYED}
@@ -67,7 +67,9 @@ def _name_old_osd(decision: Decision, tree: Tree, gone: dict[str, OsdRequest]) -
         return decision
     request = gone[uuids[0]]
     text = f"holds the old data of {request.name}, which `orchestrator osd {request.goal}` took out"
-    return replace(skipped(decision, ("RemovedOsd", f"{text}; the disk can be pulled")), osds=())
+    return replace(
+        mark_skipped(decision, ("RemovedOsd", f"{text}; the disk can be pulled")), osds=()
+    )
 
 
 def _hold_if_removed(decision: Decision, requests: Sequence[OsdRequest]) -> Decision:
@@ -78,7 +80,7 @@ def _hold_if_removed(decision: Decision, requests: Sequence[OsdRequest]) -> Deci
                 f"{request.name} was removed from it; "
                 f"`orchestrator osd forget {request.id}` lets it be used again"
             )
-            held = skipped(decision, ("RemovedOsd", text))
+            held = mark_skipped(decision, ("RemovedOsd", text))
             return replace(held, state=State.OSD) if held.osds else held
     return decision
 
@@ -117,7 +119,7 @@ def _assign(request: OsdRequest, decisions: list[Decision], *, ready: bool) -> l
         chosen = replace(best, wanted=wanted, reason=f"{best.reason}; it becomes {request.name}")
     else:
         text = f"it becomes {request.name} when the old {request.name} is destroyed"
-        chosen = skipped(best, ("ReservedForReplacement", text))
+        chosen = mark_skipped(best, ("ReservedForReplacement", text))
     return [chosen if one is best else one for one in decisions]
 
 

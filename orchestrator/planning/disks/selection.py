@@ -23,15 +23,15 @@ def decide(
     selector: Selector | None,
     fsid: Fsid | None,
     cloned: Collection[str] = (),
-    unasked: str = "",
+    exclusion_reason: str = "",
 ) -> tuple[Decision, ...]:
     """Decides for each device of `host` whether it becomes an OSD.
 
     `selector` says which devices the manifest asks for. If it is None, the host gets no new OSDs,
-    and the text `unasked` explains why. The list `cloned` has the uuids of OSDs that were found on
-    more than one device.
+    and the text `exclusion_reason` explains why. The list `cloned` has the uuids of OSDs that were
+    found on more than one device.
     """
-    judge = replace(_build_judge(host, selector, fsid, cloned), unasked=unasked)
+    judge = replace(_build_judge(host, selector, fsid, cloned), unasked=exclusion_reason)
     verdicts = [judge.verdict(disk) for disk in host.devices]
     if selector is None or not any(one.state is State.SELECTED for one in verdicts):
         return tuple(verdicts)
@@ -41,7 +41,7 @@ def decide(
 
 
 def _build_judge(
-    host: Host, selector: Selector | None, fsid: Fsid | None, cloned: Collection[str]
+    host: Host, selector: Selector | None, fsid: Fsid | None, duplicate_uuids: Collection[str]
 ) -> DeviceJudge:
     tree = Tree(host=host)
     found = ((disk.name, selector.request(disk)) for disk in host.devices) if selector else ()
@@ -51,11 +51,11 @@ def _build_judge(
         requests={name: request for name, request in found if request},
         metadata=metadata.resolve(selector, tree) if selector else metadata.NONE,
         fsid=fsid,
-        cloned=cloned,
+        cloned=duplicate_uuids,
     )
 
 
-def skipped(decision: Decision, finding: Finding) -> Decision:
+def mark_skipped(decision: Decision, finding: Finding) -> Decision:
     code, reason = finding
     return replace(decision, state=State.SKIPPED, code=code, reason=reason, wanted=None)
 
@@ -79,7 +79,7 @@ def _skip_if_second_path(decision: Decision, first: str) -> Decision:
     again = _is_whole_disk_with_wwn(decision.disk) and first not in {"", decision.disk.name}
     if decision.state is not State.SELECTED or not again:
         return decision
-    return skipped(
+    return mark_skipped(
         decision, ("AnotherPath", f"leads to the same disk as {first}; set up multipath for it")
     )
 
@@ -92,7 +92,7 @@ def _with_metadata(judge: DeviceJudge, verdicts: Sequence[Decision]) -> list[Dec
     ]
     settled = {
         one.disk.name: one
-        for one in metadata.applied(judge.metadata, judge.tree, judge.fsid, chosen)
+        for one in metadata.check_metadata_devices(judge.metadata, judge.tree, judge.fsid, chosen)
     }
     return [settled.get(one.disk.name, one) for one in verdicts]
 
@@ -113,6 +113,8 @@ def _apply_host_limit(narrowing: Narrowing, verdicts: Sequence[Decision]) -> Ite
     beyond = set(names[max(0, narrowing.limit - len(present)) :]) if narrowing.limit else set()
     for one in verdicts:
         if one.disk.name in beyond:
-            yield skipped(one, ("LimitReached", f"limit {narrowing.limit} of a host is reached"))
+            yield mark_skipped(
+                one, ("LimitReached", f"limit {narrowing.limit} of a host is reached")
+            )
         else:
             yield one

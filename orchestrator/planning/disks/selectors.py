@@ -10,7 +10,12 @@ from dataclasses import dataclass
 
 from orchestrator.model.facts import Device as Disk
 from orchestrator.model.spec import CephClusterSpec, Device, Node, patterns
-from orchestrator.planning.disks.osd_settings import Narrowing, OsdSettings, narrowing, settings
+from orchestrator.planning.disks.osd_settings import (
+    Narrowing,
+    OsdSettings,
+    parse_device_filters,
+    parse_osd_settings,
+)
 
 EVERY = "useAllDevices"
 
@@ -59,7 +64,7 @@ class Selector:
         """The names in the manifest's `devices` list that match no disk of the host."""
         if not self.entries:
             return ()
-        present = {name for disk in disks for name in names(disk)}
+        present = {name for disk in disks for name in device_names(disk)}
         return tuple(name for name in self.entries if name not in present)
 
     def _request_by_name(self, disk: Disk) -> Request | None:
@@ -67,7 +72,7 @@ class Selector:
 
         As in Rook, the first entry that matches the device is used.
         """
-        found = [self.entries[name] for name in names(disk) if name in self.entries]
+        found = [self.entries[name] for name in device_names(disk) if name in self.entries]
         if not found:
             return None
         entry = min(found, key=lambda one: one.order)
@@ -114,13 +119,13 @@ def paths(disk: Disk) -> tuple[str, ...]:
     return tuple(dict.fromkeys((f"/dev/{disk.name}", disk.path, *disk.links)))
 
 
-def names(disk: Disk) -> tuple[str, ...]:
+def device_names(disk: Disk) -> tuple[str, ...]:
     return (disk.name, *paths(disk))
 
 
-def named(name: str, disks: Sequence[Disk]) -> Disk | None:
+def find_device(name: str, disks: Sequence[Disk]) -> Disk | None:
     """The device that has this name, path or link."""
-    return next((disk for disk in disks if name in names(disk)), None)
+    return next((disk for disk in disks if name in device_names(disk)), None)
 
 
 def selector(spec: CephClusterSpec, node: Node | None) -> Selector:
@@ -139,8 +144,8 @@ def selector(spec: CephClusterSpec, node: Node | None) -> Selector:
         device_filter=(node.device_filter if node else "") or storage.device_filter,
         device_path_filter=(node.device_path_filter if node else "") or storage.device_path_filter,
         use_all_devices=bool(chosen),
-        settings=settings(config),
-        narrowing=narrowing(config),
+        settings=parse_osd_settings(config),
+        narrowing=parse_device_filters(config),
     )
 
 
@@ -148,6 +153,6 @@ def _entries(devices: Sequence[Device], config: Mapping[str, str]) -> dict[str, 
     found: dict[str, Entry] = {}
     for order, device in enumerate(devices):
         name = device.fullpath or device.name
-        entry = Entry(name=name, order=order, settings=settings(config, device.config))
+        entry = Entry(name=name, order=order, settings=parse_osd_settings(config, device.config))
         found.setdefault(name, entry)
     return found

@@ -12,7 +12,7 @@ from orchestrator.model.facts import Device as Disk
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName
 from orchestrator.planning.disks.refusals import LEVELS, Tree
-from orchestrator.planning.disks.selection import skipped
+from orchestrator.planning.disks.selection import mark_skipped
 
 MADE_UP = ("nvme.", "t10.")
 """A WWN with one of these prefixes is made of the disk's model and serial number.
@@ -24,25 +24,27 @@ Decided = Mapping[HostName, tuple[Decision, ...]]
 Identity = tuple[str, str, str, int]
 
 
-def without_shared(facts: Facts, decided: Decided) -> Decided:
+def skip_shared_disks(facts: Facts, decisions_by_host: Decided) -> Decided:
     """Updates the disk decisions: a disk is skipped if several hosts have selected it."""
     refused = {
         (one.host, one.disk.name): _skip_shared_disk(one, reached)
-        for reached in _group_by_identity(facts, decided).values()
+        for reached in _group_by_identity(facts, decisions_by_host).values()
         if len({one.host for one in reached}) > 1
         for one in reached
     }
     if not refused:
-        return decided
+        return decisions_by_host
     return {
         host: tuple(refused.get((host, one.disk.name), one) for one in decisions)
-        for host, decisions in decided.items()
+        for host, decisions in decisions_by_host.items()
     }
 
 
-def _group_by_identity(facts: Facts, decided: Decided) -> Mapping[Identity, Sequence[Decision]]:
+def _group_by_identity(
+    facts: Facts, decisions_by_host: Decided
+) -> Mapping[Identity, Sequence[Decision]]:
     found: dict[Identity, list[Decision]] = {}
-    for host, decisions in decided.items():
+    for host, decisions in decisions_by_host.items():
         tree = Tree(host=facts.hosts[host])
         for one in decisions:
             identity = _identity(one.disk, tree) if _is_fresh(one) else None
@@ -70,10 +72,10 @@ def _identity(disk: Disk, tree: Tree) -> Identity | None:
     return disk.wwn, disk.serial, disk.model, disk.size
 
 
-def _skip_shared_disk(decision: Decision, reached: Sequence[Decision]) -> Decision:
-    others = sorted({one.host for one in reached} - {decision.host})
+def _skip_shared_disk(decision: Decision, same_disk_decisions: Sequence[Decision]) -> Decision:
+    others = sorted({one.host for one in same_disk_decisions} - {decision.host})
     text = (
         f"{', '.join(others)} would use the same disk, as its WWN shows; name it only for "
         "the host that should use it"
     )
-    return replace(skipped(decision, ("SharedDisk", text)), missed=True)
+    return replace(mark_skipped(decision, ("SharedDisk", text)), missed=True)

@@ -77,10 +77,10 @@ def _short_name(name: str) -> str:
 
 
 def _ambiguous_entries(
-    found: Sequence[tuple[Node, tuple[HostName, ...]]],
+    matches: Sequence[tuple[Node, tuple[HostName, ...]]],
 ) -> Iterator[tuple[Reason, tuple[HostName, ...]]]:
     taken: dict[HostName, str] = {}
-    for node, names in found:
+    for node, names in matches:
         if len(names) > 1:
             text = f"storage.nodes names {node.name}, and the inventory has {', '.join(names)}; "
             yield _refusal(f"{text}write the full name of the one that is meant"), names

@@ -20,7 +20,7 @@ from orchestrator.planning.disks import (
     shared_disks,
     storage_nodes,
 )
-from orchestrator.planning.disks.selectors import Selector, names
+from orchestrator.planning.disks.selectors import Selector, device_names
 from orchestrator.planning.placement import host_choice, host_rules
 
 OUTSIDE = f"it is not in the inventory's group {GROUPS[DaemonType.OSD]}"
@@ -40,7 +40,7 @@ class Survey:
     @cached_property
     def hosts(self) -> tuple[Host, ...]:
         """Hosts that may have OSDs, whether they answered or not."""
-        return host_choice.eligible(self.facts, DaemonType.OSD)
+        return host_choice.eligible_hosts(self.facts, DaemonType.OSD)
 
     @cached_property
     def assignment(self) -> storage_nodes.Assignment:
@@ -48,15 +48,15 @@ class Survey:
 
     @cached_property
     def places(self) -> osd_places.Places:
-        return osd_places.places(self.facts, self.fsid)
+        return osd_places.locate_osds(self.facts, self.fsid)
 
     @cached_property
     def cloned(self) -> frozenset[str]:
-        return osd_places.duplicates(self.places)
+        return osd_places.duplicate_uuids(self.places)
 
     @cached_property
     def moved(self) -> tuple[osd_places.Moved, ...]:
-        return tuple(osd_places.moved(self.facts, self.places))
+        return tuple(osd_places.find_moved_osds(self.facts, self.places))
 
     @cached_property
     def decisions(self) -> Mapping[HostName, tuple[Decision, ...]]:
@@ -69,7 +69,7 @@ class Survey:
         cluster, hosts = self.facts.cluster, self.facts.hosts
         return {
             name: retired_disks.applied(cluster, self.requests, hosts[name], decisions)
-            for name, decisions in shared_disks.without_shared(self.facts, alone).items()
+            for name, decisions in shared_disks.skip_shared_disks(self.facts, alone).items()
         }
 
     @cached_property
@@ -101,7 +101,7 @@ class Survey:
 
     def _refusal(self, host: Host) -> str:
         return (
-            inventory_groups.outside(host, self.alike)
+            inventory_groups.exclusion_message(host, self.alike)
             or retirement.host_refusal(self.facts, host.name)
             or host_rules.osd_refusal(self.spec, host)
             or self.conflicts.get(host.name, "")
@@ -114,9 +114,9 @@ class Survey:
 
         Empty unless `useAllNodes` is set, because otherwise the manifest lists the hosts itself.
         """
-        groups = inventory_groups.existing(self.facts.hosts.values())
+        groups = inventory_groups.group_names(self.facts.hosts.values())
         every = self.spec.storage.use_all_nodes
-        return inventory_groups.alike(DaemonType.OSD, groups) if every else ()
+        return inventory_groups.similar_groups(DaemonType.OSD, groups) if every else ()
 
     @cached_property
     def conflicts(self) -> Mapping[HostName, str]:
@@ -153,7 +153,7 @@ class Survey:
         holders = Counter(
             name
             for host in hosts
-            for name in listed & {one for disk in host.devices for one in names(disk)}
+            for name in listed & {one for disk in host.devices for one in device_names(disk)}
         )
         fewest = 1 if all(host.reachable for host in hosts) else 0
         return frozenset(name for name in listed if fewest <= holders[name] <= len(hosts) / 2)

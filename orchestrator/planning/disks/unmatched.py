@@ -20,4 +20,4 @@ def unmatched(survey: Survey) -> Iterator[Reason]:
     for host in survey.hosts:
         selector = survey.selector(host)
         if selector and host.reachable:
-            yield from unused_disks.absent(host, selector)
+            yield from unused_disks.missing_device_notices(host, selector)

@@ -12,7 +12,7 @@ SHOWN = 8
 """How many reasons or names one message lists. A host can have hundreds of devices."""
 
 
-def mistakes(decisions: Sequence[Decision]) -> Iterator[Reason]:
+def impossible_setting_reasons(decisions: Sequence[Decision]) -> Iterator[Reason]:
     """Reports settings of the manifest that are impossible for a device.
 
     If several devices of a host have the same problem, it is reported once.
@@ -25,7 +25,7 @@ def mistakes(decisions: Sequence[Decision]) -> Iterator[Reason]:
             yield Reason(code=one.code, host=one.host, message=f"{what}{one.reason}")
 
 
-def devices(
+def unused_device_notices(
     host: Host, selector: Selector, decisions: Sequence[Decision], optional: Collection[str]
 ) -> Iterator[Reason]:
     """Says which devices of the host are not used, although the manifest asks for them.
@@ -39,10 +39,12 @@ def devices(
     elif missed:
         text = f"not used: {_reasons(missed)}"
         yield Reason(code="DevicesSkipped", host=host.name, message=text)
-    yield from absent(host, selector, optional)
+    yield from missing_device_notices(host, selector, optional)
 
 
-def absent(host: Host, selector: Selector, optional: Collection[str] = ()) -> Iterator[Reason]:
+def missing_device_notices(
+    host: Host, selector: Selector, optional: Collection[str] = ()
+) -> Iterator[Reason]:
     """Says that the host has no devices at all, or lacks devices that the manifest names."""
     if not host.devices:
         yield _no_devices_reason(host, "it has no block devices")
@@ -62,14 +64,14 @@ def _reasons(decisions: Sequence[Decision]) -> str:
 
 
 def _missing_device_reasons(host: Host, unmet: Sequence[str]) -> Iterator[Reason]:
-    """Reports `devices` entries for which the host has no device.
+    """Reports device names in the manifest for which the host has no device.
 
-    A common mistake is a pattern in `name`. Patterns do not work there, so the message explains
-    that.
+    A common mistake is a pattern in `devices[].name`. Patterns do not work there, so the
+    message explains that.
     """
     if unmet:
         text = f"no device of this host is named {_format_names(unmet)}"
-        if any(patterns.resembles(name) for name in unmet):
+        if any(patterns.looks_like_regex(name) for name in unmet):
             text += "; a name is taken literally, deviceFilter is the field for a pattern"
         yield Reason(code="DeviceNotFound", host=host.name, message=text)
 
@@ -79,7 +81,9 @@ def _format_names(names: Sequence[str]) -> str:
     return f"{', '.join(names[:SHOWN])}{more}"
 
 
-def kept(host: Host, decisions: Sequence[Decision], excluded: str = "") -> Iterator[Reason]:
+def unlisted_osd_notices(
+    host: Host, decisions: Sequence[Decision], excluded: str = ""
+) -> Iterator[Reason]:
     """Says that OSDs keep running, although the manifest does not ask for their devices.
 
     `excluded` is the reason why this host gets no new OSDs. It is empty if the host may get new

@@ -17,8 +17,8 @@ from orchestrator.planning.disks.refusals import (
     MINIMUM_BYTES,
     Finding,
     Tree,
-    limits,
     refusals,
+    request_refusals,
 )
 from orchestrator.planning.disks.selectors import EVERY, Request, Selector
 
@@ -100,7 +100,7 @@ class DeviceJudge:
             return self._verdict(disk, found or self._not_selected_reason(disk))
         mismatch = self.selector.narrowing.mismatch(disk)
         found = found or (("NotMatched", mismatch) if mismatch else None)
-        found = found or next(limits(disk, self.tree.host, request), None)
+        found = found or next(request_refusals(disk, self.tree.host, request), None)
         if found is None:
             return self._selected_verdict(disk, request)
         return self._refused_verdict(disk, request, found, meant=not mismatch)

@@ -23,19 +23,19 @@ WORKSTATION = (
 OUTSIDER = "it does not answer, and no group of the cluster's daemons names it"
 
 
-def of(facts: Facts, *, deleting: bool = False) -> Facts:
+def drop_unrelated_hosts(facts: Facts, *, deleting: bool = False) -> Facts:
     """Returns `facts` without the hosts that do not belong to the cluster.
 
     A machine with two names in the inventory is kept once. If no host belongs to the cluster, all
     hosts are kept.
     """
     own = _keep_cluster_hosts(facts, deleting=deleting)
-    return same_machine.merged(own, same_machine.doubled(own))
+    return same_machine.merge_duplicates(own, same_machine.find_duplicates(own))
 
 
-def doubled(facts: Facts) -> tuple[Reason, ...]:
+def duplicate_machine_reasons(facts: Facts) -> tuple[Reason, ...]:
     """Reports machines of the cluster that have two names in the inventory."""
-    return tuple(same_machine.reasons(same_machine.doubled(_keep_cluster_hosts(facts))))
+    return tuple(same_machine.reasons(same_machine.find_duplicates(_keep_cluster_hosts(facts))))
 
 
 def _keep_cluster_hosts(facts: Facts, *, deleting: bool = False) -> Facts:
@@ -104,13 +104,14 @@ class _Inventory:
 
     @cached_property
     def _groups(self) -> frozenset[str]:
-        return inventory_groups.existing(self.facts.hosts.values())
+        return inventory_groups.group_names(self.facts.hosts.values())
 
     @cached_property
     def _groups_by_daemon_type(self) -> Mapping[DaemonType, frozenset[str]]:
         """For each type of daemon, the groups whose hosts get new daemons of this type."""
         return {
-            kind: frozenset(inventory_groups.restricting(kind, self._groups)) for kind in DaemonType
+            kind: frozenset(inventory_groups.allowed_groups(kind, self._groups))
+            for kind in DaemonType
         }
 
     def _is_member(self, host: Host) -> bool:
@@ -173,7 +174,7 @@ class _Inventory:
         yield from (f"osd.{osd.id}" for osd in cluster.osds)
 
 
-def left_out(facts: Facts) -> Iterator[tuple[HostName, str]]:
+def unrelated_hosts(facts: Facts) -> Iterator[tuple[HostName, str]]:
     """The hosts of the inventory that do not belong to the cluster, each with the reason."""
     kept = _keep_cluster_hosts(facts).hosts
     for name in facts.hosts:
@@ -183,7 +184,7 @@ def left_out(facts: Facts) -> Iterator[tuple[HostName, str]]:
 
 def notices(facts: Facts) -> Iterator[Reason]:
     """Reports that `localhost` is not used for the cluster, although Ceph is installed on it."""
-    for name, why in left_out(facts):
+    for name, why in unrelated_hosts(facts):
         host = facts.hosts[name]
         if is_localhost(name) and {"ceph-mon", "ceph-osd"} & set(host.binaries):
             yield Reason(code="HostExcluded", host=name, message=f"nothing is done here: {why}")

@@ -24,7 +24,7 @@ IN = "In"
 NOT_IN = "NotIn"
 
 
-def resolved(spec: CephClusterSpec, facts: Facts) -> CephClusterSpec:
+def resolve_in_spec(spec: CephClusterSpec, facts: Facts) -> CephClusterSpec:
     """Returns `spec`, with the host names in node affinities replaced by inventory names."""
     hosts = tuple(facts.hosts.values())
     if not spec.placement or any(host.pods or HOSTNAME in host.labels for host in hosts):
@@ -48,20 +48,21 @@ def _hosts_with_daemon(kind: str, hosts: Sequence[Host]) -> Iterator[HostName]:
 
 
 def _resolve_placement(
-    asked: Placement, hosts: Sequence[Host], holders: Collection[HostName]
+    placement: Placement, hosts: Sequence[Host], hosts_with_daemon: Collection[HostName]
 ) -> Placement:
-    affinity = asked.node_affinity
+    affinity = placement.node_affinity
     if affinity is None:
-        return asked
+        return placement
 
     def term(one: NodeSelectorTerm) -> NodeSelectorTerm:
         return NodeSelectorTerm(
             match_expressions=tuple(
-                _resolve_requirement(each, HOSTNAME, hosts, holders)
+                _resolve_requirement(each, HOSTNAME, hosts, hosts_with_daemon)
                 for each in one.match_expressions
             ),
             match_fields=tuple(
-                _resolve_requirement(each, NAME_FIELD, hosts, holders) for each in one.match_fields
+                _resolve_requirement(each, NAME_FIELD, hosts, hosts_with_daemon)
+                for each in one.match_fields
             ),
         )
 
@@ -74,25 +75,28 @@ def _resolve_placement(
             one.model_copy(update={"preference": term(one.preference)}) for one in preferred
         ),
     )
-    return asked.model_copy(update={"node_affinity": found})
+    return placement.model_copy(update={"node_affinity": found})
 
 
 def _resolve_requirement(
-    asked: Requirement, key: str, hosts: Sequence[Host], holders: Collection[HostName]
+    requirement: Requirement,
+    key: str,
+    hosts: Sequence[Host],
+    hosts_with_daemon: Collection[HostName],
 ) -> Requirement:
     """Replaces the host names in a node selector requirement with inventory names.
 
     A short name may match several hosts. Then `In` selects none of them. `NotIn` excludes all of
-    them, except hosts that already have such a daemon (`holders`).
+    them, except hosts that already have such a daemon (`hosts_with_daemon`).
     """
-    if asked.key != key or asked.operator not in {IN, NOT_IN}:
-        return asked
+    if requirement.key != key or requirement.operator not in {IN, NOT_IN}:
+        return requirement
     values: list[str] = []
     for name, meant in zip(
-        asked.values, storage_nodes.matching_hosts(asked.values, hosts), strict=True
+        requirement.values, storage_nodes.matching_hosts(requirement.values, hosts), strict=True
     ):
-        if asked.operator == IN:
+        if requirement.operator == IN:
             values += meant if len(meant) == 1 else [name]
         else:
-            values += [name, *(one for one in meant if one not in holders)]
-    return asked.model_copy(update={"values": tuple(dict.fromkeys(map(str, values)))})
+            values += [name, *(one for one in meant if one not in hosts_with_daemon)]
+    return requirement.model_copy(update={"values": tuple(dict.fromkeys(map(str, values)))})

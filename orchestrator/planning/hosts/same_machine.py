@@ -15,7 +15,7 @@ from orchestrator.model.plan import Reason
 Doubled = Sequence[Sequence[Host]]
 
 
-def doubled(facts: Facts) -> Doubled:
+def find_duplicates(facts: Facts) -> Doubled:
     """Groups of hosts that are one machine: they have the same host name, addresses and boot id."""
     found: dict[object, list[Host]] = {}
     for host in facts.hosts.values():
@@ -25,22 +25,22 @@ def doubled(facts: Facts) -> Doubled:
     return tuple(hosts for hosts in found.values() if len(hosts) > 1)
 
 
-def reasons(found: Doubled) -> Iterator[Reason]:
-    for hosts in found:
+def reasons(duplicates: Doubled) -> Iterator[Reason]:
+    for hosts in duplicates:
         names = " and ".join(str(host.name) for host in hosts)
         text = f"{names} are one machine; keep one of them in the inventory"
         yield Reason(code="SameMachine", message=text)
 
 
-def merged(facts: Facts, found: Doubled) -> Facts:
+def merge_duplicates(facts: Facts, duplicates: Doubled) -> Facts:
     """Returns the facts, with all inventory entries of the same machine merged into one host.
 
     The merged host has the name of the first entry, and the groups and labels of all entries.
     """
-    if not found:
+    if not duplicates:
         return facts
-    first = {hosts[0].name: _merge_hosts(hosts) for hosts in found}
-    others = {host.name for hosts in found for host in hosts[1:]}
+    first = {hosts[0].name: _merge_hosts(hosts) for hosts in duplicates}
+    others = {host.name for hosts in duplicates for host in hosts[1:]}
     kept = {name: first.get(name, one) for name, one in facts.hosts.items() if name not in others}
     return replace(facts, hosts=MappingProxyType(kept))
 

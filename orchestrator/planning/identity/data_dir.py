@@ -14,7 +14,7 @@ from orchestrator.model.spec import CephClusterSpec
 DEFAULT = "/var/lib/rook"
 
 
-def refused(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
+def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     """Blocks the plan if `dataDirHostPath` differs from the folder that the mons use now."""
     wanted = posixpath.normpath(spec.data_dir_host_path or DEFAULT)
     held = {posixpath.normpath(one) for host in facts.hosts.values() for one in host.data_dirs}

@@ -15,7 +15,7 @@ from orchestrator.model.facts import Facts, Host
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Reason
 from orchestrator.planning.identity import other_clusters
-from orchestrator.planning.identity.identity import Claim, claims_of, listed
+from orchestrator.planning.identity.identity import Claim, format_locations, fsids_on_host
 
 Foreign = Mapping[HostName, Sequence[Claim]]
 
@@ -38,15 +38,15 @@ def exclude(facts: Facts) -> tuple[Facts, tuple[Reason, ...]]:
     return replace(facts, hosts=MappingProxyType(hosts)), tuple(reasons.values())
 
 
-def _hosts_of_other_tools(facts: Facts, ours: Fsid) -> dict[HostName, Reason]:
+def _hosts_of_other_tools(facts: Facts, our_fsid: Fsid) -> dict[HostName, Reason]:
     """Hosts on which another tool runs daemons of our cluster, each with a reason.
 
     A new mon would be in conflict with these daemons, so such hosts are left out.
     """
     return {
-        host.name: other_clusters.unmanaged(host, other)
+        host.name: other_clusters.other_manager_reason(host, other)
         for host in facts.hosts.values()
-        if (other := other_clusters.taken_over(host, ours))
+        if (other := other_clusters.find_other_manager(host, our_fsid))
     }
 
 
@@ -57,16 +57,16 @@ def _our_fsid(facts: Facts) -> Fsid:
     return Fsid("") if seen and stored and seen != stored else seen or stored
 
 
-def _foreign_fsids_by_host(facts: Facts, ours: Fsid) -> Foreign:
+def _foreign_fsids_by_host(facts: Facts, our_fsid: Fsid) -> Foreign:
     claims = {
-        host.name: tuple(claim for claim in claims_of(host) if claim.fsid != ours)
+        host.name: tuple(claim for claim in fsids_on_host(host) if claim.fsid != our_fsid)
         for host in facts.hosts.values()
     }
     return {name: found for name, found in claims.items() if found}
 
 
-def _has_running_daemon(found: Foreign) -> bool:
-    return any(claim.alive for claims in found.values() for claim in claims)
+def _has_running_daemon(claims_by_host: Foreign) -> bool:
+    return any(claim.alive for claims in claims_by_host.values() for claim in claims)
 
 
 def _mark_unreachable(host: Host) -> Host:
@@ -75,13 +75,14 @@ def _mark_unreachable(host: Host) -> Host:
     )
 
 
-def _reason(name: HostName, ours: Fsid, claims: Sequence[Claim]) -> Reason:
+def _reason(name: HostName, our_fsid: Fsid, claims: Sequence[Claim]) -> Reason:
     theirs = ", ".join(dict.fromkeys(claim.fsid for claim in claims))
-    places = listed([claim.where for claim in claims])
+    places = format_locations([claim.where for claim in claims])
     return Reason(
         code="FsidMismatch",
         host=name,
-        message=f"holds the Ceph cluster {theirs} ({places}) and this cluster is {ours}; nothing "
+        message=f"holds the Ceph cluster {theirs} ({places}) "
+        f"and this cluster is {our_fsid}; nothing "
         "was changed on this host. Remove those remains if nobody needs them, or leave the host "
         "out of the inventory",
     )

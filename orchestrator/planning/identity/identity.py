@@ -52,11 +52,13 @@ class Claim:
     alive: bool = False
 
 
-def identify(facts: Facts, mon_hosts: Sequence[Host], despite: Collection[Fsid] = ()) -> Identity:
+def identify(
+    facts: Facts, mon_hosts: Sequence[Host], tolerated_fsids: Collection[Fsid] = ()
+) -> Identity:
     """Identifies the cluster on the hosts: it is an existing one, a new one, or unknown.
 
     `mon_hosts` are all hosts that may have a mon. Other clusters on the hosts do not block a new
-    cluster if their fsids are in the list `despite`.
+    cluster if their fsids are in the list `tolerated_fsids`.
     """
     contained = tuple(_containerized_reasons(facts))
     if contained:
@@ -69,10 +71,10 @@ def identify(facts: Facts, mon_hosts: Sequence[Host], despite: Collection[Fsid] 
     unreadable = tuple(_unreadable_mon_reasons(facts))
     if unreadable:
         return Unknown(reasons=unreadable)
-    return _identify_new_cluster(facts, mon_hosts, claims, despite)
+    return _identify_new_cluster(facts, mon_hosts, claims, tolerated_fsids)
 
 
-def doubtful(facts: Facts) -> Reason | None:
+def fsid_conflict(facts: Facts) -> Reason | None:
     """Reports conflicting fsids that make the cluster's identity unclear. None if all match.
 
     The fsid from the mon quorum is compared with the stored fsid. If neither exists, the fsids on
@@ -107,12 +109,12 @@ def _claims(facts: Facts) -> Iterator[Claim]:
     if facts.cluster and facts.cluster.fsid:
         yield Claim(fsid=facts.cluster.fsid, where=QUORUM, alive=True)
     for host in facts.hosts.values():
-        yield from claims_of(host)
+        yield from fsids_on_host(host)
     if facts.identity:
         yield Claim(fsid=facts.identity.fsid, where=STORED)
 
 
-def claims_of(host: Host) -> Iterator[Claim]:
+def fsids_on_host(host: Host) -> Iterator[Claim]:
     """The fsids found on `host`: in ceph.conf, in the data of mons, and in running OSDs.
 
     The disk of a stopped OSD does not count here.
@@ -132,7 +134,7 @@ def _mismatch(claims: Sequence[Claim]) -> Reason:
     places: dict[Fsid, list[str]] = {}
     for claim in claims:
         places.setdefault(claim.fsid, []).append(claim.where)
-    found = "; ".join(f"{fsid} in {listed(wheres)}" for fsid, wheres in places.items())
+    found = "; ".join(f"{fsid} in {format_locations(wheres)}" for fsid, wheres in places.items())
     return Reason(
         code="FsidMismatch",
         message=f"hosts belong to more than one Ceph cluster: {found}. "
@@ -141,9 +143,9 @@ def _mismatch(claims: Sequence[Claim]) -> Reason:
     )
 
 
-def listed(wheres: Sequence[str]) -> str:
-    more = f" and {len(wheres) - SHOWN} more places" if len(wheres) > SHOWN else ""
-    return ", ".join(wheres[:SHOWN]) + more
+def format_locations(locations: Sequence[str]) -> str:
+    more = f" and {len(locations) - SHOWN} more places" if len(locations) > SHOWN else ""
+    return ", ".join(locations[:SHOWN]) + more
 
 
 def _unreadable_mon_reasons(facts: Facts) -> Iterator[Reason]:
@@ -163,19 +165,22 @@ def _unreadable_mon_reasons(facts: Facts) -> Iterator[Reason]:
 
 def _containerized_reasons(facts: Facts) -> Iterator[Reason]:
     for host in facts.hosts.values():
-        if other := other_clusters.contained(host):
-            yield other_clusters.unmanaged(host, other)
+        if other := other_clusters.find_containerized_cluster(host):
+            yield other_clusters.other_manager_reason(host, other)
 
 
 def _identify_new_cluster(
-    facts: Facts, mon_hosts: Sequence[Host], claims: Sequence[Claim], despite: Collection[Fsid]
+    facts: Facts,
+    mon_hosts: Sequence[Host],
+    claims: Sequence[Claim],
+    tolerated_fsids: Collection[Fsid],
 ) -> Identity:
-    if facts.identity and facts.identity.established and facts.identity.fsid in despite:
+    if facts.identity and facts.identity.established and facts.identity.fsid in tolerated_fsids:
         facts = replace(facts, identity=None)  # the user has given up this cluster
         claims = [claim for claim in claims if claim.where != STORED]
     begun = facts.identity or any(mon.data for _, mon in facts.daemons(DaemonType.MON))
-    others = other_clusters.refused(
-        facts, despite, begun=bool(begun), claimed={claim.fsid for claim in claims}
+    others = other_clusters.blocking_reasons(
+        facts, tolerated_fsids, begun=bool(begun), claimed={claim.fsid for claim in claims}
     )
     if others:
         return Unknown(reasons=others)

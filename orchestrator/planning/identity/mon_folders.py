@@ -12,7 +12,7 @@ from orchestrator.model.consent import DESPITE
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import Fsid
 from orchestrator.model.plan import PlacedMon, Reason
-from orchestrator.model.wording import some
+from orchestrator.model.wording import join_limited
 
 SHOWN = 5
 
@@ -28,25 +28,27 @@ class Folder:
     needed: bool
 
 
-def taken(facts: Facts, mons: Sequence[PlacedMon], despite: Collection[Fsid]) -> Iterator[Reason]:
+def leftover_data_reasons(
+    facts: Facts, mons: Sequence[PlacedMon], tolerated_fsids: Collection[Fsid]
+) -> Iterator[Reason]:
     """Reports other clusters whose leftover mon data blocks the creation of the new mons.
 
-    The user may choose to ignore some clusters (`despite`). These are reported only if a new mon
-    needs the same folder.
+    The user may choose to ignore some clusters (`tolerated_fsids`). These are reported only if a
+    new mon needs the same folder.
     """
     places = {(mon.host, mon.name) for mon in mons}
     found: dict[Fsid, list[Folder]] = {}
     for name in dict.fromkeys(mon.host for mon in mons if mon.host):
         for one in facts.hosts[name].other_mons:
             needed = (name, one.id) in places
-            if needed or one.fsid not in despite:
+            if needed or one.fsid not in tolerated_fsids:
                 folder = Folder(where=f"{name}:{one.path}", needed=needed)
                 found.setdefault(one.fsid, []).append(folder)
     return (_reason(fsid, folders) for fsid, folders in found.items())
 
 
 def _reason(fsid: Fsid, folders: Sequence[Folder]) -> Reason:
-    places = some([one.where for one in folders], SHOWN)
+    places = join_limited([one.where for one in folders], SHOWN)
     text = (
         f"nodes hold mons of another Ceph cluster: {fsid or 'its fsid cannot be read'} ({places}); "
         "nothing of it is touched. To go on with that cluster, restore its Secret rook-ceph-mon "

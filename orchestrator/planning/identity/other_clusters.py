@@ -13,7 +13,7 @@ from orchestrator.model.consent import DESPITE
 from orchestrator.model.facts import DaemonType, Facts, Host, Listener, OtherCluster
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import PlacedMon, Reason
-from orchestrator.model.wording import some
+from orchestrator.model.wording import join_limited
 
 SHOWN = 3
 CONTAINERS, ANOTHER_NAME = "ceph-ansible", "another name"
@@ -34,12 +34,12 @@ class Sign:
     running: bool = False
 
 
-def refused(
-    facts: Facts, despite: Collection[Fsid], *, begun: bool, claimed: Collection[Fsid]
+def blocking_reasons(
+    facts: Facts, tolerated_fsids: Collection[Fsid], *, begun: bool, claimed: Collection[Fsid]
 ) -> tuple[Reason, ...]:
     """Reports other clusters on the hosts that block the creation of a new cluster.
 
-    - `despite`: clusters that the user wants to ignore
+    - `tolerated_fsids`: clusters that the user wants to ignore
     - `begun`: whether our cluster is partly created; then only running daemons block
     - `claimed`: clusters that may be our own; they block only if another tool runs their daemons
     """
@@ -48,13 +48,13 @@ def refused(
         for sign in _signs(host):
             ours = sign.fsid in claimed
             counts = bool(sign.keeper) if ours else sign.running or not begun
-            if counts and sign.fsid not in despite:
+            if counts and sign.fsid not in tolerated_fsids:
                 found.setdefault(sign.fsid, []).append(sign)
     left = tuple(_enabled_unformed_mons(facts)) if begun else ()
     return tuple(_reason(fsid, signs, left) for fsid, signs in found.items())
 
 
-def contained(host: Host) -> OtherCluster | None:
+def find_containerized_cluster(host: Host) -> OtherCluster | None:
     """The cluster that ceph-ansible runs in containers on this host. None if there is none.
 
     Its systemd units have the same names as the units of Ceph's packages. So without this check,
@@ -63,13 +63,13 @@ def contained(host: Host) -> OtherCluster | None:
     return next((one for one in host.other_clusters if one.keeper == CONTAINERS), None)
 
 
-def taken_over(host: Host, fsid: Fsid) -> OtherCluster | None:
+def find_other_manager(host: Host, fsid: Fsid) -> OtherCluster | None:
     """Evidence that another tool runs this cluster's daemons on the host, or None."""
     found = (one for one in host.other_clusters if one.running and one.fsid == fsid)
-    return contained(host) or next(found, None)
+    return find_containerized_cluster(host) or next(found, None)
 
 
-def unmanaged(host: Host, other: OtherCluster) -> Reason:
+def other_manager_reason(host: Host, other: OtherCluster) -> Reason:
     text = (
         f"{_describe_cluster(other.keeper)}: {other.fsid or 'its fsid is not known'} "
         f"({host.name}:{other.path}); this tool does not manage it"
@@ -77,7 +77,7 @@ def unmanaged(host: Host, other: OtherCluster) -> Reason:
     return Reason(code="OtherCluster", host=host.name, message=text)
 
 
-def busy_ports(facts: Facts, mons: Sequence[PlacedMon]) -> Iterator[Reason]:
+def port_conflict_reasons(facts: Facts, mons: Sequence[PlacedMon]) -> Iterator[Reason]:
     """Reports ports that new mons need, but that another program uses."""
     for mon in mons:
         host = facts.hosts.get(mon.host) if mon.host else None
@@ -91,9 +91,9 @@ def busy_ports(facts: Facts, mons: Sequence[PlacedMon]) -> Iterator[Reason]:
                 yield Reason(code="PortInUse", host=mon.host, message=text)
 
 
-def _has_port_conflict(mon: PlacedMon, one: Listener) -> bool:
-    ports = {port for _, _, port in endpoints.parts(mon.addrs)}
-    return one.port in ports and one.address in (*ANYWHERE, mon.address)
+def _has_port_conflict(mon: PlacedMon, listener: Listener) -> bool:
+    ports = {port for _, _, port in endpoints.parse_address_vector(mon.addrs)}
+    return listener.port in ports and listener.address in (*ANYWHERE, mon.address)
 
 
 def _signs(host: Host) -> Iterator[Sign]:
@@ -112,14 +112,16 @@ def _signs(host: Host) -> Iterator[Sign]:
             yield Sign(fsid=fsid, host=host.name, what=name)
 
 
-def _reason(fsid: Fsid, signs: Sequence[Sign], left: Sequence[str]) -> Reason:
+def _reason(fsid: Fsid, signs: Sequence[Sign], enabled_mons: Sequence[str]) -> Reason:
     keeper = next((sign.keeper for sign in signs if sign.keeper), "")
     running = any(sign.running for sign in signs)
     telling = [sign for sign in signs if sign.keeper == keeper]  # omit disks if a tool is known
     places = "; ".join(_format_locations(telling))
     what = _describe_cluster(keeper) if keeper or running else "disks hold OSDs of another cluster"
     name = fsid or "its fsid is not known"
-    remains = f". {', '.join(left)} would take its ports after a reboot" if left else ""
+    remains = (
+        f". {', '.join(enabled_mons)} would take its ports after a reboot" if enabled_mons else ""
+    )
     return Reason(
         code="OtherCluster",
         message=f"{what}: {name} ({places}); {_remedy(fsid, keeper, running=running)}{remains}",
@@ -136,20 +138,20 @@ def _format_locations(signs: Sequence[Sign]) -> Iterator[str]:
         held.setdefault(sign.host, []).append(sign.what)
     alike: dict[str, list[HostName]] = {}
     for host, what in held.items():
-        alike.setdefault(some(what, SHOWN), []).append(host)
-    return (f"{some(hosts, SHOWN)}: {what}" for what, hosts in alike.items())
+        alike.setdefault(join_limited(what, SHOWN), []).append(host)
+    return (f"{join_limited(hosts, SHOWN)}: {what}" for what, hosts in alike.items())
 
 
-def _describe_cluster(keeper: str) -> str:
-    if keeper == CONTAINERS:
+def _describe_cluster(tool: str) -> str:
+    if tool == CONTAINERS:
         return "a cluster that ceph-ansible runs in containers"
-    if keeper == ANOTHER_NAME:
+    if tool == ANOTHER_NAME:
         return "a cluster whose name is not ceph"
-    return f"a cluster that {keeper} runs" if keeper else "a mon runs outside Ceph's packaged units"
+    return f"a cluster that {tool} runs" if tool else "a mon runs outside Ceph's packaged units"
 
 
-def _remedy(fsid: Fsid, keeper: str, *, running: bool) -> str:
-    lives = keeper or running
+def _remedy(fsid: Fsid, tool: str, *, running: bool) -> str:
+    lives = tool or running
     first = (
         "this tool does not manage it. Leave its hosts out of the inventory"
         if lives

@@ -3,14 +3,14 @@
 from collections.abc import Mapping
 
 from orchestrator.model.facts import Cluster
-from orchestrator.planning.upgrades.releases import Version, dotted, version
+from orchestrator.planning.upgrades.releases import Version, format_version, parse_version
 
 SINCE: Version = (18, 2, 0)
 
 
 def running(cluster: Cluster) -> set[Version]:
     listed = cluster.versions.get("overall")
-    found = map(version, listed) if isinstance(listed, Mapping) else ()
+    found = map(parse_version, listed) if isinstance(listed, Mapping) else ()
     return {one for one in found if one}
 
 
@@ -20,7 +20,7 @@ def refusal(cluster: Cluster) -> str:
     if oldest >= SINCE:
         return ""
     return (
-        f"Ceph {dotted(oldest)} cannot be relied on to accept the old and the new key "
+        f"Ceph {format_version(oldest)} cannot be relied on to accept the old and the new key "
         "at the same time; upgrade to Ceph 18 or later"
     )
 

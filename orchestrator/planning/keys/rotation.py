@@ -235,7 +235,7 @@ class Rotation:
     def _delivery_variables(self, batch: Sequence[Member]) -> dict[str, object]:
         """A daemon that is down cannot be told its key. It restarts, and nobody waits for it."""
         working = [one for one in batch if not one.obstacle and not one.shared]
-        consent = stop_consent.consent(self.context.spec, len(self.cluster.osds))
+        consent = stop_consent.restart_policy(self.context.spec, len(self.cluster.osds))
         return {
             "keys_group": batch[0].group if batch else "",
             "keys_users": [one.name for one in batch if one.has_key],

@@ -22,7 +22,7 @@ PASSWORD = SecretKey(name="rook-ceph-dashboard-password", key="password")
 """The Secret for the dashboard password, named as in Rook. A user may create it in advance."""
 
 
-def planned(context: Context) -> tuple[DashboardSetup | None, tuple[Change, ...]]:
+def plan_setup(context: Context) -> tuple[DashboardSetup | None, tuple[Change, ...]]:
     """The setup that the dashboard still needs, and the plan entries that describe it.
 
     The first value is None if nothing must be set up.
@@ -56,34 +56,46 @@ def _current_state(cluster: Cluster | None) -> Seen | None:
     return Seen()
 
 
-def _certificate_changes(context: Context, seen: Seen) -> Iterator[Change]:
+def _certificate_changes(context: Context, current: Seen) -> Iterator[Change]:
     cluster = context.facts.cluster
     files = cluster and any(one.name == "mgr/dashboard/crt_file" for one in cluster.config)
-    if context.spec.dashboard.ssl and not seen.certificate and not files:
+    if context.spec.dashboard.ssl and not current.certificate and not files:
         reason = "spec.dashboard.ssl is on and there is none: a self-signed one is made"
         yield Change(action=Action.CREATE, subject="dashboard certificate", reason=reason)
 
 
-def _admin_user_changes(seen: Seen, given: str) -> Iterator[Change]:
+def _admin_user_changes(current: Seen, password_digest: str) -> Iterator[Change]:
     """The change that creates the dashboard user `admin`, or updates its password.
 
-    The argument `given` is the digest of the password in the Secret. If it is empty, an existing
-    password stays.
+    The argument `password_digest` is the digest of the password in the Secret. If it is empty, an
+    existing password stays.
     """
-    if ADMIN not in seen.users:
-        source = f"of ceph_secrets, {PASSWORD.name}" if given else "that the host makes at random"
+    if ADMIN not in current.users:
+        source = (
+            f"of ceph_secrets, {PASSWORD.name}"
+            if password_digest
+            else "that the host makes at random"
+        )
         reason = f"there is none; it gets the password {source}"
         yield Change(action=Action.CREATE, subject=f"dashboard user {ADMIN}", reason=reason)
-    elif given and seen.password != given:
-        was = option_values.hidden(seen.password) if seen.password else "one that others set"
-        reason = f"{option_values.hidden(given)} instead of {was}"
+    elif password_digest and current.password != password_digest:
+        was = (
+            option_values.short_digest(current.password)
+            if current.password
+            else "one that others set"
+        )
+        reason = f"{option_values.short_digest(password_digest)} instead of {was}"
         yield Change(action=Action.UPDATE, subject="dashboard password", reason=reason)
 
 
-def starting(context: Context) -> Iterator[Reason]:
+def still_starting_reasons(context: Context) -> Iterator[Reason]:
     """Says that the dashboard is set up, but is still starting."""
     cluster = context.facts.cluster
-    if cluster is None or not _is_not_yet_served(context, cluster) or modules.faults(cluster):
+    if (
+        cluster is None
+        or not _is_not_yet_served(context, cluster)
+        or modules.health_error_text(cluster)
+    ):
         return
     text = "the dashboard is on, and the active mgr does not serve it yet"
     yield Reason(code="MgrModuleStarting", message=text, transient=True)
@@ -94,7 +106,7 @@ def notices(context: Context) -> Iterator[Reason]:
     cluster = context.facts.cluster
     if cluster is None or not _is_not_yet_served(context, cluster):
         return
-    fault = modules.faults(cluster)
+    fault = modules.health_error_text(cluster)
     if fault:
         yield Reason(code="MgrModuleFailed", message=f"the dashboard is not served: {fault}")
 
@@ -105,5 +117,5 @@ def _is_not_yet_served(context: Context, cluster: Cluster) -> bool:
         and NAME in cluster.mgr_modules.enabled
         and cluster.mgr.available
         and NAME not in cluster.mgr.services
-        and planned(context)[0] is None
+        and plan_setup(context)[0] is None
     )

@@ -16,7 +16,7 @@ def mgr_steps(context: Context) -> Iterator[AbsentStep]:
     not answer. That mgr may be one that should stay.
     """
     cluster = context.facts.cluster
-    if cluster is None or "mgr" in cluster.unanswered or mgrs.on_silent_hosts(context):
+    if cluster is None or "mgr" in cluster.unanswered or mgrs.ids_on_unreachable_hosts(context):
         return
     count = context.spec.mgr.count
     found = sorted(mgrs.existing(context), key=lambda one: _keep_priority(context, one[1]))
@@ -38,11 +38,17 @@ def _keep_priority(context: Context, mgr: Daemon) -> tuple[bool, bool, bool, int
     The order is: the active mgr, other running mgrs, stopped mgrs, evicted mgrs.
     """
     active = context.facts.cluster.mgr.active if context.facts.cluster else ""
-    return mgr.id in mgrs.evicted(context), mgr.id != active, not mgr.running, len(mgr.id), mgr.id
+    return (
+        mgr.id in mgrs.evicted_mgrs(context),
+        mgr.id != active,
+        not mgr.running,
+        len(mgr.id),
+        mgr.id,
+    )
 
 
 def _change(context: Context, host: Host, mgr: Daemon, existing: int) -> Change:
-    _, why = mgrs.evicted(context).get(mgr.id, ("", ""))
+    _, why = mgrs.evicted_mgrs(context).get(mgr.id, ("", ""))
     reason = why or f"{existing} exist, {context.spec.mgr.count} wanted"
     return Change(action=Action.REMOVE, subject=mgr.name, host=host.name, reason=reason)
 

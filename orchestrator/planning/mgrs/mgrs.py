@@ -18,12 +18,12 @@ from orchestrator.planning import firewall
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons.daemon_repair import (
     did_not_come_back,
+    merge_ceph_conf_changes,
     needed_repair,
-    shared_lines,
 )
 from orchestrator.planning.mgrs import dashboard, modules
 from orchestrator.planning.options import resources
-from orchestrator.planning.options.records import record
+from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.placement import host_choice, host_rules
 from orchestrator.planning.placement.host_rules import Rules
 
@@ -49,7 +49,7 @@ def steps(context: Context) -> Iterator[MgrStep]:
     """
     work = [*_new_mgrs(context), *_repairs(context)]
     together = [item for item in work if not item.alone]
-    found = () if _has_active_mgr(context) else tuple(modules.planned(context))
+    found = () if _has_active_mgr(context) else tuple(modules.modules_to_change(context))
     if together or found:
         yield _step(context, together, found)
     if context.facts.upgrade and context.facts.cluster:  # so that the mgr fails over only once
@@ -81,14 +81,14 @@ def _failed_restarts(context: Context) -> tuple[tuple[Host, Daemon], ...]:
     )
 
 
-def last_steps(context: Context, restarted: Collection[str]) -> Iterator[MgrStep]:
+def module_and_dashboard_steps(context: Context, restarted: Collection[str]) -> Iterator[MgrStep]:
     """The step that turns modules on or off in running mgrs, and sets up the dashboard.
 
     It comes last, so that no other step waits for it. Modules that an earlier step restarts
     (`restarted`) are not restarted again.
     """
-    found = tuple(modules.planned(context, restarted)) if _has_active_mgr(context) else ()
-    setup, changes = dashboard.planned(context)
+    found = tuple(modules.modules_to_change(context, restarted)) if _has_active_mgr(context) else ()
+    setup, changes = dashboard.plan_setup(context)
     if found or setup:
         step = _step(context, [], found)
         yield replace(step, dashboard=setup, changes=(*step.changes, *changes))
@@ -99,32 +99,34 @@ def _has_active_mgr(context: Context) -> bool:
     return bool(cluster and cluster.mgr.available)
 
 
-def _step(context: Context, work: Sequence[Work], found: tuple[ModuleSetting, ...]) -> MgrStep:
+def _step(
+    context: Context, work: Sequence[Work], module_settings: tuple[ModuleSetting, ...]
+) -> MgrStep:
     return MgrStep(
         changes=(
-            *shared_lines([item.change for item in work]),
-            *(modules.change(context, one) for one in found),
+            *merge_ceph_conf_changes([item.change for item in work]),
+            *(modules.change(context, one) for one in module_settings),
         ),
         fsid=context.fsid,
         mons=context.mons,
         admin_host=context.admin_host,
         targets=tuple(item.target for item in work),
-        modules=found,
+        modules=module_settings,
     )
 
 
 def mgr_record(name: str, limits: DaemonResources = UNLIMITED) -> str:
-    return record(type="mgr", id=name, **resources.recorded(limits))
+    return config_hash(type="mgr", id=name, **resources.config_hash_fields(limits))
 
 
 def _target(context: Context, name: str, host: HostName) -> PlacedDaemon:
-    limits = resources.of(context.spec, DaemonType.MGR)
+    limits = resources.for_daemon_type(context.spec, DaemonType.MGR)
     return PlacedDaemon(
         id=name,
         host=host,
         record=mgr_record(name, limits),
         resources=limits,
-        closed_ports=firewall.closed_for_mgr(context, name, host),
+        closed_ports=firewall.blocked_mgr_ports(context, name, host),
     )
 
 
@@ -137,14 +139,14 @@ def existing(context: Context) -> tuple[tuple[Host, Daemon], ...]:
     return _existing_mgrs(context.facts)
 
 
-def places(context: Context) -> dict[str, HostName]:
+def hosts_by_mgr_id(context: Context) -> dict[str, HostName]:
     """The host of each existing or planned mgr, by the mgr's id."""
     missing = (work.target for work in _new_mgrs(context))
     present = {mgr.id: host.name for host, mgr in existing(context)}
     return {**present, **{target.id: target.host for target in missing}}
 
 
-def on_silent_hosts(context: Context) -> set[str]:
+def ids_on_unreachable_hosts(context: Context) -> set[str]:
     """Ids of mgrs that Ceph knows, but that were not found on any host.
 
     They may be on hosts that did not answer. The result is empty if all hosts answered.
@@ -173,9 +175,9 @@ def _new_mgrs(context: Context) -> Iterator[Work]:
         per_host=_limit(context),
         rules=rules(context),
     )
-    letters = host_choice.next_names(len(places), _ids_in_use(context.facts))
-    leavers = [f"mgr.{name} leaves {place}" for name, (place, _) in evicted(context).items()]
-    lost = sorted(on_silent_hosts(context) - _live_unreachable_mgrs(context.facts))
+    letters = host_choice.next_daemon_ids(len(places), _ids_in_use(context.facts))
+    leavers = [f"mgr.{name} leaves {place}" for name, (place, _) in evicted_mgrs(context).items()]
+    lost = sorted(ids_on_unreachable_hosts(context) - _live_unreachable_mgrs(context.facts))
     losses = [f"Ceph does not hear mgr.{name} any more" for name in lost]
     exist = ", ".join([f"{len(existing)} exist", *leavers, *losses])
     for letter, host in zip(letters, places, strict=True):
@@ -194,11 +196,11 @@ def _missing_count(context: Context) -> int:
     cluster = context.facts.cluster
     if cluster and "mgr" in cluster.unanswered:
         return 0
-    staying = _existing_ids(context.facts) - set(evicted(context))
+    staying = _existing_ids(context.facts) - set(evicted_mgrs(context))
     return context.spec.mgr.count - len(staying) - len(_live_unreachable_mgrs(context.facts))
 
 
-def evicted(context: Context) -> dict[str, tuple[HostName, str]]:
+def evicted_mgrs(context: Context) -> dict[str, tuple[HostName, str]]:
     """Mgrs that must leave their host, by id, each with the host and the reason.
 
     They are removed after other mgrs have replaced them.
@@ -278,7 +280,7 @@ def rules(context: Context) -> Rules:
 
 
 def candidates(context: Context) -> tuple[Host, ...]:
-    return host_choice.eligible(context.facts, DaemonType.MGR)
+    return host_choice.eligible_hosts(context.facts, DaemonType.MGR)
 
 
 def _repairs(context: Context) -> Iterator[Work]:
@@ -289,7 +291,7 @@ def _repairs(context: Context) -> Iterator[Work]:
         need = needed_repair(host, mgr, record=target.record, fsid=context.fsid, mons=context.mons)
         if need:
             yield Work(change=need.change, target=target, alone=need.restarts)
-        elif change := firewall.opening(host, mgr.name, target.closed_ports):
+        elif change := firewall.open_ports_change(host, mgr.name, target.closed_ports):
             yield Work(change=change, target=target)
 
 
@@ -306,7 +308,7 @@ def _shortfall(context: Context) -> Iterator[Reason]:
     if lacking <= 0:
         return
     hosts = tuple(context.facts.hosts.values())
-    if unlabelled := tuple(host_rules.unlabelled(rules(context).placement, hosts)):
+    if unlabelled := tuple(host_rules.missing_label_reasons(rules(context).placement, hosts)):
         yield from unlabelled
         return
     for host in candidates(context):
@@ -322,9 +324,13 @@ def _shortfall(context: Context) -> Iterator[Reason]:
 
 def _excluded_host_reasons(context: Context, places: Sequence[HostName]) -> Iterator[Reason]:
     staying = [
-        host.name for host, one in _existing_mgrs(context.facts) if one.id not in evicted(context)
+        host.name
+        for host, one in _existing_mgrs(context.facts)
+        if one.id not in evicted_mgrs(context)
     ]
     taken = {*places, *staying}
     hosts = context.facts.hosts
     free = [host for host in hosts.values() if host.name not in taken]
-    yield from host_rules.excluded(rules(context), free, [hosts[name] for name in places])
+    yield from host_rules.excluded_host_reasons(
+        rules(context), free, [hosts[name] for name in places]
+    )

@@ -28,7 +28,7 @@ FAULTS = ("MGR_MODULE_DEPENDENCY", "MGR_MODULE_ERROR")
 """Ceph's health checks for mgr modules that cannot run until an admin fixes them."""
 
 
-def wanted(spec: CephClusterSpec) -> dict[str, bool]:
+def desired_states(spec: CephClusterSpec) -> dict[str, bool]:
     """For each module, whether it must be on. Modules that are not listed stay as they are."""
     named = {module.name: module.enabled for module in spec.mgr.modules}
     return {
@@ -38,7 +38,7 @@ def wanted(spec: CephClusterSpec) -> dict[str, bool]:
     }
 
 
-def planned(context: Context, restarted: Collection[str] = ()) -> Iterator[ModuleSetting]:
+def modules_to_change(context: Context, restarted: Collection[str] = ()) -> Iterator[ModuleSetting]:
     """The modules that must be turned on, turned off or restarted.
 
     Modules that an earlier step restarts (`restarted`) are not restarted again.
@@ -47,7 +47,7 @@ def planned(context: Context, restarted: Collection[str] = ()) -> Iterator[Modul
     if cluster and "mgr_modules" in cluster.unanswered:
         return
     known = cluster.mgr_modules if cluster else MgrModules()
-    for name, on in sorted(wanted(context.spec).items()):
+    for name, on in sorted(desired_states(context.spec).items()):
         if name in known.always_on or (on and _is_not_installed(context.facts, name)):
             continue
         if on != (name in known.enabled):
@@ -64,33 +64,33 @@ def _restart_if_url_differs(
     A module reads these options only when it starts.
     """
     url = cluster.mgr.services.get(name, "") if cluster.mgr.available else ""
-    place = expected(context, cluster, name)
-    if url and place and not is_at(url, place):
+    place = expected_endpoint(context, cluster, name)
+    if url and place and not url_matches(url, place):
         yield ModuleSetting(name=name, enabled=True, serves=place)
 
 
-def expected(context: Context, cluster: Cluster, name: str) -> Service | None:
+def expected_endpoint(context: Context, cluster: Cluster, name: str) -> Service | None:
     """The port and the path that the web server of a module should use.
 
     None if somebody has set options of this module for the active mgr alone, outside the manifest.
     Then the module's URL is not checked.
     """
     active, prefix = cluster.mgr.active, f"mgr/{name}/"
-    options = {(one.section, one.name): one.value for one in config.all_wanted(context)}
+    options = {(one.section, one.name): one.value for one in config.manifest_settings(context)}
     for one in cluster.config:
         single = one.name.startswith(f"{prefix}{active}/") or one.who == f"mgr.{active}"
         if single and one.name.startswith(prefix) and (one.who, one.name) not in options:
             return None
-    return module_options.service(name, options, active)
+    return module_options.web_endpoint(name, options, active)
 
 
-def is_at(url: str, place: Service) -> bool:
+def url_matches(url: str, endpoint: Service) -> bool:
     """Whether the URL has the expected scheme, port and path."""
     parts = urlsplit(url)
     return (
-        place.port in (0, parts.port)
-        and place.scheme in ("", parts.scheme)
-        and place.path in ("", parts.path)
+        endpoint.port in (0, parts.port)
+        and endpoint.scheme in ("", parts.scheme)
+        and endpoint.path in ("", parts.path)
     )
 
 
@@ -103,7 +103,7 @@ def _is_not_installed(facts: Facts, name: str) -> bool:
     known = facts.cluster.mgr_modules if facts.cluster else MgrModules()
     if known.available:
         return name not in known.available
-    hosts = host_choice.eligible(facts, DaemonType.MGR)
+    hosts = host_choice.eligible_hosts(facts, DaemonType.MGR)
     installed = {module for host in hosts if host.reachable for module in host.mgr_modules}
     return bool(installed) and name not in installed
 
@@ -129,10 +129,10 @@ def change(context: Context, module: ModuleSetting) -> Change:
     )
 
 
-def _format_endpoint(place: Service) -> str:
-    scheme = f"{place.scheme}, " if place.scheme else ""
-    path = f" and {place.path}" if place.path not in ("", "/") else ""
-    return f"{scheme}port {place.port}{path}"
+def _format_endpoint(endpoint: Service) -> str:
+    scheme = f"{endpoint.scheme}, " if endpoint.scheme else ""
+    path = f" and {endpoint.path}" if endpoint.path not in ("", "/") else ""
+    return f"{scheme}port {endpoint.port}{path}"
 
 
 def notices(context: Context) -> Iterator[Reason]:
@@ -141,7 +141,7 @@ def notices(context: Context) -> Iterator[Reason]:
     if cluster and BUILT_IN_OF_ROOK in cluster.mgr_modules.enabled:
         yield ROOKS_MODULE
     always_on = cluster.mgr_modules.always_on if cluster else ()
-    for name, on in sorted(wanted(context.spec).items()):
+    for name, on in sorted(desired_states(context.spec).items()):
         if name in always_on:
             if not on and name != module_options.BALANCER:
                 text = f"spec.mgr.modules has {name} off, but Ceph always runs it"
@@ -153,10 +153,12 @@ def notices(context: Context) -> Iterator[Reason]:
 
 def is_wanted(context: Context, name: str) -> bool:
     """Whether the manifest asks for the module and the mgrs have it."""
-    return wanted(context.spec).get(name, False) and not _is_not_installed(context.facts, name)
+    return desired_states(context.spec).get(name, False) and not _is_not_installed(
+        context.facts, name
+    )
 
 
-def faults(cluster: Cluster) -> str:
+def health_error_text(cluster: Cluster) -> str:
     """What Ceph says about modules that failed or cannot run. Empty if there are none."""
     health = cluster.status.get("health")
     checks = health.get("checks") if isinstance(health, Mapping) else None

@@ -62,11 +62,11 @@ class Judge:
 
     def _address_fault(self, mon: PlacedMon) -> str:
         family = self.spec.network.ip_family
-        if mon.address and not addresses.fits(mon.address, (), family):
+        if mon.address and not addresses.is_allowed_ip(mon.address, (), family):
             return f"its address {mon.address} is not of the family {family}"
         if mon.served:
             return ""
-        if mon.address and not addresses.fits(mon.address, self.spec.public_ranges, None):
+        if mon.address and not addresses.is_allowed_ip(mon.address, self.spec.public_ranges, None):
             ranges = ", ".join(self.spec.public_ranges)
             return f"its address {mon.address} is outside {ranges}"
         if mon.address and not addresses.is_reachable(mon.address):
@@ -76,7 +76,7 @@ class Judge:
     def _lost_address_fault(self, mon: PlacedMon) -> str:
         quorum = self.facts.cluster.quorum_names if self.facts.cluster else ()
         host = self.facts.hosts.get(mon.host) if mon.host else None
-        if host is None or mon.name in quorum or mon.address in addresses.of_host(host):
+        if host is None or mon.name in quorum or mon.address in addresses.host_ips(host):
             return ""
         return f"its host does not have the address {mon.address} any more"
 
@@ -89,7 +89,7 @@ class Judge:
         limit, outage = timeout(self.spec), self.facts.outages.get(mon.name)
         if not limit or outage is None or outage.seconds <= limit or self._is_any_in_maintenance():
             return ""
-        if mon_members.can_be_mended(self.facts, mon) and not _start_failed(self.facts, mon):
+        if mon_members.can_be_repaired(self.facts, mon) and not _start_failed(self.facts, mon):
             return ""
         if _has_host_failed_in_run(self.facts, mon):
             return ""

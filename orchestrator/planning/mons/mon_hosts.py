@@ -33,17 +33,17 @@ class Places:
 
     @property
     def candidates(self) -> tuple[Host, ...]:
-        return host_choice.eligible(self.facts, DaemonType.MON)
+        return host_choice.eligible_hosts(self.facts, DaemonType.MON)
 
-    def rules(self, taken: Sequence[PlacedMon] = (), existing: Collection[str] = ()) -> Rules:
+    def rules(self, placed_mons: Sequence[PlacedMon] = (), existing: Collection[str] = ()) -> Rules:
         """The rules that decide which hosts may get a new mon.
 
-        The list `taken` has the mons that are already assigned to a host. The list `existing` has
-        the names of the mons that stay. All other mons found on the hosts are ignored, because they
-        will be removed or created again.
+        The list `placed_mons` has the mons that are already assigned to a host. The list `existing`
+        has the names of the mons that stay. All other mons found on the hosts are ignored, because
+        they will be removed or created again.
         """
         mons = (mon for _, mon in self.facts.daemons(DaemonType.MON) if mon.id not in existing)
-        hosts = [mon.host for mon in taken if mon.host and mon.name not in existing]
+        hosts = [mon.host for mon in placed_mons if mon.host and mon.name not in existing]
         return Rules(
             spec=self.spec,
             facts=self.facts,
@@ -57,15 +57,22 @@ class Places:
         why = self.rules().eviction(host)
         return f"its host {host.name} may not keep it: {why}" if why else ""
 
-    def excluded(self, taken: Sequence[PlacedMon], existing: Collection[str]) -> tuple[Reason, ...]:
+    def excluded(
+        self, placed_mons: Sequence[PlacedMon], existing: Collection[str]
+    ) -> tuple[Reason, ...]:
         """Reports why the remaining hosts cannot get a mon."""
-        free = [host for host in self.candidates if host.name not in {mon.host for mon in taken}]
-        return (*self.unfit(), *host_rules.excluded(self.rules(taken, existing), free))
+        free = [
+            host for host in self.candidates if host.name not in {mon.host for mon in placed_mons}
+        ]
+        return (
+            *self.unfit(),
+            *host_rules.excluded_host_reasons(self.rules(placed_mons, existing), free),
+        )
 
     def unlabelled(self) -> tuple[Reason, ...]:
         """Says that the placement asks for a label that no host has."""
         hosts = tuple(self.facts.hosts.values())
-        return tuple(host_rules.unlabelled(self.rules().placement, hosts))
+        return tuple(host_rules.missing_label_reasons(self.rules().placement, hosts))
 
     def unfit(self) -> tuple[Reason, ...]:
         found = tuple(reason for host in self.candidates if (reason := self._unfit_reason(host)))
@@ -95,7 +102,7 @@ class Places:
 
     def may_keep(self, host: Host, address: str) -> bool:
         """Whether a mon that an earlier run created on this host can keep this address."""
-        return address in addresses.of_host(host, own=True) and self.networks.accepts(address)
+        return address in addresses.host_ips(host, own=True) and self.networks.accepts(address)
 
     @cached_property
     def networks(self) -> MonNetworks:
@@ -109,42 +116,44 @@ class Places:
             needed=min(self.spec.mon.count, len(hosts)),
             ranges=self.spec.public_ranges,
             family=self.spec.network.ip_family,
-            mons=[endpoints.read(mon.addrs)[0] for mon in cluster.mons] if cluster else (),
+            mons=[endpoints.parse_ip_and_ports(mon.addrs)[0] for mon in cluster.mons]
+            if cluster
+            else (),
             begun=tuple(self.begun.values()),
-            shared=addresses.shared(self.facts.hosts.values()),
+            shared=addresses.shared_ips(self.facts.hosts.values()),
         )
 
     def place(
         self,
         name: str,
-        taken: Sequence[PlacedMon],
+        placed_mons: Sequence[PlacedMon],
         existing: Collection[str] = (),
         only: Host | None = None,
     ) -> PlacedMon | None:
         """The host, address and ports for one more mon. None if no host is left.
 
-        The list `taken` has the mons that are already assigned to a host. The list `existing` has
-        the names of mons that are already created. The argument `only` restricts the choice to one
-        host.
+        The list `placed_mons` has the mons that are already assigned to a host. The list `existing`
+        has the names of mons that are already created. The argument `only` restricts the choice to
+        one host.
         """
         ready = [host for host in self.candidates if self._unfit_reason(host) is None]
         ready.sort(key=self.networks.is_on_other_network)
         if only is not None:
             ready = [host for host in ready if host.name == only.name]
-        hosts = [mon.host for mon in taken]
+        hosts = [mon.host for mon in placed_mons]
         per_host = None if self.spec.mon.allow_multiple_per_node else 1
         chosen = host_choice.choose(
             1,
             ready,
             load=lambda host: hosts.count(host.name),
             per_host=per_host,
-            rules=self.rules(taken, existing),
+            rules=self.rules(placed_mons, existing),
         )
         address = self.address(chosen[0]) if chosen else None
         if not chosen or address is None:
             return None
         served = chosen[0].mon_services
-        beside = [] if served else [mon.ports for mon in taken if mon.address == address]
+        beside = [] if served else [mon.ports for mon in placed_mons if mon.address == address]
         return PlacedMon(
             name=name,
             host=chosen[0].name,

@@ -24,7 +24,7 @@ def members(facts: Facts) -> tuple[PlacedMon, ...]:
 def _members_from_quorum(facts: Facts) -> Iterator[PlacedMon]:
     """The mons in the monmap, as the mons in quorum report them."""
     for member in facts.cluster.mons if facts.cluster else ():
-        address, ports = endpoints.read(member.addrs)
+        address, ports = endpoints.parse_ip_and_ports(member.addrs)
         yield PlacedMon(name=member.name, host=None, address=address, ports=ports)
 
 
@@ -36,30 +36,34 @@ def _members_from_disks(facts: Facts) -> Iterator[PlacedMon]:
     held = [mon for _, mon in facts.daemons(DaemonType.MON) if mon.fsid]
     newest = max(held, key=lambda mon: mon.monmap_epoch, default=None)
     for member in newest.monmap if newest else ():
-        _, ports = endpoints.read(member.addrs)
+        _, ports = endpoints.parse_ip_and_ports(member.addrs)
         known = ports if member.addrs else endpoints.BOTH
         yield PlacedMon(name=member.name, host=None, address=member.addr, ports=known)
 
 
 def _hosts_by_address(facts: Facts) -> Mapping[str, HostName]:
     """For each address, the host that has it. Addresses that several hosts have are left out."""
-    ambiguous = addresses.shared(facts.hosts.values())
+    ambiguous = addresses.shared_ips(facts.hosts.values())
     return {
         text: host.name
         for host in facts.hosts.values()
-        for text in addresses.of_host(host)
+        for text in addresses.host_ips(host)
         if text not in ambiguous
     }
 
 
-def _find_host(facts: Facts, homes: Mapping[str, HostName], mon: PlacedMon) -> HostName | None:
+def _find_host(
+    facts: Facts, hosts_by_address: Mapping[str, HostName], mon: PlacedMon
+) -> HostName | None:
     """The host of the mon. None if the host is unknown or does not answer.
 
     The host is found by the mon's address, even if another host has mon data with the same name. If
     no host has the address, the host is found by the mon's data. Then exactly one host must have
     that data.
     """
-    host = facts.hosts.get(homes[mon.address]) if mon.address in homes else None
+    host = (
+        facts.hosts.get(hosts_by_address[mon.address]) if mon.address in hosts_by_address else None
+    )
     if host is not None:
         return host.name if host.reachable else None
     holders = [
@@ -83,7 +87,7 @@ def is_data_of(daemon: Daemon, mon: PlacedMon) -> bool:
     return daemon.data and daemon.id == mon.name
 
 
-def holds(facts: Facts, mon: PlacedMon) -> bool:
+def has_data_on_host(facts: Facts, mon: PlacedMon) -> bool:
     """Whether the mon's data is on its host."""
     host = facts.hosts.get(mon.host) if mon.host else None
     return host is not None and any(is_data_of(one, mon) for one in host.daemons_of(DaemonType.MON))
@@ -96,10 +100,10 @@ def lacks_data(facts: Facts, mon: PlacedMon) -> bool:
     or if somebody has deleted its folder.
     """
     host = facts.hosts.get(mon.host) if mon.host else None
-    return host is not None and host.reachable and not holds(facts, mon)
+    return host is not None and host.reachable and not has_data_on_host(facts, mon)
 
 
-def can_be_mended(facts: Facts, mon: PlacedMon) -> bool:
+def can_be_repaired(facts: Facts, mon: PlacedMon) -> bool:
     """Whether a mon that does not run can be started or created again on its host.
 
     The host must answer. If Ceph refuses to open the mon's data, the mon cannot start.

@@ -19,7 +19,11 @@ def with_present_ports(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[PlacedM
     If a mon is about to get a msgr2 port, its current ports are stored in `PlacedMon.heard`.
     """
     members = facts.cluster.mons if facts.cluster else ()
-    known = {member.name: endpoints.read(member.addrs)[1] for member in members if member.addrs}
+    known = {
+        member.name: endpoints.parse_ip_and_ports(member.addrs)[1]
+        for member in members
+        if member.addrs
+    }
     old = {name: ports for name, ports in known.items() if not ports.v2}
     return tuple(
         replace(mon, heard=old[mon.name]) if mon.name in old and mon.ports.v2 else mon
@@ -27,13 +31,13 @@ def with_present_ports(facts: Facts, mons: Sequence[PlacedMon]) -> tuple[PlacedM
     )
 
 
-def listed_later(heard: Sequence[PlacedMon]) -> list[tuple[Change, PlacedMon]]:
+def deferred_ceph_conf_changes(mons: Sequence[PlacedMon]) -> list[tuple[Change, PlacedMon]]:
     """The changes that will add v2 addresses to ceph.conf, once all mons use v2.
 
     There is one change for each mon host. The result is empty if all mons use v2 already.
     """
-    names = ", ".join(f"mon.{mon.name}" for mon in heard if mon.heard)
-    first = {mon.host: mon for mon in reversed(heard) if names and mon.host}
+    names = ", ".join(f"mon.{mon.name}" for mon in mons if mon.heard)
+    first = {mon.host: mon for mon in reversed(mons) if names and mon.host}
     return [
         (Change(action=Action.REPAIR, subject=CONF, host=host, reason=f"v2 of {names}"), mon)
         for host, mon in reversed(first.items())

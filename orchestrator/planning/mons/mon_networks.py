@@ -60,8 +60,8 @@ class MonNetworks:
     def accepts(self, address: str) -> bool:
         """Whether a mon with this address can find the other mons."""
         where = [str(network) for network in self.common]
-        asked = addresses.fits(address, self.ranges, self.family)
-        return asked and addresses.fits(address, where, None)
+        asked = addresses.is_allowed_ip(address, self.ranges, self.family)
+        return asked and addresses.is_allowed_ip(address, where, None)
 
     @property
     def is_doubtful(self) -> bool:
@@ -158,20 +158,28 @@ class MonNetworks:
     def _find_usable_addresses(self, host: Host) -> tuple[Interface, ...]:
         return tuple(
             one
-            for one in addresses.lasting(host)
+            for one in addresses.permanent_addresses(host)
             if str(one.ip) not in self.shared
-            and addresses.fits(str(one.ip), self.ranges, self.family)
+            and addresses.is_allowed_ip(str(one.ip), self.ranges, self.family)
         )
 
-    def _fallback_address(self, host: Host, own: tuple[Interface, ...]) -> Interface | None:
+    def _fallback_address(
+        self, host: Host, host_addresses: tuple[Interface, ...]
+    ) -> Interface | None:
         """The address for a mon on a host that is not in the common network.
 
         None if the host has several addresses and it is unclear which one to use.
         """
         if not self._is_ipv6_considered:
-            own = tuple(one for one in own if one.version == IPV4) or own
-        reached = [one for one in own if str(one.ip) in {host.address, host.reached_at}]
-        return own[0] if reached or len(own) == 1 or (own and self.ranges) else None
+            host_addresses = (
+                tuple(one for one in host_addresses if one.version == IPV4) or host_addresses
+            )
+        reached = [one for one in host_addresses if str(one.ip) in {host.address, host.reached_at}]
+        return (
+            host_addresses[0]
+            if reached or len(host_addresses) == 1 or (host_addresses and self.ranges)
+            else None
+        )
 
     @cached_property
     def _is_ipv6_considered(self) -> bool:
@@ -188,16 +196,16 @@ class MonNetworks:
         return sum(1 for host in self.hosts if addresses.is_reached_on(host, network))
 
     def _count_mons_in(self, mons: Collection[str], network: Network) -> int:
-        return sum(1 for text in mons if addresses.fits(text, (str(network),), None))
+        return sum(1 for text in mons if addresses.is_allowed_ip(text, (str(network),), None))
 
 
-def _is_in_networks(one: Interface, networks: Collection[Network]) -> bool:
-    return any(addresses.inside(one.ip, network) for network in networks)
+def _is_in_networks(interface: Interface, networks: Collection[Network]) -> bool:
+    return any(addresses.is_in_network(interface.ip, network) for network in networks)
 
 
-def _enclosing_network(one: Interface, length: int) -> Network:
+def _enclosing_network(interface: Interface, length: int) -> Network:
     """The network of this prefix length that contains the address."""
-    return ipaddress.ip_network(f"{one.ip}/{length}", strict=False)
+    return ipaddress.ip_network(f"{interface.ip}/{length}", strict=False)
 
 
 def _order(network: Network) -> tuple[int, int, int]:
@@ -213,5 +221,5 @@ def _highest_rated(
     return tuple(one for one, own in zip(networks, counts, strict=True) if own == best and best)
 
 
-def _join_with_commas(found: Sequence[object]) -> str:
-    return ", ".join(map(str, found))
+def _join_with_commas(items: Sequence[object]) -> str:
+    return ", ".join(map(str, items))

@@ -53,7 +53,9 @@ class KeptOut:
         return Reason(code="MonOutOfQuorum", message=text, host=self.mon.host, transient=True)
 
 
-def kept_out(facts: Facts, members: Sequence[PlacedMon], faulty: Collection[str]) -> KeptOut | None:
+def find_rejected_mon(
+    facts: Facts, members: Sequence[PlacedMon], faulty: Collection[str]
+) -> KeptOut | None:
     """Finds a running mon that cannot join the quorum, probably because a peer rejects it.
 
     Returns the first such mon, or None. Faulty mons are ignored, because they will be replaced.
@@ -94,7 +96,7 @@ def _min_outage_seconds(facts: Facts, mon: PlacedMon) -> float:
     return SURE if host is not None and host.pods else 0.0
 
 
-def cut_off(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[Reason]:
+def network_problem_reasons(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[Reason]:
     """Reports mons that cannot reach the quorum because of the network. A restart does not help."""
     quorum = facts.cluster.quorum_names if facts.cluster else ()
     for mon in members:
@@ -108,7 +110,7 @@ def cut_off(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[Reason]:
             yield Reason(code="MonCutOff", host=mon.host, message=text)
 
 
-def deadlocked(facts: Facts, members: Sequence[PlacedMon]) -> tuple[PlacedMon, ...]:
+def find_deadlocked_mons(facts: Facts, members: Sequence[PlacedMon]) -> tuple[PlacedMon, ...]:
     """The mons to restart if there is no quorum and all mons are stuck in the state `probing`.
 
     A restart does no harm then, because there is no quorum to lose.

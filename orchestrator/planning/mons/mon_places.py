@@ -21,7 +21,7 @@ from orchestrator.planning.mons.monmap_order import (
     Remove,
     Seats,
     Transition,
-    out_of_quorum,
+    out_of_quorum_reason,
     transitions,
 )
 from orchestrator.planning.network import addresses, network_options
@@ -72,7 +72,7 @@ def locate(spec: CephClusterSpec, facts: Facts, identity: Known | Fresh) -> Mons
         if isinstance(identity, Fresh)
         else of_existing_cluster(spec, facts)
     )
-    return replace(found, limits=resources.of(spec, DaemonType.MON))
+    return replace(found, limits=resources.for_daemon_type(spec, DaemonType.MON))
 
 
 def of_existing_cluster(spec: CephClusterSpec, facts: Facts) -> Mons:
@@ -82,15 +82,13 @@ def of_existing_cluster(spec: CephClusterSpec, facts: Facts) -> Mons:
     )
 
 
-def _mark_mons_without_data(facts: Facts, found: Mons) -> Mons:
+def _mark_mons_without_data(facts: Facts, mons: Mons) -> Mons:
     """Marks mons that have lost their data, so that they are created again.
 
     They move from the list `Mons.placed` to the list `Mons.remade`.
     """
-    empty = tuple(mon for mon in found.placed if mon_members.lacks_data(facts, mon))
-    return replace(
-        found, placed=tuple(mon for mon in found.placed if mon not in empty), remade=empty
-    )
+    empty = tuple(mon for mon in mons.placed if mon_members.lacks_data(facts, mon))
+    return replace(mons, placed=tuple(mon for mon in mons.placed if mon not in empty), remade=empty)
 
 
 def _mons_of_new_cluster(places: Places) -> Mons:
@@ -103,7 +101,7 @@ def _mons_of_new_cluster(places: Places) -> Mons:
         return Mons(blocked=(places.doubt,))
     count = places.spec.mon.count
     found: list[PlacedMon] = []
-    for name in host_choice.next_names(count, ()):
+    for name in host_choice.next_daemon_ids(count, ()):
         mon = places.place(name, found)
         if mon is None:
             why = (_too_few_hosts_reason(places.spec, len(found)), *places.excluded(found, ()))
@@ -131,8 +129,8 @@ def _reuse_earlier_address(places: Places, mon: PlacedMon) -> PlacedMon:
     return replace(mon, address=known) if host and places.may_keep(host, known) else mon
 
 
-def _stray_mon_reasons(places: Places, found: Sequence[PlacedMon]) -> Iterator[Reason]:
-    expected = {(mon.name, mon.host): mon.address for mon in found}
+def _stray_mon_reasons(places: Places, planned_mons: Sequence[PlacedMon]) -> Iterator[Reason]:
+    expected = {(mon.name, mon.host): mon.address for mon in planned_mons}
     for host, mon in places.facts.daemons(DaemonType.MON):
         address = expected.get((mon.id, host.name))
         if mon.data and (address is None or places.begun.get(mon.id, address) != address):
@@ -168,7 +166,7 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
     judge = mon_faults.Judge(spec=spec, facts=facts, evicted=places.evicted)
     faults = judge.faults(members)
     seats = Seats(members=members, quorum=_expected_quorum(facts, members, faults), faults=faults)
-    names = iter(host_choice.next_names(2 * MOST_MONS, _used_ids(facts, members)))
+    names = iter(host_choice.next_daemon_ids(2 * MOST_MONS, _used_ids(facts, members)))
     begun = _unjoined_mons(facts, members)
     found = tuple(
         transitions(seats, spec.mon.count, lambda now: _place_next_mon(places, now, begun, names))
@@ -180,7 +178,7 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
     spoken = tuple(
         _with_wanted_ports(spec, mon) if _may_change_ports(seats, mon) else mon for mon in staying
     )
-    kept_out = mon_peers.kept_out(facts, staying, faults)
+    kept_out = mon_peers.find_rejected_mon(facts, staying, faults)
     added = tuple(move.mon for move in moves if isinstance(move, Add))
     short = len(members) + len(added) < spec.mon.count and not reasons
     stuck = short or any(reason.code == "MonNotReplaced" for reason in reasons)
@@ -202,7 +200,7 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
             *why,
         ),
         notices=(
-            *mon_peers.cut_off(facts, staying),
+            *mon_peers.network_problem_reasons(facts, staying),
             *(places.unfit() if added and not stuck else ()),
             *(one for one in reasons if one.code == "MonSurplus"),
         ),
@@ -239,7 +237,7 @@ def _quorum_wait_reasons(
     elif (
         seats.outside and not kept_out and any(_with_wanted_ports(spec, mon) != mon for mon in mons)
     ):
-        yield out_of_quorum(seats, "no address of a mon is changed")
+        yield out_of_quorum_reason(seats, "no address of a mon is changed")
 
 
 def _may_change_ports(seats: Seats, mon: PlacedMon) -> bool:
@@ -251,7 +249,7 @@ def _may_change_ports(seats: Seats, mon: PlacedMon) -> bool:
 
 
 def _place_next_mon(
-    places: Places, seats: Seats, begun: Iterator[tuple[str, Host]], names: Iterator[str]
+    places: Places, seats: Seats, unjoined_mons: Iterator[tuple[str, Host]], names: Iterator[str]
 ) -> PlacedMon | None:
     """The name, host and address of the next new mon. None if no host is left.
 
@@ -259,7 +257,7 @@ def _place_next_mon(
     is replaced because of its address, the new mon may use the same host.
     """
     kept = [mon for mon in seats.members if not _frees_its_host(places, seats, mon)]
-    for name, host in begun:
+    for name, host in unjoined_mons:
         if found := places.place(name, kept, places.members, only=host):
             return found
     found = places.place("", kept, places.members)
@@ -287,7 +285,7 @@ def _expected_quorum(
 ) -> frozenset[str]:
     """Names of mons that are in quorum, or will be after they are started or created again."""
     present = set(facts.cluster.quorum_names if facts.cluster else ())
-    mended = {mon.name for mon in members if mon_members.can_be_mended(facts, mon)}
+    mended = {mon.name for mon in members if mon_members.can_be_repaired(facts, mon)}
     return frozenset(present | mended - set(faults))
 
 

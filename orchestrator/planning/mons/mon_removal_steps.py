@@ -42,7 +42,7 @@ def _has_mon(host: Host, mon: PlacedMon) -> bool:
     return any(one.id == mon.name for one in host.daemons_of(DaemonType.MON))
 
 
-def leftovers(
+def leftover_removal_steps(
     facts: Facts, fsid: Fsid | None, mons: Mons, admin_host: HostName
 ) -> Iterator[AbsentStep]:
     """One step that removes leftover mons: they are on a host, but not in the monmap.

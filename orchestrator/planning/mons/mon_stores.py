@@ -23,7 +23,7 @@ from orchestrator.model.plan import (
 from orchestrator.planning.mons.mon_places import Mons
 
 
-def treated(facts: Facts) -> Facts:
+def without_damaged_mons(facts: Facts) -> Facts:
     """The facts as if the damaged data of mons were already moved aside.
 
     So the other rules see that these mons have no data, and create them again.
@@ -91,7 +91,7 @@ def steps(
         )
 
 
-def troubled(facts: Facts) -> Iterator[Reason]:
+def store_problem_reasons(facts: Facts) -> Iterator[Reason]:
     """Reports mons that cannot start or do not answer, each with the cause."""
     quorum = _real_quorum(facts)
     for host, mon in facts.daemons(DaemonType.MON):

@@ -99,7 +99,7 @@ def _addition(seats: Seats, count: int, place: Place) -> Transition | Reason | N
     if len(seats.members) == 1 and count == 1:
         return _single_mon_reason(seats)
     if seats.outside:
-        return out_of_quorum(seats, "no mon is added")
+        return out_of_quorum_reason(seats, "no mon is added")
     mon = place(seats)
     if mon is not None:
         return Add(mon=mon, seats=seats)
@@ -117,9 +117,9 @@ def _removal(seats: Seats, count: int) -> Transition | Reason:
     rest = seats.without(victim)
     others = {mon.name for mon in rest.members}
     if victim.name in seats.quorum and not others <= seats.quorum:
-        return out_of_quorum(replace(seats, faults={}), "no mon is removed")
+        return out_of_quorum_reason(replace(seats, faults={}), "no mon is removed")
     if not rest.has_majority():
-        return out_of_quorum(replace(seats, faults={}), "no mon is removed")
+        return out_of_quorum_reason(replace(seats, faults={}), "no mon is removed")
     surplus = f"{len(seats.members)} mons exist, {count} wanted"
     return Remove(mon=victim, reason=seats.faults.get(victim.name, surplus), seats=seats)
 
@@ -156,7 +156,7 @@ def _no_replacement_reason(seats: Seats) -> Reason:
     return Reason(code="MonNotReplaced", message=text)
 
 
-def out_of_quorum(seats: Seats, what: str) -> Reason:
+def out_of_quorum_reason(seats: Seats, consequence: str) -> Reason:
     names = ", ".join(f"mon.{name}" for name in seats.outside)
-    text = f"{what} while {names} is out of quorum: bring it back, or let it be replaced"
+    text = f"{consequence} while {names} is out of quorum: bring it back, or let it be replaced"
     return Reason(code="MonOutOfQuorum", message=text, transient=True)

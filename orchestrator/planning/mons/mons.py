@@ -25,15 +25,15 @@ from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.planning.daemons.admin_hosts import admin_host, reachable_hosts
 from orchestrator.planning.daemons.daemon_repair import (
     did_not_come_back,
+    merge_ceph_conf_changes,
     needed_repair,
-    shared_lines,
 )
 from orchestrator.planning.mons import mon_messengers, mon_peers, mon_removal_steps
 from orchestrator.planning.mons.mon_places import Mons
 from orchestrator.planning.mons.monmap_order import Remove, Transition
 from orchestrator.planning.options import full_ratios, option_values, resources
 from orchestrator.planning.options.mutes import NO_MUTES, Mutes
-from orchestrator.planning.options.records import record
+from orchestrator.planning.options.records import config_hash
 
 __all__ = ["admin_host", "reachable_hosts"]
 
@@ -57,7 +57,7 @@ def steps(
         yield from _new_cluster_steps(facts, fsid, mons, beginning)
         return
     heard = mon_messengers.with_present_ports(facts, mons.wanted)
-    late = mon_messengers.listed_later(heard)
+    late = mon_messengers.deferred_ceph_conf_changes(heard)
     batches = _repairs(facts, fsid, mons)
     earlier: list[MonStep | AbsentStep] = [
         *(_repair_step(facts, fsid, mons, batch) for batch in batches.first),
@@ -88,7 +88,9 @@ def _steps_needing_quorum(
     yield from (_recreate_step(facts, fsid, mons, mon) for mon in mons.remade)
     yield from (_monmap_change_step(facts, fsid, mons, move) for move in mons.moves)
     yield from _port_change_steps(facts, fsid, mons)
-    yield from mon_removal_steps.leftovers(facts, fsid, mons, admin_host(facts, mons.contacts))
+    yield from mon_removal_steps.leftover_removal_steps(
+        facts, fsid, mons, admin_host(facts, mons.contacts)
+    )
 
 
 Batch = list[tuple[Change, PlacedMon]]
@@ -127,7 +129,7 @@ def _new_cluster_steps(
         Change(
             action=Action.SET,
             subject=f"config {setting.section}/{setting.name}",
-            reason=f"{option_values.shown(setting.name, setting.value)} (new cluster)",
+            reason=f"{option_values.display_value(setting.name, setting.value)} (new cluster)",
         )
         for setting in beginning.settings
     )
@@ -207,7 +209,7 @@ def may_restart(facts: Facts, name: str) -> bool:
     return 2 * (len(present) - 1) > len(members)
 
 
-def postponed(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[Reason]:
+def postponed_restart_reasons(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[Reason]:
     """Says which mons cannot restart now, because the quorum needs them."""
     names = () if mons.forming else _repairs(facts, fsid, mons).waiting
     if names and facts.cluster:
@@ -222,7 +224,7 @@ def postponed(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[Reason]:
 
 def _repair_step(facts: Facts, fsid: Fsid | None, mons: Mons, batch: Batch) -> MonStep:
     return MonStep(
-        changes=tuple(shared_lines([change for change, _ in batch])),
+        changes=tuple(merge_ceph_conf_changes([change for change, _ in batch])),
         fsid=fsid,
         mons=mons.wanted,
         admin_host=admin_host(facts, mons.contacts),
@@ -269,21 +271,23 @@ def _restarts_of_deadlocked(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iter
 
     There is no quorum that a restart could break, so they restart together.
     """
-    if found := mon_peers.deadlocked(facts, mons.wanted):
+    if found := mon_peers.find_deadlocked_mons(facts, mons.wanted):
         yield _restart_step(fsid, mons, found, "the mons do not find each other")
 
 
-def _restart_step(fsid: Fsid | None, mons: Mons, found: Sequence[PlacedMon], why: str) -> MonStep:
+def _restart_step(
+    fsid: Fsid | None, mons: Mons, to_restart: Sequence[PlacedMon], why: str
+) -> MonStep:
     reason = f"it has run since before the monmap changed, and {why}"
-    targets = tuple(_target(mons, mon) for mon in found)
+    targets = tuple(_target(mons, mon) for mon in to_restart)
     return MonStep(
-        changes=tuple(_change(Action.RESTART, mon, reason) for mon in found),
+        changes=tuple(_change(Action.RESTART, mon, reason) for mon in to_restart),
         fsid=fsid,
         mons=mons.wanted,
         admin_host=targets[0].host,
         targets=targets,
         new_cluster=False,
-        restarts=tuple(mon.name for mon in found),
+        restarts=tuple(mon.name for mon in to_restart),
     )
 
 
@@ -329,4 +333,4 @@ def mon_record(mon: PlacedMon, limits: DaemonResources = UNLIMITED) -> str:
     IP of a Kubernetes Service is not included either.
     """
     address = {} if mon.served else {"address": mon.address}
-    return record(type="mon", id=mon.name, **address, **resources.recorded(limits))
+    return config_hash(type="mon", id=mon.name, **address, **resources.config_hash_fields(limits))

@@ -20,14 +20,15 @@ def mon_address(
 ) -> str | None:
     """The first IP of the host that a mon can use. None if there is none.
 
-    If public ranges are given, the IP must be in one of them. Addresses that several hosts have
-    (`shared`) are left out. For example, container bridges have the same address on every host.
+    If public ranges are given, the IP must be in one of them. Shared addresses, which several
+    hosts have, are left out. For example, container bridges have the same address on every
+    host.
     """
-    own = (str(one.ip) for one in lasting(host) if str(one.ip) not in shared)
-    return next((text for text in own if fits(text, public_ranges, family)), None)
+    own = (str(one.ip) for one in permanent_addresses(host) if str(one.ip) not in shared)
+    return next((text for text in own if is_allowed_ip(text, public_ranges, family)), None)
 
 
-def lasting(host: Host) -> tuple[Interface, ...]:
+def permanent_addresses(host: Host) -> tuple[Interface, ...]:
     """The host's own permanent addresses. The address that Ansible uses comes first.
 
     The address in the inventory may belong to a NAT gateway. So only addresses that the host itself
@@ -50,32 +51,33 @@ def is_reached_on(host: Host, network: Network) -> bool:
     """
     own = {str(one.ip) for one in map(_interface, host.addresses) if one}
     reached = _parse(host.address if host.address in own else host.reached_at)
-    return reached is not None and inside(reached, network)
+    return reached is not None and is_in_network(reached, network)
 
 
-def _rank(host: Host, one: Interface) -> int:
+def _rank(host: Host, interface: Interface) -> int:
     known = (host.address, host.reached_at)
-    return known.index(str(one.ip)) if str(one.ip) in known else len(known)
+    return known.index(str(interface.ip)) if str(interface.ip) in known else len(known)
 
 
-def _is_virtual_ip(one: Interface, others: Iterable[Interface]) -> bool:
+def _is_virtual_ip(interface: Interface, others: Iterable[Interface]) -> bool:
     """Whether the address looks like a virtual IP of a service.
 
     That is a /32 or /128 address inside the network of another address of the host, such as
     10.0.0.9/32 beside 10.0.0.2/24.
     """
-    return one.network.num_addresses == 1 and any(
-        other.network.num_addresses > 1 and inside(one.ip, other.network) for other in others
+    return interface.network.num_addresses == 1 and any(
+        other.network.num_addresses > 1 and is_in_network(interface.ip, other.network)
+        for other in others
     )
 
 
-def shared(hosts: Iterable[Host]) -> frozenset[str]:
+def shared_ips(hosts: Iterable[Host]) -> frozenset[str]:
     """IPs that more than one host has."""
-    counts = Counter(text for host in hosts for text in set(of_host(host)))
+    counts = Counter(text for host in hosts for text in set(host_ips(host)))
     return frozenset(text for text, count in counts.items() if count > 1)
 
 
-def of_host(host: Host, *, own: bool = False) -> Iterator[str]:
+def host_ips(host: Host, *, own: bool = False) -> Iterator[str]:
     """The IPs at which other hosts may reach the host.
 
     Loopback and link-local addresses are left out. If `own=True`, the address in the inventory is
@@ -87,7 +89,7 @@ def of_host(host: Host, *, own: bool = False) -> Iterator[str]:
             yield str(address)
 
 
-def fits(text: str, ranges: Sequence[str], family: str | None) -> bool:
+def is_allowed_ip(text: str, ranges: Sequence[str], family: str | None) -> bool:
     """Whether the IP address has the given family and is in one of the given ranges.
 
     If the family or the list of ranges is empty, that check is skipped.
@@ -96,7 +98,7 @@ def fits(text: str, ranges: Sequence[str], family: str | None) -> bool:
     if address is None or (family and address.version != FAMILIES[family]):
         return False
     networks = [ipaddress.ip_network(one, strict=False) for one in ranges]
-    return not networks or any(inside(address, network) for network in networks)
+    return not networks or any(is_in_network(address, network) for network in networks)
 
 
 def is_usable(address: Address) -> bool:
@@ -128,5 +130,5 @@ def _interface(text: str) -> Interface | None:
         return None
 
 
-def inside(address: Address, network: Network) -> bool:
+def is_in_network(address: Address, network: Network) -> bool:
     return address.version == network.version and address in network

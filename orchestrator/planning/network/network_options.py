@@ -20,7 +20,11 @@ def settings(spec: CephClusterSpec, mons: Iterable[PlacedMon]) -> Mapping[tuple[
     """
     return {
         (GLOBAL, name): value
-        for name, value in {**_ranges(spec), **binds(spec, mons), **_connections(spec)}.items()
+        for name, value in {
+            **_ranges(spec),
+            **bind_options(spec, mons),
+            **_connections(spec),
+        }.items()
     }
 
 
@@ -35,7 +39,7 @@ def _ranges(spec: CephClusterSpec) -> dict[str, str]:
     return {name: ",".join(found) for name, found in ranges.items() if found}
 
 
-def binds(spec: CephClusterSpec, mons: Iterable[PlacedMon] = ()) -> dict[str, str]:
+def bind_options(spec: CephClusterSpec, mons: Iterable[PlacedMon] = ()) -> dict[str, str]:
     """The options that make daemons use IPv4, IPv6 or both.
 
     If the manifest sets no IP family, daemons use IPv6 when all mons have IPv6 addresses. With any

@@ -18,18 +18,18 @@ DIGITS = 6
 Ratios = Mapping[str, float]
 
 
-def wanted(spec: CephClusterSpec) -> dict[str, float]:
+def ratios_from_spec(spec: CephClusterSpec) -> dict[str, float]:
     """The full ratios in the manifest, lowest first. Keys are Ceph's names, such as `nearfull`."""
     named = {kind: getattr(spec.storage, name) for kind, name in FULL_RATIOS.items()}
     return {kind: round(value, DIGITS) for kind, value in named.items() if value is not None}
 
 
-def differing(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, float]:
+def ratios_to_set(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, float]:
     """The ratios that must be set. For a new cluster, these are all ratios in the manifest.
 
     Nothing is set if the ratios would be in the wrong order, for example `nearfull` above `full`.
     """
-    asked = wanted(spec)
+    asked = ratios_from_spec(spec)
     if cluster is None:
         return asked
     if not cluster.full_ratios or _misordered_pairs(asked, cluster.full_ratios):
@@ -45,12 +45,12 @@ def changes(ratios: Ratios, cluster: Cluster | None) -> Iterator[Change]:
         yield Change(action=Action.SET, subject=f"{kind} ratio of OSDs", reason=reason)
 
 
-def blocked(spec: CephClusterSpec, cluster: Cluster | None) -> Iterator[Reason]:
+def blocking_reasons(spec: CephClusterSpec, cluster: Cluster | None) -> Iterator[Reason]:
     """Reports full ratios in the manifest that conflict with the ratios that Ceph has now.
 
     For example, `nearfull` must not be above `full`.
     """
-    found = _misordered_pairs(wanted(spec), cluster.full_ratios) if cluster else ()
+    found = _misordered_pairs(ratios_from_spec(spec), cluster.full_ratios) if cluster else ()
     for lower, higher, values in found:
         text = (
             f"the {lower} ratio would be {values[lower]:g} and the {higher} ratio "
@@ -59,7 +59,7 @@ def blocked(spec: CephClusterSpec, cluster: Cluster | None) -> Iterator[Reason]:
         yield Reason(code="RatiosOutOfOrder", message=text)
 
 
-def _misordered_pairs(asked: Ratios, current: Ratios) -> list[tuple[str, str, Ratios]]:
+def _misordered_pairs(desired: Ratios, current: Ratios) -> list[tuple[str, str, Ratios]]:
     """Pairs of ratios that would be in the wrong order, such as `nearfull` above `full`.
 
     A pair counts only if the manifest sets at least one of its ratios. Each item has the two names,
@@ -67,9 +67,9 @@ def _misordered_pairs(asked: Ratios, current: Ratios) -> list[tuple[str, str, Ra
     """
     if not current:
         return []
-    values = {**current, **asked}
+    values = {**current, **desired}
     return [
         (lower, higher, values)
         for lower, higher in pairwise(FULL_RATIOS)
-        if {lower, higher} & set(asked) and values[lower] > values[higher]
+        if {lower, higher} & set(desired) and values[lower] > values[higher]
     ]

@@ -19,7 +19,9 @@ Places = Mapping[str, HostName]
 """The host of each existing or planned mgr, by the mgr's id."""
 
 
-def sharing(spec: CephClusterSpec, facts: Facts, places: Places) -> dict[str, HostName]:
+def mgrs_on_host_network(
+    spec: CephClusterSpec, facts: Facts, hosts_by_mgr: Places
+) -> dict[str, HostName]:
     """The host of each mgr that uses the host network, by the mgr's id.
 
     Mgrs in pods that have their own IP address are left out.
@@ -27,10 +29,10 @@ def sharing(spec: CephClusterSpec, facts: Facts, places: Places) -> dict[str, Ho
     own = spec.mgr.host_network
     if own is None:
         own = spec.network.host_network or spec.network.provider == "host"
-    return {mgr: name for mgr, name in places.items() if own or not facts.hosts[name].pods}
+    return {mgr: name for mgr, name in hosts_by_mgr.items() if own or not facts.hosts[name].pods}
 
 
-def wanted(spec: CephClusterSpec, places: Places) -> dict[tuple[str, str], str]:
+def port_options(spec: CephClusterSpec, places: Places) -> dict[tuple[str, str], str]:
     """The options that give separate ports to the second and later mgrs on a host.
 
     The keys are the section and the name of the option.
@@ -43,11 +45,11 @@ def wanted(spec: CephClusterSpec, places: Places) -> dict[tuple[str, str], str]:
     }
 
 
-def _additional_mgrs(places: Places) -> Iterator[tuple[str, int]]:
+def _additional_mgrs(hosts_by_mgr: Places) -> Iterator[tuple[str, int]]:
     met: dict[HostName, int] = {}
-    for mgr in sorted(places, key=lambda name: (len(name), name)):
-        index = met.get(places[mgr], 0)
-        met[places[mgr]] = index + 1
+    for mgr in sorted(hosts_by_mgr, key=lambda name: (len(name), name)):
+        index = met.get(hosts_by_mgr[mgr], 0)
+        met[hosts_by_mgr[mgr]] = index + 1
         if index:
             yield mgr, index
 

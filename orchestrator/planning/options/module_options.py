@@ -28,13 +28,13 @@ LIVE = ("mgr/dashboard/PROMETHEUS_API_", "mgr/balancer/", "mgr/crash/")
 SERVING = (DASHBOARD, PROMETHEUS)
 
 
-def serving(spec: CephClusterSpec) -> set[str]:
+def enabled_web_modules(spec: CephClusterSpec) -> set[str]:
     """The enabled mgr modules that run a web server: `dashboard`, `prometheus`, both or none."""
     on = {DASHBOARD: spec.dashboard.enabled, PROMETHEUS: not spec.monitoring.metrics_disabled}
     return {name for name in SERVING if on[name]}
 
 
-def wanted(spec: CephClusterSpec) -> dict[tuple[str, str], str]:
+def options_from_spec(spec: CephClusterSpec) -> dict[tuple[str, str], str]:
     """The options of mgr modules that follow from the manifest, by section and name."""
     found = (*_prometheus(spec), *_dashboard(spec), *_balancer(spec))
     return {(SECTION, f"mgr/{name}"): value for name, value in found}
@@ -71,7 +71,7 @@ def ports(spec: CephClusterSpec) -> dict[str, tuple[str, int]]:
         DASHBOARD: (_port_option(spec), dashboard_port(spec)),
         PROMETHEUS: ("server_port", spec.monitoring.port),
     }
-    return {name: found[name] for name in sorted(serving(spec))}
+    return {name: found[name] for name in sorted(enabled_web_modules(spec))}
 
 
 def _port_option(spec: CephClusterSpec) -> str:
@@ -100,19 +100,21 @@ def _format_bool(*, on: bool) -> str:
     return "true" if on else "false"
 
 
-def module_of(name: str, mgrs: Collection[str]) -> str:
+def module_to_restart(option_name: str, mgrs: Collection[str]) -> str:
     """The mgr module that must restart to read this option. Empty if no restart is needed.
 
     Most options are read only when a module starts. An option for a single mgr counts only if that
     mgr is in the given list of running mgrs.
     """
-    if not name.startswith("mgr/") or name.startswith(LIVE):
+    if not option_name.startswith("mgr/") or option_name.startswith(LIVE):
         return ""
-    _, module, *rest = name.split("/")
+    _, module, *rest = option_name.split("/")
     return "" if len(rest) > 1 and rest[0] not in mgrs else module
 
 
-def service(module: str, options: Mapping[tuple[str, str], str], mgr: str = "") -> Service | None:
+def web_endpoint(
+    module: str, options: Mapping[tuple[str, str], str], mgr: str = ""
+) -> Service | None:
     """The port and the path that the web server of `module` should use.
 
     `options` has all wanted options, and `mgr` is the mgr that runs the module. None if the options

@@ -27,7 +27,7 @@ class Mutes:
 NO_MUTES = Mutes()
 
 
-def planned(
+def plan_mutes(
     spec: CephClusterSpec, cluster: Cluster | None, expected: Collection[str] = ()
 ) -> Mutes:
     """The warnings to mute and to unmute.
@@ -52,18 +52,20 @@ def planned(
     )
 
 
-def _mute_changes(codes: set[str], asked: set[str]) -> Iterator[Change]:
+def _mute_changes(codes: set[str], in_manifest: set[str]) -> Iterator[Change]:
     for code in sorted(codes):
-        reason = f"{FIELD} mutes it" if code in asked else EXPECTED
+        reason = f"{FIELD} mutes it" if code in in_manifest else EXPECTED
         yield Change(action=Action.MUTE, subject=f"health {code}", reason=reason)
 
 
-def _unmute_changes(codes: set[str], asked: set[str], present: set[str]) -> Iterator[Change]:
+def _unmute_changes(
+    codes: set[str], in_manifest: set[str], muted_now: set[str]
+) -> Iterator[Change]:
     for code in sorted(codes):
         subject = f"health {code}"
-        if code not in present:
+        if code not in muted_now:
             text = "it was ours, and somebody unmuted it"
             yield Change(action=Action.RELEASE, subject=subject, reason=text)
             continue
-        text = "unmutes it" if code in asked else "no longer mutes it"
+        text = "unmutes it" if code in in_manifest else "no longer mutes it"
         yield Change(action=Action.UNMUTE, subject=subject, reason=f"{FIELD} {text}")

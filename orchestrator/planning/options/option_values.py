@@ -25,9 +25,9 @@ _LEVELS = re.compile(r"(\d+)(?:/(\d+))?")
 _DURATION = re.compile(r"(\d+)\s*(s|sec|m|min|h|hr|d|day|w|wk|week)s?")
 
 
-def shown(name: str, value: str) -> str:
+def display_value(name: str, value: str) -> str:
     """The value as a plan may show it. For a secret, only the start of its digest is shown."""
-    return hidden(value) if is_secret(name) or value.startswith(DIGEST) else value
+    return short_digest(value) if is_secret(name) or value.startswith(DIGEST) else value
 
 
 def is_secret(name: str) -> bool:
@@ -35,11 +35,11 @@ def is_secret(name: str) -> bool:
     return bool(_SECRET.search(name))
 
 
-def hidden(value: str) -> str:
+def short_digest(value: str) -> str:
     return _digest(value)[:SHOWN]
 
 
-def same(current: str, wanted: str) -> bool:
+def are_equivalent(current: str, wanted: str) -> bool:
     """Whether both values mean the same to Ceph.
 
     The current value is in Ceph's normalized form. The wanted value is as a person wrote it. Each

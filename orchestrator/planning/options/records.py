@@ -15,7 +15,7 @@ Then all daemons are set up again.
 """
 
 
-def record(**description: object) -> str:
+def config_hash(**description: object) -> str:
     """Hashes a daemon's configuration to 16 hex digits. The argument order does not matter."""
     text = json.dumps({"format": FORMAT, **description}, sort_keys=True, default=str)
     return hashlib.sha256(text.encode()).hexdigest()[:16]

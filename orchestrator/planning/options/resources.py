@@ -22,13 +22,13 @@ Amounts = Mapping[str, int | str]
 MIB = 1024**2
 
 
-def of(spec: CephClusterSpec, kind: DaemonType | str) -> DaemonResources:
+def for_daemon_type(spec: CephClusterSpec, kind: DaemonType | str) -> DaemonResources:
     """The CPU and memory resources of one kind of daemon, such as `mon` or `mgr`."""
     given = spec.resources.get(str(kind))
     return read(given.limits, given.requests) if given else UNLIMITED
 
 
-def of_osd(spec: CephClusterSpec, node: Node | None, device_class: str) -> DaemonResources:
+def for_osd(spec: CephClusterSpec, node: Node | None, device_class: str) -> DaemonResources:
     """The CPU and memory resources of an OSD.
 
     The node's values have priority, then the values for the device class, then those for all OSDs.
@@ -54,7 +54,7 @@ def read(limits: Amounts, requests: Amounts) -> DaemonResources:
     )
 
 
-def recorded(resources: DaemonResources) -> dict[str, dict[str, int]]:
+def config_hash_fields(resources: DaemonResources) -> dict[str, dict[str, int]]:
     """The CPU and memory values to include in a daemon's config hash. Empty if none are set."""
     amounts = {name: amount for name, amount in asdict(resources).items() if amount}
     return {"resources": amounts} if amounts else {}
@@ -72,7 +72,10 @@ def environment(resources: DaemonResources) -> dict[str, str]:
 def notices(spec: CephClusterSpec) -> Iterator[Reason]:
     """Reports memory limits that are too low for a daemon."""
     for name in spec.resources:
-        daemon, limit = daemon_types.with_resources(name), of(spec, name).memory_limit
+        daemon, limit = (
+            daemon_types.find_by_resources_key(name),
+            for_daemon_type(spec, name).memory_limit,
+        )
         if daemon and 0 < limit < daemon.usual_memory * MIB:
             text = f"spec.resources.{name} allows {limit // MIB} MiB of memory, and one needs "
             text += f"{daemon.usual_memory} MiB; raise limits.memory"

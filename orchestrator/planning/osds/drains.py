@@ -89,7 +89,7 @@ class _Drain:
     @property
     def clean(self) -> bool:
         pattern = self.context.spec.disruption_management.pg_healthy_regex
-        return stop_consent.clean(stop_consent.pgmap(self.cluster), pattern)
+        return stop_consent.are_pgs_healthy(stop_consent.pgmap(self.cluster), pattern)
 
     def domain(self, osd: Osd) -> str:
         if self.level == HOST:
@@ -174,7 +174,7 @@ def is_whole(cluster: Cluster) -> bool:
     return not any(word in name for name in names for word in WEAK)
 
 
-def wanted(context: Context, notes: Mapping[str, str]) -> Wanted | None:
+def eviction_rules(context: Context, notes: Mapping[str, str]) -> Wanted | None:
     """The rules for the PodDisruptionBudgets. None if the state of the cluster is unknown.
 
     `notes` is the state that the previous pass saved: `draining` (the drained failure domain),
@@ -187,7 +187,7 @@ def wanted(context: Context, notes: Mapping[str, str]) -> Wanted | None:
     drain = _Drain(
         context=context,
         cluster=cluster,
-        level=narrowest(cluster.failure_domains),
+        level=smallest_failure_domain(cluster.failure_domains),
         noted=noted,
         seconds=float(notes.get("seconds") or 0.0),
     )
@@ -204,7 +204,7 @@ def wanted(context: Context, notes: Mapping[str, str]) -> Wanted | None:
     )
 
 
-def pause(spec: CephClusterSpec) -> float:
+def recheck_seconds(spec: CephClusterSpec) -> float:
     """Seconds between two checks of temporary PodDisruptionBudgets, for example during a drain.
 
     The value is `healthCheck.daemonHealth.osd.interval` in the manifest.
@@ -213,7 +213,7 @@ def pause(spec: CephClusterSpec) -> float:
     return found if found > 0 else LOOK_SECONDS
 
 
-def narrowest(domains: tuple[str, ...]) -> str:
+def smallest_failure_domain(domains: tuple[str, ...]) -> str:
     """The smallest type of failure domain that any pool uses, such as `osd` or `host`.
 
     Every pool survives the loss of one domain of this type. Without pools, the result is `host`.

@@ -16,10 +16,10 @@ REST = ""
 
 def limits(context: Context, host: Host, device_class: str) -> DaemonResources:
     node = context.survey.assignment.nodes.get(host.name)
-    return resources.of_osd(context.spec, node, device_class)
+    return resources.for_osd(context.spec, node, device_class)
 
 
-def of_host(context: Context, host: Host) -> dict[str, DaemonResources]:
+def resources_by_class(context: Context, host: Host) -> dict[str, DaemonResources]:
     """The CPU and memory of the host's OSDs, by device class. Empty if the manifest sets none.
 
     The key `""` is for all classes that have no entry in `spec.resources`.
@@ -29,7 +29,7 @@ def of_host(context: Context, host: Host) -> dict[str, DaemonResources]:
     return found if any(one != UNLIMITED for one in found.values()) else {}
 
 
-def unknown(context: Context) -> bool:
+def are_classes_unknown(context: Context) -> bool:
     """Whether OSD resources cannot be computed, because Ceph did not report the device classes.
 
     False if the manifest sets no resources for a specific device class.

@@ -14,7 +14,7 @@ from orchestrator.model.plan import Action, Change
 from orchestrator.planning.context import Context
 
 
-def changed(context: Context, host: Host) -> Mapping[OsdId, bool]:
+def find_outdated_keys(context: Context, host: Host) -> Mapping[OsdId, bool]:
     """Finds the host's OSDs with an outdated cephx key. Maps each to True if it must restart now.
 
     An OSD must restart if it runs, but Ceph says that it is down: then the old key no longer works.
@@ -33,7 +33,7 @@ def changed(context: Context, host: Host) -> Mapping[OsdId, bool]:
     return {osd: one.running and not known[osd].up for osd, one in found.items() if osd in known}
 
 
-def needs_consent(context: Context, host: Host, osd: OsdId) -> bool:
+def needs_ok_to_stop(context: Context, host: Host, osd: OsdId) -> bool:
     """Whether `osd` must pass `ceph osd ok-to-stop` before it can get its new key.
 
     That is so in Kubernetes if the OSD is up, because its pod must restart.

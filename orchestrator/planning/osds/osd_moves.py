@@ -21,36 +21,40 @@ def steps(context: Context) -> Iterator[AbsentStep]:
     )
 
 
-def is_obsolete(context: Context, one: osd_places.Moved) -> bool:
+def is_obsolete(context: Context, moved_osd: osd_places.Moved) -> bool:
     """Whether the unit of a moved OSD can be removed from the old host.
 
     If the unit is stopped, it can be removed once the OSD runs on the new host. If the unit still
     runs, the disk may still be in the old host. So the unit is removed only if Ceph says that the
     OSD is down, and all disks of the old host can be read.
     """
-    if not one.daemon.running:
-        return _runs_on_new_host(context, one)
-    host = context.facts.hosts[one.old]
-    osd = _osd_map_entry(context, one)
+    if not moved_osd.daemon.running:
+        return _runs_on_new_host(context, moved_osd)
+    host = context.facts.hosts[moved_osd.old]
+    osd = _osd_map_entry(context, moved_osd)
     unread = any(device.error for device in host.devices)
-    return osd is not None and osd.uuid == one.daemon.osd_uuid and not osd.up and not unread
+    return osd is not None and osd.uuid == moved_osd.daemon.osd_uuid and not osd.up and not unread
 
 
-def _runs_on_new_host(context: Context, one: osd_places.Moved) -> bool:
-    daemons = context.facts.hosts[one.new.host].daemons
-    return any(each.running and each.osd_uuid == one.daemon.osd_uuid for each in daemons)
+def _runs_on_new_host(context: Context, moved_osd: osd_places.Moved) -> bool:
+    daemons = context.facts.hosts[moved_osd.new.host].daemons
+    return any(each.running and each.osd_uuid == moved_osd.daemon.osd_uuid for each in daemons)
 
 
-def _osd_map_entry(context: Context, one: osd_places.Moved) -> Osd | None:
+def _osd_map_entry(context: Context, moved_osd: osd_places.Moved) -> Osd | None:
     known = context.known_osds or {}
-    return next((osd for osd in known.values() if str(osd.id) == one.daemon.id), None)
+    return next((osd for osd in known.values() if str(osd.id) == moved_osd.daemon.id), None)
 
 
-def _change(one: osd_places.Moved) -> Change:
-    reason = f"its disk is {one.new.path} on {one.new.host} now"
-    return Change(action=Action.REMOVE, subject=one.daemon.name, host=one.old, reason=reason)
+def _change(moved_osd: osd_places.Moved) -> Change:
+    reason = f"its disk is {moved_osd.new.path} on {moved_osd.new.host} now"
+    return Change(
+        action=Action.REMOVE, subject=moved_osd.daemon.name, host=moved_osd.old, reason=reason
+    )
 
 
-def _daemon_to_remove(one: osd_places.Moved) -> RemovedDaemon:
+def _daemon_to_remove(moved_osd: osd_places.Moved) -> RemovedDaemon:
     data = Remains.ASIDE
-    return RemovedDaemon(type=one.daemon.type, id=one.daemon.id, host=one.old, data=data)
+    return RemovedDaemon(
+        type=moved_osd.daemon.type, id=moved_osd.daemon.id, host=moved_osd.old, data=data
+    )

@@ -18,29 +18,31 @@ SHOWN = 8
 """How many hosts one message lists."""
 
 
-def ready(hosts: Iterable[Host]) -> tuple[Host, ...]:
+def hosts_ready_for_osds(hosts: Iterable[Host]) -> tuple[Host, ...]:
     """The hosts that are reachable and have `ceph-osd` and `ceph-volume` installed."""
     return tuple(host for host in hosts if host.reachable and set(host.binaries) >= PROGRAMS)
 
 
-def listed(names: Sequence[str]) -> str:
+def format_names(names: Sequence[str]) -> str:
     more = f" and {len(names) - SHOWN} more" if len(names) > SHOWN else ""
     return ", ".join(names[:SHOWN]) + more
 
 
-def same(osd: Osd | None, uuid: str) -> bool:
+def has_uuid(osd: Osd | None, uuid: str) -> bool:
     return osd is not None and osd.uuid == uuid
 
 
-def blocked(context: Context) -> Iterator[Reason]:
+def blocking_reasons(context: Context) -> Iterator[Reason]:
     """Reports problems that prevent work on OSDs, such as an OSD that is on two devices."""
     survey = context.survey
     yield from survey.assignment.refused
     yield from _conflicts(context)
-    yield from osd_places.refused(survey.places)
-    yield from (osd_places.advice(one) for one in _needed_units(context) if one.daemon.running)
+    yield from osd_places.duplicate_osd_reasons(survey.places)
+    yield from (
+        osd_places.moved_osd_notice(one) for one in _needed_units(context) if one.daemon.running
+    )
     for decisions in survey.decisions.values():
-        yield from unused_disks.mistakes(decisions)
+        yield from unused_disks.impossible_setting_reasons(decisions)
 
 
 def _conflicts(context: Context) -> Iterator[Reason]:
@@ -56,8 +58,8 @@ def _needed_units(context: Context) -> list[osd_places.Moved]:
     return [one for one in context.survey.moved if not osd_moves.is_obsolete(context, one)]
 
 
-def runs_elsewhere(
-    context: Context, host: Host, osd: OsdId, uuid: str, known: Osd | None
+def running_elsewhere_reason(
+    context: Context, host: Host, osd: OsdId, uuid: str, osd_map_entry: Osd | None
 ) -> Reason | None:
     """The reason why an OSD is not started on this host: it may still run on another host.
 
@@ -67,9 +69,15 @@ def runs_elsewhere(
         text = f"osd.{osd} still runs on the host that its disk came from"
         return Reason(code="OsdStillUp", host=host.name, message=text)
     buckets = context.survey.buckets
-    if known is None or not known.up or known.host in {"", buckets.of(host), *buckets.places(host)}:
+    if (
+        osd_map_entry is None
+        or not osd_map_entry.up
+        or osd_map_entry.host in {"", buckets.of(host), *buckets.places(host)}
+    ):
         return None
-    text = f"the disk of osd.{osd} is here, and Ceph says that it still runs on {known.host}"
+    text = (
+        f"the disk of osd.{osd} is here, and Ceph says that it still runs on {osd_map_entry.host}"
+    )
     return Reason(code="OsdStillUp", host=host.name, message=text, transient=True)
 
 
@@ -80,7 +88,9 @@ def notices(context: Context, known: Mapping[OsdId, Osd] | None) -> Iterator[Rea
     yield from _excluded_host_notices(context)
     yield from topology.notices(context.spec, survey.buckets)
     yield from crush_line.notices(survey.buckets)
-    yield from (osd_places.advice(one) for one in _needed_units(context) if not one.daemon.running)
+    yield from (
+        osd_places.moved_osd_notice(one) for one in _needed_units(context) if not one.daemon.running
+    )
     gone = {one.daemon.osd_uuid for one in survey.moved}
     for host in survey.hosts:
         if host.reachable:
@@ -97,9 +107,12 @@ def _excluded_host_notices(context: Context) -> Iterator[Reason]:
     survey, every = context.survey, context.spec.storage.use_all_nodes
     if every and any(survey.selector(host) for host in survey.hosts):
         return
-    asked = (placing.of(context.spec, DaemonType.OSD), placing.of_preparation(context.spec))
+    asked = (
+        placing.for_daemon_type(context.spec, DaemonType.OSD),
+        placing.for_osd_preparation(context.spec),
+    )
     hosts = tuple(context.facts.hosts.values())
-    lacking = [reason for one in asked for reason in host_rules.unlabelled(one, hosts)]
+    lacking = [reason for one in asked for reason in host_rules.missing_label_reasons(one, hosts)]
     yield from lacking[:1]
     found: dict[str, list[str]] = {}
     for host in survey.hosts:
@@ -115,26 +128,28 @@ def _unused_disk_notices(context: Context, host: Host) -> Iterator[Reason]:
     selector = context.survey.selector(host)
     decisions = context.survey.decisions[host.name]
     if selector and set(host.binaries) >= PROGRAMS:
-        yield from unused_disks.devices(
+        yield from unused_disks.unused_device_notices(
             host, selector, decisions, context.survey.disks_of_few_hosts
         )
     elif selector:
         text = "ceph-osd or ceph-volume is not installed; install the packages to use its disks"
         yield Reason(code="MissingPackage", host=host.name, message=text)
-    yield from unused_disks.kept(host, decisions, context.survey.excluded.get(host.name, ""))
+    yield from unused_disks.unlisted_osd_notices(
+        host, decisions, context.survey.excluded.get(host.name, "")
+    )
 
 
-def _orphans(context: Context, host: Host, known: Mapping[OsdId, Osd] | None) -> Iterator[Reason]:
+def _orphans(context: Context, host: Host, osd_map: Mapping[OsdId, Osd] | None) -> Iterator[Reason]:
     removed = {one.uuid for one in context.survey.requests}
     for disk in host.devices:
         if disk.osd and disk.osd.uuid in removed:
             continue
-        if disk.osd and known is not None and disk.osd.fsid == context.fsid:
-            yield from _orphan(host, disk, known)
+        if disk.osd and osd_map is not None and disk.osd.fsid == context.fsid:
+            yield from _orphan(host, disk, osd_map)
 
 
-def _orphan(host: Host, disk: Device, known: Mapping[OsdId, Osd]) -> Iterator[Reason]:
-    if disk.osd and disk.osd.id >= 0 and not same(known.get(disk.osd.id), disk.osd.uuid):
+def _orphan(host: Host, disk: Device, osd_map: Mapping[OsdId, Osd]) -> Iterator[Reason]:
+    if disk.osd and disk.osd.id >= 0 and not has_uuid(osd_map.get(disk.osd.id), disk.osd.uuid):
         text = (
             f"{disk.stable_path} holds osd.{disk.osd.id} with uuid {disk.osd.uuid}, which "
             "the cluster does not know; it is left alone"
@@ -144,7 +159,7 @@ def _orphan(host: Host, disk: Device, known: Mapping[OsdId, Osd]) -> Iterator[Re
 
 def _lost_disks(host: Host, moved: set[str]) -> Iterator[Reason]:
     if host.volumes_error:
-        yield volumes_unknown(host)
+        yield volumes_unknown_reason(host)
         return
     present = {disk.osd.uuid for disk in host.devices if disk.osd}
     present |= {osd.uuid for osd in host.osds_lvm} | moved
@@ -158,6 +173,6 @@ def _lost_disks(host: Host, moved: set[str]) -> Iterator[Reason]:
             yield Reason(code="OsdDiskMissing", host=host.name, message=text)
 
 
-def volumes_unknown(host: Host) -> Reason:
+def volumes_unknown_reason(host: Host) -> Reason:
     text = f"it is unknown which OSDs are on its logical volumes: {host.volumes_error}"
     return Reason(code="VolumesNotListed", host=host.name, message=text)

@@ -34,7 +34,7 @@ class _Spare:
     stranded: bool
 
 
-def spare(context: Context) -> Mapping[OsdId, Osd]:
+def unneeded_osds(context: Context) -> Mapping[OsdId, Osd]:
     """The OSDs that are down, out and safe to destroy, by id.
 
     Empty on bare hosts, and if `spec.removeOSDsIfOutAndSafeToRemove` is not set.
@@ -62,7 +62,7 @@ def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> d
     be removed. If Ceph does not report whether an OSD is safe to destroy, an existing Deployment
     stays, but a missing Deployment is not created.
     """
-    found = spare(context)
+    found = unneeded_osds(context)
     idle = _osds_of_unknown_safety(context, present) | set(found)
     kept = {
         daemon.id for daemon in host.daemons_of(DaemonType.OSD) if not _is_removable(daemon, found)
@@ -111,7 +111,7 @@ def notices(context: Context) -> Iterator[Reason]:
     hosts = context.facts.hosts.values()
     made = {one.id for host in hosts for one in (*host.daemons, *host.stranded)}
     leaving = {one.id for one in context.survey.requests if not one.done}
-    for osd in sorted(spare(context).keys() - leaving):
+    for osd in sorted(unneeded_osds(context).keys() - leaving):
         if str(osd) not in made:
             text = (
                 f"osd.{osd} is down, out and safe to destroy, so it is not started ({FIELD}); "
@@ -121,7 +121,7 @@ def notices(context: Context) -> Iterator[Reason]:
 
 
 def _osds_to_remove(context: Context) -> Iterator[_Spare]:
-    found = spare(context)
+    found = unneeded_osds(context)
     for host in context.facts.hosts.values():
         for daemon in host.daemons_of(DaemonType.OSD):
             if _is_removable(daemon, found):
@@ -131,25 +131,25 @@ def _osds_to_remove(context: Context) -> Iterator[_Spare]:
                 yield _Spare(host=host, daemon=daemon, stranded=True)
 
 
-def _is_removable(daemon: Daemon, found: Mapping[OsdId, Osd]) -> bool:
+def _is_removable(daemon: Daemon, unneeded: Mapping[OsdId, Osd]) -> bool:
     """Whether the daemon is one of the given unneeded OSDs, and its Deployment is old enough.
 
     The uuid must be the same too, because Ceph may give the id of a purged OSD to a new one.
     """
-    known = next((osd for osd in found.values() if str(osd.id) == daemon.id), None)
+    known = next((osd for osd in unneeded.values() if str(osd.id) == daemon.id), None)
     same = known is not None and known.uuid == daemon.osd_uuid
     return same and daemon.made_seconds >= GRACE_SECONDS and not daemon.left_alone
 
 
-def _change(one: _Spare) -> Change:
-    where = ", and its node does not answer" if one.stranded else ""
+def _change(osd: _Spare) -> Change:
+    where = ", and its node does not answer" if osd.stranded else ""
     return Change(
         action=Action.REMOVE,
-        subject=one.daemon.name,
-        host=None if one.stranded else one.host.name,
+        subject=osd.daemon.name,
+        host=None if osd.stranded else osd.host.name,
         reason=f"it is down, out and safe to destroy{where}; Ceph keeps its number and its key",
     )
 
 
-def _daemon_to_remove(one: _Spare) -> RemovedDaemon:
-    return RemovedDaemon(type=one.daemon.type, id=one.daemon.id, host=one.host.name)
+def _daemon_to_remove(osd: _Spare) -> RemovedDaemon:
+    return RemovedDaemon(type=osd.daemon.type, id=osd.daemon.id, host=osd.host.name)

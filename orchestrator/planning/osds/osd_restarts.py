@@ -39,7 +39,7 @@ class Round:
     notices: tuple[Reason, ...] = ()
 
 
-def planned(
+def plan_round(
     context: Context, waiting: Sequence[OsdId], osds: int | None, trials: osd_trials.Trials
 ) -> Round:
     """Decides which of the waiting OSDs restart next.
@@ -50,8 +50,8 @@ def planned(
         return Round()
     cluster = context.facts.cluster
     answers = cluster.ok_to_stop if cluster else None
-    how = stop_consent.consent(context.spec, osds)
-    order = stop_consent.asking_order(waiting, answers)
+    how = stop_consent.restart_policy(context.spec, osds)
+    order = stop_consent.sort_for_ok_to_stop(waiting, answers)
     restarts = _restarts(context, order, how.most)
     obstacle = trials.obstacle(waiting) or _pg_wait_reason(context, waiting)
     if obstacle:
@@ -70,10 +70,12 @@ def planned(
     )
 
 
-def _restarts(context: Context, order: Sequence[OsdId], most: int) -> Restarts:
+def _restarts(context: Context, order: Sequence[OsdId], max_parallel: int) -> Restarts:
     begun = sorted({*context.facts.restarts.begun, *order})
     seconds = context.facts.restarts.refused_seconds
-    return Restarts(waiting=tuple(order), begun=tuple(begun), at_once=most, refused_seconds=seconds)
+    return Restarts(
+        waiting=tuple(order), begun=tuple(begun), at_once=max_parallel, refused_seconds=seconds
+    )
 
 
 def _pg_wait_reason(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
@@ -81,15 +83,18 @@ def _pg_wait_reason(context: Context, waiting: Sequence[OsdId]) -> Reason | None
 
     None if the restarts need not wait.
     """
-    why = stop_consent.restarts_wait(context.spec, stop_consent.pgmap(context.facts.cluster))
+    why = stop_consent.pg_wait_message(context.spec, stop_consent.pgmap(context.facts.cluster))
     if not why:
         return None
-    text = f"{names(waiting)} wait for their restart: {why}"
+    text = f"{format_osd_names(waiting)} wait for their restart: {why}"
     return Reason(code="PgsNotClean", message=text, transient=True)
 
 
 def _progress_reason(
-    restarts: Restarts, batch: stop_consent.Batch, rest: Sequence[OsdId], how: stop_consent.Consent
+    restarts: Restarts,
+    batch: stop_consent.Batch,
+    rest: Sequence[OsdId],
+    policy: stop_consent.Consent,
 ) -> Reason:
     """Reports how many OSDs have restarted, and why the remaining OSDs must wait."""
     said = list(_wait_messages(batch, rest))
@@ -97,14 +102,14 @@ def _progress_reason(
     text = f"OSDs restarted so far: {restarts.progress}; {'; '.join(said[:SHOWN])}{more}"
     if batch.osds:
         return Reason(code="RestartsFollow", message=text)
-    remedy = f"; {_remedy(restarts, how)}" if batch.refused else ""
+    remedy = f"; {_remedy(restarts, policy)}" if batch.refused else ""
     return Reason(code="NotOkToStop", message=f"{text}{remedy}", transient=True)
 
 
-def _remedy(restarts: Restarts, how: stop_consent.Consent) -> str:
-    if how.patience is None:
+def _remedy(restarts: Restarts, policy: stop_consent.Consent) -> str:
+    if policy.patience is None:
         return REGARDLESS
-    minutes = math.ceil((how.patience - restarts.refused_seconds) / 60)
+    minutes = math.ceil((policy.patience - restarts.refused_seconds) / 60)
     return (
         f"one of them restarts anyway in {minutes} min, if Ceph does not allow it before "
         "(spec.waitTimeoutForHealthyOSDInMinutes)"
@@ -115,11 +120,11 @@ def _wait_messages(batch: stop_consent.Batch, rest: Sequence[OsdId]) -> Iterator
     yield from (f"osd.{osd}: {batch.refused[osd]}" for osd in rest if osd in batch.refused)
     others = [osd for osd in rest if osd not in batch.refused]
     if others and batch.osds:
-        yield f"{names(others)} will follow when Ceph allows it"
+        yield f"{format_osd_names(others)} will follow when Ceph allows it"
     elif others:
-        yield f"Ceph did not say yet whether {names(others)} may be stopped"
+        yield f"Ceph did not say yet whether {format_osd_names(others)} may be stopped"
 
 
-def names(osds: Sequence[OsdId]) -> str:
+def format_osd_names(osds: Sequence[OsdId]) -> str:
     more = f" and {len(osds) - SHOWN} more" if len(osds) > SHOWN else ""
     return ", ".join(f"osd.{osd}" for osd in osds[:SHOWN]) + more

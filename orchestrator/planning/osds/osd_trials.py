@@ -16,7 +16,7 @@ from orchestrator.planning.context import Context
 from orchestrator.planning.daemons.daemon_repair import did_not_come_back
 
 
-def read_at_start(record: str) -> str:
+def startup_options_hash(record: str) -> str:
     """Extracts the hash of the startup-only options from an OSD's configuration hash.
 
     It is the part after the dot.
@@ -69,7 +69,7 @@ def _log_hint(osd: OsdId, host: Host) -> str:
     return f"`journalctl -u ceph-osd@{osd}` on {host.name} says why"
 
 
-def seen(context: Context, expected: Callable[[Host, Daemon], str]) -> Trials:
+def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str]) -> Trials:
     """Finds the startup options that work, and the OSDs that stayed down after a restart.
 
     The callback `expected` returns the configuration hash that an OSD should have. Hosts that
@@ -84,8 +84,8 @@ def seen(context: Context, expected: Callable[[Host, Daemon], str]) -> Trials:
         if osd is None or osd.uuid != daemon.osd_uuid or daemon.left_alone:
             continue
         record = expected(host, daemon)
-        wanted[osd.id] = read_at_start(record)
-        tried = bool(daemon.record) and read_at_start(daemon.record) == wanted[osd.id]
+        wanted[osd.id] = startup_options_hash(record)
+        tried = bool(daemon.record) and startup_options_hash(daemon.record) == wanted[osd.id]
         if context.facts.upgrade and daemon.version not in {"", context.facts.upgrade.target}:
             tried = False  # it proves nothing about the new version
         if tried and osd.up:

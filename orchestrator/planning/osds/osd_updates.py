@@ -15,7 +15,7 @@ from orchestrator.model.facts import GrownOsd, Host, Osd
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.planning.context import Context
-from orchestrator.planning.osds.osd_reasons import listed
+from orchestrator.planning.osds.osd_reasons import format_names
 
 CERTAIN = frozenset({"ExistingOsd", "PartlyPrepared"})
 """Decision codes that guarantee that the OSD ids found on a device are correct.
@@ -99,7 +99,7 @@ class Updates:
             found.setdefault((one.wanted, one.current), []).append(f"osd.{one.osd}")
         for (wanted, current), osds in sorted(found.items()):
             text = (
-                f"the manifest gives {listed(osds)} the device class {wanted}, and Ceph has "
+                f"the manifest gives {format_names(osds)} the device class {wanted}, and Ceph has "
                 f"{current or 'none'}; it is not changed, because that may move data. Set "
                 "spec.storage.allowDeviceClassUpdate to true to change it"
             )

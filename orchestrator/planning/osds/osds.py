@@ -29,7 +29,7 @@ from orchestrator.planning.crush.crush_names import crush_name
 from orchestrator.planning.daemons.daemon_repair import needed_repair
 from orchestrator.planning.network import network_options
 from orchestrator.planning.options import resources
-from orchestrator.planning.options.records import record
+from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.osds import (
     osd_classes,
     osd_keys,
@@ -89,22 +89,24 @@ class HostWork:
     blocked: tuple[Reason, ...] = ()
 
 
-def planned(context: Context) -> Part:
+def plan_osds(context: Context) -> Part:
     """The steps for OSDs, and the reasons why other work must wait.
 
     New OSDs are created without waiting for restarts.
     """
     known = context.known_osds
-    works = [_work(context, host) for host in osd_reasons.ready(context.survey.hosts)]
+    works = [
+        _work(context, host) for host in osd_reasons.hosts_ready_for_osds(context.survey.hosts)
+    ]
     waiting = sorted(osd for work in works for osd in work.restarts)
-    trials = osd_trials.seen(
+    trials = osd_trials.evaluate_canaries(
         context, lambda host, daemon: _expected_config_hash(context, host, daemon)
     )
-    found = osd_restarts.planned(context, waiting, None if known is None else len(known), trials)
+    found = osd_restarts.plan_round(context, waiting, None if known is None else len(known), trials)
     return Part(
         steps=tuple(_steps(context, works, found)),
         blocked=(
-            *osd_reasons.blocked(context),
+            *osd_reasons.blocking_reasons(context),
             *(reason for work in works for reason in work.blocked),
             *found.blocked,
         ),
@@ -119,17 +121,17 @@ def planned(context: Context) -> Part:
 
 
 def _steps(
-    context: Context, works: Sequence[HostWork], found: osd_restarts.Round
+    context: Context, works: Sequence[HostWork], restart_round: osd_restarts.Round
 ) -> Iterator[OsdStep]:
     """The OSD steps. The first does all work that needs no restart, the second restarts a batch."""
     quiet = [work.quiet for work in works if work.quiet.changes]
     if quiet:
         yield _step(context, quiet)
-    batch = frozenset(found.batch.osds)
+    batch = frozenset(restart_round.batch.osds)
     restarts = [_restart_work(work, batch) for work in works if batch & set(work.restarts)]
     if restarts:
         step = _step(context, restarts)
-        yield replace(step, need_consent=found.batch.consented, next=found.next)
+        yield replace(step, need_consent=restart_round.batch.consented, next=restart_round.next)
 
 
 def _restart_work(work: HostWork, batch: frozenset[OsdId]) -> Work:
@@ -159,9 +161,9 @@ def _step(context: Context, works: Sequence[Work]) -> OsdStep:
 
 def _host(context: Context, work: Work) -> OsdHost:
     spec, buckets = context.spec, context.survey.buckets
-    location = crush_line.wanted(spec, buckets, work.host)
+    location = crush_line.desired_location(spec, buckets, work.host)
     weighted = any(device.initial_weight for _, device in work.devices)
-    rekeyed = osd_keys.changed(context, work.host)
+    rekeyed = osd_keys.find_outdated_keys(context, work.host)
     changed = [osd for _, osd in work.osds if osd in rekeyed]
     return OsdHost(
         host=work.host.name,
@@ -172,7 +174,7 @@ def _host(context: Context, work: Work) -> OsdHost:
         osds=tuple(osd for _, osd in work.osds),
         ignored=work.ignored,
         restarts=work.restarts,
-        restart_on=restart_on(context.spec),
+        restart_on=startup_network_options(context.spec),
         rekeyed={} if work.host.pods else {osd: rekeyed[osd] for osd in changed},
         renewed=tuple(changed) if work.host.pods else (),
         classes=_classes(context, work.host),
@@ -187,7 +189,7 @@ def _classes(context: Context, host: Host) -> dict[str, OsdClass]:
             resources=limits,
             environment=resources.environment(limits),
         )
-        for name, limits in osd_classes.of_host(context, host).items()
+        for name, limits in osd_classes.resources_by_class(context, host).items()
     }
 
 
@@ -199,13 +201,13 @@ def osd_record(spec: CephClusterSpec, host: Host, limits: DaemonResources = UNLI
     the rack, because Ceph does not move a host when they change.
     """
     location = f"root={topology.root(spec)} host={crush_name(str(host.name))}"
-    found = record(type="osd", crush_location=location, **resources.recorded(limits))
-    read, environment = restart_on(spec), resources.environment(limits)
+    found = config_hash(type="osd", crush_location=location, **resources.config_hash_fields(limits))
+    read, environment = startup_network_options(spec), resources.environment(limits)
     told = {"environment": environment} if environment else {}
-    return f"{found}.{record(restart_on=read, **told)}" if read or told else found
+    return f"{found}.{config_hash(restart_on=read, **told)}" if read or told else found
 
 
-def restart_on(spec: CephClusterSpec) -> str:
+def startup_network_options(spec: CephClusterSpec) -> str:
     """A text with the network options that an OSD reads only when it starts.
 
     If this text changes, the OSDs must restart.
@@ -214,7 +216,7 @@ def restart_on(spec: CephClusterSpec) -> str:
     networks = {"public": ranges.public, "cluster": ranges.cluster}
     found = {name: ",".join(map(str, given)) for name, given in networks.items() if given}
     return " ".join(
-        f"{name}={value}" for name, value in {**found, **network_options.binds(spec)}.items()
+        f"{name}={value}" for name, value in {**found, **network_options.bind_options(spec)}.items()
     )
 
 
@@ -252,7 +254,7 @@ def _prepare(host: Host, decision: Decision) -> Change:
         action=Action.PREPARE,
         subject=f"{'osd' if count == 1 else f'{count} osds'} on {disk.stable_path}",
         host=host.name,
-        reason=f"{wording.size(disk.size)} {disk.model or disk.type}, {decision.reason}",
+        reason=f"{wording.format_bytes(disk.size)} {disk.model or disk.type}, {decision.reason}",
     )
 
 
@@ -287,13 +289,15 @@ class Need:
 def _needs(context: Context, host: Host, present: Mapping[OsdId, str]) -> Iterator[Need]:
     known = context.known_osds or {}
     daemons = {daemon.id: daemon for daemon in host.daemons_of(DaemonType.OSD)}
-    location = crush_line.wanted(context.spec, context.survey.buckets, host)
-    rekeyed = osd_keys.changed(context, host)
+    location = crush_line.desired_location(context.spec, context.survey.buckets, host)
+    rekeyed = osd_keys.find_outdated_keys(context, host)
     conf_named = False
     for osd, uuid in sorted(present.items()):
         daemon = daemons.get(str(osd))
         if daemon is None:
-            elsewhere = osd_reasons.runs_elsewhere(context, host, osd, uuid, known.get(osd))
+            elsewhere = osd_reasons.running_elsewhere_reason(
+                context, host, osd, uuid, known.get(osd)
+            )
             yield Need(osd=osd, blocked=elsewhere) if elsewhere else _activation(context, host, osd)
             continue
         if daemon.held:
@@ -311,7 +315,7 @@ def _needs(context: Context, host: Host, present: Mapping[OsdId, str]) -> Iterat
         if restarts and context.survey.selector(host) is None:
             continue  # as in Rook, do not change or remove an OSD that the manifest omits
         if osd in rekeyed:
-            stops = restarts or osd_keys.needs_consent(context, host, osd)
+            stops = restarts or osd_keys.needs_ok_to_stop(context, host, osd)
             yield Need(osd=osd, change=osd_keys.change(host, daemon), restarts=stops)
         elif need and not (need.conf_only and conf_named):
             conf_named = conf_named or need.conf_only
@@ -325,18 +329,18 @@ def _expected_config_hash(context: Context, host: Host, daemon: Daemon) -> str:
     """
     kind = context.told_classes.get(OsdId(int(daemon.id)), osd_classes.REST)
     found = osd_record(context.spec, host, osd_classes.limits(context, host, kind))
-    return daemon.record or found if osd_classes.unknown(context) else found
+    return daemon.record or found if osd_classes.are_classes_unknown(context) else found
 
 
 def _needs_restart(daemon: Daemon, expected: str) -> bool:
     """Whether the running OSD must restart, for new start options or for an upgrade."""
-    known, wanted = map(osd_trials.read_at_start, (daemon.record, expected))
+    known, wanted = map(osd_trials.startup_options_hash, (daemon.record, expected))
     changed = bool(daemon.upgrade_to) or (bool(daemon.record) and known != wanted)
     return daemon.running and changed and not daemon.left_alone
 
 
 def _activation(context: Context, host: Host, osd: OsdId) -> Need:
-    move = crush_line.arrival(context.spec, context.survey.buckets, host, osd)
+    move = crush_line.osd_move_note(context.spec, context.survey.buckets, host, osd)
     change = Change(
         action=Action.ACTIVATE,
         subject=f"osd.{osd}",
@@ -356,7 +360,7 @@ def _osd_uuids_on_host(context: Context, host: Host) -> dict[OsdId, str]:
         label.id: label.uuid
         for label in _our_osd_labels(context, host)
         if label.uuid not in context.survey.cloned
-        and (known is None or osd_reasons.same(known.get(label.id), label.uuid))
+        and (known is None or osd_reasons.has_uuid(known.get(label.id), label.uuid))
     }
 
 

@@ -32,7 +32,7 @@ def pgmap(cluster: Cluster | None) -> Mapping[str, Any]:
     return found if isinstance(found, Mapping) else {}
 
 
-def clean(pgmap: Mapping[str, Any], pattern: str = "") -> bool:
+def are_pgs_healthy(pgmap: Mapping[str, Any], pattern: str = "") -> bool:
     """Whether the state of every placement group matches `pattern`.
 
     If `pattern` is empty, Rook's default is used.
@@ -51,7 +51,7 @@ def _state(entry: object) -> tuple[str, int]:
     return str(entry.get("state_name", "")), int(entry["count"])
 
 
-def restarts_wait(spec: CephClusterSpec, pgmap: Mapping[str, Any]) -> str:
+def pg_wait_message(spec: CephClusterSpec, pgmap: Mapping[str, Any]) -> str:
     """The reason why OSDs must wait for placement groups before a restart.
 
     Empty if they need not wait. As in Rook, this is only checked if the manifest sets
@@ -60,7 +60,7 @@ def restarts_wait(spec: CephClusterSpec, pgmap: Mapping[str, Any]) -> str:
     """
     if spec.skip_upgrade_checks or not spec.upgrade_osd_requires_healthy_pgs:
         return ""
-    if clean(pgmap, spec.disruption_management.pg_healthy_regex):
+    if are_pgs_healthy(pgmap, spec.disruption_management.pg_healthy_regex):
         return ""
     return f"placement groups are not clean ({_states(pgmap)})"
 
@@ -87,12 +87,12 @@ class Consent:
     most: int = 1
 
 
-def consent(spec: CephClusterSpec, osds: int | None) -> Consent:
+def restart_policy(spec: CephClusterSpec, osd_count: int | None) -> Consent:
     """The rules for restarts of OSDs that follow from the manifest.
 
-    `osds` is the number of OSDs in the cluster, or None if it is unknown.
+    `osd_count` is the number of OSDs in the cluster, or None if it is unknown.
     """
-    few = osds is not None and osds < FEW
+    few = osd_count is not None and osd_count < FEW
     going_on = spec.continue_upgrade_after_checks_even_if_not_healthy
     return Consent(
         asked=not (spec.skip_upgrade_checks or few),
@@ -121,7 +121,7 @@ NOBODY = Batch()
 def next_batch(
     waiting: Sequence[OsdId],
     answers: Sequence[StopAnswer] | None,
-    how: Consent,
+    policy: Consent,
     refused_seconds: float = 0.0,
 ) -> Batch:
     """Chooses the OSDs to restart now: the first group of waiting OSDs that passed `ok-to-stop`.
@@ -129,7 +129,7 @@ def next_batch(
     An OSD that may not stop does not delay the others. If Ceph refuses all of them, the batch is
     empty. But if Ceph has refused for longer than the manifest allows, one OSD restarts anyway.
     """
-    if not waiting or not how.asked:
+    if not waiting or not policy.asked:
         return Batch(osds=tuple(waiting[:1]))
     found = [one for one in answers or () if one.osd in waiting]
     if not found:
@@ -137,19 +137,23 @@ def next_batch(
     refused = {one.osd: one.reason for one in found if not one.ok}
     allowed = next((one for one in found if one.ok), None)
     if allowed:
-        osds = _restart_group(allowed, waiting, how.most)
+        osds = _restart_group(allowed, waiting, policy.most)
         return Batch(osds=osds, consented=True, refused=refused)
-    over = how.patience is not None and refused_seconds >= how.patience
+    over = policy.patience is not None and refused_seconds >= policy.patience
     alone = (found[0].osd,) if over else ()
     return Batch(osds=alone, refused=refused)
 
 
-def _restart_group(allowed: StopAnswer, waiting: Sequence[OsdId], most: int) -> tuple[OsdId, ...]:
+def _restart_group(
+    allowed: StopAnswer, waiting: Sequence[OsdId], max_parallel: int
+) -> tuple[OsdId, ...]:
     others = (osd for osd in waiting if osd in allowed.osds and osd != allowed.osd)
-    return (allowed.osd, *others)[: max(1, most)]
+    return (allowed.osd, *others)[: max(1, max_parallel)]
 
 
-def asking_order(waiting: Sequence[OsdId], answers: Sequence[StopAnswer] | None) -> list[OsdId]:
+def sort_for_ok_to_stop(
+    waiting: Sequence[OsdId], answers: Sequence[StopAnswer] | None
+) -> list[OsdId]:
     """Sorts the waiting OSDs for the next `ok-to-stop` check. Those that failed it come last."""
     refused = {one.osd for one in answers or () if not one.ok}
     return sorted(waiting, key=lambda osd: osd in refused)

@@ -81,12 +81,12 @@ def _cluster_version(asked: Tag, facts: Facts) -> Tag:
 def _of_host(joining: Demand, asked: Tag, facts: Facts) -> Demand | None:
     """What a host needs. `joining` is what it would need if it were empty."""
     host, usual, upgrade = joining.host, joining.tag, facts.upgrade
-    installed = releases.version(host.ceph_version)
-    if unfinished := releases.version(host.packages.unfinished):
+    installed = releases.parse_version(host.ceph_version)
+    if unfinished := releases.parse_version(host.packages.unfinished):
         return replace(joining, tag=asked if _is_other_patch(asked, unfinished) else unfinished)
     if installed is None or (not matching(usual, [installed]) and _is_new(facts)):
         return joining
-    if upgrade and (target := releases.version(upgrade.target)) and installed != target:
+    if upgrade and (target := releases.parse_version(upgrade.target)) and installed != target:
         due = _has_turn(host, upgrade) or _cannot_wait(joining, upgrade, facts)
         return replace(joining, tag=target, upgrades=True, due=due)
     if not upgrade and installed < usual and not any(one.running for one in host.daemons):
@@ -112,7 +112,7 @@ def _cannot_wait(demand: Demand, upgrade: Upgrade, facts: Facts) -> bool:
     if lost and mons_are_upgraded(facts) and MON_PROGRAM in demand.programs:
         return True
     paused = not all(one.transient for one in upgrade.obstacles)
-    return not paused and _may_be_cured(demand.host, releases.version(upgrade.target) or ())
+    return not paused and _may_be_cured(demand.host, releases.parse_version(upgrade.target) or ())
 
 
 def mons_are_upgraded(facts: Facts) -> bool:
@@ -122,7 +122,7 @@ def mons_are_upgraded(facts: Facts) -> bool:
 
 def _may_be_cured(host: Host, wanted: Tag) -> bool:
     """Whether a daemon is down, and another version of the same release is wanted."""
-    installed = releases.version(host.ceph_version)
+    installed = releases.parse_version(host.ceph_version)
     down = not all(one.running for one in host.daemons)
     return down and installed is not None and _is_other_patch(wanted, installed)
 

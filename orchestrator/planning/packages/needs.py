@@ -24,14 +24,16 @@ def programs(wanted: Objects, facts: Facts) -> dict[HostName, tuple[str, ...]]:
 
     So a daemon can move to another host at once, even while no repository answers.
     """
-    spec = host_names.resolved(wanted.cluster.spec, facts)
+    spec = host_names.resolve_in_spec(wanted.cluster.spec, facts)
     survey = Survey(spec=spec, facts=facts, fsid=None)
-    existing = inventory_groups.existing(facts.hosts.values())
+    existing = inventory_groups.group_names(facts.hosts.values())
     used = (kind for kind in DaemonType if kind not in KINDS or wanted.of(KINDS[kind]))
-    groups = {kind: inventory_groups.restricting(kind, existing) for kind in used}
+    groups = {kind: inventory_groups.allowed_groups(kind, existing) for kind in used}
     found = {}
     for host in facts.hosts.values():
-        kinds = {kind for kind in groups if not inventory_groups.outside(host, groups[kind])}
+        kinds = {
+            kind for kind in groups if not inventory_groups.exclusion_message(host, groups[kind])
+        }
         if not survey.selector(host):
             kinds.discard(DaemonType.OSD)
         named = any(groups[kind] for kind in kinds)

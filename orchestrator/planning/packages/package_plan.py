@@ -69,9 +69,9 @@ class PackagePlan:
 def of(wanted: Objects, seen: Facts) -> PackagePlan:
     """Plan the packages. An upgrade begins only if all hosts can get the new version."""
     spec = wanted.cluster.spec
-    facts, _ = foreign_hosts.exclude(cluster_hosts.of(seen))
+    facts, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(seen))
     asked, notices = host_target.tag(spec), tuple(version_notices.of(spec, facts))
-    if any(upgrade_refusals.refused(spec, facts)):
+    if any(upgrade_refusals.blocking_reasons(spec, facts)):
         return PackagePlan(notices=notices)
     begun = facts.upgrade is not None and any(part.upgraded for part in facts.upgrade.parts)
     found = [one for one in demands.of(wanted, facts) if one.due or not begun]
@@ -94,8 +94,10 @@ def _old_hosts(facts: Facts) -> list[Host]:
     """The hosts that do not have the packages of the present upgrade."""
     if facts.upgrade is None:
         return []
-    target = releases.version(facts.upgrade.target)
-    return [host for host in facts.hosts.values() if releases.version(host.ceph_version) != target]
+    target = releases.parse_version(facts.upgrade.target)
+    return [
+        host for host in facts.hosts.values() if releases.parse_version(host.ceph_version) != target
+    ]
 
 
 def _left_behind(facts: Facts, found: Sequence[Demand]) -> Iterator[Reason]:
@@ -164,12 +166,12 @@ def _order(demand: Demand, asked: Tag, version: Version | None) -> Order:
     if version is None:
         return Order(names=needs.packages(demand.host, demand.programs), release=release)
     names = needs.packages(demand.host, demand.programs, version[0])
-    return Order(names=names, release=release, version=releases.dotted(version))
+    return Order(names=names, release=release, version=releases.format_version(version))
 
 
 def _release(tag: Tag) -> str:
     """Ceph has a repository for each version, and one with the newest version of each release."""
-    if releases.version(_dotted(tag)):
+    if releases.parse_version(_dotted(tag)):
         return _dotted(tag)
     return releases.NAMES.get(tag[0] if tag else max(releases.NAMES), "")
 

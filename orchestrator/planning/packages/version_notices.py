@@ -22,7 +22,7 @@ def _image_not_followed(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]
     differing = [
         f"{host.name} has {host.ceph_version}"
         for host in facts.hosts.values()
-        if (installed := releases.version(host.ceph_version))
+        if (installed := releases.parse_version(host.ceph_version))
         and (host.daemons or facts.cluster is None)
         and not host_target.matching(asked, [installed])
         and not host_target.is_managed(host)
@@ -32,7 +32,8 @@ def _image_not_followed(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]
         yield Reason(code="ImageNotFollowed", message=f"spec.cephVersion.image: {text}")
     elif differing:
         text = (
-            f"spec.cephVersion.image is {image}, but {wording.some(differing, SHOWN)}; these "
+            f"spec.cephVersion.image is {image}, "
+            f"but {wording.join_limited(differing, SHOWN)}; these "
             "packages stay as they are unless the inventory says ceph_packages: managed"
         )
         yield Reason(code="ImageNotFollowed", message=text)
@@ -40,15 +41,16 @@ def _image_not_followed(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]
 
 def _not_restarted(facts: Facts) -> Iterator[Reason]:
     for host in facts.hosts.values():
-        installed = releases.version(host.ceph_version)
+        installed = releases.parse_version(host.ceph_version)
         others = [
             f"{daemon.name} runs {daemon.version}"
             for daemon in host.daemons
-            if releases.version(daemon.version) not in {None, installed}
+            if releases.parse_version(daemon.version) not in {None, installed}
         ]
         if installed and others:
             text = (
-                f"Ceph {host.ceph_version} is installed, but {wording.some(others, SHOWN)}, so any "
+                f"Ceph {host.ceph_version} is installed, "
+                f"but {wording.join_limited(others, SHOWN)}, so any "
                 "restart changes the version; for an upgrade in Ceph's order, name that version "
                 "in spec.cephVersion.image"
             )

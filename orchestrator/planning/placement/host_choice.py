@@ -18,7 +18,7 @@ from orchestrator.planning.placement.host_rules import Rules
 LONGEST_ID = 2
 
 
-def eligible(facts: Facts, kind: DaemonType) -> tuple[Host, ...]:
+def eligible_hosts(facts: Facts, kind: DaemonType) -> tuple[Host, ...]:
     """Hosts that may have daemons of this type, even if they do not answer."""
     group = GROUPS[kind]
     members = tuple(host for host in facts.hosts.values() if group in host.groups)
@@ -55,31 +55,38 @@ def choose(
 
 
 def _best_host(
-    free: Sequence[Host], places: Sequence[Host], load: Callable[[Host], int], rules: Rules | None
+    candidates: Sequence[Host],
+    chosen_hosts: Sequence[Host],
+    load: Callable[[Host], int],
+    rules: Rules | None,
 ) -> Host:
     if rules is None:
-        return min(free, key=lambda host: _daemon_count(host, places, load))
-    scores = dict(zip((host.name for host in free), rules.scores(free, places), strict=True))
+        return min(candidates, key=lambda host: _daemon_count(host, chosen_hosts, load))
+    scores = dict(
+        zip((host.name for host in candidates), rules.scores(candidates, chosen_hosts), strict=True)
+    )
     return min(
-        free,
+        candidates,
         key=lambda host: (
-            _daemon_count(host, places, load),
+            _daemon_count(host, chosen_hosts, load),
             -scores[host.name],
             rules.is_unusual(host),
         ),
     )
 
 
-def _daemon_count(host: Host, places: Sequence[Host], load: Callable[[Host], int]) -> int:
-    return load(host) + sum(1 for place in places if place.name == host.name)
+def _daemon_count(host: Host, chosen_hosts: Sequence[Host], load: Callable[[Host], int]) -> int:
+    return load(host) + sum(1 for place in chosen_hosts if place.name == host.name)
 
 
-def next_names(count: int, taken: Collection[str]) -> tuple[str, ...]:
+def next_daemon_ids(count: int, used_ids: Collection[str]) -> tuple[str, ...]:
     """Ids for new daemons. They continue alphabetically after the highest id that is taken.
 
     So an id is never used again.
     """
-    highest = max((names.letter_index(name) for name in taken if _is_letter_id(name)), default=-1)
+    highest = max(
+        (names.letter_index(name) for name in used_ids if _is_letter_id(name)), default=-1
+    )
     return tuple(names.daemon_letter(highest + 1 + step) for step in range(count))
 
 

@@ -55,7 +55,7 @@ class Rules:
     def others(self) -> tuple[Placed, ...]:
         if not self.spec.placement:
             return ()
-        return tuple(pods.present(self.spec, self.facts, self.namespace, self.leaving))
+        return tuple(pods.existing_pods(self.spec, self.facts, self.namespace, self.leaving))
 
     @property
     def placement(self) -> Placement:
@@ -72,7 +72,7 @@ class Rules:
 
         New daemons only go to hosts in these groups.
         """
-        return inventory_groups.alike(self.kind, self._groups)
+        return inventory_groups.similar_groups(self.kind, self._groups)
 
     def is_unusual(self, host: Host) -> bool:
         """Whether a new mgr should avoid this host if another host is possible.
@@ -82,15 +82,15 @@ class Rules:
         """
         if self.kind is not DaemonType.MGR or self.group or self.alike:
             return False
-        return bool(inventory_groups.outside(host, self._mon_groups))
+        return bool(inventory_groups.exclusion_message(host, self._mon_groups))
 
     @cached_property
     def _mon_groups(self) -> tuple[str, ...]:
-        return inventory_groups.restricting(DaemonType.MON, self._groups)
+        return inventory_groups.allowed_groups(DaemonType.MON, self._groups)
 
     @cached_property
     def _groups(self) -> frozenset[str]:
-        return inventory_groups.existing(self.facts.hosts.values())
+        return inventory_groups.group_names(self.facts.hosts.values())
 
     def eviction(self, host: Host) -> str:
         """The reason why a running daemon must leave this host. Empty if it may stay."""
@@ -98,9 +98,9 @@ class Rules:
         if not scheduled and retirement.is_drained(self.facts, host.name):
             return "the host is drained"
         return (
-            inventory_groups.outside(host, self.group)
+            inventory_groups.exclusion_message(host, self.group)
             or node_affinity.refusal(host, self.placement.node_affinity)
-            or _taint_refusal(tolerations.evicting(host.taints, self.placement.tolerations))
+            or _taint_refusal(tolerations.evicting_taints(host.taints, self.placement.tolerations))
         )
 
     def refusal(self, host: Host, added: Sequence[Host] = ()) -> str:
@@ -118,8 +118,8 @@ class Rules:
         return (
             self.eviction(host)
             or retirement.host_refusal(self.facts, host.name)
-            or inventory_groups.outside(host, self.alike)
-            or _taint_refusal(tolerations.refusing(host.taints, self.placement.tolerations))
+            or inventory_groups.exclusion_message(host, self.alike)
+            or _taint_refusal(tolerations.blocking_taints(host.taints, self.placement.tolerations))
         )
 
     def _inter_pod_refusal(self, host: Host, added: Sequence[Host]) -> str:
@@ -153,7 +153,9 @@ class Rules:
         placement = self.placement
         if not self.spec.placement or not hosts:
             return [0] * len(hosts)
-        taints = [tolerations.avoided(host.taints, placement.tolerations) for host in hosts]
+        taints = [
+            tolerations.count_soft_taints(host.taints, placement.tolerations) for host in hosts
+        ]
         nodes = [node_affinity.score(host, placement.node_affinity) for host in hosts]
         parts = [
             (TAINTS, [BEST - one for one in _scale_to_max(taints)]),
@@ -196,18 +198,20 @@ def osd_refusal(spec: CephClusterSpec, host: Host) -> str:
     always = spec.storage.schedule_always
     taints = [one for one in host.taints if not (always and one.key == UNSCHEDULABLE)]
     for name, placement in (
-        ("osd", placing.of(spec, DaemonType.OSD)),
-        ("prepareosd", placing.of_preparation(spec)),
+        ("osd", placing.for_daemon_type(spec, DaemonType.OSD)),
+        ("prepareosd", placing.for_osd_preparation(spec)),
     ):
         why = node_affinity.refusal(host, placement.node_affinity) or _taint_refusal(
-            tolerations.refusing(taints, placement.tolerations)
+            tolerations.blocking_taints(taints, placement.tolerations)
         )
         if why:
             return f"placement of {name}: {why}"
     return ""
 
 
-def excluded(rules: Rules, hosts: Sequence[Host], added: Sequence[Host] = ()) -> Iterator[Reason]:
+def excluded_host_reasons(
+    rules: Rules, hosts: Sequence[Host], added: Sequence[Host] = ()
+) -> Iterator[Reason]:
     """Reports hosts that answer, but may not get a new daemon.
 
     Hosts with the same reason share one message.
@@ -222,9 +226,9 @@ def excluded(rules: Rules, hosts: Sequence[Host], added: Sequence[Host] = ()) ->
         yield Reason(code="HostExcluded", message=text)
 
 
-def unlabelled(placement: Placement, hosts: Sequence[Host]) -> Iterator[Reason]:
+def missing_label_reasons(placement: Placement, hosts: Sequence[Host]) -> Iterator[Reason]:
     """Says that the placement requires a label that no host has."""
-    if labels := node_affinity.unlabelled(hosts, placement.node_affinity):
+    if labels := node_affinity.missing_labels_text(hosts, placement.node_affinity):
         text = f"no host has the label {labels}; set it with ceph_labels in the inventory, or "
         if any(host.pods for host in hosts):
             text = f"no node has the label {labels}; set it with `kubectl label node`, or "

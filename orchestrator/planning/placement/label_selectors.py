@@ -53,7 +53,9 @@ def _integer(text: str) -> int | None:
     return number if number is not None and -(2**63) <= number < 2**63 else None
 
 
-def unmet(term: NodeSelectorTerm, labels: Labels, name: str) -> tuple[Requirement, ...] | None:
+def unmet_requirements(
+    term: NodeSelectorTerm, labels: Labels, name: str
+) -> tuple[Requirement, ...] | None:
     """The requirements of `term` that the node does not meet.
 
     None if the term has no requirements, because such a term matches no node.
@@ -70,7 +72,7 @@ def unmet(term: NodeSelectorTerm, labels: Labels, name: str) -> tuple[Requiremen
 
 
 def matches_term(term: NodeSelectorTerm, labels: Labels, name: str) -> bool:
-    return unmet(term, labels, name) == ()
+    return unmet_requirements(term, labels, name) == ()
 
 
 def selects(selector: LabelSelector | None, labels: Labels) -> bool:
@@ -84,11 +86,11 @@ def selects(selector: LabelSelector | None, labels: Labels) -> bool:
     return equal and all(matches(one, labels) for one in selector.match_expressions)
 
 
-def shown(requirement: Requirement) -> str:
+def format_requirement(requirement: Requirement) -> str:
     """A requirement as text, such as `zone In [a, b]`."""
     values = f" [{', '.join(requirement.values)}]" if requirement.values else ""
     return f"{requirement.key} {requirement.operator}{values}"
 
 
-def shown_all(requirements: Sequence[Requirement]) -> str:
-    return " and ".join(shown(one) for one in requirements)
+def format_requirements(requirements: Sequence[Requirement]) -> str:
+    return " and ".join(format_requirement(one) for one in requirements)

@@ -25,9 +25,10 @@ def refusal(host: Host, affinity: NodeAffinity | None) -> str:
 
 def _describe_unmet_term(term: NodeSelectorTerm, host: Host) -> str:
     labels = node_labels(host)
-    found = label_selectors.unmet(term, labels, str(host.name)) or ()
+    found = label_selectors.unmet_requirements(term, labels, str(host.name)) or ()
     return " and ".join(
-        f"{label_selectors.shown(one)} ({_describe_host_value(one, host)})" for one in found
+        f"{label_selectors.format_requirement(one)} ({_describe_host_value(one, host)})"
+        for one in found
     )
 
 
@@ -54,7 +55,7 @@ def score(host: Host, affinity: NodeAffinity | None) -> int:
     )
 
 
-def unlabelled(hosts: Sequence[Host], affinity: NodeAffinity | None) -> str:
+def missing_labels_text(hosts: Sequence[Host], affinity: NodeAffinity | None) -> str:
     """The labels that the required nodeAffinity asks for, but that no host has.
 
     A host only has to match one of the required terms. If all labels of one term exist, nothing is

@@ -24,7 +24,7 @@ ALL, PREPARE = "all", "prepareosd"
 NONE = Placement()
 
 
-def of(spec: CephClusterSpec, kind: DaemonType) -> Placement:
+def for_daemon_type(spec: CephClusterSpec, kind: DaemonType) -> Placement:
     """The placement for daemons of type `kind`.
 
     For mons, mgrs and existing OSDs, it is merged with `spec.placement.all`. Other daemon types
@@ -36,11 +36,11 @@ def of(spec: CephClusterSpec, kind: DaemonType) -> Placement:
     return (
         _merge_for_osds(_osd_base_placement(spec), own)
         if kind is DaemonType.OSD
-        else merged(_base_of_all(spec), own)
+        else merge_placements(_base_of_all(spec), own)
     )
 
 
-def of_preparation(spec: CephClusterSpec) -> Placement:
+def for_osd_preparation(spec: CephClusterSpec) -> Placement:
     """The placement of the jobs that create OSDs on disks."""
     return _merge_for_osds(_osd_base_placement(spec), spec.placement.get(PREPARE, NONE))
 
@@ -53,7 +53,7 @@ def _osd_base_placement(spec: CephClusterSpec) -> Placement:
     return NONE if spec.storage.only_apply_osd_placement else _base_of_all(spec)
 
 
-def merged(base: Placement, own: Placement) -> Placement:
+def merge_placements(base: Placement, own: Placement) -> Placement:
     """Merges a daemon's own placement with the base placement.
 
     Each field that the daemon's placement sets overrides the base. The tolerations of both are
@@ -74,7 +74,7 @@ def _own_or_base(own: T | None, base: T | None) -> T | None:
 
 
 def _merge_for_osds(base: Placement, own: Placement) -> Placement:
-    both = merged(base, own)
+    both = merge_placements(base, own)
     return both.model_copy(
         update={"node_affinity": _merge_affinities(base.node_affinity, own.node_affinity)}
     )

@@ -44,7 +44,7 @@ class Neighbours:
         Only daemons that match all terms count. If no daemon matches yet, a pod that matches its
         own terms may run anywhere, because it is the first of its group.
         """
-        terms = required(self.pod.placement)
+        terms = required_affinity_terms(self.pod.placement)
         if not terms:
             return ""
         lacking = next((one.topology_key for one in terms if one.topology_key not in labels), "")
@@ -63,7 +63,7 @@ class Neighbours:
         return all(term_selects(one, self.pod, other, self.namespace) for one in terms)
 
     def _unwanted_neighbour(self, labels: Labels) -> Iterator[str]:
-        for term in required_apart(self.pod.placement):
+        for term in required_anti_affinity_terms(self.pod.placement):
             for other in self.others:
                 if _same_domain(term.topology_key, labels, other.host) and term_selects(
                     term, self.pod, other.pod, self.namespace
@@ -72,7 +72,7 @@ class Neighbours:
 
     def _unwanted_by_neighbour(self, labels: Labels) -> Iterator[str]:
         for other in self.others:
-            for term in required_apart(other.pod.placement):
+            for term in required_anti_affinity_terms(other.pod.placement):
                 if _same_domain(term.topology_key, labels, other.host) and term_selects(
                     term, other.pod, self.pod, self.namespace
                 ):
@@ -107,17 +107,17 @@ class Neighbours:
                 term = preferred.pod_affinity_term
                 if term_selects(term, of, meant, self.namespace):
                     yield term, sign * preferred.weight
-        for term in required(other.placement):
+        for term in required_affinity_terms(other.placement):
             if term_selects(term, other, self.pod, self.namespace):
                 yield term, HARD_WEIGHT
 
 
-def required(placement: Placement) -> tuple[PodAffinityTerm, ...]:
+def required_affinity_terms(placement: Placement) -> tuple[PodAffinityTerm, ...]:
     found = placement.pod_affinity
     return found.required_during_scheduling_ignored_during_execution if found else ()
 
 
-def required_apart(placement: Placement) -> tuple[PodAffinityTerm, ...]:
+def required_anti_affinity_terms(placement: Placement) -> tuple[PodAffinityTerm, ...]:
     found = placement.pod_anti_affinity
     return found.required_during_scheduling_ignored_during_execution if found else ()
 
@@ -133,10 +133,14 @@ def _same_domain(key: str, labels: Labels, other: Host) -> bool:
     return key in labels and node_labels(other).get(key) == labels[key]
 
 
-def _shares_domain_with_any(key: str, labels: Labels, meant: Sequence[Placed]) -> bool:
-    return any(_same_domain(key, labels, one.host) for one in meant)
+def _shares_domain_with_any(key: str, labels: Labels, matching_pods: Sequence[Placed]) -> bool:
+    return any(_same_domain(key, labels, one.host) for one in matching_pods)
 
 
-def _anti_affinity_message(other: Placed, term: PodAffinityTerm, labels: Labels, what: str) -> str:
+def _anti_affinity_message(
+    other: Placed, term: PodAffinityTerm, labels: Labels, rule_name: str
+) -> str:
     key = term.topology_key
-    return f"{other.pod.name} is in the same {key} ({labels[key]}), and {what} keeps them apart"
+    return (
+        f"{other.pod.name} is in the same {key} ({labels[key]}), and {rule_name} keeps them apart"
+    )

@@ -49,7 +49,7 @@ def pod(spec: CephClusterSpec, kind: DaemonType, daemon_id: str, namespace: str)
             **spec.labels.get(placing.ALL, {}),
             **spec.labels.get(str(kind), {}),
         },
-        placement=placing.of(spec, kind),
+        placement=placing.for_daemon_type(spec, kind),
     )
 
 
@@ -75,7 +75,7 @@ def _instance_labels(kind: DaemonType, daemon_id: str) -> dict[str, str]:
     return {**own, **served}
 
 
-def present(
+def existing_pods(
     spec: CephClusterSpec, facts: Facts, namespace: str, leaving: Collection[str] = ()
 ) -> Iterator[Placed]:
     """All daemons on the hosts, described as pods.
@@ -89,42 +89,42 @@ def present(
                 yield Placed(pod=one, host=host)
 
 
-def term_selects(term: PodAffinityTerm, of: Pod, other: Pod, namespace: str) -> bool:
+def term_selects(term: PodAffinityTerm, declaring_pod: Pod, other: Pod, namespace: str) -> bool:
     """Whether an affinity term of the first pod matches the second pod."""
     return _in_namespace(term, namespace) and selects(
-        with_label_keys(term.label_selector, of.labels, term), other.labels
+        with_label_keys(term.label_selector, declaring_pod.labels, term), other.labels
     )
 
 
 def with_label_keys(
-    selector: LabelSelector | None, own: Labels, term: PodAffinityTerm | None
+    selector: LabelSelector | None, pod_labels: Labels, term: PodAffinityTerm | None
 ) -> LabelSelector | None:
     """Extends the selector with the term's `matchLabelKeys` and `mismatchLabelKeys`.
 
-    The label values (`own`) come from the pod that declares the term.
+    The label values (`pod_labels`) come from the pod that declares the term.
     """
     if selector is None or term is None:
         return selector
-    return narrowed(selector, own, term.match_label_keys, term.mismatch_label_keys)
+    return extend_selector(selector, pod_labels, term.match_label_keys, term.mismatch_label_keys)
 
 
-def narrowed(
+def extend_selector(
     selector: LabelSelector,
-    own: Labels,
-    equal: Collection[str],
-    different: Collection[str] = (),
+    pod_labels: Labels,
+    match_keys: Collection[str],
+    mismatch_keys: Collection[str] = (),
 ) -> LabelSelector:
     """Extends the selector so that it compares other pods' labels with this pod's labels.
 
-    - `own`: the labels of this pod
-    - `equal`: label keys for which another pod must have the same value
-    - `different`: label keys for which another pod must not have the same value
+    - `pod_labels`: the labels of this pod
+    - `match_keys`: label keys for which another pod must have the same value
+    - `mismatch_keys`: label keys for which another pod must not have the same value
     """
     added: list[Mapping[str, object]] = [
-        {"key": key, "operator": operator, "values": (own[key],)}
-        for keys, operator in ((equal, "In"), (different, "NotIn"))
+        {"key": key, "operator": operator, "values": (pod_labels[key],)}
+        for keys, operator in ((match_keys, "In"), (mismatch_keys, "NotIn"))
         for key in keys
-        if key in own
+        if key in pod_labels
     ]
     if not added:
         return selector

@@ -9,7 +9,7 @@ from orchestrator.model.facts import Host
 from orchestrator.model.spec.kube import TopologySpreadConstraint
 from orchestrator.planning.placement import node_affinity, tolerations
 from orchestrator.planning.placement.label_selectors import selects
-from orchestrator.planning.placement.pods import HOSTNAME, Placed, Pod, narrowed, node_labels
+from orchestrator.planning.placement.pods import HOSTNAME, Placed, Pod, extend_selector, node_labels
 
 BEST = 100
 
@@ -43,24 +43,24 @@ class Spread:
                 text = f"{key} {labels[key]} would have {skew} more than another"
                 yield f"{text}, and maxSkew is {one.max_skew}"
 
-    def _constraints_with_policy(self, wanted: str) -> list[TopologySpreadConstraint]:
+    def _constraints_with_policy(self, policy: str) -> list[TopologySpreadConstraint]:
         every = self.pod.placement.topology_spread_constraints
-        return [one for one in every if one.when_unsatisfiable == wanted]
+        return [one for one in every if one.when_unsatisfiable == policy]
 
     def _selects_pod(self, constraint: TopologySpreadConstraint, other: Pod) -> bool:
         selector = constraint.label_selector
         if selector is not None:
-            selector = narrowed(selector, self.pod.labels, constraint.match_label_keys)
+            selector = extend_selector(selector, self.pod.labels, constraint.match_label_keys)
         return selects(selector, other.labels)
 
-    def _counts(self, constraint: TopologySpreadConstraint, wanted: str) -> Counter[str]:
+    def _counts(self, constraint: TopologySpreadConstraint, policy: str) -> Counter[str]:
         """The number of matching daemons in each domain, for example in each zone.
 
         A domain without such daemons has the number 0.
         """
         key = constraint.topology_key
         found: Counter[str] = Counter()
-        counted = list(self._eligible_hosts(constraint, wanted))
+        counted = list(self._eligible_hosts(constraint, policy))
         for host in counted:
             found[node_labels(host)[key]] += 0
         names = {host.name for host in counted}
@@ -69,19 +69,19 @@ class Spread:
                 found[node_labels(one.host)[key]] += 1
         return found
 
-    def _eligible_hosts(self, constraint: TopologySpreadConstraint, wanted: str) -> Iterable[Host]:
+    def _eligible_hosts(self, constraint: TopologySpreadConstraint, policy: str) -> Iterable[Host]:
         """The hosts that count for the constraint.
 
         They have a label for every topology key, and the policies of the constraint do not exclude
         them.
         """
-        keys = {one.topology_key for one in self._constraints_with_policy(wanted)}
+        keys = {one.topology_key for one in self._constraints_with_policy(policy)}
         placement = self.pod.placement
         for host in self.hosts:
             fit = constraint.node_affinity_policy == "Ignore" or not node_affinity.refusal(
                 host, placement.node_affinity
             )
-            clean = constraint.node_taints_policy != "Honor" or not tolerations.refusing(
+            clean = constraint.node_taints_policy != "Honor" or not tolerations.blocking_taints(
                 host.taints, placement.tolerations
             )
             if fit and clean and keys <= set(node_labels(host)):
@@ -118,11 +118,11 @@ def _min_domain_count(constraint: TopologySpreadConstraint, counts: Counter[str]
     return min(counts.values(), default=0)
 
 
-def _weight(constraint: TopologySpreadConstraint, known: Sequence[Host]) -> float:
+def _weight(constraint: TopologySpreadConstraint, hosts: Sequence[Host]) -> float:
     """The weight of the constraint in the scores.
 
     A topology key with many values has more weight, because each domain has fewer daemons.
     """
     key = constraint.topology_key
-    size = len(known) if key == HOSTNAME else len({node_labels(host)[key] for host in known})
+    size = len(hosts) if key == HOSTNAME else len({node_labels(host)[key] for host in hosts})
     return math.log(size + 2)

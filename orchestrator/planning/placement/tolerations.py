@@ -23,27 +23,38 @@ def tolerates(toleration: Toleration, taint: Taint) -> bool:
     return toleration.operator == "Exists"
 
 
-def tolerated(taint: Taint, tolerations: Sequence[Toleration]) -> bool:
+def is_tolerated(taint: Taint, tolerations: Sequence[Toleration]) -> bool:
     return any(tolerates(one, taint) for one in tolerations)
 
 
-def refusing(taints: Sequence[Taint], tolerations: Sequence[Toleration]) -> tuple[Taint, ...]:
+def blocking_taints(
+    taints: Sequence[Taint], tolerations: Sequence[Toleration]
+) -> tuple[Taint, ...]:
     """The taints that keep new daemons away from the host.
 
     Tolerated taints are left out.
     """
-    return tuple(one for one in taints if one.effect in REFUSES and not tolerated(one, tolerations))
+    return tuple(
+        one for one in taints if one.effect in REFUSES and not is_tolerated(one, tolerations)
+    )
 
 
-def evicting(taints: Sequence[Taint], tolerations: Sequence[Toleration]) -> tuple[Taint, ...]:
+def evicting_taints(
+    taints: Sequence[Taint], tolerations: Sequence[Toleration]
+) -> tuple[Taint, ...]:
     """The taints that make a running daemon leave the host.
 
     Tolerated taints are left out. With `tolerationSeconds`, Kubernetes tolerates a taint only for
     some time. Planning has no clock, so here the daemon stays.
     """
-    return tuple(one for one in taints if one.effect in EVICTS and not tolerated(one, tolerations))
+    return tuple(
+        one for one in taints if one.effect in EVICTS and not is_tolerated(one, tolerations)
+    )
 
 
-def avoided(taints: Sequence[Taint], tolerations: Sequence[Toleration]) -> int:
-    """The number of taints that make the host less suitable, but do not exclude it."""
-    return sum(one.effect == AVOIDS and not tolerated(one, tolerations) for one in taints)
+def count_soft_taints(taints: Sequence[Taint], tolerations: Sequence[Toleration]) -> int:
+    """The number of `PreferNoSchedule` taints that are not tolerated.
+
+    They make the host less suitable, but do not exclude it.
+    """
+    return sum(one.effect == AVOIDS and not is_tolerated(one, tolerations) for one in taints)

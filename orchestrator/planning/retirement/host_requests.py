@@ -127,7 +127,7 @@ def _find(facts: Facts, name: HostName) -> tuple[Host, str]:
     stored = retirement.host_request(facts, name)
     if stored or name in orphans:
         return Host(name=name, reachable=False), stored.bucket if stored else name
-    known = wording.some([*facts.hosts, *sorted(orphans)], osd_requests.SHOWN)
+    known = wording.join_limited([*facts.hosts, *sorted(orphans)], osd_requests.SHOWN)
     raise NotFoundError(f"the cluster has no host {name}; its hosts are: {known}")
 
 
@@ -147,5 +147,6 @@ def _mons(facts: Facts, host: Host) -> tuple[str, ...]:
     return tuple(
         one.name
         for one in members
-        if one.name not in seen and (alone or endpoints.read(one.addrs)[0] == host.address)
+        if one.name not in seen
+        and (alone or endpoints.parse_ip_and_ports(one.addrs)[0] == host.address)
     )

@@ -61,7 +61,7 @@ def _without_lost_hosts(facts: Facts) -> Facts:
 
 def _is_lost(host: Host, facts: Facts) -> bool:
     """The last host of a group such as `osds` stays. Without the group, all hosts would qualify."""
-    others = inventory_groups.existing(one for one in facts.hosts.values() if one is not host)
+    others = inventory_groups.group_names(one for one in facts.hosts.values() if one is not host)
     own = frozenset(host.groups) - others
-    last = any(inventory_groups.restricting(kind, own) for kind in DaemonType)
+    last = any(inventory_groups.allowed_groups(kind, own) for kind in DaemonType)
     return not host.reachable and not host.failed_in_run and not last

@@ -68,7 +68,7 @@ def estimate(cluster: Cluster) -> str:
     if not left:
         return ""
     time = f"about {_duration(left / speed)} left" if speed else "none moves at the moment"
-    return f"{wording.counted(left, 'object')} to move, {time}"
+    return f"{wording.pluralize(left, 'object')} to move, {time}"
 
 
 def _duration(seconds: float) -> str:

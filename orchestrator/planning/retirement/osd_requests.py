@@ -49,7 +49,7 @@ def _find(facts: Facts, cluster: Cluster, osd: OsdId, goal: OsdGoal) -> Retiring
     removed = [one for one in stored if one.request.goal is goal is OsdGoal.REMOVE]
     if removed:
         return min(removed, key=lambda one: one.request.zap)
-    known = wording.some([str(one.id) for one in cluster.osds], SHOWN) or "none"
+    known = wording.join_limited([str(one.id) for one in cluster.osds], SHOWN) or "none"
     raise NotFoundError(f"the cluster has no osd.{osd}; its OSDs are: {known}")
 
 
@@ -198,7 +198,7 @@ def forget(facts: Facts, ids: Sequence[OsdId]) -> Proposal:
     answering(facts)
     done = [one for one in retirement.osd_requests(facts) if one.done]
     for osd in set(ids) - {one.id for one in done}:
-        known = wording.some([str(one.id) for one in done], SHOWN) or "none"
+        known = wording.join_limited([str(one.id) for one in done], SHOWN) or "none"
         raise NotFoundError(f"no removed osd.{osd} is remembered; these are: {known}")
     found = [one for one in done if one.id in ids]
     lines = (

@@ -25,7 +25,7 @@ from orchestrator.model.plan import (
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.context import Context
 from orchestrator.planning.options import quantities, resources
-from orchestrator.planning.options.records import record
+from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.osds import drains
 from orchestrator.planning.users import csi_users
 
@@ -64,7 +64,7 @@ UNSERVED = Reason(
 Work = tuple[Change, WantedService]
 
 
-def added(context: Context, steps: Sequence[Step]) -> tuple[Step, ...]:
+def add_to_steps(context: Context, steps: Sequence[Step]) -> tuple[Step, ...]:
     """Adds the setup of host services, such as the crash collector, to the planned steps.
 
     If the last step creates OSDs, it also sets up the services. Otherwise the services get a
@@ -119,8 +119,8 @@ def _wanted_state(context: Context, service: Service, *, present: bool) -> Itera
     if service.name == CSI:
         yield _wanted_csi_state(context, present=present)
     elif service.name != BUDGETS or not context.spec.disruption_management.manage_pod_budgets:
-        yield wanted(context.spec, service.name, present=present)
-    elif drain := drains.wanted(context, service.notes):
+        yield service_from_spec(context.spec, service.name, present=present)
+    elif drain := drains.eviction_rules(context, service.notes):
         yield _wanted_budget_state(drain)
 
 
@@ -131,14 +131,14 @@ def _wanted_csi_state(context: Context, *, present: bool) -> WantedService:
     alone does not replace existing keys.
     """
     spec, cluster = context.spec, context.facts.cluster
-    one = wanted(spec, CSI, present=present)
+    one = service_from_spec(spec, CSI, present=present)
     if not one.settings.get("users"):
         return one
     own = {**one.settings, **csi_users.settings(spec, cluster)}
-    return replace(one, settings=own, reason=csi_users.reason(spec, cluster))
+    return replace(one, settings=own, reason=csi_users.describe_difference(spec, cluster))
 
 
-def next_look(context: Context) -> float | None:
+def budget_recheck_seconds(context: Context) -> float | None:
     """Seconds until the PodDisruptionBudgets must be checked again. None if that is not needed.
 
     A pass starts immediately when OSDs stop or come back. The timed check finds all other changes.
@@ -147,12 +147,16 @@ def next_look(context: Context) -> float | None:
     if not context.spec.disruption_management.manage_pod_budgets:
         return None
     found = (
-        drains.wanted(context, service.notes)
+        drains.eviction_rules(context, service.notes)
         for host in context.facts.hosts.values()
         for service in host.services
         if service.name == BUDGETS
     )
-    return drains.pause(context.spec) if any(one and one.is_temporary for one in found) else None
+    return (
+        drains.recheck_seconds(context.spec)
+        if any(one and one.is_temporary for one in found)
+        else None
+    )
 
 
 def _wanted_budget_state(drain: drains.Wanted) -> WantedService:
@@ -165,7 +169,7 @@ def _wanted_budget_state(drain: drains.Wanted) -> WantedService:
     return WantedService(
         name=BUDGETS,
         present=True,
-        record=record(service=BUDGETS, **lasting),
+        record=config_hash(service=BUDGETS, **lasting),
         settings=drain.settings,
         reason=drain.reason,
     )
@@ -192,7 +196,7 @@ def _is_ours(host: Host, context: Context) -> Iterator[bool]:
         yield daemon.running or bool(daemon.record) or daemon.fsid == context.fsid
 
 
-def wanted(spec: CephClusterSpec, name: str, *, present: bool) -> WantedService:
+def service_from_spec(spec: CephClusterSpec, name: str, *, present: bool) -> WantedService:
     """The state that the manifest wants for this host service.
 
     `present` is true if the host has daemons. Without daemons, a host does not need the service.
@@ -202,7 +206,7 @@ def wanted(spec: CephClusterSpec, name: str, *, present: bool) -> WantedService:
         found = {"as_found": True} if name == CRASH and not present else {}
         return WantedService(name=name, present=False, settings=found)
     return WantedService(
-        name=name, present=True, record=record(service=name, **settings), settings=settings
+        name=name, present=True, record=config_hash(service=name, **settings), settings=settings
     )
 
 
@@ -261,16 +265,18 @@ _ASKED = {
 
 
 def _limits(spec: CephClusterSpec, name: str) -> dict[str, object]:
-    found = resources.of(spec, name)
+    found = resources.for_daemon_type(spec, name)
     amounts = {key: amount for key, amount in asdict(found).items() if amount}
     amounts.pop("memory_request", None)
     return {"resources": amounts} if amounts else {}
 
 
-def _change(host: Host, service: Service, one: WantedService, *, forbidden: bool) -> Change | None:
+def _change(
+    host: Host, service: Service, desired: WantedService, *, forbidden: bool
+) -> Change | None:
     found = (
-        _setup_action(service, one)
-        if one.present
+        _setup_action(service, desired)
+        if desired.present
         else _removal_action(service, forbidden=forbidden)
     )
     if found is None:
@@ -279,27 +285,27 @@ def _change(host: Host, service: Service, one: WantedService, *, forbidden: bool
     return Change(action=action, subject=service.name, host=host.name, reason=reason)
 
 
-def _setup_action(service: Service, one: WantedService) -> tuple[Action, str] | None:
+def _setup_action(service: Service, desired: WantedService) -> tuple[Action, str] | None:
     if not service.installed:
         return None
     if not service.record:
-        return Action.CREATE, f"as {FIELDS[one.name]} says"
+        return Action.CREATE, f"as {FIELDS[desired.name]} says"
     if service.active != "active" or not service.enabled:
         enabled = "" if service.enabled else " and not enabled"
         return Action.START, f"it is {service.active or 'not loaded'}{enabled}"
-    return _difference(service, one)
+    return _difference(service, desired)
 
 
-def _difference(service: Service, one: WantedService) -> tuple[Action, str] | None:
-    if one.name in WITH_KEYRING and not service.keyring:
+def _difference(service: Service, desired: WantedService) -> tuple[Action, str] | None:
+    if desired.name in WITH_KEYRING and not service.keyring:
         return Action.REPAIR, "its keyring is missing"
-    if one.settings.get("users") and not service.keyring:
+    if desired.settings.get("users") and not service.keyring:
         return Action.REPAIR, "a Secret of its users is missing"
     if service.drifted:
         return Action.REPAIR, "; ".join(service.drifted)
-    if service.record == one.record and not (one.name == CSI and one.reason):
+    if service.record == desired.record and not (desired.name == CSI and desired.reason):
         return None
-    return Action.UPDATE, one.reason or "its description changed"
+    return Action.UPDATE, desired.reason or "its description changed"
 
 
 def _removal_action(service: Service, *, forbidden: bool) -> tuple[Action, str] | None:
@@ -312,14 +318,14 @@ def _removal_action(service: Service, *, forbidden: bool) -> tuple[Action, str] 
     if service.record:
         return (
             Action.REMOVE,
-            f"the manifest does not ask for it here{staying(service, off=forbidden)}",
+            f"the manifest does not ask for it here{kept_items_note(service, off=forbidden)}",
         )
     if service.name == CRASH and forbidden and (service.enabled or service.active == "active"):
         return Action.DISABLE, "spec.crashCollector.disable is true"
     return None
 
 
-def staying(service: Service, *, off: bool = False) -> str:
+def kept_items_note(service: Service, *, off: bool = False) -> str:
     """Text for the plan that lists what is kept when `service` is removed.
 
     Anything that existed before the orchestrator set up the service is kept.
@@ -337,7 +343,7 @@ def notices(spec: CephClusterSpec, hosts: Sequence[Host]) -> Iterator[Reason]:
         (host, PROGRAMS.get(service.name, service.name))
         for host in hosts
         for service in host.services
-        if not service.installed and wanted(spec, service.name, present=True).present
+        if not service.installed and service_from_spec(spec, service.name, present=True).present
     ]
     if any(program == MONITORS for _, program in lacking):
         yield UNSERVED
@@ -353,7 +359,7 @@ def notices(spec: CephClusterSpec, hosts: Sequence[Host]) -> Iterator[Reason]:
         yield Reason(code="MissingPackage", message=text)
 
 
-def settings(spec: CephClusterSpec) -> dict[tuple[str, str], str]:
+def crash_retention_options(spec: CephClusterSpec) -> dict[tuple[str, str], str]:
     """The option that sets how long the mgr keeps crash reports.
 
     Empty if the manifest does not set `daysToRetain`, or disables the crash collector.

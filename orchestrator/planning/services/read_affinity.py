@@ -14,7 +14,7 @@ from orchestrator.model.spec import CephClusterSpec
 UNSAFE = "20.2.0"
 
 
-def applied(cluster: Mapping[str, Any], version: str) -> dict[str, Any]:
+def remove_if_unsafe(cluster: Mapping[str, Any], version: str) -> dict[str, Any]:
     """A copy of the CephCluster manifest. For Ceph 20.2.0, `csi.readAffinity` is removed."""
     spec = cluster.get("spec") or {}
     csi = spec.get("csi") or {}

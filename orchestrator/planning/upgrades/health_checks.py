@@ -1,7 +1,8 @@
 """Decides which of Ceph's health checks stop an upgrade.
 
-Every error prevents the start. Later only the checks listed here stop it, because they make one
-more restart dangerous. Other errors may come from the mixed versions, and end with the upgrade.
+An upgrade does not start while Ceph reports HEALTH_ERR. After the start, only the checks in
+this module stop it, because they make another restart dangerous. Other errors are ignored:
+the mixed versions may cause them, and then they disappear when the upgrade ends.
 """
 
 from collections.abc import Iterator, Mapping
@@ -19,8 +20,11 @@ OF_FILESYSTEMS = frozenset({"FS_DEGRADED", "FS_WITH_FAILED_MDS", "MDS_ALL_DOWN",
 REMEDY = "repair that, accept it with `ceph health mute CODE`, or set spec.skipUpgradeChecks"
 
 
-def against_start(spec: CephClusterSpec, cluster: Cluster) -> str:
-    """Why an upgrade must not begin, with each check that is an error. Empty if it may begin."""
+def reason_not_to_start(spec: CephClusterSpec, cluster: Cluster) -> str:
+    """Return a message if Ceph's health does not allow an upgrade to start, else "".
+
+    The message lists each unmuted health check with the severity HEALTH_ERR.
+    """
     status = _health(cluster).get("status")
     if spec.skip_upgrade_checks or status in {"HEALTH_OK", "HEALTH_WARN"}:
         return ""
@@ -28,8 +32,11 @@ def against_start(spec: CephClusterSpec, cluster: Cluster) -> str:
     return f"its health is {status or 'not known'}{': ' if errors else ''}{', '.join(errors)}"
 
 
-def against_restart(spec: CephClusterSpec, cluster: Cluster, kind: DaemonType) -> list[str]:
-    """The checks that forbid to upgrade a daemon of this type now, each with Ceph's summary."""
+def checks_blocking_restart(spec: CephClusterSpec, cluster: Cluster, kind: DaemonType) -> list[str]:
+    """Return the health checks that block the upgrade of the next daemon of this type.
+
+    Each item has the check's code and Ceph's summary, such as `MON_DOWN (1/3 mons down)`.
+    """
     if spec.skip_upgrade_checks or spec.continue_upgrade_after_checks_even_if_not_healthy:
         return []
     if not _health(cluster):

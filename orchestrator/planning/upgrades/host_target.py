@@ -31,7 +31,7 @@ def matching(asked: Tag, found: Iterable[Version]) -> set[Version]:
 
 
 def versions(texts: Iterable[str]) -> set[Version]:
-    return set(filter(None, map(releases.version, texts)))
+    return set(filter(None, map(releases.parse_version, texts)))
 
 
 def is_managed(host: Host) -> bool:
@@ -56,7 +56,9 @@ def wanted(spec: CephClusterSpec, facts: Facts) -> Version | None:
     asked = tag(spec)
     hosts = [host for host in facts.hosts.values() if host.daemons]
     running = versions(daemon.version for host in hosts for daemon in host.daemons)
-    running |= {one for kind in DaemonType for one in releases.reported(facts.cluster, kind)}
+    running |= {
+        one for kind in DaemonType for one in releases.count_daemons_by_version(facts.cluster, kind)
+    }
     if running == matching(asked, running):
         return None
     installed = versions(host.packages.unfinished or host.ceph_version for host in hosts)

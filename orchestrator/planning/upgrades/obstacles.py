@@ -9,10 +9,14 @@ from orchestrator.model.upgrade import ORDER, PAUSE_ANNOTATION, PAUSE_INTENT, Ob
 from orchestrator.planning.upgrades import health_checks
 
 
-def pauses(
+def pause_obstacles(
     annotations: Mapping[str, str], cluster: Cluster, kind: DaemonType
 ) -> Iterator[Obstacle]:
-    """The pauses that apply to daemons of this type. A value that is not understood pauses all."""
+    """Yield an obstacle for each pause that stops the upgrade of this daemon type.
+
+    A pause comes from the annotation or from `orchestrator upgrade pause`. If it names a daemon
+    type, it stops that type and all later types. Any other pause stops all types.
+    """
     asked = {}
     if (value := annotations.get(PAUSE_ANNOTATION, "false")) != "false":
         asked[f"remove the annotation {PAUSE_ANNOTATION}"] = value
@@ -24,21 +28,25 @@ def pauses(
             yield Obstacle(code="UpgradePaused", message=text, transient=False)
 
 
-def dangers(
+def safety_obstacles(
     spec: CephClusterSpec, cluster: Cluster, part: Part, *, begun: bool
 ) -> Iterator[Obstacle]:
-    """Why it is not safe now to stop a daemon of this part."""
+    """Yield the reasons why it is not safe to restart the next daemon for the upgrade.
+
+    `part` is the progress of the daemon type that is upgraded now. `begun` is true if at least
+    one mon already has the new version.
+    """
     if cluster.intents is None or not cluster.versions:
         text = "Ceph did not tell which versions run, or whether the upgrade is paused"
         yield Obstacle(code="UpgradeWaits", message=text)
         return
-    if not begun and (why := health_checks.against_start(spec, cluster)):
+    if not begun and (why := health_checks.reason_not_to_start(spec, cluster)):
         text = f"the cluster is not upgraded while {why}; {health_checks.REMEDY}"
         yield Obstacle(code="UpgradeRefused", message=text)
-    for check in health_checks.against_restart(spec, cluster, part.type):
+    for check in health_checks.checks_blocking_restart(spec, cluster, part.type):
         text = f"the upgrade waits while Ceph reports {check}; {health_checks.REMEDY}"
         yield Obstacle(code="UpgradeUnhealthy", message=text)
     if part.absent:
-        daemons = wording.counted(part.absent, f"{part.type} daemon")
+        daemons = wording.pluralize(part.absent, f"{part.type} daemon")
         text = f"the upgrade waits until Ceph lists {daemons} again, with the new version"
         yield Obstacle(code="UpgradeWaits", message=text)

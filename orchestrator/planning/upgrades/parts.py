@@ -12,12 +12,12 @@ from orchestrator.planning.upgrades import releases
 from orchestrator.planning.upgrades.releases import Version
 
 
-def is_ours(host: Host, daemon: Daemon) -> bool:
+def is_managed(host: Host, daemon: Daemon) -> bool:
     return host.pods or bool(daemon.record)
 
 
-def is_outdated(daemon: Daemon, wanted: Version) -> bool:
-    return releases.version(daemon.version) not in {None, wanted}
+def is_outdated(daemon: Daemon, target_version: Version) -> bool:
+    return releases.parse_version(daemon.version) not in {None, target_version}
 
 
 def without_version(kind: DaemonType, facts: Facts) -> list[str]:
@@ -26,46 +26,57 @@ def without_version(kind: DaemonType, facts: Facts) -> list[str]:
     return [one.name for one in ours if one.running and not one.version]
 
 
-def of(kind: DaemonType, facts: Facts, cluster: Cluster, wanted: Version) -> Part:
+def upgrade_progress(
+    kind: DaemonType, facts: Facts, cluster: Cluster, target_version: Version
+) -> Part:
     """The part for one type of daemon. It does not wait for OSDs that are down and out."""
     dead = {f"osd.{osd.id}" for osd in cluster.osds if not osd.up and not osd.in_}
-    ours = (daemon for host, daemon in facts.daemons(kind) if is_ours(host, daemon))
+    ours = (daemon for host, daemon in facts.daemons(kind) if is_managed(host, daemon))
     daemons = [one for one in ours if one.name not in dead]
-    waiting = [one.name for one in daemons if is_outdated(one, wanted)]
-    others = [one for one in daemons if not is_outdated(one, wanted)]
-    listed = releases.reported(cluster, kind)
-    unseen = max(0, listed.total() - listed[wanted] - len(waiting))
+    waiting = [one.name for one in daemons if is_outdated(one, target_version)]
+    others = [one for one in daemons if not is_outdated(one, target_version)]
+    listed = releases.count_daemons_by_version(cluster, kind)
+    unseen = max(0, listed.total() - listed[target_version] - len(waiting))
     if kind is DaemonType.RGW:  # Ceph lists gateways late, and for a while after they have stopped
         unseen = min(unseen, len(without_version(kind, facts)))
         upgraded, absent = len(others) - unseen, 0
     else:
-        upgraded = listed[wanted]
-        absent = _absent(kind, others, cluster, upgraded)
+        upgraded = listed[target_version]
+        absent = _count_absent_daemons(kind, others, cluster, upgraded)
     return Part(
         type=kind,
         upgraded=upgraded,
         waiting=tuple(sorted(waiting, key=lambda name: (len(name), name))),
         unseen=unseen,
         absent=absent,
-        last_time=_last_time(cluster, kind, wanted),
+        last_time=_previous_duration(cluster, kind, target_version),
     )
 
 
-def _absent(kind: DaemonType, expected: Sequence[Daemon], cluster: Cluster, listed: int) -> int:
+def _count_absent_daemons(
+    kind: DaemonType, expected: Sequence[Daemon], cluster: Cluster, reported_count: int
+) -> int:
     if kind is not DaemonType.OSD:
-        return max(0, len(expected) - listed)
+        return max(0, len(expected) - reported_count)
     down = {str(osd.id) for osd in cluster.osds if osd.in_ and not osd.up}
     return sum(one.id in down for one in expected)
 
 
-def _last_time(cluster: Cluster, kind: DaemonType, wanted: Version) -> Duration | None:
+def _previous_duration(
+    cluster: Cluster, kind: DaemonType, target_version: Version
+) -> Duration | None:
     recorded = _durations(cluster, kind)
-    earlier = {end: one for end, one in recorded if releases.version(one.version) != wanted}
+    earlier = {
+        end: one for end, one in recorded if releases.parse_version(one.version) != target_version
+    }
     return earlier[max(earlier)] if earlier else None
 
 
 def _durations(cluster: Cluster, kind: DaemonType) -> Iterator[tuple[float, Duration]]:
-    """Yield when this part of each upgrade ended and how long it took. Skip damaged records."""
+    """Yield (end time, duration) for each recorded upgrade of this daemon type.
+
+    Damaged records are skipped.
+    """
     for name, record in (cluster.intents or {}).items():
         version, _, part = name.removeprefix(TIMES_PREFIX).partition("/")
         if name.startswith(TIMES_PREFIX) and part == kind:

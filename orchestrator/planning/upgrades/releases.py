@@ -12,31 +12,34 @@ NAMES = {15: "octopus", 16: "pacific", 17: "quincy", 18: "reef", 19: "squid", 20
 _VERSION = re.compile(r"(?:ceph version )?(\d+)\.(\d+)\.(\d+)")
 
 
-def version(text: str) -> Version | None:
+def parse_version(text: str) -> Version | None:
     """The version in a text that begins like `ceph version 19.2.3` or `19.2.3`, or None."""
     found = _VERSION.match(text)
     return (int(found[1]), int(found[2]), int(found[3])) if found else None
 
 
-def dotted(version: Version) -> str:
+def format_version(version: Version) -> str:
     return ".".join(map(str, version))
 
 
-def title(release: int) -> str:
-    """A release for people, such as `18 (reef)`."""
+def format_release(release: int) -> str:
+    """Format a major version for messages, such as `18 (reef)`."""
     return f"{release} ({NAMES[release]})" if release in NAMES else str(release)
 
 
-def number(name: str) -> int | None:
+def major_version(name: str) -> int | None:
     """The number of the release with this name. None if the name is unknown."""
     return next((release for release, known in NAMES.items() if known == name), None)
 
 
-def reported(cluster: Cluster | None, section: str) -> Counter[Version]:
-    """How many daemons run each version, by a section of `ceph versions` such as `mon`."""
+def count_daemons_by_version(cluster: Cluster | None, section: str) -> Counter[Version]:
+    """Count the daemons that run each Ceph version.
+
+    `section` is a key in the output of `ceph versions`, such as `mon` or `overall`.
+    """
     listed = cluster.versions.get(section) if cluster else None
     counts: Counter[Version] = Counter()
     for text, count in listed.items() if isinstance(listed, Mapping) else ():
-        if (found := version(str(text))) and isinstance(count, int):
+        if (found := parse_version(str(text))) and isinstance(count, int):
             counts[found] += count
     return counts

@@ -3,16 +3,16 @@
 from orchestrator.model.facts import Facts
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.upgrades import host_target
-from orchestrator.planning.upgrades.releases import Version, version
+from orchestrator.planning.upgrades.releases import Version, parse_version
 
 
-def wanted(spec: CephClusterSpec, facts: Facts) -> Version | None:
+def desired_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
     """The version that the manifest asks for. None if it asks for none, or if that is unknown."""
-    return of_image(facts) if facts.in_kubernetes else host_target.wanted(spec, facts)
+    return image_version(facts) if facts.in_kubernetes else host_target.wanted(spec, facts)
 
 
-def of_image(facts: Facts) -> Version | None:
+def image_version(facts: Facts) -> Version | None:
     """The version in the container image. None if it is unknown, and on hosts."""
-    found = {version(host.ceph_version) for host in facts.hosts.values() if host.pods}
+    found = {parse_version(host.ceph_version) for host in facts.hosts.values() if host.pods}
     known = {one for one in found if one}
     return known.pop() if len(known) == 1 else None

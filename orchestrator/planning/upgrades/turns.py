@@ -1,7 +1,8 @@
 """Decides which daemons may be upgraded now, and which must keep their version.
 
-An upgrade has no steps of its own. This file marks the daemons in the facts. The rules for each
-type of daemon then plan the restarts like all others, with a quorum and with Ceph's consent.
+An upgrade has no plan steps of its own. This module only marks the daemons in the facts.
+The planner of each daemon type then restarts the marked daemons with its usual checks: mons
+must keep their quorum, and OSDs must pass `ceph osd ok-to-stop`.
 """
 
 from collections.abc import Callable, Iterator, Mapping
@@ -17,34 +18,34 @@ from orchestrator.planning.upgrades.releases import Version
 CORE = (DaemonType.MON, DaemonType.MGR, DaemonType.OSD)
 
 
-def marked(
+def mark_daemons_for_upgrade(
     spec: CephClusterSpec, facts: Facts, annotations: Mapping[str, str] = MappingProxyType({})
 ) -> Facts:
     """Return the facts with `Facts.upgrade`, `Daemon.upgrade_to` and `Daemon.held` filled in.
 
     Facts that are marked already, or that need no upgrade, are returned unchanged.
     """
-    cluster, wanted = facts.cluster, target.wanted(spec, facts)
+    cluster, wanted = facts.cluster, target.desired_version(spec, facts)
     if wanted is None and facts.in_kubernetes:
         return _with_daemons(facts, _hold_for_unknown_image)
     if facts.upgrade or wanted is None:
         return facts
     if cluster is None:
         return _with_daemons(facts, lambda host, one: _hold_without_quorum(host, one, wanted))
-    found = [parts.of(kind, facts, cluster, wanted) for kind in ORDER]
+    found = [parts.upgrade_progress(kind, facts, cluster, wanted) for kind in ORDER]
     if not any(_is_unfinished(part, facts, wanted) for part in found):
         return facts
     if spec.skip_upgrade_checks:
         found = [replace(part, absent=0) for part in found]
     current = next(part for part in found if part.left or part.absent)
     upgrade = Upgrade(
-        sources=tuple(map(releases.dotted, sorted(set(_versions(facts)) - {wanted}))),
-        target=releases.dotted(wanted),
+        sources=tuple(map(releases.format_version, sorted(set(_versions(facts)) - {wanted}))),
+        target=releases.format_version(wanted),
         parts=tuple(part for part in found if part.total),
         current=current.type,
         obstacles=(
-            *obstacles.pauses(annotations, cluster, current.type),
-            *obstacles.dangers(spec, cluster, current, begun=bool(found[0].upgraded)),
+            *obstacles.pause_obstacles(annotations, cluster, current.type),
+            *obstacles.safety_obstacles(spec, cluster, current, begun=bool(found[0].upgraded)),
         ),
         osd_release=_osd_release(cluster, wanted),
     )
@@ -54,14 +55,23 @@ def marked(
 
 def is_image_ahead(facts: Facts) -> bool:
     """Whether a mon, mgr or OSD does not run the version in the container image yet."""
-    image = target.of_image(facts)
-    running = {one for kind in CORE for one in releases.reported(facts.cluster, kind)}
+    image = target.image_version(facts)
+    running = {
+        one for kind in CORE for one in releases.count_daemons_by_version(facts.cluster, kind)
+    }
     return image is not None and bool(running - {image})
 
 
 def _is_unfinished(part: Part, facts: Facts, wanted: Version) -> bool:
-    """Whether daemons are left. A tag such as `v20` may give pods different patch releases."""
-    older = any(one[0] < wanted[0] for one in releases.reported(facts.cluster, part.type))
+    """Whether daemons of this type still need the upgrade.
+
+    Ceph may report daemons with another version that we did not find as outdated. They count
+    only if Ceph reports an older major version, or if a host is unreachable. The reason: an
+    image tag such as `v20` may give pods different patch releases.
+    """
+    older = any(
+        one[0] < wanted[0] for one in releases.count_daemons_by_version(facts.cluster, part.type)
+    )
     silent = not all(host.reachable for host in facts.hosts.values())
     unknown = parts.without_version(part.type, facts)
     return bool(part.waiting or (part.unseen and (older or silent or unknown)))
@@ -76,21 +86,27 @@ def _with_daemons(facts: Facts, mark: Callable[[Host, Daemon], Daemon]) -> Facts
 
 
 def _hold_for_unknown_image(_host: Host, daemon: Daemon) -> Daemon:
-    """MDS and gateways have their own pass, which may run while a new image is still pulled."""
+    """Forbid the restart of an MDS or gateway while the image's Ceph version is unknown.
+
+    These daemons have their own reconcile pass. That pass may run while a new image is still
+    being pulled, and would upgrade them too early.
+    """
     return replace(daemon, held=bool(daemon.version) and daemon.type not in CORE)
 
 
 def _hold_without_quorum(host: Host, daemon: Daemon, wanted: Version) -> Daemon:
     """Without Ceph's answer it is nobody's turn. Only a broken daemon may get the new version."""
     works = daemon.running_seconds >= 0 and daemon.keyring and not daemon.drifted
-    changes = parts.is_outdated(daemon, wanted) and releases.version(host.ceph_version) == wanted
+    changes = (
+        parts.is_outdated(daemon, wanted) and releases.parse_version(host.ceph_version) == wanted
+    )
     return replace(daemon, held=works and changes)
 
 
 def _mark(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) -> Daemon:
-    if not parts.is_ours(host, daemon) or not parts.is_outdated(daemon, wanted):
+    if not parts.is_managed(host, daemon) or not parts.is_outdated(daemon, wanted):
         return daemon
-    if releases.version(host.ceph_version) != wanted or daemon.left_alone:
+    if releases.parse_version(host.ceph_version) != wanted or daemon.left_alone:
         return daemon  # nothing would give it the new version
     down = host.pods and daemon.running_seconds < 0
     if down and (daemon.drifted or not daemon.keyring):
@@ -104,9 +120,9 @@ def _mark(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) -> Daem
 
 def _versions(facts: Facts) -> Iterator[Version]:
     for kind in ORDER:
-        yield from releases.reported(facts.cluster, kind)
-        own = (one for host, one in facts.daemons(kind) if parts.is_ours(host, one))
-        yield from filter(None, (releases.version(one.version) for one in own))
+        yield from releases.count_daemons_by_version(facts.cluster, kind)
+        own = (one for host, one in facts.daemons(kind) if parts.is_managed(host, one))
+        yield from filter(None, (releases.parse_version(one.version) for one in own))
 
 
 def _osd_release(cluster: Cluster, wanted: Version) -> str:

@@ -1,4 +1,4 @@
-"""Adds an unfinished upgrade to the plan, and says why it stands still."""
+"""Adds the state of an unfinished upgrade to the plan, and explains why it waits."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -12,8 +12,8 @@ from orchestrator.planning.upgrades import parts, releases
 SHOWN = 8
 
 
-def added(plan: Plan, facts: Facts) -> Plan:
-    """Return the plan with the path of the upgrade, and with its obstacles."""
+def add_to_plan(plan: Plan, facts: Facts) -> Plan:
+    """Return the plan with the upgrade's progress, and with the reasons that block it."""
     if facts.upgrade is None:
         return plan
     reasons = (
@@ -23,14 +23,17 @@ def added(plan: Plan, facts: Facts) -> Plan:
     return replace(plan, upgrade=facts.upgrade, blocked=(*reasons, *plan.blocked))
 
 
-def never_converged(plan: Plan, facts: Facts) -> Plan:
-    """Block a plan that has nothing to do although daemons still have another version."""
+def block_if_upgrade_unfinished(plan: Plan, facts: Facts) -> Plan:
+    """Add a blocking reason if the plan has no steps, but the upgrade is not finished.
+
+    Otherwise the plan would count as converged while daemons still run another version.
+    """
     upgrade = plan.upgrade
     if upgrade is None or upgrade.obstacles or plan.steps or plan.asks:
         return plan
     if plan.restarts and plan.restarts.waiting:
         return plan  # it has Ceph's reason for each OSD
-    causes = wording.some(list(_causes(upgrade, facts)), SHOWN)
+    causes = wording.join_limited(list(_causes(upgrade, facts)), SHOWN)
     text = f"the upgrade to Ceph {upgrade.target} waits for {causes}"
     reason = Reason(code="UpgradeWaits", message=text, transient=True)
     return replace(plan, blocked=(*plan.blocked, reason))
@@ -43,12 +46,12 @@ def _causes(upgrade: Upgrade, facts: Facts) -> Iterator[str]:
             continue
         if daemon.left_alone:
             yield f"{daemon.name} (it is marked to be left alone)"
-        elif releases.version(host.ceph_version) != releases.version(upgrade.target):
+        elif releases.parse_version(host.ceph_version) != releases.parse_version(upgrade.target):
             yield f"{daemon.name} ({host.name} has the packages of {host.ceph_version})"
         else:
             yield daemon.name
     unknown = parts.without_version(part.type, facts)
     yield from (f"{name} (its admin socket does not tell its version)" for name in unknown)
     if part.unseen > len(unknown):
-        daemons = wording.counted(part.unseen - len(unknown), f"{part.type} daemon")
+        daemons = wording.pluralize(part.unseen - len(unknown), f"{part.type} daemon")
         yield f"{daemons} that only Ceph knows of (`ceph {part.type} metadata` names the hosts)"

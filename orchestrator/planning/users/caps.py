@@ -54,7 +54,7 @@ CAPS: Mapping[str, Mapping[str, str]] = {
 """The wanted caps, by user name or by daemon type. Rook sets the same caps."""
 
 
-def drifted(facts: Facts, *, crashes: bool = False) -> Iterator[tuple[Change, User]]:
+def plan_repairs(facts: Facts, *, crashes: bool = False) -> Iterator[tuple[Change, User]]:
     """Users of this cluster that have wrong caps, each with the change that repairs them.
 
     `crashes` is true if hosts will get the crash collector. Then its user is checked too.
@@ -68,14 +68,14 @@ def drifted(facts: Facts, *, crashes: bool = False) -> Iterator[tuple[Change, Us
             yield _change(one.entity, one.caps, wanted), User(entity=one.entity, caps=dict(wanted))
 
 
-def _has_acceptable_caps(one: AuthEntity, wanted: Mapping[str, str]) -> bool:
+def _has_acceptable_caps(user: AuthEntity, wanted: Mapping[str, str]) -> bool:
     """Whether the Ceph user has acceptable caps.
 
     Most users must have exactly the desired caps. For `client.crash`, each cap may also be `profile
     crash` (as in Ceph's manual) or `allow *`.
     """
-    has, needs = _normalize_caps(one.caps), _normalize_caps(wanted)
-    if one.entity != CRASH:
+    has, needs = _normalize_caps(user.caps), _normalize_caps(wanted)
+    if user.entity != CRASH:
         return has == needs
     return all(has.get(service) in {cap, *HANDING_IN} for service, cap in needs.items())
 
@@ -98,7 +98,7 @@ def _wanted_caps_by_user(facts: Facts) -> dict[str, Mapping[str, str]]:
     }
     known = {one.entity for one in facts.cluster.auth} if facts.cluster else set()
     collectors = {
-        csi_users.newest(known, user): CAPS[user]
+        csi_users.latest_generation(known, user): CAPS[user]
         for host in facts.hosts.values()
         for service in host.services
         if service.record

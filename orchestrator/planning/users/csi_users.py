@@ -31,7 +31,7 @@ WARNINGS = (
 """Ceph shows these warnings while it accepts keys of the type aes."""
 
 
-def newest(entities: Iterable[str], base: str) -> str:
+def latest_generation(entities: Iterable[str], base: str) -> str:
     """The name of the latest generation of a Ceph user. The generation is a numeric suffix.
 
     For example, `client.x.2` comes after `client.x.1` and `client.x`.
@@ -126,7 +126,7 @@ def _needs_new_key(spec: CephClusterSpec, cluster: Cluster | None) -> bool:
     return missing or bool(_users_with_wrong_key(spec, cluster))
 
 
-def reason(spec: CephClusterSpec, cluster: Cluster | None) -> str:
+def describe_difference(spec: CephClusterSpec, cluster: Cluster | None) -> str:
     """Says how existing CSI users differ from the manifest. Empty if they do not differ."""
     if cluster is None or spec.csi.skip_user_creation:
         return ""
@@ -149,7 +149,7 @@ def _key_type_reason(spec: CephClusterSpec, cluster: Cluster) -> str:
 
 def _users(cluster: Cluster) -> list[AuthEntity]:
     known = {one.entity: one for one in cluster.auth}
-    names = (newest(known, base) for base in ENTITIES)
+    names = (latest_generation(known, base) for base in ENTITIES)
     return [known[name] for name in names if name in known]
 
 
@@ -185,7 +185,7 @@ def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
         yield Reason(code="CipherStillAccepted", message=text)
 
 
-def muted(spec: CephClusterSpec, facts: Facts) -> tuple[str, ...]:
+def warnings_to_mute(spec: CephClusterSpec, facts: Facts) -> tuple[str, ...]:
     """Warnings that are muted because CSI drivers need keys of the type aes.
 
     They are muted only if the orchestrator enabled aes in the mons. If somebody else enabled aes

@@ -12,7 +12,7 @@ from orchestrator.stores import SilentError, StoreError
 from orchestrator.stores.kubernetes.connection import Connection, Kind
 
 
-def stored(connection: Connection, cluster: CephCluster) -> Children:
+def list_valid_resources(connection: Connection, cluster: CephCluster) -> Children:
     """Return the valid objects that belong to the cluster, such as its CephBlockPools.
 
     Objects that are being deleted are left out. Raises StoreError.
@@ -35,4 +35,7 @@ def _objects(connection: Connection, namespace: str) -> Iterator[Object]:
             if kind.is_kept_in_kubernetes or isinstance(error, SilentError):
                 raise
             continue
-        yield from (children.in_kubernetes(immutable.restored(kind, raw), kind) for raw in found)
+        yield from (
+            children.from_api_object(immutable.with_original_values(kind, raw), kind)
+            for raw in found
+        )

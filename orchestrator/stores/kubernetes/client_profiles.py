@@ -13,8 +13,8 @@ from typing import Any
 from orchestrator.model import kube_names
 from orchestrator.model.client_profiles import ClientProfile
 from orchestrator.stores import StoreError
-from orchestrator.stores.kubernetes.clusters import deleting, metadata, uid_of
-from orchestrator.stores.kubernetes.connection import Connection, Kind, Object, retried
+from orchestrator.stores.kubernetes.clusters import is_being_deleted, metadata, uid_of
+from orchestrator.stores.kubernetes.connection import Connection, Kind, Object, retry_on_conflict
 
 CLIENT_PROFILE = Kind("csi.ceph.io/v1", "ClientProfile")
 CEPH_CONNECTION = Kind("csi.ceph.io/v1", "CephConnection")
@@ -61,8 +61,8 @@ class ClientProfiles:
                 f'spec.clusterID: "{wanted.cluster_id}": cannot be the name of a ClientProfile; '
                 "make the object again with small letters, digits and hyphens"
             )
-        found = retried(lambda: self._ensure_profile(namespace, wanted)) or {}
-        return LEAVING if deleting(found) else ""
+        found = retry_on_conflict(lambda: self._ensure_profile(namespace, wanted)) or {}
+        return LEAVING if is_being_deleted(found) else ""
 
     def held(self, namespace: str) -> Mapping[str, Object] | None:
         """Return all ClientProfiles by their names. None if the server doesn't have this kind."""
@@ -74,14 +74,16 @@ class ClientProfiles:
     def connect(self, namespace: str, specs: Mapping[Kind, Mapping[str, Any]]) -> None:
         """Create or update the CephConnection and ClientProfile of the cluster in `namespace`."""
         for kind, spec in specs.items() if self._is_crd_installed else ():
-            retried(partial(self._create_or_merge, kind, self.home or namespace, namespace, spec))
+            retry_on_conflict(
+                partial(self._create_or_merge, kind, self.home or namespace, namespace, spec)
+            )
 
     def _ensure_profile(self, namespace: str, wanted: ClientProfile) -> Object:
         home = self.home or namespace
         live = self.connection.get(CLIENT_PROFILE, home, wanted.cluster_id)
         if live and not _has_same_target(live.get("spec") or {}, namespace, wanted):
             raise _cluster_id_taken_error(wanted)
-        if live and deleting(live):
+        if live and is_being_deleted(live):
             return live
         whole = self.connection.get(CLIENT_PROFILE, home, namespace)
         spec = built(namespace, wanted, (whole or {}).get("spec") or {})
@@ -138,13 +140,13 @@ class ClientProfiles:
         return CLIENT_PROFILE in self.connection.served(CLIENT_PROFILE.api_version)
 
 
-def is_kept(held: Mapping[str, Object], namespace: str, wanted: ClientProfile) -> bool:
+def is_up_to_date(existing: Mapping[str, Object], namespace: str, wanted: ClientProfile) -> bool:
     """Whether the desired ClientProfile exists and is up to date.
 
-    `held` maps names to all existing ClientProfiles. This avoids one API request per resource.
+    `existing` maps names to all existing ClientProfiles. This avoids one API request per resource.
     """
-    live, whole = held.get(wanted.cluster_id), held.get(namespace) or {}
-    if live is None or live is whole or deleting(live):
+    live, whole = existing.get(wanted.cluster_id), existing.get(namespace) or {}
+    if live is None or live is whole or is_being_deleted(live):
         return False
     spec = live.get("spec") or {}
     ours = built(namespace, wanted, whole.get("spec") or {})
@@ -176,16 +178,18 @@ def _cluster_id_taken_error(wanted: ClientProfile) -> StoreError:
     )
 
 
-def _has_same_target(held: Mapping[str, Any], namespace: str, wanted: ClientProfile) -> bool:
+def _has_same_target(
+    existing_spec: Mapping[str, Any], namespace: str, wanted: ClientProfile
+) -> bool:
     """Whether an existing ClientProfile points to the same storage as the desired one.
 
     It must refer to the same cluster, and must not name a different RADOS namespace or subvolume
     group. A ClientProfile may have both an `rbd` and a `cephFs` section, so only the desired
     section is compared.
     """
-    part, section = PARTS[wanted.section], held.get(wanted.section)
+    part, section = PARTS[wanted.section], existing_spec.get(wanted.section)
     same = section is None or (section.get(part) or "") == wanted.fields[part]
-    return same and (held.get("cephConnectionRef") or {}).get("name") == namespace
+    return same and (existing_spec.get("cephConnectionRef") or {}).get("name") == namespace
 
 
 def _cluster_of(live: Mapping[str, Any]) -> str:
@@ -199,9 +203,9 @@ def _is_recently_deleted(live: Mapping[str, Any], now: datetime) -> bool:
     return bool(since) and now - datetime.fromisoformat(str(since)) < PATIENCE
 
 
-def _deep_merge(held: Any, ours: Any) -> Any:  # noqa: ANN401 - JSON
+def _deep_merge(base: Any, patch: Any) -> Any:  # noqa: ANN401 - JSON
     """Merge two JSON values recursively. The second one wins, and None removes a field."""
-    if not isinstance(held, Mapping) or not isinstance(ours, Mapping):
-        return ours
-    joined = {**held, **{name: _deep_merge(held.get(name), value) for name, value in ours.items()}}
+    if not isinstance(base, Mapping) or not isinstance(patch, Mapping):
+        return patch
+    joined = {**base, **{name: _deep_merge(base.get(name), value) for name, value in patch.items()}}
     return {name: value for name, value in joined.items() if value is not None}

@@ -12,7 +12,7 @@ from orchestrator.stores.kubernetes.connection import (
     Connection,
     Kind,
     Object,
-    retried,
+    retry_on_conflict,
 )
 
 Finalizers = Callable[[list[str]], list[str]]
@@ -35,7 +35,7 @@ def metadata(raw: Mapping[str, Any]) -> Mapping[str, Any]:
     return found if isinstance(found, Mapping) else {}
 
 
-def deleting(raw: Mapping[str, Any]) -> bool:
+def is_being_deleted(raw: Mapping[str, Any]) -> bool:
     return bool(metadata(raw).get("deletionTimestamp"))
 
 
@@ -117,4 +117,4 @@ def change_finalizers(
         meta = {**metadata(found), "finalizers": after}
         return connection.replace(kind, {**found, "metadata": meta})
 
-    retried(changed)
+    retry_on_conflict(changed)

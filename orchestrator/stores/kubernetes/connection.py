@@ -115,7 +115,7 @@ class Connection:
 
     def served(self, api_version: str) -> tuple[Kind, ...]:
         """The kinds that the server has in an API version such as ceph.rook.io/v1."""
-        with told(f"cannot list the kinds of {api_version}"):
+        with translate_errors(f"cannot list the kinds of {api_version}"):
             try:
                 response = self.dynamic.request("get", f"/apis/{api_version}", serialize=False)
             except (DynamicApiError, ApiException) as error:
@@ -130,7 +130,7 @@ class Connection:
 
         `namespace` is empty for kinds that have no namespaces, such as Node.
         """
-        with told(f"cannot read {_object_label(kind, namespace, name)}"):
+        with translate_errors(f"cannot read {_object_label(kind, namespace, name)}"):
             try:
                 return self._send_request(kind, "get", name=name, namespace=namespace or None)
             except (DynamicApiError, ApiException) as error:
@@ -141,18 +141,18 @@ class Connection:
     def list(self, kind: Kind, namespace: str = "", *, labels: str = "") -> list[Object]:
         """Return all objects of a kind, in one namespace or in all namespaces."""
         wanted: Object = {"namespace": namespace or None, "label_selector": labels or None}
-        with told(f"cannot list {_object_label(kind, namespace, '')}"):
+        with translate_errors(f"cannot list {_object_label(kind, namespace, '')}"):
             found = pages.whole(partial(self._send_request, kind, "get", **wanted))
             return list(found.get("items") or ())
 
     def create(self, kind: Kind, body: Mapping[str, Any]) -> Object:
         """Create the object. Raises ConflictError if an object with this name exists."""
-        with told(f"cannot create {_label_from_body(kind, body)}"):
+        with translate_errors(f"cannot create {_label_from_body(kind, body)}"):
             return self._send_request(kind, "create", body=dict(body), namespace=_namespace(body))
 
     def replace(self, kind: Kind, body: Mapping[str, Any], *, subresource: str = "") -> Object:
         """Replace the object. Raises ConflictError if it was changed since it was read."""
-        with told(f"cannot write {_label_from_body(kind, body)}"):
+        with translate_errors(f"cannot write {_label_from_body(kind, body)}"):
             return self._send_request(
                 kind,
                 "replace",
@@ -164,7 +164,7 @@ class Connection:
 
     def patch(self, kind: Kind, namespace: str, name: str, body: Mapping[str, Any]) -> Object:
         """Apply a JSON merge patch (RFC 7396) to the object. A null removes a field."""
-        with told(f"cannot change {_object_label(kind, namespace, name)}"):
+        with translate_errors(f"cannot change {_object_label(kind, namespace, name)}"):
             return self._send_request(
                 kind,
                 "patch",
@@ -180,7 +180,7 @@ class Connection:
         If `uid` is given, only the object with this uid is deleted.
         """
         body = {"preconditions": {"uid": uid}} if uid else {}
-        with told(f"cannot delete {_object_label(kind, namespace, name)}"):
+        with translate_errors(f"cannot delete {_object_label(kind, namespace, name)}"):
             try:
                 self._send_request(
                     kind, "delete", name=name, namespace=namespace or None, body=body
@@ -231,11 +231,11 @@ def connect(kubeconfig: Path | None = None, context: str = "") -> Connection:
     settings.connection_pool_maxsize = MOST_CONNECTIONS
     settings.tcp_keepalive = True
     api = client.ApiClient(settings)
-    api.rest_client.request = limited(api.rest_client.request)
+    api.rest_client.request = with_default_timeout(api.rest_client.request)
     return Connection(api)
 
 
-def limited(request: Callable[..., Any]) -> Callable[..., Any]:
+def with_default_timeout(request: Callable[..., Any]) -> Callable[..., Any]:
     """Wrap the client's request function, so that every request has a timeout.
 
     The kubernetes client sends its discovery requests without a timeout. If such a request got
@@ -257,7 +257,7 @@ def _bad_kubeconfig_message(kubeconfig: Path | None, reason: str) -> str:
 
 
 @contextmanager
-def told(what: str) -> Iterator[None]:
+def translate_errors(what: str) -> Iterator[None]:
     """A context manager that turns exceptions of the kubernetes client into a StoreError.
 
     The error message is one line. The argument is its prefix, such as "cannot read Node a".
@@ -284,7 +284,7 @@ def _error_class(error: Any) -> type[StoreError]:  # noqa: ANN401 - two classes 
     return SilentError if not error.status or error.status >= BROKEN else StoreError
 
 
-def retried(change: Callable[[], Object | None], *, times: int = 10) -> Object | None:
+def retry_on_conflict(change: Callable[[], Object | None], *, times: int = 10) -> Object | None:
     """Call a function that updates a Kubernetes object, and retry on ConflictError.
 
     `times` is the maximum number of calls. The function must read the object again in each call.

@@ -35,18 +35,18 @@ class Events:
             self.connection.create(EVENT, self._event(about, name, (kind, reason, text)))
 
     def _event(
-        self, about: Mapping[str, Any], name: str, told: tuple[str, str, str]
+        self, involved_object: Mapping[str, Any], name: str, content: tuple[str, str, str]
     ) -> dict[str, Any]:
-        kind, reason, message = told
+        kind, reason, message = content
         return {
             "apiVersion": EVENT.api_version,
             "kind": EVENT.name,
-            "metadata": {"name": name, "namespace": about["namespace"]},
-            "involvedObject": dict(about),
+            "metadata": {"name": name, "namespace": involved_object["namespace"]},
+            "involvedObject": dict(involved_object),
             "type": kind,
             "reason": reason,
             "message": message,
-            "source": {"component": component(about["kind"])},
+            "source": {"component": component(involved_object["kind"])},
             "firstTimestamp": self._stamp(),
             "lastTimestamp": self._stamp(),
             "count": 1,

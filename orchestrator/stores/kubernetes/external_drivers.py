@@ -18,37 +18,39 @@ from orchestrator.planning.services import read_affinity
 from orchestrator.stores.kubernetes.client_profiles import MOUNTING, SECRETS, secrets
 
 
-def connection(cluster: CephCluster, seen: Cluster) -> dict[str, Any]:
+def ceph_connection_spec(cluster: CephCluster, ceph_state: Cluster) -> dict[str, Any]:
     """The spec of the CephConnection. The mons are those that Ceph itself lists."""
     asked = cluster.spec.csi.read_affinity
     usual = (HOSTNAME, *topology.LEVELS.values())
     labels = list(asked.crush_location_labels or usual)
-    wanted = asked.enabled and not read_affinity.is_unsafe(seen)
+    wanted = asked.enabled and not read_affinity.is_unsafe(ceph_state)
     return {
-        "monitors": list(_mon_addresses(seen, new=_requires_msgr2(cluster.spec, seen))),
+        "monitors": list(_mon_addresses(ceph_state, new=_requires_msgr2(cluster.spec, ceph_state))),
         "readAffinity": {"crushLocationLabels": labels} if wanted else None,
     }
 
 
-def _mon_addresses(seen: Cluster, *, new: bool) -> Iterator[str]:
-    for mon in sorted(seen.mons, key=lambda one: one.name):
-        address, ports = endpoints.read(mon.addrs)
+def _mon_addresses(ceph_state: Cluster, *, new: bool) -> Iterator[str]:
+    for mon in sorted(ceph_state.mons, key=lambda one: one.name):
+        address, ports = endpoints.parse_ip_and_ports(mon.addrs)
         port = ports.v2 if new else ports.v1 or ports.v2
-        yield f"{endpoints.bracketed(address)}:{port}"
+        yield f"{endpoints.bracket_ipv6(address)}:{port}"
 
 
-def _requires_msgr2(spec: CephClusterSpec, seen: Cluster) -> bool:
+def _requires_msgr2(spec: CephClusterSpec, ceph_state: Cluster) -> bool:
     """Whether clients must use the protocol msgr2."""
     asked = spec.network.connections
     wanted = asked.require_msgr2 or asked.encryption.enabled or asked.compression.enabled
-    return wanted or not any(endpoints.read(mon.addrs)[1].v1 for mon in seen.mons)
+    return wanted or not any(
+        endpoints.parse_ip_and_ports(mon.addrs)[1].v1 for mon in ceph_state.mons
+    )
 
 
-def profile(cluster: CephCluster, seen: Cluster) -> dict[str, Any]:
+def client_profile_spec(cluster: CephCluster, ceph_state: Cluster) -> dict[str, Any]:
     """The spec of the ClientProfile for the whole cluster."""
     spec, namespace = cluster.spec, cluster.key.namespace
     kernel = spec.csi.cephfs.kernel_mount_options
-    if not kernel and _requires_msgr2(spec, seen):
+    if not kernel and _requires_msgr2(spec, ceph_state):
         encrypted = spec.network.connections.encryption.enabled
         kernel = f"ms_mode={'secure' if encrypted else 'prefer-crc'}"
     given = zip(MOUNTING, (kernel, spec.csi.cephfs.fuse_mount_options), strict=True)

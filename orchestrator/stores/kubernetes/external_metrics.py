@@ -35,7 +35,7 @@ class Metrics:
     connection: Connection
     raw: Mapping[str, Any]
 
-    def keep(self, cluster: CephCluster, seen: Cluster) -> bool:
+    def keep(self, cluster: CephCluster, ceph_state: Cluster) -> bool:
         """Create or update the Service, Endpoints and ServiceMonitor for the mgrs' metrics.
 
         They are deleted if the manifest disables metrics. Returns False if metrics are enabled but
@@ -46,9 +46,9 @@ class Metrics:
         wanted = asked.enabled and not asked.metrics_disabled
         named = wanted and bool(asked.external_mgr_endpoints)
         self._ensure_object(SERVICE, service(cluster), present=wanted)
-        self._ensure_object(ENDPOINTS, endpoints(cluster, seen.mgr.address), present=named)
+        self._ensure_object(ENDPOINTS, endpoints(cluster, ceph_state.mgr.address), present=named)
         if served:
-            self._ensure_object(SERVICE_MONITOR, monitor(cluster), present=wanted)
+            self._ensure_object(SERVICE_MONITOR, service_monitor(cluster), present=wanted)
         return served or not wanted
 
     def _ensure_object(self, kind: Kind, body: Object, *, present: bool) -> None:
@@ -103,15 +103,15 @@ def service(cluster: CephCluster) -> Object:
     }
 
 
-def endpoints(cluster: CephCluster, active: str) -> Object:
+def endpoints(cluster: CephCluster, active_mgr_ip: str) -> Object:
     """Make the Endpoints from the addresses in the manifest. The active mgr comes first."""
     asked = cluster.spec.monitoring
     named = list(asked.external_mgr_endpoints)
     ips = [one.ip for one in named]
-    if named and active and active not in ips:
-        named[0] = named[0].model_copy(update={"ip": active})
-    elif active in ips:
-        first = ips.index(active)
+    if named and active_mgr_ip and active_mgr_ip not in ips:
+        named[0] = named[0].model_copy(update={"ip": active_mgr_ip})
+    elif active_mgr_ip in ips:
+        first = ips.index(active_mgr_ip)
         named = [named[first], *named[:first], *named[first + 1 :]]
     addresses = [one.model_dump(by_alias=True, exclude_defaults=True) for one in named]
     port = {"name": PORT_NAME, "port": asked.external_mgr_prometheus_port, "protocol": "TCP"}
@@ -121,7 +121,7 @@ def endpoints(cluster: CephCluster, active: str) -> Object:
     }
 
 
-def monitor(cluster: CephCluster) -> Object:
+def service_monitor(cluster: CephCluster) -> Object:
     """Build the ServiceMonitor. It is named rook-ceph-mgr, as for a managed cluster."""
     theirs = dict(cluster.spec.labels.get("monitoring") or {})
     managed = theirs.get(MANAGED_BY)

@@ -76,7 +76,7 @@ class IdentityObjects:
         Returns None for a cluster that is being deleted, because it needs no identity any more.
         """
         found = self.connection.get(CEPH_CLUSTER, key.namespace, key.name)
-        if found is None or clusters.deleting(found):
+        if found is None or clusters.is_being_deleted(found):
             return None
         ceph = (found.get("status") or {}).get("ceph") or {}
         return Fsid(str(ceph["fsid"])) if ceph.get("fsid") else None
@@ -94,7 +94,7 @@ class IdentityObjects:
         )
 
 
-def owning(connection: Connection, namespace: str, uid: str) -> bool:
+def owns_ceph_cluster(connection: Connection, namespace: str, uid: str) -> bool:
     """Whether the Ceph cluster of a namespace belongs to the CephCluster with this uid.
 
     If the Ceph cluster has no owner, the result is true. If there is no Ceph cluster, it is false.

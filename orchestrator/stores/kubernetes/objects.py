@@ -16,7 +16,7 @@ from orchestrator.model.spec import CephCluster
 from orchestrator.stores.kubernetes.client_profiles import ClientProfiles
 from orchestrator.stores.kubernetes.clusters import (
     change_finalizers,
-    deleting,
+    is_being_deleted,
     key_of,
     metadata,
     uid_of,
@@ -26,7 +26,7 @@ from orchestrator.stores.kubernetes.connection import (
     Connection,
     Kind,
     Object,
-    retried,
+    retry_on_conflict,
 )
 
 
@@ -46,7 +46,7 @@ class Found:
 
     @property
     def deleting(self) -> bool:
-        return deleting(self.raw)
+        return is_being_deleted(self.raw)
 
     @property
     def generation(self) -> int:
@@ -65,7 +65,7 @@ class Found:
     @property
     def message(self) -> str:
         """The message in the object's status that says why the object is not ready."""
-        told = condition_times.found(self.raw.get("status") or {}, states.READY)
+        told = condition_times.find_condition(self.raw.get("status") or {}, states.READY)
         return str(told.get("message") or "no pass has looked at it yet")
 
     @property
@@ -98,13 +98,13 @@ class Objects:
         served = asked in self.connection.served(kind.api_version)
         return self.connection.list(asked, namespace) if served else []
 
-    def dependents(self, found: Found) -> Mapping[str, tuple[str, ...]]:
+    def dependents(self, resource: Found) -> Mapping[str, tuple[str, ...]]:
         """Return the names of the resources that depend on the given resource.
 
         The keys are the plurals of their kinds, such as `CephFilesystems`.
         """
-        key = key_of(found.raw)
-        return dict(self._dependents(found.kind, key.namespace, key.name))
+        key = key_of(resource.raw)
+        return dict(self._dependents(resource.kind, key.namespace, key.name))
 
     def _dependents(
         self, kind: TableKind, namespace: str, name: str
@@ -116,7 +116,9 @@ class Objects:
                 str(metadata(one).get("name"))
                 for one in listed
                 if name
-                in _referenced_names((immutable.restored(other, one).get("spec") or {}).get(field))
+                in _referenced_names(
+                    (immutable.with_original_values(other, one).get("spec") or {}).get(field)
+                )
             ]
             if names:
                 yield other.plural, tuple(sorted(names))
@@ -134,7 +136,7 @@ class Objects:
         def read() -> Object | None:
             nonlocal there
             current = self._reread_if_unedited(found)
-            there = current is not None and not deleting(current)
+            there = current is not None and not is_being_deleted(current)
             return current if there else None
 
         change_finalizers(
@@ -142,12 +144,12 @@ class Objects:
         )
         return there
 
-    def release(self, found: Found) -> None:
+    def release(self, resource: Found) -> None:
         """Delete the object's ClientProfile, then remove the finalizer.
 
         Kubernetes can then delete the object.
         """
-        self._release_object(found.kind, found.raw)
+        self._release_object(resource.kind, resource.raw)
 
     def release_orphans(self, namespace: str) -> None:
         """Remove the finalizers of deleted child resources if the namespace has no CephCluster.
@@ -158,7 +160,7 @@ class Objects:
             return
         for kind in CHILDREN:
             if kind.is_kept_in_kubernetes and kind.remove:
-                for raw in filter(deleting, self._list_objects(kind, namespace)):
+                for raw in filter(is_being_deleted, self._list_objects(kind, namespace)):
                     self._release_object(kind, raw)
 
     def _release_object(self, kind: TableKind, raw: Object) -> None:
@@ -182,7 +184,7 @@ class Objects:
         return any(
             _cluster_id(one) == _cluster_id(raw) and uid_of(one) != uid_of(raw)
             for one in others
-            if not deleting(one)
+            if not is_being_deleted(one)
         )
 
     def put(self, found: Found, state: State) -> bool:
@@ -209,35 +211,39 @@ class Objects:
             whole = {**current, "status": after}
             return self.connection.replace(found.asked, whole, subresource="status")
 
-        retried(changed)
+        retry_on_conflict(changed)
         return written
 
-    def _status(self, found: Found, state: State, before: Mapping[str, Any]) -> dict[str, Any]:
+    def _status(self, resource: Found, state: State, before: Mapping[str, Any]) -> dict[str, Any]:
         """The object's new status. If the object is ready, the message includes its warnings."""
         if state.phase is Phase.READY:
-            state = replace(state, message="; ".join(filter(None, (state.message, found.warnings))))
-            if not found.kind.is_external(found.child.spec):
-                before = {**found.kind.first_status, **before}
-        status = states.status(state, before, found.generation, self.now())
-        status["phase"] = found.kind.phases.get(status["phase"], status["phase"])
-        if recorded := immutable.record(found.kind, found.raw, valid=not found.problems):
+            state = replace(
+                state, message="; ".join(filter(None, (state.message, resource.warnings)))
+            )
+            if not resource.kind.is_external(resource.child.spec):
+                before = {**resource.kind.first_status, **before}
+        status = states.build_status(state, before, resource.generation, self.now())
+        status["phase"] = resource.kind.phases.get(status["phase"], status["phase"])
+        if recorded := immutable.values_to_store(
+            resource.kind, resource.raw, valid=not resource.problems
+        ):
             status["info"] = {**(status.get("info") or {}), **recorded}
         return status
 
-    def _reread_if_unedited(self, found: Found) -> Object | None:
+    def _reread_if_unedited(self, resource: Found) -> Object | None:
         """Read the object again. Returns None if it is gone or was edited."""
-        current = self._reread_object(found.asked, found.raw)
-        same = current and metadata(current).get("generation") == found.generation
+        current = self._reread_object(resource.asked, resource.raw)
+        same = current and metadata(current).get("generation") == resource.generation
         return current if same else None
 
-    def _reread_object(self, asked: Kind, raw: Object) -> Object | None:
+    def _reread_object(self, kind: Kind, raw: Object) -> Object | None:
         """Read the object again. Returns None if it is gone.
 
         It also counts as gone if a new object with the same name and a different uid has replaced
         it.
         """
         key = key_of(raw)
-        current = self.connection.get(asked, key.namespace, key.name)
+        current = self.connection.get(kind, key.namespace, key.name)
         return current if current and uid_of(current) == uid_of(raw) else None
 
 
@@ -273,8 +279,8 @@ def _with_key_status(found: Found) -> Found:
 
 
 def _parse_resource(kind: TableKind, raw: Object, cluster: CephCluster) -> Found:
-    original = children.in_kubernetes(immutable.restored(kind, raw), kind)
-    child, problems, warnings = children.single(original, cluster)
-    refused = "; ".join((*immutable.refusals(kind, raw), *map(str, problems)))
+    original = children.from_api_object(immutable.with_original_values(kind, raw), kind)
+    child, problems, warnings = children.parse_one(original, cluster)
+    refused = "; ".join((*immutable.edit_errors(kind, raw), *map(str, problems)))
     told = "; ".join(map(str, warnings))
     return Found(kind=kind, raw=raw, child=child, problems=refused, warnings=told)

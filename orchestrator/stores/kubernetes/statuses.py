@@ -6,7 +6,12 @@ from typing import Any
 
 from orchestrator.model.names import ClusterKey
 from orchestrator.stores.kubernetes.clusters import uid_of
-from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Connection, Object, retried
+from orchestrator.stores.kubernetes.connection import (
+    CEPH_CLUSTER,
+    Connection,
+    Object,
+    retry_on_conflict,
+)
 
 Status = dict[str, Any]
 
@@ -41,7 +46,7 @@ class StatusSubresource:
         After a write conflict, the callback is called again. Nothing is written if the object is
         gone or has a different uid.
         """
-        retried(lambda: self._apply_change(key, change))
+        retry_on_conflict(lambda: self._apply_change(key, change))
 
     def forget(self, key: ClusterKey) -> None:
         """Do nothing: Kubernetes deletes the status with the object."""
@@ -64,10 +69,10 @@ class StatusSubresource:
         found = self.connection.get(CEPH_CLUSTER, key.namespace, key.name)
         return found if found and uid_of(found) == self.uid else None
 
-    def _full_status(self, found: Mapping[str, Any]) -> Status:
-        return {**self._dropped, **(found.get("status") or {})}
+    def _full_status(self, cluster: Mapping[str, Any]) -> Status:
+        return {**self._dropped, **(cluster.get("status") or {})}
 
 
-def _dropped_fields(written: Mapping[str, Any], put: Status) -> Status:
-    kept = written.get("status") or {}
-    return {name: value for name, value in put.items() if name not in kept}
+def _dropped_fields(server_object: Mapping[str, Any], sent_status: Status) -> Status:
+    kept = server_object.get("status") or {}
+    return {name: value for name, value in sent_status.items() if name not in kept}

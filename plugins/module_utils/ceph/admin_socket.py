@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
-    decoded,
+    decode_output,
 )
 
 if TYPE_CHECKING:
@@ -24,7 +24,7 @@ _LENGTH = struct.Struct(">I")
 _REFUSED = b"ERROR:"
 
 
-def ask(path: str, command: Mapping[str, Any], timeout: float = 2.0) -> Any:  # noqa: ANN401 - JSON
+def send_command(path: str, command: Mapping[str, Any], timeout: float = 2.0) -> Any:  # noqa: ANN401 - JSON
     """Send `command` to the daemon's admin socket at `path` and return the answer.
 
     A JSON answer is parsed. Any other answer stays text. Raise CephError if the command fails.
@@ -43,13 +43,13 @@ def ask(path: str, command: Mapping[str, Any], timeout: float = 2.0) -> Any:  # 
         raise CephError(error.errno or errno.EIO, f"{path}: {error.strerror or error}") from error
     if answer.startswith(_REFUSED):
         raise CephError(errno.EINVAL, f"{path}: {answer.decode('utf-8', 'replace')}")
-    return decoded(answer)
+    return decode_output(answer)
 
 
-def _receive_exactly(connection: socket.socket, count: int, until: float) -> bytes:
+def _receive_exactly(connection: socket.socket, count: int, deadline: float) -> bytes:
     received = bytearray()
     while len(received) < count:
-        left = until - time.monotonic()
+        left = deadline - time.monotonic()
         if left <= 0:
             raise TimeoutError
         connection.settimeout(left)

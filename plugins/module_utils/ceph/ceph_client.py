@@ -38,9 +38,9 @@ class CephError(Exception):
     full list of reasons.
     """
 
-    def __init__(self, number: int, message: str, output: str = "") -> None:
-        self.errno = number
-        self.message = redact.redact(message.strip()) or os.strerror(number)
+    def __init__(self, error_number: int, message: str, output: str = "") -> None:
+        self.errno = error_number
+        self.message = redact.redact(message.strip()) or os.strerror(error_number)
         self.output = redact.redact(output)
         super().__init__(self.message)
 
@@ -146,7 +146,7 @@ class CephClient:
             raise _prefix_error(names, error) from error
         for (prefix, _), answer in zip(commands, answers):
             failed = isinstance(answer, CephError)
-            yield _prefix_error(prefix, answer) if failed else decoded(answer)
+            yield _prefix_error(prefix, answer) if failed else decode_output(answer)
 
     def _receive_answer(self) -> Any:  # noqa: ANN401 - whatever the child sends
         if not self._child:
@@ -177,7 +177,7 @@ def _encode_command(
     return target, json.dumps({"prefix": prefix, "format": "json", **arguments}), inbuf
 
 
-def decoded(output: bytes) -> Any:  # noqa: ANN401 - JSON
+def decode_output(output: bytes) -> Any:  # noqa: ANN401 - JSON
     text = output.decode("utf-8", "replace")
     try:
         return json.loads(text)
@@ -197,13 +197,13 @@ def _serve(channel: child.Channel, settings: dict[str, Any]) -> None:
         channel.send(_execute_all(cluster, channel.receive()))
 
 
-def _execute_all(cluster: Any, orders: Sequence[_Order]) -> list[bytes | CephError]:  # noqa: ANN401
-    if len(orders) == 1:
-        return [_execute_one(cluster, *orders[0])]
+def _execute_all(cluster: Any, commands: Sequence[_Order]) -> list[bytes | CephError]:  # noqa: ANN401
+    if len(commands) == 1:
+        return [_execute_one(cluster, *commands[0])]
     from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - few modules need it
 
-    with ThreadPoolExecutor(len(orders)) as threads:
-        return list(threads.map(lambda order: _execute_one(cluster, *order), orders))
+    with ThreadPoolExecutor(len(commands)) as threads:
+        return list(threads.map(lambda order: _execute_one(cluster, *order), commands))
 
 
 def _execute_one(
@@ -246,17 +246,17 @@ def _connect(settings: dict[str, Any]) -> Any:  # noqa: ANN401 - rados.Rados
     return cluster
 
 
-def _explain_connect_error(number: int, text: str, settings: dict[str, Any]) -> str:
+def _explain_connect_error(error_number: int, text: str, settings: dict[str, Any]) -> str:
     """Return a message for the user that explains why librados could not connect."""
     name, conf = settings["name"], settings["conf"]
-    if number == errno.ETIMEDOUT:
+    if error_number == errno.ETIMEDOUT:
         return _timeout_message(settings["timeout"])
-    if number == errno.ENOENT:
+    if error_number == errno.ENOENT:
         lack = _conf_problem(conf)
         if lack:
             return f"{conf} {lack}: copy the file from another host of the cluster, and run again"
         return f"no key found for {name} (keyring of {conf}), or no mon_host in it: {text}"
-    if number in (errno.EACCES, errno.EPERM):
+    if error_number in (errno.EACCES, errno.EPERM):
         return f"the cluster refuses the key of {name}: {text}"
     return text
 

@@ -42,7 +42,7 @@ def type_of(key: str) -> str:
     return TYPES.get(int.from_bytes(number, "little"), "")
 
 
-def newest(entities: Iterable[str], base: str) -> str:
+def newest_generation(entities: Iterable[str], base: str) -> str:
     """Return the newest generation of a cephx user, such as `client.x.2` for `client.x`.
 
     Return "" if no generation of this user exists.
@@ -54,8 +54,8 @@ def newest(entities: Iterable[str], base: str) -> str:
     )
 
 
-def following(entity: str, base: str) -> str:
-    return f"{base}.{_generation(entity, base) + 1}"
+def next_generation(entity: str, base_name: str) -> str:
+    return f"{base_name}.{_generation(entity, base_name) + 1}"
 
 
 def _generation(entity: str, base: str) -> int:
@@ -63,7 +63,7 @@ def _generation(entity: str, base: str) -> int:
     return int(found[1] or 0) if found else -1
 
 
-def named(there: Mapping[str, str], user: Mapping[str, Any]) -> str:
+def choose_entity_name(there: Mapping[str, str], user: Mapping[str, Any]) -> str:
     """Return the cephx name to use for a user, such as `client.x.1` for `client.x`.
 
     This is normally the newest existing name. If the user needs a key of another type, it is the
@@ -72,16 +72,16 @@ def named(there: Mapping[str, str], user: Mapping[str, Any]) -> str:
     base = str(user["entity"])
     if not user["generations"]:
         return base
-    found = newest(there, base)
+    found = newest_generation(there, base)
     least = user.get("least_generation", 0)
     if least and _generation(found, base) < least:
         return f"{base}.{least}"
     wanted = user["key_type"] if user["renewed"] else ""
     wrong = bool(found and wanted) and type_of(there[found]) not in ("", wanted)
-    return following(found, base) if wrong else found or base
+    return next_generation(found, base) if wrong else found or base
 
 
-def accepted(monmap: Mapping[str, Any]) -> list[str]:
+def accepted_types(monmap: Mapping[str, Any]) -> list[str]:
     """Return the key types that the mons accept.
 
     The list is empty on a release of Ceph that has only one type.
@@ -89,25 +89,26 @@ def accepted(monmap: Mapping[str, Any]) -> list[str]:
     return [str(one["name"]) for one in monmap.get("auth_allowed_ciphers") or ()]
 
 
-def keys(client: CephClient) -> dict[str, str]:
+def read_all_keys(client: CephClient) -> dict[str, str]:
     """Return the keys of all users, including the mons' key."""
     listed = [*client.command("auth ls")["auth_dump"], *client.command("auth get", entity=_MONS)]
     return {str(one["entity"]): str(one["key"]) for one in listed}
 
 
-def to_accept(
-    monmap: Mapping[str, Any], wanted: Collection[str], held: Mapping[str, str]
+def types_to_accept(
+    monmap: Mapping[str, Any], wanted_types: Collection[str], existing_keys: Mapping[str, str]
 ) -> list[str]:
     """Return the key types that the mons should accept: the wanted types and the types in use.
 
     If the mons stopped accepting a type that is still used, they would immediately lock out its
-    users, such as the admin or an OSD. The argument `held` maps existing users to their keys.
+    users, such as the admin or an OSD. The argument `existing_keys` maps existing users to their
+    keys.
     """
-    now = accepted(monmap)
-    used = {type_of(key) for key in held.values()}
+    now = accepted_types(monmap)
+    used = {type_of(key) for key in existing_keys.values()}
     own = (monmap.get(f"auth_{one}_cipher") or {} for one in ("service", "preferred"))
     used |= {str(one.get("name") or "") for one in own}
-    return [one for one in TYPES.values() if one in wanted or (one in now and one in used)]
+    return [one for one in TYPES.values() if one in wanted_types or (one in now and one in used)]
 
 
 def with_retries(command: Callable[[], Any]) -> Any:  # noqa: ANN401 - Ceph's answer
@@ -120,12 +121,12 @@ def with_retries(command: Callable[[], Any]) -> Any:  # noqa: ANN401 - Ceph's an
         try:
             return command()
         except CephError as error:
-            if not is_early(error) or time.monotonic() > end:
+            if not is_key_type_refused(error) or time.monotonic() > end:
                 raise
         time.sleep(_PAUSE)
 
 
-def is_early(error: CephError) -> bool:
+def is_key_type_refused(error: CephError) -> bool:
     """Return whether the mons refused to create a key with the error "insecure key type".
 
     The request may have come too early: after a key type is allowed, the mons still refuse it for a

@@ -24,28 +24,30 @@ _STORED = f"config/{_SECTION}/"
 _MAJOR = re.compile(r"ceph version (17|18)\.")
 
 
-def ask(client: CephClient) -> list[dict[str, Any]]:
+def read_options(client: CephClient) -> list[dict[str, Any]]:
     dump: list[dict[str, Any]] = client.command(COMMAND)
     if any(_is_mgr_module_option(one) for one in dump) and _may_shorten_names(client):
-        return restored(dump, client.command("config-key dump", key=_STORED + _MODULES))
+        return restore_full_names(dump, client.command("config-key dump", key=_STORED + _MODULES))
     return dump
 
 
-def restored(dump: list[dict[str, Any]], stored: Mapping[str, str]) -> list[dict[str, Any]]:
+def restore_full_names(
+    dump: list[dict[str, Any]], config_key_dump: Mapping[str, str]
+) -> list[dict[str, Any]]:
     """Return the config dump with the full names of mgr module options restored.
 
-    The full names come from the second argument, which is the output of `ceph config-key dump`.
+    The full names come from `config_key_dump`, the output of `ceph config-key dump`.
     """
     modules = [
         {"section": _SECTION, "mask": "", "name": key[len(_STORED) :], "value": value}
-        for key, value in sorted(stored.items())
+        for key, value in sorted(config_key_dump.items())
     ]
     return [one for one in dump if not _is_mgr_module_option(one)] + modules
 
 
-def _is_mgr_module_option(one: Mapping[str, Any]) -> bool:
-    of_all = one["section"] == _SECTION and not one.get("mask")
-    return of_all and str(one["name"]).startswith(_MODULES)
+def _is_mgr_module_option(option: Mapping[str, Any]) -> bool:
+    of_all = option["section"] == _SECTION and not option.get("mask")
+    return of_all and str(option["name"]).startswith(_MODULES)
 
 
 def _may_shorten_names(client: CephClient) -> bool:

@@ -12,12 +12,12 @@ _DURATION = re.compile(r"^(\d+)\s*(s|sec|m|min|h|hr|d|day|w|wk)s?$", re.IGNORECA
 _SECONDS = {"s": 1, "m": 60, "h": 3600, "d": 86400, "w": 604800}
 
 
-def text(value: Any) -> str:  # noqa: ANN401 - whatever YAML gave
+def format_value(value: Any) -> str:  # noqa: ANN401 - whatever YAML gave
     """Format `value` as Ceph does: booleans become `true` and `false`."""
     return str(value).lower() if isinstance(value, bool) else str(value)
 
 
-def same(current: str, wanted: str) -> bool:
+def are_equivalent(current: str, wanted: str) -> bool:
     """Return whether two option values mean the same to Ceph, such as `yes` and `true`."""
     if current == wanted:
         return True

@@ -18,62 +18,72 @@ if TYPE_CHECKING:
 DASHBOARD = "mgr/dashboard/"
 
 
-def config(
-    dump: list[Mapping[str, Any]], written: object, secrets: Collection[str]
+def describe_settings(
+    dump: list[Mapping[str, Any]], ownership_record: object, secret_digests: Collection[str]
 ) -> list[dict[str, str]]:
     """List all settings of the cluster, with a digest in place of each secret value.
 
-    The argument `written` is our record of the options that we set. A value is also hidden if its
-    digest is listed in `secrets`.
+    The argument `ownership_record` is our record of the options that we set. A value is also hidden
+    if its digest is listed in `secret_digests`.
     """
-    names = owned.Owned(written).secret_names()
-    return [_describe_setting(one, names, secrets) for one in dump]
+    names = owned.Owned(ownership_record).secret_names()
+    return [_describe_setting(one, names, secret_digests) for one in dump]
 
 
 def _describe_setting(
-    one: Mapping[str, Any], names: Collection[tuple[str, str]], secrets: Collection[str]
+    setting: Mapping[str, Any],
+    secret_names: Collection[tuple[str, str]],
+    secret_digests: Collection[str],
 ) -> dict[str, str]:
     """Describe one setting.
 
     A secret value is replaced by its digest, which can still be compared with the digest of a
     wanted value.
     """
-    section, mask, name = str(one["section"]), str(one.get("mask") or ""), str(one["name"])
-    value = str(one["value"])
+    section, mask, name = (
+        str(setting["section"]),
+        str(setting.get("mask") or ""),
+        str(setting["name"]),
+    )
+    value = str(setting["value"])
     who = f"{section}/{mask}" if mask else section
-    hidden = redact.is_secret(name) or (who, name) in names or owned.digest(value) in secrets
+    hidden = (
+        redact.is_secret(name)
+        or (who, name) in secret_names
+        or owned.digest(value) in secret_digests
+    )
     shown = owned.digest(value) if hidden else value
     return {"section": section, "mask": mask, "name": name, "value": shown}
 
 
-def record(written: object) -> dict[str, Any]:
+def normalize_record(written: object) -> dict[str, Any]:
     """Return our record of the settings we applied, in normalized form. It may be empty."""
     return owned.Owned(written).document()
 
 
-def dashboard(seen: Mapping[str, Any] | None) -> dict[str, Any] | None:
+def describe_dashboard(dashboard_state: Mapping[str, Any] | None) -> dict[str, Any] | None:
     """Describe the dashboard: its certificate, its users and the digest of our password."""
-    if seen is None:
+    if dashboard_state is None:
         return None
-    accounts, login = seen["accounts"] or {}, seen["login"] or {}
+    accounts, login = dashboard_state["accounts"] or {}, dashboard_state["login"] or {}
     return {
-        "certificate": bool(seen["certificate"]),
+        "certificate": bool(dashboard_state["certificate"]),
         "users": sorted(str(name) for name in accounts.get("users") or ()),
         "password": owned.digest(str(login["password"])) if login.get("password") else "",
     }
 
 
-def ask_dashboard(client: ceph_client.CephClient, dump: object) -> dict[str, Any] | None:
+def read_dashboard(client: ceph_client.CephClient, mgr_dump: object) -> dict[str, Any] | None:
     """Read the dashboard's certificate status, accounts and login from the config-key store.
 
     Return None if the mgr dump shows that the dashboard is disabled. The dashboard itself is not
     queried, because it may hang.
     """
-    if not isinstance(dump, dict) or "dashboard" not in (dump.get("modules") or ()):
+    if not isinstance(mgr_dump, dict) or "dashboard" not in (mgr_dump.get("modules") or ()):
         return None
     certificate = any(
         config_keys.exists(client, DASHBOARD + name)
-        for name in ("crt", f"{dump.get('active_name')}/crt")
+        for name in ("crt", f"{mgr_dump.get('active_name')}/crt")
     )
     return {
         "certificate": certificate,

@@ -14,11 +14,11 @@ KINDS = ("nearfull", "backfillfull", "full")
 _DIGITS = 6
 
 
-def ratios(dump: Mapping[str, Any]) -> dict[str, float]:
+def ratios(osd_dump: Mapping[str, Any]) -> dict[str, float]:
     """Map `nearfull`, `backfillfull` and `full` to their ratios."""
-    return {kind: exact(dump[f"{kind}_ratio"]) for kind in KINDS}
+    return {kind: round_ratio(osd_dump[f"{kind}_ratio"]) for kind in KINDS}
 
 
-def exact(value: Any) -> float:  # noqa: ANN401 - JSON
+def round_ratio(value: Any) -> float:  # noqa: ANN401 - JSON
     """Round a ratio, because Ceph prints 0.85 as 0.8500000238418579."""
     return round(float(value), _DIGITS)

@@ -33,7 +33,7 @@ def new_aes_key() -> str:
     return base64.b64encode(header + secret).decode()
 
 
-def offer(mon_key: str, admin_key: str, *, only_aes: bool = False) -> dict[str, str]:
+def generate_identity(mon_key: str, admin_key: str, *, only_aes: bool = False) -> dict[str, str]:
     """Generate a candidate fsid, mon key and admin key for a new cluster.
 
     `mon_key` and `admin_key` are the existing keys, or "". If a key already exists, its field in

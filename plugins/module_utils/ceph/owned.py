@@ -84,16 +84,16 @@ class Owned:
             if not kept.get(section, True):
                 del kept[section]
 
-    def take_back(self, section: str, name: str, before: Owned) -> None:
+    def take_back(self, section: str, name: str, old_record: Owned) -> None:
         """Restore the entry for one setting from an older version of this record.
 
         If the older version has no such entry, remove the entry.
         """
         self.forget(section, name)
         pairs = (
-            (self.settings, before.settings),
-            (self.secrets, before.secrets),
-            (self.replaced, before.replaced),
+            (self.settings, old_record.settings),
+            (self.secrets, old_record.secrets),
+            (self.replaced, old_record.replaced),
         )
         for kept, had in pairs:
             if name in had.get(section, {}):

@@ -55,7 +55,7 @@ class Store(Protocol):
     def remove(self, claim_id: str) -> None: ...
 
 
-def parsed(text: str) -> Claim | None:
+def parse_claim(text: str) -> Claim | None:
     """Parse a lock request from JSON. Return None if the text is not a valid request."""
     try:
         found = json.loads(text)
@@ -79,7 +79,7 @@ def seconds_left(claim: Claim, now: float) -> float:
     return left if 0.0 < left <= claim.seconds + 2 * SKEW_SECONDS else 0.0
 
 
-def rival(claims: Iterable[Claim], own_id: str, now: float) -> Claim | None:
+def find_competing_claim(claims: Iterable[Claim], own_id: str, now: float) -> Claim | None:
     """Return another owner's unexpired lock request, or None if there is none.
 
     If there are several, prefer a granted request, and then the request that expires last.
@@ -88,7 +88,7 @@ def rival(claims: Iterable[Claim], own_id: str, now: float) -> Claim | None:
     return max(others, key=lambda one: (one.held, one.expires), default=None)
 
 
-def shown(claim: Claim, now: float) -> dict[str, object]:
+def describe_claim(claim: Claim, now: float) -> dict[str, object]:
     return {
         "owner": claim.owner,
         "id": claim.id,
@@ -96,8 +96,8 @@ def shown(claim: Claim, now: float) -> dict[str, object]:
     }
 
 
-def take(
-    store: Store, mine: Claim, clock: Callable[[], float], pause: Callable[[float], None]
+def acquire_lock(
+    store: Store, own_claim: Claim, clock: Callable[[], float], sleep: Callable[[float], None]
 ) -> Claim | None:
     """Try to acquire the cluster lock for the requested duration.
 
@@ -105,56 +105,59 @@ def take(
     the lock at the same time, both wait for a short random time and try again.
     """
     for attempt in range(1, _TRIES + 1):
-        found = _try_acquire(store, mine, clock)
+        found = _try_acquire(store, own_claim, clock)
         if found is None or found.held:
             return found
-        pause(random.uniform(0.1, 1.0) * attempt * _PAUSE_SECONDS)  # noqa: S311 - no secret
+        sleep(random.uniform(0.1, 1.0) * attempt * _PAUSE_SECONDS)  # noqa: S311 - no secret
     return found
 
 
-def _try_acquire(store: Store, mine: Claim, clock: Callable[[], float]) -> Claim | None:
+def _try_acquire(store: Store, own_claim: Claim, clock: Callable[[], float]) -> Claim | None:
     seen = store.claims()
-    before = seen.get(mine.id)
+    before = seen.get(own_claim.id)
     held = before if before and before.held else None
-    found = _blocking_claim(seen, mine.id, clock(), held)
+    found = _blocking_claim(seen, own_claim.id, clock(), held)
     if found:
         return found
-    store.put(_claim_with_expiry(mine, clock(), held=_is_lock_valid(held, clock())))
+    store.put(_claim_with_expiry(own_claim, clock(), held=_is_lock_valid(held, clock())))
     seen = store.claims()
-    found = _blocking_claim(seen, mine.id, clock(), held)
+    found = _blocking_claim(seen, own_claim.id, clock(), held)
     if found:
-        store.remove(mine.id)
+        store.remove(own_claim.id)
         return found
-    if mine.id not in seen:
-        return _try_acquire(store, mine, clock)  # a rival has removed our claim as expired
-    if not seen[mine.id].held:
-        store.put(_claim_with_expiry(mine, clock(), held=True))
+    if own_claim.id not in seen:
+        return _try_acquire(store, own_claim, clock)  # a rival has removed our claim as expired
+    if not seen[own_claim.id].held:
+        store.put(_claim_with_expiry(own_claim, clock(), held=True))
     for other in seen.values():
-        if other.id != mine.id and not seconds_left(other, clock()):
+        if other.id != own_claim.id and not seconds_left(other, clock()):
             store.remove(other.id)
     return None
 
 
 def _blocking_claim(
-    seen: Mapping[str, Claim], own_id: str, now: float, held: Claim | None
+    claims: Mapping[str, Claim], own_id: str, now: float, granted_claim: Claim | None
 ) -> Claim | None:
     """Return another owner's lock request that blocks us, or None if there is none.
 
-    The argument `held` is our own granted request, if we have one. While it is valid, we ignore
-    pending requests, because their owners see that we hold the lock and wait.
+    The argument `granted_claim` is our own granted request, if we have one. While it is valid, we
+    ignore pending requests, because their owners see that we hold the lock and wait.
     """
-    others = [one for one in seen.values() if one.held or not _is_lock_valid(held, now)]
-    return rival(others, own_id, now)
+    others = [one for one in claims.values() if one.held or not _is_lock_valid(granted_claim, now)]
+    return find_competing_claim(others, own_id, now)
 
 
-def _is_lock_valid(held: Claim | None, now: float) -> bool:
+def _is_lock_valid(granted_claim: Claim | None, now: float) -> bool:
     """Return whether we hold the lock and it has not expired.
 
     Other owners respect our lock a little longer, because the hosts' clocks may differ.
     """
-    return held is not None and 0.0 < held.expires - now <= held.seconds + SKEW_SECONDS
+    return (
+        granted_claim is not None
+        and 0.0 < granted_claim.expires - now <= granted_claim.seconds + SKEW_SECONDS
+    )
 
 
-def _claim_with_expiry(mine: Claim, now: float, *, held: bool) -> Claim:
-    seconds = mine.seconds if held else min(mine.seconds, _ASKING_SECONDS)
-    return replace(mine, seconds=seconds, expires=now + seconds, held=held)
+def _claim_with_expiry(own_claim: Claim, now: float, *, held: bool) -> Claim:
+    seconds = own_claim.seconds if held else min(own_claim.seconds, _ASKING_SECONDS)
+    return replace(own_claim, seconds=seconds, expires=now + seconds, held=held)

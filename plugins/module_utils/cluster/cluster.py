@@ -34,7 +34,7 @@ ARGUMENTS: dict[str, dict[str, Any]] = {
 
 
 @contextmanager
-def connected(parameters: Mapping[str, Any]) -> Iterator[CephClient]:
+def connect(parameters: Mapping[str, Any]) -> Iterator[CephClient]:
     """Connect as client.admin, and refuse a cluster whose fsid is not the expected one."""
     with ExitStack() as stack:
         client = _connect(stack, parameters["timeout"])
@@ -50,7 +50,9 @@ def connected(parameters: Mapping[str, Any]) -> Iterator[CephClient]:
 def _connect(stack: ExitStack, timeout: float) -> CephClient:
     """Use a local mon's key if the admin's is refused, as on a host that missed a rotation."""
     try:
-        return stack.enter_context(CephClient(timeout=timeout, **own_mon.way_in()))
+        return stack.enter_context(
+            CephClient(timeout=timeout, **own_mon.fallback_client_arguments())
+        )
     except CephError as error:
         fallback = own_mon.as_mon() if error.errno in (errno.EACCES, errno.EPERM) else {}
         if not fallback:
@@ -63,7 +65,7 @@ def fsid_of(client: CephClient) -> str:
     return str(answer["fsid"] if isinstance(answer, dict) else answer).strip()
 
 
-def is_unknown() -> bool:
+def lacks_connection_files() -> bool:
     """Return whether this host lacks the ceph.conf or admin keyring that a connection needs.
 
     This is normal before the first mon is created.
@@ -73,12 +75,14 @@ def is_unknown() -> bool:
     return not all(Path(path).exists() for path in needed)
 
 
-def finish(module: AnsibleModule, reconciled: Callable[[AnsibleModule], dict[str, Any]]) -> None:
+def run_and_exit(
+    module: AnsibleModule, reconcile: Callable[[AnsibleModule], dict[str, Any]]
+) -> None:
     """Run the Ansible module's main function, and exit with its result.
 
     If the function raises CephError, the module fails with Ceph's error text and errno.
     """
     try:
-        module.exit_json(**reconciled(module))
+        module.exit_json(**reconcile(module))
     except CephError as error:
         module.fail_json(msg=error.message, errno=error.errno)

@@ -82,39 +82,46 @@ NONE_WAITING = Waiting()
 
 
 def collect(
-    view: MonView,
+    mon_view: MonView,
     timeout: float,
     keyrings: Sequence[tuple[str, str]],
-    secrets: Collection[str] = (),
-    waiting: Waiting = NONE_WAITING,
+    secret_digests: Collection[str] = (),
+    restart_queue: Waiting = NONE_WAITING,
 ) -> dict[str, Any]:
     """Gather facts about the cluster, starting from the status of one of its mons.
 
     Errors are listed in the result. `keyrings` are pairs of a user's name and its keyring file. If
-    the cluster refuses a user, the next pair is tried. `secrets` are digests of secret values.
-    These values are hidden in every config option.
+    the cluster refuses a user, the next pair is tried. `secret_digests` are digests of secret
+    values. These values are hidden in every config option.
     """
     errors: list[str] = []
     answers: dict[str, Any] = {}
     stops: list[dict[str, Any]] = []
-    mons = own_mon.mons()
+    mons = own_mon.fallback_mon_host()
     for name, keyring in keyrings:
         try:
             with ceph_client.CephClient(
                 name=name, keyring=keyring, timeout=timeout, **mons
             ) as client:
-                answers = ask(client, errors, timeout, grown=waiting.grown)
-                stops = stoppable.first(client, waiting.osds, waiting.most, timeout)
+                answers = run_queries(client, errors, timeout, grown=restart_queue.grown)
+                stops = stoppable.check_until_ok(
+                    client, restart_queue.osds, restart_queue.most, timeout
+                )
             break
         except ceph_client.CephError as error:
             errors.append(f"connect: {error.message}")
             if error.errno not in _REFUSED:
                 break
-    asked = {"ok_to_stop": stops} if waiting.osds else {}
-    return {**from_mon(view), **shape(answers, errors, secrets), **asked, "errors": errors}
+    asked = {"ok_to_stop": stops} if restart_queue.osds else {}
+    return {
+        **from_mon(mon_view),
+        **build_sections(answers, errors, secret_digests),
+        **asked,
+        "errors": errors,
+    }
 
 
-def ask(
+def run_queries(
     client: ceph_client.CephClient, errors: list[str], timeout: float, *, grown: bool = False
 ) -> dict[str, Any]:
     """Run the Ceph queries that planning needs, and map each query to its answer.
@@ -129,19 +136,19 @@ def ask(
         command: partial(client.command, command, **_ARGUMENTS.get(command, {}))
         for command in _COMMANDS
     }
-    questions[config_dump.COMMAND] = partial(config_dump.ask, client)
-    questions[MADE] = partial(made_objects.ask, client)
+    questions[config_dump.COMMAND] = partial(config_dump.read_options, client)
+    questions[MADE] = partial(made_objects.dump_records, client)
     questions[INTENTS] = partial(intents.dump, client)
     questions[OWNED] = partial(config_keys.get, client, owned.KEY)
-    questions["dashboard"] = lambda: config_view.ask_dashboard(client, answers.get("mgr dump"))
-    questions[SPARE] = lambda: spare_osds.ask(
+    questions["dashboard"] = lambda: config_view.read_dashboard(client, answers.get("mgr dump"))
+    questions[SPARE] = lambda: spare_osds.query(
         client, answers.get("osd dump"), answers.get("mgr dump")
     )
     questions[REQUESTS] = lambda: retirement_checks.states(
         client, answers.get(INTENTS), answers.get("osd dump"), answers.get("mgr dump")
     )
     if grown:
-        questions[GROWN] = lambda: grown_osds.ask(client, answers.get("mgr dump"))
+        questions[GROWN] = lambda: grown_osds.query(client, answers.get("mgr dump"))
     for command, question in questions.items():
         if time.monotonic() > until:
             errors.append(f"{command}: not asked, the cluster is too slow")
@@ -165,14 +172,14 @@ def from_mon(view: MonView) -> dict[str, Any]:
     }
 
 
-def shape(
-    answers: Mapping[str, Any], errors: list[str], secrets: Collection[str] = ()
+def build_sections(
+    answers: Mapping[str, Any], errors: list[str], secret_digests: Collection[str] = ()
 ) -> dict[str, Any]:
     """Convert Ceph's raw `answers` into sections of cluster facts, such as `osds` and `pools`.
 
     If an answer cannot be parsed, only the sections that depend on it are left out.
     """
-    answers = {**answers, SECRETS: frozenset(secrets)}
+    answers = {**answers, SECRETS: frozenset(secret_digests)}
     sections = {}
     for section, (commands, make) in _SECTIONS.items():
         if all(command in answers for command in commands):
@@ -183,7 +190,7 @@ def shape(
     return sections
 
 
-def document(answer: Any) -> dict[str, Any]:  # noqa: ANN401 - JSON
+def require_dict(answer: Any) -> dict[str, Any]:  # noqa: ANN401 - JSON
     if not isinstance(answer, dict):
         raise TypeError(f"not an object: {answer!s:.80}")
     return answer
@@ -197,7 +204,7 @@ def capacity(answer: Mapping[str, Any]) -> dict[str, Any]:
     deleted.
     """
     pools = _pool_object_counts(answer.get("pools"))
-    return {**document(answer["stats"]), **({} if pools is None else {"pools": pools})}
+    return {**require_dict(answer["stats"]), **({} if pools is None else {"pools": pools})}
 
 
 def _pool_object_counts(pools: Any) -> dict[str, int] | None:  # noqa: ANN401 - whatever Ceph printed
@@ -216,22 +223,22 @@ def _pool_object_counts(pools: Any) -> dict[str, int] | None:  # noqa: ANN401 - 
 
 
 def osds(dump: Mapping[str, Any], tree: Mapping[str, Any]) -> list[dict[str, Any]]:
-    placed = places(tree)
+    placed = osd_hosts_and_classes(tree)
     return [_osd(one, *placed.get(int(one["osd"]), ("", ""))) for one in dump["osds"]]
 
 
-def _osd(one: Mapping[str, Any], host: str, device_class: str) -> dict[str, Any]:
+def _osd(osd: Mapping[str, Any], host: str, device_class: str) -> dict[str, Any]:
     return {
-        "id": int(one["osd"]),
-        "uuid": str(one["uuid"]),
-        "up": bool(one["up"]),
-        "in": bool(one["in"]),
+        "id": int(osd["osd"]),
+        "uuid": str(osd["uuid"]),
+        "up": bool(osd["up"]),
+        "in": bool(osd["in"]),
         "host": host,
         "device_class": device_class,
     }
 
 
-def places(tree: Mapping[str, Any]) -> dict[int, tuple[str, str]]:
+def osd_hosts_and_classes(tree: Mapping[str, Any]) -> dict[int, tuple[str, str]]:
     """Map each OSD's id to its host in the CRUSH map and to its device class."""
     nodes = tree["nodes"]
     hosts = {
@@ -288,8 +295,8 @@ def required_release(dump: Mapping[str, Any]) -> str:
     return str(dump["require_osd_release"])
 
 
-def unchanged(found: Any) -> Any:  # noqa: ANN401 - it already has its final shape
-    return found
+def pass_through(answer: Any) -> Any:  # noqa: ANN401 - it already has its final shape
+    return answer
 
 
 def failure_domains(dump: Mapping[str, Any], rules: Any) -> list[str]:  # noqa: ANN401 - JSON
@@ -325,8 +332,8 @@ def _ip_of(address: str) -> str:
 _NO_ADDRESS = ("", ":", "-", "0.0.0.0", "::")  # noqa: S104 - Ceph's output without a mgr
 
 
-def _entry_name(one: Any) -> str:  # noqa: ANN401 - an object, or in some builds its name alone
-    return str(one["name"]) if isinstance(one, dict) else str(one)
+def _entry_name(entry: Any) -> str:  # noqa: ANN401 - an object, or in some builds its name alone
+    return str(entry["name"]) if isinstance(entry, dict) else str(entry)
 
 
 def mgr_modules(dump: Mapping[str, Any]) -> dict[str, Any]:
@@ -339,11 +346,11 @@ def mgr_modules(dump: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def mutes(status: Mapping[str, Any]) -> list[dict[str, Any]]:
-    listed = (document(status).get("health") or {}).get("mutes") or ()
+    listed = (require_dict(status).get("health") or {}).get("mutes") or ()
     return [{"code": str(one["code"]), "sticky": bool(one.get("sticky"))} for one in listed]
 
 
-def auth(listed: Mapping[str, Any]) -> list[dict[str, Any]]:
+def describe_users(auth_list: Mapping[str, Any]) -> list[dict[str, Any]]:
     """List the cluster's users with their caps and the types of their keys.
 
     The keys themselves are left out. OSDs and clients also get a digest of their key, for
@@ -356,33 +363,33 @@ def auth(listed: Mapping[str, Any]) -> list[dict[str, Any]]:
             **({"key_type": key_type} if key_type else {}),
             **({"key_digest": owned.digest(str(one["key"]))} if _may_have_key_copies(one) else {}),
         }
-        for one in listed["auth_dump"]
+        for one in auth_list["auth_dump"]
         for key_type in [cephx_keys.type_of(str(one.get("key") or ""))]
     ]
 
 
-def _may_have_key_copies(one: Mapping[str, Any]) -> bool:
+def _may_have_key_copies(user: Mapping[str, Any]) -> bool:
     """Return whether hosts may have copies of this Ceph user's key.
 
     This is true for OSDs and clients that have a key. The caller reports a digest of such a key, so
     that the copies can be compared with it.
     """
-    return str(one["entity"]).startswith(("osd.", "client.")) and bool(one.get("key"))
+    return str(user["entity"]).startswith(("osd.", "client.")) and bool(user.get("key"))
 
 
-def held(dump: Any) -> list[dict[str, object]]:  # noqa: ANN401 - JSON
+def lock_holders(config_key_dump: Any) -> list[dict[str, object]]:  # noqa: ANN401 - JSON
     """List who holds a lock on the cluster. This host's clock decides which locks have expired."""
-    return locks.in_cluster(dump, time.time())
+    return locks.describe_cluster_locks(config_key_dump, time.time())
 
 
 _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
-    "status": (("status",), document),
-    "versions": (("versions",), document),
+    "status": (("status",), require_dict),
+    "versions": (("versions",), require_dict),
     "df": (("df",), capacity),
     "osds": (("osd dump", "osd tree"), osds),
-    "safe_to_destroy": ((SPARE,), unchanged),
-    "request_states": ((REQUESTS,), unchanged),
-    "grown_osds": ((GROWN,), unchanged),
+    "safe_to_destroy": ((SPARE,), pass_through),
+    "request_states": ((REQUESTS,), pass_through),
+    "grown_osds": ((GROWN,), pass_through),
     "full_ratios": (("osd dump",), full_ratios.ratios),
     "required_osd_release": (("osd dump",), required_release),
     "crush_hosts": (("osd tree",), crush_hosts),
@@ -394,11 +401,11 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "mutes": (("status",), mutes),
     "mgr": (("mgr dump",), mgr),
     "mgr_modules": (("mgr dump",), mgr_modules),
-    "owned": ((OWNED,), config_view.record),
-    "config": ((config_dump.COMMAND, OWNED, SECRETS), config_view.config),
-    "dashboard": (("dashboard",), config_view.dashboard),
-    "auth": (("auth ls",), auth),
-    "locks": ((_LOCKS,), held),
+    "owned": ((OWNED,), config_view.normalize_record),
+    "config": ((config_dump.COMMAND, OWNED, SECRETS), config_view.describe_settings),
+    "dashboard": (("dashboard",), config_view.describe_dashboard),
+    "auth": (("auth ls",), describe_users),
+    "locks": ((_LOCKS,), lock_holders),
     "intents": ((INTENTS,), intents.parse),
-    "made": ((MADE,), made_objects.listed),
+    "made": ((MADE,), made_objects.parse_records),
 }

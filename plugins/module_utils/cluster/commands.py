@@ -22,19 +22,23 @@ class Command:
         return " ".join((self.prefix, *given))
 
 
-def result(done: Sequence[str]) -> dict[str, Any]:
+def result(sent_commands: Sequence[str]) -> dict[str, Any]:
     """Build an Ansible module's result from the list of Ceph commands that it sent."""
-    after = "".join(f"{line}\n" for line in done)
-    return {"changed": bool(done), "commands": list(done), "diff": {"before": "", "after": after}}
+    after = "".join(f"{line}\n" for line in sent_commands)
+    return {
+        "changed": bool(sent_commands),
+        "commands": list(sent_commands),
+        "diff": {"before": "", "after": after},
+    }
 
 
-def checked(
-    module: AnsibleModule, done: Sequence[str], failures: Sequence[str], **details: object
+def result_or_fail(
+    module: AnsibleModule, sent_commands: Sequence[str], failures: Sequence[str], **details: object
 ) -> dict[str, Any]:
     """Fail the Ansible module if there were failures. Otherwise return its result.
 
     In both cases, the result lists the Ceph commands that the module sent.
     """
     if failures:
-        module.fail_json(msg="; ".join(failures), **result(done), **details)
-    return result(done)
+        module.fail_json(msg="; ".join(failures), **result(sent_commands), **details)
+    return result(sent_commands)

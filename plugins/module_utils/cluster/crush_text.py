@@ -49,7 +49,7 @@ def with_rule(text: str, name: str, steps: Sequence[str]) -> str:
     return f"{body.rstrip()}\nrule {name} {{\n{rule}}}\n\n{end}{rest}"
 
 
-def add(client: CephClient, name: str, steps: Sequence[str]) -> None:
+def add_rule(client: CephClient, name: str, steps: Sequence[str]) -> None:
     program.require([PROGRAM])
     version = int(client.command("osd dump")["crush_version"])
     with tempfile.TemporaryDirectory() as folder:

@@ -20,7 +20,7 @@ _NAMED = 5
 _SURE = {"yes_i_really_mean_it": True}
 
 
-def contents(client: CephClient, name: str) -> str:
+def describe_contents(client: CephClient, name: str) -> str:
     """List the subvolumes of a filesystem with their groups. Return "" if there are none."""
     volume: dict[str, Any] = {"target": "mgr", "vol_name": name}
     listed = (str(one["name"]) for one in client.command("fs subvolumegroup ls", **volume))
@@ -40,18 +40,16 @@ def _describe_subvolumes(group: str, subvolumes: Collection[Mapping[str, Any]]) 
 
 def commands(
     name: str,
-    there: Collection[str],
-    wanted: Collection[str],
-    pools: Mapping[str, Mapping[str, Any]],
+    existing_filesystems: Collection[str],
+    pools_to_remove: Collection[str],
+    existing_pools: Mapping[str, Mapping[str, Any]],
 ) -> Iterator[Command]:
-    """List the commands that remove a filesystem and then its pools.
-
-    The argument `wanted` names the pools to remove. The arguments `there` and `pools` are all
-    filesystems and all pools that exist in the cluster.
-    """
-    if name in there:
+    """List the commands that remove a filesystem and then its pools."""
+    if name in existing_filesystems:
         yield Command("fs fail", {"fs_name": name, **_SURE})
         yield Command("fs rm", {"fs_name": name, **_SURE})
-    used = {str(pool["rule"]) for other, pool in pools.items() if other not in wanted}
-    for pool in wanted:
-        yield from pool_removal.commands(pool, pools.get(pool), used)
+    used = {
+        str(pool["rule"]) for other, pool in existing_pools.items() if other not in pools_to_remove
+    }
+    for pool in pools_to_remove:
+        yield from pool_removal.commands(pool, existing_pools.get(pool), used)

@@ -30,59 +30,59 @@ def filesystems(dump: Mapping[str, Any], osd_dump: Mapping[str, Any]) -> list[di
     ]
 
 
-def _filesystem(found: Mapping[str, Any], pools: Mapping[int, str]) -> dict[str, Any]:
-    daemons = (found.get("info") or {}).values()
+def _filesystem(mdsmap: Mapping[str, Any], pools: Mapping[int, str]) -> dict[str, Any]:
+    daemons = (mdsmap.get("info") or {}).values()
     return {
-        "name": str(found["fs_name"]),
-        "metadata_pool": pools.get(found["metadata_pool"], ""),
-        "data_pools": [pools.get(pool, "") for pool in found["data_pools"]],
-        "max_mds": int(found["max_mds"]),
-        "standby_replay": bool(int(found["flags"]) & _STANDBY_REPLAY),
-        "standbys_wanted": int(found.get("standby_count_wanted") or 0),
-        "ranks": len(found["in"]),
+        "name": str(mdsmap["fs_name"]),
+        "metadata_pool": pools.get(mdsmap["metadata_pool"], ""),
+        "data_pools": [pools.get(pool, "") for pool in mdsmap["data_pools"]],
+        "max_mds": int(mdsmap["max_mds"]),
+        "standby_replay": bool(int(mdsmap["flags"]) & _STANDBY_REPLAY),
+        "standbys_wanted": int(mdsmap.get("standby_count_wanted") or 0),
+        "ranks": len(mdsmap["in"]),
         "active": sorted(str(one["name"]) for one in daemons if one["state"] == "up:active"),
     }
 
 
-def commands(wanted: Filesystem, found: Filesystem | None) -> Iterator[Command]:
+def commands(wanted: Filesystem, existing: Filesystem | None) -> Iterator[Command]:
     """List the commands that create the filesystem or update the existing one, in order.
 
     The existing filesystem may be incomplete if an earlier run was interrupted.
     """
     name, pools = wanted["name"], wanted["data_pools"]
-    if found is None and pools:
+    if existing is None and pools:
         yield Command("fs flag set", {"flag_name": "enable_multiple", "val": "true", **_SURE})
         new = {"fs_name": name, "metadata": wanted["metadata_pool"], "data": pools[0]}
         yield Command("fs new", new)
-    there = found["data_pools"] if found else pools[:1]
+    there = existing["data_pools"] if existing else pools[:1]
     for pool in pools:
         if pool not in there:
             yield Command("fs add_data_pool", {"fs_name": name, "pool": pool})
-    for variable, value in _settings_to_change(wanted, found or {}):
+    for variable, value in _settings_to_change(wanted, existing or {}):
         yield Command("fs set", {"fs_name": name, "var": variable, "val": value})
 
 
-def _settings_to_change(wanted: Filesystem, found: Filesystem) -> Iterator[tuple[str, str]]:
+def _settings_to_change(wanted: Filesystem, existing: Filesystem) -> Iterator[tuple[str, str]]:
     """List the settings that must change, with their new values.
 
     If the filesystem is new, its settings are compared with Ceph's defaults.
     """
-    if wanted["standby_replay"] != found.get("standby_replay", False):
+    if wanted["standby_replay"] != existing.get("standby_replay", False):
         yield "allow_standby_replay", str(wanted["standby_replay"]).lower()
-    if wanted["max_mds"] != found.get("max_mds", 1):
+    if wanted["max_mds"] != existing.get("max_mds", 1):
         yield "max_mds", str(wanted["max_mds"])
-    if wanted["standbys_wanted"] != found.get("standbys_wanted"):
+    if wanted["standbys_wanted"] != existing.get("standbys_wanted"):
         yield "standby_count_wanted", str(wanted["standbys_wanted"])
 
 
-def waiting(wanted: Filesystem, found: Filesystem | None) -> str:
+def not_ready_reason(wanted: Filesystem, existing: Filesystem | None) -> str:
     """Return why the filesystem is not ready yet.
 
     Return "" if it has the wanted number of active MDS daemons.
     """
-    if found is None:
+    if existing is None:
         return "it is not there"
-    active, ranks, most = len(found["active"]), int(found["ranks"]), int(wanted["max_mds"])
+    active, ranks, most = len(existing["active"]), int(existing["ranks"]), int(wanted["max_mds"])
     if ranks > most:
         return f"{ranks - most} MDS still give up their part"
     return "" if active >= most else f"{active} of {most} MDS are active"

@@ -25,7 +25,7 @@ For a smaller difference hardly any data would move, and Ceph rounds the weights
 """
 
 
-def ask(client: CephClient, mgrs: object) -> list[dict[str, Any]] | None:
+def query(client: CephClient, mgrs: object) -> list[dict[str, Any]] | None:
     """List the OSDs that are larger than their CRUSH weight, with weight and size in TiB.
 
     Return None if no mgr answers.
@@ -37,10 +37,10 @@ def ask(client: CephClient, mgrs: object) -> list[dict[str, Any]] | None:
     except CephError:
         return None
     nodes = found.get("nodes") if isinstance(found, dict) else None
-    return shaped(nodes) if isinstance(nodes, list) else None
+    return parse_osd_df(nodes) if isinstance(nodes, list) else None
 
 
-def shaped(nodes: list[object]) -> list[dict[str, Any]]:
+def parse_osd_df(nodes: list[object]) -> list[dict[str, Any]]:
     """Find the OSDs in the output of `ceph osd df` that are larger than their CRUSH weight.
 
     Skip unreadable entries, OSDs without a size (never up), and OSDs with weight 0 (taken out of

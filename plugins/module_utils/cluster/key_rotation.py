@@ -92,7 +92,7 @@ def is_client_behind(client: CephClient, user: str, generation: int) -> bool:
 
 def rotate_client(client: CephClient, user: str, key_type: str) -> None:
     """Replace the key of an application at once. By default the key keeps its type."""
-    if cephx_keys.accepted(_monmap(client)):
+    if cephx_keys.accepted_types(_monmap(client)):
         wanted = key_type or cephx_keys.type_of(active_key(client, user))
         client.command("auth rotate", entity=user, key_type=wanted)
     else:

@@ -47,7 +47,7 @@ class HostStore:
             os.close(descriptor)
 
     def claim(self) -> Claim | None:
-        return claims.parsed(managed_file.read(str(self._path)))
+        return claims.parse_claim(managed_file.read(str(self._path)))
 
     def put(self, claim: Claim) -> None:
         managed_file.write(managed_file.ManagedFile(str(self._path), claim.text(), _FILE_MODE))
@@ -69,7 +69,7 @@ class CephStore:
         self._client = client
 
     def claims(self) -> Mapping[str, Claim]:
-        return listed(self._client.command("config-key dump", key=PREFIX))
+        return parse_claims(self._client.command("config-key dump", key=PREFIX))
 
     def put(self, claim: Claim) -> None:
         self._client.command("config-key set", key=PREFIX + claim.id, val=claim.text())
@@ -78,23 +78,27 @@ class CephStore:
         self._client.command("config-key rm", key=PREFIX + claim_id)
 
 
-def listed(answer: Any) -> dict[str, Claim]:  # noqa: ANN401 - JSON
+def parse_claims(config_key_dump: Any) -> dict[str, Claim]:  # noqa: ANN401 - JSON
     """Parse the lock requests in the output of `ceph config-key dump`. Return them by id."""
-    texts = answer if isinstance(answer, dict) else {}
-    found = [claims.parsed(str(text)) for text in texts.values()]
+    texts = config_key_dump if isinstance(config_key_dump, dict) else {}
+    found = [claims.parse_claim(str(text)) for text in texts.values()]
     return {claim.id: claim for claim in found if claim}
 
 
-def on_host(now: float) -> dict[str, object] | None:
+def describe_host_lock(now: float) -> dict[str, object] | None:
     """Describe the lock on this host. Return None if nobody holds it."""
     claim = HostStore(FILE).claim()
-    return claims.shown(claim, now) if claim and claims.seconds_left(claim, now) else None
+    return claims.describe_claim(claim, now) if claim and claims.seconds_left(claim, now) else None
 
 
-def in_cluster(answer: Any, now: float) -> list[dict[str, object]]:  # noqa: ANN401 - JSON
+def describe_cluster_locks(config_key_dump: Any, now: float) -> list[dict[str, object]]:  # noqa: ANN401 - JSON
     """List the current holders of the cluster lock, from the output of `ceph config-key dump`.
 
     There is at most one, unless the hosts' clocks are wrong.
     """
-    held = [one for one in listed(answer).values() if one.held and claims.seconds_left(one, now)]
-    return [claims.shown(one, now) for one in held]
+    held = [
+        one
+        for one in parse_claims(config_key_dump).values()
+        if one.held and claims.seconds_left(one, now)
+    ]
+    return [claims.describe_claim(one, now) for one in held]

@@ -49,9 +49,12 @@ class Record:
     def claim(self, *, exists: bool, differences: Sequence[str] = ()) -> None:
         """Check that we may manage the resource. Call this before changing anything.
 
-        If the resource does not exist yet, it is recorded at once. It then counts as ours even if
-        its creation is interrupted. If somebody else created it, `self.taken` becomes true. Raise
-        ForeignError if it exists, has no record, and differs from the manifest.
+        A resource that does not exist yet is recorded at once. It then counts as ours even if its
+        creation is interrupted.
+
+        An existing resource without a record was created by somebody else. Raise ForeignError if
+        such a resource differs from the manifest. Otherwise we adopt it. `self.taken` is true for
+        every adopted resource.
         """
         if not exists:
             self.write(NEW)
@@ -67,29 +70,29 @@ class Record:
             )
         self.taken = not known or text.startswith(TAKEN)
 
-    def write(self, settings: str = "") -> None:
-        """Store the record, except in check mode. `settings` is the hash of the settings."""
-        text = f"{settings}-{self._parent}" if settings else self._parent
+    def write(self, settings_hash: str = "") -> None:
+        """Store the record, except in check mode."""
+        text = f"{settings_hash}-{self._parent}" if settings_hash else self._parent
         if not self._check:
-            keep(*self._place, f"{TAKEN}{text}" if self.taken else text)
+            write_record(*self._place, f"{TAKEN}{text}" if self.taken else text)
 
 
-def keep(client: CephClient, kind: str, name: str, record: str) -> None:
+def write_record(client: CephClient, kind: str, name: str, record: str) -> None:
     config_keys.put(client, f"{PREFIX}{kind}/{name}", record)
 
 
-def forget(client: CephClient, kind: str, name: str) -> None:
+def delete_record(client: CephClient, kind: str, name: str) -> None:
     client.command("config-key rm", key=f"{PREFIX}{kind}/{name}")
 
 
-def ask(client: CephClient) -> Any:  # noqa: ANN401 - JSON
+def dump_records(client: CephClient) -> Any:  # noqa: ANN401 - JSON
     return client.command("config-key dump", key=PREFIX)
 
 
-def listed(answer: Any) -> dict[str, str]:  # noqa: ANN401 - JSON
+def parse_records(config_key_dump: Any) -> dict[str, str]:  # noqa: ANN401 - JSON
     """Map "<kind>/<name>" to each resource's record, from the output of `ceph config-key dump`."""
     return {
         str(key)[len(PREFIX) :]: str(text).strip('"')
-        for key, text in answer.items()
+        for key, text in config_key_dump.items()
         if str(key).startswith(PREFIX)
     }

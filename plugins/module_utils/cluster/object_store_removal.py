@@ -34,19 +34,19 @@ def observe(name: str, pools: Pools) -> object_stores.Found:
     return object_stores.observe(name) if ROOT in pools else object_stores.Found()
 
 
-def buckets(name: str, pools: Pools, found: object_stores.Found) -> str:
+def describe_buckets(name: str, pools: Pools, existing: object_stores.Found) -> str:
     """Return the first few bucket names of an object store, or "" if it has no buckets.
 
     Only one page of results is requested, because a store may have very many buckets.
     """
     if f"{name}.rgw.meta" not in pools:
         return ""
-    if name not in found.zones:
-        return pool_removal.some(_buckets_from_rados(name))
+    if name not in existing.zones:
+        return pool_removal.abbreviate_names(_buckets_from_rados(name))
     asked = ("metadata", "list", "bucket", f"--max-entries={pool_removal.NAMED + 1}")
-    answer = object_stores.ask(name, asked)
+    answer = object_stores.query_admin(name, asked)
     listed = answer.get("keys") if isinstance(answer, dict) else answer
-    return pool_removal.some([str(one) for one in listed or ()])
+    return pool_removal.abbreviate_names([str(one) for one in listed or ()])
 
 
 def _buckets_from_rados(name: str) -> list[str]:
@@ -59,27 +59,29 @@ def _buckets_from_rados(name: str) -> list[str]:
     return [one for one in listed if not one.startswith(".bucket.meta.")]
 
 
-def realm_commands(name: str, found: object_stores.Found) -> Iterator[tuple[str, ...]]:
+def realm_commands(name: str, existing: object_stores.Found) -> Iterator[tuple[str, ...]]:
     """List the `radosgw-admin` commands that remove the store's zone, zone group and realm."""
-    held = {"zone": found.zones, "zonegroup": found.groups, "realm": found.realms}
+    held = {"zone": existing.zones, "zonegroup": existing.groups, "realm": existing.realms}
     for noun, there in held.items():
         if name in there:
             yield (noun, "rm" if noun == "realm" else "delete")
 
 
-def is_last(name: str, found: object_stores.Found) -> bool:
+def is_last_store(name: str, existing: object_stores.Found) -> bool:
     """Return whether this is the last object store: no other realm, zone group or zone exists."""
-    return found.realms | found.groups | found.zones <= {name}
+    return existing.realms | existing.groups | existing.zones <= {name}
 
 
-def pool_commands(wanted: Mapping[str, Any], there: Pools, *, last: bool) -> Iterator[Command]:
+def pool_commands(
+    store: Mapping[str, Any], existing_pools: Pools, *, last: bool
+) -> Iterator[Command]:
     """List the commands that remove the store's pools.
 
     `last` means that no other object store remains. The shared pool `.rgw.root` is then removed
     too, unless other RGW pools exist.
     """
-    gone = list(wanted["pools"])
-    others = [pool for name, pool in there.items() if name not in gone]
+    gone = list(store["pools"])
+    others = [pool for name, pool in existing_pools.items() if name not in gone]
     if (
         last
         and gone
@@ -87,5 +89,5 @@ def pool_commands(wanted: Mapping[str, Any], there: Pools, *, last: bool) -> Ite
     ):
         gone.append(ROOT)
     for name in gone:
-        used = {str(pool["rule"]) for pool in there.values() if pool["name"] not in gone}
-        yield from pool_removal.commands(name, there.get(name), used)
+        used = {str(pool["rule"]) for pool in existing_pools.values() if pool["name"] not in gone}
+        yield from pool_removal.commands(name, existing_pools.get(name), used)

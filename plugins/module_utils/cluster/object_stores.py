@@ -41,11 +41,11 @@ class Found:
     period: frozenset[str] = frozenset()
 
 
-def missing_pools(wanted: Mapping[str, Any], there: Collection[str]) -> list[str]:
-    return [pool for pool in wanted["pools"] if pool not in there]
+def missing_pools(wanted: Mapping[str, Any], existing_pools: Collection[str]) -> list[str]:
+    return [pool for pool in wanted["pools"] if pool not in existing_pools]
 
 
-def commands(wanted: Mapping[str, Any], found: Found) -> Iterator[tuple[str, ...]]:
+def commands(wanted: Mapping[str, Any], existing: Found) -> Iterator[tuple[str, ...]]:
     """List the `radosgw-admin` commands that create a missing realm, zone group or zone.
 
     The last command commits the period, if that is needed.
@@ -54,14 +54,14 @@ def commands(wanted: Mapping[str, Any], found: Found) -> Iterator[tuple[str, ...
     default = ("--default",) if wanted["default"] else ()
     new = False
     for noun, master, there in (
-        ("realm", (), found.realms),
-        ("zonegroup", ("--master",), found.groups),
-        ("zone", ("--master",), found.zones),
+        ("realm", (), existing.realms),
+        ("zonegroup", ("--master",), existing.groups),
+        ("zone", ("--master",), existing.zones),
     ):
         if name not in there:
             new = True
             yield (noun, "create", *master, *default)
-    if new or name not in found.period:
+    if new or name not in existing.period:
         yield ("period", "update", "--commit")
 
 
@@ -73,7 +73,9 @@ def observe(name: str) -> Found:
 
 def _names(store: str, noun: str) -> frozenset[str]:
     try:
-        return frozenset(str(name) for name in ask(store, (noun, "list")).get(f"{noun}s") or ())
+        return frozenset(
+            str(name) for name in query_admin(store, (noun, "list")).get(f"{noun}s") or ()
+        )
     except HostError as error:
         if f"failed to list {noun}s: (2) " in str(error):  # Ceph 16, while .rgw.root is empty
             return frozenset()
@@ -81,29 +83,29 @@ def _names(store: str, noun: str) -> frozenset[str]:
 
 
 def _zones_in_period(name: str) -> frozenset[str]:
-    groups = (ask(name, ("period", "get")).get("period_map") or {}).get("zonegroups") or ()
+    groups = (query_admin(name, ("period", "get")).get("period_map") or {}).get("zonegroups") or ()
     return frozenset(str(zone["name"]) for group in groups for zone in group.get("zones") or ())
 
 
-def ask(name: str, words: Sequence[str]) -> Any:  # noqa: ANN401 - JSON
-    return document(send(name, words))
+def query_admin(name: str, words: Sequence[str]) -> Any:  # noqa: ANN401 - JSON
+    return parse_json(run_admin(name, words))
 
 
-def send(name: str, words: Sequence[str]) -> str:
+def run_admin(store: str, arguments: Sequence[str]) -> str:
     """Run `radosgw-admin` for the given object store and return its output.
 
     The output may contain keys, so users must not see it.
     """
-    of_store = [f"--rgw-{part}={name}" for part in ("realm", "zonegroup", "zone")]
+    of_store = [f"--rgw-{part}={store}" for part in ("realm", "zonegroup", "zone")]
     try:
-        return program.run(["radosgw-admin", *words, *of_store], _SECONDS)
+        return program.run(["radosgw-admin", *arguments, *of_store], _SECONDS)
     except HostError as error:
-        if tuple(words) == ("realm", "rm") and "Unrecognized argument: 'rm'" in str(error):
-            return send(name, ("realm", "delete"))  # its name in Ceph 16
+        if tuple(arguments) == ("realm", "rm") and "Unrecognized argument: 'rm'" in str(error):
+            return run_admin(store, ("realm", "delete"))  # its name in Ceph 16
         raise HostError(_KEY.sub(rf"\g<1>{redact.HIDDEN}", str(error))) from None
 
 
-def document(output: str) -> Any:  # noqa: ANN401 - JSON
+def parse_json(output: str) -> Any:  # noqa: ANN401 - JSON
     """Parse the JSON in `output`, and skip any messages before it."""
     starts = [at for at in (output.find("{"), output.find("[")) if at >= 0]
     return json.JSONDecoder().raw_decode(output, min(starts))[0] if starts else {}

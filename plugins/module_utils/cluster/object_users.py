@@ -18,34 +18,36 @@ UNKNOWN = "no user info saved"
 """If a user does not exist, the output of `radosgw-admin user info` has these words."""
 
 
-def commands(wanted: Mapping[str, Any], found: Mapping[str, Any] | None) -> Iterator[Words]:
+def commands(wanted: Mapping[str, Any], existing: Mapping[str, Any] | None) -> Iterator[Words]:
     """List the `radosgw-admin` commands that create or update the user, in order.
 
     Ceph generates the user's keys, so no command contains a key.
     """
     uid = f"--uid={wanted['name']}"
     plain = _basic_options(wanted)
-    if found is None:
+    if existing is None:
         values = (f"--{name}={value}" for name, value in plain.items())
         yield ("user", "create", uid, *values)
     elif changed := {
-        name: value for name, value in plain.items() if _current_value(found, name) != value
+        name: value for name, value in plain.items() if _current_value(existing, name) != value
     }:
         yield ("user", "modify", uid, *(f"--{name}={value}" for name, value in changed.items()))
-    yield from _caps_commands(uid, wanted["caps"], found or {})
-    yield from _quota_commands(uid, wanted, (found or {}).get("user_quota") or {})
+    yield from _caps_commands(uid, wanted["caps"], existing or {})
+    yield from _quota_commands(uid, wanted, (existing or {}).get("user_quota") or {})
 
 
-def differences(wanted: Mapping[str, Any], found: Mapping[str, Any]) -> list[str]:
+def differences(wanted: Mapping[str, Any], existing: Mapping[str, Any]) -> list[str]:
     """Describe how the existing user differs from the manifest. The texts contain no keys."""
     plain = _basic_options(wanted).items()
     told = [
-        f"{name} {value} instead of {_current_value(found, name)}"
+        f"{name} {value} instead of {_current_value(existing, name)}"
         for name, value in plain
-        if _current_value(found, name) != value
+        if _current_value(existing, name) != value
     ]
-    told += [" ".join(filter(None, words)) for words in _caps_commands("", wanted["caps"], found)]
-    quota = found.get("user_quota") or {}
+    told += [
+        " ".join(filter(None, words)) for words in _caps_commands("", wanted["caps"], existing)
+    ]
+    quota = existing.get("user_quota") or {}
     for name in ("max_size", "max_objects"):
         present = max(-1, quota.get(name, -1)) if quota.get("enabled") else -1
         if present != max(-1, wanted[name]):
@@ -61,14 +63,16 @@ def _basic_options(wanted: Mapping[str, Any]) -> dict[str, str]:
     }
 
 
-def _current_value(found: Mapping[str, Any], name: str) -> str:
-    return str(found.get(name.replace("-", "_")))
+def _current_value(existing: Mapping[str, Any], name: str) -> str:
+    return str(existing.get(name.replace("-", "_")))
 
 
-def _caps_commands(uid: str, caps: Mapping[str, str], found: Mapping[str, Any]) -> Iterator[Words]:
+def _caps_commands(
+    uid: str, caps: Mapping[str, str], existing: Mapping[str, Any]
+) -> Iterator[Words]:
     """List the commands that first remove the user's wrong caps and then add the missing caps."""
     wanted = {name: "*" if perm in _BOTH else perm for name, perm in caps.items()}
-    present = {str(one["type"]): str(one["perm"]) for one in found.get("caps") or ()}
+    present = {str(one["type"]): str(one["perm"]) for one in existing.get("caps") or ()}
     for verb, these, others in (("rm", present, wanted), ("add", wanted, present)):
         differing = [f"{name}={perm}" for name, perm in these.items() if others.get(name) != perm]
         if differing:
@@ -76,13 +80,16 @@ def _caps_commands(uid: str, caps: Mapping[str, str], found: Mapping[str, Any]) 
 
 
 def _quota_commands(
-    uid: str, wanted: Mapping[str, Any], found: Mapping[str, Any]
+    uid: str, wanted: Mapping[str, Any], current_quota: Mapping[str, Any]
 ) -> Iterator[Words]:
     """List the commands that set the user's quota. The value -1 means "no limit"."""
     scope = (uid, "--quota-scope=user")
     limits = {name: wanted[name] for name in ("max_size", "max_objects")}
-    limited, enabled = any(value >= 0 for value in limits.values()), bool(found.get("enabled"))
-    if limited and {name: found.get(name) for name in limits} != limits:
+    limited, enabled = (
+        any(value >= 0 for value in limits.values()),
+        bool(current_quota.get("enabled")),
+    )
+    if limited and {name: current_quota.get(name) for name in limits} != limits:
         values = (f"--{name.replace('_', '-')}={value}" for name, value in limits.items())
         yield ("quota", "set", *scope, *values)
     if limited != enabled:

@@ -24,29 +24,32 @@ _BLOCKED_SECONDS = 1200.0
 """How long the clients of a deleted image stay on the blocklist. Rook uses the same time."""
 
 
-def begin(client: CephClient, pool: str) -> None:
+def start_for_pool(client: CephClient, pool: str) -> None:
     """Start to empty a pool: delete its RBD snapshots, and ask the mgr to delete its images."""
     for place in (pool, *(f"{pool}/{one}" for one in pool_removal.namespaces(pool))):
-        begin_part(client, place)
+        start_for_namespace(client, place)
 
 
-def begin_part(client: CephClient, place: str) -> None:
+def start_for_namespace(client: CephClient, namespace_path: str) -> None:
     """Delete the RBD snapshots in one RADOS namespace, and ask the mgr to delete its images.
 
     Pass a namespace as `images/team-a`, or only the pool name for the default namespace. Raise
     HostError if mirroring is enabled there.
     """
-    if pool_removal.rbd("mirror", "pool", "info", place).get("mode", "disabled") != "disabled":
+    if (
+        pool_removal.rbd("mirror", "pool", "info", namespace_path).get("mode", "disabled")
+        != "disabled"
+    ):
         raise HostError(
-            f"{place} is mirrored, and its copies would go too: end the mirroring first"
+            f"{namespace_path} is mirrored, and its copies would go too: end the mirroring first"
         )
-    for name in pool_removal.rbd("ls", place):
-        image = f"{place}/{name}"
+    for name in pool_removal.rbd("ls", namespace_path):
+        image = f"{namespace_path}/{name}"
         _blocklist_watchers(client, image)
         _delete_snapshots(image)
         program.run(["rbd", "trash", "mv", image], _SECONDS)
-    for one in pool_removal.rbd("trash", "ls", place):
-        spec = f"{place}/{one['id']}"
+    for one in pool_removal.rbd("trash", "ls", namespace_path):
+        spec = f"{namespace_path}/{one['id']}"
         client.command("rbd task add trash remove", target="mgr", image_id_spec=spec)
 
 

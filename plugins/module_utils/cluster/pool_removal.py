@@ -29,29 +29,30 @@ _KNOWN = ("rbd_", "csi.")
 
 
 def commands(
-    name: str, found: Mapping[str, Any] | None, used: Collection[str]
+    name: str, existing: Mapping[str, Any] | None, rules_in_use: Collection[str]
 ) -> Iterator[Command]:
     """List the commands that remove a pool, its erasure code profile and its CRUSH rule.
 
-    The rule is kept if another pool uses it. The argument `used` lists the other pools' rules.
+    The rule is kept if another pool uses it. The argument `rules_in_use` lists the other pools'
+    rules.
     """
-    if found:
+    if existing:
         sure = {"yes_i_really_really_mean_it": True}
         yield Command("osd pool delete", {"pool": name, "pool2": name, **sure})
-        if not found.get("owner"):  # its creation may never have been finished
+        if not existing.get("owner"):  # its creation may never have been finished
             yield Command("config-key rm", {"key": f"{NEW_POOL}{name}"})
     yield Command("osd erasure-code-profile rm", {"name": f"{name}_ecprofile"})
-    if name not in {*used, OWN_RULE}:
+    if name not in {*rules_in_use, OWN_RULE}:
         yield Command("osd crush rule rm", {"name": name})
 
 
-def contents(name: str) -> str:
+def describe_images(pool: str) -> str:
     """Describe the images, snapshots and trash in a pool and its namespaces.
 
     Return "" if there are none.
     """
-    inner = (("--pool", name, "--namespace", one) for one in namespaces(name))
-    places = [("--pool", name), *inner]
+    inner = (("--pool", pool, "--namespace", one) for one in namespaces(pool))
+    places = [("--pool", pool), *inner]
     return ", ".join(text for place in places for text in _describe_rbd_contents(place))
 
 
@@ -60,17 +61,17 @@ def namespace_contents(pool: str, name: str) -> str:
     return ", ".join(_describe_rbd_contents(("--pool", pool, "--namespace", name)))
 
 
-def namespaces(name: str) -> list[str]:
-    return [str(one["name"]) for one in rbd("namespace", "ls", "--pool", name)]
+def namespaces(pool: str) -> list[str]:
+    return [str(one["name"]) for one in rbd("namespace", "ls", "--pool", pool)]
 
 
-def data(name: str) -> str:
+def describe_remaining_objects(pool: str) -> str:
     """Describe the RADOS objects that remain in a pool after all its RBD images are gone.
 
     The text gives their number, and is "" if no data remains. The objects belong to other
     applications, or to images in other pools that use this pool as their data pool.
     """
-    lines = program.run(["rados", "--pool", name, "ls", "--all"], _SECONDS).splitlines()
+    lines = program.run(["rados", "--pool", pool, "ls", "--all"], _SECONDS).splitlines()
     listed = [line.split("\t")[1] for line in lines if "\t" in line]
     if others := sum(not one.startswith(_KNOWN) for one in listed):
         return f"{others} objects that are not part of images"
@@ -78,21 +79,21 @@ def data(name: str) -> str:
     return f"{count} objects of images that are listed in other pools" if count else ""
 
 
-def _describe_rbd_contents(place: tuple[str, ...]) -> Iterator[str]:
-    stats = rbd("pool", "stats", *place)
+def _describe_rbd_contents(pool_arguments: tuple[str, ...]) -> Iterator[str]:
+    stats = rbd("pool", "stats", *pool_arguments)
     images, trash = stats["images"], stats["trash"]
-    within = f" in namespace {place[-1]}" if "--namespace" in place else ""
+    within = f" in namespace {pool_arguments[-1]}" if "--namespace" in pool_arguments else ""
     if images["count"]:
-        names = [str(one) for one in rbd("ls", *place)]
-        yield f"{images['count']} images{within} ({some(names)})"
+        names = [str(one) for one in rbd("ls", *pool_arguments)]
+        yield f"{images['count']} images{within} ({abbreviate_names(names)})"
     if trash["count"]:
-        names = [str(one["name"]) for one in rbd("trash", "ls", *place)]
-        yield f"{trash['count']} images in the trash{within} ({some(names)})"
+        names = [str(one["name"]) for one in rbd("trash", "ls", *pool_arguments)]
+        yield f"{trash['count']} images in the trash{within} ({abbreviate_names(names)})"
     if images["snap_count"] + trash["snap_count"]:
         yield f"{images['snap_count'] + trash['snap_count']} snapshots{within}"
 
 
-def some(names: list[str]) -> str:
+def abbreviate_names(names: list[str]) -> str:
     """Join the first five names with spaces, and append "…" if there are more."""
     more = ["…"] if len(names) > NAMED else []
     return " ".join([*names[:NAMED], *more])

@@ -38,47 +38,50 @@ TEXT_RULE = "crush rule"
 
 
 def commands(
-    wanted: Pool, found: Pool | None, rules: Collection[str], begun: Collection[str] = ()
+    wanted: Pool,
+    existing: Pool | None,
+    existing_rules: Collection[str],
+    creation_markers: Collection[str] = (),
 ) -> Iterator[Command]:
     """List the commands that create the pool or update the existing one, in order.
 
-    The existing pool may be incomplete if an earlier run was interrupted. The argument `rules`
-    names all existing CRUSH rules. The argument `begun` lists the config-key entries that mark
-    pools whose creation has not finished.
+    The existing pool may be incomplete if an earlier run was interrupted. The argument
+    `existing_rules` names all existing CRUSH rules. The argument `creation_markers` lists the
+    config-key entries that mark pools whose creation has not finished.
     """
     key = f"{NEW_POOL}{wanted['name']}"
-    new = found is None or (key in begun and _has_our_rule_or_profile(found))
-    if found is None:
-        *preparation, creation = _creation_commands(wanted, rules)
+    new = existing is None or (key in creation_markers and _has_our_rule_or_profile(existing))
+    if existing is None:
+        *preparation, creation = _creation_commands(wanted, existing_rules)
         yield from preparation
         if wanted["owner"]:
             yield Command("config-key set", {"key": key, "val": wanted["owner"]})
         yield creation
-    if new and (found["erasure_coded"] if found else wanted["data_chunks"]):
+    if new and (existing["erasure_coded"] if existing else wanted["data_chunks"]):
         yield _pool_set_command(wanted["name"], "allow_ec_overwrites", "true")
-    yield from _size_commands(wanted, found)
-    yield from _rule_commands(wanted, found, rules)
-    set_before = {} if found else _initial_parameters(wanted["parameters"])
-    yield from _parameter_commands(wanted, found or {"parameters": set_before})
-    yield from _application_commands(wanted, found or {})
-    yield from _quota_commands(wanted, found or {})
-    yield from _owner_tag_commands(wanted, found or {}, new=new)
-    if key in begun or (new and wanted["owner"]):
+    yield from _size_commands(wanted, existing)
+    yield from _rule_commands(wanted, existing, existing_rules)
+    set_before = {} if existing else _initial_parameters(wanted["parameters"])
+    yield from _parameter_commands(wanted, existing or {"parameters": set_before})
+    yield from _application_commands(wanted, existing or {})
+    yield from _quota_commands(wanted, existing or {})
+    yield from _owner_tag_commands(wanted, existing or {}, new=new)
+    if key in creation_markers or (new and wanted["owner"]):
         yield Command("config-key rm", {"key": key})
 
 
-def _has_our_rule_or_profile(found: Pool) -> bool:
+def _has_our_rule_or_profile(existing: Pool) -> bool:
     """Return whether the pool has the CRUSH rule or erasure code profile that we give a new pool.
 
     If it does not, our attempt to create the pool failed, and somebody else has since created a
     pool with the same name.
     """
-    if found["erasure_coded"]:
-        return bool(found["profile"] == f"{found['name']}_ecprofile")
-    return bool(found["rule"] == found["name"])
+    if existing["erasure_coded"]:
+        return bool(existing["profile"] == f"{existing['name']}_ecprofile")
+    return bool(existing["rule"] == existing["name"])
 
 
-def _creation_commands(wanted: Pool, rules: Collection[str]) -> Iterator[Command]:
+def _creation_commands(wanted: Pool, existing_rules: Collection[str]) -> Iterator[Command]:
     name = wanted["name"]
     sure = {"yes_i_really_mean_it": True} if name.startswith(".") or wanted["size"] == 1 else {}
     given = _creation_arguments(wanted["parameters"])
@@ -89,7 +92,7 @@ def _creation_commands(wanted: Pool, rules: Collection[str]) -> Iterator[Command
         kind = {"pool_type": "erasure", "erasure_code_profile": profile}
         yield Command("osd pool create", {"pool": name, **kind, **given, **sure})
         return
-    if name not in rules:
+    if name not in existing_rules:
         yield _new_rule(name, wanted)
     kind = {"pool_type": "replicated", "rule": name, "size": wanted["size"]}
     yield Command("osd pool create", {"pool": name, **kind, **given, **sure})
@@ -140,39 +143,41 @@ def _pool_set_command(pool: str, name: str, value: str, **sure: bool) -> Command
     return Command("osd pool set", {"pool": pool, "var": name, "val": value, **sure})
 
 
-def _size_commands(wanted: Pool, found: Pool | None) -> Iterator[Command]:
+def _size_commands(wanted: Pool, existing: Pool | None) -> Iterator[Command]:
     if (
-        found
-        and not (wanted["data_chunks"] or found["erasure_coded"])
-        and found["size"] != wanted["size"]
+        existing
+        and not (wanted["data_chunks"] or existing["erasure_coded"])
+        and existing["size"] != wanted["size"]
     ):
         sure = {"yes_i_really_mean_it": True} if wanted["size"] == 1 else {}
         yield _pool_set_command(wanted["name"], "size", str(wanted["size"]), **sure)
 
 
-def _rule_commands(wanted: Pool, found: Pool | None, rules: Collection[str]) -> Iterator[Command]:
+def _rule_commands(
+    wanted: Pool, existing: Pool | None, existing_rules: Collection[str]
+) -> Iterator[Command]:
     """List the commands that give an existing pool another CRUSH rule.
 
     This moves the pool's data, so it is done only if a rule is explicitly requested.
     """
     name = wanted["rule"]
-    if not found or not name or found["erasure_coded"] or found["rule"] == name:
+    if not existing or not name or existing["erasure_coded"] or existing["rule"] == name:
         return
-    if name not in rules:
+    if name not in existing_rules:
         yield _new_rule(name, wanted)
     yield _pool_set_command(wanted["name"], "crush_rule", name)
 
 
-def _parameter_commands(wanted: Pool, found: Pool) -> Iterator[Command]:
-    current = found.get("parameters", {})
+def _parameter_commands(wanted: Pool, existing: Pool) -> Iterator[Command]:
+    current = existing.get("parameters", {})
     for name, value in wanted["parameters"].items():
-        if not config_value.same(str(current.get(name, "0")), str(value)):
+        if not config_value.are_equivalent(str(current.get(name, "0")), str(value)):
             yield _pool_set_command(wanted["name"], name, str(value))
 
 
-def _application_commands(wanted: Pool, found: Pool) -> Iterator[Command]:
+def _application_commands(wanted: Pool, existing: Pool) -> Iterator[Command]:
     pool, application = wanted["name"], wanted["application"]
-    if application in found.get("applications", ()):
+    if application in existing.get("applications", ()):
         return
     if application == RBD:
         yield Command(INIT, {"pool": pool})
@@ -181,12 +186,13 @@ def _application_commands(wanted: Pool, found: Pool) -> Iterator[Command]:
         yield Command("osd pool application enable", {"pool": pool, "app": application, **sure})
 
 
-def _owner_tag_commands(wanted: Pool, found: Pool, *, new: bool) -> Iterator[Command]:
+def _owner_tag_commands(wanted: Pool, existing: Pool, *, new: bool) -> Iterator[Command]:
     """Yield the command that stores the owner tag in the pool's application metadata.
 
-    A pool that somebody else created only gets a tag that says it was taken over.
+    The tag names the resource that owns the pool. An existing pool without a tag was created by
+    somebody else. It gets the wanted tag only if this tag marks it as adopted (`=taken`).
     """
-    tag, present = wanted["owner"], found.get("owner")
+    tag, present = wanted["owner"], existing.get("owner")
     taken = "taken" in tag.split("=")[2:]
     if new and taken:  # planning could not read the record of the creation
         tag = tag.removesuffix("=taken")
@@ -195,10 +201,10 @@ def _owner_tag_commands(wanted: Pool, found: Pool, *, new: bool) -> Iterator[Com
         yield Command("osd pool application set", {**place, "key": OWNER, "value": tag})
 
 
-def _quota_commands(wanted: Pool, found: Pool) -> Iterator[Command]:
+def _quota_commands(wanted: Pool, existing: Pool) -> Iterator[Command]:
     for name in ("max_bytes", "max_objects"):
         value = wanted[name]
-        if value is not None and value != found.get(name, 0):
+        if value is not None and value != existing.get(name, 0):
             yield Command(
                 "osd pool set-quota", {"pool": wanted["name"], "field": name, "val": str(value)}
             )

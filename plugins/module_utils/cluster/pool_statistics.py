@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 _OPTION = "mgr/prometheus/rbd_stats_pools"
 
 
-def current(client: CephClient) -> str:
+def read_option(client: CephClient) -> str:
     try:
         return str(client.command("config get", who="mgr", key=_OPTION))
     except CephError as error:
@@ -30,13 +30,13 @@ def current(client: CephClient) -> str:
         raise
 
 
-def commands(present: str, wanted: Mapping[str, bool]) -> Iterator[Command]:
+def commands(current_value: str, wanted: Mapping[str, bool]) -> Iterator[Command]:
     """Yield the command that updates the mgr option `rbd_stats_pools`, if it must change.
 
-    The first argument is the option's current value. The second maps pool names to True (add) or
-    False (remove). Other pools stay in the option, because somebody has added them by hand.
+    `wanted` maps pool names to True (add) or False (remove). Other pools stay in the option,
+    because somebody has added them by hand.
     """
-    there = {one for one in re.split(r"[\s,;]+", present.strip('"')) if one}
+    there = {one for one in re.split(r"[\s,;]+", current_value.strip('"')) if one}
     off = {name for name, on in wanted.items() if not on}
     after = (there | wanted.keys()) - off
     if after == there:

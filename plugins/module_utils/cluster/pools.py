@@ -97,10 +97,10 @@ def parameters(pool: Mapping[str, Any]) -> dict[str, str]:
         **{name: pool[field] for name, field in _FIELDS.items() if field in pool},
         **(pool.get("options") or {}),
     }
-    return {name: text(value) for name, value in found.items()}
+    return {name: format_value(value) for name, value in found.items()}
 
 
-def text(value: Any) -> str:  # noqa: ANN401 - JSON
+def format_value(value: Any) -> str:  # noqa: ANN401 - JSON
     return str(int(value)) if isinstance(value, bool) else str(value)
 
 
@@ -126,10 +126,10 @@ def _rule(rule: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def _step(one: Mapping[str, Any]) -> str:
-    verb, _, way = str(one["op"]).partition("_")
+def _step(step: Mapping[str, Any]) -> str:
+    verb, _, way = str(step["op"]).partition("_")
     if verb == "take":
-        root, tilde, device_class = str(one["item_name"]).partition("~")
+        root, tilde, device_class = str(step["item_name"]).partition("~")
         return f"take {root}{' class ' if tilde else ''}{device_class}"
-    chosen = f"{verb} {way} {one.get('num', 0)} type {one.get('type')}"
-    return chosen if verb.startswith("choose") else str(one["op"])
+    chosen = f"{verb} {way} {step.get('num', 0)} type {step.get('type')}"
+    return chosen if verb.startswith("choose") else str(step["op"])

@@ -16,7 +16,7 @@ def objection(client: CephClient, daemon: str) -> str:
     """Say why the daemon must not restart now. Return "" if it may."""
     kind, _, name = daemon.partition(".")
     if kind == "osd":
-        return stoppable.ask(client, [int(name)]).reason
+        return stoppable.check_osds(client, [int(name)]).reason
     if kind != "mon":
         return ""
     status = client.command("quorum_status")

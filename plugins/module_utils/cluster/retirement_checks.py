@@ -84,7 +84,7 @@ class Checks:
             return "objects are unfound, and it may have their last copy"
         forced = [one["id"] for one in self._leaving if one.get("force")]
         away = [osd for one in self._maintenances for osd in one.get("osds", ())]
-        return stoppable.ask(self._client, sorted({*forced, *away})).reason
+        return stoppable.check_osds(self._client, sorted({*forced, *away})).reason
 
     @property
     def _maintenances(self) -> list[Request]:
@@ -101,7 +101,7 @@ class Checks:
 
     def _objection_to_stopping(self, kind: str, ids: list[Any]) -> str:
         if kind == "osd":
-            return stoppable.ask(self._client, ids).reason
+            return stoppable.check_osds(self._client, ids).reason
         try:
             self._client.command(f"{kind} ok-to-stop", ids=ids)
         except CephError as error:

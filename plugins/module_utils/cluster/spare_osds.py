@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
-    decoded,
+    decode_output,
 )
 
 if TYPE_CHECKING:
@@ -24,16 +24,16 @@ _NEW = "new"
 """The state of an OSD that never came up. It has no data yet, and the cluster may still need it."""
 
 
-def candidates(dump: Mapping[str, Any]) -> list[int]:
+def candidates(osd_dump: Mapping[str, Any]) -> list[int]:
     """Return the OSDs that are down and out but were up before."""
     return [
         int(one["osd"])
-        for one in dump["osds"]
+        for one in osd_dump["osds"]
         if not one["up"] and not one["in"] and _NEW not in (one.get("state") or ())
     ]
 
 
-def ask(client: CephClient, dump: object, mgrs: object) -> list[int] | None:
+def query(client: CephClient, dump: object, mgrs: object) -> list[int] | None:
     """List the ids of the OSDs that the cluster no longer needs.
 
     Return None if no mgr answers. Ceph is asked only if some OSDs are down and out, which is rare.
@@ -57,6 +57,6 @@ def safe_to_destroy(client: CephClient, osds: Sequence[int]) -> list[int] | None
     try:
         found = client.command(_COMMAND, target="mgr", ids=[str(one) for one in osds])
     except CephError as error:
-        found = decoded(error.output.encode())
+        found = decode_output(error.output.encode())
     listed = found.get("safe_to_destroy") if isinstance(found, dict) else None
     return [one for one in listed if isinstance(one, int)] if isinstance(listed, list) else None

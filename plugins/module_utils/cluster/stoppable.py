@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
-    decoded,
+    decode_output,
 )
 
 if TYPE_CHECKING:
@@ -53,24 +53,24 @@ class Answer:
         return {**asdict(self), "osds": list(self.osds)}
 
 
-def first(
-    client: CephClient, waiting: Sequence[int], most: int, seconds: float
+def check_until_ok(
+    client: CephClient, osds: Sequence[int], max_osds: int, timeout: float
 ) -> list[dict[str, Any]]:
     """Run `ok-to-stop` for one OSD after another until Ceph says yes. Return all answers.
 
     After the timeout, the remaining OSDs are skipped.
     """
     answers: list[dict[str, Any]] = []
-    until = time.monotonic() + seconds
-    for osd in waiting:
-        found = ask(client, [osd], most)
+    until = time.monotonic() + timeout
+    for osd in osds:
+        found = check_osds(client, [osd], max_osds)
         answers.append(found.result())
         if found.ok or time.monotonic() > until:
             break
     return answers
 
 
-def ask(client: CephClient, osds: Sequence[int], most: int = 0) -> Answer:
+def check_osds(client: CephClient, osds: Sequence[int], most: int = 0) -> Answer:
     """Ask Ceph whether the given OSDs may be stopped together.
 
     Ceph may add other OSDs that can be stopped with them. The argument `most` limits the total.
@@ -80,15 +80,15 @@ def ask(client: CephClient, osds: Sequence[int], most: int = 0) -> Answer:
         found = client.command(_COMMAND, target="mgr", ids=[str(osd) for osd in osds], **more)
     except CephError as error:
         return Answer(osds[0], ok=False, reason=_refusal(error))
-    return answer(osds, found)
+    return parse_answer(osds, found)
 
 
 def _refusal(error: CephError) -> str:
-    found = decoded(error.output.encode())
+    found = decode_output(error.output.encode())
     return _objection(found) if isinstance(found, dict) else error.message
 
 
-def answer(asked: Sequence[int], found: object) -> Answer:
+def parse_answer(asked: Sequence[int], found: object) -> Answer:
     """Parse the output of `ceph osd ok-to-stop` for the given OSDs."""
     if not isinstance(found, dict):
         return Answer(asked[0], ok=False, reason=_NOT_UNDERSTOOD)
@@ -99,8 +99,8 @@ def answer(asked: Sequence[int], found: object) -> Answer:
     return Answer(asked[0], ok=False, reason=_objection(found))
 
 
-def _objection(found: Mapping[str, Any]) -> str:
-    for name, pgs in found.items():
+def _objection(output: Mapping[str, Any]) -> str:
+    for name, pgs in output.items():
         said = next((text for kind, text in _OBJECTIONS.items() if name.startswith(kind)), "")
         if said and isinstance(pgs, list) and pgs:
             more = f" and {len(pgs) - _SHOWN} more" if len(pgs) > _SHOWN else ""

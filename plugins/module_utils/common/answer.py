@@ -17,7 +17,7 @@ class AnswerError(Exception):
     """A program's output contains no JSON. Callers must not treat this as an empty result."""
 
 
-def find(text: str, kind: type) -> Any:  # noqa: ANN401 - JSON
+def find_json(text: str, expected_type: type) -> Any:  # noqa: ANN401 - JSON
     """Find the first JSON value of the requested type (`dict` or `list`) in a program's output.
 
     The value must start at the beginning of a line. Raise AnswerError if there is no such value.
@@ -25,7 +25,7 @@ def find(text: str, kind: type) -> Any:  # noqa: ANN401 - JSON
     for begin in _BEGIN.finditer(text):
         with contextlib.suppress(ValueError):
             found, _end = json.JSONDecoder(strict=False).raw_decode(text, begin.start())
-            if isinstance(found, kind):
+            if isinstance(found, expected_type):
                 return found
     said = text.strip()
     raise AnswerError(f"its answer is not JSON: {said[:200]}" if said else "it gave no answer")

@@ -50,16 +50,16 @@ class Channel:
         except OSError as error:
             raise ChildGoneError("the worker process ended") from error
 
-    def receive(self, seconds: float | None = None) -> Any:  # noqa: ANN401 - whatever was sent
+    def receive(self, timeout: float | None = None) -> Any:  # noqa: ANN401 - whatever was sent
         """Wait for the next value and return it. Raise TimeoutError if none arrives in time."""
-        until = None if seconds is None else time.monotonic() + seconds
+        until = None if timeout is None else time.monotonic() + timeout
         (length,) = _LENGTH.unpack(self._receive_exactly(_LENGTH.size, until))
         return pickle.loads(self._receive_exactly(length, until))  # noqa: S301 - sent by our own fork
 
-    def _receive_exactly(self, count: int, until: float | None) -> bytes:
+    def _receive_exactly(self, count: int, deadline: float | None) -> bytes:
         received = bytearray()
         while len(received) < count:
-            wait = None if until is None else max(0.0, until - time.monotonic())
+            wait = None if deadline is None else max(0.0, deadline - time.monotonic())
             if not select.select([self.end], [], [], wait)[0]:
                 raise TimeoutError("no answer in time")
             part = self.end.recv(min(count - len(received), 1 << 20))
@@ -122,20 +122,20 @@ def _run_and_exit(work: Callable[[Channel], None], channel: Channel) -> None:
     os._exit(0)
 
 
-def call(function: Callable[[], Any], seconds: float) -> Any:  # noqa: ANN401 - what it gives
+def call(function: Callable[[], Any], timeout: float) -> Any:  # noqa: ANN401 - what it gives
     """Run a function in a child process. Return its result or raise its exception.
 
     Raise TimeoutError if it does not finish in time.
     """
-    answer = each([""], lambda _item: function(), seconds)[""]
+    answer = call_for_each([""], lambda _item: function(), timeout)[""]
     if isinstance(answer, Exception):
         raise answer
     return answer
 
 
-def output(command: Sequence[str], seconds: float) -> tuple[int, str, str]:
+def run_with_timeout(command: Sequence[str], timeout: float) -> tuple[int, str, str]:
     """Run a command with a timeout. Return its exit code, stdout and stderr."""
-    return call(lambda: run(command), seconds)  # type: ignore[no-any-return]
+    return call(lambda: run(command), timeout)  # type: ignore[no-any-return]
 
 
 def run(command: Sequence[str]) -> tuple[int, str, str]:
@@ -144,24 +144,24 @@ def run(command: Sequence[str]) -> tuple[int, str, str]:
     Use this function only inside a child process, which has its own time limit.
     """
     done = subprocess.run(command, check=False, capture_output=True, env=_ENVIRONMENT)
-    return done.returncode, text(done.stdout), text(done.stderr)
+    return done.returncode, decode_output(done.stdout), decode_output(done.stderr)
 
 
-def text(raw: bytes) -> str:
+def decode_output(raw: bytes) -> str:
     """Turn UTF-8 bytes into text. A byte that is not valid becomes an escape sequence."""
     return raw.decode("utf-8", "backslashreplace")
 
 
-def each(
-    items: Iterable[str], function: Callable[[str], Any], seconds: float, at_once: int = 1
+def call_for_each(
+    items: Iterable[str], function: Callable[[str], Any], timeout: float, workers: int = 1
 ) -> dict[str, Any]:
     """Call a function for every item in child processes, and map each item to its result.
 
     If a call fails, its result is the exception. If it times out, its result is a TimeoutError. The
-    argument `at_once` is the normal number of child processes. For each slow item, one more child
+    argument `workers` is the normal number of child processes. For each slow item, one more child
     process is started.
     """
-    return _Pool(items, function, seconds, at_once).run()
+    return _Pool(items, function, timeout, workers).run()
 
 
 class _Pool:

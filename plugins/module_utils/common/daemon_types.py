@@ -79,7 +79,7 @@ class DaemonType:
         return f"{self.deployment(daemon_id)}-keyring" if self.own_secret else ""
 
 
-def usual(name: str) -> DaemonType:
+def with_standard_names(name: str) -> DaemonType:
     """Return a `DaemonType` with Ceph's standard naming scheme, such as `ceph-mds@ID.service`."""
     return DaemonType(
         name=name,
@@ -92,12 +92,12 @@ def usual(name: str) -> DaemonType:
 
 
 TYPES = {
-    "mon": replace(usual("mon"), ports=MON_PORTS, own_secret=False),
-    "mgr": usual("mgr"),
-    "osd": replace(usual("osd"), own_secret=False),
-    "mds": usual("mds"),
+    "mon": replace(with_standard_names("mon"), ports=MON_PORTS, own_secret=False),
+    "mgr": with_standard_names("mgr"),
+    "osd": replace(with_standard_names("osd"), own_secret=False),
+    "mds": with_standard_names("mds"),
     "rgw": replace(
-        usual("rgw"),
+        with_standard_names("rgw"),
         program="radosgw",
         units=f"ceph-radosgw@rgw.{ANY}.service",
         folders=f"radosgw/ceph-rgw.{ANY}",
@@ -107,29 +107,29 @@ TYPES = {
 }
 
 
-def of(name: str) -> DaemonType:
+def by_name(name: str) -> DaemonType:
     """Look up a daemon type by name. An unknown type gets Ceph's standard naming scheme."""
-    return TYPES.get(name) or usual(name)
+    return TYPES.get(name) or with_standard_names(name)
 
 
-def of_unit(unit: str) -> tuple[str, str] | None:
+def parse_unit_name(unit: str) -> tuple[str, str] | None:
     """Return the type and id of a systemd unit's Ceph daemon, or None for a non-Ceph unit."""
-    found = ((one.name, id_in(unit, one.unit(ANY))) for one in TYPES.values())
+    found = ((one.name, extract_id(unit, one.unit(ANY))) for one in TYPES.values())
     return next((identity for identity in found if identity[1]), None)
 
 
 def of_entity(entity: str) -> tuple[DaemonType, str]:
     """Return the type and id of a daemon with a name such as `mgr.a` or `client.rgw.store.a`."""
     name, _, daemon_id = entity.removeprefix("client.").partition(".")
-    return of(name), daemon_id
+    return by_name(name), daemon_id
 
 
 def ports(types: Iterable[str]) -> list[str]:
     """Return the ports on which daemons of the given `types` listen."""
-    return sorted({port for name in types for port in of(name).ports})
+    return sorted({port for name in types for port in by_name(name).ports})
 
 
-def id_in(name: str, pattern: str) -> str:
+def extract_id(name: str, pattern: str) -> str:
     """Extract a daemon's id from a name. For `ceph-a` and the pattern `ceph-*`, the id is `a`.
 
     Return "" if the name does not match the pattern.

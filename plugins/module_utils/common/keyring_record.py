@@ -41,8 +41,8 @@ def path_of(service: str) -> Path:
     return records.path_of(KIND, service)
 
 
-def noted(
-    service: str, files: Sequence[managed_file.ManagedFile]
+def build_record_file(
+    service: str, keyrings: Sequence[managed_file.ManagedFile]
 ) -> managed_file.ManagedFile | None:
     """Build the record file that tracks our changes to a service's keyrings.
 
@@ -52,7 +52,7 @@ def noted(
     entries = _read(service)
     if entries is None:
         return None
-    for file in files:
+    for file in keyrings:
         entry = _entry(service, file, entries.get(file.path))
         if entry:
             entries[file.path] = entry
@@ -63,7 +63,7 @@ def noted(
     return managed_file.ManagedFile(str(path_of(service)), text, _MODE)
 
 
-def without(service: str, path: str) -> str | None:
+def content_after_removal(service: str, path: str) -> str | None:
     """Return the content that a keyring file should have after its service is removed.
 
     Return None if we created the file. The caller must then delete it.
@@ -77,15 +77,17 @@ def without(service: str, path: str) -> str | None:
     return entry.before if entry.wrote == _digest(text) else text
 
 
-def _entry(service: str, file: managed_file.ManagedFile, known: Entry | None) -> Entry | None:
+def _entry(
+    service: str, file: managed_file.ManagedFile, previous_entry: Entry | None
+) -> Entry | None:
     there, text = Path(file.path).exists(), managed_file.read(file.path)
-    old = there and not known and records.path_of("service", service).exists()
-    if old or (known and text == file.content):
-        return known
+    old = there and not previous_entry and records.path_of("service", service).exists()
+    if old or (previous_entry and text == file.content):
+        return previous_entry
     if text == file.content:
         return Entry()
-    if known and known.wrote == _digest(text):
-        return Entry(_digest(file.content), known.before)
+    if previous_entry and previous_entry.wrote == _digest(text):
+        return Entry(_digest(file.content), previous_entry.before)
     return Entry(_digest(file.content), text if there else None)
 
 

@@ -59,7 +59,7 @@ def read(path: str) -> str:
         return ""
 
 
-def difference(files: Iterable[ManagedFile]) -> list[ManagedFile]:
+def outdated_files(files: Iterable[ManagedFile]) -> list[ManagedFile]:
     """Return the `files` that are missing on the host or differ in content, mode or owner."""
     return [file for file in files if not _is_same(file)]
 
@@ -91,7 +91,7 @@ def make_folder(path: str, owner: str, mode: int) -> None:
     if Path(path).is_dir():
         return
     Path(path).mkdir(parents=True, exist_ok=True)
-    os.chown(path, *ids(owner))
+    os.chown(path, *uid_and_gid(owner))
     Path(path).chmod(mode)
 
 
@@ -108,7 +108,7 @@ def diff(files: Iterable[ManagedFile]) -> list[dict[str, str]]:
     ]
 
 
-def ids(owner: str) -> tuple[int, int]:
+def uid_and_gid(owner: str) -> tuple[int, int]:
     """Return the uid of a user and the gid of the group with the same name.
 
     Raise HostError if either does not exist. Ceph's packages create the user `ceph`.
@@ -139,17 +139,19 @@ def conf_file(
         for section, options in _non_empty_settings(defaults or {}).items()
     }
     content = ceph_conf.edit(wanted, lacking)
-    note = ManagedFile(conf_record.PATH, conf_record.noted(text, content))
+    note = ManagedFile(conf_record.PATH, conf_record.updated_record(text, content))
     return ManagedFile(path, content, keep=True, note=None if content == text else note)
 
 
-def finish(module: AnsibleModule, reconciled: Callable[[AnsibleModule], dict[str, Any]]) -> None:
+def run_and_exit(
+    module: AnsibleModule, reconcile: Callable[[AnsibleModule], dict[str, Any]]
+) -> None:
     """Run the Ansible module's main function, and exit with its result.
 
     If the function raises HostError, the module fails with the error's text.
     """
     try:
-        module.exit_json(**reconciled(module))
+        module.exit_json(**reconcile(module))
     except HostError as error:
         module.fail_json(msg=str(error))
 
@@ -165,7 +167,7 @@ def _attributes(file: ManagedFile) -> tuple[int, int, int]:
     if file.keep and Path(file.path).exists():
         status = Path(file.path).stat()
         return status.st_uid, status.st_gid, status.st_mode & 0o7777
-    return (*ids(file.owner), file.mode)
+    return (*uid_and_gid(file.owner), file.mode)
 
 
 def _is_same(file: ManagedFile) -> bool:

@@ -86,7 +86,7 @@ def run(
         raise HostError(f"{shlex.join(argv)}: not finished after {seconds:g} s") from None
     out, errors = (text.decode("utf-8", "replace") for text in (done.stdout, done.stderr))
     if done.returncode:
-        said = last_words(errors or out)
+        said = last_output_lines(errors or out)
         raise ProgramError(f"{shlex.join(argv)}: rc {done.returncode}: {said}", out + errors)
     return out
 
@@ -99,6 +99,6 @@ def environment_with(environment: Mapping[str, str]) -> dict[str, str]:
     return {**os.environ, "PATH": _PATH, "LC_ALL": "C.UTF-8", **environment}
 
 
-def last_words(text: str) -> str:
+def last_output_lines(text: str) -> str:
     lines = [line for line in text.strip().splitlines() if line.strip()]
     return redact.redact("\n".join(lines[-_SHOWN_LINES:]))

@@ -20,9 +20,10 @@ _TIMEOUT_TOO_SHORT = "gives the start of an OSD 90 s, and opening volumes can ta
 class Record:
     """What we recorded when we set up a daemon or a service.
 
-    `text` is the hash of its description, or "" if we never set it up. `files` maps the files that
-    we wrote to their digests. `damage` says why the record cannot be read. `was_on` says whether
-    the service's unit was already enabled or active before our setup (None: unknown).
+    - `text`: the hash of its description, or "" if we never set it up
+    - `files`: the digest of each file that we wrote, by path
+    - `damage`: why the record cannot be read
+    - `was_on`: whether its unit was enabled or active before our setup (None: unknown)
     """
 
     text: str = ""
@@ -39,7 +40,7 @@ def path_of(kind: str, daemon_id: str) -> Path:
     return FOLDER / f"{kind}.{daemon_id}.json"
 
 
-def identities() -> set[tuple[str, str]]:
+def recorded_daemons() -> set[tuple[str, str]]:
     """List the type and id of every daemon that has a record."""
     found = {path.name[: -len(".json")].partition(".")[::2] for path in FOLDER.glob("*.*.json")}
     return {(kind, daemon_id) for kind, daemon_id in found if kind in daemon_types.TYPES}

@@ -63,17 +63,17 @@ def edit(text: str, settings: Mapping[str, Mapping[str, str | None]]) -> str:
     return _add_missing_lines(lines, last_line, _missing_lines(wanted, present))
 
 
-def without(text: str, settings: Mapping[str, Iterable[str]]) -> str:
+def remove_options(text: str, settings: Mapping[str, Iterable[str]]) -> str:
     """Remove the given options from the text of ceph.conf, and drop sections that become empty."""
-    return with_lines(text, {name: dict.fromkeys(options) for name, options in settings.items()})
+    return replace_lines(text, {name: dict.fromkeys(options) for name, options in settings.items()})
 
 
-def lines(text: str) -> dict[tuple[str, str], str]:
+def option_lines(text: str) -> dict[tuple[str, str], str]:
     """Map each section and option to the line that sets the option."""
     return {(entry.section, entry.name): entry.text for entry in _entries(text) if entry.name}
 
 
-def with_lines(text: str, settings: Mapping[str, Mapping[str, str | None]]) -> str:
+def replace_lines(text: str, new_lines: Mapping[str, Mapping[str, str | None]]) -> str:
     """Replace whole option lines in the text of ceph.conf.
 
     The new lines are given by section and option name. None removes the line. Sections that become
@@ -81,7 +81,7 @@ def with_lines(text: str, settings: Mapping[str, Mapping[str, str | None]]) -> s
     """
     wanted = {
         (section, option_name(name)): line or ""
-        for section, options in settings.items()
+        for section, options in new_lines.items()
         for name, line in options.items()
     }
     shorter = "".join(
@@ -93,14 +93,14 @@ def with_lines(text: str, settings: Mapping[str, Mapping[str, str | None]]) -> s
     left = [
         entry.text
         for entry in _entries(shorter)
-        if entry.section not in settings or entry.section in held
+        if entry.section not in new_lines or entry.section in held
     ]
     if left and not left[-1].strip() and text.splitlines()[-1].strip():
         left.pop()  # the blank line before a removed section
     return "".join(left)
 
 
-def says_something(text: str) -> bool:
+def has_content(text: str) -> bool:
     """Return whether `text` contains anything besides section headers and blank lines."""
     return any(_has_content(entry) for entry in _entries(text))
 

@@ -35,14 +35,14 @@ Entries = dict[str, dict[str, dict[str, Any]]]
 """Section → option → the `value` that we wrote, and `before`: the replaced line or None."""
 
 
-def noted(before: str, after: str) -> str:
+def updated_record(old_conf: str, new_conf: str) -> str:
     """Return the updated JSON record of the lines that we wrote in ceph.conf.
 
     The arguments are the text of ceph.conf before and after our edit.
     """
-    entries = _entries(before)
-    had, lines = ceph_conf.parse(before), ceph_conf.lines(before)
-    for section, options in ceph_conf.parse(after).items():
+    entries = _entries(old_conf)
+    had, lines = ceph_conf.parse(old_conf), ceph_conf.option_lines(old_conf)
+    for section, options in ceph_conf.parse(new_conf).items():
         for name, value in options.items():
             if had.get(section, {}).get(name) != value:
                 own = entries.setdefault(section, {})
@@ -51,7 +51,7 @@ def noted(before: str, after: str) -> str:
     return json.dumps(entries, indent=1, sort_keys=True) + "\n"
 
 
-def without(text: str) -> str:
+def revert_our_lines(text: str) -> str:
     """Remove our lines from the text of ceph.conf, and restore the lines that they replaced.
 
     If somebody has changed one of our lines, the line is kept. Return "" if nothing is left.
@@ -65,11 +65,11 @@ def without(text: str) -> str:
         }
         for section, options in _entries(text).items()
     }
-    left = ceph_conf.with_lines(text, ours)
-    return left if ceph_conf.says_something(left) else ""
+    left = ceph_conf.replace_lines(text, ours)
+    return left if ceph_conf.has_content(left) else ""
 
 
-def without_daemons(text: str, settings: Mapping[str, Sequence[str]]) -> str:
+def remove_daemon_options(text: str, settings: Mapping[str, Sequence[str]]) -> str:
     """Remove the options of removed daemons from the text of ceph.conf.
 
     `settings` lists the options by section. Only lines that we wrote are removed. If the host has
@@ -81,7 +81,7 @@ def without_daemons(text: str, settings: Mapping[str, Sequence[str]]) -> str:
             section: [name for name in names if name in known.get(section, {})]
             for section, names in settings.items()
         }
-    return ceph_conf.without(text, settings)
+    return ceph_conf.remove_options(text, settings)
 
 
 def _entries(text: str) -> Entries:
@@ -94,14 +94,14 @@ def _entries(text: str) -> Entries:
     return _valid_entries(found) if isinstance(found, dict) else {}
 
 
-def _valid_entries(found: Mapping[str, Any]) -> Entries:
+def _valid_entries(document: Mapping[str, Any]) -> Entries:
     return {
         str(section): {
             str(name): {"value": str(entry["value"]), "before": entry.get("before")}
             for name, entry in options.items()
             if isinstance(entry, dict) and "value" in entry
         }
-        for section, options in found.items()
+        for section, options in document.items()
         if isinstance(options, dict)
     }
 

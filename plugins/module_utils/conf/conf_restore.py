@@ -24,20 +24,20 @@ def restored(copy: str, present: str, *added: Sections) -> str:
         for section, options in sections.items():
             wanted.setdefault(section, {}).update(options)
     base = copy if _comments(present) <= _comments(copy) else present
-    had, lines = ceph_conf.parse(base), ceph_conf.lines(present)
+    had, lines = ceph_conf.parse(base), ceph_conf.option_lines(present)
     gone = {
         section: names
         for section, options in had.items()
         if (names := options.keys() - wanted.get(section, {}).keys())
     }
-    text = ceph_conf.without(base, gone)
+    text = ceph_conf.remove_options(base, gone)
     if _options(ceph_conf.parse(text)) == _options(wanted):
         return text
     # A line that somebody has edited is taken as it is, with its quotes.
     edited: dict[str, dict[str, str]] = {}
     for section, name, _ in _options(ceph_conf.parse(present)) & _options(wanted) - _options(had):
         edited.setdefault(section, {})[name] = lines[section, name].rstrip("\n") + "\n"
-    return ceph_conf.with_lines(ceph_conf.edit(text, wanted), edited)
+    return ceph_conf.replace_lines(ceph_conf.edit(text, wanted), edited)
 
 
 def _options(sections: Sections) -> set[tuple[str, str, str]]:

@@ -76,7 +76,7 @@ def files_without(moved: Mapping[str, Mapping[str, str]]) -> list[managed_file.M
     both = {name: {**record.moved.get(name, {}), **going[name]} for name in going}
     return [
         replace(record, moved={**record.moved, **both}).file(),
-        managed_file.ManagedFile(cluster.CONF, ceph_conf.without(text, going), keep=True),
+        managed_file.ManagedFile(cluster.CONF, ceph_conf.remove_options(text, going), keep=True),
     ]
 
 
@@ -85,7 +85,9 @@ def daemons() -> dict[str, str]:
     found = {}
     for kind in daemon_types.TYPES.values():
         for folder in found_daemons.DATA.glob(kind.folders):
-            name = f"{kind.name}.{daemon_types.id_in(folder.name, kind.data(daemon_types.ANY))}"
+            name = (
+                f"{kind.name}.{daemon_types.extract_id(folder.name, kind.data(daemon_types.ANY))}"
+            )
             found[name] = managed_file.read(f"{folder}/fsid").strip() if folder.is_dir() else ""
     return found
 
@@ -116,7 +118,9 @@ def dependent_osds(record: as_found.Record) -> list[str]:
 def _other_units() -> list[str]:
     names = {link.name for link in unit_states.ETC.glob("*.wants/*")}
     return sorted(
-        name for name in names if _OTHER_UNITS.fullmatch(name) and not daemon_types.of_unit(name)
+        name
+        for name in names
+        if _OTHER_UNITS.fullmatch(name) and not daemon_types.parse_unit_name(name)
     )
 
 

@@ -86,15 +86,15 @@ class Daemon:
 
     @property
     def entity(self) -> str:
-        return daemon_types.of(self.type).entity(self.id)
+        return daemon_types.by_name(self.type).entity(self.id)
 
     @property
     def unit(self) -> str:
-        return daemon_types.of(self.type).unit(self.id)
+        return daemon_types.by_name(self.type).unit(self.id)
 
     @property
     def target(self) -> str:
-        return daemon_types.of(self.type).target
+        return daemon_types.by_name(self.type).target
 
     @property
     def record_path(self) -> str:
@@ -110,7 +110,10 @@ class Daemon:
         return (*self.files, self.drop_in())
 
     def drop_in(self) -> ManagedFile:
-        lines = [f'Environment="{quoted(f"{name}={value}")}"' for name, value in self.environment]
+        lines = [
+            f'Environment="{escape_for_systemd(f"{name}={value}")}"'
+            for name, value in self.environment
+        ]
         lines += limits(dict(self.resources))
         if self.before_start:
             # Drop the package's own ExecStartPre check: it fails until our commands create the
@@ -158,22 +161,22 @@ def parse(entry: Mapping[str, Any], files: Sequence[ManagedFile] = ()) -> Daemon
         type=entry["type"],
         id=entry["id"],
         record=entry["record"],
-        program=entry["program"] or daemon_types.of(entry["type"]).program,
+        program=entry["program"] or daemon_types.by_name(entry["type"]).program,
         data_dir=entry["data_dir"],
         owner=entry["owner"],
         init=tuple(_step(step) for step in entry["init"]),
         before_start=tuple(_step(step) for step in entry["before_start"]),
         files=tuple(files),
-        environment=pairs(entry["environment"]),
-        settings=pairs(entry["settings"]),
-        resources=tuple(pair for pair in pairs(entry.get("resources")) if pair[1] != "0"),
+        environment=sorted_pairs(entry["environment"]),
+        settings=sorted_pairs(entry["settings"]),
+        resources=tuple(pair for pair in sorted_pairs(entry.get("resources")) if pair[1] != "0"),
         data=entry["data"],
         restart=entry.get("restart", True),
         restart_on=entry.get("restart_on", ""),
     )
 
 
-def file(entry: Mapping[str, Any]) -> ManagedFile:
+def parse_file(entry: Mapping[str, Any]) -> ManagedFile:
     return ManagedFile(entry["path"], entry["content"], int(entry["mode"], 8))
 
 
@@ -183,7 +186,7 @@ def _step(step: Mapping[str, Any]) -> Step:
     return Step(argv, step["creates"], staging)
 
 
-def pairs(values: Any) -> tuple[tuple[str, str], ...]:  # noqa: ANN401 - what a record held
+def sorted_pairs(values: Any) -> tuple[tuple[str, str], ...]:  # noqa: ANN401 - what a record held
     """Turn a mapping into sorted pairs of a name and a value.
 
     If `values` is not a mapping, the result is empty.
@@ -194,10 +197,12 @@ def pairs(values: Any) -> tuple[tuple[str, str], ...]:  # noqa: ANN401 - what a 
 
 def _exec_start_pre_line(argv: tuple[str, ...]) -> str:
     # systemd expands `$` in commands but not in Environment= values, so only commands escape it.
-    return "ExecStartPre=" + " ".join('"' + quoted(word).replace("$", "$$") + '"' for word in argv)
+    return "ExecStartPre=" + " ".join(
+        '"' + escape_for_systemd(word).replace("$", "$$") + '"' for word in argv
+    )
 
 
-def quoted(word: str) -> str:
+def escape_for_systemd(word: str) -> str:
     for special, plain in (("\\", "\\\\"), ('"', '\\"'), ("%", "%%")):
         word = word.replace(special, plain)
     return word

@@ -86,8 +86,8 @@ def observe(conf: Conf, daemons: Sequence[daemon_description.Daemon]) -> State:
     names = [one.unit for one in daemons] + sorted({one.target for one in daemons})
     return State(
         units=systemctl.show([*names, _ROOT_TARGET] if names else []),
-        files=managed_file.difference([_conf(conf, daemons), *wanted.values()]),
-        records=managed_file.difference([one.record_file() for one in daemons]),
+        files=managed_file.outdated_files([_conf(conf, daemons), *wanted.values()]),
+        records=managed_file.outdated_files([one.record_file() for one in daemons]),
         processes={one.name: _recorded_process(one) for one in daemons},
         missing=frozenset(path for path in paths if not os.path.lexists(path)),
     )
@@ -101,19 +101,21 @@ def _conf(conf: Conf, daemons: Sequence[daemon_description.Daemon]) -> ManagedFi
     return managed_file.conf_file(cluster.CONF, settings, conf.defaults)
 
 
-def _recorded_process(one: daemon_description.Daemon) -> str:
-    return str(_read_record(one).get("process", ""))
+def _recorded_process(daemon: daemon_description.Daemon) -> str:
+    return str(_read_record(daemon).get("process", ""))
 
 
-def _read_record(one: daemon_description.Daemon) -> dict[str, Any]:
+def _read_record(daemon: daemon_description.Daemon) -> dict[str, Any]:
     try:
-        found = json.loads(managed_file.read(one.record_path))
+        found = json.loads(managed_file.read(daemon.record_path))
     except ValueError:
         return {}
     return found if isinstance(found, dict) else {}
 
 
-def waiting(daemons: Sequence[daemon_description.Daemon]) -> list[daemon_description.Daemon]:
+def with_postponed_restart(
+    daemons: Sequence[daemon_description.Daemon],
+) -> list[daemon_description.Daemon]:
     """Return the daemons that need a restart but must not be restarted now.
 
     The caller leaves these daemons and their record files unchanged. Later runs then see that the
@@ -128,24 +130,26 @@ def waiting(daemons: Sequence[daemon_description.Daemon]) -> list[daemon_descrip
     return [one for one in doubtful if units[one.unit].running]
 
 
-def keeping_record(one: daemon_description.Daemon) -> daemon_description.Daemon:
+def fill_from_record(daemon: daemon_description.Daemon) -> daemon_description.Daemon:
     """Fill in a daemon's unset settings from its record file on the host.
 
-    This applies only when a person runs the role by hand. The daemon's field `record`, the hash of
-    its description, is then empty. If the person changes no setting, the stored hash is kept.
-    Otherwise the hash stays empty, so that the orchestrator notices the change.
+    This is for a person who runs the role by hand. The orchestrator always passes
+    `daemon.record`, a hash of the daemon's description. Such a daemon is returned unchanged.
+
+    If the person changes no setting, the daemon gets the stored hash. Otherwise its hash stays
+    empty, so that the orchestrator notices the change.
     """
-    found = _read_record(one)
-    if one.record or not found.get("record"):
-        return one
+    found = _read_record(daemon)
+    if daemon.record or not found.get("record"):
+        return daemon
     known = {
         "restart_on": str(found.get("restart_on", "")),
-        "environment": daemon_description.pairs(found.get("environment")),
-        "resources": daemon_description.pairs(found.get("resources")),
+        "environment": daemon_description.sorted_pairs(found.get("environment")),
+        "resources": daemon_description.sorted_pairs(found.get("resources")),
     }
-    given = {name: getattr(one, name) for name in known if getattr(one, name)}
+    given = {name: getattr(daemon, name) for name in known if getattr(daemon, name)}
     record = str(found["record"]) if given.items() <= known.items() else ""
-    return replace(one, record=record, **{**known, **given})
+    return replace(daemon, record=record, **{**known, **given})
 
 
 def difference(
@@ -169,19 +173,19 @@ def difference(
     return changes
 
 
-def _add_daemon_changes(changes: Changes, state: State, one: daemon_description.Daemon) -> None:
-    unit = state.units[one.unit]
-    if one.data_dir in state.missing:
-        changes.folders.append(one)
+def _add_daemon_changes(changes: Changes, state: State, daemon: daemon_description.Daemon) -> None:
+    unit = state.units[daemon.unit]
+    if daemon.data_dir in state.missing:
+        changes.folders.append(daemon)
     # systemd runs `before_start` itself when it starts the daemon.
-    due = (*one.init, *one.before_start) if unit.running else one.init
-    changes.steps += [(one, step) for step in due if step.creates in state.missing]
+    due = (*daemon.init, *daemon.before_start) if unit.running else daemon.init
+    changes.steps += [(daemon, step) for step in due if step.creates in state.missing]
     if unit.active == "failed":
-        changes.reset.append(one.unit)
+        changes.reset.append(daemon.unit)
     if not unit.running:
-        changes.start.append(one.unit)
-    elif state.processes[one.name] not in ("", one.process):
-        changes.restart.append(one.unit)
+        changes.start.append(daemon.unit)
+    elif state.processes[daemon.name] not in ("", daemon.process):
+        changes.restart.append(daemon.unit)
 
 
 def apply(changes: Changes, daemons: Sequence[daemon_description.Daemon], seconds: float) -> None:
@@ -199,14 +203,14 @@ def apply(changes: Changes, daemons: Sequence[daemon_description.Daemon], second
         managed_file.write(file)
 
 
-def _run(one: daemon_description.Daemon, step: daemon_description.Step) -> None:
+def _run(daemon: daemon_description.Daemon, step: daemon_description.Step) -> None:
     if not step.staging:
         program.run(step.argv, _INIT_SECONDS)
         return
     shutil.rmtree(step.staging, ignore_errors=True)
-    managed_file.make_folder(step.staging, one.owner, _FOLDER_MODE)
+    managed_file.make_folder(step.staging, daemon.owner, _FOLDER_MODE)
     program.run(step.argv, _INIT_SECONDS)
-    _chown(step.staging, one.owner)
+    _chown(step.staging, daemon.owner)
     target = Path(step.staging).parent
     entries = sorted(Path(step.staging).iterdir(), key=lambda path: _is_step_marker(path, step))
     for entry in entries:
@@ -221,18 +225,18 @@ def _is_step_marker(path: Path, step: daemon_description.Step) -> bool:
 def _chown(folder: str, owner: str) -> None:
     for root, folders, files in os.walk(folder):
         for name in (".", *folders, *files):
-            os.chown(Path(root) / name, *managed_file.ids(owner), follow_symlinks=False)
+            os.chown(Path(root) / name, *managed_file.uid_and_gid(owner), follow_symlinks=False)
 
 
 def _apply_unit_changes(changes: Changes) -> None:
     if changes.enable:
         _enable(changes.enable)  # it reloads the units as well
     elif changes.reload:
-        systemctl.tell("daemon-reload")
-    systemctl.tell("disable", changes.disable)
-    systemctl.tell("reset-failed", changes.reset)
-    systemctl.tell("start", changes.start, "--no-block")
-    systemctl.tell("restart", changes.restart, "--no-block")
+        systemctl.run("daemon-reload")
+    systemctl.run("disable", changes.disable)
+    systemctl.run("reset-failed", changes.reset)
+    systemctl.run("start", changes.start, "--no-block")
+    systemctl.run("restart", changes.restart, "--no-block")
 
 
 def _enable(units: Sequence[str]) -> None:
@@ -241,14 +245,14 @@ def _enable(units: Sequence[str]) -> None:
     `systemctl enable` refuses units that have an alias. They get the same symlink from `systemctl
     add-wants`.
     """
-    found = {unit: daemon_types.of_unit(unit) for unit in units}
-    kinds = {unit: daemon_types.of(one[0]) for unit, one in found.items() if one}
+    found = {unit: daemon_types.parse_unit_name(unit) for unit in units}
+    kinds = {unit: daemon_types.by_name(one[0]) for unit, one in found.items() if one}
     aliased = [unit for unit, kind in kinds.items() if kind.aliased]
     for target in sorted({kinds[unit].target for unit in aliased}):
-        systemctl.tell(
+        systemctl.run(
             "add-wants", [unit for unit in aliased if kinds[unit].target == target], target
         )
-    systemctl.tell("enable", [unit for unit in units if unit not in aliased])
+    systemctl.run("enable", [unit for unit in units if unit not in aliased])
 
 
 def _wait(units: Sequence[str], seconds: float) -> None:
@@ -256,7 +260,8 @@ def _wait(units: Sequence[str], seconds: float) -> None:
     if idle:
         raise HostError(
             "; ".join(
-                f"{name} does not run ({unit.active}, {unit.result}): {systemctl.last_words(name)}"
+                f"{name} does not run ({unit.active}, "
+                f"{unit.result}): {systemctl.journal_tail(name)}"
                 for name, unit in idle.items()
             )
         )

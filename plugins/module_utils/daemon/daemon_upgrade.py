@@ -38,13 +38,13 @@ def _numbers(version: str) -> str:
 
 def wait(daemons: Sequence[daemon_description.Daemon], seconds: float) -> None:
     """Wait for the new processes. Until then, Ceph may still count the old ones as ready."""
-    seen, _ = readiness.until_ready(
+    seen, _ = readiness.wait_until_ready(
         lambda: readiness.Look([one.unit for one in outdated(daemons)], {}), _STOP_SECONDS + seconds
     )
     if seen.missing:
         raise HostError(
             "; ".join(
-                f"{unit} does not run the installed version: {systemctl.last_words(unit)}"
+                f"{unit} does not run the installed version: {systemctl.journal_tail(unit)}"
                 for unit in seen.missing
             )
         )

@@ -88,13 +88,13 @@ _MORE: dict[str, type[Daemon]] = {"mon": Mon, "osd": Osd}
 
 
 def data_dir(kind: str, daemon_id: str) -> Path:
-    known = daemon_types.of(kind)
+    known = daemon_types.by_name(kind)
     return DATA / known.folder / known.data(daemon_id)
 
 
 def collect(errors: list[str]) -> tuple[list[Daemon], dict[str, monmap.MonView]]:
     """Return all daemons of this host, and the status of each running mon by its id."""
-    known = _daemons_with_data() | records.identities()
+    known = _daemons_with_data() | records.recorded_daemons()
     names = {unit_states.name(*identity) for identity in known} | unit_states.enabled_names()
     try:
         states: Mapping[str, unit_states.Unit] | None = _show_after_start(names)
@@ -123,13 +123,13 @@ def _show_after_start(names: set[str]) -> dict[str, unit_states.Unit]:
     return states
 
 
-def _is_starting(found: tuple[str, unit_states.Unit]) -> bool:
+def _is_starting(name_and_unit: tuple[str, unit_states.Unit]) -> bool:
     """Return whether a systemd unit is a newly started mon that does not answer yet."""
-    kind, daemon_id = unit_states.identity(found[0]) or ("", "")
-    if kind != "mon" or not 0 <= found[1].running_seconds() < _STARTING_SECONDS:
+    kind, daemon_id = unit_states.daemon_type_and_id(name_and_unit[0]) or ("", "")
+    if kind != "mon" or not 0 <= name_and_unit[1].running_seconds() < _STARTING_SECONDS:
         return False
     try:
-        monmap.running(daemon_id)
+        monmap.read_from_socket(daemon_id)
     except CephError as error:
         return error.errno in _NOBODY_LISTENS
     return False
@@ -153,7 +153,7 @@ def _stopped_mon_ids(
 
 def _daemons_with_data() -> set[tuple[str, str]]:
     return {
-        (one.name, daemon_types.id_in(folder.name, pattern))
+        (one.name, daemon_types.extract_id(folder.name, pattern))
         for one in daemon_types.TYPES.values()
         for pattern in [one.data(daemon_types.ANY)]
         for folder in (DATA / one.folder).glob(pattern)
@@ -161,7 +161,7 @@ def _daemons_with_data() -> set[tuple[str, str]]:
     }
 
 
-def put_aside() -> list[dict[str, str]]:
+def removed_with_kept_data() -> list[dict[str, str]]:
     """List the removed daemons whose data was kept on this host under a new name.
 
     Each entry also has the fsid of the daemon's cluster, if it is known.
@@ -171,7 +171,7 @@ def put_aside() -> list[dict[str, str]]:
         for one in daemon_types.TYPES.values()
         for folder in (DATA / one.folder).glob(f"{ASIDE_PREFIX}*")
         if (match := _PUT_ASIDE.fullmatch(folder.name))
-        and (daemon_id := daemon_types.id_in(match[1], one.data(daemon_types.ANY)))
+        and (daemon_id := daemon_types.extract_id(match[1], one.data(daemon_types.ANY)))
     }
     return [{"type": kind, "id": name, "fsid": fsid} for kind, name, fsid in sorted(found)]
 
@@ -194,10 +194,12 @@ def _is_mkfs_unfinished(folder: Path) -> bool:
 
 
 def _all_identities(
-    known: Iterable[tuple[str, str]], states: Mapping[str, unit_states.Unit] | None
+    identities: Iterable[tuple[str, str]], states: Mapping[str, unit_states.Unit] | None
 ) -> list[tuple[str, str]]:
-    loaded = {unit_states.identity(name) for name, unit in (states or {}).items() if unit.wanted}
-    return sorted({*known, *(identity for identity in loaded if identity)})
+    loaded = {
+        unit_states.daemon_type_and_id(name) for name, unit in (states or {}).items() if unit.wanted
+    }
+    return sorted({*identities, *(identity for identity in loaded if identity)})
 
 
 def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | None) -> Daemon:
@@ -231,19 +233,19 @@ def _read_text(path: Path) -> str:
         return ""
 
 
-def _fill_mon_status(mon: Mon, idle: set[str], errors: list[str]) -> monmap.MonView:
+def _fill_mon_status(mon: Mon, stopped_mon_ids: set[str], errors: list[str]) -> monmap.MonView:
     """Fill in a mon's status fields from its admin socket, or from its store if it is stopped.
 
     If neither is possible, the fields keep the values that mean "unknown".
     """
     try:
-        view = _read_mon_view(mon, idle)
+        view = _read_mon_view(mon, stopped_mon_ids)
     except CephError as error:
         errors.append(error.message)
-        mon.problem, mon.store = error.message, store_problem.state(error.errno)
+        mon.problem, mon.store = error.message, store_problem.classify_errno(error.errno)
         return monmap.MonView()
     mon.fsid, mon.mon_state, mon.monmap_epoch = view.fsid, view.state, view.epoch
-    mon.unreached = mon_reach.unreached(mon.id, view)
+    mon.unreached = mon_reach.unreachable_peers(mon.id, view)
     mon.monmap_age = view.age(datetime.now(timezone.utc))
     mon.monmap = tuple(
         {"name": one.name, "addr": one.address, "addrs": list(one.addrs)} for one in view.members
@@ -251,18 +253,18 @@ def _fill_mon_status(mon: Mon, idle: set[str], errors: list[str]) -> monmap.MonV
     return view
 
 
-def _read_mon_view(mon: Mon, idle: set[str]) -> monmap.MonView:
+def _read_mon_view(mon: Mon, stopped_mon_ids: set[str]) -> monmap.MonView:
     try:
-        return monmap.running(mon.id)
+        return monmap.read_from_socket(mon.id)
     except CephError as error:
-        if error.errno not in _NOBODY_LISTENS or mon.id not in idle:
+        if error.errno not in _NOBODY_LISTENS or mon.id not in stopped_mon_ids:
             raise
     if not (data_dir("mon", mon.id) / "store.db").is_dir():
         return monmap.MonView()
-    return monmap.stopped(mon.id)
+    return monmap.read_from_store(mon.id)
 
 
-def complete_osds(
+def fill_osd_uuids(
     daemons: Iterable[Daemon], labels: Iterable[Mapping[str, Any]], fsid: str
 ) -> None:
     """Fill in the missing uuids of OSDs from the labels on the disks.

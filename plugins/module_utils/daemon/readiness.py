@@ -37,22 +37,22 @@ class Look(NamedTuple):
     found: dict[str, Any]
 
 
-def until_ready(look: Callable[[], Look], seconds: float) -> tuple[Look, float]:
+def wait_until_ready(check: Callable[[], Look], timeout: float) -> tuple[Look, float]:
     """Repeat a readiness check until all daemons are ready or the timeout expires.
 
     The pauses between checks grow. Return the last result and the elapsed time.
     """
     start, pause = time.monotonic(), _FIRST_PAUSE
     while True:
-        seen = look()
+        seen = check()
         waited = time.monotonic() - start
-        if not seen.missing or waited >= seconds:
+        if not seen.missing or waited >= timeout:
             return seen, waited
-        time.sleep(min(pause, max(0.0, seconds - waited)))
+        time.sleep(min(pause, max(0.0, timeout - waited)))
         pause = min(pause * 1.5, _LAST_PAUSE)
 
 
-def local_quorum(names: Sequence[str], fsid: str) -> Look:
+def check_local_quorum(names: Sequence[str], fsid: str) -> Look:
     """Check whether the given mons are in the quorum, by asking the mons on this host.
 
     A mon answers this question even if there is no quorum.
@@ -67,7 +67,7 @@ def local_quorum(names: Sequence[str], fsid: str) -> Look:
 
 def _read_mon_view(mon_id: str) -> monmap.MonView | None:
     with contextlib.suppress(CephError):
-        return monmap.running(mon_id)
+        return monmap.read_from_socket(mon_id)
     return None
 
 
@@ -96,10 +96,10 @@ class Hastener:
         self._since[mon_id] = now
         with contextlib.suppress(CephError):
             path = str(monmap.socket_of(mon_id))
-            admin_socket.ask(path, {"prefix": "quorum enter"}, _SOCKET_SECONDS)
+            admin_socket.send_command(path, {"prefix": "quorum enter"}, _SOCKET_SECONDS)
 
 
-def mons(dump: Mapping[str, Any], names: Sequence[str]) -> Look:
+def check_mons(dump: Mapping[str, Any], names: Sequence[str]) -> Look:
     quorum = set(dump["quorum"])
     found = [
         {
@@ -113,11 +113,11 @@ def mons(dump: Mapping[str, Any], names: Sequence[str]) -> Look:
     return Look([f"mon.{name}" for name in names if name not in ready], {"mons": found})
 
 
-def mgrs(dump: Mapping[str, Any], names: Sequence[str]) -> Look:
-    standbys = {_name(standby) for standby in dump["standbys"]}
-    known = standbys | {dump["active_name"]}
+def check_mgrs(mgr_dump: Mapping[str, Any], names: Sequence[str]) -> Look:
+    standbys = {_name(standby) for standby in mgr_dump["standbys"]}
+    known = standbys | {mgr_dump["active_name"]}
     missing = [f"mgr.{name}" for name in names if name not in known]
-    if not dump["available"]:
+    if not mgr_dump["available"]:
         missing = missing or ["an active mgr"]
     return Look(missing, {})
 
@@ -126,7 +126,7 @@ def _name(standby: Any) -> str:  # noqa: ANN401 - an object, or in some builds i
     return str(standby["name"] if isinstance(standby, dict) else standby)
 
 
-def osds(dump: Mapping[str, Any], wanted: Sequence[Mapping[str, Any]]) -> Look:
+def check_osds(dump: Mapping[str, Any], wanted: Sequence[Mapping[str, Any]]) -> Look:
     """Check whether the wanted OSDs are ready.
 
     OSDs that are not in the OSD map are reported in `unknown_osds`. They do not fail the check.

@@ -61,7 +61,7 @@ def changes(returning: Sections, *, mons_changed: bool) -> Changes:
     files, remove = [], [*_unit_files(osds), *_service_files()]
     if record:
         new = adoption.daemons().keys() - record.daemons.keys()
-        files = managed_file.difference([_conf(new, returning, mons_changed=mons_changed)])
+        files = managed_file.outdated_files([_conf(new, returning, mons_changed=mons_changed)])
         remove += [*_added_keyrings(record, new), *_added_links(record, new)]
     forget = [*sorted(records.FOLDER.glob("*.json")), as_found.conf_path(), as_found.record_path()]
     return Changes(
@@ -75,11 +75,11 @@ def changes(returning: Sections, *, mons_changed: bool) -> Changes:
 def apply(found: Changes) -> None:
     for file in found.files:
         managed_file.write(file)
-    systemctl.tell("disable", found.stop, "--now")
+    systemctl.run("disable", found.stop, "--now")
     for path in found.remove:
         _remove(path)
     if found.actions():
-        systemctl.tell("daemon-reload")
+        systemctl.run("daemon-reload")
     for path in found.forget:
         _remove(path)
     with contextlib.suppress(OSError):
@@ -97,7 +97,7 @@ def _conf(
 ) -> managed_file.ManagedFile:
     """Of our lines, only those stay that moved mons and new daemons need."""
     text = managed_file.read(cluster.CONF)
-    present = conf_record.without(text) if Path(conf_record.PATH).exists() else text
+    present = conf_record.revert_our_lines(text) if Path(conf_record.PATH).exists() else text
     sections = {_section(name) for name in new}
     needed = {
         section: {
@@ -116,7 +116,7 @@ def _conf(
 
 def _section(daemon: str) -> str:
     kind, _, daemon_id = daemon.partition(".")
-    return kind if kind == "osd" else daemon_types.of(kind).entity(daemon_id)
+    return kind if kind == "osd" else daemon_types.by_name(kind).entity(daemon_id)
 
 
 def _unit_files(dependent_osds: Collection[str]) -> Iterator[Path]:
@@ -156,4 +156,4 @@ def _added_links(record: as_found.Record, new: Collection[str]) -> Iterator[Path
 
 
 def _daemon_of(unit: str) -> str:
-    return ".".join(daemon_types.of_unit(unit) or ())
+    return ".".join(daemon_types.parse_unit_name(unit) or ())

@@ -87,12 +87,12 @@ def observe(daemons: Sequence[daemon_description.Daemon]) -> State:
         units=systemctl.show([one.unit for one in daemons]),
         paths=frozenset(path for path in paths if os.path.lexists(path)),
         temporary=frozenset(one.data_dir for one in daemons if mounts.is_tmpfs(one.data_dir)),
-        conf=(text, conf_record.without_daemons(text, _settings(daemons))),
+        conf=(text, conf_record.remove_daemon_options(text, _settings(daemons))),
     )
 
 
-def _paths(one: daemon_description.Daemon) -> tuple[str, str, str]:
-    return one.drop_in().path, one.data_dir, one.record_path
+def _paths(daemon: daemon_description.Daemon) -> tuple[str, str, str]:
+    return daemon.drop_in().path, daemon.data_dir, daemon.record_path
 
 
 def _settings(daemons: Sequence[daemon_description.Daemon]) -> dict[str, list[str]]:
@@ -113,30 +113,35 @@ def check(daemons: Sequence[daemon_description.Daemon], fsid: str) -> None:
             )
 
 
-def _may_rename_mon_data(one: daemon_description.Daemon, fsid: str) -> bool:
+def _may_rename_mon_data(daemon: daemon_description.Daemon, fsid: str) -> bool:
     """Return whether we may rename the data directory of a mon whose store is unreadable.
 
-    The caller must have requested the renaming (`data: aside`), and the mon must belong to our
-    cluster. Two checks prove that it does: ceph.conf has our fsid, and the mon's key equals the key
-    in the host's mon keyring. A check is skipped if one of its values is missing. At least one
-    check must pass, and none may fail.
+    The task must request this with `data: aside`. The mon must also belong to our cluster.
+    There are two checks for that:
+
+    - ceph.conf has our fsid.
+    - The mon's key equals the key in the host's mon keyring.
+
+    A check is skipped if a value is missing. At least one check must pass, and none may fail.
     """
     conf = ceph_conf.parse(managed_file.read(cluster.CONF)).get("global", {})
-    own = keyring.key_of(managed_file.read(f"{one.data_dir}/keyring"), "mon.")
+    own = keyring.key_of(managed_file.read(f"{daemon.data_dir}/keyring"), "mon.")
     known = keyring.key_of(managed_file.read(cluster.MON_KEYRING), "mon.")
     proofs = {(conf.get("fsid", "").lower(), fsid), (known, own)}
     told = [held == wanted for held, wanted in proofs if held and wanted]
-    return one.data == ASIDE and bool(told) and all(told)
+    return daemon.data == ASIDE and bool(told) and all(told)
 
 
 def _has_mons(daemons: Sequence[daemon_description.Daemon]) -> bool:
     return any(one.type == "mon" for one in daemons)
 
 
-def _cluster_fsid(one: daemon_description.Daemon, stores: Mapping[str, mon_store.MonStore]) -> str:
-    if one.type == "mon":
-        return stores[one.id].fsid if one.id in stores else ""
-    return managed_file.read(str(Path(one.data_dir) / "ceph_fsid")).strip()
+def _cluster_fsid(
+    daemon: daemon_description.Daemon, stores: Mapping[str, mon_store.MonStore]
+) -> str:
+    if daemon.type == "mon":
+        return stores[daemon.id].fsid if daemon.id in stores else ""
+    return managed_file.read(str(Path(daemon.data_dir) / "ceph_fsid")).strip()
 
 
 def difference(state: State, daemons: Sequence[daemon_description.Daemon]) -> Changes:
@@ -161,24 +166,24 @@ def difference(state: State, daemons: Sequence[daemon_description.Daemon]) -> Ch
     return changes
 
 
-def _add_data(changes: Changes, state: State, one: daemon_description.Daemon, path: str) -> None:
+def _add_data(changes: Changes, state: State, daemon: daemon_description.Daemon, path: str) -> None:
     if path in state.temporary:
         changes.unmount.append(path)
-    elif path in state.paths and one.data == ASIDE:
+    elif path in state.paths and daemon.data == ASIDE:
         changes.aside.append(path)
-    elif path in state.paths and one.data == DELETE:
+    elif path in state.paths and daemon.data == DELETE:
         changes.delete.append(path)
 
 
 def apply(changes: Changes, seconds: float, fsid: str = "") -> None:
-    systemctl.tell("stop", changes.stop, seconds=seconds)
+    systemctl.run("stop", changes.stop, seconds=seconds)
     _verify_stopped(changes.stop)
-    systemctl.tell("disable", changes.disable)
-    systemctl.tell("reset-failed", changes.reset)
+    systemctl.run("disable", changes.disable)
+    systemctl.run("reset-failed", changes.reset)
     for path in changes.files:
         _remove(Path(path))
     if changes.files:
-        systemctl.tell("daemon-reload")
+        systemctl.run("daemon-reload")
     for file in changes.conf:
         managed_file.write(file)
     for path in changes.unmount:
@@ -196,7 +201,7 @@ def _verify_stopped(units: Sequence[str]) -> None:
     up = [name for name, unit in states.items() if unit.active not in ("inactive", "failed")]
     if up:
         raise HostError(f"{', '.join(up)}: still there after it was stopped; nothing was removed")
-    systemctl.tell(
+    systemctl.run(
         "reset-failed", [name for name, unit in states.items() if unit.active == "failed"]
     )
 
@@ -227,7 +232,7 @@ def delete_tree(path: Path) -> None:
 
     Raise HostError if something is mounted in the folder.
     """
-    inside = mounts.below(str(path.resolve()))
+    inside = mounts.mount_points_in(str(path.resolve()))
     if inside:
         raise HostError(f"{path}: {', '.join(inside)} is mounted there, so it is left alone")
     try:

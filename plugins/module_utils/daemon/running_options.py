@@ -66,10 +66,10 @@ def _shown(name: str, value: object) -> str:
 def _ask(daemon: str, command: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
     """The name of a gateway's socket has a process id, and sockets of dead processes may remain."""
     kind, _, daemon_id = daemon.partition(".")
-    stem, problem = f"ceph-{daemon_types.of(kind).entity(daemon_id)}", "no admin socket"
+    stem, problem = f"ceph-{daemon_types.by_name(kind).entity(daemon_id)}", "no admin socket"
     for path in (*SOCKETS.glob(f"{stem}.asok"), *SOCKETS.glob(f"{stem}.[0-9]*.[0-9]*.asok")):
         try:
-            return admin_socket.ask(str(path), command, _SECONDS / 2)
+            return admin_socket.send_command(str(path), command, _SECONDS / 2)
         except ceph_client.CephError as error:  # noqa: PERF203 - usually there is one
             problem = error.message
     raise managed_file.HostError(problem)

@@ -18,10 +18,10 @@ def of(kind: str, daemon_id: str) -> str:
 
     The name of a gateway's socket has its process id, and killed processes leave their sockets.
     """
-    entity = daemon_types.of(kind).entity(daemon_id)
+    entity = daemon_types.by_name(kind).entity(daemon_id)
     own = re.compile(rf"ceph-{re.escape(entity)}(\.\d+\.\d+)?\.asok")
     for path in monmap.RUN.glob("*.asok"):
         if own.fullmatch(path.name):
             with contextlib.suppress(CephError, KeyError, TypeError):
-                return str(admin_socket.ask(str(path), {"prefix": "version"})["version"])
+                return str(admin_socket.send_command(str(path), {"prefix": "version"})["version"])
     return ""

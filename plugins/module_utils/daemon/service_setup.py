@@ -39,11 +39,11 @@ _FOLDER_MODE = 0o750
 
 @dataclass(frozen=True)
 class Service:
-    """A role's description of one service.
+    """A role's description of one service: a packaged systemd unit or a periodic command.
 
-    The service is either a systemd unit from a package or a periodic command. The field `every` is
-    the command's interval in seconds. If `present` is false, the service is removed. If `as_found`
-    is true, the removal does not stop a unit that was already enabled or active before our setup.
+    - `every`: the command's interval in seconds
+    - `present`: false if the service must be removed
+    - `as_found`: on removal, leave the unit on if it was enabled or active before our setup
     """
 
     name: str
@@ -81,7 +81,8 @@ class Service:
             text = f"{_HEAD}[Service]\n{limits}"
             return (ManagedFile(self.drop_in, text),) if limits else ()
         command = " ".join(
-            f'"{daemon_description.quoted(word).replace("$", "$$")}"' for word in self.command
+            f'"{daemon_description.escape_for_systemd(word).replace("$", "$$")}"'
+            for word in self.command
         )
         return (
             ManagedFile(
@@ -132,7 +133,7 @@ def parse(entry: Mapping[str, Any]) -> Service:
         command=tuple(entry["command"]),
         every=entry["every"],
         resources={name: str(value) for name, value in (entry["resources"] or {}).items()},
-        files=tuple(daemon_description.file(one) for one in entry["files"]),
+        files=tuple(daemon_description.parse_file(one) for one in entry["files"]),
         folders=tuple(entry["folders"]),
     )
 
@@ -185,7 +186,7 @@ def observe(services: Sequence[Service]) -> State:
     paths = {path for one in services for path in (*one.unwanted(), *one.record_paths)}
     return State(
         units=systemctl.show([one.main for one in services]),
-        files=managed_file.difference([file for one in kept for file in one.wanted()]),
+        files=managed_file.outdated_files([file for one in kept for file in one.wanted()]),
         present=frozenset(path for path in paths if os.path.lexists(path)),
         foreign=frozenset(
             path for one in kept for path in one.folders if not _is_owned_by_ceph(path)
@@ -199,7 +200,7 @@ def _is_owned_by_ceph(path: str) -> bool:
         found = Path(path).stat()
     except FileNotFoundError:
         return False
-    return (found.st_uid, found.st_gid) == managed_file.ids("ceph")
+    return (found.st_uid, found.st_gid) == managed_file.uid_and_gid("ceph")
 
 
 def difference(state: State, services: Sequence[Service]) -> Changes:
@@ -213,33 +214,33 @@ def difference(state: State, services: Sequence[Service]) -> Changes:
     return changes
 
 
-def _add_setup_changes(changes: Changes, state: State, one: Service) -> None:
-    unit = state.units.get(one.main, systemctl.Unit(one.main))
-    differing = [file for file in state.files if file in one.wanted()]
+def _add_setup_changes(changes: Changes, state: State, service: Service) -> None:
+    unit = state.units.get(service.main, systemctl.Unit(service.main))
+    differing = [file for file in state.files if file in service.wanted()]
     changes.files += differing
-    changes.remove += [path for path in one.unwanted() if path in state.present]
-    changes.folders += [path for path in one.folders if path in state.foreign]
+    changes.remove += [path for path in service.unwanted() if path in state.present]
+    changes.folders += [path for path in service.folders if path in state.foreign]
     if not unit.enabled:
-        changes.enable.append(one.main)
-    if unit.active != "active" or f"{UNITS}/{one.main}" in {file.path for file in differing}:
-        changes.restart.append(one.main)
-    if one.unit and one.record_path not in state.present:
-        changes.notes.append(one.record_file(was_on=_is_enabled_or_active(unit)))
+        changes.enable.append(service.main)
+    if unit.active != "active" or f"{UNITS}/{service.main}" in {file.path for file in differing}:
+        changes.restart.append(service.main)
+    if service.unit and service.record_path not in state.present:
+        changes.notes.append(service.record_file(was_on=_is_enabled_or_active(unit)))
     else:
-        record = one.record_file(was_on=state.was_on.get(one.name))
-        changes.records += managed_file.difference([record])
+        record = service.record_file(was_on=state.was_on.get(service.name))
+        changes.records += managed_file.outdated_files([record])
 
 
 def _is_enabled_or_active(unit: systemctl.Unit) -> bool:
     return unit.loaded and (unit.enabled or unit.active not in ("inactive", "failed"))
 
 
-def _add_removal_changes(changes: Changes, state: State, one: Service) -> None:
-    unit = state.units.get(one.main, systemctl.Unit(one.main))
-    if _is_enabled_or_active(unit) and not (one.as_found and state.was_on.get(one.name)):
-        changes.stop.append(one.main)
-    changes.remove += [path for path in one.unwanted() if path in state.present]
-    changes.forget += [path for path in one.record_paths if path in state.present]
+def _add_removal_changes(changes: Changes, state: State, service: Service) -> None:
+    unit = state.units.get(service.main, systemctl.Unit(service.main))
+    if _is_enabled_or_active(unit) and not (service.as_found and state.was_on.get(service.name)):
+        changes.stop.append(service.main)
+    changes.remove += [path for path in service.unwanted() if path in state.present]
+    changes.forget += [path for path in service.record_paths if path in state.present]
 
 
 def check(state: State, services: Sequence[Service]) -> None:
@@ -260,21 +261,21 @@ def check(state: State, services: Sequence[Service]) -> None:
 
 def apply(changes: Changes) -> None:
     if changes.stop:
-        systemctl.tell("disable", changes.stop, "--now")
+        systemctl.run("disable", changes.stop, "--now")
     for path in changes.remove:
         Path(path).unlink(missing_ok=True)
     for file in changes.files:
         managed_file.write(file)
     for path in changes.folders:
         managed_file.make_folder(path, "ceph", _FOLDER_MODE)
-        os.chown(path, *managed_file.ids("ceph"))
+        os.chown(path, *managed_file.uid_and_gid("ceph"))
     if changes.reload:
-        systemctl.tell("daemon-reload")
+        systemctl.run("daemon-reload")
     for file in changes.notes:
         managed_file.write(file)
-    systemctl.tell("enable", changes.enable)
-    systemctl.tell("reset-failed", changes.restart)
-    systemctl.tell("restart", changes.restart)
+    systemctl.run("enable", changes.enable)
+    systemctl.run("reset-failed", changes.restart)
+    systemctl.run("restart", changes.restart)
     for file in changes.records:
         managed_file.write(file)
     for path in changes.forget:

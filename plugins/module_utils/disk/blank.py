@@ -59,7 +59,7 @@ def resolve(path: str) -> str:
     return os.path.realpath(path)
 
 
-def called(device: str) -> str:
+def mapper_path(device: str) -> str:
     """Return the device path that LVM and ceph-volume use: /dev/mapper/NAME, not /dev/dm-3."""
     mark = _SYS / Path(device).name / "dm" / "name"
     with contextlib.suppress(FileNotFoundError):
@@ -69,17 +69,17 @@ def called(device: str) -> str:
     return device
 
 
-def look(path: str) -> Look:
+def inspect_device(path: str) -> Look:
     """Inspect a device without writing to it.
 
     If the device hangs or fails, the error is in the result's field `problem`.
     """
-    return looks([path])[path]
+    return inspect_devices([path])[path]
 
 
-def looks(paths: Iterable[str]) -> dict[str, Look]:
+def inspect_devices(paths: Iterable[str]) -> dict[str, Look]:
     """Examine several devices at the same time. A device that hangs does not delay the others."""
-    seen = child.each(dict.fromkeys(paths), _inspect_device, _LOOK_SECONDS, _AT_ONCE)
+    seen = child.call_for_each(dict.fromkeys(paths), _inspect_device, _LOOK_SECONDS, _AT_ONCE)
     return {path: _inspection_result(path, one) for path, one in seen.items()}
 
 
@@ -118,46 +118,46 @@ def _inspect_device(path: str) -> Look:
         return Look(path, device, problem=f"it cannot be read: {error}")
 
 
-def refusal(seen: Look, *, allow_loop: bool) -> str:
+def refusal_reason(inspection: Look, *, allow_loop: bool) -> str:
     """Return why we must not write to the inspected device, or "" if it is blank.
 
     If there are several reasons, return the most certain reason.
     """
-    if seen.problem:
-        return seen.problem
-    if seen.label:
-        return _describe_owner(seen.label)
-    return next(_reasons(seen, allow_loop=allow_loop), "")
+    if inspection.problem:
+        return inspection.problem
+    if inspection.label:
+        return _describe_owner(inspection.label)
+    return next(_reasons(inspection, allow_loop=allow_loop), "")
 
 
-def taken(seen: Look) -> Iterator[str]:
+def unavailable_reasons(inspection: Look) -> Iterator[str]:
     """Yield a message if the device is read-only, is mounted, or has partitions or holders.
 
     The device's content is not checked here.
     """
-    if seen.read_only:
+    if inspection.read_only:
         yield "it is read-only"
-    if seen.mountpoint:
-        yield f"it is mounted on {seen.mountpoint}"
-    if seen.children:
-        yield f"it has partitions or holders: {', '.join(seen.children)}"
+    if inspection.mountpoint:
+        yield f"it is mounted on {inspection.mountpoint}"
+    if inspection.children:
+        yield f"it has partitions or holders: {', '.join(inspection.children)}"
 
 
-def _reasons(seen: Look, *, allow_loop: bool) -> Iterator[str]:
-    if seen.type not in _TYPES:
-        yield f"its type is {seen.type or 'unknown'}"
-    if seen.type == "loop" and not allow_loop:
+def _reasons(inspection: Look, *, allow_loop: bool) -> Iterator[str]:
+    if inspection.type not in _TYPES:
+        yield f"its type is {inspection.type or 'unknown'}"
+    if inspection.type == "loop" and not allow_loop:
         yield "it is a loop device (ceph_allow_loop_devices is off)"
-    if seen.size == 0:
+    if inspection.size == 0:
         yield "its size is 0"
-    yield from taken(seen)
-    if seen.signatures:
-        yield f"it holds {', '.join(seen.signatures)}"
-    if seen.around:
-        yield f"the disk around it holds {', '.join(seen.around)}"
-    if seen.copies:
-        yield f"it holds an OSD whose head is damaged: {'; '.join(seen.copies)}"
-    if seen.in_use:
+    yield from unavailable_reasons(inspection)
+    if inspection.signatures:
+        yield f"it holds {', '.join(inspection.signatures)}"
+    if inspection.around:
+        yield f"the disk around it holds {', '.join(inspection.around)}"
+    if inspection.copies:
+        yield f"it holds an OSD whose head is damaged: {'; '.join(inspection.copies)}"
+    if inspection.in_use:
         yield "another program uses it"
 
 
@@ -169,7 +169,7 @@ def _describe_owner(label: bluestore_label.Label) -> str:
 def _drop_cache(device: str) -> None:
     descriptor = os.open(device, os.O_RDONLY | os.O_CLOEXEC)
     try:
-        device_head.forget(descriptor)
+        device_head.drop_cache(descriptor)
     finally:
         os.close(descriptor)
 
@@ -209,7 +209,7 @@ def _content(device: str, node: Mapping[str, Any]) -> tuple[str, ...]:
     found = {*_signatures(device), *_lsblk_signatures(node)}
     if found:
         return tuple(sorted(found))
-    device_head.read_end(device)
+    device_head.check_end_readable(device)
     if not device_head.is_zero(device):
         return (f"{device_head.UNKNOWN} in its first {device_head.SIZE >> 20} MiB",)
     return ()

@@ -19,7 +19,7 @@ UNKNOWN = "data of no known kind"
 _CHUNK = 1 << 18
 
 
-def forget(descriptor: int) -> None:
+def drop_cache(descriptor: int) -> None:
     """Drop the kernel's cached data of a device, so that the next read comes from the disk.
 
     The kernel keeps this cache while a program has the device open. It does not notice if the disk
@@ -39,7 +39,7 @@ def is_zero(path: str) -> bool:
     return True
 
 
-def read_end(path: str) -> None:
+def check_end_readable(path: str) -> None:
     """Check that the last MiB of a device can be read. Raise OSError if any part cannot."""
     descriptor = os.open(path, os.O_RDONLY | os.O_CLOEXEC)
     try:

@@ -20,18 +20,18 @@ if TYPE_CHECKING:
 
 
 @contextlib.contextmanager
-def unchanged(seen: Sequence[blank.Look]) -> Iterator[None]:
+def verify_and_keep_open(inspections: Sequence[blank.Look]) -> Iterator[None]:
     """Check that the devices have not changed, and keep them open while the caller works.
 
-    The argument holds the results of an earlier inspection. Raise HostError if a device has changed
-    since then. While a device is open, the kernel does not reuse its name. We do not use O_EXCL,
-    because ceph-volume needs exclusive access.
+    `inspections` holds the results of an earlier inspection. Raise HostError if a device has
+    changed since then. While a device is open, the kernel does not reuse its name. We do not
+    use O_EXCL, because ceph-volume needs exclusive access.
     """
     with contextlib.ExitStack() as stack:
-        descriptors = [_open_device(one.device, stack) for one in seen]
-        _verify_unchanged(seen)
+        descriptors = [_open_device(one.device, stack) for one in inspections]
+        _verify_unchanged(inspections)
         for descriptor in descriptors:
-            device_head.forget(descriptor)
+            device_head.drop_cache(descriptor)
         yield
 
 
@@ -44,10 +44,10 @@ def _open_device(device: str, stack: contextlib.ExitStack) -> int:
     return descriptor
 
 
-def _verify_unchanged(seen: Sequence[blank.Look]) -> None:
-    now = blank.looks(one.path for one in seen)
-    for before in seen:
+def _verify_unchanged(inspections: Sequence[blank.Look]) -> None:
+    now = blank.inspect_devices(one.path for one in inspections)
+    for before in inspections:
         after = now[before.path]
         if after != before:
-            held = blank.refusal(after, allow_loop=True) or f"it is {after.device} now"
+            held = blank.refusal_reason(after, allow_loop=True) or f"it is {after.device} now"
             raise HostError(f"{before.path} has changed since it was looked at: {held}")

@@ -24,7 +24,7 @@ _FLOCK = struct.Struct("hhqqi4x")  # struct flock: type, whence, start, length, 
 _HELD = frozenset({errno.EAGAIN, errno.EACCES})
 
 
-def opened(device: str) -> int:
+def open_exclusively(device: str) -> int:
     """Open a device exclusively for writing. Raise HostError if another program uses it."""
     try:
         descriptor = os.open(device, os.O_RDWR | os.O_EXCL | os.O_CLOEXEC)
@@ -64,7 +64,7 @@ def is_held(descriptor: int) -> bool:
     return False
 
 
-def is_running(device: str) -> bool:
+def has_running_osd(device: str) -> bool:
     """Return whether an OSD runs on this device. Return false if the device is missing."""
     with contextlib.suppress(FileNotFoundError):
         descriptor = os.open(device, os.O_RDONLY | os.O_CLOEXEC)
@@ -78,7 +78,7 @@ def is_running(device: str) -> bool:
 def is_running_on_or_above(device: str) -> bool:
     """Return whether an OSD runs on this device, or on a dm-crypt device that is made from it."""
     holders = SYS_BLOCK.glob(f"{Path(device).resolve().name}/holders/*")
-    return is_running(device) or any(is_running(f"/dev/{one.name}") for one in holders)
+    return has_running_osd(device) or any(has_running_osd(f"/dev/{one.name}") for one in holders)
 
 
 def _whole_device_lock() -> bytes:

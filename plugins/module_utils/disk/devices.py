@@ -42,18 +42,18 @@ class Head(NamedTuple):
     copies: tuple[str, ...] = ()
 
 
-def collect(seconds: float, errors: list[str] | None = None) -> list[Device]:
+def collect(timeout: float, errors: list[str] | None = None) -> list[Device]:
     """List all block devices of this host. The timeout applies to each device separately."""
     devices = lsblk.collect([] if errors is None else errors)
-    records = {device.name: udev.record(device.number) for device in devices}
+    records = {device.name: udev.read_record(device.number) for device in devices}
     _add_udev_facts(devices, records)
-    _read_all_devices(devices, seconds)
+    _read_all_devices(devices, timeout)
     return devices
 
 
 def _add_udev_facts(devices: Sequence[Device], records: Mapping[str, udev.Record]) -> None:
     links = udev.links_by_target(link for entry in records.values() for link in entry.links)
-    unsafe = udev.contested(records.values())
+    unsafe = udev.ambiguous_links(records.values())
     for device in devices:
         known = records[device.name].properties
         device.links = links.get(f"/dev/{device.name}", ())
@@ -69,7 +69,7 @@ def _add_udev_facts(devices: Sequence[Device], records: Mapping[str, udev.Record
             device.udev_partition_scheme = scheme or device.udev_partition_scheme
 
 
-def _read_all_devices(devices: Sequence[Device], seconds: float) -> None:
+def _read_all_devices(devices: Sequence[Device], timeout: float) -> None:
     """Read the disks first, and then the partitions and volumes on them.
 
     The partitions of a disk that holds an OSD are not read. On such a disk the kernel may see
@@ -78,7 +78,7 @@ def _read_all_devices(devices: Sequence[Device], seconds: float) -> None:
     by_name = {device.name: device for device in devices}
     level = [device for device in devices if not device.parent]
     while level:
-        _read([one for one in level if _check_readable(one, by_name.get(one.parent))], seconds)
+        _read([one for one in level if _check_readable(one, by_name.get(one.parent))], timeout)
         above = {device.name for device in level}
         level = [device for device in devices if device.parent in above]
 
@@ -105,11 +105,11 @@ def _partition_skip_reason(disk: Device, scheme: str) -> str:
     return ""
 
 
-def _read(devices: Sequence[Device], seconds: float) -> None:
+def _read(devices: Sequence[Device], timeout: float) -> None:
     unknown = {device.path for device in devices if not _is_visibly_in_use(device)}
     paths = [device.path for device in devices]
-    heads = child.each(
-        paths, lambda path: _inspect_device(path, path in unknown, seconds), seconds, _AT_ONCE
+    heads = child.call_for_each(
+        paths, lambda path: _inspect_device(path, path in unknown, timeout), timeout, _AT_ONCE
     )
     for device in devices:
         _store_read_result(device, heads[device.path])
@@ -124,33 +124,35 @@ def _is_visibly_in_use(device: Device) -> bool:
     return bool(device.filesystem or device.partition_table or in_use)
 
 
-def _inspect_device(path: str, probe_it: bool, seconds: float) -> Head:  # noqa: FBT001 - for the child alone
+def _inspect_device(path: str, probe_signatures: bool, timeout: float) -> Head:  # noqa: FBT001 - for the child alone
     """Read a device's label or signatures.
 
     If the BlueStore label is damaged, also ask ceph-volume, within the same time limit.
     """
     try:
-        return _read_head(path, probe_it)
+        return _read_head(path, probe_signatures)
     except bluestore_label.LabelError as error:
-        raise bluestore_label.LabelError(f"{error}; {_ask_ceph_volume(path, seconds)}") from error
+        raise bluestore_label.LabelError(f"{error}; {_ask_ceph_volume(path, timeout)}") from error
 
 
-def _ask_ceph_volume(path: str, seconds: float) -> str:
+def _ask_ceph_volume(path: str, timeout: float) -> str:
     """Ask ceph-volume which OSD it finds on a device whose label we cannot read.
 
     The answer is used only in an error message.
     """
     try:
-        return f"ceph-volume sees {raw_list.ask(path, seconds * _OPINION_SHARE) or 'no OSD'}"
+        return f"ceph-volume sees {raw_list.find_osd(path, timeout * _OPINION_SHARE) or 'no OSD'}"
     except raw_list.RawListError as error:
         return str(error)
 
 
-def _read_head(path: str, probe_it: bool) -> Head:  # noqa: FBT001 - for the child alone
+def _read_head(path: str, probe_signatures: bool) -> Head:  # noqa: FBT001 - for the child alone
     label = bluestore_label.read(path)
-    if label or not probe_it:
+    if label or not probe_signatures:
         return Head(label)
-    return Head(None, probe.look(path), tuple(str(copy) for copy in label_copies.find(path)))
+    return Head(
+        None, probe.read_signatures(path), tuple(str(copy) for copy in label_copies.find(path))
+    )
 
 
 def _store_read_result(device: Device, head: Any) -> None:  # noqa: ANN401 - what a child sent

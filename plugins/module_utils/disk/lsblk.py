@@ -93,7 +93,7 @@ def _lsblk() -> str:
     for columns in (_COLUMNS, _OLD_COLUMNS):
         command = ["lsblk", "--json", "--bytes", "--all", "--exclude", _RAM_DISKS]
         try:
-            _code, out, errors = child.output([*command, "--output", columns], _SECONDS)
+            _code, out, errors = child.run_with_timeout([*command, "--output", columns], _SECONDS)
         except (OSError, child.ChildGoneError) as error:
             raise DeviceError(f"lsblk: {error}") from error
         if out.strip():

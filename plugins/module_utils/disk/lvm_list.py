@@ -64,10 +64,12 @@ def _has_osd_volume_name(path: str) -> bool:
     return any(name in path for name in _NAMES)
 
 
-def ask(seconds: float, errors: list[str]) -> list[LvmOsd]:
+def list_osds(seconds: float, errors: list[str]) -> list[LvmOsd]:
     """List the OSDs that ceph-volume finds. If ceph-volume fails, add its message to `errors`."""
     try:
-        code, out, said = child.output(["ceph-volume", "lvm", "list", "--format", "json"], seconds)
+        code, out, said = child.run_with_timeout(
+            ["ceph-volume", "lvm", "list", "--format", "json"], seconds
+        )
     except (OSError, TimeoutError, child.ChildGoneError) as error:
         errors.append(f"ceph-volume lvm list: {error}")
         return []
@@ -86,7 +88,7 @@ def parse(text: str) -> tuple[list[LvmOsd], list[str]]:
     Volumes are grouped by OSD uuid, not by OSD id, because two clusters may both have an osd.0.
     """
     try:
-        document = answer.find(text, dict)
+        document = answer.find_json(text, dict)
     except answer.AnswerError as error:
         return [], [f"ceph-volume lvm list: {error}"]
     messages: list[str] = []
@@ -105,7 +107,7 @@ def parse(text: str) -> tuple[list[LvmOsd], list[str]]:
     return sorted((osd for osd in osds if osd), key=lambda osd: (osd.id, osd.uuid)), messages
 
 
-def of_cluster(osds: Iterable[LvmOsd], fsid: str) -> list[LvmOsd]:
+def filter_by_cluster(osds: Iterable[LvmOsd], fsid: str) -> list[LvmOsd]:
     """Return the OSDs that belong to the given cluster."""
     return [osd for osd in osds if fsid and osd.fsid == fsid]
 

@@ -25,7 +25,7 @@ class Content:
     signatures: tuple[str, ...] = ()
 
 
-def look(path: str) -> Content:
+def read_signatures(path: str) -> Content:
     """Ask blkid for the main signature on a device, and wipefs for all signatures.
 
     If neither finds a signature, check whether the device holds any other data.
@@ -33,7 +33,7 @@ def look(path: str) -> Content:
     probed = _blkid(path)
     found = {*_wipefs(path), *(probed[key] for key in ("TYPE", "PTTYPE") if probed.get(key))}
     if not found:
-        device_head.read_end(path)
+        device_head.check_end_readable(path)
         found = set() if device_head.is_zero(path) else {device_head.UNKNOWN}
     tables = sorted(found & TABLES)
     others = sorted(found - TABLES)

@@ -44,7 +44,7 @@ class RawOsd:
         return f"osd.{self.id}, uuid {self.uuid}, of the cluster {self.fsid or 'unknown'}"
 
 
-def ask(path: str, seconds: float) -> RawOsd | None:
+def find_osd(path: str, seconds: float) -> RawOsd | None:
     """Return the OSD that ceph-volume finds on a device. Return None if it finds no OSD.
 
     If the query for `path` fails, list all devices instead. In Ceph 17.2.7, ceph-volume sometimes
@@ -65,7 +65,7 @@ def ask(path: str, seconds: float) -> RawOsd | None:
 def _run_raw_list(devices: list[str], seconds: float) -> list[RawOsd]:
     command = ["ceph-volume", "raw", "list", "--format", "json", *devices]
     try:
-        code, out, errors = child.output(command, seconds)
+        code, out, errors = child.run_with_timeout(command, seconds)
     except (OSError, TimeoutError, child.ChildGoneError) as error:
         raise RawListError(f"ceph-volume raw list: {error}") from error
     if code:
@@ -80,7 +80,7 @@ def parse(text: str) -> list[RawOsd]:
     An entry without an OSD's id, uuid or device is ignored.
     """
     try:
-        return list(_entries(answer.find(text, dict)))
+        return list(_entries(answer.find_json(text, dict)))
     except answer.AnswerError as error:
         raise RawListError(f"ceph-volume raw list: {error}") from error
 

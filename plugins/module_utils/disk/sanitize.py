@@ -78,37 +78,39 @@ class Verdict:
     refusal: str = ""
 
 
-def judge(seen: blank.Look, owner: Owner) -> Verdict:
+def decide_wipe(inspection: blank.Look, owner: Owner) -> Verdict:
     """Decide whether the inspected device must be wiped.
 
     A device may be wiped only if its BlueStore label names an OSD of the given cluster.
     """
-    if seen.problem:
-        return Verdict(seen.path, seen.device, refusal=seen.problem)
-    if seen.label is None:
-        held = blank.refusal(seen, allow_loop=True)
+    if inspection.problem:
+        return Verdict(inspection.path, inspection.device, refusal=inspection.problem)
+    if inspection.label is None:
+        held = blank.refusal_reason(inspection, allow_loop=True)
         refusal = f"it shows no OSD of the cluster {owner.fsid}: {held}" if held else ""
-        return Verdict(seen.path, seen.device, refusal=refusal)
-    refusal = next(_refusal_reasons(seen, owner), "")
-    return Verdict(seen.path, seen.device, clear=not refusal, refusal=refusal)
+        return Verdict(inspection.path, inspection.device, refusal=refusal)
+    refusal = next(_refusal_reasons(inspection, owner), "")
+    return Verdict(inspection.path, inspection.device, clear=not refusal, refusal=refusal)
 
 
-def _refusal_reasons(seen: blank.Look, owner: Owner) -> Iterator[str]:
-    if seen.label and not owner.owns(seen.label):
-        whose = f"of the cluster {seen.label.fsid}" if seen.label.fsid else "of no cluster"
-        yield f"it holds the OSD {seen.label.osd_uuid} {whose}, not of {owner.fsid}"
-    yield from blank.taken(seen)
+def _refusal_reasons(inspection: blank.Look, owner: Owner) -> Iterator[str]:
+    if inspection.label and not owner.owns(inspection.label):
+        whose = (
+            f"of the cluster {inspection.label.fsid}" if inspection.label.fsid else "of no cluster"
+        )
+        yield f"it holds the OSD {inspection.label.osd_uuid} {whose}, not of {owner.fsid}"
+    yield from blank.unavailable_reasons(inspection)
 
 
-def clear(device: str, owner: Owner, way: Way) -> None:
+def clear(device: str, owner: Owner, wipe_options: Way) -> None:
     """Overwrite the device. Raise HostError if its label has changed or if a program uses it."""
-    descriptor = device_lock.opened(device)
+    descriptor = device_lock.open_exclusively(device)
     try:
         _verify_owner(descriptor, device, owner)
         size = os.lseek(descriptor, 0, os.SEEK_END)
-        if way.method == COMPLETE:
-            for _turn in range(max(1, way.iteration)):
-                _fill(descriptor, bluestore_label.BLOCK, size, way.data_source)
+        if wipe_options.method == COMPLETE:
+            for _turn in range(max(1, wipe_options.iteration)):
+                _fill(descriptor, bluestore_label.BLOCK, size, wipe_options.data_source)
         for start, end in _signature_ranges(size):
             _fill(descriptor, start, end, ZERO)
         _fill(descriptor, 0, min(bluestore_label.BLOCK, size), ZERO)

@@ -33,7 +33,7 @@ class Record:
     properties: Mapping[str, str] = field(default_factory=dict)
 
 
-def record(number: str) -> Record:
+def read_record(number: str) -> Record:
     """Read udev's entry for a device number such as 8:16."""
     try:
         raw = (DATABASE / f"b{number}").read_bytes()
@@ -53,10 +53,10 @@ def parse(text: str) -> Record:
     return Record(known=True, links=tuple(links), properties=properties)
 
 
-def links_by_target(claimed: Iterable[str]) -> dict[str, tuple[str, ...]]:
+def links_by_target(udev_links: Iterable[str]) -> dict[str, tuple[str, ...]]:
     """Map each device node to the links that lead to it right now."""
     found: dict[str, set[str]] = {}
-    for link in {*_disk_links(), *claimed}:
+    for link in {*_disk_links(), *udev_links}:
         target = os.path.realpath(link)
         if _is_printable(link) and target != link:
             found.setdefault(target, set()).add(link)
@@ -76,7 +76,7 @@ def _is_printable(link: str) -> bool:
     return link.isprintable()
 
 
-def contested(records: Iterable[Record]) -> frozenset[str]:
+def ambiguous_links(records: Iterable[Record]) -> frozenset[str]:
     """Return the udev symlinks that more than one device claims.
 
     These symlinks are unreliable: udev may point them to a different device at any time.
@@ -85,9 +85,11 @@ def contested(records: Iterable[Record]) -> frozenset[str]:
     return frozenset(link for link, count in claims.items() if count > 1)
 
 
-def stable_name(path: str, links: Iterable[str], unsafe: frozenset[str] = frozenset()) -> str:
+def stable_name(
+    path: str, links: Iterable[str], excluded_links: frozenset[str] = frozenset()
+) -> str:
     """Return a link that still leads to the device after a reboot, or else the device's path."""
-    safe = [link for link in links if link.startswith(BY_ID) and link not in unsafe]
+    safe = [link for link in links if link.startswith(BY_ID) and link not in excluded_links]
     return min(safe, key=_rank, default=path)
 
 

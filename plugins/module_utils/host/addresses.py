@@ -85,7 +85,7 @@ def _attributes(data: bytes) -> Iterator[tuple[int, bytes]]:
         data = data[(length + 3) & ~3 :]
 
 
-def reached(known: Iterable[Address]) -> str:
+def connection_address(known: Iterable[Address]) -> str:
     """Return the address of this host to which Ansible connected.
 
     If Ansible did not connect over a network, return an address of the default route's interface.
@@ -181,10 +181,10 @@ def _routes_of_ipv6() -> Iterator[tuple[int, str]]:
             yield int(metric, 16), name
 
 
-def names(seconds: float) -> tuple[str, str]:
+def hostname_and_fqdn(timeout: float) -> tuple[str, str]:
     """Return the hostname and the FQDN. If the resolver hangs, return the hostname twice."""
     short = os.uname().nodename
     try:
-        return short, str(child.call(socket.getfqdn, seconds))
+        return short, str(child.call(socket.getfqdn, timeout))
     except (OSError, UnicodeError, child.ChildGoneError):
         return short, short

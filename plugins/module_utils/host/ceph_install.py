@@ -60,12 +60,12 @@ def _version_from_binary() -> str:
     for program in ("ceph-osd", "ceph-mon", "ceph-mgr"):
         path = shutil.which(program, path=_PATH)
         if path:
-            found = _PRINTED.search(child.output([path, "--version"], _SECONDS)[1])
+            found = _PRINTED.search(child.run_with_timeout([path, "--version"], _SECONDS)[1])
             return found.group(1) if found else ""
     return ""
 
 
-def conf(errors: list[str]) -> dict[str, Any]:
+def conf_facts(errors: list[str]) -> dict[str, Any]:
     """Return facts from ceph.conf, such as `fsid` and `mon_host`.
 
     If the file exists but cannot be read, `present` is still true.
@@ -82,7 +82,7 @@ def conf(errors: list[str]) -> dict[str, Any]:
 
 def _our_share_of_conf(text: str) -> str:
     """Return how much of ceph.conf we wrote: "nothing", "lines" (a part of it) or "all"."""
-    left = conf_record.without(text)
+    left = conf_record.revert_our_lines(text)
     return "nothing" if left == text else "lines" if left else "all"
 
 

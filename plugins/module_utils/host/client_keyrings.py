@@ -20,7 +20,7 @@ RECORD = Path("/var/lib/ceph-orchestrator/keyrings.json")
 """The file that lists the paths of the keyrings we wrote. The keyrings may be in any folder."""
 
 
-def noted() -> list[str]:
+def recorded_paths() -> list[str]:
     """List the paths of the keyrings that we wrote.
 
     If the record is damaged, the list is empty, and the keyrings are written again.
@@ -32,9 +32,9 @@ def noted() -> list[str]:
     return [str(path) for path in found] if isinstance(found, list) else []
 
 
-def note(paths: Iterable[str]) -> None:
+def record_paths(paths: Iterable[str]) -> None:
     """Record that we wrote the keyrings at `paths`."""
-    known = noted()
+    known = recorded_paths()
     wanted = sorted({*known, *paths})
     if wanted != known:
         managed_file.write(managed_file.ManagedFile(str(RECORD), json.dumps(wanted), 0o600))
@@ -42,15 +42,15 @@ def note(paths: Iterable[str]) -> None:
 
 def collect() -> list[dict[str, Any]]:
     """List the keyrings that we wrote, with a digest of each key. A missing file has no keys."""
-    return [{"path": path, "keys": _keys(path)} for path in noted()]
+    return [{"path": path, "keys": _keys(path)} for path in recorded_paths()]
 
 
-def whole() -> list[str]:
+def deletable_paths() -> list[str]:
     """List the keyrings that may be deleted: we wrote them, and each has exactly one key.
 
     A keyring with several keys is not listed, because it may have keys of another cluster.
     """
-    return [path for path in noted() if len(_keys(path)) == 1]
+    return [path for path in recorded_paths() if len(_keys(path)) == 1]
 
 
 def _keys(path: str) -> dict[str, str]:

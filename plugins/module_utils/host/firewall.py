@@ -33,11 +33,11 @@ _HEAD = re.compile(r"(\S+) \(([^)]*)\)")
 _PORTS = re.compile(r"(\d+)(?:-(\d+))?/tcp")
 
 
-def runs() -> bool:
+def is_running() -> bool:
     return _RUNS.is_symlink()
 
 
-def closed(errors: list[str], ports: Iterable[str]) -> list[str]:
+def closed_ports(errors: list[str], ports: Iterable[str]) -> list[str]:
     """Return the given ports that are closed in at least one active firewalld zone."""
     zones = _read_active_zones(errors)
     return [port for port in ports if any(not _is_open(port, words) for words in zones)]
@@ -54,7 +54,7 @@ def closed_ranges(errors: list[str]) -> list[str]:
 def _read_active_zones(errors: list[str]) -> list[list[str]]:
     """List the ports and services of each active zone. Without firewalld there is no zone."""
     try:
-        return list(_zones().values()) if runs() else []
+        return list(_zones().values()) if is_running() else []
     except managed_file.HostError as error:
         errors.append(f"firewalld: {error}")
         return []
@@ -92,17 +92,17 @@ def parse(text: str) -> dict[str, list[str]]:
     return found
 
 
-def _is_open(port: str, words: Iterable[str]) -> bool:
+def _is_open(port: str, allowed: Iterable[str]) -> bool:
     """Return whether a port or a port range is open in a firewalld zone.
 
-    The second argument lists the ports and services that the zone allows.
+    `allowed` lists the ports and services that the zone allows.
     """
     first, last = _range(port)
-    return not any(low <= last and first <= high for low, high in _gaps(_allowed_ranges(words)))
+    return not any(low <= last and first <= high for low, high in _gaps(_allowed_ranges(allowed)))
 
 
-def _allowed_ranges(words: Iterable[str]) -> list[tuple[int, int]]:
-    ports = (one for word in words for one in (word, *_SERVICES.get(word, ())))
+def _allowed_ranges(allowed: Iterable[str]) -> list[tuple[int, int]]:
+    ports = (one for word in allowed for one in (word, *_SERVICES.get(word, ())))
     return [_range(one) for one in ports if _PORTS.fullmatch(one)]
 
 

@@ -44,7 +44,7 @@ def collect(errors: list[str]) -> list[dict[str, Any]]:
     """
     command = ["systemctl", "show", "--property", _PROPERTIES, "--", *UNITS.values()]
     try:
-        code, out, said = child.output(command, _SECONDS)
+        code, out, said = child.run_with_timeout(command, _SECONDS)
     except (OSError, child.ChildGoneError) as error:
         errors.append(f"systemctl: {error}")
         return []
@@ -65,7 +65,7 @@ def _has_program(program: str) -> bool:
 def _service(name: str, unit: Mapping[str, str]) -> Service:
     record = records.read(_KIND, name)
     keyring = name == "crash" and CRASH_KEYRING.is_file()
-    others = keyring and keyring_record.without(name, str(CRASH_KEYRING)) is not None
+    others = keyring and keyring_record.content_after_removal(name, str(CRASH_KEYRING)) is not None
     return Service(
         name=name,
         installed=unit.get("LoadState") == "loaded" or _has_program(name),

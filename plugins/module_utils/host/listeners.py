@@ -57,10 +57,10 @@ def _sockets(name: str) -> Iterator[tuple[str, tuple[str, int]]]:
             fields = line.split()
             address, _colon, port = fields[1].partition(":")
             if fields[3] == _LISTENS and int(port, 16) in PORTS:
-                yield fields[9], (readable(address), int(port, 16))
+                yield fields[9], (decode_address(address), int(port, 16))
 
 
-def readable(address: str) -> str:
+def decode_address(address: str) -> str:
     """Convert an address from the form in /proc/net/tcp to the usual form, such as 10.1.2.3."""
     words = [address[at : at + _WORD] for at in range(0, len(address), _WORD)]
     raw = b"".join(int(word, 16).to_bytes(4, sys.byteorder) for word in words)

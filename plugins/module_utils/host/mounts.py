@@ -34,7 +34,7 @@ def is_tmpfs(folder: str) -> bool:
     return bool(kinds) and kinds[-1] == "tmpfs"
 
 
-def below(folder: str) -> list[str]:
+def mount_points_in(folder: str) -> list[str]:
     """List what is mounted on the folder or anywhere inside it."""
     prefix = f"{folder.rstrip('/')}/"
     return [mount.folder for mount in observe() if f"{mount.folder}/".startswith(prefix)]

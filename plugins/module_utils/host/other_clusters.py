@@ -95,17 +95,17 @@ def _list_folder(folder: Path) -> list[Path]:
         return []
 
 
-def _add_cephadm_unit(known: dict[str, set[str]], unit: str) -> None:
+def _add_cephadm_unit(daemons_by_fsid: dict[str, set[str]], unit: str) -> None:
     match = _CEPHADM_UNIT.fullmatch(unit)
     if match:
-        known.setdefault(match[1], set()).add(match[2])
+        daemons_by_fsid.setdefault(match[1], set()).add(match[2])
 
 
 def _active_units(patterns: list[str], errors: list[str]) -> list[str]:
     if not patterns:
         return []
     try:
-        return unit_states.active(patterns)
+        return unit_states.active_names(patterns)
     except unit_states.UnitsError as error:
         errors.append(str(error))
         return []
@@ -124,7 +124,7 @@ def _find_ceph_ansible(errors: list[str]) -> Iterator[OtherCluster]:
         f"{one.name}.{daemon_id}"
         for one in types
         for folder in _list_folder(DATA / one.folder)
-        if (daemon_id := daemon_types.id_in(folder.name, one.data(daemon_types.ANY)))
+        if (daemon_id := daemon_types.extract_id(folder.name, one.data(daemon_types.ANY)))
         and _list_folder(folder)
     }
     if daemons:

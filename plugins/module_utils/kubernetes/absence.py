@@ -32,11 +32,11 @@ if TYPE_CHECKING:
 _KEPT = "keep"
 
 
-def take_away(
+def remove_daemons(
     api: Api,
     cluster: Cluster,
     daemons: Sequence[Mapping[str, Any]],
-    wait: float,
+    timeout: float,
     *,
     check: bool = False,
 ) -> list[str]:
@@ -55,11 +55,13 @@ def take_away(
     gone = [str(one["id"]) for one in daemons if one["type"] == "mon" and not _keeps_data(one)]
     if gone:
         done += _forget_mons(api, cluster, gone)
-    kubernetes_api.until(lambda: not _pods(api, cluster, daemons), wait)
+    kubernetes_api.wait_until(lambda: not _pods(api, cluster, daemons), timeout)
     return done
 
 
-def beside(api: Api, cluster: Cluster, node: str, *, check: bool = False) -> list[str]:
+def remove_node_services(
+    api: Api, cluster: Cluster, node: str, *, check: bool = False
+) -> list[str]:
     """Delete the node's crash collector and metrics exporter if the cluster is being deleted.
 
     Return the actions taken.
@@ -84,7 +86,7 @@ def _objects(daemon: Mapping[str, Any]) -> list[tuple[str, str]]:
     found = [("Deployment", name)]
     if kind == "mon" and not _keeps_data(daemon):
         found.append(("Service", name))
-    if secret := daemon_types.of(kind).secret(daemon_id):
+    if secret := daemon_types.by_name(kind).secret(daemon_id):
         found.append(("Secret", secret))
     return found
 
@@ -93,13 +95,15 @@ def _forget_mons(api: Api, cluster: Cluster, names: Sequence[str]) -> list[str]:
     stored = api.get("ConfigMap", kubernetes_identity.ENDPOINTS)
     if stored is None:
         return []
-    found = kubernetes_identity.read_map(stored.get("data"))
+    found = kubernetes_identity.parse_mon_map(stored.get("data"))
     wanted = found.without(names)
     if wanted == found:
         return []
-    api.ensure(kubernetes_identity.endpoints(cluster, wanted))
-    api.ensure(kubernetes_identity.config(cluster, wanted))
-    told = kubernetes_csi_objects.follow(api, cluster, kubernetes_identity.mon_endpoints(wanted))
+    api.ensure(kubernetes_identity.endpoints_config_map(cluster, wanted))
+    api.ensure(kubernetes_identity.mon_host_secret(cluster, wanted))
+    told = kubernetes_csi_objects.update_mon_addresses(
+        api, cluster, kubernetes_identity.mon_endpoints(wanted)
+    )
     return [f"change ConfigMap {kubernetes_identity.ENDPOINTS}", *told]
 
 
@@ -107,4 +111,6 @@ def _pods(api: Api, cluster: Cluster, daemons: Sequence[Mapping[str, Any]]) -> l
     selectors = [
         kubernetes_cluster.selector(cluster, str(one["type"]), str(one["id"])) for one in daemons
     ]
-    return [pod for one in selectors for pod in api.list("Pod", kubernetes_cluster.as_text(one))]
+    return [
+        pod for one in selectors for pod in api.list("Pod", kubernetes_cluster.format_selector(one))
+    ]

@@ -32,13 +32,13 @@ _POD = ("hostNetwork", "priorityClassName", "nodeSelector", "topologySpreadConst
 _CONTAINER = ("image", "resources")
 
 
-def is_strange(live: Mapping[str, Any]) -> bool:
+def is_unmanaged(live: Mapping[str, Any]) -> bool:
     """Whether the Deployment is not yet managed by us: it lacks our `record` annotation."""
     notes = live["metadata"].get("annotations") or {}
     return kubernetes_cluster.RECORD not in notes
 
 
-def adopted(live: Mapping[str, Any], wanted: Object, kind: str) -> Object:
+def build_adopted_deployment(live: Mapping[str, Any], wanted: Object, kind: str) -> Object:
     """Return the existing Deployment with our annotations and owner. This restarts no pod.
 
     If its pod settings differ from the desired ones, an annotation marks the Deployment as
@@ -56,7 +56,7 @@ def adopted(live: Mapping[str, Any], wanted: Object, kind: str) -> Object:
     }
     metadata.pop("managedFields", None)
     kept = {key: value for key, value in live.items() if key not in ("metadata", "status")}
-    marked = kubernetes_drift.marked({**kept, "metadata": {"annotations": notes}})
+    marked = kubernetes_drift.with_last_applied({**kept, "metadata": {"annotations": notes}})
     return {
         **kept,
         "metadata": {
@@ -66,18 +66,18 @@ def adopted(live: Mapping[str, Any], wanted: Object, kind: str) -> Object:
     }
 
 
-def _last_applied_annotation(marked: Object) -> Object:
+def _last_applied_annotation(deployment: Object) -> Object:
     name = kubernetes_cluster.APPLIED
-    return {name: marked["metadata"]["annotations"][name]}
+    return {name: deployment["metadata"]["annotations"][name]}
 
 
-def differences(live: Mapping[str, Any], wanted: Object, kind: str) -> list[str]:
+def differences(live: Mapping[str, Any], wanted: Object, daemon_type: str) -> list[str]:
     """List the pod settings that differ between Rook's Deployment and the desired one.
 
     Settings that Rook adds by itself, such as tolerations, do not count.
     """
     held, asked = (one["spec"]["template"]["spec"] for one in (live, wanted))
-    daemons = [_container(one, kind) for one in (held, asked)]
+    daemons = [_container(one, daemon_type) for one in (held, asked)]
     affinity = [(one.get("affinity") or {}).get("nodeAffinity") for one in (held, asked)]
     pairs = {
         **{name: (held.get(name), asked.get(name)) for name in _POD},
@@ -89,15 +89,15 @@ def differences(live: Mapping[str, Any], wanted: Object, kind: str) -> list[str]
     return found + (["tolerations"] if missing else [])
 
 
-def _container(spec: Mapping[str, Any], kind: str) -> Mapping[str, Any]:
-    return next((one for one in spec["containers"] if one["name"] == kind), {})
+def _container(spec: Mapping[str, Any], daemon_type: str) -> Mapping[str, Any]:
+    return next((one for one in spec["containers"] if one["name"] == daemon_type), {})
 
 
 def _tolerations(spec: Mapping[str, Any]) -> list[Any]:
     return spec.get("tolerations") or []
 
 
-def _differ(one: Any, other: Any) -> bool:  # noqa: ANN401 - JSON
-    if not one or not other:
-        return bool(one) != bool(other)
-    return bool(kubernetes_drift.differences({"": one}, {"": other}))
+def _differ(live: Any, wanted: Any) -> bool:  # noqa: ANN401 - JSON
+    if not live or not wanted:
+        return bool(live) != bool(wanted)
+    return bool(kubernetes_drift.differences({"": live}, {"": wanted}))

@@ -162,7 +162,7 @@ class Api:
         Return "created", "changed", or "" for no change. The parameter `keep` lists spec fields
         that must not be updated, such as immutable fields. In check mode, nothing is written.
         """
-        marked = kubernetes_drift.marked(wanted)
+        marked = kubernetes_drift.with_last_applied(wanted)
         for attempt in range(_TRIES):
             live = self.get(wanted["kind"], wanted["metadata"]["name"])
             try:
@@ -174,13 +174,13 @@ class Api:
         raise AssertionError("the last attempt returns or raises")
 
     def _create_or_replace(
-        self, live: Object | None, marked: Object, keep: Iterable[str], *, check: bool
+        self, live: Object | None, wanted: Object, keep: Iterable[str], *, check: bool
     ) -> str:
         if live is None:
             if not check:
-                self.create(marked)
+                self.create(wanted)
             return "created"
-        body = merged(live, marked, keep)
+        body = merged(live, wanted, keep)
         if not kubernetes_drift.differences(live, body):
             return ""
         if not check:
@@ -247,18 +247,18 @@ def _fetch_all_pages(get: Callable[..., Any], **given: Any) -> Objects:  # noqa:
             return found
 
 
-def finish(module: AnsibleModule, reconciled: Callable[..., dict[str, Any]]) -> None:
+def run_and_exit(module: AnsibleModule, reconcile: Callable[..., dict[str, Any]]) -> None:
     """Run an Ansible module's main function, then exit the module with the result or error."""
     try:
-        module.exit_json(**reconciled(module.params, check=module.check_mode))
+        module.exit_json(**reconcile(module.params, check=module.check_mode))
     except (managed_file.HostError, KubernetesError) as error:
         module.fail_json(msg=str(error))
 
 
-def until(done: Callable[[], bool], seconds: float) -> bool:
+def wait_until(condition: Callable[[], bool], seconds: float) -> bool:
     """Poll until the condition is true. Return False if the timeout expires first."""
     end = time.monotonic() + seconds
-    while not done():
+    while not condition():
         if time.monotonic() >= end:
             return False
         time.sleep(_PAUSE)
@@ -285,13 +285,13 @@ def _client() -> Any:  # noqa: ANN401 - kubernetes.dynamic's
         else:
             library.config.load_incluster_config(client_configuration=settings)
         client = library.client.ApiClient(settings)
-        client.rest_client.request = limited(client.rest_client.request)
+        client.rest_client.request = with_timeout(client.rest_client.request)
         return library.dynamic.DynamicClient(client, cache_file=_NO_CACHE)
     except Exception as error:
         raise KubernetesError(f"the API server cannot be reached: {error}") from error
 
 
-def limited(request: Callable[..., Any]) -> Callable[..., Any]:
+def with_timeout(request: Callable[..., Any]) -> Callable[..., Any]:
     """Wrap an HTTP request function so that every call has a timeout.
 
     Without a timeout, the Kubernetes client would wait forever for a lost response.
@@ -304,15 +304,15 @@ def limited(request: Callable[..., Any]) -> Callable[..., Any]:
     return asked
 
 
-def _as_dict(found: Any) -> Object:  # noqa: ANN401 - kubernetes.dynamic's
-    return dict(found.to_dict())
+def _as_dict(response: Any) -> Object:  # noqa: ANN401 - kubernetes.dynamic's
+    return dict(response.to_dict())
 
 
 def _status(error: object) -> int:
     return int(getattr(error, "status", 0) or 0)
 
 
-def _api_error(what: str, error: Exception) -> KubernetesError:
+def _api_error(operation: str, error: Exception) -> KubernetesError:
     text = getattr(error, "summary", None)
     reason = text() if callable(text) else str(error)
-    return KubernetesError(f"{what}: {reason}")
+    return KubernetesError(f"{operation}: {reason}")

@@ -57,27 +57,27 @@ def budgets(cluster: Cluster, version: str, asked: Mapping[str, Any]) -> list[Ob
     ]
 
 
-def of_object(cluster: Cluster, version: str, daemon: Mapping[str, Any]) -> Object:
-    """Return the PodDisruptionBudget for the daemons of a CephFilesystem or CephObjectStore.
+def mds_or_rgw_budget(cluster: Cluster, api_version: str, daemon: Mapping[str, Any]) -> Object:
+    """Return the PodDisruptionBudget for a CephFilesystem's or CephObjectStore's daemons.
 
-    `cluster` must come from `Cluster.seen_by(daemon)`. The budget's minAvailable is
-    `daemon["object"]["staying"]`.
+    Its minAvailable is `daemon["object"]["staying"]`. Pass the result of
+    `Cluster.seen_by(daemon)` as `cluster`, so that the filesystem or store owns the budget.
     """
     return {
-        "apiVersion": version,
+        "apiVersion": api_version,
         "kind": kubernetes_cluster.BUDGET,
         "metadata": cluster.metadata(f"{kubernetes_cluster.app(daemon['type'])}-{cluster.name}"),
         "spec": {
             "minAvailable": int(daemon["object"].get("staying") or 0),
-            "selector": {"matchLabels": kubernetes_cluster.of_object(cluster)},
+            "selector": {"matchLabels": kubernetes_cluster.owner_label(cluster)},
         },
     }
 
 
-def _blocking_budget(cluster: Cluster, version: str, level: str, domain: str) -> Object:
+def _blocking_budget(cluster: Cluster, api_version: str, level: str, domain: str) -> Object:
     labels = {"app": DEFAULT, f"topology-location-{level}": domain}
     return {
-        "apiVersion": version,
+        "apiVersion": api_version,
         "kind": kubernetes_cluster.BUDGET,
         "metadata": cluster.metadata(_name(level, domain)),
         "spec": {"maxUnavailable": 0, "selector": {"matchLabels": labels}},
@@ -90,16 +90,16 @@ def _name(level: str, domain: str) -> str:
     If the domain's name is not valid in a Kubernetes name, its hash is used instead.
     """
     low, template = domain.lower(), f"{DEFAULT}-{level}-{{}}"
-    return kubernetes_cluster.named(template, low, _LONGEST)
+    return kubernetes_cluster.object_name(template, low, _LONGEST)
 
 
-def is_of_osds(name: str) -> bool:
+def is_osd_budget(name: str) -> bool:
     return name == DEFAULT or name.startswith(f"{DEFAULT}-")
 
 
-def state(
+def drain_config_map(
     cluster: Cluster,
-    asked: Mapping[str, Any],
+    drain_settings: Mapping[str, Any],
     record: str,
     live: Mapping[str, Any] | None,
     now: str,
@@ -109,11 +109,11 @@ def state(
     If the existing ConfigMap names the same domain, its start time is reused. Otherwise the start
     time is the current time.
     """
-    draining = str(asked.get("draining") or "")
+    draining = str(drain_settings.get("draining") or "")
     before = (live or {}).get("data") or {}
     same = before.get(_DRAINING) == draining
     since = (before.get(_SINCE) or now) if same else now
-    made = [one["metadata"]["name"] for one in budgets(cluster, "", asked)]
+    made = [one["metadata"]["name"] for one in budgets(cluster, "", drain_settings)]
     return {
         "apiVersion": "v1",
         "kind": "ConfigMap",
@@ -121,13 +121,13 @@ def state(
         "data": {
             _DRAINING: draining,
             _SINCE: since if draining else "",
-            _NOOUT: "true" if asked.get("noout") else "",
+            _NOOUT: "true" if drain_settings.get("noout") else "",
             _MADE: ",".join(made),
         },
     }
 
 
-def told(
+def report_state(
     live: Mapping[str, Any] | None, budgets: Mapping[str, Mapping[str, Any]], now: float
 ) -> Object:
     """Report the state of the OSDs' PodDisruptionBudgets.
@@ -136,16 +136,18 @@ def told(
     """
     held = (live or {}).get("data") or {}
     names = [name for name in str(held.get(_MADE) or "").split(",") if name]
-    complaints = kubernetes_drift.complaints(kubernetes_cluster.BUDGET, names, budgets)
+    complaints = kubernetes_drift.describe_missing_or_edited(
+        kubernetes_cluster.BUDGET, names, budgets
+    )
     drifted = complaints if kubernetes_cluster.record(live) else []
     notes = {
         "draining": str(held.get(_DRAINING) or ""),
         "seconds": str(_age(held.get(_SINCE), now)),
         "noout": str(held.get(_NOOUT) or ""),
     }
-    return {**kubernetes_report.service(NAME, live, drifted), "notes": notes}
+    return {**kubernetes_report.service_facts(NAME, live, drifted), "notes": notes}
 
 
 def _age(text: object, now: float) -> int:
-    since = kubernetes_cluster.moment(text)
+    since = kubernetes_cluster.parse_timestamp(text)
     return max(0, int(now - since)) if since else 0

@@ -28,7 +28,7 @@ _TOOLS = "CEPH_ORCHESTRATOR_TOOLS_DIR"
 """The folder in which Rook's tools look for the configuration, if they are used."""
 
 
-def write(fsid: str, hosts: str, user: str, key: str, namespace: str = "") -> str:
+def write(fsid: str, mon_host: str, user: str, key: str, namespace: str = "") -> str:
     """Write ceph.conf to the path in CEPH_CONF, and the keyring to the same folder.
 
     If CEPH_CONF, the fsid or the key is empty, write nothing and return "". If a namespace is
@@ -38,20 +38,24 @@ def write(fsid: str, hosts: str, user: str, key: str, namespace: str = "") -> st
     path = os.environ.get(_VARIABLE, "")
     if not path or not (fsid and key):
         return ""
-    _write_conf_and_keyring(Path(path), Path(path).with_name("keyring"), (fsid, hosts, user, key))
+    _write_conf_and_keyring(
+        Path(path), Path(path).with_name("keyring"), (fsid, mon_host, user, key)
+    )
     tools = os.environ.get(_TOOLS, "")
     if tools and namespace:
         folder = Path(tools) / namespace
         keys = folder / "client.admin.keyring"
-        _write_conf_and_keyring(folder / f"{namespace}.config", keys, (fsid, hosts, user, key))
+        _write_conf_and_keyring(folder / f"{namespace}.config", keys, (fsid, mon_host, user, key))
     return path
 
 
-def _write_conf_and_keyring(path: Path, keys: Path, told: tuple[str, str, str, str]) -> None:
-    fsid, hosts, user, key = told
+def _write_conf_and_keyring(
+    path: Path, keyring_path: Path, connection_settings: tuple[str, str, str, str]
+) -> None:
+    fsid, hosts, user, key = connection_settings
     path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-    text = kubernetes_identity.conf(fsid, hosts, str(keys))
-    for target, content in ((keys, keyring.render(user, key)), (path, text)):
+    text = kubernetes_identity.render_conf(fsid, hosts, str(keyring_path))
+    for target, content in ((keyring_path, keyring.render(user, key)), (path, text)):
         if managed_file.read(str(target)) != content:
             _write_private_file(target, content)
 
@@ -87,7 +91,7 @@ class Stored:
         return []
 
 
-def from_secrets(
+def load_and_write_conf(
     api: Api | Stored,
 ) -> tuple[kubernetes_identity.Identity, kubernetes_identity.MonMap]:
     """Read the cluster's identity (fsid and keys) and its mon endpoints from Kubernetes.
@@ -99,16 +103,16 @@ def from_secrets(
     if stored and not found.user_key:
         given = api.get("Secret", kubernetes_identity.CREDENTIALS)
         found = kubernetes_identity.with_credentials(found, given)
-    mons = mon_map(api)
+    mons = read_mon_map(api)
     namespace = str(((stored or {}).get("metadata") or {}).get("namespace") or "")
     hosts = kubernetes_identity.mon_host(mons)
     write(found.fsid, hosts, found.user, found.user_key, namespace)
     return found, mons
 
 
-def mon_map(api: Api | Stored) -> kubernetes_identity.MonMap:
+def read_mon_map(api: Api | Stored) -> kubernetes_identity.MonMap:
     """Read the mons from their endpoints ConfigMap, or from their Deployments if it is missing."""
     stored = api.get("ConfigMap", kubernetes_identity.ENDPOINTS)
     if stored is not None:
-        return kubernetes_identity.read_map(stored.get("data"))
-    return kubernetes_identity.recovered(api.list("Deployment", "app=rook-ceph-mon"))
+        return kubernetes_identity.parse_mon_map(stored.get("data"))
+    return kubernetes_identity.recover_mon_map(api.list("Deployment", "app=rook-ceph-mon"))

@@ -67,11 +67,11 @@ class Cluster:
     operator: Mapping[str, Any] = field(default_factory=dict)
 
     def seen_by(self, daemon: Mapping[str, Any]) -> Cluster:
-        """Return a copy of the cluster with the owner and the pod settings of the given daemon.
+        """Return a copy of the cluster for building the objects of an MDS or RGW daemon.
 
-        An MDS belongs to a CephFilesystem, and an RGW gateway to a CephObjectStore.
-        `daemon["object"]` has that resource's kind, name, uid and pod settings, which replace those
-        of the CephCluster. For a daemon without `object`, return the cluster unchanged.
+        Such a daemon belongs to a CephFilesystem or a CephObjectStore, which `daemon["object"]`
+        describes. The copy has the kind, name, uid and pod settings of that resource. If the daemon
+        has no field `object`, return the cluster unchanged.
         """
         found = daemon.get("object")
         if not found:
@@ -84,10 +84,10 @@ class Cluster:
             spec={**self.spec, **self._sections(str(daemon["type"]), found.get("settings") or {})},
         )
 
-    def _sections(self, kind: str, given: Mapping[str, Any]) -> Object:
+    def _sections(self, daemon_type: str, pod_settings: Mapping[str, Any]) -> Object:
         """Convert the pod settings of an MDS or RGW daemon into sections of a CephCluster spec."""
         own = {
-            section: {kind: given.get(name) or {}}
+            section: {daemon_type: pod_settings.get(name) or {}}
             for section, name in (
                 ("placement", "placement"),
                 ("labels", "labels"),
@@ -95,8 +95,8 @@ class Cluster:
                 ("priorityClassNames", "priorityClassName"),
             )
         }
-        resources = {**self.section("resources"), kind: given.get("resources") or {}}
-        probes = {name: {kind: given.get(name) or {}} for name in _PROBES}
+        resources = {**self.section("resources"), daemon_type: pod_settings.get("resources") or {}}
+        probes = {name: {daemon_type: pod_settings.get(name) or {}} for name in _PROBES}
         return {**own, "resources": resources, "healthCheck": probes}
 
     def section(self, *path: str) -> Mapping[str, Any]:
@@ -195,7 +195,7 @@ def parse(raw: Mapping[str, Any]) -> Cluster:
     )
 
 
-def pinned(pod: Mapping[str, Any]) -> str:
+def pinned_node(pod: Mapping[str, Any]) -> str:
     """Return the node name in the pod's nodeSelector, or "" if it has no nodeSelector.
 
     Use the value of the standard hostname label, or else of the selector's first label.
@@ -213,14 +213,14 @@ def record(live: Mapping[str, Any] | None) -> str:
     return str((metadata.get("annotations") or {}).get(RECORD) or "")
 
 
-def is_left_alone(live: Mapping[str, Any] | None) -> bool:
+def has_do_not_reconcile(live: Mapping[str, Any] | None) -> bool:
     """Whether the Kubernetes object has Rook's `do-not-reconcile` label or annotation."""
     metadata = (live or {}).get("metadata") or {}
     marks = {**(metadata.get("labels") or {}), **(metadata.get("annotations") or {})}
     return LEFT_ALONE in marks
 
 
-def moment(text: object) -> float:
+def parse_timestamp(text: object) -> float:
     """Convert a Kubernetes timestamp to Unix time. Return 0 if `text` is not a timestamp."""
     try:
         return datetime.strptime(str(text), _TIME).timestamp()  # noqa: DTZ007 - _TIME has a zone
@@ -228,7 +228,7 @@ def moment(text: object) -> float:
         return 0.0
 
 
-def as_text(labels: Mapping[str, str]) -> str:
+def format_selector(labels: Mapping[str, str]) -> str:
     """Format `labels` as a label selector, such as `app=rook-ceph-mon,mon=a`."""
     return ",".join(f"{key}={value}" for key, value in sorted(labels.items()))
 
@@ -238,10 +238,10 @@ def app(kind: str) -> str:
 
 
 def deployment_name(kind: str, daemon_id: str) -> str:
-    return daemon_types.of(kind).deployment(daemon_id)
+    return daemon_types.by_name(kind).deployment(daemon_id)
 
 
-def named(template: str, node: str, limit: int = _NAME_LIMIT) -> str:
+def object_name(template: str, node: str, limit: int = _NAME_LIMIT) -> str:
     """Build the name of a Kubernetes object by inserting a node name into a template.
 
     If the result is too long or invalid, insert a hash of the node name instead, as Rook does. For
@@ -256,7 +256,7 @@ def named(template: str, node: str, limit: int = _NAME_LIMIT) -> str:
 def selector(cluster: Cluster, kind: str, daemon_id: str) -> dict[str, str]:
     """Return the selector labels of a daemon's Deployment. The selector is immutable."""
     found = {"app": app(kind), "rook_cluster": cluster.namespace}
-    daemon_id = label(kind, daemon_id)
+    daemon_id = id_to_label(kind, daemon_id)
     if kind == "osd":
         return {**found, "ceph-osd-id": daemon_id}
     more = {"mon": {"mon_cluster": cluster.namespace}, "mgr": {"instance": daemon_id}}
@@ -265,11 +265,11 @@ def selector(cluster: Cluster, kind: str, daemon_id: str) -> dict[str, str]:
         kind: daemon_id,
         "ceph_daemon_id": daemon_id,
         **more.get(kind, {}),
-        **of_object(cluster),
+        **owner_label(cluster),
     }
 
 
-def label(kind: str, daemon_id: str) -> str:
+def id_to_label(kind: str, daemon_id: str) -> str:
     """Return the label value that identifies a daemon. Usually this is `daemon_id`.
 
     RGW gateways use their object store's name, as in Rook: `my.store.a` becomes `my-store`.
@@ -277,12 +277,16 @@ def label(kind: str, daemon_id: str) -> str:
     return daemon_id.rpartition(".")[0].replace(".", "-") if kind == "rgw" else daemon_id
 
 
-def labelled(kind: str, name: str) -> str:
+def label_to_id(daemon_type: str, label_value: str) -> str:
     """Convert a daemon's label value to its id. For RGW, `my-store` becomes `my.store.a`."""
-    return f"{name.replace('-', '.')}.a" if kind == "rgw" and name else name
+    return (
+        f"{label_value.replace('-', '.')}.a"
+        if daemon_type == "rgw" and label_value
+        else label_value
+    )
 
 
-def of_object(cluster: Cluster) -> dict[str, str]:
+def owner_label(cluster: Cluster) -> dict[str, str]:
     """Return the label that selects all daemons of a CephFilesystem or CephObjectStore.
 
     Return {} if `cluster.kind` is CephCluster.
@@ -292,7 +296,7 @@ def of_object(cluster: Cluster) -> dict[str, str]:
 
 def labels(cluster: Cluster, kind: str, daemon_id: str) -> dict[str, str]:
     """Return the labels that all daemons have. Some types add more."""
-    name = label(kind, daemon_id)
+    name = id_to_label(kind, daemon_id)
     return {
         **selector(cluster, kind, daemon_id),
         "ceph_daemon_id": name,
@@ -308,7 +312,7 @@ def labels(cluster: Cluster, kind: str, daemon_id: str) -> dict[str, str]:
     }
 
 
-def given(cluster: Cluster, section: str, kind: str) -> dict[str, str]:
+def labels_or_annotations(cluster: Cluster, section: str, kind: str) -> dict[str, str]:
     """Return the labels or annotations that the manifest has for one type of daemon.
 
     A value for this daemon type overrides the value under the key `all`.

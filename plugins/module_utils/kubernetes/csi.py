@@ -47,21 +47,21 @@ def secret_name(entity: str) -> str:
     return base.replace("client.", "rook-", 1) if base.startswith(_PREFIX) else ""
 
 
-def user(entity: str, key: str) -> dict[str, str]:
+def user_secret_data(entity: str, key: str) -> dict[str, str]:
     """Return the Secret data for the Ceph user of a CSI driver."""
     return {"userID": entity.replace("client.", "", 1), "userKey": key}
 
 
-def is_held(held: Mapping[str, str], entity: str, key: str) -> bool:
+def secret_has_user(secret_data: Mapping[str, str], entity: str, key: str) -> bool:
     """Whether the existing Secret data already contains this Ceph user and key.
 
     Also true if Rook has rotated the user, for example from `csi-rbd-node` to `csi-rbd-node.1`.
     """
-    wanted = user(entity, key)
-    return held == wanted or held.get("userID", "").startswith(f"{wanted['userID']}.")
+    wanted = user_secret_data(entity, key)
+    return secret_data == wanted or secret_data.get("userID", "").startswith(f"{wanted['userID']}.")
 
 
-def entries(cluster: Cluster, mons: Sequence[str]) -> str:
+def cluster_config_json(cluster: Cluster, mons: Sequence[str]) -> str:
     """Return the JSON text that tells the CSI drivers how to reach the cluster.
 
     `mons` has the mons' addresses in the form `host:port`.
@@ -70,7 +70,7 @@ def entries(cluster: Cluster, mons: Sequence[str]) -> str:
         "clusterID": cluster.namespace,
         "monitors": list(mons),
         "namespace": cluster.namespace,
-        "cephFS": mounting(cluster),
+        "cephFS": mount_options(cluster),
     }
     affinity = read_affinity(cluster)
     if affinity:
@@ -103,7 +103,7 @@ _LABELS = (
 """Rook's node labels for levels of the CRUSH map."""
 
 
-def mounting(cluster: Cluster) -> dict[str, str]:
+def mount_options(cluster: Cluster) -> dict[str, str]:
     """Return the CephFS mount options for the CSI driver.
 
     If the mons accept only msgr2, the default kernel options set `ms_mode`. Without `ms_mode`, the
@@ -130,7 +130,7 @@ def _merged_config_json(
     entry with its clusterID exists. All entries of this cluster get the given mon addresses.
     Entries of other clusters do not change.
     """
-    own = json.loads(entries(cluster, mons))
+    own = json.loads(cluster_config_json(cluster, mons))
     others = [
         {**one, "monitors": list(mons)} if one.get("namespace") == cluster.namespace else one
         for one in _parse_entries((live or {}).get("data") or {})
@@ -147,7 +147,7 @@ def _parse_entries(data: Mapping[str, str]) -> list[Object]:
     return [one for one in found if hasattr(one, "items")] if isinstance(found, list) else []
 
 
-def config(
+def config_map(
     cluster: Cluster, mons: Sequence[str], record: str = "", live: Mapping[str, Any] | None = None
 ) -> Object:
     """Return the ConfigMap that tells the CSI drivers' pods how to reach the cluster.
@@ -163,7 +163,7 @@ def config(
     }
 
 
-def told(
+def report_state(
     cluster: Cluster,
     mons: Sequence[str],
     live: Mapping[str, Any] | None,
@@ -178,9 +178,9 @@ def told(
     """
     record = kubernetes_cluster.record(live)
     drifted = []
-    if live and record and not kubernetes_cluster.is_left_alone(live):
-        differing = kubernetes_drift.unlike(live, config(cluster, mons, record, live))
+    if live and record and not kubernetes_cluster.has_do_not_reconcile(live):
+        differing = kubernetes_drift.paths_to_update(live, config_map(cluster, mons, record, live))
         drifted = [f"ConfigMap {CONFIG} differs: {', '.join(differing)}"] if differing else []
         drifted += others
     keyring = all(name in secrets for name in SECRETS)
-    return kubernetes_report.service(NAME, live, drifted, keyring=keyring)
+    return kubernetes_report.service_facts(NAME, live, drifted, keyring=keyring)

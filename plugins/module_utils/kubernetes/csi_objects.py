@@ -39,11 +39,11 @@ _AFFINITY = "readAffinity"
 _PROVISIONERS = {"cephFs": "rook-csi-cephfs-provisioner", "rbd": "rook-csi-rbd-provisioner"}
 
 
-def held(api: Api, cluster: Cluster) -> Held:
+def read_existing(api: Api, cluster: Cluster) -> Held:
     """Return the existing CephConnections, ClientProfiles and CephRBDMirrors, by kind.
 
-    The value is None for a kind that is not installed or that we may not read. If that kind is
-    CephConnection, the whole result is {}.
+    A kind is unavailable if it is not installed or if we may not read it. Its value is then
+    None. If CephConnection is unavailable, return {}.
     """
     place = api.elsewhere(cluster.operator_namespace)
     connections = place.custom(VERSION, PLURALS[CONNECTION], "")
@@ -64,7 +64,7 @@ def write(
     With `new=False`, only existing resources are updated, and none are created.
     """
     place, done = api.elsewhere(cluster.operator_namespace), []
-    for one in differing(cluster, mons, held(api, cluster)):
+    for one in resources_to_write(cluster, mons, read_existing(api, cluster)):
         is_new = "uid" not in one["metadata"]
         if is_new and not new:
             continue
@@ -74,7 +74,7 @@ def write(
     return done
 
 
-def follow(api: Api, cluster: Cluster, mons: Sequence[str]) -> list[str]:
+def update_mon_addresses(api: Api, cluster: Cluster, mons: Sequence[str]) -> list[str]:
     """Write changed mon addresses to the existing CephConnection. Return the actions taken.
 
     API errors are ignored, so that they do not stop the work on the mons. The next fact gathering
@@ -86,11 +86,10 @@ def follow(api: Api, cluster: Cluster, mons: Sequence[str]) -> list[str]:
         return []
 
 
-def differing(cluster: Cluster, mons: Sequence[str], there: Held) -> list[Object]:
-    """Return the CSI resources (CephConnection, ClientProfile) that must be created or updated.
+def resources_to_write(cluster: Cluster, mons: Sequence[str], there: Held) -> list[Object]:
+    """Return each CephConnection or ClientProfile that must be created or updated.
 
-    The last argument has the existing resources. Spec fields that we do not set are preserved, such
-    as Rook's mirroring settings.
+    Spec fields that we do not set are preserved, such as Rook's mirroring settings.
     """
     found = []
     for wanted in (_connection(cluster, mons, there.get(MIRROR) or ()), _profile(cluster)):
@@ -105,21 +104,24 @@ def differing(cluster: Cluster, mons: Sequence[str], there: Held) -> list[Object
     return found
 
 
-def told(cluster: Cluster, mons: Sequence[str], there: Held) -> list[str]:
+def drift_messages(cluster: Cluster, mons: Sequence[str], there: Held) -> list[str]:
     """Return a message for each missing or outdated CephConnection or ClientProfile."""
     return [
         f"{one['kind']} {one['metadata']['name']}: {_describe_drift(one, there)}"
-        for one in differing(cluster, mons, there)
+        for one in resources_to_write(cluster, mons, there)
     ]
 
 
-def _describe_drift(wanted: Object, there: Held) -> str:
+def _describe_drift(wanted: Object, existing: Held) -> str:
     name = wanted["metadata"]["name"]
-    live = [one for one in there[wanted["kind"]] or () if one["metadata"]["name"] == name]
+    live = [one for one in existing[wanted["kind"]] or () if one["metadata"]["name"] == name]
     if not live:
         return "missing"
     specs = ({"spec": one.get("spec")} for one in (live[0], wanted))
-    return f"differs: {kubernetes_drift.told(kubernetes_drift.differences(*specs) or ['spec'])}"
+    return (
+        "differs: "
+        f"{kubernetes_drift.summarize_paths(kubernetes_drift.differences(*specs) or ['spec'])}"
+    )
 
 
 def _merge_spec(live: Mapping[str, Any], wanted: Object) -> Object:
@@ -133,11 +135,11 @@ def _merge_spec(live: Mapping[str, Any], wanted: Object) -> Object:
     return {**wanted, "metadata": metadata, "spec": _deep_merge(before, wanted["spec"])}
 
 
-def _deep_merge(before: Any, ours: Any) -> Any:  # noqa: ANN401 - JSON
-    if not (hasattr(before, "items") and hasattr(ours, "items")):
-        return ours
-    mine = {key: _deep_merge(before.get(key), value) for key, value in ours.items()}
-    return {**before, **mine}
+def _deep_merge(existing: Any, wanted: Any) -> Any:  # noqa: ANN401 - JSON
+    if not (hasattr(existing, "items") and hasattr(wanted, "items")):
+        return wanted
+    mine = {key: _deep_merge(existing.get(key), value) for key, value in wanted.items()}
+    return {**existing, **mine}
 
 
 def _connection(
@@ -164,7 +166,8 @@ def _profile(cluster: Cluster) -> Object:
         for kind, name in _PROVISIONERS.items()
     }
     mounting = {
-        name: _parse_mount_options(text) for name, text in kubernetes_csi.mounting(cluster).items()
+        name: _parse_mount_options(text)
+        for name, text in kubernetes_csi.mount_options(cluster).items()
     }
     spec = {
         "cephConnectionRef": {"name": cluster.namespace},

@@ -105,41 +105,46 @@ class Known:
 
     def has_alone(self, kind: str, name: str) -> bool:
         """Whether any Deployment of this daemon is marked `do-not-reconcile`."""
-        return (kind, name) in kubernetes_maintenance.held(self.deployments)
+        return (kind, name) in kubernetes_maintenance.find_in_deployments(self.deployments)
 
     @property
     def daemons(self) -> Sequence[Mapping[str, Any]]:
         """Return one Deployment for each daemon."""
-        return kubernetes_maintenance.daemons(self.deployments)
+        return kubernetes_maintenance.one_deployment_per_daemon(self.deployments)
 
 
-def of_node(known: Known, node: str, *, first: bool) -> list[Object]:
-    """List the daemons on a node. For the first node, also list the daemons that have no node."""
+def list_on_node(snapshot: Known, node: str, *, first: bool) -> list[Object]:
+    """List the daemons on a node.
+
+    A daemon that has no node must also appear in one report. It is listed with the first node.
+    """
     found = [
-        _daemon_report(known, kind, one)
-        for one in known.daemons
+        _daemon_report(snapshot, kind, one)
+        for one in snapshot.daemons
         for kind in [kind_of(one)]
-        if kind and (_node(known, one, kind) or (node if first else "")) == node
+        if kind and (_node(snapshot, one, kind) or (node if first else "")) == node
     ]
     there = {(one["type"], one["id"]) for one in found}
     found += [
-        one for one in _mons_without_deployment(known, node) if ("mon", one["id"]) not in there
+        one for one in _mons_without_deployment(snapshot, node) if ("mon", one["id"]) not in there
     ]
     return sorted(found, key=lambda one: (one["type"], len(one["id"]), one["id"]))
 
 
-def stranded(known: Known, nodes: Collection[str]) -> list[Object]:
+def osds_outside_nodes(snapshot: Known, nodes: Collection[str]) -> list[Object]:
     """List the OSDs that are on none of the given nodes, and so appear in no node's report."""
-    found = [one for one in known.daemons if kind_of(one) == "osd"]
+    found = [one for one in snapshot.daemons if kind_of(one) == "osd"]
     return [
-        _daemon_report(known, "osd", one) for one in found if _node(known, one, "osd") not in nodes
+        _daemon_report(snapshot, "osd", one)
+        for one in found
+        if _node(snapshot, one, "osd") not in nodes
     ]
 
 
-def data_dirs(known: Known) -> list[str]:
+def data_dirs(snapshot: Known) -> list[str]:
     """List the dataDirHostPath folders that the mons use, based on their Deployments."""
     found = set()
-    for one in known.deployments:
+    for one in snapshot.deployments:
         end = f"/mon-{id_of(one)}/data"
         volumes = (_pod_spec(one).get("volumes") or []) if kind_of(one) == "mon" else []
         paths = [str((volume.get("hostPath") or {}).get("path") or "") for volume in volumes]
@@ -147,24 +152,24 @@ def data_dirs(known: Known) -> list[str]:
     return sorted(found)
 
 
-def _node(known: Known, deployment: Mapping[str, Any], kind: str) -> str:
+def _node(snapshot: Known, deployment: Mapping[str, Any], kind: str) -> str:
     """Return the daemon's node.
 
     A mon or an OSD always stays on one node. A mgr belongs to the node where its pod runs now.
     """
-    pinned = kubernetes_cluster.pinned(_pod_spec(deployment))
+    pinned = kubernetes_cluster.pinned_node(_pod_spec(deployment))
     if pinned:
         return pinned
     if kind == "mon":
-        mon = known.mons.mons.get(id_of(deployment))
+        mon = snapshot.mons.mons.get(id_of(deployment))
         return mon.node if mon else ""
     wanted = deployment["spec"]["selector"]["matchLabels"]
-    placed = [one for one in known.pods if _matches(one, wanted) and _pod_node_name(one)]
+    placed = [one for one in snapshot.pods if _matches(one, wanted) and _pod_node_name(one)]
     running = sorted(placed, key=_is_terminating)
     if kind in kubernetes_cluster.OF_OBJECTS:
         # If its node is gone, report the daemon with the first node, so it does not seem missing.
         found = _pod_node_name(running[0]) if running else ""
-        return found if found in known.nodes else ""
+        return found if found in snapshot.nodes else ""
     notes = deployment["metadata"].get("annotations") or {}
     return _pod_node_name(running[0]) if running else str(notes.get(kubernetes_cluster.HOST) or "")
 
@@ -191,81 +196,85 @@ def _pod_spec(deployment: Mapping[str, Any]) -> Mapping[str, Any]:
     return found if isinstance(found, dict) else {}
 
 
-def _mons_without_deployment(known: Known, node: str) -> Iterator[Object]:
+def _mons_without_deployment(snapshot: Known, node: str) -> Iterator[Object]:
     """Report the node's mons that are in the endpoints ConfigMap but have no Deployment.
 
     Skip mons that were never in quorum. Exception: report them during cluster deletion, because
     they may have left a store on the node.
     """
-    made = {id_of(one) for one in known.deployments if kind_of(one) == "mon"}
-    for mon in known.mons.mons.values():
-        counted = known.cluster.deleting or _was_ever_in_quorum(known, mon.name)
+    made = {id_of(one) for one in snapshot.deployments if kind_of(one) == "mon"}
+    for mon in snapshot.mons.mons.values():
+        counted = snapshot.cluster.deleting or _was_ever_in_quorum(snapshot, mon.name)
         if mon.node == node and mon.name not in made and counted:
             yield _mon_report(
-                {**_empty_report("mon", mon.name), "data": True, "active": MISSING}, known
+                {**_empty_report("mon", mon.name), "data": True, "active": MISSING}, snapshot
             )
 
 
-def _was_ever_in_quorum(known: Known, mon: str) -> bool:
+def _was_ever_in_quorum(snapshot: Known, mon: str) -> bool:
     """Whether a mon was ever in quorum, or may have been.
 
-    An entry in the endpoints ConfigMap is no proof, because mons are listed there before they are
-    created. If the cluster exists, but Ceph does not answer and no quorum was recorded, return True
-    for every mon.
+    There are two proofs: the mon is in Ceph's monmap, or its id is at most maxMonId. If an
+    existing cluster gives us neither a monmap nor a maxMonId, return True for every mon.
+
+    An entry in the endpoints ConfigMap is no proof, because mons are listed there before they
+    are created.
     """
-    if _is_member(known, mon) or letters.place(mon) <= known.mons.highest:
+    if _is_member(snapshot, mon) or letters.place(mon) <= snapshot.mons.highest:
         return True
-    return known.formed and not known.members and not known.mons.formed
+    return snapshot.formed and not snapshot.members and not snapshot.mons.formed
 
 
-def _is_member(known: Known, mon: str) -> bool:
-    return any(one["name"] == mon for one in known.members)
+def _is_member(snapshot: Known, mon: str) -> bool:
+    return any(one["name"] == mon for one in snapshot.members)
 
 
-def _max_mon_id_drift(known: Known, mon: str) -> list[str]:
+def _max_mon_id_drift(snapshot: Known, mon: str) -> list[str]:
     """Return a drift message if the mon is in Ceph's monmap but its id is above maxMonId.
 
     This happens after an interrupted run. Unless maxMonId is corrected, a new mon could reuse the
     id.
     """
-    noted = letters.place(mon) <= known.mons.highest
-    if noted or not _is_member(known, mon):
+    noted = letters.place(mon) <= snapshot.mons.highest
+    if noted or not _is_member(snapshot, mon):
         return []
     return [f"ConfigMap {kubernetes_identity.ENDPOINTS}: mon.{mon} is above maxMonId"]
 
 
-def _daemon_report(known: Known, kind: str, deployment: Mapping[str, Any]) -> Object:
+def _daemon_report(snapshot: Known, kind: str, deployment: Mapping[str, Any]) -> Object:
     name = id_of(deployment)
     notes = deployment["metadata"].get("annotations") or {}
-    edited = kubernetes_drift.edited(deployment)
+    edited = kubernetes_drift.edited_paths(deployment)
     settings = notes.get(kubernetes_cluster.SETTINGS)
-    wanted = kubernetes_pod.settings(known.cluster, kind, held=str(settings or ""))
+    wanted = kubernetes_pod.settings_hash(snapshot.cluster, kind, held=str(settings or ""))
     outdated = settings is not None and settings != wanted
-    alone = known.has_alone(kind, name)
+    alone = snapshot.has_alone(kind, name)
     found = {
         **_empty_report(kind, name),
         "data": True,
-        "keyring": _has_keyrings(known, kind, name),
+        "keyring": _has_keyrings(snapshot, kind, name),
         "active": "active",
         "enabled": True,
         "record": kubernetes_cluster.record(deployment),
         "drifted": [
             *_edit_messages(deployment, edited),
-            *_shared_object_drift(known, kind, name),
-            *_supporting_object_drift(known, str(notes.get(kubernetes_cluster.BESIDE) or "")),
+            *_shared_object_drift(snapshot, kind, name),
+            *_supporting_object_drift(snapshot, str(notes.get(kubernetes_cluster.BESIDE) or "")),
         ],
         "left_alone": alone,
         "version": _ceph_version(deployment),
-        "running_seconds": -1.0 if alone else _running_seconds(known, kind, deployment),
-        "made_seconds": _deployment_age(known, deployment),
+        "running_seconds": -1.0 if alone else _running_seconds(snapshot, kind, deployment),
+        "made_seconds": _deployment_age(snapshot, deployment),
     }
     if kind == "mon":
-        return _mon_report(_mark_if_outdated(found, outdated=outdated), known)
+        return _mon_report(_mark_if_outdated(found, outdated=outdated), snapshot)
     if kind == "osd":
         stale = (
-            outdated or _is_pod_template_edited(edited) or _has_conf_map_changed(known, deployment)
+            outdated
+            or _is_pod_template_edited(edited)
+            or _has_conf_map_changed(snapshot, deployment)
         )
-        return _osd_report(found, known, deployment, stale=stale)
+        return _osd_report(found, snapshot, deployment, stale=stale)
     return _mark_if_outdated(found, outdated=outdated)
 
 
@@ -290,46 +299,46 @@ def _empty_report(kind: str, name: str) -> Object:
     }
 
 
-def _mark_if_outdated(found: Object, *, outdated: bool) -> Object:
+def _mark_if_outdated(report: Object, *, outdated: bool) -> Object:
     """Return the daemon's report, marked as needing a restart if the daemon is outdated.
 
     The mark is the suffix `.stale` in the field `record`.
     """
-    return {**found, "record": f"{found['record']}.{STALE}"} if outdated else found
+    return {**report, "record": f"{report['record']}.{STALE}"} if outdated else report
 
 
-def _mon_report(found: Object, known: Known) -> Object:
+def _mon_report(report: Object, snapshot: Known) -> Object:
     return {
-        **found,
-        "fsid": known.identity.fsid,
+        **report,
+        "fsid": snapshot.identity.fsid,
         "mon_state": _mon_state(
-            known, str(found["id"]), runs=found.get("running_seconds", -1) >= 0
+            snapshot, str(report["id"]), runs=report.get("running_seconds", -1) >= 0
         ),
-        "monmap_age": known.monmap_age,
-        "monmap_epoch": 1 if _may_have_joined(known, str(found["id"])) else 0,
-        "monmap": _monmap(known),
+        "monmap_age": snapshot.monmap_age,
+        "monmap_epoch": 1 if _may_have_joined(snapshot, str(report["id"])) else 0,
+        "monmap": _monmap(snapshot),
     }
 
 
-def _may_have_joined(known: Known, mon: str) -> bool:
+def _may_have_joined(snapshot: Known, mon: str) -> bool:
     """Whether the mon may ever have been in quorum.
 
     If Ceph does not answer, this is true for every mon of a cluster that had a quorum.
     """
-    return known.formed and (not known.members or _was_ever_in_quorum(known, mon))
+    return snapshot.formed and (not snapshot.members or _was_ever_in_quorum(snapshot, mon))
 
 
-def _mon_state(known: Known, name: str, *, runs: bool) -> str:
+def _mon_state(snapshot: Known, name: str, *, runs: bool) -> str:
     """Return the mon's state: "leader", "peon", "probing", or "" if it is unknown."""
-    if name in known.quorum:
-        return "leader" if name == known.quorum[0] else "peon"
-    return "probing" if known.quorum and runs else ""
+    if name in snapshot.quorum:
+        return "leader" if name == snapshot.quorum[0] else "peon"
+    return "probing" if snapshot.quorum and runs else ""
 
 
-def _running_seconds(known: Known, kind: str, deployment: Mapping[str, Any]) -> float:
+def _running_seconds(snapshot: Known, kind: str, deployment: Mapping[str, Any]) -> float:
     """Return how long the daemon's process has run, or -1 if it does not run."""
     wanted = deployment["spec"]["selector"]["matchLabels"]
-    pods = (one for one in known.pods if _matches(one, wanted) and not _is_terminating(one))
+    pods = (one for one in snapshot.pods if _matches(one, wanted) and not _is_terminating(one))
     statuses = (
         one for pod in pods for one in (pod.get("status") or {}).get("containerStatuses") or []
     )
@@ -338,31 +347,31 @@ def _running_seconds(known: Known, kind: str, deployment: Mapping[str, Any]) -> 
         for one in statuses
         if one.get("name") == kind
     ]
-    moments = filter(None, map(kubernetes_cluster.moment, begun))
-    ages = [known.now - seconds for seconds in moments]
+    moments = filter(None, map(kubernetes_cluster.parse_timestamp, begun))
+    ages = [snapshot.now - seconds for seconds in moments]
     return max(0.0, min(ages)) if ages else -1.0
 
 
-def _deployment_age(known: Known, deployment: Mapping[str, Any]) -> float:
+def _deployment_age(snapshot: Known, deployment: Mapping[str, Any]) -> float:
     """Return the age of the Deployment in seconds, or -1 if it is unknown."""
-    made = kubernetes_cluster.moment(deployment["metadata"].get("creationTimestamp"))
-    return max(0.0, known.now - made) if made else -1.0
+    made = kubernetes_cluster.parse_timestamp(deployment["metadata"].get("creationTimestamp"))
+    return max(0.0, snapshot.now - made) if made else -1.0
 
 
-def _monmap(known: Known) -> list[Object]:
+def _monmap(snapshot: Known) -> list[Object]:
     """Return the mons in Ceph's monmap, or in the endpoints ConfigMap if Ceph gave no answer."""
-    if known.members:
+    if snapshot.members:
         return [
             {
                 "name": str(one["name"]),
                 "addr": _ip_address(one["addrs"]),
                 "addrs": list(one["addrs"]),
             }
-            for one in known.members
+            for one in snapshot.members
         ]
     return [
         {"name": mon.name, "addr": mon.address, "addrs": mon.addrs.strip("[]").split(",")}
-        for mon in known.mons.mons.values()
+        for mon in snapshot.mons.mons.values()
     ]
 
 
@@ -372,33 +381,33 @@ def _ip_address(addrs: Sequence[str]) -> str:
 
 
 def _osd_report(
-    found: Object, known: Known, deployment: Mapping[str, Any], *, stale: bool
+    report: Object, snapshot: Known, deployment: Mapping[str, Any], *, stale: bool
 ) -> Object:
     """Return the daemon's report with the OSD-specific fields added.
 
     If `stale` is true, the `record` field gets the suffix `.stale`: the OSD needs only a restart.
     """
     environment = environment_of(deployment)
-    record = found["record"]
+    record = report["record"]
     return {
-        **found,
+        **report,
         "record": f"{record.partition('.')[0]}.{STALE}" if stale and record else record,
-        "drifted": [] if stale else found["drifted"],
-        "fsid": known.identity.fsid,
+        "drifted": [] if stale else report["drifted"],
+        "fsid": snapshot.identity.fsid,
         "osd_uuid": environment.get("ROOK_OSD_UUID", ""),
         **kubernetes_replacement.report(deployment),
-        "key_digest": _key_digest(known, deployment),
+        "key_digest": _key_digest(snapshot, deployment),
     }
 
 
-def _key_digest(known: Known, deployment: Mapping[str, Any]) -> str:
+def _key_digest(snapshot: Known, deployment: Mapping[str, Any]) -> str:
     """Return the digest of the key with which the OSD started, or "" if it is unknown.
 
     The digest is the termination message of the init container `activate`. Pods from Rook or from
     an earlier release of this operator lack the message.
     """
     wanted = deployment["spec"]["selector"]["matchLabels"]
-    pods = [one for one in known.pods if _matches(one, wanted) and not _is_terminating(one)]
+    pods = [one for one in snapshot.pods if _matches(one, wanted) and not _is_terminating(one)]
     ended = [
         (one.get("state") or {}).get("terminated") or {}
         for pod in pods
@@ -419,48 +428,59 @@ def environment_of(deployment: Mapping[str, Any]) -> dict[str, str]:
     return {str(one["name"]): str(one["value"]) for one in listed if "value" in one}
 
 
-def _has_conf_map_changed(known: Known, deployment: Mapping[str, Any]) -> bool:
+def _has_conf_map_changed(snapshot: Known, deployment: Mapping[str, Any]) -> bool:
     """Whether a node-specific ceph.conf ConfigMap was added or removed since the OSD started."""
     pod = _pod_spec(deployment)
-    node, mounted = kubernetes_cluster.pinned(pod), kubernetes_pod.mounted_conf(pod)
-    return bool(mounted and node) and mounted != kubernetes_pod.conf_map(node, known.overrides)
+    node, mounted = kubernetes_cluster.pinned_node(pod), kubernetes_pod.mounted_conf_map_name(pod)
+    return bool(mounted and node) and mounted != kubernetes_pod.conf_map_name(
+        node, snapshot.overrides
+    )
 
 
-def _is_pod_template_edited(edited: Sequence[str]) -> bool:
-    return any(path.startswith(".spec.template") for path in edited)
+def _is_pod_template_edited(edited_paths: Sequence[str]) -> bool:
+    return any(path.startswith(".spec.template") for path in edited_paths)
 
 
-def _edit_messages(deployment: Mapping[str, Any], edited: list[str]) -> list[str]:
+def _edit_messages(deployment: Mapping[str, Any], edited_paths: list[str]) -> list[str]:
     name = f"Deployment {deployment['metadata']['name']}"
-    return [f"{name} was edited: {kubernetes_drift.told(edited)}"] if edited else []
+    return (
+        [f"{name} was edited: {kubernetes_drift.summarize_paths(edited_paths)}"]
+        if edited_paths
+        else []
+    )
 
 
-def _has_keyrings(known: Known, kind: str, name: str) -> bool:
+def _has_keyrings(snapshot: Known, kind: str, name: str) -> bool:
     shared = [kubernetes_mon.KEYRING, kubernetes_identity.ADMIN_KEYRING] if kind == "mon" else []
-    own = daemon_types.of(kind).secret(name)
-    return all(one in known.keyrings for one in (*shared, *([own] if own else [])))
+    own = daemon_types.by_name(kind).secret(name)
+    return all(one in snapshot.keyrings for one in (*shared, *([own] if own else [])))
 
 
-def _shared_object_drift(known: Known, kind: str, name: str) -> list[str]:
+def _shared_object_drift(snapshot: Known, kind: str, name: str) -> list[str]:
     """List the missing or edited Services, disruption budgets and ConfigMaps of a daemon."""
     wanted: list[str] = []
-    noted = _max_mon_id_drift(known, name) if kind == "mon" else []
-    if kind == "mon" and not known.cluster.host_network:
-        mon = known.mons.mons.get(name)
+    noted = _max_mon_id_drift(snapshot, name) if kind == "mon" else []
+    if kind == "mon" and not snapshot.cluster.host_network:
+        mon = snapshot.mons.mons.get(name)
         own = kubernetes_cluster.deployment_name("mon", name)
         wanted = [own] if mon and mon.address != mon.node_address else []
     if kind == "mgr":
-        wanted = [one["metadata"]["name"] for one in kubernetes_mgr.services(known.cluster)]
-    found = [*noted, *kubernetes_drift.complaints("Service", wanted, known.services)]
-    if name != _lowest_daemon_id(known, kind):
+        wanted = [one["metadata"]["name"] for one in kubernetes_mgr.services(snapshot.cluster)]
+    found = [
+        *noted,
+        *kubernetes_drift.describe_missing_or_edited("Service", wanted, snapshot.services),
+    ]
+    if name != _lowest_daemon_id(snapshot, kind):
         return found
-    budgets = kubernetes_desired.budgets(known.cluster, {kind}, "")
+    budgets = kubernetes_desired.budgets(snapshot.cluster, {kind}, "")
     names = [one["metadata"]["name"] for one in budgets]
-    wrong = kubernetes_drift.complaints(kubernetes_cluster.BUDGET, names, known.budgets)
-    return [*found, *wrong, *_missing_config_maps(known, kind)]
+    wrong = kubernetes_drift.describe_missing_or_edited(
+        kubernetes_cluster.BUDGET, names, snapshot.budgets
+    )
+    return [*found, *wrong, *_missing_config_maps(snapshot, kind)]
 
 
-def shared_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
+def required_config_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
     """List the names of the ConfigMaps that the MDS and RGW Deployments need.
 
     Each Deployment lists them in its annotation `orchestrator.ceph.io/beside`.
@@ -471,51 +491,53 @@ def shared_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
     return [name for kind, _, name in pairs if kind == "ConfigMap"]
 
 
-def _supporting_object_drift(known: Known, listed: str) -> list[str]:
+def _supporting_object_drift(snapshot: Known, annotation: str) -> list[str]:
     """Return a message for each of a daemon's supporting objects that is missing or edited.
 
     The objects are given as the text of a Deployment annotation, such as
     `Service/NAME,ConfigMap/NAME`.
     """
     held: dict[str, Mapping[str, Mapping[str, Any]]] = {
-        "Service": known.services,
-        kubernetes_cluster.BUDGET: known.budgets,
-        "ConfigMap": {name: {"metadata": {}} for name in known.maps},  # users may edit the data
+        "Service": snapshot.services,
+        kubernetes_cluster.BUDGET: snapshot.budgets,
+        "ConfigMap": {name: {"metadata": {}} for name in snapshot.maps},  # users may edit the data
     }
     return [
         complaint
-        for one in filter(None, listed.split(","))
+        for one in filter(None, annotation.split(","))
         for kind, _, name in [one.partition("/")]
-        for complaint in kubernetes_drift.complaints(kind, [name], held.get(kind, {}))
+        for complaint in kubernetes_drift.describe_missing_or_edited(
+            kind, [name], held.get(kind, {})
+        )
     ]
 
 
-def _lowest_daemon_id(known: Known, kind: str) -> str:
+def _lowest_daemon_id(snapshot: Known, kind: str) -> str:
     """Return the lowest id among the daemons of one type. Skip those marked `do-not-reconcile`.
 
     Problems with shared budgets and ConfigMaps are reported only once, with this daemon.
     """
-    there = {id_of(one) for one in known.daemons if kind_of(one) == kind}
-    ids = [one for one in there if not known.has_alone(kind, one)]
+    there = {id_of(one) for one in snapshot.daemons if kind_of(one) == kind}
+    ids = [one for one in there if not snapshot.has_alone(kind, one)]
     return min(ids, key=lambda one: (len(one), one), default="")
 
 
-def _missing_config_maps(known: Known, kind: str) -> list[str]:
+def _missing_config_maps(snapshot: Known, kind: str) -> list[str]:
     """Report whether the mon endpoints ConfigMap or the ceph.conf ConfigMap is missing.
 
     Return one message per missing ConfigMap. All daemons need both, but they are created together
     with the mons. So the result is [] for any other daemon type.
     """
     needed = (kubernetes_identity.ENDPOINTS, kubernetes_identity.OVERRIDE)
-    lost = [name for name in needed if name not in known.maps] if kind == "mon" else []
+    lost = [name for name in needed if name not in snapshot.maps] if kind == "mon" else []
     return [f"ConfigMap {name}: missing" for name in lost]
 
 
-def put_aside(known: Known) -> list[Object]:
+def former_mons(snapshot: Known) -> list[Object]:
     """List the former mons, so that their ids are not used again.
 
     These are all ids up to maxMonId that no current mon has.
     """
-    ids = [letters.letter(place) for place in range(known.mons.highest + 1)]
-    gone = [name for name in ids if name not in known.mons.mons]
+    ids = [letters.letter(place) for place in range(snapshot.mons.highest + 1)]
+    gone = [name for name in ids if name not in snapshot.mons.mons]
     return [{"type": "mon", "id": name} for name in gone]

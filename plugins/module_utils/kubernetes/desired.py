@@ -88,16 +88,18 @@ class Daemons:
             return kubernetes_rgw.deployment(cluster, daemon, self.fsid)
         raise _unknown_type_error(daemon)
 
-    def beside(self, daemon: Mapping[str, Any], version: str = "") -> list[Object]:
+    def beside(self, daemon: Mapping[str, Any], api_version: str = "") -> list[Object]:
         """Return the Kubernetes objects that an MDS or RGW daemon needs besides its Deployment.
 
         Both types may need a PodDisruptionBudget. RGW also needs a Service and a ConfigMap.
         """
         cluster = self.cluster.seen_by(daemon)
-        found = kubernetes_rgw.beside(cluster, daemon) if daemon["type"] == "rgw" else []
+        found = (
+            kubernetes_rgw.supporting_objects(cluster, daemon) if daemon["type"] == "rgw" else []
+        )
         wanted = self.cluster.section("disruptionManagement").get("managePodBudgets")
         if wanted and (daemon.get("object") or {}).get("staying"):
-            found.append(kubernetes_budgets.of_object(cluster, version, daemon))
+            found.append(kubernetes_budgets.mds_or_rgw_budget(cluster, api_version, daemon))
         return found
 
     def status_map(self, daemons: Sequence[Mapping[str, Any]]) -> Object | None:
@@ -124,10 +126,12 @@ def _unknown_type_error(daemon: Mapping[str, Any]) -> HostError:
     return HostError(f"{daemon['type']}.{daemon['id']}: no Deployment is made of this type yet")
 
 
-def shared(cluster: kubernetes_cluster.Cluster, kinds: set[str], version: str) -> list[Object]:
+def shared_objects(
+    cluster: kubernetes_cluster.Cluster, kinds: set[str], api_version: str
+) -> list[Object]:
     """Return the shared Services and PodDisruptionBudgets for the daemon types in `kinds`."""
     services = kubernetes_mgr.services(cluster) if "mgr" in kinds else []
-    return [*services, *budgets(cluster, kinds, version)]
+    return [*services, *budgets(cluster, kinds, api_version)]
 
 
 def budgets(cluster: kubernetes_cluster.Cluster, kinds: set[str], version: str) -> list[Object]:
@@ -136,21 +140,21 @@ def budgets(cluster: kubernetes_cluster.Cluster, kinds: set[str], version: str) 
         return []
     found: list[Object] = []
     if "mon" in kinds:
-        budget = kubernetes_mon.budget(cluster, version, cluster.count("mon", 3))
+        budget = kubernetes_mon.quorum_budget(cluster, version, cluster.count("mon", 3))
         found += [budget] if budget else []
     if "mgr" in kinds and cluster.count("mgr", 1) > 1:
         found.append(kubernetes_mon.disruption_budget(cluster, version, "mgr", 1))
     return found
 
 
-def unwanted(cluster: kubernetes_cluster.Cluster, kinds: set[str]) -> list[str]:
+def unwanted_services(cluster: kubernetes_cluster.Cluster, kinds: set[str]) -> list[str]:
     """List the Services to remove: the dashboard's Service, if the dashboard is off."""
     return kubernetes_mgr.unwanted_services(cluster) if "mgr" in kinds else []
 
 
-def rolled_out(live: Mapping[str, Any]) -> bool:
+def is_rolled_out(deployment: Mapping[str, Any]) -> bool:
     """Whether a Deployment's newest pod runs and no older one is left."""
-    status, generation = live.get("status") or {}, live["metadata"].get("generation", 0)
+    status, generation = deployment.get("status") or {}, deployment["metadata"].get("generation", 0)
     return (
         int(status.get("observedGeneration") or 0) >= int(generation or 0)
         and int(status.get("updatedReplicas") or 0) >= 1
@@ -159,14 +163,14 @@ def rolled_out(live: Mapping[str, Any]) -> bool:
     )
 
 
-def begun(pods: Sequence[Mapping[str, Any]]) -> bool:
+def has_finished_init(pods: Sequence[Mapping[str, Any]]) -> bool:
     """Whether any of the pods has ended its init phase, with success or a permanent error."""
     conditions = (one for pod in pods for one in (pod.get("status") or {}).get("conditions") or [])
     through = any(one["type"] == "Initialized" and one["status"] == "True" for one in conditions)
-    return through or bool(refusals(pods))
+    return through or bool(permanent_init_errors(pods))
 
 
-def refusals(pods: Sequence[Mapping[str, Any]]) -> list[str]:
+def permanent_init_errors(pods: Sequence[Mapping[str, Any]]) -> list[str]:
     """Return the messages of the init containers that refused to start their daemon.
 
     A refusal is a permanent error: a retry would fail in the same way.

@@ -80,7 +80,7 @@ def _walk_devices(nodes: Sequence[Mapping[str, Any]], parent: str) -> Iterator[O
 
 
 def _device_entry(node: Mapping[str, Any], parent: str) -> Object:
-    known = udev.record(node["maj:min"])
+    known = udev.read_record(node["maj:min"])
     said = known.properties
     content = next((said[name] for name in _CONTENT if said.get(name)), "")
     return {
@@ -107,28 +107,28 @@ def _device_entry(node: Mapping[str, Any], parent: str) -> Object:
     }
 
 
-def config_map(node: str, namespace: str, found: Sequence[Mapping[str, Any]]) -> Object:
+def config_map(node: str, namespace: str, disks: Sequence[Mapping[str, Any]]) -> Object:
     """Return the ConfigMap in which Rook lists a node's disks."""
     return {
         "apiVersion": "v1",
         "kind": "ConfigMap",
         "metadata": {
-            "name": kubernetes_cluster.named("local-device-{}", node),
+            "name": kubernetes_cluster.object_name("local-device-{}", node),
             "namespace": namespace,
             "labels": {"app": APP, "rook.io/node": node},
         },
-        "data": {"devices": json.dumps(found, sort_keys=True)},
+        "data": {"devices": json.dumps(disks, sort_keys=True)},
     }
 
 
-def published(node: str, namespace: str, found: Sequence[Mapping[str, Any]]) -> str:
+def publish_in_subprocess(node: str, namespace: str, disks: Sequence[Mapping[str, Any]]) -> str:
     """Publish the node's disk list as a ConfigMap. Return the error text, or "" on success.
 
     A subprocess makes the API calls.
     """
     done = subprocess.run(
         [sys.executable, "-m", MODULE, PUBLISH],
-        input=json.dumps(config_map(node, namespace, found)),
+        input=json.dumps(config_map(node, namespace, disks)),
         capture_output=True,
         text=True,
         check=False,
@@ -155,9 +155,9 @@ def publish() -> None:
 class Discovery:
     """Polls a node's disks, and updates their ConfigMap when they change."""
 
-    def __init__(self, node: str, namespace: str, whole: float = WHOLE_SECONDS) -> None:
+    def __init__(self, node: str, namespace: str, full_scan_seconds: float = WHOLE_SECONDS) -> None:
         self._node, self._namespace = node, namespace
-        self._whole_looks = max(1, round(whole / LOOK_SECONDS))
+        self._whole_looks = max(1, round(full_scan_seconds / LOOK_SECONDS))
         self._seen: tuple[Any, ...] | None = None
         self._left = 0
         self._written: list[Object] | None = None
@@ -178,7 +178,7 @@ class Discovery:
         self._left = self._whole_looks
         if found == self._written:
             return ""
-        problem = published(self._node, self._namespace, found)
+        problem = publish_in_subprocess(self._node, self._namespace, found)
         if problem:
             self._left = 1  # try again with the next check
         else:

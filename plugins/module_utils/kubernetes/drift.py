@@ -25,7 +25,7 @@ _LISTED = 3
 quantity = kubernetes_quantities.quantity
 
 
-def marked(wanted: Object) -> Object:
+def with_last_applied(wanted: Object) -> Object:
     """Return the object with a copy of itself in the `last-applied` annotation, as in Rook.
 
     Later runs use the annotation to detect manual edits and fields that are no longer wanted. A
@@ -48,7 +48,7 @@ def _without_cluster_ip(wanted: Object) -> Object:
     return {**wanted, "spec": spec} if spec else wanted
 
 
-def applied(live: Mapping[str, Any]) -> Object | None:
+def last_applied(live: Mapping[str, Any]) -> Object | None:
     """Parse our `last-applied` annotation. Return None if it is missing or invalid."""
     text = (live["metadata"].get("annotations") or {}).get(APPLIED)
     try:
@@ -58,9 +58,9 @@ def applied(live: Mapping[str, Any]) -> Object | None:
     return found if isinstance(found, dict) else None
 
 
-def edited(live: Mapping[str, Any]) -> list[str]:
+def edited_paths(live: Mapping[str, Any]) -> list[str]:
     """List the fields that somebody has changed since we wrote them."""
-    wanted = applied(live)
+    wanted = last_applied(live)
     if wanted is None:
         return []
     body = {key: value for key, value in wanted.items() if key != "metadata"}
@@ -75,43 +75,49 @@ def differences(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]
     return list(_differences(live, wanted, ""))
 
 
-def unlike(live: Mapping[str, Any], wanted: Object) -> list[str]:
+def paths_to_update(live: Mapping[str, Any], wanted: Object) -> list[str]:
     """List the paths of the fields that must be updated in the existing object.
 
-    Ignore the selector, which is immutable, and equal quantities such as `1Gi` and `1024Mi`. List
-    the `last-applied` annotation only if nothing else differs. That happens when a field was
-    removed from the desired object.
+    The selector is ignored, because it is immutable. Quantities such as `1Gi` and `1024Mi`
+    count as equal.
+
+    If a field was removed from `wanted`, only the `last-applied` annotation shows the change.
+    So the annotation's path is listed if nothing else differs.
     """
-    found = differences(live, marked(wanted))
+    found = differences(live, with_last_applied(wanted))
     note = f".metadata.annotations.{APPLIED}"
-    before, now = applied(live), applied(marked(wanted))
-    if before and kubernetes_quantities.plain(before) == kubernetes_quantities.plain(now):
+    before, now = last_applied(live), last_applied(with_last_applied(wanted))
+    if before and kubernetes_quantities.normalize_resources(
+        before
+    ) == kubernetes_quantities.normalize_resources(now):
         found = [path for path in found if path != note]
     shown = [path for path in found if path != note and not path.startswith(".spec.selector")]
     return shown or [path for path in found if path == note]
 
 
-def template_differs(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]:
+def template_differences(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]:
     """List the pod template fields that differ. Updating them restarts the pods."""
     theirs, ours = (one["spec"]["template"] for one in (live, wanted))
     return [f"spec.template{path}" for path in _differences(theirs, ours, "")]
 
 
-def complaints(kind: str, names: Sequence[str], live: Mapping[str, Mapping[str, Any]]) -> list[str]:
-    """Return a message for each of the named Kubernetes objects that is missing or was edited.
+def describe_missing_or_edited(
+    kind: str, names: Sequence[str], live: Mapping[str, Mapping[str, Any]]
+) -> list[str]:
+    """Return a message for each named Kubernetes object that is missing or was edited.
 
-    The last argument has the existing objects by name.
+    `live` has the existing objects by name.
     """
     found = []
     for name in names:
         if name not in live:
             found.append(f"{kind} {name}: missing")
-        elif paths := edited(live[name]):
-            found.append(f"{kind} {name} was edited: {told(paths)}")
+        elif paths := edited_paths(live[name]):
+            found.append(f"{kind} {name} was edited: {summarize_paths(paths)}")
     return found
 
 
-def told(paths: list[str]) -> str:
+def summarize_paths(paths: list[str]) -> str:
     more = f" and {len(paths) - _LISTED} more" if len(paths) > _LISTED else ""
     return ", ".join(path.lstrip(".") for path in paths[:_LISTED]) + more
 

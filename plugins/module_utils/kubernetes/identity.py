@@ -94,7 +94,7 @@ class MonMap:
         return replace(self, mons=kept)
 
 
-def read_map(data: Mapping[str, str] | None) -> MonMap:
+def parse_mon_map(data: Mapping[str, str] | None) -> MonMap:
     """Parse the data of the mon endpoints ConfigMap, written by Rook or by this operator."""
     given = data or {}
     nodes = _nodes(given.get("mapping") or "")
@@ -120,7 +120,7 @@ def read_map(data: Mapping[str, str] | None) -> MonMap:
     )
 
 
-def recovered(deployments: Sequence[Mapping[str, Any]]) -> MonMap:
+def recover_mon_map(deployments: Sequence[Mapping[str, Any]]) -> MonMap:
     """Rebuild the content of a lost mon endpoints ConfigMap from the mons' Deployments.
 
     maxMonId cannot be recovered, so it is set to the highest id of the existing mons.
@@ -141,7 +141,7 @@ def _mon_from_deployment(deployment: Mapping[str, Any]) -> Mon:
         name=str((deployment["metadata"].get("labels") or {}).get("mon") or ""),
         address=told[0] if told else "",
         port=kubernetes_mon.MSGR1 if old else kubernetes_mon.MSGR2,
-        node=kubernetes_cluster.pinned(pod),
+        node=kubernetes_cluster.pinned_node(pod),
     )
 
 
@@ -164,13 +164,13 @@ def _split_commas(text: str | None) -> tuple[str, ...]:
     return tuple(word for word in (text or "").split(",") if word)
 
 
-def endpoints(cluster: Cluster, found: MonMap) -> Object:
+def endpoints_config_map(cluster: Cluster, mon_map: MonMap) -> Object:
     """Return the ConfigMap that lists the mons.
 
     The lists in it are sorted, so that the same mons always give the same text.
     """
-    mons = _sorted_mons(found)
-    listed = mon_endpoints(found)
+    mons = _sorted_mons(mon_map)
+    listed = mon_endpoints(mon_map)
     places = {mon.name: _node_entry(mon) for mon in mons}
     metadata = cluster.metadata(ENDPOINTS)
     return {
@@ -180,21 +180,21 @@ def endpoints(cluster: Cluster, found: MonMap) -> Object:
         "data": {
             "data": ",".join(f"{mon.name}={one}" for mon, one in zip(mons, listed)),
             "mapping": json.dumps({"node": places}, separators=(",", ":")),
-            "maxMonId": str(found.highest),
-            "outOfQuorum": ",".join(found.out),
-            "externalMons": ",".join(found.external),
-            kubernetes_csi.KEY: kubernetes_csi.entries(cluster, listed),
+            "maxMonId": str(mon_map.highest),
+            "outOfQuorum": ",".join(mon_map.out),
+            "externalMons": ",".join(mon_map.external),
+            kubernetes_csi.KEY: kubernetes_csi.cluster_config_json(cluster, listed),
         },
     }
 
 
-def mon_endpoints(found: MonMap) -> list[str]:
+def mon_endpoints(mon_map: MonMap) -> list[str]:
     """Return the mons as `host:port`, in the order of their ids."""
-    return [f"{_bracket_ipv6(mon.address)}:{mon.port}" for mon in _sorted_mons(found)]
+    return [f"{_bracket_ipv6(mon.address)}:{mon.port}" for mon in _sorted_mons(mon_map)]
 
 
-def _sorted_mons(found: MonMap) -> list[Mon]:
-    return [found.mons[name] for name in sorted(found.mons, key=lambda one: (len(one), one))]
+def _sorted_mons(mon_map: MonMap) -> list[Mon]:
+    return [mon_map.mons[name] for name in sorted(mon_map.mons, key=lambda one: (len(one), one))]
 
 
 def _node_entry(mon: Mon) -> Object | None:
@@ -208,31 +208,33 @@ def _bracket_ipv6(address: str) -> str:
     return f"[{address}]" if ":" in address else address
 
 
-def mon_host(found: MonMap) -> str:
-    return ",".join(mon.addrs for name, mon in sorted(found.mons.items()) if name not in found.out)
+def mon_host(mon_map: MonMap) -> str:
+    return ",".join(
+        mon.addrs for name, mon in sorted(mon_map.mons.items()) if name not in mon_map.out
+    )
 
 
-def config(cluster: Cluster, found: MonMap) -> Object:
-    members = [name for name in sorted(found.mons) if name not in found.out]
-    values = {"mon_host": mon_host(found), "mon_initial_members": ",".join(members)}
+def mon_host_secret(cluster: Cluster, mon_map: MonMap) -> Object:
+    members = [name for name in sorted(mon_map.mons) if name not in mon_map.out]
+    values = {"mon_host": mon_host(mon_map), "mon_initial_members": ",".join(members)}
     return secret(cluster, CONFIG, values)
 
 
-def same_config(held: Mapping[str, str], wanted: Mapping[str, str]) -> bool:
+def has_same_mons(existing: Mapping[str, str], wanted: Mapping[str, str]) -> bool:
     """Whether two Secrets have the same mons and addresses.
 
     Their order does not count, because Rook writes the lists in any order.
     """
     return all(
-        sorted(str(held.get(key, "")).replace("],[", "]\n[").split("\n"))
+        sorted(str(existing.get(key, "")).replace("],[", "]\n[").split("\n"))
         == sorted(str(value).replace("],[", "]\n[").split("\n"))
         if key == "mon_host"
-        else sorted(str(held.get(key, "")).split(",")) == sorted(str(value).split(","))
+        else sorted(str(existing.get(key, "")).split(",")) == sorted(str(value).split(","))
         for key, value in wanted.items()
     )
 
 
-def override(cluster: Cluster) -> Object:
+def override_config_map(cluster: Cluster) -> Object:
     """Return an empty ConfigMap for the user's own ceph.conf.
 
     It is created once and never changed.
@@ -241,7 +243,7 @@ def override(cluster: Cluster) -> Object:
     return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"config": ""}}
 
 
-def identity(cluster: Cluster, fsid: str, mon_key: str, admin_key: str) -> list[Object]:
+def identity_secrets(cluster: Cluster, fsid: str, mon_key: str, admin_key: str) -> list[Object]:
     """Return the Secrets with the fsid and the keys of a new cluster.
 
     The first is `rook-ceph-mon`. Its existence shows that the namespace has a cluster.
@@ -294,9 +296,9 @@ def _encode_base64(text: str) -> str:
     return base64.b64encode(text.encode()).decode()
 
 
-def values(stored: Mapping[str, Any] | None) -> dict[str, str]:
+def secret_values(live_secret: Mapping[str, Any] | None) -> dict[str, str]:
     """Read a Secret's values."""
-    data = (stored or {}).get("data") or {}
+    data = (live_secret or {}).get("data") or {}
     return {
         key: base64.b64decode(value or "").decode("utf-8", "replace") for key, value in data.items()
     }
@@ -319,9 +321,9 @@ class Identity:
         return self.user_key if self.user == ADMIN else ""
 
 
-def read_identity(stored: Mapping[str, Any] | None) -> Identity:
+def read_identity(mon_secret: Mapping[str, Any] | None) -> Identity:
     """Read the cluster's identity from Rook's Secret. Old Secrets have only the admin's key."""
-    held = values(stored)
+    held = secret_values(mon_secret)
     old = held.get("admin-secret", "")
     key = held.get("ceph-secret") or ("" if old == "admin-secret" else old)
     mon_key = held.get("mon-secret", "")
@@ -333,20 +335,20 @@ def read_identity(stored: Mapping[str, Any] | None) -> Identity:
     )
 
 
-def with_credentials(held: Identity, stored: Mapping[str, Any] | None) -> Identity:
+def with_credentials(current: Identity, credentials_secret: Mapping[str, Any] | None) -> Identity:
     """Return the identity. If it has no user key, take the user and key from the given Secret.
 
     That Secret is `rook-ceph-operator-creds`. Older versions of Rook's import script create it for
     an external cluster.
     """
-    given = values(stored)
+    given = secret_values(credentials_secret)
     user, key = given.get("userID", ""), given.get("userKey", "")
-    if held.user_key or not (user and key):
-        return held
-    return replace(held, user=user if user.startswith(_CLIENT) else _CLIENT + user, user_key=key)
+    if current.user_key or not (user and key):
+        return current
+    return replace(current, user=user if user.startswith(_CLIENT) else _CLIENT + user, user_key=key)
 
 
-def conf(fsid: str, hosts: str, keyring_path: str) -> str:
+def render_conf(fsid: str, hosts: str, keyring_path: str) -> str:
     """Return the ceph.conf with which the operator's own clients reach the cluster."""
     lines = [f"fsid = {fsid}", f"mon_host = {hosts}", f"keyring = {keyring_path}"]
     return "[global]\n" + "".join(f"{line}\n" for line in lines)

@@ -36,24 +36,24 @@ def kind_of(deployment: Object) -> str:
 def id_of(deployment: Object) -> str:
     labels = deployment["metadata"].get("labels") or {}
     name = str(labels.get("ceph-osd-id") or labels.get("ceph_daemon_id") or "")
-    return kubernetes_cluster.labelled(kind_of(deployment), name)
+    return kubernetes_cluster.label_to_id(kind_of(deployment), name)
 
 
-def held(deployments: Iterable[Object]) -> frozenset[tuple[str, str]]:
+def find_in_deployments(deployments: Iterable[Object]) -> frozenset[tuple[str, str]]:
     """Return the type and id of each daemon that has a Deployment marked `do-not-reconcile`.
 
     The mark can be a label or an annotation.
     """
-    marked = filter(kubernetes_cluster.is_left_alone, deployments)
+    marked = filter(kubernetes_cluster.has_do_not_reconcile, deployments)
     return frozenset((kind_of(one), id_of(one)) for one in marked if kind_of(one))
 
 
-def told(api: Api) -> frozenset[tuple[str, str]]:
+def fetch_daemons(api: Api) -> frozenset[tuple[str, str]]:
     """Fetch the type and id of each daemon that has a Deployment labelled `do-not-reconcile`."""
-    return held(api.list("Deployment", kubernetes_cluster.LEFT_ALONE))
+    return find_in_deployments(api.list("Deployment", kubernetes_cluster.LEFT_ALONE))
 
 
-def daemons(deployments: Iterable[Object]) -> list[Object]:
+def one_deployment_per_daemon(deployments: Iterable[Object]) -> list[Object]:
     """Return one Deployment per daemon. Prefer the regular Deployment to a maintenance copy."""
     found: dict[tuple[str, str], Object] = {}
     for one in deployments:

@@ -30,20 +30,21 @@ _DATA = "ceph-daemon-data"
 def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object:
     """Return the Deployment of an MDS.
 
-    `cluster` must come from `Cluster.seen_by(daemon)`. The MDS daemons of a filesystem prefer
-    different nodes, so that a standby survives a node failure.
+    Pass the result of `Cluster.seen_by(daemon)` as `cluster`: it has the CephFilesystem's name
+    and pod settings. The MDS daemons of a filesystem prefer different nodes, so that a standby
+    survives a node failure.
     """
     mds = str(daemon["id"])
-    keyring = daemon_types.of("mds").secret(mds)
+    keyring = daemon_types.by_name("mds").secret(mds)
     data = f"/var/lib/ceph/mds/ceph-{mds}"
     mounted = [*kubernetes_pod.mounts(keyring), {"name": _DATA, "mountPath": data}]
     amounts = kubernetes_pod.resources(cluster, "mds")
     pod = {
-        **kubernetes_scheduling.leaving(kubernetes_scheduling.placement(cluster, "mds")),
+        **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, "mds")),
         **kubernetes_pod.network(cluster),
         **kubernetes_scheduling.priority(cluster, "mds"),
         "serviceAccountName": "rook-ceph-default",
-        "initContainers": [kubernetes_pod.chown(cluster, mounted, [data], amounts)],
+        "initContainers": [kubernetes_pod.chown_container(cluster, mounted, [data], amounts)],
         "containers": [
             _container(cluster, mds, fsid, mounted),
             *kubernetes_pod.log_collector(cluster, "mds", mds, mounted),
@@ -54,15 +55,15 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
         cluster,
         "mds",
         mds,
-        pod=kubernetes_scheduling.apart(cluster, pod, "mds", required=False),
+        pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "mds", required=False),
         record=str(daemon.get("record") or ""),
     )
 
 
-def _container(cluster: Cluster, mds: str, fsid: str, mounted: list[Object]) -> Object:
+def _container(cluster: Cluster, mds: str, fsid: str, volume_mounts: list[Object]) -> Object:
     address = [] if cluster.host_network else ["--public-addr=$(ROOK_POD_IP)"]
     return {
-        **kubernetes_pod.container(cluster, "mds", mounted),
+        **kubernetes_pod.container(cluster, "mds", volume_mounts),
         "command": ["ceph-mds"],
         "args": [
             f"--fsid={fsid}",

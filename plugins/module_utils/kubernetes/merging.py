@@ -25,7 +25,7 @@ def merged(live: Mapping[str, Any], wanted: Object, keep: Iterable[str] = ()) ->
     that retain their existing values.
     """
     ours, theirs = wanted["metadata"], live["metadata"]
-    before = kubernetes_drift.applied(live) or {}
+    before = kubernetes_drift.last_applied(live) or {}
     noted = before.get("metadata") or {}
     metadata = {
         **theirs,
@@ -48,12 +48,11 @@ def merged(live: Mapping[str, Any], wanted: Object, keep: Iterable[str] = ()) ->
     return {**body, "spec": {**wanted["spec"], **kept}} if kept else body
 
 
-def _merge_mapping(theirs: Any, before: Any, ours: Any) -> Object:  # noqa: ANN401 - JSON
+def _merge_mapping(existing: Any, last_applied: Any, wanted: Any) -> Object:  # noqa: ANN401 - JSON
     """Merge our desired entries into the existing mapping (a three-way merge).
 
-    The arguments are the existing, the last applied and the desired mapping. A key that we applied
-    earlier and no longer want is removed.
+    A key that we applied earlier and no longer want is removed.
     """
-    gone = set(before or ()) - set(ours or ())
-    kept = {name: value for name, value in (theirs or {}).items() if name not in gone}
-    return {**kept, **(ours or {})}
+    gone = set(last_applied or ()) - set(wanted or ())
+    kept = {name: value for name, value in (existing or {}).items() if name not in gone}
+    return {**kept, **(wanted or {})}

@@ -33,43 +33,45 @@ _PRIVILEGED = 1024
 _SEVERAL = 2
 
 
-def keyring(mgr: str) -> str:
-    return daemon_types.of("mgr").secret(mgr)
+def keyring_secret_name(mgr: str) -> str:
+    return daemon_types.by_name("mgr").secret(mgr)
 
 
 def deployment(
-    cluster: Cluster, daemon: Mapping[str, Any], fsid: str, node: str, watch: str = ""
+    cluster: Cluster, daemon: Mapping[str, Any], fsid: str, node: str, sidecar_source: str = ""
 ) -> Object:
     """Return the Deployment of a mgr.
 
-    The parameter `watch` is the source code of the sidecar that labels the active mgr's pod. The
-    given node is only the planned one. Kubernetes may move the mgr to another node, because the mgr
-    stores nothing on its node.
+    The parameter `sidecar_source` is the source code of the sidecar that labels the active mgr's
+    pod. The given node is only the planned one. Kubernetes may move the mgr to another node,
+    because the mgr stores nothing on its node.
     """
     mgr = str(daemon["id"])
     data = f"/var/lib/ceph/mgr/ceph-{mgr}"
-    mounted = [*kubernetes_pod.mounts(keyring(mgr)), {"name": _DATA, "mountPath": data}]
+    mounted = [*kubernetes_pod.mounts(keyring_secret_name(mgr)), {"name": _DATA, "mountPath": data}]
     several = cluster.count("mgr", 1) >= _SEVERAL
     own = cluster.section("mgr").get("hostNetwork")
     pod = {
-        **kubernetes_scheduling.leaving(kubernetes_scheduling.placement(cluster, "mgr")),
+        **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, "mgr")),
         **kubernetes_pod.network(cluster, own),
         **kubernetes_scheduling.priority(cluster, "mgr"),
         "serviceAccountName": "rook-ceph-mgr",
         "initContainers": [
-            kubernetes_pod.chown(cluster, mounted, [data], kubernetes_pod.resources(cluster, "mgr"))
+            kubernetes_pod.chown_container(
+                cluster, mounted, [data], kubernetes_pod.resources(cluster, "mgr")
+            )
         ],
         "containers": [
             _container(cluster, mgr, fsid, mounted),
             *(
-                [_watch_active_sidecar(cluster, mgr, fsid, mounted, watch)]
-                if several and watch
+                [_watch_active_sidecar(cluster, mgr, fsid, mounted, sidecar_source)]
+                if several and sidecar_source
                 else []
             ),
             *kubernetes_pod.log_collector(cluster, "mgr", mgr, mounted),
         ],
         "volumes": [
-            *kubernetes_pod.volumes(cluster, keyring(mgr)),
+            *kubernetes_pod.volumes(cluster, keyring_secret_name(mgr)),
             {"name": _DATA, "emptyDir": {}},
         ],
     }
@@ -78,7 +80,7 @@ def deployment(
         cluster,
         "mgr",
         mgr,
-        pod=kubernetes_scheduling.apart(cluster, pod, "mgr", required=alone),
+        pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "mgr", required=alone),
         record=str(daemon.get("record") or ""),
         annotations={kubernetes_cluster.HOST: node},
         pod_annotations=_prometheus_annotations(cluster),
@@ -94,15 +96,15 @@ _DATA = "ceph-daemon-data"
 
 def _prometheus_annotations(cluster: Cluster) -> dict[str, str]:
     """Return the annotations for Prometheus, unless the manifest has its own annotations."""
-    if kubernetes_cluster.given(cluster, "annotations", "mgr"):
+    if kubernetes_cluster.labels_or_annotations(cluster, "annotations", "mgr"):
         return {}
     return {"prometheus.io/scrape": "true", "prometheus.io/port": str(METRICS)}
 
 
-def _container(cluster: Cluster, mgr: str, fsid: str, mounted: list[Object]) -> Object:
+def _container(cluster: Cluster, mgr: str, fsid: str, volume_mounts: list[Object]) -> Object:
     ports = [("mgr", DAEMON), ("http-metrics", METRICS), ("dashboard", dashboard_port(cluster))]
     return {
-        **kubernetes_pod.container(cluster, "mgr", mounted),
+        **kubernetes_pod.container(cluster, "mgr", volume_mounts),
         "command": ["ceph-mgr"],
         "args": [
             f"--fsid={fsid}",
@@ -122,10 +124,10 @@ def _container(cluster: Cluster, mgr: str, fsid: str, mounted: list[Object]) -> 
 
 
 def _watch_active_sidecar(
-    cluster: Cluster, mgr: str, fsid: str, mounted: list[Object], program: str
+    cluster: Cluster, mgr: str, fsid: str, volume_mounts: list[Object], program: str
 ) -> Object:
     return {
-        **kubernetes_pod.container(cluster, "watch-active", mounted),
+        **kubernetes_pod.container(cluster, "watch-active", volume_mounts),
         "command": ["python3", "-c", program],
         "args": [f"--id={mgr}", f"--fsid={fsid}", f"--keyring={kubernetes_pod.KEYRING}"],
         "resources": kubernetes_pod.resources(cluster, "mgr-sidecar"),

@@ -116,7 +116,7 @@ def deployment(
         "serviceAccountName": "rook-ceph-default",
         "nodeSelector": {cluster.hostname_label: node},
         "initContainers": [
-            kubernetes_pod.chown(
+            kubernetes_pod.chown_container(
                 cluster, mounted, [data], kubernetes_pod.resources(cluster, "mon")
             ),
             {
@@ -157,7 +157,7 @@ def deployment(
         cluster,
         "mon",
         mon,
-        pod=kubernetes_scheduling.apart(cluster, pod, "mon", required=alone),
+        pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "mon", required=alone),
         record=str(daemon.get("record") or ""),
         labels={"mon_cluster": cluster.namespace, "mon_daemon": "true"},
     )
@@ -211,26 +211,28 @@ def _ports(cluster: Cluster) -> list[Object]:
     return [{"name": name, "containerPort": port, "protocol": "TCP"} for name, port in ports]
 
 
-def budget(cluster: Cluster, version: str, count: int) -> Object | None:
+def quorum_budget(cluster: Cluster, api_version: str, mon_count: int) -> Object | None:
     """Return the PodDisruptionBudget that protects the mon quorum during node drains.
 
     Return None if managePodBudgets is off, or if there are fewer than three mons.
     """
     managed = cluster.section("disruptionManagement").get("managePodBudgets")
-    if not managed or count <= 2:  # noqa: PLR2004 - two mons can lose none
+    if not managed or mon_count <= 2:  # noqa: PLR2004 - two mons can lose none
         return None
-    return disruption_budget(cluster, version, "mon", 2 if count >= _FIVE else 1)
+    return disruption_budget(cluster, api_version, "mon", 2 if mon_count >= _FIVE else 1)
 
 
-def disruption_budget(cluster: Cluster, version: str, kind: str, lost: int) -> Object:
+def disruption_budget(
+    cluster: Cluster, api_version: str, kind: str, max_unavailable: int
+) -> Object:
     name = "rook-ceph-osd" if kind == "osd" else f"rook-ceph-{kind}-pdb"
     labels = {"app": kubernetes_cluster.app(kind), "rook_cluster": cluster.namespace}
     return {
-        "apiVersion": version,
+        "apiVersion": api_version,
         "kind": "PodDisruptionBudget",
         "metadata": cluster.metadata(name),
         "spec": {
-            "maxUnavailable": lost,
+            "maxUnavailable": max_unavailable,
             "selector": {"matchLabels": labels if kind != "osd" else {"app": labels["app"]}},
         },
     }

@@ -73,7 +73,7 @@ def _monitor(cluster: Cluster, name: str, port: str, record: str) -> Object:
     }
 
 
-def told(cluster: Cluster, live: Sequence[Mapping[str, Any]] | None) -> Object:
+def report_state(cluster: Cluster, live: Sequence[Mapping[str, Any]] | None) -> Object:
     """Report the state of the ServiceMonitors.
 
     `live` has the existing ServiceMonitors. It is None if the server does not have this kind.
@@ -82,21 +82,21 @@ def told(cluster: Cluster, live: Sequence[Mapping[str, Any]] | None) -> Object:
     made = held.get(MGR)
     record = kubernetes_cluster.record(made)
     drifted = _drift_messages(cluster, held, record) if record else []
-    return kubernetes_report.service(NAME, made, drifted, installed=live is not None)
+    return kubernetes_report.service_facts(NAME, made, drifted, installed=live is not None)
 
 
 def _drift_messages(
-    cluster: Cluster, held: Mapping[str, Mapping[str, Any]], record: str
+    cluster: Cluster, existing: Mapping[str, Mapping[str, Any]], record: str
 ) -> list[str]:
     """List the ServiceMonitors that are missing or do not match the manifest."""
     found = []
     for wanted in monitors(cluster, record):
         name = wanted["metadata"]["name"]
-        live = held.get(name)
+        live = existing.get(name)
         if live is None:
             found.append(f"{KIND} {name}: missing")
-        elif kubernetes_cluster.is_left_alone(live):
+        elif kubernetes_cluster.has_do_not_reconcile(live):
             continue
-        elif differing := kubernetes_drift.unlike(live, wanted):
-            found.append(f"{KIND} {name} differs: {kubernetes_drift.told(differing)}")
+        elif differing := kubernetes_drift.paths_to_update(live, wanted):
+            found.append(f"{KIND} {name} differs: {kubernetes_drift.summarize_paths(differing)}")
     return found

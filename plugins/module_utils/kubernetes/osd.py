@@ -79,7 +79,7 @@ def deployment(
                 for step in daemon["before_start"]
             ),
             {**_expand_bluefs_container(cluster, mounted, data), "resources": amounts},
-            kubernetes_pod.chown(cluster, mounted, [data], amounts),
+            kubernetes_pod.chown_container(cluster, mounted, [data], amounts),
         ],
         "containers": [
             _container(cluster, daemon, fsid, mounted, node),
@@ -115,16 +115,16 @@ def _restart_annotation(daemon: Mapping[str, Any]) -> dict[str, str]:
     return {kubernetes_cluster.RESTART_ON: str(read)} if read else {}
 
 
-def _mounts(data: str) -> list[Object]:
+def _mounts(data_dir: str) -> list[Object]:
     return [
         {"name": _DEVICES, "mountPath": "/dev"},
         {"name": _UDEV, "mountPath": "/run/udev"},
-        {"name": _DATA, "mountPath": data},
+        {"name": _DATA, "mountPath": data_dir},
     ]
 
 
 def _labels(cluster: Cluster, daemon: Mapping[str, Any]) -> dict[str, str]:
-    levels = location(daemon)
+    levels = parse_crush_location(daemon)
     store = cluster.section("storage", "store").get("type") or "bluestore"
     return {
         "failure-domain": levels.get("host", ""),
@@ -150,7 +150,7 @@ def _is_encrypted(daemon: Mapping[str, Any]) -> bool:
     return str(daemon.get("encrypted")).lower() == "true"
 
 
-def location(daemon: Mapping[str, Any]) -> dict[str, str]:
+def parse_crush_location(daemon: Mapping[str, Any]) -> dict[str, str]:
     """Split a CRUSH location, such as `root=default host=node-1`, into its levels."""
     text = str(daemon.get("crush_location") or "").replace(",", " ").replace(";", " ")
     return dict(word.split("=", 1) for word in text.split() if "=" in word)
@@ -160,7 +160,7 @@ def _init_container(  # noqa: PLR0913, PLR0917 - what an init container is made 
     cluster: Cluster,
     daemon: Mapping[str, Any],
     step: Mapping[str, Any],
-    mounted: Sequence[Object],
+    volume_mounts: Sequence[Object],
     programs: Mapping[str, str],
     node: str,
 ) -> Object:
@@ -172,7 +172,7 @@ def _init_container(  # noqa: PLR0913, PLR0917 - what an init container is made 
     text = programs.get(argv[0])
     command = ["python3", "-c", text] if text else argv[:1]
     return {
-        **_privileged_container(cluster, ACTIVATION, [*mounted, _admin_mount()]),
+        **_privileged_container(cluster, ACTIVATION, [*volume_mounts, _admin_mount()]),
         "envFrom": [ENVIRONMENT],
         "command": command,
         "args": argv[1:],
@@ -188,16 +188,18 @@ def _admin_mount() -> Object:
     return {"name": _ADMIN, "mountPath": "/etc/ceph/admin-keyring-store/", "readOnly": True}
 
 
-def _expand_bluefs_container(cluster: Cluster, mounted: Sequence[Object], data: str) -> Object:
+def _expand_bluefs_container(
+    cluster: Cluster, volume_mounts: Sequence[Object], data_dir: str
+) -> Object:
     return {
-        **_privileged_container(cluster, "expand-bluefs", mounted),
+        **_privileged_container(cluster, "expand-bluefs", volume_mounts),
         "command": ["ceph-bluestore-tool"],
-        "args": ["bluefs-bdev-expand", "--path", data],
+        "args": ["bluefs-bdev-expand", "--path", data_dir],
     }
 
 
-def _privileged_container(cluster: Cluster, name: str, mounted: Sequence[Object]) -> Object:
-    built = kubernetes_pod.container(cluster, name, mounted)
+def _privileged_container(cluster: Cluster, name: str, volume_mounts: Sequence[Object]) -> Object:
+    built = kubernetes_pod.container(cluster, name, volume_mounts)
     return {**built, "securityContext": {"privileged": True, "runAsUser": 0}}
 
 
@@ -238,11 +240,11 @@ def _container(
     cluster: Cluster,
     daemon: Mapping[str, Any],
     fsid: str,
-    mounted: Sequence[Object],
+    volume_mounts: Sequence[Object],
     node: str,
 ) -> Object:
     osd = str(daemon["id"])
-    built = _privileged_container(cluster, "osd", mounted)
+    built = _privileged_container(cluster, "osd", volume_mounts)
     return {
         **built,
         "env": [
@@ -309,7 +311,7 @@ def status_map(
     cluster: Cluster, node: str, osds: Sequence[Mapping[str, Any]], message: str = ""
 ) -> Object:
     """Return the ConfigMap that tells Rook's tools which OSDs were prepared on a node."""
-    name = kubernetes_cluster.named("rook-ceph-osd-{}-status", node)
+    name = kubernetes_cluster.object_name("rook-ceph-osd-{}-status", node)
     listed = [_status_entry(one, node) for one in osds]
     status = {
         "osds": listed,

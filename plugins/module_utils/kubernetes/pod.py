@@ -78,17 +78,17 @@ A signal would not reach a process in another container.
 """
 
 
-def conf_map(node: str, there: Collection[str]) -> str:
+def conf_map_name(node: str, existing_names: Collection[str]) -> str:
     """Return the name of the ConfigMap that has the ceph.conf for a node's OSDs.
 
-    Use the node-specific ConfigMap if it exists, or else the cluster-wide `rook-config-override`.
-    The second argument lists the names of the existing ConfigMaps.
+    Use the node-specific ConfigMap if it exists, or else the cluster-wide
+    `rook-config-override`. `existing_names` lists the names of the existing ConfigMaps.
     """
-    own = kubernetes_cluster.named(CONF_MAP_OF_NODE, node)
-    return own if own in there else CONF_MAP
+    own = kubernetes_cluster.object_name(CONF_MAP_OF_NODE, node)
+    return own if own in existing_names else CONF_MAP
 
 
-def mounted_conf(pod: Mapping[str, Any]) -> str:
+def mounted_conf_map_name(pod: Mapping[str, Any]) -> str:
     """Return the name of the ConfigMap with the pod's ceph.conf, or "" if there is none."""
     for volume in pod.get("volumes") or ():
         if volume.get("name") == CONF_MAP:
@@ -184,7 +184,7 @@ def _has_log_collector(cluster: Cluster) -> bool:
 
 
 def log_collector(
-    cluster: Cluster, kind: str, daemon_id: str, mounted: Sequence[Object]
+    cluster: Cluster, kind: str, daemon_id: str, volume_mounts: Sequence[Object]
 ) -> list[Object]:
     """Return the container that rotates a daemon's log.
 
@@ -196,7 +196,7 @@ def log_collector(
     told = (name, *_logrotate_settings(cluster), _ASK.replace("'", '"'), socket)
     return [
         {
-            **container(cluster, "log-collector", mounted),
+            **container(cluster, "log-collector", volume_mounts),
             "command": ["sh", "-c", _ROTATION, "log-collector", *map(str, told)],
             "resources": resources(cluster, "logcollector"),
         }
@@ -227,17 +227,20 @@ def _mon_host(key: str) -> Object:
     return {"secretKeyRef": {"name": MON_HOST_SECRET, "key": key}}
 
 
-def chown(
-    cluster: Cluster, mounted: Sequence[Object], paths: Sequence[str], amounts: Object | None = None
+def chown_container(
+    cluster: Cluster,
+    volume_mounts: Sequence[Object],
+    paths: Sequence[str],
+    daemon_resources: Object | None = None,
 ) -> Object:
     """Return the init container that runs `chown ceph:ceph` on the daemon's folders.
 
-    The last argument has the daemon's resource requests and limits. The init container gets them
-    too, because a ResourceQuota rejects a pod if any container lacks them.
+    `daemon_resources` has the daemon's resource requests and limits. The init container gets
+    them too, because a ResourceQuota rejects a pod if any container lacks them.
     """
     return {
-        **container(cluster, "chown-container-data-dir", mounted),
-        **({"resources": amounts} if amounts else {}),
+        **container(cluster, "chown-container-data-dir", volume_mounts),
+        **({"resources": daemon_resources} if daemon_resources else {}),
         "command": ["chown"],
         "args": [
             "--verbose",
@@ -251,7 +254,7 @@ def chown(
     }
 
 
-def container(cluster: Cluster, name: str, mounted: Sequence[Object]) -> Object:
+def container(cluster: Cluster, name: str, volume_mounts: Sequence[Object]) -> Object:
     """Return a container with Ceph's image. The caller adds the command."""
     policy = cluster.section("cephVersion").get("imagePullPolicy") or "IfNotPresent"
     return {
@@ -259,7 +262,7 @@ def container(cluster: Cluster, name: str, mounted: Sequence[Object]) -> Object:
         "image": cluster.image,
         "imagePullPolicy": policy,
         "env": environment(cluster),
-        "volumeMounts": list(mounted),
+        "volumeMounts": list(volume_mounts),
         "securityContext": {"privileged": False, "runAsUser": 0},
     }
 
@@ -299,30 +302,30 @@ def merge_probe(default: Object, override: Mapping[str, Any]) -> Object:
     return {**{name: value for name, value in default.items() if name != replaced}, **override}
 
 
-def network(cluster: Cluster, own: Any = None) -> Object:  # noqa: ANN401 - from the manifest
-    """Return the pod spec fields for host networking, or {} if the pod uses the pod network.
+def network(cluster: Cluster, host_network: Any = None) -> Object:  # noqa: ANN401 - from the manifest
+    """Return the pod spec fields for host networking, or {} for the pod network.
 
-    The second argument is the hostNetwork setting of one daemon type. If it is not None, it
+    `host_network` is the hostNetwork setting of one daemon type. If it is not None, it
     overrides the cluster-wide setting.
     """
-    if not (cluster.host_network if own is None else own):
+    if not (cluster.host_network if host_network is None else host_network):
         return {}
     return {"hostNetwork": True, "dnsPolicy": "ClusterFirstWithHostNet"}
 
 
-def settings(cluster: Cluster, kind: str, held: str = "") -> str:
-    """Return a hash of all settings in the manifest that affect the pods of this daemon type.
+def settings_hash(cluster: Cluster, kind: str, held: str = "") -> str:
+    """Return a hash of all manifest settings that affect the pods of this daemon type.
 
-    A Deployment with a different hash is outdated. The parameter `held` is the hash on the existing
-    Deployment. Earlier releases computed the hash without normalizing quantities. If the existing
-    hash was computed that way from the same settings, it is returned unchanged.
+    A Deployment with a different hash is outdated. Earlier releases hashed the settings without
+    normalizing quantities such as `1024Mi`. If `held` is such an old-style hash of the
+    same settings, return it. The Deployment then still counts as current.
     """
     shape = _pod_settings(cluster, kind)
-    return held if held == _hash(shape) else _hash(kubernetes_quantities.plain(shape))
+    return held if held == _hash(shape) else _hash(kubernetes_quantities.normalize_resources(shape))
 
 
-def _hash(shape: Object) -> str:
-    text = json.dumps(shape, sort_keys=True, default=str)
+def _hash(pod_settings: Object) -> str:
+    text = json.dumps(pod_settings, sort_keys=True, default=str)
     return hashlib.sha256(text.encode()).hexdigest()[:16]
 
 
@@ -342,8 +345,8 @@ def _pod_settings(cluster: Cluster, kind: str) -> Object:
         "placement": kubernetes_scheduling.placement(cluster, kind),
         "priority": kubernetes_scheduling.priority(cluster, kind),
         "probes": probes(cluster, kind, ""),
-        "labels": kubernetes_cluster.given(cluster, "labels", kind),
-        "annotations": kubernetes_cluster.given(cluster, "annotations", kind),
+        "labels": kubernetes_cluster.labels_or_annotations(cluster, "labels", kind),
+        "annotations": kubernetes_cluster.labels_or_annotations(cluster, "annotations", kind),
         "resources": {
             key: value
             for key, value in cluster.section("resources").items()
@@ -385,13 +388,13 @@ def deployment(  # noqa: PLR0913 - one keyword for each part of a Deployment
 ) -> Object:
     """Return the Deployment of one daemon for the given pod."""
     own = {**kubernetes_cluster.labels(cluster, kind, daemon_id), **(labels or {})}
-    theirs = kubernetes_cluster.given(cluster, "labels", kind)
-    noted = kubernetes_cluster.given(cluster, "annotations", kind)
+    theirs = kubernetes_cluster.labels_or_annotations(cluster, "labels", kind)
+    noted = kubernetes_cluster.labels_or_annotations(cluster, "annotations", kind)
     keep = {
         **noted,
         **(annotations or {}),
         kubernetes_cluster.RECORD: record,
-        kubernetes_cluster.SETTINGS: settings(cluster, kind),
+        kubernetes_cluster.SETTINGS: settings_hash(cluster, kind),
     }
     inside = {**noted, **(pod_annotations or {})}
     return {

@@ -48,11 +48,11 @@ _LATE_SECONDS = 60
 """A job that cannot start within this time is skipped. The next job removes the same reports."""
 
 
-def job(cluster: Cluster, version: str, record: str = "") -> Object:
+def cron_job(cluster: Cluster, version: str, record: str = "") -> Object:
     """Return the CronJob that removes old crash reports. `version` is the API version to use."""
-    theirs = kubernetes_cluster.given(cluster, "labels", _SECTION)
+    theirs = kubernetes_cluster.labels_or_annotations(cluster, "labels", _SECTION)
     labels = {**theirs, "app": OBJECT, "rook_cluster": cluster.namespace}
-    noted = kubernetes_cluster.given(cluster, "annotations", _SECTION)
+    noted = kubernetes_cluster.labels_or_annotations(cluster, "annotations", _SECTION)
     inside = {"labels": labels, **({"annotations": noted} if noted else {})}
     keep = {**noted, kubernetes_cluster.RECORD: record}
     return {
@@ -84,8 +84,8 @@ def _pod(cluster: Cluster) -> Object:
     }
 
 
-def _container(cluster: Cluster, mounted: list[Object]) -> Object:
-    built = kubernetes_pod.container(cluster, "ceph-crash-pruner", mounted)
+def _container(cluster: Cluster, volume_mounts: list[Object]) -> Object:
+    built = kubernetes_pod.container(cluster, "ceph-crash-pruner", volume_mounts)
     arguments = f"-m $(ROOK_CEPH_MON_HOST) -k {kubernetes_pod.KEYRING}"
     days = int(cluster.section("crashCollector").get("daysToRetain") or 0)
     return {
@@ -97,17 +97,22 @@ def _container(cluster: Cluster, mounted: list[Object]) -> Object:
     }
 
 
-def told(cluster: Cluster, live: Mapping[str, Any] | None) -> Object:
+def report_state(cluster: Cluster, live: Mapping[str, Any] | None) -> Object:
     """Report the state of the CronJob. `live` is the existing CronJob."""
     record = kubernetes_cluster.record(live)
-    alone = kubernetes_cluster.is_left_alone(live)
+    alone = kubernetes_cluster.has_do_not_reconcile(live)
     drifted = _drift_messages(cluster, live, record) if live and record and not alone else []
-    return kubernetes_report.service(NAME, live, drifted)
+    return kubernetes_report.service_facts(NAME, live, drifted)
 
 
 def _drift_messages(cluster: Cluster, live: Mapping[str, Any], record: str) -> list[str]:
     """Report how the existing CronJob differs from the manifest. Return [] if it matches."""
-    differing = kubernetes_drift.unlike(live, job(cluster, str(live["apiVersion"]), record))
+    differing = kubernetes_drift.paths_to_update(
+        live, cron_job(cluster, str(live["apiVersion"]), record)
+    )
     if not differing:
         return []
-    return [f"{kubernetes_cluster.CRON_JOB} {OBJECT} differs: {kubernetes_drift.told(differing)}"]
+    return [
+        f"{kubernetes_cluster.CRON_JOB} {OBJECT} differs: "
+        f"{kubernetes_drift.summarize_paths(differing)}"
+    ]

@@ -31,7 +31,7 @@ def quantity(value: Any) -> Decimal | None:  # noqa: ANN401 - JSON
         return None
 
 
-def shortest(value: Any) -> Any:  # noqa: ANN401 - JSON
+def shortest_form(value: Any) -> Any:  # noqa: ANN401 - JSON
     """Write a quantity in its shortest form, such as 4Gi instead of 4096Mi.
 
     This is the form that people usually write. A value that is not a quantity is returned
@@ -45,17 +45,19 @@ def shortest(value: Any) -> Any:  # noqa: ANN401 - JSON
     return min(texts, key=len) if texts else str(value)
 
 
-def plain(value: Any) -> Any:  # noqa: ANN401 - JSON
+def normalize_resources(value: Any) -> Any:  # noqa: ANN401 - JSON
     """Return a copy of `value` with all limits and requests normalized: `4096Mi` becomes `4Gi`."""
     if hasattr(value, "items"):
         return {
-            key: _normalize_quantities(one) if key in _AMOUNTS else plain(one)
+            key: _normalize_quantities(one) if key in _AMOUNTS else normalize_resources(one)
             for key, one in value.items()
         }
-    return [plain(one) for one in value] if isinstance(value, (list, tuple)) else value
+    return (
+        [normalize_resources(one) for one in value] if isinstance(value, (list, tuple)) else value
+    )
 
 
 def _normalize_quantities(value: Any) -> Any:  # noqa: ANN401 - JSON
     if not hasattr(value, "items"):
         return value
-    return {name: shortest(one) for name, one in value.items()}
+    return {name: shortest_form(one) for name, one in value.items()}

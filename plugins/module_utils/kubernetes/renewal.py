@@ -44,25 +44,29 @@ Arguments that begin with it are not compared, because some releases add a port 
 """
 
 
-def noted(live: Mapping[str, Any], wanted: Object, cluster: Cluster, kind: str) -> Object:
+def with_compatible_hash(
+    live: Mapping[str, Any], wanted: Object, cluster: Cluster, daemon_type: str
+) -> Object:
     """Return the desired Deployment. Reuse the existing settings hash if no setting changed.
 
     An earlier operator release may have computed a different hash for the same settings. That
     difference must not restart the daemon.
     """
     metadata = wanted["metadata"]
-    found = kubernetes_pod.settings(cluster, kind, held=_settings_hash(live))
+    found = kubernetes_pod.settings_hash(cluster, daemon_type, held=_settings_hash(live))
     notes = {**metadata["annotations"], kubernetes_cluster.SETTINGS: found}
     return {**wanted, "metadata": {**metadata, "annotations": notes}}
 
 
-def is_asked(live: Mapping[str, Any], wanted: Object) -> bool:
+def needs_new_pod(live: Mapping[str, Any], wanted: Object) -> bool:
     """Whether the daemon needs a new pod.
 
     This is true if the manifest or the daemon's description changed, or if somebody edited the pod.
     """
-    before = kubernetes_drift.applied(live)
-    if before is None or any(path.startswith(_TEMPLATE) for path in kubernetes_drift.edited(live)):
+    before = kubernetes_drift.last_applied(live)
+    if before is None or any(
+        path.startswith(_TEMPLATE) for path in kubernetes_drift.edited_paths(live)
+    ):
         return True
     if _settings_hash(live) != _settings_hash(wanted):
         return True
@@ -70,9 +74,9 @@ def is_asked(live: Mapping[str, Any], wanted: Object) -> bool:
     return bool(kubernetes_drift.differences(one, other) + kubernetes_drift.differences(other, one))
 
 
-def kept(live: Mapping[str, Any], wanted: Object) -> Object:
+def with_previous_template(live: Mapping[str, Any], wanted: Object) -> Object:
     """Return the desired Deployment with the last applied pod template, to avoid a restart."""
-    before = kubernetes_drift.applied(live) or live
+    before = kubernetes_drift.last_applied(live) or live
     return {**wanted, "spec": {**wanted["spec"], "template": before["spec"]["template"]}}
 
 
@@ -114,13 +118,17 @@ def _container(container: Mapping[str, Any]) -> Object:
     }
 
 
-def _without_admin_keyring(named: Sequence[Mapping[str, Any]] | None) -> list[Mapping[str, Any]]:
+def _without_admin_keyring(
+    volumes_or_mounts: Sequence[Mapping[str, Any]] | None,
+) -> list[Mapping[str, Any]]:
     """Return a pod's volumes or mounts without the admin's keyring, so that pods can be compared.
 
     Older OSD pods lack this keyring, and that alone must not restart them. They get it when they
     are replaced for another reason. An OSD uses the keyring to fetch its rotated key from Ceph.
     """
-    return [one for one in named or () if one["name"] != kubernetes_identity.ADMIN_KEYRING]
+    return [
+        one for one in volumes_or_mounts or () if one["name"] != kubernetes_identity.ADMIN_KEYRING
+    ]
 
 
 def _is_rook_only_variable(variable: Mapping[str, Any]) -> bool:

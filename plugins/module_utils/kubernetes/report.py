@@ -15,10 +15,10 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 
-def service(
+def service_facts(
     name: str,
     live: Mapping[str, Any] | None,
-    drifted: Sequence[str],
+    drift_messages: Sequence[str],
     *,
     installed: bool = True,
     keyring: bool = True,
@@ -35,5 +35,5 @@ def service(
         "enabled": live is not None,
         "keyring": keyring,
         "record": kubernetes_cluster.record(live),
-        "drifted": list(drifted),
+        "drifted": list(drift_messages),
     }

@@ -76,21 +76,22 @@ def mime_types_name(store: str) -> str:
 def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object:
     """Return the Deployment of an object store's RGW gateways.
 
-    `cluster` must come from `Cluster.seen_by(daemon)`. `daemon["object"]["gateway"]` has the ports,
-    the number of replicas and the certificate.
+    Pass the result of `Cluster.seen_by(daemon)` as `cluster`: it has the CephObjectStore's name
+    and pod settings. `daemon["object"]["gateway"]` has the ports, the number of replicas and
+    the certificate.
     """
     gateway = daemon["object"]["gateway"]
-    keyring = daemon_types.of("rgw").secret(str(daemon["id"]))
+    keyring = daemon_types.by_name("rgw").secret(str(daemon["id"]))
     data = f"/var/lib/ceph/rgw/ceph-{cluster.name}"
     mounted = [*kubernetes_pod.mounts(keyring), {"name": _DATA, "mountPath": data}]
     amounts = kubernetes_pod.resources(cluster, "rgw")
     network = kubernetes_pod.network(cluster, gateway.get("host_network"))
     pod = {
-        **kubernetes_scheduling.leaving(kubernetes_scheduling.placement(cluster, "rgw")),
+        **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, "rgw")),
         **network,
         **kubernetes_scheduling.priority(cluster, "rgw"),
         "serviceAccountName": "rook-ceph-rgw",
-        "initContainers": [kubernetes_pod.chown(cluster, mounted, [data], amounts)],
+        "initContainers": [kubernetes_pod.chown_container(cluster, mounted, [data], amounts)],
         "containers": [_container(cluster, daemon, fsid, mounted)],
         "volumes": [
             *kubernetes_pod.volumes(cluster, keyring),
@@ -104,7 +105,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
         "rgw",
         str(daemon["id"]),
         # On the host's network, two gateways on one node would want the same port.
-        pod=kubernetes_scheduling.apart(cluster, pod, "rgw", required=bool(network)),
+        pod=kubernetes_scheduling.with_anti_affinity(cluster, pod, "rgw", required=bool(network)),
         record=str(daemon.get("record") or ""),
     )
     built["spec"]["replicas"] = int(gateway["instances"])
@@ -114,7 +115,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
 
 
 def _container(
-    cluster: Cluster, daemon: Mapping[str, Any], fsid: str, mounted: list[Object]
+    cluster: Cluster, daemon: Mapping[str, Any], fsid: str, volume_mounts: list[Object]
 ) -> Object:
     gateway, ports = daemon["object"]["gateway"], _ports(cluster, daemon["object"]["gateway"])
     settings = {_FRONTENDS: _frontends(gateway, ports), **(daemon.get("settings") or {})}
@@ -127,7 +128,7 @@ def _container(
         ),
     ]
     return {
-        **kubernetes_pod.container(cluster, "rgw", [*mounted, *own]),
+        **kubernetes_pod.container(cluster, "rgw", [*volume_mounts, *own]),
         "command": ["radosgw"],
         "args": [
             f"--fsid={fsid}",
@@ -179,12 +180,12 @@ def _frontends(gateway: Mapping[str, Any], ports: Mapping[str, int]) -> str:
     return " ".join(words)
 
 
-def certificate(daemon: Mapping[str, Any]) -> str:
+def certificate_secret_name(daemon: Mapping[str, Any]) -> str:
     """Return the name of the gateway's TLS Secret, or "" if the gateway does not use TLS."""
     return _tls_secret_name((daemon.get("object") or {}).get("gateway") or {})
 
 
-def certified(daemon: Mapping[str, Any], secret: Mapping[str, Any] | None) -> Object:
+def with_certificate_type(daemon: Mapping[str, Any], secret: Mapping[str, Any] | None) -> Object:
     """Return the RGW daemon's description with `certificate_type` added to its gateway settings.
 
     The value names the entry of the TLS Secret that contains the certificate: `tls.crt` or `cert`.
@@ -196,7 +197,7 @@ def certified(daemon: Mapping[str, Any], secret: Mapping[str, Any] | None) -> Ob
     if found is None:
         state = "lacks certificate or key" if secret else "is not there"
         raise HostError(
-            f"rgw.{daemon['id']}: the Secret {certificate(daemon)} of spec.gateway."
+            f"rgw.{daemon['id']}: the Secret {certificate_secret_name(daemon)} of spec.gateway."
             f"sslCertificateRef {state}. Make it with `kubectl create secret tls`"
         )
     owner = daemon["object"]
@@ -243,7 +244,7 @@ def _probes(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str, in
     }
 
 
-def beside(cluster: Cluster, daemon: Mapping[str, Any]) -> list[Object]:
+def supporting_objects(cluster: Cluster, daemon: Mapping[str, Any]) -> list[Object]:
     """Return the Service and the MIME types ConfigMap for an object store's gateways."""
     return [service(cluster, daemon), mime_types(cluster)]
 

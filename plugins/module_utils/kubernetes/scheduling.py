@@ -30,14 +30,14 @@ The Kubernetes default is five minutes.
 """
 
 
-def placement(cluster: Cluster, kind: str) -> Object:
+def placement(cluster: Cluster, daemon_type: str) -> Object:
     """Return the placement that the manifest has for this type of daemon.
 
     A field for this daemon type overrides the same field under the key `all`. Only tolerations are
     combined from both.
     """
     found = cluster.section("placement")
-    general, own = found.get("all") or {}, found.get(kind) or {}
+    general, own = found.get("all") or {}, found.get(daemon_type) or {}
     merged = {**general, **{name: value for name, value in own.items() if value}}
     tolerations = [*(general.get("tolerations") or []), *(own.get("tolerations") or [])]
     affinity = {
@@ -53,7 +53,7 @@ def placement(cluster: Cluster, kind: str) -> Object:
     }
 
 
-def leaving(placement: Object) -> Object:
+def with_fast_eviction(placement: Object) -> Object:
     """Return the placement with a toleration that evicts the pod from an unreachable node.
 
     The eviction happens after 5 seconds. As in Rook, this is for pods that can run on any node. A
@@ -65,7 +65,9 @@ def leaving(placement: Object) -> Object:
     return {**placement, "tolerations": [*given, _UNREACHABLE]}
 
 
-def apart(cluster: Cluster, spec: Object, kind: str, *, required: bool) -> Object:
+def with_anti_affinity(
+    cluster: Cluster, spec: Object, daemon_type: str, *, required: bool
+) -> Object:
     """Return the pod spec with anti-affinity, so that daemons of one type use different nodes.
 
     If `required` is false, the rule is only a preference. For MDS and RGW, it applies only within
@@ -74,8 +76,8 @@ def apart(cluster: Cluster, spec: Object, kind: str, *, required: bool) -> Objec
     term = {
         "labelSelector": {
             "matchLabels": {
-                "app": kubernetes_cluster.app(kind),
-                **kubernetes_cluster.of_object(cluster),
+                "app": kubernetes_cluster.app(daemon_type),
+                **kubernetes_cluster.owner_label(cluster),
             }
         },
         "topologyKey": cluster.hostname_label,
@@ -94,7 +96,7 @@ def apart(cluster: Cluster, spec: Object, kind: str, *, required: bool) -> Objec
     return {**spec, "affinity": {**affinity, "podAntiAffinity": {**own, **more}}}
 
 
-def priority(cluster: Cluster, kind: str) -> Object:
+def priority(cluster: Cluster, daemon_type: str) -> Object:
     found = cluster.section("priorityClassNames")
-    name = found.get(kind) or found.get("all")
+    name = found.get(daemon_type) or found.get("all")
     return {"priorityClassName": name} if name else {}

@@ -50,8 +50,8 @@ _PRIORITY, _PERIOD = 5, 5
 def deployment(cluster: Cluster, name: str, node: str, record: str = "") -> Object:
     """Return the Deployment of the crash collector or the metrics exporter on `node`."""
     section = SECTIONS[name]
-    theirs = kubernetes_cluster.given(cluster, "labels", section)
-    noted = kubernetes_cluster.given(cluster, "annotations", section)
+    theirs = kubernetes_cluster.labels_or_annotations(cluster, "labels", section)
+    noted = kubernetes_cluster.labels_or_annotations(cluster, "annotations", section)
     own = _labels(cluster, name, node)
     inside = {**noted, **({} if noted else _prometheus_annotations(cluster, name))}
     keep = {**noted, kubernetes_cluster.RECORD: record}
@@ -76,11 +76,11 @@ def deployment(cluster: Cluster, name: str, node: str, record: str = "") -> Obje
 
 
 def deployment_name(name: str, node: str) -> str:
-    return kubernetes_cluster.named(f"{APPS[name]}-{{}}", node)
+    return kubernetes_cluster.object_name(f"{APPS[name]}-{{}}", node)
 
 
 def _selector(name: str, node: str) -> dict[str, str]:
-    label = kubernetes_cluster.named("{}", node)
+    label = kubernetes_cluster.object_name("{}", node)
     return {kubernetes_cluster.HOSTNAME: label, "app": APPS[name], "node_name": label}
 
 
@@ -104,7 +104,7 @@ def _pod(cluster: Cluster, name: str, node: str) -> Object:
     keyring = kubernetes_identity.keyring_name(USERS[name])
     mounted = kubernetes_pod.mounts(keyring)
     limits = kubernetes_pod.resources(cluster, SECTIONS[name])
-    init = [kubernetes_pod.chown(cluster, mounted, [])]
+    init = [kubernetes_pod.chown_container(cluster, mounted, [])]
     if name == CRASH:
         init.insert(0, _crash_dir_container(cluster, mounted))
     return {
@@ -139,17 +139,17 @@ def _host_network_override(cluster: Cluster, name: str) -> Any:  # noqa: ANN401 
     )
 
 
-def _crash_dir_container(cluster: Cluster, mounted: list[Object]) -> Object:
+def _crash_dir_container(cluster: Cluster, volume_mounts: list[Object]) -> Object:
     """Return the init container that creates the folder for posted crash reports."""
     return {
-        **kubernetes_pod.container(cluster, "make-container-crash-dir", mounted),
+        **kubernetes_pod.container(cluster, "make-container-crash-dir", volume_mounts),
         "command": ["mkdir", "-p"],
         "args": ["/var/lib/ceph/crash/posted"],
     }
 
 
-def _container(cluster: Cluster, name: str, mounted: list[Object]) -> Object:
-    built = kubernetes_pod.container(cluster, f"ceph-{name}", mounted)
+def _container(cluster: Cluster, name: str, volume_mounts: list[Object]) -> Object:
+    built = kubernetes_pod.container(cluster, f"ceph-{name}", volume_mounts)
     # The program drops root privileges itself, because only the image knows the uid of `ceph`.
     arguments = f"-m $(ROOK_CEPH_MON_HOST) -k {kubernetes_pod.KEYRING}"
     if name == CRASH:
@@ -179,8 +179,8 @@ def _options(cluster: Cluster) -> list[str]:
     return [*found, "--addrs", "::"] if six else found
 
 
-def _int_option(asked: Mapping[str, Any], name: str, default: int) -> int:
-    value = asked.get(name)
+def _int_option(settings: Mapping[str, Any], name: str, default: int) -> int:
+    value = settings.get(name)
     return default if value is None else int(value)
 
 
@@ -210,7 +210,7 @@ def services(cluster: Cluster, name: str) -> list[Object]:
     ]
 
 
-def of_node(
+def report_for_node(
     cluster: Cluster,
     node: str,
     live: Mapping[tuple[str, str], Mapping[str, Any]],
@@ -224,8 +224,10 @@ def of_node(
     """
     for name in NAMES:
         made = live.get(("Deployment", deployment_name(name, node)))
-        known = kubernetes_cluster.record(made) and not kubernetes_cluster.is_left_alone(made)
-        yield kubernetes_report.service(
+        known = kubernetes_cluster.record(made) and not kubernetes_cluster.has_do_not_reconcile(
+            made
+        )
+        yield kubernetes_report.service_facts(
             name,
             made,
             _drift_messages(cluster, name, node, live) if known else [],
@@ -246,6 +248,6 @@ def _drift_messages(
         there = live.get((kind, own))
         if there is None:
             found.append(f"{kind} {own}: missing")
-        elif differing := kubernetes_drift.unlike(there, wanted):
-            found.append(f"{kind} {own} differs: {kubernetes_drift.told(differing)}")
+        elif differing := kubernetes_drift.paths_to_update(there, wanted):
+            found.append(f"{kind} {own} differs: {kubernetes_drift.summarize_paths(differing)}")
     return found

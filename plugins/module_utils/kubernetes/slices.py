@@ -31,15 +31,15 @@ KIND, SERVICE = "EndpointSlice", "rook-ceph-active-mons"
 FAMILIES = {4: "IPv4", 6: "IPv6"}
 
 
-def slices(cluster: Cluster, found: MonMap, version: str) -> list[Object]:
+def slices(cluster: Cluster, mon_map: MonMap, api_version: str) -> list[Object]:
     """Return one EndpointSlice for the mons' IPv4 addresses and one for their IPv6 addresses.
 
     An EndpointSlice without addresses is left out. Mons out of quorum are left out too.
     """
-    active = [mon.address for name, mon in sorted(found.mons.items()) if name not in found.out]
+    active = [mon.address for name, mon in sorted(mon_map.mons.items()) if name not in mon_map.out]
     families = {number: [one for one in active if _family(one) == number] for number in FAMILIES}
     return [
-        _slice(cluster, number, addresses, version)
+        _slice(cluster, number, addresses, api_version)
         for number, addresses in families.items()
         if addresses
     ]
@@ -60,13 +60,13 @@ def names() -> list[str]:
     return [f"{SERVICE}-{family.lower()}" for family in FAMILIES.values()]
 
 
-def _slice(cluster: Cluster, number: int, addresses: list[str], version: str) -> Object:
-    family = FAMILIES[number]
+def _slice(cluster: Cluster, ip_version: int, addresses: list[str], api_version: str) -> Object:
+    family = FAMILIES[ip_version]
     old = [] if cluster.msgr2_only else [("tcp-msgr1", kubernetes_mon.MSGR1)]
     ports = [*old, ("tcp-msgr2", kubernetes_mon.MSGR2)]
     labels = {"kubernetes.io/service-name": SERVICE}
     return {
-        "apiVersion": version,
+        "apiVersion": api_version,
         "kind": KIND,
         "metadata": cluster.metadata(f"{SERVICE}-{family.lower()}", labels),
         "addressType": family,
@@ -75,13 +75,15 @@ def _slice(cluster: Cluster, number: int, addresses: list[str], version: str) ->
     }
 
 
-def wrong(cluster: Cluster, found: MonMap, live: Mapping[str, Mapping[str, Any]]) -> list[str]:
+def drift_messages(
+    cluster: Cluster, mon_map: MonMap, live: Mapping[str, Mapping[str, Any]]
+) -> list[str]:
     """List the EndpointSlices that are missing or differ from the wanted ones.
 
     A different apiVersion is ignored.
     """
     told = []
-    for wanted in slices(cluster, found, ""):
+    for wanted in slices(cluster, mon_map, ""):
         name = wanted["metadata"]["name"]
         there = live.get(name)
         if there is None:
@@ -89,5 +91,5 @@ def wrong(cluster: Cluster, found: MonMap, live: Mapping[str, Mapping[str, Any]]
             continue
         body = {**wanted, "apiVersion": there.get("apiVersion", "")}
         if differing := kubernetes_drift.differences(there, body):
-            told.append(f"{KIND} {name} differs: {kubernetes_drift.told(differing)}")
+            told.append(f"{KIND} {name} differs: {kubernetes_drift.summarize_paths(differing)}")
     return told

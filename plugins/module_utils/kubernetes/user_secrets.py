@@ -45,7 +45,7 @@ def secret(cluster: Cluster, entry: Mapping[str, Any]) -> Object:
     return built
 
 
-def over(live: Mapping[str, Any], wanted: Object) -> Object:
+def build_replacement(live: Mapping[str, Any], wanted: Object) -> Object:
     """Return the desired Secret, prepared to replace the existing one.
 
     Extra data keys of the existing Secret are dropped. Its extra labels and annotations are
@@ -64,7 +64,7 @@ def differs(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
     return marks or live.get("data") != wanted["data"]
 
 
-def owner(live: Mapping[str, Any]) -> str:
+def owner_uid(live: Mapping[str, Any]) -> str:
     """Return the uid of the CephClient or other Ceph resource that owns the Secret.
 
     Return "" if no Ceph resource owns it, or if the owner is a CephCluster.
@@ -74,16 +74,16 @@ def owner(live: Mapping[str, Any]) -> str:
     return next((str(one["uid"]) for one in ours if one["kind"] != "CephCluster"), "")
 
 
-def told(secrets: Iterable[Mapping[str, Any]]) -> list[Object]:
+def report_secrets(secrets: Iterable[Mapping[str, Any]]) -> list[Object]:
     """Report the Secrets of users, with digests in place of their values."""
-    return [_secret_report(one) for one in secrets if owner(one)]
+    return [_secret_report(one) for one in secrets if owner_uid(one)]
 
 
 def _secret_report(live: Mapping[str, Any]) -> Object:
-    values = kubernetes_identity.values(live)
+    values = kubernetes_identity.secret_values(live)
     return {
         "name": str(live["metadata"]["name"]),
-        "owner": owner(live),
+        "owner": owner_uid(live),
         "values": {key: owned.digest(value) for key, value in values.items()},
         "intact": kubernetes_cluster.record(live) == _digest(values),
     }

@@ -30,13 +30,13 @@ def knows_only_aes(image: str, detected: Mapping[str, Any] | None) -> bool:
     return bool(version) and (version < (19, 2, 6) or (20,) <= version < (20, 2, 4))
 
 
-def labels(image: str, detected: Mapping[str, Any] | None) -> dict[str, str]:
+def labels(image: str, version_config_map: Mapping[str, Any] | None) -> dict[str, str]:
     """Return the labels `rook-version` (the operator's version) and `ceph-version`.
 
-    The second argument is the ConfigMap with the output of `ceph --version`. If it has no version
-    for the given image, `ceph-version` is left out.
+    `version_config_map` has the output of `ceph --version`. If it has no version for the given
+    image, `ceph-version` is left out.
     """
-    answer = (detected or {}).get("data") or {}
+    answer = (version_config_map or {}).get("data") or {}
     found = _CEPH.search(str(answer.get("stdout") or "")) if answer.get("image") == image else None
     ceph = {"ceph-version": f"{found[1]}-{found[2] or 0}"} if found else {}
     return {"rook-version": f"v{OPERATOR}", **ceph}

@@ -120,7 +120,7 @@ class Objects:
         needed = (
             kubernetes_identity.ENDPOINTS,
             kubernetes_identity.OVERRIDE,
-            *kubernetes_daemons.shared_maps(self.deployments),
+            *kubernetes_daemons.required_config_maps(self.deployments),
         )
         return frozenset(name for name in needed if self.api.get("ConfigMap", name))
 
@@ -143,7 +143,7 @@ class Objects:
 
     @cached_property
     def csi_objects(self) -> kubernetes_csi_objects.Held:
-        return kubernetes_csi_objects.held(self.api, self.cluster)
+        return kubernetes_csi_objects.read_existing(self.api, self.cluster)
 
     @cached_property
     def slices(self) -> Mapping[str, Object]:
@@ -187,7 +187,7 @@ class Objects:
         """The names of the Secrets that daemons and services need."""
         kinds = kubernetes_daemons
         daemons = ((kinds.kind_of(one), kinds.id_of(one)) for one in self.deployments)
-        own = (daemon_types.of(kind).secret(name) for kind, name in daemons if kind)
+        own = (daemon_types.by_name(kind).secret(name) for kind, name in daemons if kind)
         users = kubernetes_services.USERS.values()
         return {
             kubernetes_mon.KEYRING,
@@ -248,11 +248,11 @@ def collect(parameters: Mapping[str, Any]) -> Object:
     )
     config = _config(api)
     nodes = parameters.get("nodes") or {}
-    once = {"user_secrets": kubernetes_user_secrets.told(objects.secrets)}
+    once = {"user_secrets": kubernetes_user_secrets.report_secrets(objects.secrets)}
     hosts = {
         name: {
-            **report(known, name, node, config),
-            **stranded(known, nodes, first=node["first"]),
+            **node_facts(known, name, node, config),
+            **cluster_wide_facts(known, nodes, first=node["first"]),
             **(once if node["first"] else {}),
         }
         for name, node in nodes.items()
@@ -260,8 +260,8 @@ def collect(parameters: Mapping[str, Any]) -> Object:
     return {"hosts": hosts, "cluster": seen}
 
 
-def stranded(
-    known: kubernetes_daemons.Known, nodes: Collection[str], *, first: bool
+def cluster_wide_facts(
+    snapshot: kubernetes_daemons.Known, nodes: Collection[str], *, first: bool
 ) -> dict[str, Any]:
     """Report the OSDs that are on none of the given nodes, and the mons' data folders.
 
@@ -270,15 +270,15 @@ def stranded(
     if not first:
         return {}
     return {
-        "stranded": kubernetes_daemons.stranded(known, nodes),
-        "data_dirs": kubernetes_daemons.data_dirs(known),
+        "stranded": kubernetes_daemons.osds_outside_nodes(snapshot, nodes),
+        "data_dirs": kubernetes_daemons.data_dirs(snapshot),
     }
 
 
 def _query_cluster(
     api: kubernetes_api.Api | kubernetes_client_conf.Stored, parameters: Mapping[str, Any]
 ) -> tuple[kubernetes_identity.Identity, kubernetes_identity.MonMap, Asked]:
-    identity, found = kubernetes_client_conf.from_secrets(api)
+    identity, found = kubernetes_client_conf.load_and_write_conf(api)
     if not (identity.fsid and identity.user_key and found.mons):
         return identity, found, Asked()
     waiting = cluster_view.Waiting(
@@ -289,74 +289,81 @@ def _query_cluster(
     digests = (parameters.get("digests") or {}).values()
     hidden = [one for keys in digests for one in keys.values()]
     seconds = float(parameters.get("timeout") or 10.0)
-    return identity, found, ask(identity.user, seconds, waiting, hidden)
+    return identity, found, query_ceph(identity.user, seconds, waiting, hidden)
 
 
 def _config(api: kubernetes_api.Api) -> Mapping[str, str]:
-    return kubernetes_identity.values(api.get("Secret", kubernetes_identity.CONFIG))
+    return kubernetes_identity.secret_values(api.get("Secret", kubernetes_identity.CONFIG))
 
 
-def report(
-    known: kubernetes_daemons.Known, name: str, node: Mapping[str, Any], config: Mapping[str, str]
+def node_facts(
+    snapshot: kubernetes_daemons.Known,
+    name: str,
+    node: Mapping[str, Any],
+    config: Mapping[str, str],
 ) -> Object:
     """Return the facts about one node, except for its disks, which are gathered separately."""
     # During deletion, report no config or keyring to clean up: Kubernetes garbage-collects them.
-    staying = not known.cluster.deleting
+    staying = not snapshot.cluster.deleting
     mon_host = config.get("mon_host", "") if staying else ""
     return {
         "hostname": name,
         "fqdn": name,
         "addresses": [],
-        "ceph_version": known.version,
+        "ceph_version": snapshot.version,
         "binaries": PROGRAMS,
         "conf": {
             "present": bool(mon_host),
-            "fsid": known.identity.fsid if mon_host else "",
+            "fsid": snapshot.identity.fsid if mon_host else "",
             "mon_host": mon_host,
         },
-        "admin_keyring": staying and kubernetes_identity.ADMIN_KEYRING in known.keyrings,
-        "put_aside": kubernetes_daemons.put_aside(known) if node.get("first") else [],
+        "admin_keyring": staying and kubernetes_identity.ADMIN_KEYRING in snapshot.keyrings,
+        "put_aside": kubernetes_daemons.former_mons(snapshot) if node.get("first") else [],
         "memory_bytes": int(node.get("memory_bytes") or 0),
-        "mon_services": not known.cluster.host_network,
-        "daemons": kubernetes_daemons.of_node(known, name, first=bool(node.get("first"))),
+        "mon_services": not snapshot.cluster.host_network,
+        "daemons": kubernetes_daemons.list_on_node(snapshot, name, first=bool(node.get("first"))),
         "devices": [],
         "osds_lvm": [],
         "unfinished": [],
-        "services": services(known, name, first=bool(node.get("first"))),
+        "services": service_facts(snapshot, name, first=bool(node.get("first"))),
         "mgr_modules": [],
         "lock": None,
         "errors": [],
     }
 
 
-def services(known: kubernetes_daemons.Known, node: str, *, first: bool) -> list[Object]:
+def service_facts(snapshot: kubernetes_daemons.Known, node: str, *, first: bool) -> list[Object]:
     """Report a node's services that are not Ceph daemons, such as the crash collector.
 
     For the first node, include cluster-wide services, such as the CSI config. During cluster
     deletion, return [], because Kubernetes removes the services with the cluster.
     """
-    if known.cluster.deleting:
+    if snapshot.cluster.deleting:
         return []
     live: dict[tuple[str, str], Mapping[str, Any]] = {
-        ("Deployment", one["metadata"]["name"]): one for one in known.deployments
+        ("Deployment", one["metadata"]["name"]): one for one in snapshot.deployments
     }
-    live |= {("Service", name): one for name, one in known.services.items()}
-    found = kubernetes_services.of_node(known.cluster, node, live, known.keyrings, known.programs)
-    mons = kubernetes_identity.mon_endpoints(known.mons)
+    live |= {("Service", name): one for name, one in snapshot.services.items()}
+    found = kubernetes_services.report_for_node(
+        snapshot.cluster, node, live, snapshot.keyrings, snapshot.programs
+    )
+    mons = kubernetes_identity.mon_endpoints(snapshot.mons)
     others = [
-        *kubernetes_slices.wrong(known.cluster, known.mons, known.slices),
-        *kubernetes_csi_objects.told(known.cluster, mons, known.csi_objects),
+        *kubernetes_slices.drift_messages(snapshot.cluster, snapshot.mons, snapshot.slices),
+        *kubernetes_csi_objects.drift_messages(snapshot.cluster, mons, snapshot.csi_objects),
     ]
     once = [
-        kubernetes_csi.told(known.cluster, mons, known.csi, known.keyrings, others),
-        kubernetes_budgets.told(known.drains, known.budgets, known.now),
-        kubernetes_monitors.told(known.cluster, known.monitors),
-        kubernetes_pruner.told(known.cluster, known.pruner),
+        kubernetes_csi.report_state(
+            snapshot.cluster, mons, snapshot.csi, snapshot.keyrings, others
+        ),
+        kubernetes_budgets.report_state(snapshot.drains, snapshot.budgets, snapshot.now),
+        kubernetes_monitors.report_state(snapshot.cluster, snapshot.monitors),
+        kubernetes_pruner.report_state(snapshot.cluster, snapshot.pruner),
     ]
     return [*found, *(once if first else [])]
 
 
-def ask(
+def query_ceph(
     user: str, timeout: float, waiting: cluster_view.Waiting, hidden: Sequence[str] = ()
 ) -> Asked:
     """Query Ceph for the cluster state. The result is empty if there is no quorum or no answer.

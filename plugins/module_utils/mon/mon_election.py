@@ -26,10 +26,10 @@ The wait ends after `$3` seconds and never fails, because a mon must also start 
 """
 
 
-def words(mon: str, monmap: str) -> list[str]:
+def wait_command(mon: str, monmap_path: str) -> list[str]:
     """Return the command that a new mon runs before its first start.
 
     If the mon has the lowest rank in the monmap, the command waits up to 10 seconds for the other
     mons. A new cluster then elects its leader faster. For any other mon, it does not wait.
     """
-    return ["bash", "-c", LOWEST_LAST, "lowest-last", mon, monmap, str(SECONDS)]
+    return ["bash", "-c", LOWEST_LAST, "lowest-last", mon, monmap_path, str(SECONDS)]

@@ -21,7 +21,7 @@ _SECONDS = 1.0
 _ADDRESS = re.compile(r"^(?:v\d:|any:)?\[?([^\[\]]+?)\]?:(\d+)(?:/\d+)?$")
 
 
-def unreached(mon_id: str, view: MonView) -> list[str]:
+def unreachable_peers(mon_id: str, view: MonView) -> list[str]:
     """List the peers of a mon that do not accept a TCP connection from this host.
 
     The list is empty unless the mon is `probing` or `electing`.

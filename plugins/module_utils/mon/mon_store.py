@@ -57,6 +57,6 @@ def _inspect_store(mon_id: str) -> MonStore:
 def _read_monmap(mon_id: str) -> monmap.MonView:
     """Read the monmap from the mon's admin socket or, if that fails, from its store."""
     try:
-        return monmap.running(mon_id)
+        return monmap.read_from_socket(mon_id)
     except CephError:
-        return monmap.stopped(mon_id)
+        return monmap.read_from_store(mon_id)

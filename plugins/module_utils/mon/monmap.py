@@ -48,7 +48,7 @@ class Member:
     @property
     def address(self) -> str:
         """Return the IP without port."""
-        return bare(self.addrs[0]) if self.addrs else ""
+        return ip_of(self.addrs[0]) if self.addrs else ""
 
 
 @dataclass(frozen=True)
@@ -88,7 +88,7 @@ class MonView:
         return [member.name for member in self.members if member.rank in self.quorum]
 
 
-def bare(address: str) -> str:
+def ip_of(address: str) -> str:
     """Return only the IP of an address: v2:[fd00::1]:3300/0 becomes fd00::1."""
     found = _BARE_ADDRESS.match(address)
     return found.group(1) if found else address
@@ -98,9 +98,11 @@ def socket_of(mon_id: str) -> Path:
     return RUN / f"ceph-mon.{mon_id}.asok"
 
 
-def running(mon_id: str) -> MonView:
+def read_from_socket(mon_id: str) -> MonView:
     """Read `mon_status` from a mon's admin socket. Raise CephError if the mon does not answer."""
-    status = admin_socket.ask(str(socket_of(mon_id)), {"prefix": "mon_status"}, _ASK_SECONDS)
+    status = admin_socket.send_command(
+        str(socket_of(mon_id)), {"prefix": "mon_status"}, _ASK_SECONDS
+    )
     try:
         return parse_status(status)
     except (AttributeError, TypeError, ValueError) as error:
@@ -117,7 +119,7 @@ def parse_status(status: dict[str, Any]) -> MonView:
         state=str(status.get("state", "")),
         quorum=tuple(status.get("quorum") or ()),
         modified=str(monmap.get("modified", "")),
-        ciphers=tuple(cephx_keys.accepted(monmap)),
+        ciphers=tuple(cephx_keys.accepted_types(monmap)),
     )
 
 
@@ -132,7 +134,7 @@ def _member(mon: dict[str, Any]) -> Member:
     )
 
 
-def stopped(mon_id: str) -> MonView:
+def read_from_store(mon_id: str) -> MonView:
     """Read the monmap from a stopped mon's store. Raise CephError if this fails."""
     try:
         user, group = pwd.getpwnam(_USER), grp.getgrnam(_USER)
@@ -142,7 +144,7 @@ def stopped(mon_id: str) -> MonView:
     try:
         shutil.chown(folder, user.pw_uid, group.gr_gid)
         _extract(mon_id, folder / "monmap")
-        return parse_printed(
+        return parse_monmaptool_output(
             _tool_output(["monmaptool", "--print", str(folder / "monmap")], mon_id)
         )
     finally:
@@ -157,7 +159,7 @@ def _extract(mon_id: str, target: Path) -> None:
     command = ["ceph-mon", *who, *quiet, flush, "--extract-monmap", str(target)]
     code, out, errors = _run_tool(command, mon_id)
     if code:
-        number, cause = store_problem.explained(
+        number, cause = store_problem.explain_failure(
             errors or out or f"exit code {code}", f"{DATA}/ceph-{mon_id}"
         )
         raise CephError(number, f"mon.{mon_id}: {cause}")
@@ -165,7 +167,7 @@ def _extract(mon_id: str, target: Path) -> None:
 
 def _run_tool(command: list[str], mon_id: str) -> tuple[int, str, str]:
     try:
-        return child.output(command, _EXTRACT_SECONDS)
+        return child.run_with_timeout(command, _EXTRACT_SECONDS)
     except (OSError, child.ChildGoneError) as error:
         raise CephError(errno.EIO, f"mon.{mon_id}: {command[0]}: {error}") from error
 
@@ -178,7 +180,7 @@ def _tool_output(command: list[str], mon_id: str) -> str:
     return out
 
 
-def parse_printed(text: str) -> MonView:
+def parse_monmaptool_output(text: str) -> MonView:
     """Read the output of `monmaptool --print`."""
     fsid, epoch = _PRINTED_FSID.search(text), _PRINTED_EPOCH.search(text)
     return MonView(

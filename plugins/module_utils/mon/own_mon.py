@@ -20,22 +20,22 @@ CONF = "/etc/ceph/ceph.conf"
 ADMIN_KEYRING = "/etc/ceph/ceph.client.admin.keyring"
 
 
-def way_in() -> dict[str, str]:
+def fallback_client_arguments() -> dict[str, str]:
     """Return fallback arguments for `CephClient` if `mon_host` or the admin keyring is missing.
 
     The addresses and the key come from a mon on this host. Return {} if nothing is missing.
     """
     key = "" if _has_ceph_conf_variable() or Path(ADMIN_KEYRING).exists() else _keyring()
-    return {**mons(), **({"name": "mon.", "keyring": key} if key else {})}
+    return {**fallback_mon_host(), **({"name": "mon.", "keyring": key} if key else {})}
 
 
 def as_mon() -> dict[str, str]:
     """Return the arguments for `CephClient` to connect with a local mon's key, or {}."""
     key = "" if _has_ceph_conf_variable() else _keyring()
-    return {**mons(), "name": "mon.", "keyring": key} if key else {}
+    return {**fallback_mon_host(), "name": "mon.", "keyring": key} if key else {}
 
 
-def mons() -> dict[str, str]:
+def fallback_mon_host() -> dict[str, str]:
     """If ceph.conf does not name the mons, ask a mon on this host for their addresses.
 
     If ceph.conf names them, or if no mon here is in a quorum, the result is empty.
@@ -57,7 +57,7 @@ def _has_mon_host() -> bool:
 def _mon_host() -> str:
     for mon_id in mon_store.local_ids():
         try:
-            view = monmap.running(mon_id)
+            view = monmap.read_from_socket(mon_id)
         except CephError:
             continue
         if view.quorum:

@@ -21,25 +21,25 @@ _CAUSE = re.compile(r"^.* -1 (?:rocksdb: )?(?:verify_sharding [a-z ]+: )?(.+)$",
 _MEGABYTE = 1000**2
 
 
-def state(number: int) -> str:
+def classify_errno(error_number: int) -> str:
     """Classify a mon store's errno as `refused` (repairable) or `broken` (needs a new store).
 
     Return "" for any other error, which may be temporary.
     """
-    return _STATES.get(number, "")
+    return _STATES.get(error_number, "")
 
 
-def explained(said: str, folder: str) -> tuple[int, str]:
+def explain_failure(output: str, folder: str) -> tuple[int, str]:
     """Derive an errno and an explanation from the output of a failed `ceph-mon`."""
-    if _FULL.search(said):
+    if _FULL.search(output):
         return REFUSED, f"no space left on {folder}{_free_space_text(folder)}"
-    if _LOCKED.search(said):
+    if _LOCKED.search(output):
         return errno.EBUSY, "another process has its store open"
-    if _OPENING not in said:  # it failed earlier, perhaps because of its configuration
-        return errno.EIO, f"ceph-mon failed: {said.strip()[-300:]}"
-    cause = _CAUSE.search(said)
-    text = f"its store cannot be opened: {cause.group(1) if cause else said.strip()[-300:]}"
-    return (BROKEN if _DAMAGED.search(said) else REFUSED), text
+    if _OPENING not in output:  # it failed earlier, perhaps because of its configuration
+        return errno.EIO, f"ceph-mon failed: {output.strip()[-300:]}"
+    cause = _CAUSE.search(output)
+    text = f"its store cannot be opened: {cause.group(1) if cause else output.strip()[-300:]}"
+    return (BROKEN if _DAMAGED.search(output) else REFUSED), text
 
 
 def _free_space_text(folder: str) -> str:

@@ -50,9 +50,9 @@ class Order:
     osd_ids: tuple[int, ...] = ()
 
 
-def mode(entry: Mapping[str, Any], kind: str) -> str:
+def choose_mode(entry: Mapping[str, Any], device_type: str) -> str:
     """Return how to prepare a device: `raw`, `batch` (lvm batch) or `volume` (an existing LV)."""
-    if kind == "lvm":
+    if device_type == "lvm":
         return "volume"
     special = (
         entry.get("encrypted"),
@@ -62,18 +62,18 @@ def mode(entry: Mapping[str, Any], kind: str) -> str:
     return "batch" if entry.get("mode") == "lvm" or any(special) else "raw"
 
 
-def problem(entry: Mapping[str, Any], kind: str, size: int) -> str:
+def refusal_reason(entry: Mapping[str, Any], device_type: str, size: int) -> str:
     """Return why a device cannot be prepared with the requested settings, or "" if it can.
 
     Rook has the same restrictions.
     """
     if entry.get("size") and entry["size"] != size:
         return f"it has {size} bytes and not {entry['size']}: another device has its name now"
-    if entry.get("mode") == "raw" and mode(entry, kind) != "raw":
+    if entry.get("mode") == "raw" and choose_mode(entry, device_type) != "raw":
         return "mode raw does not go with encryption, a metadata device, several OSDs or a volume"
-    if kind in {"part", "lvm"} and entry.get("encrypted"):
+    if device_type in {"part", "lvm"} and entry.get("encrypted"):
         return "encryption of a partition or of a logical volume is not supported"
-    if kind == "lvm" and (entry.get("osds_per_device") or 1) > 1:
+    if device_type == "lvm" and (entry.get("osds_per_device") or 1) > 1:
         return "a logical volume holds one OSD only"
     return ""
 
@@ -148,7 +148,7 @@ def check_report(text: str, order: Order, resolve: Callable[[str], str]) -> None
 
 def _rows(text: str) -> list[Mapping[str, Any]]:
     try:
-        rows = answer.find(text, list)
+        rows = answer.find_json(text, list)
     except answer.AnswerError as error:
         raise ReportError(f"ceph-volume gave no report: {error}") from None
     if not all(isinstance(row, dict) for row in rows):
@@ -168,7 +168,7 @@ def _check_device(
         )
 
 
-def conflicts(entries: Iterable[tuple[Mapping[str, Any], str, str]]) -> dict[str, str]:
+def metadata_conflicts(entries: Iterable[tuple[Mapping[str, Any], str, str]]) -> dict[str, str]:
     """Find the data devices that cannot use their metadata device. Map each one to the reason.
 
     Each item of `entries` is (device settings, real data path, real metadata path).
@@ -181,10 +181,10 @@ def conflicts(entries: Iterable[tuple[Mapping[str, Any], str, str]]) -> dict[str
     }
 
 
-def _conflict(metadata: str, every: Sequence[tuple[Mapping[str, Any], str, str]]) -> str:
-    if metadata in {data for _entry, data, _other in every}:
+def _conflict(metadata: str, entries: Sequence[tuple[Mapping[str, Any], str, str]]) -> str:
+    if metadata in {data for _entry, data, _other in entries}:
         return f"its metadata device {metadata} is wanted for data too"
-    sharing = [(entry, data) for entry, data, other in every if other == metadata]
+    sharing = [(entry, data) for entry, data, other in entries if other == metadata]
     for key in ("osds_per_device", "database_size_mb"):
         if len({entry.get(key) or 0 for entry, _data in sharing}) > 1:
             shown = ", ".join(f"{data}: {entry.get(key) or 'unset'}" for entry, data in sharing)

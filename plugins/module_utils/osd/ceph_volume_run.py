@@ -56,12 +56,15 @@ def report(arguments: Sequence[str], environment: Mapping[str, str]) -> str:
 
 
 def prepare(
-    arguments: Sequence[str], environment: Mapping[str, str], output: Path, held: Sequence[int]
+    arguments: Sequence[str],
+    environment: Mapping[str, str],
+    output: Path,
+    lock_descriptors: Sequence[int],
 ) -> None:
     """Run a ceph-volume command that writes to devices, and append its output to a file.
 
-    ceph-volume prints each action before it performs it. The argument `held` lists the file
-    descriptors of our locks. ceph-volume inherits them, so the locks last until it exits.
+    ceph-volume prints each action before it performs it. The argument `lock_descriptors` lists the
+    file descriptors of our locks. ceph-volume inherits them, so the locks last until it exits.
     """
     with _private_log() as folder, _unmount_tmpfs_on_exit(), output.open("ab") as stream:
         output.chmod(0o600)
@@ -69,22 +72,25 @@ def prepare(
             ["ceph-volume", "--log-path", str(folder), *arguments],
             environment,
             stream.fileno(),
-            held,
+            lock_descriptors,
         )
     if code:
         said = managed_file.read(str(output)).partition(_ROLLBACK)[0]
-        raise CephVolumeError(f"ceph-volume could not prepare it: {essence(said)}")
+        raise CephVolumeError(f"ceph-volume could not prepare it: {extract_error(said)}")
 
 
-def essence(said: str) -> str:
+def extract_error(output: str) -> str:
     """Extract the last command and its error messages from ceph-volume's output."""
-    lines = [line for line in said.splitlines() if line.strip()]
+    lines = [line for line in output.splitlines() if line.strip()]
     commands = [at for at, line in enumerate(lines) if line.startswith("Running command: ")]
-    return program.last_words("\n".join(lines[commands[-1] if commands else 0 :]))
+    return program.last_output_lines("\n".join(lines[commands[-1] if commands else 0 :]))
 
 
 def _run(
-    command: Sequence[str], environment: Mapping[str, str], stream: int, held: Sequence[int]
+    command: Sequence[str],
+    environment: Mapping[str, str],
+    stream: int,
+    lock_descriptors: Sequence[int],
 ) -> int:
     running = subprocess.Popen(
         command,
@@ -92,7 +98,7 @@ def _run(
         stdout=stream,
         stderr=stream,
         env=program.environment_with(environment),
-        pass_fds=held,
+        pass_fds=lock_descriptors,
         start_new_session=True,  # a lost connection must not interrupt it
     )
     until, written = time.monotonic() + _SECONDS, 0
@@ -107,13 +113,13 @@ def _run(
     return running.returncode
 
 
-def _fsync_if_changed(stream: int, written: int) -> int:
+def _fsync_if_changed(stream: int, previous_size: int) -> int:
     """Fsync ceph-volume's output file if its size has changed. Return the current size.
 
     After a power cut, the file then shows which OSD ceph-volume was creating.
     """
     size = os.fstat(stream).st_size
-    if size != written:
+    if size != previous_size:
         os.fsync(stream)
     return size
 
@@ -127,10 +133,10 @@ def _private_log() -> Iterator[Path]:
     try:
         yield folder
     finally:
-        sweep()
+        move_temporary_logs()
 
 
-def sweep() -> None:
+def move_temporary_logs() -> None:
     """Move ceph-volume's temporary logs into /var/log/ceph/ceph-volume.log, with keys hidden.
 
     Logs of interrupted runs are included.
@@ -148,7 +154,7 @@ def _append(text: str) -> None:
         log.write(text)
     _LOG.chmod(0o640)
     with contextlib.suppress(HostError):
-        os.chown(_LOG, *managed_file.ids("ceph"))
+        os.chown(_LOG, *managed_file.uid_and_gid("ceph"))
 
 
 @contextlib.contextmanager
@@ -159,16 +165,18 @@ def _unmount_tmpfs_on_exit() -> Iterator[None]:
     OSD with the same id, which would reappear after a reboot. The OSD does not need the tmpfs: each
     start recreates the folder's content from the BlueStore label.
     """
-    before = mounts()
+    before = count_tmpfs_mounts()
     try:
         yield
     finally:
-        for folder in (mounts() - before).elements():  # several may be mounted on one folder
+        for folder in (
+            count_tmpfs_mounts() - before
+        ).elements():  # several may be mounted on one folder
             with contextlib.suppress(HostError):
                 unmount(folder, "--lazy")
 
 
-def mounts() -> Counter[str]:
+def count_tmpfs_mounts() -> Counter[str]:
     """Count how many tmpfs are mounted on each OSD's folder."""
     lines = (line.split() for line in managed_file.read("/proc/mounts").splitlines())
     return Counter(

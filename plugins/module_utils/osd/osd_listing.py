@@ -19,15 +19,17 @@ if TYPE_CHECKING:
 _SECONDS = 5.0
 
 
-def collect(parameters: Mapping[str, Any], prepared: Collection[str]) -> list[dict[str, Any]]:
-    """List the cluster's OSDs on this host, with the settings that are wanted for their devices.
+def collect(
+    parameters: Mapping[str, Any], prepared_devices: Collection[str]
+) -> list[dict[str, Any]]:
+    """List the cluster's OSDs on this host, with the wanted settings of their devices.
 
-    The second argument lists the devices that this run prepared. Their OSDs are marked as `new`.
+    `prepared_devices` lists the devices that this run prepared. Their OSDs are marked as `new`.
     """
     found = devices.collect(_SECONDS)
-    on_volumes = prepare_orders.listed() if lvm_list.may_hold_osds(found) else []
+    on_volumes = prepare_orders.list_lvm_osds() if lvm_list.may_hold_osds(found) else []
     listed = osds(found, on_volumes, parameters["fsid"])
-    new = {blank.resolve(path) for path in prepared}
+    new = {blank.resolve(path) for path in prepared_devices}
     wanted = {blank.resolve(entry["path"]): entry for entry in parameters["devices"]}
     rotating = {blank.resolve(device.path) for device in found if device.rotational}
     units = _units([_unit(osd) for osd in listed])
@@ -60,7 +62,7 @@ def _units(names: Sequence[str]) -> Mapping[str, systemctl.Unit]:
     try:
         return systemctl.show(names)
     except managed_file.HostError:
-        if systemctl.booted():
+        if systemctl.is_systemd_running():
             raise
         return {name: systemctl.Unit(name) for name in names}
 
@@ -75,7 +77,7 @@ def osds(
     volumes = {osd.uuid: osd for osd in on_volumes}
     listed = {
         osd.uuid: {"id": osd.id, "uuid": osd.uuid, "path": osd.path, **_osd_layout(osd)}
-        for osd in lvm_list.of_cluster(on_volumes, fsid)
+        for osd in lvm_list.filter_by_cluster(on_volumes, fsid)
     }
     for device in found:
         osd = device.osd

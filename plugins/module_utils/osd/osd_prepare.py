@@ -62,7 +62,7 @@ class Attempt:
 
 
 @contextlib.contextmanager
-def alone() -> Iterator[int]:
+def hold_host_lock() -> Iterator[int]:
     """Hold this machine's lock for OSD preparation, and yield the lock's file descriptor.
 
     Without the lock, two runs could choose the same blank disk, even for different clusters. A
@@ -125,7 +125,7 @@ def _doubtful_start(osd: Mapping[str, Any]) -> int:
 
 
 @contextlib.contextmanager
-def connected(parameters: Mapping[str, Any]) -> Iterator[Osds]:
+def connect_for_cleanup(parameters: Mapping[str, Any]) -> Iterator[Osds]:
     """Connect as the Ceph user that cleans up after failed attempts to create OSDs.
 
     The user's key is written to a temporary folder, where ceph-volume does not look for keys.
@@ -163,17 +163,17 @@ def _check_and_prepare(
     check comes right before ceph-volume writes to the device.
     """
     try:
-        seen = blank.look(entry["path"])
+        seen = blank.inspect_device(entry["path"])
         ids, epoch = osds.reusable(entry["osd_ids"]) if entry.get("osd_ids") else ([], 0)
         plan = orders.plan({**entry, "osd_ids": ids}, seen)
-        with device_hold.unchanged(plan.seen):
+        with device_hold.verify_and_keep_open(plan.seen):
             record = prepare_records.write(
                 entry["path"], seen.device, seen.size, orders.fsid, plan.mode, epoch=epoch
             )
             failure = _prepare(plan, record, orders.fsid, lock)
         if failure:
-            return f"{failure} ({prepare_recovery.settle(record, osds)})"
-        prepare_records.forget(record)
+            return f"{failure} ({prepare_recovery.recover_attempt(record, osds)})"
+        prepare_records.delete(record)
     except (HostError, ceph_volume_commands.ReportError) as error:
         return str(error)
     return ""
@@ -203,26 +203,26 @@ def _describe_missing_osds(
             if _has_finished_osd(record.device, fsid)
             else "no finished OSD of this cluster on it"
         )
-    made = prepare_orders.on_device(prepare_orders.listed(), record.device, fsid)
+    made = prepare_orders.osds_on_device(prepare_orders.list_lvm_osds(), record.device, fsid)
     count = len([osd for osd in made if osd.uuid in record.uuids()])
     return "" if count == plan.count else f"{count} OSDs on it where {plan.count} were wanted"
 
 
 def _has_finished_osd(device: str, fsid: str) -> bool:
     try:
-        return is_ours(bluestore_label.read(device), fsid)
+        return is_finished_cluster_osd(bluestore_label.read(device), fsid)
     except (OSError, bluestore_label.LabelError):
         return False
 
 
-def is_ours(label: bluestore_label.Label | None, fsid: str) -> bool:
+def is_finished_cluster_osd(label: bluestore_label.Label | None, fsid: str) -> bool:
     """Return whether a BlueStore label belongs to a fully created OSD of the given cluster."""
     return label is not None and label.fsid == fsid != "" and label.osd_id >= 0 and label.finished
 
 
-def is_unfinished(seen: blank.Look) -> bool:
+def is_unfinished(inspection: blank.Look) -> bool:
     """Return whether the device holds an OSD that we began to create but did not finish."""
-    label = seen.label
+    label = inspection.label
     if label is None or label.finished:
         return False
     return any(label.osd_uuid in record.uuids() for record in prepare_records.all_records())
@@ -254,7 +254,7 @@ def _restore_keyring() -> None:
         Path(_KEYRING).unlink()
 
 
-def sweep() -> None:
+def remove_leftover_secrets() -> None:
     """Remove secrets that an interrupted run may have left."""
-    ceph_volume_run.sweep()
+    ceph_volume_run.move_temporary_logs()
     _restore_keyring()

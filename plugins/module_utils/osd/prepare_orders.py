@@ -42,16 +42,16 @@ class Plan:
     seen: tuple[blank.Look, ...] = ()
 
 
-def listed() -> list[lvm_list.LvmOsd]:
+def list_lvm_osds() -> list[lvm_list.LvmOsd]:
     """List the OSDs on logical volumes. Raise HostError if they cannot be listed."""
     errors: list[str] = []
-    found = lvm_list.ask(_SECONDS, errors)
+    found = lvm_list.list_osds(_SECONDS, errors)
     if errors and not found:
         raise HostError("; ".join(errors))
     return found
 
 
-def on_device(
+def osds_on_device(
     osds: Sequence[lvm_list.LvmOsd], device: str, fsid: str, *, database: bool = False
 ) -> list[lvm_list.LvmOsd]:
     """List the cluster's OSDs that have their data on the given device.
@@ -60,7 +60,7 @@ def on_device(
     """
     return [
         osd
-        for osd in lvm_list.of_cluster(osds, fsid)
+        for osd in lvm_list.filter_by_cluster(osds, fsid)
         if device in map(blank.resolve, osd.db_devices if database else (*osd.devices, osd.path))
     ]
 
@@ -75,7 +75,7 @@ class Orders:
         self.fsid: str = parameters["fsid"]
         self._allow_loop: bool = parameters["allow_loop_devices"]
         self._entries: Sequence[Mapping[str, Any]] = parameters["devices"]
-        self._conflicts = ceph_volume_commands.conflicts(
+        self._conflicts = ceph_volume_commands.metadata_conflicts(
             (entry, blank.resolve(entry["path"]), _metadata_device_path(entry))
             for entry in self._entries
         )
@@ -86,42 +86,50 @@ class Orders:
 
         Raise HostError or ReportError if something is wrong.
         """
-        wrong = ceph_volume_commands.problem(entry, seen.type, seen.size)
+        wrong = ceph_volume_commands.refusal_reason(entry, seen.type, seen.size)
         wrong = wrong or self._conflicts.get(seen.device, "")
         if wrong:
             raise HostError(wrong)
-        mode = ceph_volume_commands.mode(entry, seen.type)
+        mode = ceph_volume_commands.choose_mode(entry, seen.type)
         environment = _LOOP if seen.type == "loop" else {}
         if mode == "raw":
             self._require_blank(seen)
             order = ceph_volume_commands.Order(
-                blank.called(seen.device), entry["device_class"], osd_ids=_osd_ids(entry)
+                blank.mapper_path(seen.device), entry["device_class"], osd_ids=_osd_ids(entry)
             )
             return Plan(mode, 1, tuple(ceph_volume_commands.raw(order)), environment, (seen,))
         return self._plan_with_lvm(entry, seen, mode, environment)
 
-    def _require_blank(self, seen: blank.Look) -> None:
-        reason = blank.refusal(seen, allow_loop=self._allow_loop)
+    def _require_blank(self, inspection: blank.Look) -> None:
+        reason = blank.refusal_reason(inspection, allow_loop=self._allow_loop)
         if reason:
             raise HostError(reason)
 
     def _plan_with_lvm(
-        self, entry: Mapping[str, Any], seen: blank.Look, mode: str, environment: Mapping[str, str]
+        self,
+        entry: Mapping[str, Any],
+        inspection: blank.Look,
+        mode: str,
+        environment: Mapping[str, str],
     ) -> Plan:
-        osds = listed()
+        osds = list_lvm_osds()
         total = entry.get("osds_per_device") or 1
-        there = on_device(osds, seen.device, self.fsid)
+        there = osds_on_device(osds, inspection.device, self.fsid)
         if there:
-            _refuse_foreign_content(seen, len(there))
+            _refuse_foreign_content(inspection, len(there))
         else:
-            self._require_blank(seen)
+            self._require_blank(inspection)
         name = _metadata_device_path(entry)
-        fast = blank.look(name) if name else None
-        order = self._build_order(entry, seen, fast, osds, total - len(there))
-        looks = (seen, fast) if fast else (seen,)
+        fast = blank.inspect_device(name) if name else None
+        order = self._build_order(entry, inspection, fast, osds, total - len(there))
+        looks = (inspection, fast) if fast else (inspection,)
         if mode == "volume" or order.metadata_is_partition:
             return Plan("volume", 1, tuple(ceph_volume_commands.volume(order)), environment, looks)
-        if fast and order.total == 1 and on_device(osds, fast.device, self.fsid, database=True):
+        if (
+            fast
+            and order.total == 1
+            and osds_on_device(osds, fast.device, self.fsid, database=True)
+        ):
             # In Ceph 16 and 18, `lvm batch` finds no free slot on a device that has a database.
             return Plan(mode, 1, tuple(ceph_volume_commands.volume(order)), environment, looks)
         said = ceph_volume_run.report(ceph_volume_commands.batch(order, report=True), environment)
@@ -132,29 +140,31 @@ class Orders:
     def _build_order(
         self,
         entry: Mapping[str, Any],
-        seen: blank.Look,
-        fast: blank.Look | None,
+        inspection: blank.Look,
+        metadata_inspection: blank.Look | None,
         osds: Sequence[lvm_list.LvmOsd],
         count: int,
     ) -> ceph_volume_commands.Order:
-        partition = self._check_metadata(entry, fast, osds) if fast else False
-        metadata = fast.device if fast else ""
+        partition = (
+            self._check_metadata(entry, metadata_inspection, osds) if metadata_inspection else False
+        )
+        metadata = metadata_inspection.device if metadata_inspection else ""
         return ceph_volume_commands.Order(
-            device=blank.called(seen.device),
+            device=blank.mapper_path(inspection.device),
             device_class=entry["device_class"],
             encrypted=bool(entry.get("encrypted")),
             total=entry.get("osds_per_device") or 1,
             count=count,
-            metadata=blank.called(metadata) if metadata else "",
+            metadata=blank.mapper_path(metadata) if metadata else "",
             metadata_is_partition=partition,
             slots=self._slots.get(metadata, 0),
             database_bytes=ceph_volume_commands.database_bytes(entry.get("database_size_mb") or 0),
-            volume=volume_name(seen.device) if seen.type == "lvm" else "",
+            volume=volume_name(inspection.device) if inspection.type == "lvm" else "",
             osd_ids=_osd_ids(entry),
         )
 
     def _check_metadata(
-        self, entry: Mapping[str, Any], seen: blank.Look, osds: Sequence[lvm_list.LvmOsd]
+        self, entry: Mapping[str, Any], inspection: blank.Look, osds: Sequence[lvm_list.LvmOsd]
     ) -> bool:
         """Check that the metadata device is usable. Return whether it is a partition.
 
@@ -163,24 +173,28 @@ class Orders:
         it.
         """
         named = f"its metadata device {entry['metadata_device']}"
-        metadata = seen.device
-        there = on_device(osds, metadata, self.fsid, database=True)
+        metadata = inspection.device
+        there = osds_on_device(osds, metadata, self.fsid, database=True)
         try:
-            if there and seen.type != "part":
-                _refuse_foreign_content(seen, len(there))
+            if there and inspection.type != "part":
+                _refuse_foreign_content(inspection, len(there))
             else:
-                self._require_blank(seen)
+                self._require_blank(inspection)
         except HostError as error:
             raise HostError(f"{named}: {error}") from None
         users = [one for one in self._entries if _metadata_device_path(one) == metadata]
-        if seen.type == "part" and (len(users) > 1 or (entry.get("osds_per_device") or 1) > 1):
+        if inspection.type == "part" and (
+            len(users) > 1 or (entry.get("osds_per_device") or 1) > 1
+        ):
             raise HostError(f"{named} is a partition, which can serve one OSD only")
         wanted = sum((one.get("osds_per_device") or 1) for one in users)
         served = [
-            osd for one in users for osd in on_device(there, blank.resolve(one["path"]), self.fsid)
+            osd
+            for one in users
+            for osd in osds_on_device(there, blank.resolve(one["path"]), self.fsid)
         ]
         self._slots.setdefault(metadata, wanted + len(there) - len(served))
-        return seen.type == "part"
+        return inspection.type == "part"
 
 
 def _osd_ids(entry: Mapping[str, Any]) -> tuple[int, ...]:
@@ -196,19 +210,23 @@ def _metadata_device_path(entry: Mapping[str, Any]) -> str:
     return blank.resolve(name if name.startswith("/") else f"/dev/{name}") if name else ""
 
 
-def _refuse_foreign_content(seen: blank.Look, ours: int) -> None:
+def _refuse_foreign_content(inspection: blank.Look, own_volume_count: int) -> None:
     """Refuse a disk that holds anything besides the volumes of our OSDs."""
-    if seen.problem:
-        raise HostError(seen.problem)
-    if seen.label or len(seen.children) != ours or set(seen.signatures) - {"LVM2_member"}:
-        held = ", ".join((*seen.children, *seen.signatures))
-        raise HostError(f"it holds more than this cluster's {ours} OSDs: {held}")
+    if inspection.problem:
+        raise HostError(inspection.problem)
+    if (
+        inspection.label
+        or len(inspection.children) != own_volume_count
+        or set(inspection.signatures) - {"LVM2_member"}
+    ):
+        held = ", ".join((*inspection.children, *inspection.signatures))
+        raise HostError(f"it holds more than this cluster's {own_volume_count} OSDs: {held}")
 
 
 def volume_name(device: str) -> str:
     """Return a logical volume's name in the form `vg/lv`, which `ceph-volume lvm prepare` needs."""
     options = ["--noheadings", "--separator", "/", "--options", "vg_name,lv_name"]
-    name = program.run(["lvs", *options, blank.called(device)], _SECONDS).strip()
+    name = program.run(["lvs", *options, blank.mapper_path(device)], _SECONDS).strip()
     if name.count("/") != 1 or name.startswith("/") or name.endswith(os.sep):
         raise HostError(f"{device} is no logical volume that lvs knows")
     return name

@@ -90,7 +90,7 @@ def write(  # noqa: PLR0913 - the fields of a record
     return record
 
 
-def forget(record: Record) -> None:
+def delete(record: Record) -> None:
     """Delete the record of an OSD preparation, and the saved output of ceph-volume.
 
     The output is removed first, because it can only be found through the record.

@@ -57,38 +57,38 @@ class Map(Protocol):
         """Remove the OSD with `osd purge-new`. Ceph refuses if the OSD has ever been up."""
 
 
-def settle(record: prepare_records.Record, osds: Map) -> str:
+def recover_attempt(record: prepare_records.Record, osd_map: Map) -> str:
     """Complete or clean up one recorded OSD preparation. Return a message with the outcome."""
     uuids = record.uuids()
     _wait_for_processes(uuids)
-    known = {uuid: osd.since(record.epoch) for uuid, osd in _read_osd_map(uuids, osds).items()}
+    known = {uuid: osd.since(record.epoch) for uuid, osd in _read_osd_map(uuids, osd_map).items()}
     if record.mode == "raw":
-        verdict = prepare_verdict.decide(uuids, look(record), known)
+        verdict = prepare_verdict.decide(uuids, inspect_device(record), known)
     else:
-        verdict = prepare_volumes.settled(record, known)
+        verdict = prepare_volumes.destroy_unfinished(record, known)
     for osd_id in verdict.purge:
-        osds.purge_new(osd_id)
+        osd_map.purge_new(osd_id)
     clear_folders(uuids, verdict.dead, record.device_now())
     if verdict.wipe:
         wipe(record.device_now(), uuids)
     if not verdict.keep:
-        prepare_records.forget(record)
+        prepare_records.delete(record)
     return verdict.why
 
 
-def _read_osd_map(uuids: Collection[str], osds: Map) -> dict[str, prepare_verdict.Known]:
+def _read_osd_map(uuids: Collection[str], osd_map: Map) -> dict[str, prepare_verdict.Known]:
     """Return all OSDs in the OSD map, by uuid.
 
     If an expected OSD is missing, the map may be stale. It is then read again after one second.
     """
-    known = osds.known()
+    known = osd_map.known()
     if all(uuid in known for uuid in uuids):
         return known
     time.sleep(_SETTLE_SECONDS)
-    return osds.known()
+    return osd_map.known()
 
 
-def look(record: prepare_records.Record) -> prepare_verdict.Found:
+def inspect_device(record: prepare_records.Record) -> prepare_verdict.Found:
     """Inspect the device of a recorded OSD preparation.
 
     If its size differs from the recorded size, it is another disk, and the result is "not present".
@@ -102,8 +102,8 @@ def look(record: prepare_records.Record) -> prepare_verdict.Found:
     uuid, finished = _read_label_state(device)
     if uuid:
         return prepare_verdict.Found(uuid=uuid, finished=finished)
-    seen = blank.look(device)
-    return prepare_verdict.Found(blank=not blank.refusal(seen, allow_loop=True))
+    seen = blank.inspect_device(device)
+    return prepare_verdict.Found(blank=not blank.refusal_reason(seen, allow_loop=True))
 
 
 def _size(device: str) -> int:
@@ -136,7 +136,7 @@ def wipe(device: str, uuids: Collection[str]) -> None:
     The label at offset 0 is wiped last, because it proves that the device is ours. The rest of the
     first 4 MiB is zeroed with it, so that the device counts as blank again.
     """
-    descriptor = device_lock.opened(device)
+    descriptor = device_lock.open_exclusively(device)
     try:
         for position in reversed(label_copies.POSITIONS):
             if _has_uuid(descriptor, position, uuids):
@@ -155,19 +155,23 @@ def _has_uuid(descriptor: int, position: int, uuids: Collection[str]) -> bool:
     return bluestore_label.uuid_of(block) in uuids
 
 
-def clear_folders(uuids: Collection[str], dead: Collection[str], device: str) -> None:
+def clear_folders(uuids: Collection[str], failed_uuids: Collection[str], device: str) -> None:
     """Clean up the folders that an OSD preparation left in /var/lib/ceph/osd.
 
     Unmount the tmpfs of each given OSD, unless a running OSD uses it. Delete only the folders of
-    failed OSDs. The argument `dead` lists their uuids.
+    failed OSDs. The argument `failed_uuids` lists their uuids.
     """
     for folder in _folders():
-        for _turn in range(ceph_volume_run.mounts()[str(folder)]):
+        for _turn in range(ceph_volume_run.count_tmpfs_mounts()[str(folder)]):
             if _belongs_to_attempt(folder, uuids, device):
                 with contextlib.suppress(HostError):
                     ceph_volume_run.unmount(str(folder))
     for folder in _folders():
-        if not os.path.ismount(folder) and dead and _belongs_to_attempt(folder, dead, device):
+        if (
+            not os.path.ismount(folder)
+            and failed_uuids
+            and _belongs_to_attempt(folder, failed_uuids, device)
+        ):
             shutil.rmtree(folder)
 
 
@@ -212,17 +216,17 @@ def _processes(uuids: Collection[str]) -> Iterator[str]:
                 yield f"{os.path.basename(words[0])} ({path.parent.name})"  # noqa: PTH119
 
 
-def recover(fsid: str, osds: Map, names: Sequence[prepare_records.Record]) -> list[str]:
+def recover(fsid: str, osd_map: Map, records: Sequence[prepare_records.Record]) -> list[str]:
     """Complete or clean up each recorded OSD preparation of the given cluster.
 
     Return one message for each, with the outcome or the error. An error does not stop the rest.
     """
     told = []
-    for record in names:
+    for record in records:
         if record.fsid != fsid:
             continue
         try:
-            told.append(f"{record.by_id}: {settle(record, osds)}")
+            told.append(f"{record.by_id}: {recover_attempt(record, osd_map)}")
         except (HostError, OSError) as error:
             told.append(f"{record.by_id}: {error}")
     return told

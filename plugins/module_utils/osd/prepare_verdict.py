@@ -51,9 +51,11 @@ class Known:
 class Verdict:
     """The cleanup steps after an OSD preparation. They run in the order of the fields.
 
-    `purge` has the ids of OSDs to remove from Ceph. `dead` has the uuids of OSDs whose folders may
-    be deleted. With `wipe`, the device's labels are wiped. With `keep`, the record of the
-    preparation stays for a later run. `why` is a message for the user.
+    - `purge`: the ids of the OSDs to remove from Ceph
+    - `dead`: the uuids of the OSDs whose folders may be deleted
+    - `wipe`: whether to wipe the device's labels
+    - `keep`: whether the record of the preparation stays for a later run
+    - `why`: a message for the user
     """
 
     purge: tuple[int, ...] = ()
@@ -63,69 +65,77 @@ class Verdict:
     why: str = ""
 
 
-def decide(uuids: Sequence[str], found: Found, known: Mapping[str, Known]) -> Verdict:
+def decide(uuids: Sequence[str], device_state: Found, osds_in_map: Mapping[str, Known]) -> Verdict:
     """Decide how to clean up after an attempt to create one raw-mode OSD."""
     if not uuids:
         return Verdict(why="it had made no OSD yet")
-    if not found.present:
+    if not device_state.present:
         return Verdict(keep=True, why="its device is not here")
-    if found.uuid in uuids:
-        return _decide_with_our_label(uuids, found, known)
-    if found.uuid:
-        state = f"now holds the OSD {found.uuid}: left alone"
+    if device_state.uuid in uuids:
+        return _decide_with_our_label(uuids, device_state, osds_in_map)
+    if device_state.uuid:
+        state = f"now holds the OSD {device_state.uuid}: left alone"
     else:
-        state = "is blank" if found.blank else "holds something else: left alone"
-    return _decide_without_label(uuids, known, state)
+        state = "is blank" if device_state.blank else "holds something else: left alone"
+    return _decide_without_label(uuids, osds_in_map, state)
 
 
-def _decide_without_label(uuids: Sequence[str], known: Mapping[str, Known], state: str) -> Verdict:
-    dead = tuple(uuid for uuid in uuids if uuid not in known or known[uuid].new)
-    started = [f"osd.{known[uuid].id}" for uuid in uuids if uuid not in dead]
+def _decide_without_label(
+    uuids: Sequence[str], osds_in_map: Mapping[str, Known], state: str
+) -> Verdict:
+    dead = tuple(uuid for uuid in uuids if uuid not in osds_in_map or osds_in_map[uuid].new)
+    started = [f"osd.{osds_in_map[uuid].id}" for uuid in uuids if uuid not in dead]
     also = f"; {', '.join(started)} has run since and is left alone" if started else ""
-    return Verdict(purge=_new_ids(dead, known), dead=dead, why=f"its device {state}{also}")
+    return Verdict(purge=_new_ids(dead, osds_in_map), dead=dead, why=f"its device {state}{also}")
 
 
 def _decide_with_our_label(
-    uuids: Sequence[str], found: Found, known: Mapping[str, Known]
+    uuids: Sequence[str], device_state: Found, osds_in_map: Mapping[str, Known]
 ) -> Verdict:
-    osd = known.get(found.uuid)
-    others = tuple(uuid for uuid in uuids if uuid != found.uuid)
-    if osd and (found.finished or not osd.new):
-        return Verdict(purge=_new_ids(others, known), dead=others, why=f"osd.{osd.id} is complete")
-    if found.finished:
-        why = f"the OSD {found.uuid} is complete, but Ceph does not know it: left alone"
-        return Verdict(purge=_new_ids(others, known), dead=others, why=why)
+    osd = osds_in_map.get(device_state.uuid)
+    others = tuple(uuid for uuid in uuids if uuid != device_state.uuid)
+    if osd and (device_state.finished or not osd.new):
+        return Verdict(
+            purge=_new_ids(others, osds_in_map), dead=others, why=f"osd.{osd.id} is complete"
+        )
+    if device_state.finished:
+        why = f"the OSD {device_state.uuid} is complete, but Ceph does not know it: left alone"
+        return Verdict(purge=_new_ids(others, osds_in_map), dead=others, why=why)
     return Verdict(
-        purge=_new_ids(uuids, known),
+        purge=_new_ids(uuids, osds_in_map),
         dead=tuple(uuids),
         wipe=True,
-        why=f"the OSD {found.uuid} was cut off: cleared away",
+        why=f"the OSD {device_state.uuid} was cut off: cleared away",
     )
 
 
-def _new_ids(uuids: Sequence[str], known: Mapping[str, Known]) -> tuple[int, ...]:
-    return tuple(known[uuid].id for uuid in uuids if uuid in known and known[uuid].new)
+def _new_ids(uuids: Sequence[str], osds_in_map: Mapping[str, Known]) -> tuple[int, ...]:
+    return tuple(
+        osds_in_map[uuid].id for uuid in uuids if uuid in osds_in_map and osds_in_map[uuid].new
+    )
 
 
 def decide_volumes(
-    uuids: Sequence[str], finished: Mapping[str, bool | None], known: Mapping[str, Known]
+    uuids: Sequence[str], mkfs_finished: Mapping[str, bool | None], osds_in_map: Mapping[str, Known]
 ) -> tuple[tuple[str, ...], tuple[int, ...]]:
     """Decide how to clean up after an attempt to create OSDs on logical volumes.
 
     Return the uuids of the OSDs to destroy, and the ids of the OSDs to purge from Ceph. The
-    argument `finished` says for each local OSD whether its mkfs completed (None: unknown).
+    argument `mkfs_finished` says for each local OSD whether its mkfs completed (None: unknown).
 
     If an OSD is missing from the OSD map, it is destroyed only if its mkfs was interrupted. An OSD
     with a complete mkfs may have held data before somebody removed it from Ceph.
     """
-    open_ = [uuid for uuid in uuids if not _is_complete(uuid, finished, known)]
+    open_ = [uuid for uuid in uuids if not _is_complete(uuid, mkfs_finished, osds_in_map)]
     destroy = tuple(
-        uuid for uuid in open_ if uuid in finished and (uuid in known or finished[uuid] is False)
+        uuid
+        for uuid in open_
+        if uuid in mkfs_finished and (uuid in osds_in_map or mkfs_finished[uuid] is False)
     )
-    return destroy, _new_ids(open_, known)
+    return destroy, _new_ids(open_, osds_in_map)
 
 
 def _is_complete(
-    uuid: str, finished: Mapping[str, bool | None], known: Mapping[str, Known]
+    uuid: str, mkfs_finished: Mapping[str, bool | None], osds_in_map: Mapping[str, Known]
 ) -> bool:
-    return uuid in known and (bool(finished.get(uuid)) or not known[uuid].new)
+    return uuid in osds_in_map and (bool(mkfs_finished.get(uuid)) or not osds_in_map[uuid].new)

@@ -24,21 +24,25 @@ _SECONDS = 120.0
 _TAG = "ceph.osd_fsid="
 
 
-def settled(
-    record: prepare_records.Record, known: Mapping[str, prepare_verdict.Known]
+def destroy_unfinished(
+    record: prepare_records.Record, osds_in_map: Mapping[str, prepare_verdict.Known]
 ) -> prepare_verdict.Verdict:
     """Destroy the volumes of unfinished OSDs. The result lists the OSDs to purge from Ceph."""
     uuids = record.uuids()
     finished = {
-        osd.uuid: _is_mkfs_complete(osd) for osd in prepare_orders.listed() if osd.uuid in uuids
+        osd.uuid: _is_mkfs_complete(osd)
+        for osd in prepare_orders.list_lvm_osds()
+        if osd.uuid in uuids
     }
-    destroy, purge = prepare_verdict.decide_volumes(uuids, finished, known)
+    destroy, purge = prepare_verdict.decide_volumes(uuids, finished, osds_in_map)
     own_volume = record.mode == "volume"
     for uuid in destroy:
         zap = ["ceph-volume", "lvm", "zap", "--osd-fsid", uuid]
         program.run(zap if own_volume else [*zap, "--destroy"], _SECONDS)
     kept = [uuid for uuid in uuids if uuid not in destroy]
-    for argv in leftovers(record.volumes(), record.groups(), kept, volumes(), members()):
+    for argv in cleanup_commands(
+        record.volumes(), record.groups(), kept, read_volume_tags(), read_group_disks()
+    ):
         program.run(argv, _SECONDS)
     whole = len(finished.keys() & kept)
     words = f"{whole} of {len(uuids)} OSDs are complete" if uuids else "it had made no OSD yet"
@@ -56,7 +60,7 @@ def _is_mkfs_complete(osd: lvm_list.LvmOsd) -> bool | None:
     return label is not None and label.finished
 
 
-def volumes() -> dict[str, list[str]]:
+def read_volume_tags() -> dict[str, list[str]]:
     """Map every volume, as group/name, to its tags."""
     options = ["--reportformat", "json", "--options", "vg_name,lv_name,lv_tags"]
     return parse(program.run(["lvs", *options], _SECONDS))
@@ -70,13 +74,13 @@ def parse(text: str) -> dict[str, list[str]]:
     }
 
 
-def members() -> dict[str, list[str]]:
+def read_group_disks() -> dict[str, list[str]]:
     """Map every volume group to the present paths of its disks."""
     options = ["--reportformat", "json", "--options", "pv_name,vg_name"]
-    return parse_members(program.run(["pvs", *options], _SECONDS))
+    return parse_group_disks(program.run(["pvs", *options], _SECONDS))
 
 
-def parse_members(text: str) -> dict[str, list[str]]:
+def parse_group_disks(text: str) -> dict[str, list[str]]:
     found: dict[str, list[str]] = {}
     for row in json.loads(text)["report"][0]["pv"]:
         found.setdefault(row["vg_name"], []).append(row["pv_name"])
@@ -84,33 +88,33 @@ def parse_members(text: str) -> dict[str, list[str]]:
     return found
 
 
-def leftovers(
-    made: Collection[str],
-    groups: Sequence[str],
-    kept: Collection[str],
+def cleanup_commands(
+    created_volumes: Collection[str],
+    created_groups: Sequence[str],
+    osds_to_keep: Collection[str],
     existing_volumes: Mapping[str, Sequence[str]],
-    disks: Mapping[str, Sequence[str]],
+    disks_by_group: Mapping[str, Sequence[str]],
 ) -> list[list[str]]:
     """Return the LVM commands that clean up after an interrupted OSD preparation.
 
-    The first two arguments are the logical volumes and volume groups that the preparation created.
-    The third lists the OSDs whose volumes must stay. A volume group is removed only if no volume
-    remains in it.
+    They remove the logical volumes and volume groups that the preparation created. The volumes
+    of `osds_to_keep` stay. A volume group is removed only if no volume remains in it.
     """
     gone = [
         name
-        for name in made
-        if name in existing_volumes and not _belongs_to_kept_osd(existing_volumes[name], kept)
+        for name in created_volumes
+        if name in existing_volumes
+        and not _belongs_to_kept_osd(existing_volumes[name], osds_to_keep)
     ]
     commands = [["lvremove", "--yes", name] for name in gone]
-    for group in groups:
+    for group in created_groups:
         inside = [name for name in existing_volumes if name.split("/")[0] == group]
-        if group in disks and all(name in gone for name in inside):
+        if group in disks_by_group and all(name in gone for name in inside):
             commands.append(["vgremove", "--yes", group])
-            commands += [["pvremove", "--yes", disk] for disk in disks[group]]
+            commands += [["pvremove", "--yes", disk] for disk in disks_by_group[group]]
     return commands
 
 
-def _belongs_to_kept_osd(tags: Sequence[str], kept: Collection[str]) -> bool:
+def _belongs_to_kept_osd(tags: Sequence[str], osds_to_keep: Collection[str]) -> bool:
     owners = {tag[len(_TAG) :] for tag in tags if tag.startswith(_TAG)}
-    return bool(owners & set(kept))
+    return bool(owners & set(osds_to_keep))

@@ -125,7 +125,9 @@ class Apt:
                 *(f"{name}={version}" for name, version in wanted.items()),
             )
         except program.ProgramError as error:
-            raise HostError(f"apt-get install: {program.last_words(error.output)}") from error
+            raise HostError(
+                f"apt-get install: {program.last_output_lines(error.output)}"
+            ) from error
 
     def _source(self) -> str:
         named = self._named
@@ -156,7 +158,7 @@ class Apt:
         """Write a copy of the host's file with our lines. The host's `NAME.d` still counts."""
         text = f"{ours}\n{managed_file.read(str(ETC / name))}"
         file = managed_file.ManagedFile(str(self._cache / name), text, mode=0o600)
-        for changed in managed_file.difference([file]):
+        for changed in managed_file.outdated_files([file]):
             managed_file.write(changed)
 
     def _apt(self, command: str, *words: str) -> str:
@@ -201,4 +203,4 @@ def _codename() -> str:
 
 def _errors(error: program.ProgramError) -> str:
     lines = re.findall(r"^[EW]: (?!Download is performed|Target )(.*)", error.output, re.MULTILINE)
-    return " ".join(lines[:3]) or program.last_words(error.output)
+    return " ".join(lines[:3]) or program.last_output_lines(error.output)

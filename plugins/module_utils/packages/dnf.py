@@ -65,7 +65,7 @@ class Dnf:
                 [*command, *self._sources(), verb, *words], self._seconds, _NO_RESTARTS
             )
         except program.ProgramError as error:
-            raise HostError(f"dnf {verb}: {program.last_words(error.output)}") from error
+            raise HostError(f"dnf {verb}: {program.last_output_lines(error.output)}") from error
 
     def _sources(self) -> Iterator[str]:
         named = self._named

@@ -147,10 +147,10 @@ def _wanted(
 
 def _reload_units() -> None:
     """Read the new unit files, and restart the crash collector. No client depends on that one."""
-    if systemctl.booted():
-        systemctl.tell("daemon-reload")
+    if systemctl.is_systemd_running():
+        systemctl.run("daemon-reload")
         units = systemctl.show([_CRASH])
-        systemctl.tell("restart", [name for name, unit in units.items() if unit.running])
+        systemctl.run("restart", [name for name, unit in units.items() if unit.running])
 
 
 def _note(unfinished: str) -> None:

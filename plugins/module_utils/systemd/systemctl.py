@@ -46,21 +46,21 @@ class Unit:
         return self.active == "active" and self.sub in ("running", "active")
 
 
-def booted() -> bool:
+def is_systemd_running() -> bool:
     """Return whether systemd runs here. In a container it does not."""
     return _BOOTED.is_dir()
 
 
-def triggered(devices: Sequence[str], seconds: float) -> None:
+def trigger_udev(devices: Sequence[str], timeout: float) -> None:
     """Let udev read the devices again, and wait until it has done so.
 
     Errors are ignored in a container, where the kernel may refuse the trigger. That is safe: the
     host's udev rereads a device whenever a program closes it after writing.
     """
     try:
-        program.run(["udevadm", "trigger", "--settle", *devices], seconds)
+        program.run(["udevadm", "trigger", "--settle", *devices], timeout)
     except HostError:
-        if booted():
+        if is_systemd_running():
             raise
 
 
@@ -86,7 +86,7 @@ def parse(block: str) -> Unit:
     )
 
 
-def tell(verb: str, units: Iterable[str] = (), *options: str, seconds: float = _SECONDS) -> None:
+def run(verb: str, units: Iterable[str] = (), *options: str, seconds: float = _SECONDS) -> None:
     names = list(units)
     if names or verb == "daemon-reload":
         program.run(["systemctl", verb, *options, *names], seconds)
@@ -94,33 +94,33 @@ def tell(verb: str, units: Iterable[str] = (), *options: str, seconds: float = _
 
 def wait_running(
     units: Sequence[str],
-    seconds: float,
-    look: Callable[[Sequence[str]], Mapping[str, Unit]] = show,
+    timeout: float,
+    read_units: Callable[[Sequence[str]], Mapping[str, Unit]] = show,
 ) -> dict[str, Unit]:
     """Wait until every unit is running or has failed, or until the timeout expires.
 
     Return the units that do not run. The timeout starts only after the units' ExecStartPre commands
     have finished, because they can be slow.
     """
-    begun, first = time.monotonic(), dict(look(units))
-    until, state = begun + seconds, first
+    begun, first = time.monotonic(), dict(read_units(units))
+    until, state = begun + timeout, first
     while True:
         now = time.monotonic()
         waiting = {name: unit for name, unit in state.items() if not unit.running}
         if any(unit.sub == _PREPARING for unit in waiting.values()):
-            until = min(now, begun + _PREPARING_SECONDS) + seconds
+            until = min(now, begun + _PREPARING_SECONDS) + timeout
         hopeless = all(_has_failed(unit, first[name]) for name, unit in waiting.items())
         if hopeless or now > until:
             return waiting
         time.sleep(_PAUSE)
-        state = dict(look(units))
+        state = dict(read_units(units))
 
 
-def _has_failed(unit: Unit, first: Unit) -> bool:
-    return unit.active == "failed" or unit.restarts - first.restarts >= _RESTARTS
+def _has_failed(unit: Unit, initial_state: Unit) -> bool:
+    return unit.active == "failed" or unit.restarts - initial_state.restarts >= _RESTARTS
 
 
-def last_words(unit: str) -> str:
+def journal_tail(unit: str) -> str:
     """Return the end of the unit's journal, which has the daemon's error message."""
     lines = str(_JOURNAL_LINES)
     command = ["journalctl", "--unit", unit, "--lines", lines, "--no-pager", "--output", "cat"]

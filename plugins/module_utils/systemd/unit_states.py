@@ -57,18 +57,18 @@ class Unit:
 
 
 def name(kind: str, daemon_id: str) -> str:
-    return daemon_types.of(kind).unit(daemon_id)
+    return daemon_types.by_name(kind).unit(daemon_id)
 
 
-def identity(unit: str) -> tuple[str, str] | None:
+def daemon_type_and_id(unit: str) -> tuple[str, str] | None:
     """Return the type and id of a systemd unit's Ceph daemon, or None for a non-Ceph unit."""
-    return daemon_types.of_unit(unit)
+    return daemon_types.parse_unit_name(unit)
 
 
 def enabled_names() -> set[str]:
     """List the names of all enabled Ceph units, even if systemd has not loaded them."""
     links = ETC.glob("*.wants/ceph-*@*.service")
-    return {link.name for link in links if identity(link.name)}
+    return {link.name for link in links if daemon_type_and_id(link.name)}
 
 
 def show(names: Iterable[str]) -> dict[str, Unit]:
@@ -77,7 +77,7 @@ def show(names: Iterable[str]) -> dict[str, Unit]:
     return parse(_run_systemctl_show([*sorted(names), *patterns]))
 
 
-def active(patterns: Iterable[str]) -> list[str]:
+def active_names(patterns: Iterable[str]) -> list[str]:
     """List the running or starting units that match one of the name patterns."""
     found = (_parse_properties(block) for block in _run_systemctl_show(patterns).split("\n\n"))
     return [one["Id"] for one in found if one.get("ActiveState") not in (None, *_IDLE, "failed")]
@@ -86,7 +86,7 @@ def active(patterns: Iterable[str]) -> list[str]:
 def _run_systemctl_show(names: Iterable[str]) -> str:
     command = ["systemctl", "show", "--property", _PROPERTIES, "--", *names]
     try:
-        code, out, errors = child.output(command, _SECONDS)
+        code, out, errors = child.run_with_timeout(command, _SECONDS)
     except (OSError, child.ChildGoneError) as error:
         raise UnitsError(f"systemctl: {error}") from error
     if code:
@@ -102,7 +102,7 @@ def parse(text: str) -> dict[str, Unit]:
     units = {}
     for block in text.split("\n\n"):
         values = _parse_properties(block)
-        if identity(values.get("Id", "")):
+        if daemon_type_and_id(values.get("Id", "")):
             units[values["Id"]] = Unit(
                 active=values.get("ActiveState", ""),
                 enabled=values.get("UnitFileState", "").startswith("enabled"),

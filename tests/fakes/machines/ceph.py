@@ -86,7 +86,7 @@ class Ceph:
     def _is_member(self, machine: Machine, unit: Unit) -> bool:
         """Whether the mon's address is in the map. An old store may have the same name only."""
         addrs = self.members_in_map.get(unit.id)
-        return addrs is None or endpoints.read([addrs])[0] == machine.address
+        return addrs is None or endpoints.parse_ip_and_ports([addrs])[0] == machine.address
 
     def settle(self) -> None:
         """Form a quorum if a majority of mons can reach each other. Their map then has an epoch."""
@@ -104,7 +104,7 @@ class Ceph:
 
     def monmap(self) -> list[dict[str, Any]]:
         return [
-            {"name": name, "addr": endpoints.read([addrs])[0], "addrs": [addrs]}
+            {"name": name, "addr": endpoints.parse_ip_and_ports([addrs])[0], "addrs": [addrs]}
             for name, addrs in self.members_in_map.items()
         ]
 

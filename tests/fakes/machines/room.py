@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from orchestrator.ansible.facts import Member
-from orchestrator.ansible.variables import Variables, asking
+from orchestrator.ansible.variables import Variables, osd_query_variables
 from orchestrator.model.facts import NO_RESTARTS, Lock, Restarts
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Failure, Outcome
@@ -33,7 +33,7 @@ class Machines(Ceph):
 
     def observe(self, restarts: Restarts = NO_RESTARTS) -> Outcome:
         self.runs.append("facts.yml")
-        self.asked = asking(restarts)
+        self.asked = osd_query_variables(restarts)
         names = [name for name, machine in self.machines.items() if machine.listed]
         return self._outcome("facts.yml", names, ())
 

@@ -27,7 +27,7 @@ from orchestrator.stores.kubernetes.client_profiles import (
     LEAVING,
     UNSERVED,
     ClientProfiles,
-    is_kept,
+    is_up_to_date,
 )
 from orchestrator.stores.kubernetes.connection import Connection, Kind
 from tests.fakes import released
@@ -75,7 +75,7 @@ def get(site: Site, kind: Kind, name: str = "") -> dict[str, Any]:
 
 
 def group(site: Site, name: str = "group-a", **more: str) -> ClientProfile:
-    return ids.of_subvolume_group(site.namespace, "myfs", name, **more)
+    return ids.for_subvolume_group(site.namespace, "myfs", name, **more)
 
 
 def test_drivers_follow_the_mons(site: Site, keep: Any) -> None:
@@ -91,7 +91,7 @@ def test_drivers_follow_the_mons(site: Site, keep: Any) -> None:
 def test_a_part_of_a_pool_gets_the_same_profile_as_from_rook(
     site: Site, profiles: ClientProfiles
 ) -> None:
-    wanted = ids.of_rados_namespace(site.namespace, "replicapool", "namespace-a")
+    wanted = ids.for_rados_namespace(site.namespace, "replicapool", "namespace-a")
     assert profiles.keep(site.namespace, wanted) == ""
     made = get(site, CLIENT_PROFILE, wanted.cluster_id)
     secret = {"name": "rook-csi-rbd-provisioner", "namespace": site.namespace}
@@ -105,8 +105,8 @@ def test_a_part_of_a_pool_gets_the_same_profile_as_from_rook(
     profiles.keep(site.namespace, wanted)
     assert get(site, CLIENT_PROFILE, wanted.cluster_id) == made
     held = profiles.held(site.namespace) or {}
-    assert is_kept(held, site.namespace, wanted)
-    assert not is_kept(held, site.namespace, group(site))
+    assert is_up_to_date(held, site.namespace, wanted)
+    assert not is_up_to_date(held, site.namespace, group(site))
 
 
 def test_a_group_is_mounted_like_the_whole_cluster_and_edits_by_others_stay(
@@ -128,7 +128,7 @@ def test_a_group_is_mounted_like_the_whole_cluster_and_edits_by_others_stay(
 
 def test_a_cluster_id_belongs_to_one_part(site: Site, profiles: ClientProfiles, keep: Any) -> None:
     profiles.keep(site.namespace, group(site, chosen="team"))
-    both = ids.of_rados_namespace(site.namespace, "images", "team", chosen="team")
+    both = ids.for_rados_namespace(site.namespace, "images", "team", chosen="team")
     assert profiles.keep(site.namespace, both) == ""  # drivers for pools and for filesystems
     assert set(get(site, CLIENT_PROFILE, "team")["spec"]) == {"cephConnectionRef", "cephFs", "rbd"}
 
@@ -236,7 +236,7 @@ def test_the_operator_keeps_the_profile_of_a_part_as_long_as_the_part(site: Site
         child(site, "CephBlockPool", "images", replicated={"size": 3})
         for name in ("blue", "same"):
             child(site, TENANT.name, name, name="tenant", blockPoolName="images")
-        wanted = ids.of_rados_namespace(site.namespace, "images", "tenant").cluster_id
+        wanted = ids.for_rados_namespace(site.namespace, "images", "tenant").cluster_id
         eventually(lambda: [cluster_id(site, name) for name in ("blue", "same")] == [wanted] * 2)
         assert get(site, CLIENT_PROFILE, wanted)["spec"]["rbd"]["radosNamespace"] == "tenant"
 

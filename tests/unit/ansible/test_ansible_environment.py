@@ -13,7 +13,7 @@ def around(tmp_path, monkeypatch):
 
     def found(text="", **environment):
         (tmp_path / "ansible.cfg").write_text(text)
-        return ansible_environment.found(environment)
+        return ansible_environment.load_environment(environment)
 
     return found
 

@@ -87,7 +87,7 @@ def test_a_user_without_a_home_has_no_file_there(monkeypatch):
     monkeypatch.delenv("HOME")
     monkeypatch.setattr("pwd.getpwuid", unknown)
 
-    assert config_file.expanded("~/.ansible.cfg") == Path("~/.ansible.cfg")
+    assert config_file.expand_path("~/.ansible.cfg") == Path("~/.ansible.cfg")
 
 
 @pytest.mark.parametrize(("text", "asks"), [("True", True), ("yes", True), ("no", False)])

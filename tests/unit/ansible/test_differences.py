@@ -2,14 +2,14 @@
 
 import pytest
 
-from orchestrator.ansible.differences import differences
+from orchestrator.ansible.differences import task_differences
 
 FILE = {"before_header": "/etc/x", "after_header": "/etc/x", "before": "a\n", "after": "b\n"}
 
 
 def told(diff, **result):
     data = {"host": "store-a", "task": "Write it", "res": {"changed": True, "diff": diff, **result}}
-    return [(one.subject, one.before, one.after) for one in differences(data)]
+    return [(one.subject, one.before, one.after) for one in task_differences(data)]
 
 
 @pytest.mark.parametrize(

@@ -69,7 +69,7 @@ VAULT = (
     ],
 )
 def test_the_error_of_the_plugin_that_fits_the_file_is_shown(said: str, expected: str) -> None:
-    assert error_messages.refusal(said) == expected
+    assert error_messages.inventory_error_message(said) == expected
 
 
 def test_keys_that_ansible_skips_are_named_with_their_group() -> None:
@@ -77,11 +77,11 @@ def test_keys_that_ansible_skips_are_named_with_their_group() -> None:
 [WARNING]: Skipping unexpected key (host) in group (mons), only "vars", "children" and
 "hosts" are valid
 """
-    assert error_messages.skipped(said) == (
+    assert error_messages.skipped_keys_message(said) == (
         "the inventory has keys that Ansible skips: host in group mons; "
         "remedy: a group has only vars, children and hosts: correct or remove the others"
     )
-    assert not error_messages.skipped("[WARNING]: something else")
+    assert not error_messages.skipped_keys_message("[WARNING]: something else")
 
 
 @pytest.mark.parametrize(
@@ -92,7 +92,7 @@ def test_keys_that_ansible_skips_are_named_with_their_group() -> None:
     ],
 )
 def test_text_copied_from_a_web_page_is_named_as_the_cause(line, expected):
-    assert error_messages.refusal(BROKEN, lambda _: ["all:", line]) == expected
+    assert error_messages.inventory_error_message(BROKEN, lambda _: ["all:", line]) == expected
 
 
 @pytest.mark.parametrize(

@@ -5,7 +5,7 @@ import sys
 
 import pytest
 
-from orchestrator.ansible.events import LONGEST_MESSAGE, Fold, message_of
+from orchestrator.ansible.events import LONGEST_MESSAGE, Fold, failure_message
 
 REPORT = {"host": {"hostname": "store-a", "devices": []}, "cluster": None, "changed": False}
 CENSORED = {"censored": "the output has been hidden due to the fact that 'no_log: true' was set"}
@@ -289,7 +289,7 @@ def test_a_wrong_argument_is_shown():
     ],
 )
 def test_the_most_useful_message_is_chosen(result, expected):
-    assert message_of(result) == expected
+    assert failure_message(result) == expected
 
 
 def test_somebody_elses_lock_is_noted_but_not_shown_as_a_failure():

@@ -44,7 +44,7 @@ def report(host=RAW, cluster=None):
 
 
 def test_an_answer_gets_what_the_inventory_says():
-    found = answers.gathered(MEMBERS, outcome({"store-a": report()}))
+    found = answers.build_facts(MEMBERS, outcome({"store-a": report()}))
 
     host = found.hosts["store-a"]
     assert (host.reachable, host.groups, host.address) == (True, ("mons",), "192.0.2.1")
@@ -56,7 +56,7 @@ def test_an_answer_gets_what_the_inventory_says():
 def test_a_host_without_an_answer_is_there_and_unknown():
     failure = Failure(host="store-b", task="", message="timed out", unreachable=True)
 
-    found = answers.gathered(MEMBERS, outcome({"store-a": report()}, failure))
+    found = answers.build_facts(MEMBERS, outcome({"store-a": report()}, failure))
 
     assert list(found.hosts) == ["store-a", "store-b"]
     assert not found.hosts["store-b"].reachable
@@ -64,7 +64,7 @@ def test_a_host_without_an_answer_is_there_and_unknown():
 
 
 def test_a_host_without_any_answer_is_not_empty():
-    found = answers.gathered(MEMBERS, outcome())
+    found = answers.build_facts(MEMBERS, outcome())
 
     assert [(host.reachable, host.error) for host in found.hosts.values()] == [
         (False, "no answer"),
@@ -95,7 +95,7 @@ def test_an_invalid_answer_names_the_wrong_field():
     ],
 )
 def test_a_machine_with_another_name_is_not_touched(name, hostname, same):
-    found = answers.gathered(
+    found = answers.build_facts(
         [Member(name=name)], outcome({name: report({**RAW, "hostname": hostname})})
     )
 
@@ -103,7 +103,9 @@ def test_a_machine_with_another_name_is_not_touched(name, hostname, same):
 
 
 def test_the_refusal_names_both_names():
-    found = answers.gathered(MEMBERS, outcome({"store-a": report({**RAW, "hostname": "store-z"})}))
+    found = answers.build_facts(
+        MEMBERS, outcome({"store-a": report({**RAW, "hostname": "store-z"})})
+    )
 
     assert found.hosts["store-a"].error == (
         "the machine calls itself store-z and the inventory calls it store-a; "
@@ -116,7 +118,7 @@ def test_the_refusal_names_both_names():
 def test_the_full_name_proves_a_host_too():
     raw = {**RAW, "hostname": "ip-10-0-0-7", "fqdn": "store-a.example.net"}
 
-    found = answers.gathered(MEMBERS, outcome({"store-a": report(raw)}))
+    found = answers.build_facts(MEMBERS, outcome({"store-a": report(raw)}))
 
     assert found.hosts["store-a"].reachable
 
@@ -124,7 +126,7 @@ def test_the_full_name_proves_a_host_too():
 def test_cephs_view_comes_from_the_host_that_has_it():
     reports = {"store-a": report(), "store-b": report({**RAW, "hostname": "store-b"}, VIEW)}
 
-    found = answers.gathered(MEMBERS, outcome(reports))
+    found = answers.build_facts(MEMBERS, outcome(reports))
 
     assert found.cluster.quorum_names == ("a",)
     assert found.cluster.osds == (Osd(id=0, uuid=facts.uuid(0), up=True, in_=True),)
@@ -170,13 +172,13 @@ def test_a_view_without_mons_is_ignored(change):
 
 
 def test_a_run_updates_only_its_own_hosts():
-    before = answers.gathered(
+    before = answers.build_facts(
         MEMBERS,
         outcome({"store-a": report(cluster=VIEW), "store-b": report({**RAW, "hostname": ""})}),
     )
     news = {**RAW, "binaries": ["ceph-osd"]}
 
-    after = answers.refreshed(before, outcome({"store-a": report(news, VIEW)}))
+    after = answers.update_facts(before, outcome({"store-a": report(news, VIEW)}))
 
     assert after.hosts["store-a"].binaries == ("ceph-osd",)
     assert after.hosts["store-a"].groups == ("mons",)
@@ -185,22 +187,22 @@ def test_a_run_updates_only_its_own_hosts():
 
 
 def test_after_a_run_without_a_leader_there_is_no_view():
-    before = answers.gathered(MEMBERS, outcome({"store-a": report(cluster=VIEW)}))
+    before = answers.build_facts(MEMBERS, outcome({"store-a": report(cluster=VIEW)}))
 
-    assert answers.refreshed(before, outcome({"store-a": report()})).cluster is None
+    assert answers.update_facts(before, outcome({"store-a": report()})).cluster is None
 
 
 def test_a_run_without_any_report_keeps_the_last_good_facts():
-    before = answers.gathered(MEMBERS, outcome({"store-a": report(cluster=VIEW)}))
+    before = answers.build_facts(MEMBERS, outcome({"store-a": report(cluster=VIEW)}))
 
-    assert answers.refreshed(before, outcome()) is before
+    assert answers.update_facts(before, outcome()) is before
 
 
 def test_a_host_lost_during_a_run_is_unknown_from_then_on():
-    before = answers.gathered(MEMBERS, outcome({"store-a": report(cluster=VIEW)}))
+    before = answers.build_facts(MEMBERS, outcome({"store-a": report(cluster=VIEW)}))
     lost = Failure(host="store-a", task="x", message="gone", unreachable=True)
 
-    after = answers.refreshed(before, outcome({}, lost))
+    after = answers.update_facts(before, outcome({}, lost))
 
     assert (after.hosts["store-a"].reachable, after.hosts["store-a"].error) == (False, "gone")
 
@@ -221,6 +223,6 @@ def mon_host(state, cluster=None):
     ],
 )
 def test_another_mon_reports_if_the_leaders_host_is_missing(reports, expected):
-    assert answers.speaker(outcome(reports)) == expected
+    assert answers.fallback_reporting_host(outcome(reports)) == expected
     silent = Failure(host="store-c", task="", message="timed out", unreachable=True)
-    assert answers.speaker(outcome(reports, silent)) == expected
+    assert answers.fallback_reporting_host(outcome(reports, silent)) == expected

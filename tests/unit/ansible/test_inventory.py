@@ -15,7 +15,7 @@ def listing(**groups):
 
 
 def test_members_come_in_natural_order_with_their_groups():
-    found = inventory.members(
+    found = inventory.parse_hosts(
         listing(
             mons={"hosts": ["ceph-1", "ceph-10", "ceph-2"]},
             cluster={"children": ["mons", "osds"]},
@@ -33,7 +33,7 @@ def test_members_come_in_natural_order_with_their_groups():
 
 
 def test_groups_that_contain_each_other_cause_no_endless_loop():
-    found = inventory.members(
+    found = inventory.parse_hosts(
         listing(one={"children": ["two"], "hosts": ["ceph-1"]}, two={"children": ["one"]})
     )
 
@@ -59,7 +59,7 @@ def test_groups_that_contain_each_other_cause_no_endless_loop():
     ],
 )
 def test_the_address_is_an_ip_or_nothing(name, variables, expected):
-    (found,) = inventory.members(listing(hostvars={name: variables}))
+    (found,) = inventory.parse_hosts(listing(hostvars={name: variables}))
 
     assert found.address == expected
 
@@ -79,14 +79,14 @@ def test_the_address_is_an_ip_or_nothing(name, variables, expected):
 def test_only_the_inventory_allows_loop_devices(value, expected):
     hostvars = {"ceph-1": {"ceph_allow_loop_devices": value}}
 
-    (found,) = inventory.members(listing(hostvars=hostvars))
+    (found,) = inventory.parse_hosts(listing(hostvars=hostvars))
 
     assert found.allow_loop_devices is expected
 
 
 @pytest.mark.parametrize(("value", "expected"), [("managed", True), ("unmanaged", False)])
 def test_only_the_inventory_allows_opening_ports(value, expected):
-    (found,) = inventory.members(listing(hostvars={"ceph-1": {"ceph_firewall": value}}))
+    (found,) = inventory.parse_hosts(listing(hostvars={"ceph-1": {"ceph_firewall": value}}))
 
     assert found.firewall_managed is expected
 
@@ -94,7 +94,7 @@ def test_only_the_inventory_allows_opening_ports(value, expected):
 def test_no_other_variable_is_kept():
     hostvars = {"ceph-1": {"ansible_password": "hunter2", "ansible_host": "192.0.2.7"}}
 
-    found = inventory.members(listing(hostvars=hostvars))
+    found = inventory.parse_hosts(listing(hostvars=hostvars))
 
     assert found == (Member(name="ceph-1", address="192.0.2.7"),)
     assert "hunter2" not in repr(found)
@@ -102,7 +102,7 @@ def test_no_other_variable_is_kept():
 
 def test_two_hosts_that_differ_only_in_case_are_refused():
     with pytest.raises(inventory.InventoryError, match="names both Foo and foo") as caught:
-        inventory.members(listing(hostvars={"foo": {}, "Foo": {}}))
+        inventory.parse_hosts(listing(hostvars={"foo": {}, "Foo": {}}))
 
     assert "keep one of them" in str(caught.value)
 
@@ -117,7 +117,7 @@ def test_two_hosts_that_differ_only_in_case_are_refused():
 )
 def test_an_inventory_without_hosts_is_refused_with_field_value_and_remedy(empty):
     with pytest.raises(inventory.InventoryError) as caught:
-        inventory.members(empty)
+        inventory.parse_hosts(empty)
 
     assert str(caught.value) == (
         "all.hosts: none: the inventory names no host; remedy: write the hosts of the cluster into "
@@ -133,7 +133,7 @@ def test_the_overlay_names_targets_and_the_variables_of_all_hosts():
         extra={"ceph_fsid": "x"},
     )
 
-    assert inventory.overlay(variables) == {
+    assert inventory.step_inventory(variables) == {
         "all": {
             "hosts": {"ceph-2": {"mon_daemons": [{"id": "b"}]}, "ceph-1": {}},
             "children": {"ceph_targets": {"hosts": {"ceph-2": {}}}},
@@ -143,12 +143,12 @@ def test_the_overlay_names_targets_and_the_variables_of_all_hosts():
 
 def test_a_binary_file_is_refused():
     with pytest.raises(inventory.InventoryError, match=r"a host '\\x00bad', which is no text"):
-        inventory.members(listing(hostvars={"\x00bad": {}}))
+        inventory.parse_hosts(listing(hostvars={"\x00bad": {}}))
 
 
 def test_renamed_groups_of_ceph_ansible_are_recognised():
     renamed = {"osd_group_name": "storage", "mon_group_name": "mons"}
-    found = inventory.members(
+    found = inventory.parse_hosts(
         listing(
             storage={"hosts": ["ceph-1"]},
             web={"hosts": ["proxy"]},
@@ -160,4 +160,4 @@ def test_renamed_groups_of_ceph_ansible_are_recognised():
         ("storage", "storage (ceph-ansible's osd_group_name)"),
         ("web",),
     ]
-    assert inventory_groups.alike(DaemonType.OSD, found[0].groups) == found[0].groups[1:]
+    assert inventory_groups.similar_groups(DaemonType.OSD, found[0].groups) == found[0].groups[1:]

@@ -12,22 +12,22 @@ def packed(folder, *names):
 
 def test_only_complete_modules_of_known_sources_reach_the_next_run(tmp_path):
     others = (f"{MODULE}.lock", f"{MODULE}-part", "ansible.legacy.theirs-ZIP_DEFLATED")
-    launcher.save(packed(tmp_path / "first", MODULE, *others), tmp_path / "cache/a")
-    launcher.restore(tmp_path / "cache/a", tmp_path / "second")
+    launcher.save_modules(packed(tmp_path / "first", MODULE, *others), tmp_path / "cache/a")
+    launcher.restore_modules(tmp_path / "cache/a", tmp_path / "second")
     found = {path.name: path.read_text() for path in (tmp_path / "second").iterdir()}
     assert found == {MODULE: "packed"}
 
 
 def test_modules_of_older_sources_are_deleted(tmp_path):
-    launcher.save(packed(tmp_path / "first", MODULE), tmp_path / "cache/a")
-    launcher.save(packed(tmp_path / "second", MODULE), tmp_path / "cache/b")
+    launcher.save_modules(packed(tmp_path / "first", MODULE), tmp_path / "cache/a")
+    launcher.save_modules(packed(tmp_path / "second", MODULE), tmp_path / "cache/b")
     assert [path.name for path in (tmp_path / "cache").iterdir()] == ["b"]
 
 
 def test_a_cache_that_others_can_write_is_not_used(tmp_path):
-    launcher.save(packed(tmp_path / "first", MODULE), tmp_path / "cache/a")
+    launcher.save_modules(packed(tmp_path / "first", MODULE), tmp_path / "cache/a")
     (tmp_path / "cache").chmod(0o777)
-    launcher.restore(tmp_path / "cache/a", tmp_path / "second")
+    launcher.restore_modules(tmp_path / "cache/a", tmp_path / "second")
     assert not (tmp_path / "second").exists()
 
 

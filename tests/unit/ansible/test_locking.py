@@ -20,7 +20,7 @@ def run(playbook, *targets, **extra):
 
 
 def lock_of(playbook, *targets, seen=HOSTS, last=False):
-    done = locking.locked(run(playbook, *targets), seen, US, last=last)
+    done = locking.add_lock_variables(run(playbook, *targets), seen, US, last=last)
     own = {name: value for name, value in done.extra.items() if name.startswith("lock_")}
     return own, list(done.hosts)
 
@@ -51,7 +51,7 @@ def test_a_creation_is_locked_on_the_hosts_of_its_mons():
     names = ("store-a", "store-b", "store-c")
     found = run("site.yml", *names, mon_targets=["store-a", "store-b"])
 
-    assert locking.places(found, facts.empty(*names)) == ("store-a", "store-b")
+    assert locking.hosts_to_lock(found, facts.empty(*names)) == ("store-a", "store-b")
 
 
 def test_mons_are_locked_on_their_hosts_too_as_the_quorum_may_go_meanwhile():
@@ -73,15 +73,17 @@ def test_the_last_run_releases_the_lock_wherever_it_is_ours():
 
 
 def test_a_lock_that_is_kept_is_not_taken_again_and_yet_renewed_in_a_long_run():
-    extra = locking.locked(run("osd.yml", "store-b"), HOSTS, US, last=False, kept=True).extra
+    extra = locking.add_lock_variables(
+        run("osd.yml", "store-b"), HOSTS, US, last=False, kept=True
+    ).extra
 
     assert (extra["lock_hosts"], extra["lock_renewal_hosts"]) == ([], ["store-a"])
 
 
 def test_a_run_can_release_the_lock_on_all_its_hosts():
-    found = locking.locked(run("mon.yml", "store-b"), HOSTS, US, last=False)
+    found = locking.add_lock_variables(run("mon.yml", "store-b"), HOSTS, US, last=False)
 
-    done = locking.unlocked(found)
+    done = locking.unlock_variables(found)
 
     assert done.playbook == "unlock.yml"
     assert done.extra["lock_release_hosts"] == ["store-a", "store-b"]
@@ -90,10 +92,12 @@ def test_a_run_can_release_the_lock_on_all_its_hosts():
 
 def test_the_end_releases_the_lock_wherever_it_was_taken():
     before = facts.empty("store-a", "store-b")
-    first = locking.locked(run("mon.yml", "store-b"), before, US, last=False)
-    then = locking.locked(run("osd.yml", "store-c"), HOSTS, US, last=False)
+    first = locking.add_lock_variables(run("mon.yml", "store-b"), before, US, last=False)
+    then = locking.add_lock_variables(run("osd.yml", "store-c"), HOSTS, US, last=False)
 
-    done = locking.unlocked(locking.held(then, locking.held(first, None)))
+    done = locking.unlock_variables(
+        locking.merge_locked_hosts(then, locking.merge_locked_hosts(first, None))
+    )
 
     assert set(done.extra["lock_release_hosts"]) == {"store-a", "store-b"}
     assert done.extra["lock_in_cluster"] is True

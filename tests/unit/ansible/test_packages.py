@@ -9,7 +9,7 @@ from orchestrator.ansible.facts import Member
 
 
 def member(**variables: Any) -> Member:
-    return inventory.members({"_meta": {"hostvars": {"ceph-1": variables}}})[0]
+    return inventory.parse_hosts({"_meta": {"hostvars": {"ceph-1": variables}}})[0]
 
 
 @pytest.mark.parametrize(

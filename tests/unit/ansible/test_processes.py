@@ -95,7 +95,7 @@ def test_a_pid_that_is_another_process_by_now_is_left_alone(notes):
     run = orphaned(notes)
     other = subprocess.Popen(SLEEP, stdout=subprocess.PIPE)
     assert other.stdout.readline() == b"up\n"
-    found = processes.of(other.pid)
+    found = processes.find_process(other.pid)
     text = f"{other.pid} (sh) S 1 " + " ".join(["0"] * 17) + f" {found.started - 1} 0"
     (run.folder / "main").write_text(text)
 
@@ -143,7 +143,7 @@ def test_a_run_that_an_error_ends_leaves_no_process(notes):
 def test_a_process_that_ended_and_was_not_waited_for_is_gone():
     child = subprocess.Popen(["true"])
 
-    eventually(lambda: processes.of(child.pid) is None, 10)
+    eventually(lambda: processes.find_process(child.pid) is None, 10)
     child.wait()
 
 

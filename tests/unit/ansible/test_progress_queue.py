@@ -14,7 +14,7 @@ def progress(number):
 def test_all_progress_is_reported_in_order_before_the_end():
     told = []
 
-    with progress_queue.queued(lambda one: told.append(one.task)) as tell:
+    with progress_queue.report_in_background(lambda one: told.append(one.task)) as tell:
         for number in range(1000):
             tell(progress(number))
 
@@ -26,7 +26,7 @@ def test_a_slow_listener_holds_nothing_up(monkeypatch):
     gate = threading.Event()
     begun = time.monotonic()
 
-    with progress_queue.queued(lambda _one: gate.wait(60)) as tell:
+    with progress_queue.report_in_background(lambda _one: gate.wait(60)) as tell:
         for number in range(100):
             tell(progress(number))
 
@@ -43,7 +43,7 @@ def test_the_queue_is_bounded(monkeypatch):
         gate.wait(60)
         told.append(one)
 
-    with progress_queue.queued(listen) as tell:
+    with progress_queue.report_in_background(listen) as tell:
         for number in range(10_000):
             tell(progress(number))
     gate.set()

@@ -4,7 +4,7 @@ from orchestrator.ansible import role_defaults
 
 
 def test_only_arguments_of_roles_are_reset_to_defaults():
-    found = role_defaults.neutral(
+    found = role_defaults.defaults_to_restore(
         {
             "osd_restarts": [1],
             "osd_memory_target": 1,

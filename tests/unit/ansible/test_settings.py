@@ -20,11 +20,11 @@ PLAIN = ConfigSetting(section="osd", name="x", value="1")
 
 
 def test_a_step_without_settings_gives_no_more_variables():
-    assert settings.of_config(ConfigStep(**BASE)) == {
+    assert settings.config_variables(ConfigStep(**BASE)) == {
         "config_settings": [],
         "config_removed_users": [],
     }
-    assert settings.of_mgrs(MgrStep(**BASE, targets=(), modules=())) == {
+    assert settings.mgr_variables(MgrStep(**BASE, targets=(), modules=())) == {
         "mgr_modules": [],
         "mgr_active_timeout": 0,
     }
@@ -35,7 +35,7 @@ def test_secrets_go_where_nothing_is_shown():
         section="osd", name="y", value="sha256:1", secret=SecretKey(name="n", key="k")
     )
     told = ConfigSetting(section="client", name="smtp_password", value="hunter2")
-    found = settings.of_config(ConfigStep(**BASE, settings=(PLAIN, named, told)))
+    found = settings.config_variables(ConfigStep(**BASE, settings=(PLAIN, named, told)))
 
     assert found["config_settings"] == [{"section": "osd", "name": "x", "value": "1"}]
     assert found["config_secret_settings"] == [
@@ -61,7 +61,7 @@ def test_everything_else_of_a_config_step():
     )
     plain = {"section": "osd", "name": "z"}
 
-    assert settings.of_config(step) == {
+    assert settings.config_variables(step) == {
         "config_settings": [],
         "config_removed_users": [],
         "config_removed": [plain],
@@ -89,7 +89,7 @@ def test_settings_that_we_do_not_own_come_first_in_a_new_cluster():
         full_ratios={"full": 0.96},
     )
 
-    assert settings.of_new_cluster(step) == {
+    assert settings.new_cluster_variables(step) == {
         "mon_initial_settings": [{"section": "global", "name": "d", "value": "true"}],
         "config_settings": [{"section": "osd", "name": "x", "value": "1"}],
         "config_muted": ["OSD_DOWN"],
@@ -105,7 +105,7 @@ def test_modules_and_the_dashboard():
         dashboard=DashboardSetup(certificate=False),
     )
 
-    assert settings.of_mgrs(step) == {
+    assert settings.mgr_variables(step) == {
         "mgr_modules": [{"name": "dashboard", "enabled": True, "serves": {"port": 8443}}],
         "mgr_active_timeout": 0,
         "mgr_dashboard": {"certificate": False},

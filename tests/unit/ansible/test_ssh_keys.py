@@ -6,7 +6,7 @@ import subprocess
 import pytest
 
 from orchestrator.ansible import ssh_keys
-from orchestrator.ansible.ssh_keys import KeyRefusedError, replaced, with_keys
+from orchestrator.ansible.ssh_keys import KeyRefusedError, repair_keys, write_key_files
 
 AGENT = {"SSH_AUTH_SOCK": "/run/agent"}
 
@@ -22,7 +22,7 @@ def keys(tmp_path_factory):
 
 
 def taken(path, environment=None):
-    return replaced(
+    return repair_keys(
         {"a": {"ansible_ssh_private_key_file": str(path)}}, path.parent, environment or {}
     )
 
@@ -50,7 +50,7 @@ def test_a_key_that_ssh_refuses_is_copied_in_order(keys, tmp_path, change, mode)
     good = (keys / "good").read_bytes()
     source = written(tmp_path / "key", change(good), mode)
 
-    overlay = with_keys(tmp_path, None, taken(source))
+    overlay = write_key_files(tmp_path, None, taken(source))
 
     copy = overlay["all"]["hosts"]["a"]["ansible_ssh_private_key_file"]
     assert subprocess.run(["ssh-keygen", "-y", "-f", copy], check=False, capture_output=True).stdout
@@ -74,20 +74,22 @@ def test_unknown_forms_of_keys_are_left_to_ssh(tmp_path, text):
 def test_a_step_gets_copies_only_for_its_own_hosts(tmp_path):
     overlay = {"all": {"hosts": {"a": {"x": 1}}, "children": {"ceph_targets": {"hosts": {}}}}}
 
-    found = with_keys(tmp_path, overlay, {"a": "k", "b": "k"})
+    found = write_key_files(tmp_path, overlay, {"a": "k", "b": "k"})
 
     assert set(found["all"]["hosts"]) == {"a"}
     assert found["all"]["hosts"]["a"]["x"] == 1
     assert found["all"]["children"] == overlay["all"]["children"]
-    assert with_keys(tmp_path, overlay, {}) is overlay
+    assert write_key_files(tmp_path, overlay, {}) is overlay
 
 
 def test_the_folder_of_the_inventory_is_known(keys):
     own = {"ansible_private_key_file": "{{ inventory_dir }}/protected"}
 
     with pytest.raises(KeyRefusedError):
-        replaced({"a": own}, keys, {})
-    assert replaced({"a": {"ansible_private_key_file": "{{ other }}/x"}, "b": {}}, keys, {}) == {}
+        repair_keys({"a": own}, keys, {})
+    assert (
+        repair_keys({"a": {"ansible_private_key_file": "{{ other }}/x"}, "b": {}}, keys, {}) == {}
+    )
 
 
 def test_a_key_that_was_cut_off_is_no_crash():

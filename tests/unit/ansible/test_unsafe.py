@@ -8,7 +8,7 @@ from orchestrator.ansible import unsafe
 
 def test_every_text_has_ansibles_tag_and_nothing_else_has():
     value = {"a": "{{ x }}", "b": [1, True, None, "y"], "c": {"d": "multi\nline: {% x %}"}}
-    text = yaml.safe_dump(unsafe.plain(value))
+    text = yaml.safe_dump(unsafe.mark_strings(value))
     assert 'a: !unsafe "{{ x }}"' in text
 
     class Loader(yaml.SafeLoader):
@@ -20,4 +20,4 @@ def test_every_text_has_ansibles_tag_and_nothing_else_has():
 
 def test_ansible_reads_every_text_as_the_same_text():
     texts = ["off", "false", "2", "010", "1.10", "null", "", "{{ 1 }}", "{a: 1}"]
-    assert DataLoader().load(yaml.safe_dump(unsafe.plain(texts))) == texts
+    assert DataLoader().load(yaml.safe_dump(unsafe.mark_strings(texts))) == texts

@@ -20,14 +20,14 @@ from orchestrator.ansible import private, variable_files
 def test_a_limit_of_any_length_goes_through_a_file(tmp_path, limit, check, expected):
     path = tmp_path / "limit"
 
-    words = variable_files.arguments(limit, path, check=check)
+    words = variable_files.playbook_options(limit, path, check=check)
     assert words == [one.format(path=path) for one in expected]
     assert limit is None or path.read_text() == "a\nb\n"
 
 
 def test_variables_lie_in_a_private_directory_that_goes_away():
     with private.directory() as folder:
-        sources = variable_files.written(folder, {"all": {}}, {"ceph_fsid": "x"})
+        sources = variable_files.write_variables(folder, {"all": {}}, {"ceph_fsid": "x"})
 
         assert stat.S_IMODE(folder.stat().st_mode) == 0o700
         assert stat.S_IMODE((folder / "env").stat().st_mode) == 0o700
@@ -38,13 +38,13 @@ def test_variables_lie_in_a_private_directory_that_goes_away():
 
 def test_a_look_needs_no_inventory_of_its_own():
     with private.directory() as folder:
-        assert variable_files.written(folder, None, {}) == []
+        assert variable_files.write_variables(folder, None, {}) == []
 
 
 def test_variables_of_a_host_lie_where_ansible_reads_them_last(tmp_path):
     overlay = {"all": {"hosts": {"a": {"osd_record": "x"}, "b": {}}}}
 
-    variable_files.written(tmp_path, overlay, {})
+    variable_files.write_variables(tmp_path, overlay, {})
 
     assert [path.name for path in (tmp_path / "host_vars").iterdir()] == ["a"]
     assert yaml.safe_load((tmp_path / "host_vars" / "a").read_text()) == {"osd_record": "x"}
@@ -55,7 +55,7 @@ def test_missing_variables_get_the_defaults_of_the_role():
     overlay = {"all": {"hosts": {"a": {"osd_record": "x"}}, "children": {}}}
     neutral = {"a": {"osd_record": "", "osd_devices": []}, "b": {"osd_devices": []}}
 
-    assert variable_files.under(neutral, overlay) == {
+    assert variable_files.add_host_defaults(neutral, overlay) == {
         "all": {"hosts": {"a": {"osd_record": "x", "osd_devices": []}}, "children": {}}
     }
-    assert variable_files.under(neutral, None) is None
+    assert variable_files.add_host_defaults(neutral, None) is None

@@ -342,8 +342,8 @@ def test_services_are_for_their_hosts_and_come_with_any_step():
 
 
 def test_sizes_of_osds_are_asked_for_beside_whatever_else_is():
-    assert variables.asking(Restarts(sizes=True)) == {"facts_grown_osds": True}
-    both = variables.asking(Restarts(sizes=True, waiting=(3,), at_once=2))
+    assert variables.osd_query_variables(Restarts(sizes=True)) == {"facts_grown_osds": True}
+    both = variables.osd_query_variables(Restarts(sizes=True, waiting=(3,), at_once=2))
     assert both == {
         "facts_grown_osds": True,
         "facts_restarting_osds": [3],

@@ -1,6 +1,6 @@
 """Differences for people are unified, step by step."""
 
-from orchestrator.console.differences import documents, rehearsal_text
+from orchestrator.console.differences import dry_run_documents, dry_run_text
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Difference, Failure, Outcome
 from orchestrator.model.plan import ConfigStep, MgrStep
@@ -27,7 +27,7 @@ def outcome(*differences, failures=()):
 def test_each_step_has_its_differences():
     failure = Failure(host=HostName("store-b"), task="Ask", message="no cluster yet")
 
-    text = rehearsal_text([(CONFIG, outcome(CHANGED)), (MGR, outcome(failures=(failure,)))])
+    text = dry_run_text([(CONFIG, outcome(CHANGED)), (MGR, outcome(failures=(failure,)))])
 
     assert text.splitlines() == [
         "",
@@ -44,11 +44,11 @@ def test_each_step_has_its_differences():
 
 
 def test_a_step_that_writes_nothing_says_so():
-    assert rehearsal_text([(MGR, outcome())]).endswith("no file and no option differs")
+    assert dry_run_text([(MGR, outcome())]).endswith("no file and no option differs")
 
 
 def test_programs_get_the_same():
-    (found,) = documents([(CONFIG, outcome(CHANGED))])
+    (found,) = dry_run_documents([(CONFIG, outcome(CHANGED))])
 
     assert found["playbook"] == "config"
     assert found["differences"][0]["after"] == "osd debug_ms = 2\n"

@@ -7,10 +7,10 @@ from orchestrator.controller.object_changes import (
     SeenObjects,
     cluster_view,
     identity_text,
+    must_cancel_pass,
     node_view,
     owned_view,
     owner_of,
-    stops_run,
 )
 from orchestrator.model.names import ClusterKey
 
@@ -103,13 +103,13 @@ def test_null_where_something_is_expected_breaks_nothing(metadata):
     ],
 )
 def test_a_run_is_cancelled_if_something_else_is_wanted(now, stops):
-    assert stops_run(cluster_view(cluster()), cluster_view(cluster(**now))) is stops
+    assert must_cancel_pass(cluster_view(cluster()), cluster_view(cluster(**now))) is stops
 
 
 def test_taking_the_label_off_stops_no_run():
     skipped = cluster_view(cluster(labels={"ceph.rook.io/do-not-reconcile": ""}))
 
-    assert not stops_run(skipped, cluster_view(cluster()))
+    assert not must_cancel_pass(skipped, cluster_view(cluster()))
 
 
 def a_node(**more):

@@ -33,14 +33,16 @@ STAYS = (
             [("Normal", "ReconcileSucceeded", f"successfully configured {NAME}")],
         ),
         (
-            states.leaving(BLOCK_POOL, child("images")),
+            states.deleting_state(BLOCK_POOL, child("images")),
             [
                 ("Normal", "Deleting", f"deleting {NAME}"),
                 ("Normal", "ReconcileStarted", f"starting the deletion of {NAME}"),
             ],
         ),
         (
-            states.needed(BLOCK_POOL, child("images"), {"CephBlockPoolRadosNamespaces": ["a"]}),
+            states.blocked_by_dependents_state(
+                BLOCK_POOL, child("images"), {"CephBlockPoolRadosNamespaces": ["a"]}
+            ),
             [
                 (
                     "Warning",
@@ -74,4 +76,4 @@ def test_each_new_state_has_its_event(state, expected):
 def test_only_errors_of_the_whole_cluster_stop_all_objects(checks, expected):
     details = {code: {"severity": severity} for code, severity in checks.items()}
     status = {"ceph": {"health": "HEALTH_ERR", "details": details}}
-    assert object_passes.is_usable(status) is expected
+    assert object_passes.is_ceph_usable(status) is expected

@@ -6,7 +6,7 @@ import urllib.request
 import pytest
 
 from orchestrator.controller.metrics import Metrics
-from orchestrator.controller.server import Pages, serving
+from orchestrator.controller.server import Pages, serve_in_background
 from orchestrator.model.names import ClusterKey
 
 KEY = ClusterKey("ns", "c")
@@ -27,7 +27,7 @@ def get(port, path, host="127.0.0.1"):
 
 
 def test_a_healthy_probe_answers_ok():
-    with serving(("127.0.0.1", 0), pages()) as port:
+    with serve_in_background(("127.0.0.1", 0), pages()) as port:
         assert get(port, "/healthz") == (200, "ok\n")
         assert get(port, "/readyz?verbose=1") == (200, "ok\n")
         assert get(port, "/metrics") == (200, "x 1\n")
@@ -36,14 +36,14 @@ def test_a_healthy_probe_answers_ok():
 
 def test_a_failed_probe_says_what_is_wrong():
     trouble = pages(alive=lambda: "the dispatcher has ended", ready=lambda: "not listed: Node")
-    with serving(("127.0.0.1", 0), trouble) as port:
+    with serve_in_background(("127.0.0.1", 0), trouble) as port:
         assert get(port, "/healthz") == (503, "the dispatcher has ended\n")
         assert get(port, "/readyz") == (503, "not listed: Node\n")
 
 
 @pytest.mark.parametrize("host", ["127.0.0.1", "[::1]"])
 def test_without_an_address_it_listens_on_all(host):
-    with serving(("", 0), pages()) as port:
+    with serve_in_background(("", 0), pages()) as port:
         assert get(port, "/healthz", host) == (200, "ok\n")
 
 

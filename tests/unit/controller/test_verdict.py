@@ -16,7 +16,7 @@ def outcome(**more):
 
 
 def judged(result):
-    found = verdict.of(result)
+    found = verdict.from_result(result)
     assert found.result is result
     return replace(found, result=None)
 

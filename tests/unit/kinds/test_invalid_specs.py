@@ -55,15 +55,15 @@ def test_an_empty_spec_names_what_is_required(kind):
 @pytest.mark.parametrize("kind", KINDS.values(), ids=list(KINDS))
 def test_deleting_an_object_with_an_empty_spec_removes_nothing_else(kind):
     raw = document(kind.name, spec={})
-    child = children.single(children.in_kubernetes(raw, kind), cluster())[0]
+    child = children.parse_one(children.from_api_object(raw, kind), cluster())[0]
     assert "x" in kind.called(child)
     assert kind.remove(child, served()).changes == ()
 
 
 def test_a_wrong_required_field_is_one_error_and_the_valid_fields_stay():
     spec = {**SPEC, **server(activeCount=0), "preserveFilesystemOnDelete": True}
-    found = children.in_kubernetes(document("CephFilesystem", spec=spec), KINDS["CephFilesystem"])
-    child, (problem,), *_ = children.single(found, cluster())
+    found = children.from_api_object(document("CephFilesystem", spec=spec), KINDS["CephFilesystem"])
+    child, (problem,), *_ = children.parse_one(found, cluster())
     assert "spec.metadataServer.activeCount" in str(problem)
     assert child.spec.preserve_filesystem_on_delete
 

@@ -27,51 +27,54 @@ def names(children):
 
 
 def test_only_what_was_made_here_is_told_to_be_deletable():
-    assert names(leaving.made(room(OURS, replace(IMAGES, id=2, name="theirs")))) == [
+    assert names(leaving.created_resources(room(OURS, replace(IMAGES, id=2, name="theirs")))) == [
         "CephBlockPool/images"
     ]
-    assert names(leaving.made(served(made=MADE, pools=()))) == [
+    assert names(leaving.created_resources(served(made=MADE, pools=()))) == [
         "CephFilesystemSubVolumeGroup/files/team-a"
     ]
 
 
 def test_an_object_of_the_manifest_gets_no_notice():
     found = served(made=MADE, pools=())
-    assert leaving.with_notices(Plan(), wanted(group()), found).notices == ()
-    (notice,) = leaving.with_notices(Plan(), wanted(), found).notices
+    assert leaving.add_not_in_manifest_notices(Plan(), wanted(group()), found).notices == ()
+    (notice,) = leaving.add_not_in_manifest_notices(Plan(), wanted(), found).notices
     assert notice.code == "NotInManifest"
 
 
 def test_in_kubernetes_users_delete_objects_themselves():
     found = room(OURS)
     pods = {name: replace(host, pods=True) for name, host in found.hosts.items()}
-    assert leaving.with_notices(Plan(), wanted(), replace(found, hosts=pods)).notices == ()
+    assert (
+        leaving.add_not_in_manifest_notices(Plan(), wanted(), replace(found, hosts=pods)).notices
+        == ()
+    )
 
 
 def test_without_a_host_for_commands_the_plan_of_the_cluster_says_why():
     quorum = Reason(code="NoQuorum", message="no quorum")
-    (pool,) = leaving.made(room(OURS))
-    plan = leaving.deletion([pool], wanted(), room(OURS), Plan(blocked=(quorum,)))
+    (pool,) = leaving.created_resources(room(OURS))
+    plan = leaving.plan_deletion([pool], wanted(), room(OURS), Plan(blocked=(quorum,)))
     assert (plan.steps, plan.blocked) == ((), (quorum,))
 
 
 @pytest.mark.parametrize("size", [0, 3 * 1024**3])
 def test_the_plan_says_how_much_data_is_lost(size):
     found = room(replace(OURS, stored=size))
-    plan = leaving.deletion(leaving.made(found), wanted(), found, KNOWN)
+    plan = leaving.plan_deletion(leaving.created_resources(found), wanted(), found, KNOWN)
     (change,) = plan.changes
     assert change.reason == ("3.0 GiB of data are lost" if size else "it has no data")
 
 
 def test_a_group_is_deleted_alone():
     found = served(made=MADE, pools=())
-    plan = leaving.deletion([group()], wanted(FILES, group()), found, KNOWN)
+    plan = leaving.plan_deletion([group()], wanted(FILES, group()), found, KNOWN)
     assert [one.subject for one in plan.changes] == ["group team-a of filesystem files"]
 
 
 def test_what_needs_others_goes_first():
-    (pool,) = leaving.made(room(OURS))
+    (pool,) = leaving.created_resources(room(OURS))
     key = pool.key
     kinds = ("CephBlockPool", "CephObjectStore", "CephObjectStoreUser")
     found = [replace(pool, key=replace(key, kind=kind)) for kind in kinds]
-    assert [one.key.kind for one in leaving.in_order(found)] == list(reversed(kinds))
+    assert [one.key.kind for one in leaving.sort_for_deletion(found)] == list(reversed(kinds))

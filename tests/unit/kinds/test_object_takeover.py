@@ -80,7 +80,7 @@ def test_a_pool_that_agrees_is_taken_over_and_later_edits_apply():
     (entry,) = planned(pool(), POOL).roles["pools"]["pools_wanted"]
     assert entry["owner"] == "CephBlockPool=images=taken"
     taken = noted(POOL, entry["owner"])
-    assert (planned(pool(), taken).changes, leaving.made(taken)) == ((), ())
+    assert (planned(pool(), taken).changes, leaving.created_resources(taken)) == ((), ())
     (edit,) = planned(pool(**TWO), taken).roles["pools"]["pools_wanted"]
     assert (edit["size"], edit["owner"]) == (2, entry["owner"])
 
@@ -95,7 +95,7 @@ def test_an_interrupted_creation_is_ours_and_is_finished():
     for child in (pool(), pool(**TWO)):
         (entry,) = planned(child, found).roles["pools"]["pools_wanted"]
         assert entry["owner"] == "CephBlockPool=images"
-    assert len(leaving.made(found)) == 1
+    assert len(leaving.created_resources(found)) == 1
 
 
 def test_a_filesystem_without_described_pools_is_recorded():
@@ -109,14 +109,14 @@ def test_a_client_that_agrees_is_recorded():
     (entry,) = planned(clients.client(), CLIENT).roles["clients"]["clients_wanted"]
     assert entry["taken_over"] is True
     taken = seen(CLIENT, made={"CephClient/client.glance": "taken-sha256:1"})
-    assert (planned(clients.client(), taken).changes, leaving.made(taken)) == ((), ())
+    assert (planned(clients.client(), taken).changes, leaving.created_resources(taken)) == ((), ())
     assert planned(clients.client(caps={"mon": "allow r"}), taken).changes
 
 
 def test_a_user_that_was_taken_over_was_not_made_here():
-    text = f"taken-{users.entry(alice())['record']}-{META.id}"
+    text = f"taken-{users.module_input(alice())['record']}-{META.id}"
     found = seen(STORE, made={"CephObjectStoreUser/objects/alice": text})
-    assert leaving.made(found) == ()
+    assert leaving.created_resources(found) == ()
     store = stores.child("objects", stores.SMALLEST)
     assert planned(alice(), found, store).changes == ()
 

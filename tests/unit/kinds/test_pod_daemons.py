@@ -16,11 +16,11 @@ KEY = ObjectKey("CephFilesystem", "rook-ceph", "files")
 
 def owner(**given):
     server = MetadataServer.model_validate({"activeCount": 1, **given})
-    return pod_daemons.owner(Child(key=KEY, spec=None, uid="u-7"), server, 1)
+    return pod_daemons.describe_owner(Child(key=KEY, spec=None, uid="u-7"), server, 1)
 
 
 def wanted(**given):
-    return pod_daemons.description(DaemonType.MDS, "files-a", object=owner(**given))
+    return pod_daemons.describe_daemon(DaemonType.MDS, "files-a", object=owner(**given))
 
 
 def test_an_owner_is_told_with_the_settings_of_its_pods_alone():
@@ -46,6 +46,6 @@ def test_an_owner_is_told_with_the_settings_of_its_pods_alone():
 def test_a_daemon_is_made_and_repaired(found, change):
     there = () if found is None else (daemon(DaemonType.MDS, "files-a", **found),)
     facts = changed(healthy(), replace(host("node-9"), pods=True, daemons=there))
-    changes = pod_daemons.change(DaemonType.MDS, wanted(), facts, "one is wanted")
+    changes = pod_daemons.plan_change(DaemonType.MDS, wanted(), facts, "one is wanted")
     told = [f"{one.action} {one.subject}: {one.reason}" for one in changes]
     assert told == ([change] if change else [])

@@ -29,7 +29,7 @@ def failed(message):
 
 def judged(name, found, failures=()):
     wanted = Objects(cluster=cluster(), children=(child("images"), child("other")))
-    return states.judged(BLOCK_POOL, child(name), wanted, found, failures)
+    return states.compute_after_run(BLOCK_POOL, child(name), wanted, found, failures)
 
 
 def test_an_object_is_ready_although_another_one_failed():
@@ -48,7 +48,7 @@ def test_the_cluster_id_for_storage_classes_is_beside_the_other_information():
     profile = ClientProfile(cluster_id="team-a", section="rbd", fields={})
     kind = replace(BLOCK_POOL, profile=lambda _child: profile)
     wanted = Objects(cluster=cluster(), children=(child("images"),))
-    found = states.judged(kind, child("images"), wanted, room(), ())
+    found = states.compute_after_run(kind, child("images"), wanted, room(), ())
     assert found.fields["info"] == {
         "type": "Replicated",
         "failureDomain": "host",
@@ -65,12 +65,12 @@ def test_each_object_gets_its_own_failure_or_else_that_of_the_whole_run():
 
 def test_a_status_is_only_changed_by_another_state():
     ready = State(phase=Phase.READY, fields={"poolID": 7})
-    first = states.status(ready, {"mirroringInfo": {"mode": "image"}}, 2, NOON)
+    first = states.build_status(ready, {"mirroringInfo": {"mode": "image"}}, 2, NOON)
     assert first["observedGeneration"] == 2
     assert first["mirroringInfo"] == {"mode": "image"}
-    assert states.status(ready, first, 2, LATER) == first
+    assert states.build_status(ready, first, 2, LATER) == first
 
-    second = states.status(State(phase=Phase.FAILURE, message="refused"), first, 3, LATER)
+    second = states.build_status(State(phase=Phase.FAILURE, message="refused"), first, 3, LATER)
     (condition,) = second["conditions"]
     assert (second["phase"], second["observedGeneration"]) == ("Failure", 2)
     assert (condition["status"], condition["reason"]) == ("False", "ReconcileFailed")
@@ -79,15 +79,15 @@ def test_a_status_is_only_changed_by_another_state():
 
 def test_a_removed_pool_is_gone_and_one_with_images_is_named():
     pool = Pool(id=7, name="images", rule="images")
-    assert states.removed(BLOCK_POOL, child("images"), room(crush_rules=()), ()) is None
+    assert states.state_after_removal(BLOCK_POOL, child("images"), room(crush_rules=()), ()) is None
 
     text = "pool images: is not empty: 1 images (disk)"
-    found = states.removed(BLOCK_POOL, child("images"), room(pool), failed(text))
+    found = states.state_after_removal(BLOCK_POOL, child("images"), room(pool), failed(text))
     assert found
     assert found.held == (("PoolDeletionIsBlocked", True, "PoolNotEmpty", text),)
 
-    held = states.status(found, {}, 1, NOON)
-    freed = states.status(replace(found, held=()), held, 1, LATER)
+    held = states.build_status(found, {}, 1, NOON)
+    freed = states.build_status(replace(found, held=()), held, 1, LATER)
     over = {one["type"]: (one["status"], one["reason"]) for one in freed["conditions"]}
     assert over["PoolDeletionIsBlocked"] == ("False", "PoolEmpty")
 
@@ -105,11 +105,13 @@ def test_a_pool_of_ceph_itself_stays_when_its_object_goes():
     own = child("builtin-mgr")
     own = replace(own, spec=own.spec.model_copy(update={"name": ".mgr"}))
     mgr = Pool(id=1, name=".mgr", rule="replicated_rule")
-    assert states.removed(BLOCK_POOL, own, room(mgr), ()) is None
+    assert states.state_after_removal(BLOCK_POOL, own, room(mgr), ()) is None
 
 
 def test_dependents_are_named_by_kind():
-    found = states.needed(BLOCK_POOL, child("images"), {"CephBlockPoolRadosNamespaces": ("a", "b")})
+    found = states.blocked_by_dependents_state(
+        BLOCK_POOL, child("images"), {"CephBlockPoolRadosNamespaces": ("a", "b")}
+    )
     assert found.message == (
         'CephBlockPool "rook-ceph/images" will not be deleted until all dependents are removed: '
         "CephBlockPoolRadosNamespaces: [a b]"
@@ -131,10 +133,10 @@ def test_only_objects_that_need_it_are_planned_alone():
     counted = replace(BLOCK_POOL, plan=plan)
     children = tuple(map(child, names))
     wanted = Objects(cluster=cluster(), children=children)
-    assert len(set(states.settled(counted, children, wanted, room(*pools)))) == 64
+    assert len(set(states.up_to_date_keys(counted, children, wanted, room(*pools)))) == 64
     assert sizes == [64]
 
     lacking = room(*pools[:50], *pools[51:])
-    keys = {key.name for key in states.settled(counted, children, wanted, lacking)}
+    keys = {key.name for key in states.up_to_date_keys(counted, children, wanted, lacking)}
     assert set(names) - keys == {"pool-50"}
     assert len(sizes) < 20

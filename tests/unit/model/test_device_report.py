@@ -14,7 +14,7 @@ def test_a_short_list_is_complete_and_in_order():
         ALL, facts.disk("sdb"), facts.osd_disk("sdc", 1), facts.disk("sr0", type="rom")
     )
 
-    report = device_report.bounded(found)
+    report = device_report.status_fields(found)
 
     assert [one["path"] for one in report["devices"]] == ["/dev/sdb", "/dev/sdc", "/dev/sr0"]
     assert report["deviceCounts"] == {"osd": 1, "selected": 1, "skipped": 1}
@@ -27,7 +27,7 @@ def test_a_long_list_keeps_the_important_devices():
     used = [facts.disk(f"sdx{number}", filesystem="ext4") for number in range(8)]
     blank = [facts.disk(f"sdy{number}") for number in range(8)]
 
-    report = device_report.bounded(decisions(BY_FILTER, *loops, *osds, *used, *blank))
+    report = device_report.status_fields(decisions(BY_FILTER, *loops, *osds, *used, *blank))
 
     codes = [one["code"] for one in report["devices"]]
     assert len(codes) == device_report.MOST_OF_A_HOST
@@ -42,7 +42,7 @@ def test_the_list_is_also_shortened_for_many_hosts():
     hosts = [f"store-{number}" for number in range(100)]
     found = [replace(one, host=host) for host in hosts for one in one_host]
 
-    report = device_report.bounded(found)
+    report = device_report.status_fields(found)
 
     assert len(report["devices"]) == device_report.MOST
     assert report["devicesOmitted"] == 1000 - device_report.MOST
@@ -57,5 +57,9 @@ def test_an_osd_on_volumes_has_one_line_and_is_counted_once():
     found = decisions(ALL, whole, volume, opened, other)
 
     assert [one.standing for one in found] == ["osd.1", "osd.1", "osd.1", "skipped"]
-    assert [one.disk.name for one in device_report.told_once(found)] == ["sdb", "dm-3"]
-    assert device_report.bounded(found)["deviceCounts"] == {"osd": 1, "selected": 0, "skipped": 1}
+    assert [one.disk.name for one in device_report.drop_redundant_volumes(found)] == ["sdb", "dm-3"]
+    assert device_report.status_fields(found)["deviceCounts"] == {
+        "osd": 1,
+        "selected": 0,
+        "skipped": 1,
+    }

@@ -67,10 +67,13 @@ def test_the_change_to_the_new_messenger_only_replaces_the_port_at_the_end(befor
     ],
 )
 def test_a_member_of_the_monmap_has_an_address_and_ports(addrs, expected):
-    assert endpoints.read(addrs) == expected
+    assert endpoints.parse_ip_and_ports(addrs) == expected
 
 
 @pytest.mark.parametrize("address", ["192.0.2.1", "fd00::1"])
 @pytest.mark.parametrize("ports", [Ports(), Ports(v1=0), Ports(v2=3301, v1=6790)])
 def test_a_vector_can_be_read_back(address, ports):
-    assert endpoints.read([endpoints.vector(address, ports)]) == (address, ports)
+    assert endpoints.parse_ip_and_ports([endpoints.address_vector(address, ports)]) == (
+        address,
+        ports,
+    )

@@ -30,4 +30,4 @@ MON, MGR, OSD = DaemonType.MON, DaemonType.MGR, DaemonType.OSD
     ],
 )
 def test_a_group_with_another_name_counts_if_there_is_none_with_our_name(kind, groups, expected):
-    assert inventory_groups.alike(kind, groups) == expected
+    assert inventory_groups.similar_groups(kind, groups) == expected

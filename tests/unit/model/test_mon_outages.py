@@ -25,7 +25,7 @@ def noted(since, looked, name="c"):
 def seconds(age, notes=None, quorum=("a", "b")):
     status = {} if age is None else {"quorum_age": age}
     view = facts.view(quorum_names=quorum, status=status)
-    found = mon_outages.measured(view, notes or {}, NOW)
+    found = mon_outages.measure_outages(view, notes or {}, NOW)
     return {name: one.seconds for name, one in found.items()}
 
 
@@ -74,18 +74,18 @@ def test_an_unreadable_note_is_ignored(odd):
 
 
 def test_without_a_quorum_nothing_is_measured():
-    assert mon_outages.measured(None, noted(9000, 5), NOW) == {}
+    assert mon_outages.measure_outages(None, noted(9000, 5), NOW) == {}
 
 
 def test_a_note_can_be_read_back():
-    found = mon_outages.measured(
+    found = mon_outages.measure_outages(
         facts.view(quorum_names=("a",), status={"quorum_age": 90}), {}, NOW
     )
 
-    note = mon_outages.note(found, NOW)
+    note = mon_outages.build_mon_status(found, NOW)
 
     assert [one["name"] for one in note["outOfQuorum"]] == ["b", "c"]
     later = facts.view(quorum_names=("a",), status={"quorum_age": 5})
-    again = mon_outages.measured(later, note, NOW + timedelta(seconds=10))
+    again = mon_outages.measure_outages(later, note, NOW + timedelta(seconds=10))
     assert {name: one.seconds for name, one in again.items()} == {"b": 100.0, "c": 100.0}
-    assert mon_outages.note({}, NOW) == {}
+    assert mon_outages.build_mon_status({}, NOW) == {}

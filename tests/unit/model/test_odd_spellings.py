@@ -11,7 +11,9 @@ def test_a_tiny_quantity_is_no_crash():
 
 def test_options_of_mclock_are_known_with_dashes_and_spaces():
     def warnings(options):
-        return len(list(config_rules.taken_back(cluster(cephConfig={"osd": options}).spec)))
+        return len(
+            list(config_rules.warn_mclock_options(cluster(cephConfig={"osd": options}).spec))
+        )
 
     assert warnings({"osd-max-backfills": "2"}) == 1
     assert warnings({"osd_max_backfills": "2", "osd op queue": "wpq"}) == 0

@@ -11,7 +11,7 @@ def test_without_settings_all_defaults_apply():
     assert found == OperatorSettings()
     assert found.command_seconds == 15
     assert found.told == {}
-    assert list(operator_settings.doubts({})) == []
+    assert list(operator_settings.invalid_value_warnings({})) == []
 
 
 def test_settings_reach_the_code_that_builds_objects():
@@ -48,7 +48,7 @@ def test_zero_revisions_are_a_valid_setting():
 )
 def test_invalid_values_are_replaced_by_the_default_and_reported(name, text):
     assert operator_settings.read({name: text}) == OperatorSettings()
-    (doubt,) = operator_settings.doubts({name: text})
+    (doubt,) = operator_settings.invalid_value_warnings({name: text})
     assert doubt.startswith(f"{name} is '{text}'")
 
 

@@ -10,17 +10,17 @@ from orchestrator.model import wording
     [((), ""), (("a", "b"), "a, b"), (("a", "b", "c", "d"), "a, b and 2 more")],
 )
 def test_names_beyond_the_limit_are_only_counted(names, expected):
-    assert wording.some(names, 2) == expected
+    assert wording.join_limited(names, 2) == expected
 
 
 @pytest.mark.parametrize(("number", "expected"), [(0, "0 runs"), (1, "1 run"), (2, "2 runs")])
 def test_one_has_no_plural(number, expected):
-    assert wording.counted(number, "run") == expected
+    assert wording.pluralize(number, "run") == expected
 
 
 def test_a_noun_may_have_another_plural():
-    assert wording.counted(1, "copy", "copies") == "1 copy"
-    assert wording.counted(2, "copy", "copies") == "2 copies"
+    assert wording.pluralize(1, "copy", "copies") == "1 copy"
+    assert wording.pluralize(2, "copy", "copies") == "2 copies"
 
 
 @pytest.mark.parametrize(
@@ -34,4 +34,4 @@ def test_a_noun_may_have_another_plural():
     ],
 )
 def test_sizes_are_short(number, text):
-    assert wording.size(number) == text
+    assert wording.format_bytes(number) == text

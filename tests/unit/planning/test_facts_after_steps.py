@@ -25,8 +25,8 @@ def lacking(context):
     return [
         str(host.name)
         for host in context.facts.hosts.values()
-        if daemon_repair.listed_mons(host.conf.mon_host)
-        != daemon_repair.listed_mons(facts.MON_HOST)
+        if daemon_repair.parse_mon_host(host.conf.mon_host)
+        != daemon_repair.parse_mon_host(facts.MON_HOST)
     ]
 
 
@@ -36,8 +36,8 @@ def test_a_step_only_writes_the_ceph_conf_of_its_own_hosts():
     context = facts.context(facts.changed(seen, *stale))
 
     assert lacking(context) == ["store-a", "store-b", "store-c"]
-    assert lacking(facts_after_steps.after(context, [STEP])) == ["store-a", "store-c"]
-    assert facts_after_steps.after(context, []) is context
+    assert lacking(facts_after_steps.predict_context(context, [STEP])) == ["store-a", "store-c"]
+    assert facts_after_steps.predict_context(context, []) is context
 
 
 def test_if_a_mon_is_removed_the_next_kind_of_daemon_maintains_ceph_conf():

@@ -66,7 +66,7 @@ def test_a_managed_firewall_is_opened_for_a_running_mgr_without_a_new_descriptio
     (step,) = planning.plan(facts.spec(mgr={"count": 2}), found).steps
     (mgr,) = (one for one in found.hosts["store-a"].daemons if one.name == "mgr.a")
     assert [one.reason for one in step.changes] == ["open 9283/tcp for mgr.a"]
-    assert host_variables.of(step, found) == {
+    assert host_variables.variables_by_host(step, found) == {
         "store-a": {"mgr_daemons": [{"id": "a", "record": mgr.record}], "mgr_ports": ["9283/tcp"]}
     }
     assert named(found) == {}

@@ -56,7 +56,7 @@ def kinds(steps):
     ],
 )
 def test_mons_mgrs_and_osds_that_follow_each_other_are_one_run(steps, expected):
-    assert kinds(joined_steps.joined(steps, HOSTS)) == expected
+    assert kinds(joined_steps.merge_creation_steps(steps, HOSTS)) == expected
 
 
 @pytest.mark.parametrize(
@@ -71,17 +71,21 @@ def test_mons_mgrs_and_osds_that_follow_each_other_are_one_run(steps, expected):
     ],
 )
 def test_steps_with_other_variables_or_more_needs_have_their_own_run(other):
-    assert kinds(joined_steps.joined([MONS, other], HOSTS)) == [MonStep, type(other)]
+    assert kinds(joined_steps.merge_creation_steps([MONS, other], HOSTS)) == [MonStep, type(other)]
 
 
 def test_a_new_mon_of_an_existing_cluster_has_its_own_run():
     later = replace(MONS, new_cluster=False)
 
-    assert kinds(joined_steps.joined([later, MGRS, OSDS], HOSTS)) == [MonStep, MgrStep, OsdStep]
+    assert kinds(joined_steps.merge_creation_steps([later, MGRS, OSDS], HOSTS)) == [
+        MonStep,
+        MgrStep,
+        OsdStep,
+    ]
 
 
 def test_the_changes_keep_their_order():
-    (step,) = joined_steps.joined([MONS, MGRS, OSDS], HOSTS)
+    (step,) = joined_steps.merge_creation_steps([MONS, MGRS, OSDS], HOSTS)
 
     assert [one.subject for one in step.changes] == ["mon.a", "mgr.a", "osd"]
 
@@ -89,7 +93,11 @@ def test_the_changes_keep_their_order():
 def test_in_kubernetes_each_kind_of_daemon_has_its_own_run():
     pods = facts.changed(HOSTS, *(replace(host, pods=True) for host in HOSTS.hosts.values()))
 
-    assert kinds(joined_steps.joined([MONS, MGRS, OSDS], pods)) == [MonStep, MgrStep, OsdStep]
+    assert kinds(joined_steps.merge_creation_steps([MONS, MGRS, OSDS], pods)) == [
+        MonStep,
+        MgrStep,
+        OsdStep,
+    ]
 
 
 def test_a_new_cluster_without_disks_sets_up_its_services_in_their_own_run():

@@ -22,7 +22,7 @@ def test_a_lock_of_somebody_else_blocks_all_steps_and_names_its_owner():
     wanted = planning.plan(facts.spec(mon={"count": 1}), found)
     assert wanted.steps
 
-    held = locks.respected(wanted, found)
+    held = locks.block_if_locked(wanted, found)
 
     assert held.steps == ()
     (reason,) = held.blocked
@@ -38,43 +38,47 @@ def test_unfinished_work_of_somebody_else_is_not_reported_as_faulty():
     wanted = planning.plan(facts.spec(mon={"count": 1}), found)
     assert [reason.code for reason in wanted.blocked] == ["MonsLost"]
 
-    assert [reason.code for reason in locks.respected(wanted, found).blocked] == ["Locked"]
+    assert [reason.code for reason in locks.block_if_locked(wanted, found).blocked] == ["Locked"]
     over = replace(found, owner=THEIRS.id)
-    assert locks.respected(wanted, over) == wanted
+    assert locks.block_if_locked(wanted, over) == wanted
 
 
 def test_our_own_lock_and_an_expired_one_block_nothing():
     found = seen(OURS, replace(THEIRS, seconds_left=0.0))
 
-    assert locks.others(found) == ()
+    assert locks.foreign_lock_reasons(found) == ()
 
 
 def test_if_there_is_nothing_to_do_there_is_nothing_to_wait_for():
-    assert locks.respected(Plan(), seen(THEIRS)) == Plan()
+    assert locks.block_if_locked(Plan(), seen(THEIRS)) == Plan()
 
 
 def test_a_workstation_that_never_ran_owns_no_lock():
-    assert len(locks.others(seen(OURS, owner=""))) == 1
+    assert len(locks.foreign_lock_reasons(seen(OURS, owner=""))) == 1
 
 
 def test_an_owner_is_named_once_with_the_longest_lock():
     found = seen(replace(THEIRS, seconds_left=3.0), THEIRS)
 
-    assert [reason.message for reason in locks.others(found)] == [locks.reason(THEIRS).message]
+    assert [reason.message for reason in locks.foreign_lock_reasons(found)] == [
+        locks.locked_reason(THEIRS).message
+    ]
 
 
 def test_the_lock_in_the_cluster_counts_too():
     found = seen(None)
     found = replace(found, cluster=facts.view(locks=(THEIRS,)))
 
-    assert [reason.code for reason in locks.others(found)] == ["Locked"]
+    assert [reason.code for reason in locks.foreign_lock_reasons(found)] == ["Locked"]
 
 
 def test_our_lock_need_not_be_renewed_if_it_lasts_long_enough_on_every_host():
     long = replace(OURS, seconds_left=200.0)
     names = ["store-a", "store-b"]
 
-    assert locks.kept(seen(long, long), names, 150.0)
-    assert not locks.kept(seen(long, OURS), names, 150.0)
-    assert not locks.kept(seen(long, None), names, 150.0)
-    assert not locks.kept(seen(long, replace(THEIRS, seconds_left=299.0)), names, 150.0)
+    assert locks.is_own_lock_valid(seen(long, long), names, 150.0)
+    assert not locks.is_own_lock_valid(seen(long, OURS), names, 150.0)
+    assert not locks.is_own_lock_valid(seen(long, None), names, 150.0)
+    assert not locks.is_own_lock_valid(
+        seen(long, replace(THEIRS, seconds_left=299.0)), names, 150.0
+    )

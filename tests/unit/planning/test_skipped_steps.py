@@ -31,15 +31,17 @@ MGR_GOES = step(AbsentStep, "mgr.c")
     ids=["others go on", "a new change is tried", "the majority waits for each mon", "mons go on"],
 )
 def test_other_steps_continue_unless_they_rely_on_the_failed_one(steps, tried, left):
-    found = skipped_steps.without(Plan(steps=steps), dict.fromkeys(skipped_steps.work(tried), "no"))
+    found = skipped_steps.drop_failed_steps(
+        Plan(steps=steps), dict.fromkeys(skipped_steps.change_keys(tried), "no")
+    )
 
     assert found.steps == left
     assert [one.code for one in found.blocked] == ([] if tried not in steps else ["StepFailed"])
 
 
 def test_a_step_that_was_given_up_is_reported_with_its_cause():
-    (reason,) = skipped_steps.without(
-        Plan(steps=(OPTION,)), dict.fromkeys(skipped_steps.work(OPTION), "it is taken back")
+    (reason,) = skipped_steps.drop_failed_steps(
+        Plan(steps=(OPTION,)), dict.fromkeys(skipped_steps.change_keys(OPTION), "it is taken back")
     ).blocked
 
     assert reason.message == "set config osd/x was tried in this run: it is taken back"

@@ -9,7 +9,14 @@ from orchestrator.model.facts import Cluster, DaemonType, Facts, Mgr, MonMember,
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.plan import OsdStep, Plan, Reason
 from orchestrator.reconcile import Result
-from orchestrator.report.record import Ending, PlaybookRun, document, parse, seen_hosts, with_end
+from orchestrator.report.record import (
+    Ending,
+    PlaybookRun,
+    document,
+    host_summaries,
+    parse,
+    with_end,
+)
 from tests.fakes import facts as fakes
 from tests.fakes import reports
 
@@ -89,7 +96,7 @@ def test_hosts_say_what_systemd_and_ceph_say_of_their_daemons() -> None:
     hosts = {"store-a": fakes.host("store-a", daemons=daemons), "store-b": fakes.silent("store-b")}
     facts = Facts(hosts=MappingProxyType(hosts), cluster=cluster)
 
-    seen, silent = seen_hosts(facts)
+    seen, silent = host_summaries(facts)
 
     assert [(one.name, one.running, one.state) for one in seen.daemons] == [
         ("mon.a", True, "running, in quorum"),
@@ -102,5 +109,5 @@ def test_hosts_say_what_systemd_and_ceph_say_of_their_daemons() -> None:
     ]
     assert seen.address == "192.0.2.1"
     assert silent.error == "connection timed out"
-    (unheard, _) = seen_hosts(replace(facts, cluster=None))
+    (unheard, _) = host_summaries(replace(facts, cluster=None))
     assert unheard.daemons[0].state == "running"

@@ -63,7 +63,7 @@ def test_the_slowest_come_first_and_are_few():
     tasks = {RUN.run: [task(f"Task {n}", seconds=float(n)) for n in range(40)]}
     rows = sections.run_rows(record, tasks, sections.spans(record, tasks))
 
-    found = [one.task for one in sections.slowest(rows)]
+    found = [one.task for one in sections.slowest_tasks(rows)]
     assert found == [f"Task {n}" for n in range(39, 39 - sections.SLOWEST, -1)]
 
 
@@ -71,9 +71,9 @@ def test_the_time_of_a_run_without_an_end_is_up_to_its_last_task():
     ended = (reports.BEGIN + timedelta(seconds=30)).isoformat()
     spans = sections.spans(reports.record(runs=(RUN,)), {RUN.run: [task("x")]})
 
-    assert sections.took(reports.record(ended=ended), spans) == 30.0
-    assert sections.took(reports.record(), spans) == 6.0
-    assert sections.took(reports.record(), []) == 0.0
+    assert sections.total_seconds(reports.record(ended=ended), spans) == 30.0
+    assert sections.total_seconds(reports.record(), spans) == 6.0
+    assert sections.total_seconds(reports.record(), []) == 0.0
 
 
 def test_disks_are_shown_with_their_host_even_if_the_run_did_not_see_it():
@@ -91,7 +91,7 @@ def test_results_are_in_the_order_of_the_inventory():
     record = reports.full(["store-2", "store-10"])
     tasks = {"1": [task("x", "store-10"), task("x", "other"), task("x", "store-2")]}
 
-    found = [one.host for one in sections.by_host_order(record, tasks)]
+    found = [one.host for one in sections.results_in_host_order(record, tasks)]
     assert found == ["store-2", "store-10", "other"]
 
 

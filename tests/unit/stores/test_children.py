@@ -35,14 +35,14 @@ class Server:
 
 
 def names(server):
-    return [str(one.key) for one in children.stored(server, cluster())]
+    return [str(one.key) for one in children.list_valid_resources(server, cluster())]
 
 
 def test_valid_objects_are_read_and_null_is_absent():
     found = [pool("a", replicated={"size": 3}, quotas=None), pool("b", replicated={"size": -1})]
 
     assert names(Server(found)) == ["CephBlockPool rook-ceph/a"]
-    (child,) = children.stored(Server(found), cluster())
+    (child,) = children.list_valid_resources(Server(found), cluster())
     assert (child.uid, child.source) == ("a", "CephBlockPool rook-ceph/a")
 
 

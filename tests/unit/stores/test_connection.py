@@ -19,7 +19,7 @@ from orchestrator.stores.kubernetes.connection import (
     ConflictError,
     Connection,
     connect,
-    told,
+    translate_errors,
 )
 from tests.fakes.kubeconfigs import CONFIG
 
@@ -94,7 +94,7 @@ def test_a_server_that_does_not_answer_is_named_in_one_short_sentence(tmp_path):
     ],
 )
 def test_a_silent_server_gives_another_error_than_one_that_refuses(error, expected):
-    with pytest.raises(StoreError) as caught, told("cannot look"):
+    with pytest.raises(StoreError) as caught, translate_errors("cannot look"):
         raise error
 
     assert type(caught.value) is expected

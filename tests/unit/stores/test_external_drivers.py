@@ -38,8 +38,8 @@ def seen(*mons, version="20.2.4"):
 )
 def test_drivers_use_the_protocol_that_the_mons_speak(spec, mons, addresses, options):
     cluster, found = facts.cluster(**spec), seen(*mons)
-    assert external_drivers.connection(cluster, found)["monitors"] == addresses
-    mounting = external_drivers.profile(cluster, found)["cephFs"]
+    assert external_drivers.ceph_connection_spec(cluster, found)["monitors"] == addresses
+    mounting = external_drivers.client_profile_spec(cluster, found)["cephFs"]
     assert mounting.get("kernelMountOptions") == options
 
 
@@ -54,5 +54,7 @@ def test_drivers_use_the_protocol_that_the_mons_speak(spec, mons, addresses, opt
 def test_drivers_read_nearby_unless_data_could_be_lost(labels, version, expected):
     asked = {"enabled": True, "crushLocationLabels": labels}
     cluster = facts.cluster(csi={"readAffinity": asked})
-    found = external_drivers.connection(cluster, seen(BOTH, version=version))["readAffinity"]
+    found = external_drivers.ceph_connection_spec(cluster, seen(BOTH, version=version))[
+        "readAffinity"
+    ]
     assert (found and found["crushLocationLabels"][:2]) == expected

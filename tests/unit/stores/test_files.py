@@ -47,7 +47,7 @@ def test_only_the_owner_can_read_the_files(home):
     try:
         files.StatusFile(home).put(KEY, {"phase": "Ready"})
         files.IdentityFile(home).begin(KEY, None)
-        files.accept(home, cluster())
+        files.store_generation(home, cluster())
         with files.FileLock(home).hold(KEY):
             pass
     finally:
@@ -216,8 +216,8 @@ def test_no_key_is_kept(home):
 
 
 def accepted(home, found):
-    files.accept(home, found)
-    return files.numbered(home, found).generation
+    files.store_generation(home, found)
+    return files.with_generation(home, found).generation
 
 
 def test_the_generation_grows_with_the_spec_and_with_nothing_else(home):
@@ -230,7 +230,7 @@ def test_a_generation_is_written_only_by_accept(home):
     accepted(home, cluster(mon={"count": 1}))
     before = (home.of(KEY) / "generation.json").read_text()
 
-    assert files.numbered(home, cluster(mon={"count": 3})).generation == 2
+    assert files.with_generation(home, cluster(mon={"count": 3})).generation == 2
     assert (home.of(KEY) / "generation.json").read_text() == before
 
 
@@ -290,19 +290,19 @@ def test_the_manifest_is_found_only_under_its_own_key():
 
 
 def test_an_owner_is_the_home_and_stays_the_same(home):
-    assert files.owner(home, KEY).id == ""
+    assert files.read_lock_owner(home, KEY).id == ""
 
-    mine = files.own(home, KEY)
+    mine = files.ensure_lock_owner(home, KEY)
 
-    assert files.owner(home, KEY) == files.own(home, KEY) == mine
+    assert files.read_lock_owner(home, KEY) == files.ensure_lock_owner(home, KEY) == mine
     assert mine.name.partition("@")[2] == socket.gethostname()
 
 
 def test_a_copied_home_is_another_owner(home, tmp_path):
-    mine = files.own(home, KEY)
+    mine = files.ensure_lock_owner(home, KEY)
     shutil.copytree(home.root, tmp_path / "copy")
 
-    assert files.owner(files.Home(tmp_path / "copy"), KEY).id not in {"", mine.id}
+    assert files.read_lock_owner(files.Home(tmp_path / "copy"), KEY).id not in {"", mine.id}
 
 
 def test_whether_a_run_is_at_work_is_asked_without_a_trace(home):

@@ -55,7 +55,7 @@ def test_an_edit_of_an_immutable_field_is_refused_until_it_is_undone(kind, field
     put(store, Phase.FAILURE)
     assert f"spec.{field} is immutable" in found(store).problems
     assert before.kind.called(found(store).child) == before.kind.called(before.child)
-    assert "edited" not in str(children.stored(store.connection, cluster()))
+    assert "edited" not in str(children.list_valid_resources(store.connection, cluster()))
 
     raw["spec"] = VALID[kind]
     assert found(store).problems == ""

@@ -49,7 +49,7 @@ class Cluster:
         found = nodes.read(map(node, NAMES))
         host = {"mon_services": True, "binaries": facts.PROGRAMS}
         answer = {"hosts": dict.fromkeys(NAMES, host), "cluster": None, "digests": {}}
-        return self.runner._find_foreign_mons(found, reports.told(found, answer, {}))
+        return self.runner._find_foreign_mons(found, reports.build_outcome(found, answer, {}))
 
 
 @pytest.fixture

@@ -20,7 +20,7 @@ def rook(**devices):
         {"name": name, "size": 4096, "type": "disk", "empty": empty, "devLinks": "/dev/x"}
         for name, empty in devices.items()
     ]
-    return discovery.of_rook(json.dumps(listed))
+    return discovery.parse_rook_devices(json.dumps(listed))
 
 
 @pytest.mark.parametrize(
@@ -41,7 +41,7 @@ def test_a_new_or_emptied_disk_needs_a_look(before, now, news):
 
 def test_another_disk_of_the_same_name_needs_a_look():
     small, large = (
-        discovery.of_rook(json.dumps([{"name": "sda", "size": size, "empty": False}]))
+        discovery.parse_rook_devices(json.dumps([{"name": "sda", "size": size, "empty": False}]))
         for size in (4096, 8192)
     )
     assert large.news(small)
@@ -49,7 +49,7 @@ def test_another_disk_of_the_same_name_needs_a_look():
 
 @pytest.mark.parametrize("text", ["", "no JSON", "{}", "null", "7", '["sda"]'])
 def test_a_broken_text_gives_no_devices(text):
-    assert discovery.of_rook(text) == discovery.Discovered()
+    assert discovery.parse_rook_devices(text) == discovery.Discovered()
     assert discovery.parse("[]") == discovery.Discovered()
 
 

@@ -54,7 +54,7 @@ def test_only_outdated_nodes_are_looked_at_again():
         hosts[1].name: Note(basis=Basis(signature="before"), report={}),
     }
 
-    assert disk_notes.outdated(hosts, now, notes) == ["b", "c"]
+    assert disk_notes.hosts_to_rescan(hosts, now, notes) == ["b", "c"]
 
 
 def reported(*daemons):

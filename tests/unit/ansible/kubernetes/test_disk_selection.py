@@ -39,7 +39,9 @@ def node(**fields):
     ],
 )
 def test_fields_that_select_no_disks_cause_no_new_look(spec):
-    assert disk_selection.of_node(spec, "node-1") == disk_selection.of_node(changed(), "node-1")
+    assert disk_selection.fields_for_node(spec, "node-1") == disk_selection.fields_for_node(
+        changed(), "node-1"
+    )
 
 
 @pytest.mark.parametrize(
@@ -61,23 +63,25 @@ def test_fields_that_select_no_disks_cause_no_new_look(spec):
     ],
 )
 def test_fields_that_select_disks_cause_a_new_look(spec):
-    assert disk_selection.of_node(spec, "node-1") != disk_selection.of_node(changed(), "node-1")
+    assert disk_selection.fields_for_node(spec, "node-1") != disk_selection.fields_for_node(
+        changed(), "node-1"
+    )
 
 
 def test_fields_about_another_node_cause_no_new_look():
-    assert disk_selection.of_node(node(useAllDevices=True), "node-2") == disk_selection.of_node(
-        changed(), "node-2"
-    )
+    assert disk_selection.fields_for_node(
+        node(useAllDevices=True), "node-2"
+    ) == disk_selection.fields_for_node(changed(), "node-2")
 
 
 def test_a_node_may_be_meant_by_its_short_name():
     spec = changed(nodes=[{"name": "Node-1", "useAllDevices": True}])
-    (own,) = disk_selection.of_node(spec, "node-1.example.com")["own"]
+    (own,) = disk_selection.fields_for_node(spec, "node-1.example.com")["own"]
     assert own["useAllDevices"] is True
 
 
 def test_an_empty_spec_says_nothing():
-    assert disk_selection.of_node({}, "node-1") == {
+    assert disk_selection.fields_for_node({}, "node-1") == {
         "wipe": False,
         "all": False,
         "cluster": {"config": {}, "devices": []},

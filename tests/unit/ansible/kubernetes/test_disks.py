@@ -177,7 +177,7 @@ def test_new_pods_are_made_if_those_of_the_look_do_not_fit(server, found, purpos
 
 def test_osds_that_could_not_be_listed_stay_unknown_in_the_note():
     whole = {"devices": ["d"], "volumes_error": "it gave no answer", "lock": None}
-    assert disks.noted(whole) == {
+    assert disks.disk_fields(whole) == {
         "devices": ["d"],
         "osds_lvm": [],
         "unfinished": [],

@@ -19,7 +19,7 @@ def looker(monkeypatch, tmp_path):
 
     def made(text):
         (tmp_path / "a_look.py").write_text(text)
-        monkeypatch.setattr(looking.content, "importable", lambda _path: tmp_path)
+        monkeypatch.setattr(looking.content, "link_for_import", lambda _path: tmp_path)
         monkeypatch.setattr(looking, "MODULE", "a_look")
         monkeypatch.setattr(looking, "PAUSE_SECONDS", 0.02)
         return Looker(tmp_path, {})

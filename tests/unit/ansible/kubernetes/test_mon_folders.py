@@ -78,7 +78,7 @@ def test_stores_and_keyrings_are_found_and_nothing_is_written(data: Path) -> Non
     (data / "mon-d" / "data").mkdir(parents=True)
     (data / "rook-ceph").mkdir()
     before = contents(data)
-    assert mon_folders.told(looked(data)) == (
+    assert mon_folders.parse_pod_report(looked(data)) == (
         Folder(mon="a", fsid=OTHER, key=digest("their key")),
         Folder(mon="b", fsid="", key=digest("a key alone")),
     )
@@ -86,14 +86,14 @@ def test_stores_and_keyrings_are_found_and_nothing_is_written(data: Path) -> Non
 
 
 def test_an_empty_folder_is_told_and_one_that_cannot_be_read_is_unknown(data: Path) -> None:
-    assert mon_folders.told(looked(data)) == ()
-    assert mon_folders.told(looked(data / "gone")) is None
+    assert mon_folders.parse_pod_report(looked(data)) == ()
+    assert mon_folders.parse_pod_report(looked(data / "gone")) is None
 
 
 @pytest.mark.parametrize("message", ["", "a - ", f"a {OTHER} {digest('cut off')}"])
 def test_a_look_that_did_not_end_tells_nothing(message: str) -> None:
-    assert mon_folders.told(ended(message)) is None
-    assert mon_folders.told({}) is None
+    assert mon_folders.parse_pod_report(ended(message)) is None
+    assert mon_folders.parse_pod_report({}) is None
 
 
 def secret(fsid: str, key: str) -> dict:
@@ -119,6 +119,6 @@ FOUND = (Folder(mon="a", fsid=OTHER, key=digest("k")), Folder(mon="b", fsid="", 
     ],
 )
 def test_what_an_interrupted_creation_left_is_our_own(own: dict | None, names: list[str]) -> None:
-    others = mon_folders.others(FOUND, own, "/data")
+    others = mon_folders.from_other_clusters(FOUND, own, "/data")
     assert [one["id"] for one in others] == names
     assert others[-1] == {"id": "b", "fsid": "", "path": "/data/mon-b"}

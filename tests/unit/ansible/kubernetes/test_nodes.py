@@ -45,7 +45,7 @@ def test_a_node_is_known_by_its_host_name():
 
 def test_a_node_that_is_not_ready_is_unknown_and_not_empty():
     found = nodes.read([raw("node-1"), raw("node-2", ready="False")])
-    (failure,) = nodes.failures(found)
+    (failure,) = nodes.not_ready_failures(found)
     assert failure.host == "node-2"
     assert failure.unreachable
     assert failure.message == "the node is not ready: kubelet is dead"
@@ -53,13 +53,13 @@ def test_a_node_that_is_not_ready_is_unknown_and_not_empty():
 
 def test_a_node_is_looked_at_again_when_what_a_look_depends_on_changed():
     (node,) = nodes.read([raw("node-1")])
-    before = nodes.signature(node, {"useAllDevices": True})
-    assert nodes.signature(node, {"useAllDevices": True}) == before
-    assert nodes.signature(node, {"useAllDevices": False}) != before
+    before = nodes.disk_scan_hash(node, {"useAllDevices": True})
+    assert nodes.disk_scan_hash(node, {"useAllDevices": True}) == before
+    assert nodes.disk_scan_hash(node, {"useAllDevices": False}) != before
     booted = raw("node-1")
     booted["status"]["nodeInfo"]["bootID"] = "b2"
     (again,) = nodes.read([booted])
-    assert nodes.signature(again, {"useAllDevices": True}) != before
+    assert nodes.disk_scan_hash(again, {"useAllDevices": True}) != before
 
 
 def test_a_job_is_named_as_rook_names_it_and_ends_by_itself():
@@ -85,7 +85,7 @@ def test_only_hosts_with_a_pod_are_reached_through_it():
         hosts={name: {"osd_record": "r"}, other: {}},
         extra={"ceph_admin_host": "node-1", "lock_hosts": ["node-1"]},
     )
-    found = inventory.hosts(variables, CLUSTER, {name: "pod-1"})
+    found = inventory.step_inventory(variables, CLUSTER, {name: "pod-1"})
     hosts = found["all"]["hosts"]
     assert hosts["node-1"]["ansible_connection"] == "kubernetes.core.kubectl"
     assert hosts["node-1"]["ansible_kubectl_pod"] == "pod-1"
@@ -93,7 +93,7 @@ def test_only_hosts_with_a_pod_are_reached_through_it():
     assert hosts["node-2"]["ansible_connection"] == "local"
     assert hosts["the-operator"]["ansible_connection"] == "local"
     assert found["all"]["children"] == {"ceph_targets": {"hosts": {"node-1": {}, "node-2": {}}}}
-    extra = inventory.told(variables, ["node-1"])
+    extra = inventory.extra_variables(variables, ["node-1"])
     assert extra["ceph_admin_host"] == "the-operator"
     assert extra["lock_hosts"] == []
     assert extra["facts_hosts"] == ["node-1"]
@@ -142,7 +142,7 @@ def test_nodes_may_be_known_by_another_label():
 def test_the_hosts_network_that_is_enforced_is_that_of_all_jobs():
     settings = OperatorSettings(on_host_network=True)
     cluster = {**settings.applied(CLUSTER), "operator": settings.told}
-    for made in (jobs.job(cluster, "node-1"), versions.job(cluster)):
+    for made in (jobs.job(cluster, "node-1"), versions.detection_job(cluster)):
         assert made["spec"]["template"]["spec"]["hostNetwork"] is True
 
 

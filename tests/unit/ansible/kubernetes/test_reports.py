@@ -22,7 +22,7 @@ WHOLE = Failure(host=HostName("localhost"), task="", message="no such playbook")
 )
 def test_a_node_without_a_report_has_a_failure(failures, seen, wanted):
     outcome = Outcome(ok=False, run="", playbook="facts.yml", failures=failures, reports=seen)
-    found = reports.unseen([ONE, TWO], outcome)
+    found = reports.missing_report_failures([ONE, TWO], outcome)
     assert {failure.host: failure.message for failure in found} == wanted
 
 
@@ -30,7 +30,7 @@ def test_a_node_whose_disks_were_not_seen_is_left_alone_and_not_taken_for_empty(
     seen = {ONE: {"host": {"daemons": ["mon.a"]}, "cluster": {"fsid": "x"}}, TWO: {"host": {}}}
     outcome = Outcome(ok=True, run="", playbook="facts.yml", reports=seen)
 
-    found = reports.with_doubts(outcome, (TOLD,))
+    found = reports.mark_failed_scans(outcome, (TOLD,))
 
     assert (found.ok, found.failures) == (False, (TOLD,))
     assert found.reports == {
@@ -50,4 +50,4 @@ def test_a_node_whose_disks_were_not_seen_is_left_alone_and_not_taken_for_empty(
 def test_a_complete_look_is_not_changed():
     outcome = Outcome(ok=True, run="", playbook="facts.yml", reports={ONE: {"host": {}}})
 
-    assert reports.with_doubts(outcome, ()) == outcome
+    assert reports.mark_failed_scans(outcome, ()) == outcome

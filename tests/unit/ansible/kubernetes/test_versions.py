@@ -21,7 +21,7 @@ IMAGE = "quay.io/ceph/ceph:x"
     ],
 )
 def test_rooks_rules_say_which_image_may_be_used(told, allowed, words):
-    found = versions.trouble(told, IMAGE, allow_unsupported=allowed)
+    found = versions.image_error(told, IMAGE, allow_unsupported=allowed)
     assert words in found if words else found == ""
 
 
@@ -33,7 +33,7 @@ def test_the_job_is_rooks_and_runs_where_a_mon_could():
             "placement": {"mon": {"nodeAffinity": {"a": 1}, "podAntiAffinity": {"b": 2}}},
         },
     }
-    job = versions.job(cluster)
+    job = versions.detection_job(cluster)
     assert job["metadata"]["name"] == "rook-ceph-detect-version"
     pod = job["spec"]["template"]["spec"]
     assert pod["serviceAccountName"] == "rook-ceph-cmd-reporter"
@@ -79,8 +79,8 @@ def test_what_an_image_holds_is_remembered():
 
 def test_an_image_tells_which_programs_it_has():
     told = "ceph version 20.2.4 (0123) tentacle (stable)\nprogram ceph-crash\nprogram\n"
-    assert versions.programs_of(told) == ("ceph-crash",)
-    assert versions.version_of(told) == "20.2.4"
+    assert versions.parse_programs(told) == ("ceph-crash",)
+    assert versions.parse_version(told) == "20.2.4"
 
 
 def test_only_cephs_own_line_is_stored():

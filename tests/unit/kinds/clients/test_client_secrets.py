@@ -94,5 +94,5 @@ def test_an_unwanted_secret_is_removed():
 
 
 def test_the_status_names_the_secret_once_it_is_there():
-    assert secrets.reported(mine(), nodes()) == {"info": {}}
+    assert secrets.status_fields(mine(), nodes()) == {"info": {}}
     assert CLIENT.reported(mine(), nodes(secret())) == {"info": {"secretName": NAME}}

@@ -49,8 +49,8 @@ def test_a_probe_may_run_any_command():
         "metadata": {"name": "files", "namespace": "rook-ceph"},
         "spec": {**SPEC, "metadataServer": server},
     }
-    found = children.in_kubernetes(raw, filesystems.FILESYSTEM)
-    child, problems, _ = children.single(found, cluster())
+    found = children.from_api_object(raw, filesystems.FILESYSTEM)
+    child, problems, _ = children.parse_one(found, cluster())
     assert problems == ()
     assert child.spec.metadata_server.liveness_probe.probe.exec.command[2].startswith("ask ${NAME}")
 

@@ -47,7 +47,7 @@ def test_a_group_is_made_in_the_same_run_as_its_filesystem():
 
 def test_a_group_that_was_made_as_described_needs_nothing():
     one = group(pinning={"export": 0})
-    record = groups.entry(one)["record"]
+    record = groups.module_input(one)["record"]
     made = {"CephFilesystemSubVolumeGroup/files/team-a": f"{record}-0"}
     assert planned(served(made=made), one) == ObjectPlan()
     (change,) = planned(served(made=made), group(pinning={"export": 1})).changes
@@ -55,7 +55,7 @@ def test_a_group_that_was_made_as_described_needs_nothing():
 
 
 def test_a_group_is_made_again_in_a_filesystem_that_was_made_again():
-    record = groups.entry(group())["record"]
+    record = groups.module_input(group())["record"]
     made = {"CephFilesystemSubVolumeGroup/files/team-a": f"{record}-7"}
     assert [one.action for one in planned(served(made=made), group()).changes] == ["create"]
 

@@ -68,12 +68,12 @@ def test_on_hosts_pools_that_somebody_else_made_stay():
 
 
 def test_a_filesystem_that_was_made_here_is_known_by_its_pools():
-    (found,) = removal.made(served(pools=OURS))
+    (found,) = removal.created_filesystems(served(pools=OURS))
     assert (found.key.name, found.spec.preserve_filesystem_on_delete) == ("files", False)
     staying = tuple(replace(pool, owner=f"{pool.owner}=stays") for pool in OURS)
-    assert list(removal.made(served(pools=staying, filesystems=(), config=()))) == []
+    assert list(removal.created_filesystems(served(pools=staying, filesystems=(), config=()))) == []
 
 
 def test_a_filesystem_of_others_is_not_ours_because_of_one_pool_that_we_added():
     theirs = (replace(OURS[0], owner=""), *OURS[1:])
-    assert list(removal.made(served(pools=theirs))) == []
+    assert list(removal.created_filesystems(served(pools=theirs))) == []

@@ -21,7 +21,7 @@ def test_a_store_goes_with_its_own_pools_and_its_gateways():
     plan = removed(*OURS)
     assert [one.subject for one in plan.changes] == ["object store objects"]
     (entry,) = plan.roles["object_stores"]["object_stores_removed"]
-    assert sorted(entry["pools"]) == sorted(planning.names("objects"))
+    assert sorted(entry["pools"]) == sorted(planning.pool_names("objects"))
     assert [one["id"] for one in entry["gateways"]] == ["objects.a"]
 
 
@@ -33,5 +33,5 @@ def test_pools_stay_if_somebody_else_made_them_or_the_manifest_says_so():
 
 
 def test_a_store_that_was_made_here_is_known_by_its_pools():
-    assert [one.key.name for one in host_removal.made(room(*OURS))] == ["objects"]
-    assert list(host_removal.made(room(*THEIRS))) == []
+    assert [one.key.name for one in host_removal.created_stores(room(*OURS))] == ["objects"]
+    assert list(host_removal.created_stores(room(*THEIRS))) == []

@@ -20,14 +20,14 @@ from tests.unit.kinds.object_stores.test_object_store_planning import (
 )
 from tests.unit.kinds.object_stores.test_object_users import META, alice
 
-MADE = {"CephObjectStoreUser/objects/alice": f"{users.entry(alice())['record']}-{META.id}"}
+MADE = {"CephObjectStoreUser/objects/alice": f"{users.module_input(alice())['record']}-{META.id}"}
 
 
 def reached(store=SMALLEST, made=MADE, active="active"):
     found = room(*POOLS, b=[gateway("objects.b", active=active)])
     found = replace(found, cluster=replace(found.cluster, made=made))
     children = (child("objects", store), alice())
-    return access.of_user(alice(), Objects(cluster=cluster(), children=children), found)
+    return access.user_access(alice(), Objects(cluster=cluster(), children=children), found)
 
 
 def test_a_user_reaches_a_host_with_a_gateway():

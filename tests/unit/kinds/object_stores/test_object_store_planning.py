@@ -26,7 +26,7 @@ POOLS = tuple(
         owner="CephObjectStore=objects",
         parameters={} if name.endswith("data") else {"pg_num_min": "8"},
     )
-    for number, name in enumerate((planning.ROOT, *planning.names("objects")), start=1)
+    for number, name in enumerate((planning.ROOT, *planning.pool_names("objects")), start=1)
 )
 
 
@@ -171,7 +171,7 @@ def test_two_stores_on_one_port_share_no_host():
 def test_the_pool_that_all_stores_share_stays_as_it_is():
     root = Pool(id=1, name=planning.ROOT, size=2, rule="other", applications=("rgw",))
     made = planned(room(root)).roles["pools"]["pools_wanted"]
-    assert [pool["name"] for pool in made] == planning.names("objects")
+    assert [pool["name"] for pool in made] == planning.pool_names("objects")
 
 
 def test_hosts_without_the_program_are_named():
@@ -226,4 +226,4 @@ def test_a_port_in_rgw_frontends_is_in_use_too():
 
 def test_annotations_of_gateways_may_be_templates_of_other_programs():
     annotated = {"annotations": {"vault": "{{ with secret }}"}}
-    assert texts.findings({"spec": {"gateway": {**annotated, "service": annotated}}}) == ()
+    assert texts.check_strings({"spec": {"gateway": {**annotated, "service": annotated}}}) == ()

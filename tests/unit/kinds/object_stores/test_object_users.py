@@ -45,7 +45,7 @@ def test_a_new_user_is_made_in_the_same_run_as_the_store():
 
 
 def test_only_a_changed_user_needs_work():
-    record = users.entry(alice())["record"]
+    record = users.module_input(alice())["record"]
     made = {"CephObjectStoreUser/objects/alice": f"{record}-{META.id}"}
     assert planned(alice(), made=made).changes == ()
     (change,) = planned(alice(displayName="Alice"), made=made).changes
@@ -53,7 +53,7 @@ def test_only_a_changed_user_needs_work():
 
 
 def test_users_are_made_again_for_a_store_that_was_made_again():
-    made = {"CephObjectStoreUser/objects/alice": f"{users.entry(alice())['record']}-99"}
+    made = {"CephObjectStoreUser/objects/alice": f"{users.module_input(alice())['record']}-99"}
     (change,) = planned(alice(), made=made).changes
     assert change.action == "create"
 
@@ -99,4 +99,4 @@ def test_the_stores_are_looked_at_once_for_all_users(monkeypatch):
 
 def test_caps_have_the_names_that_ceph_knows():
     user = alice(capabilities={"userInfoWithoutKeys": "read", "bucket": "*"})
-    assert users.entry(user)["caps"] == {"user-info-without-keys": "read", "buckets": "*"}
+    assert users.module_input(user)["caps"] == {"user-info-without-keys": "read", "buckets": "*"}

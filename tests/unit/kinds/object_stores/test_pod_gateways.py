@@ -26,7 +26,7 @@ POOLS = tuple(
         owner=f"CephObjectStore={STORE}",
         parameters={} if name.endswith("data") else {"pg_num_min": "8"},
     )
-    for number, name in enumerate((planning.ROOT, *planning.names(STORE)), start=1)
+    for number, name in enumerate((planning.ROOT, *planning.pool_names(STORE)), start=1)
 )
 OPTIONS = tuple(
     Setting(section=USER, name=f"rgw_{name}", value="true")
@@ -152,7 +152,7 @@ def removed(found, **more):
 
 def test_a_deleted_store_goes_with_its_pools_its_gateways_and_their_options():
     (entry,) = removed(pods(*POOLS, users=[USER], config=OPTIONS))
-    assert entry["pools"] == planning.names(STORE)
+    assert entry["pools"] == planning.pool_names(STORE)
     assert entry["gateways"] == [{"id": ID}]
     assert [one["section"] for one in entry["settings"]] == [USER] * 3
     assert removed(pods()) == []

@@ -13,7 +13,7 @@ from tests.unit.kinds.object_stores.test_object_users import META, alice
 
 NAME = "rook-ceph-object-user-objects-alice"
 URL = "http://rook-ceph-rgw-objects.rook-ceph.svc:80"
-MADE = {"CephObjectStoreUser/objects/alice": f"{users.entry(alice())['record']}-{META.id}"}
+MADE = {"CephObjectStoreUser/objects/alice": f"{users.module_input(alice())['record']}-{META.id}"}
 ALICE = replace(alice(), uid="u-2")
 
 

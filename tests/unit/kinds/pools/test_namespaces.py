@@ -62,7 +62,7 @@ def test_two_objects_for_the_same_namespace_make_it_once():
 def test_the_unnamed_part_of_a_pool_is_always_there():
     implicit = namespace(name="<implicit>")
     assert planned(known(IMAGES), pool(), implicit).changes == ()
-    assert namespaces.removal(implicit, known(IMAGES)).changes == ()
+    assert namespaces.plan_removal(implicit, known(IMAGES)).changes == ()
 
 
 @pytest.mark.parametrize(
@@ -91,11 +91,11 @@ def test_mirroring_is_named_as_not_done():
 
 
 def test_a_deleted_namespace_goes_unless_the_records_are_unknown():
-    plan = namespaces.removal(namespace(), known(IMAGES, made=MADE))
+    plan = namespaces.plan_removal(namespace(), known(IMAGES, made=MADE))
     assert plan.roles == {"rados_namespaces": {"rados_namespaces_removed": [PLACE]}}
-    assert namespaces.removal(namespace(), known(made=MADE)).changes == ()
+    assert namespaces.plan_removal(namespace(), known(made=MADE)).changes == ()
 
     unknown = known(IMAGES)
     unknown = replace(unknown, cluster=replace(unknown.cluster, made=None))
-    assert codes(namespaces.removal(namespace(), unknown)) == ["RadosNamespacesUnknown"]
+    assert codes(namespaces.plan_removal(namespace(), unknown)) == ["RadosNamespacesUnknown"]
     assert codes(planned(unknown)) == ["RadosNamespacesUnknown"]

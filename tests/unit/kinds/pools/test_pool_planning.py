@@ -246,8 +246,8 @@ def test_statistics_of_images_are_turned_on_and_off(listed, wanted, line):
 
 
 def test_a_note_follows_the_manifest_and_only_in_our_own_pools():
-    stays = owners.note("CephFilesystem", "files", stays=True)
-    ours = replace(IMAGES, owner=owners.note("CephFilesystem", "files"))
+    stays = owners.build_tag("CephFilesystem", "files", stays=True)
+    ours = replace(IMAGES, owner=owners.build_tag("CephFilesystem", "files"))
     assert owners.next_tag(stays, ours, room().cluster) == "CephFilesystem=files=stays"
     assert owners.next_tag(stays, IMAGES, room().cluster) == "CephBlockPool=images"
 
@@ -289,4 +289,4 @@ def test_placement_groups_are_counted_with_their_copies(spec, there, refused):
 def test_new_pools_count_together(each, made):
     spec = BlockPoolSpec.model_validate({"replicated": {"size": 3}, "parameters": {"pg_num": each}})
     wanted = [planning.WantedPool(name=f"p{at}", application="rbd", spec=spec) for at in range(50)]
-    assert len(planning.of(wanted, room().cluster).changes) == made
+    assert len(planning.plan_pools(wanted, room().cluster).changes) == made

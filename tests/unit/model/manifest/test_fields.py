@@ -35,4 +35,4 @@ def test_other_paths_have_no_fields(path):
     ],
 )
 def test_a_similar_field_is_suggested(name, near):
-    assert fields.closest(name, ("deviceFilter", "devices", "config")) == near
+    assert fields.closest_match(name, ("deviceFilter", "devices", "config")) == near

@@ -8,7 +8,7 @@ def test_modules_with_their_own_field_are_not_needed_in_the_list():
     names = ["dashboard", "alerts", "prometheus"]
     spec = facts.spec(mgr={"modules": [{"name": name, "enabled": True} for name in names]})
 
-    assert [(found.path, found.message) for found in mgr_rules.well_known_modules(spec)] == [
+    assert [(found.path, found.message) for found in mgr_rules.warn_reserved_modules(spec)] == [
         (("mgr", "modules", 0, "name"), "is turned on and off by spec.dashboard"),
         (("mgr", "modules", 2, "name"), "is turned on and off by spec.monitoring"),
     ]
@@ -24,7 +24,7 @@ def test_modules_with_their_own_field_are_not_needed_in_the_list():
     ],
 )
 def test_a_port_that_a_mgr_cannot_use_is_named(dashboard, warned):
-    found = list(mgr_rules.low_port(facts.spec(dashboard=dashboard)))
+    found = list(mgr_rules.warn_privileged_port(facts.spec(dashboard=dashboard)))
 
     assert bool(found) is warned
 
@@ -41,4 +41,4 @@ def test_a_port_that_a_mgr_cannot_use_is_named(dashboard, warned):
 def test_mgrs_that_would_share_the_dashboards_port_are_named(mgr, enabled, warned):
     spec = facts.spec(mgr=mgr, dashboard={"enabled": enabled})
 
-    assert bool(list(mgr_rules.shared_ports(spec))) is warned
+    assert bool(list(mgr_rules.warn_shared_dashboard_port(spec))) is warned

@@ -6,7 +6,7 @@ from orchestrator.model.manifest.problems import Finding, Problem, SpecError
 
 def test_a_problem_names_file_line_path_value_and_remedy():
     finding = Finding(("spec", "mon", "count"), "must be at least 0", "use 0 or more", -1)
-    problem = problems.problem(finding, source="examples/cluster.yaml", line=17, column=5)
+    problem = problems.from_finding(finding, source="examples/cluster.yaml", line=17, column=5)
 
     assert str(problem) == (
         "examples/cluster.yaml:17: spec.mon.count: -1: must be at least 0; remedy: use 0 or more"
@@ -49,7 +49,7 @@ def test_values_are_shown_on_one_line(value, text):
 def test_values_that_may_be_secrets_are_not_shown():
     finding = Finding(("spec", "security", "kms", "connectionDetails", "token"), "is wrong", "", 7)
 
-    assert problems.problem(finding, source="f").value == ""
+    assert problems.from_finding(finding, source="f").value == ""
 
 
 def test_an_error_lists_its_problems_in_the_order_of_the_lines():

@@ -7,7 +7,7 @@ from orchestrator.model.spec import CephClusterSpec
 
 def unsupported(raw):
     spec = CephClusterSpec.model_validate(raw)
-    return [path_text(path) for path in support.unsupported(spec)]
+    return [path_text(path) for path in support.unsupported_fields(spec)]
 
 
 def test_rooks_defaults_cause_no_warning():
@@ -83,7 +83,10 @@ def test_values_that_are_always_true_on_bare_hosts_cause_no_warning():
 def test_fields_in_list_entries_are_named_once():
     paths = (("storage", "nodes", 0, "resources"), ("storage", "nodes", 1, "resources"))
 
-    assert support.sentence(paths) == "this release does not act on: spec.storage.nodes[].resources"
+    assert (
+        support.no_effect_message(paths)
+        == "this release does not act on: spec.storage.nodes[].resources"
+    )
 
 
 @pytest.mark.parametrize("pattern", sorted(support.ACTED_ON | set(support.SATISFIED)))
@@ -128,8 +131,8 @@ def test_the_table_only_has_fields_that_exist(pattern):
 )
 def test_other_fields_have_an_effect_on_hosts_than_in_kubernetes(raw, hosts, kubernetes):
     spec = CephClusterSpec.model_validate(raw)
-    on_hosts = support.unsupported(spec)
-    in_pods = support.unsupported(spec, support.Platform.KUBERNETES)
+    on_hosts = support.unsupported_fields(spec)
+    in_pods = support.unsupported_fields(spec, support.Platform.KUBERNETES)
 
     assert [path_text(path) for path in on_hosts] == hosts
     assert [path_text(path) for path in in_pods] == kubernetes

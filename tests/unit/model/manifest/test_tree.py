@@ -9,7 +9,7 @@ from orchestrator.model.manifest import nodes, scalars, tree
 def values(text):
     reading = tree.read(text, "f.yaml")
     assert reading.problems == ()
-    return [nodes.plain(document) for document in reading.documents]
+    return [nodes.to_python(document) for document in reading.documents]
 
 
 def problems(text):
@@ -50,11 +50,11 @@ def test_every_document_is_read_and_a_byte_order_mark_is_ignored():
 def test_the_place_of_a_field_is_that_of_its_key():
     (document,) = tree.read("a:\n  b:\n    - c: 1\n    - d: 2\n", "f").documents
 
-    assert nodes.place(document, ("a",)) == (1, 1)
-    assert nodes.place(document, ("a", "b", 1, "d")) == (4, 7)
-    assert nodes.place(document, ("a", "b", 1)) == (4, 7)
-    assert nodes.place(document, ("a", "b", 9, "x")) == (2, 3)
-    assert nodes.place(document, ("z",)) == (1, 1)
+    assert nodes.line_and_column(document, ("a",)) == (1, 1)
+    assert nodes.line_and_column(document, ("a", "b", 1, "d")) == (4, 7)
+    assert nodes.line_and_column(document, ("a", "b", 1)) == (4, 7)
+    assert nodes.line_and_column(document, ("a", "b", 9, "x")) == (2, 3)
+    assert nodes.line_and_column(document, ("z",)) == (1, 1)
 
 
 NESTED = "[" * 65 + "]" * 65

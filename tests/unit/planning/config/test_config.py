@@ -27,7 +27,7 @@ def test_the_manifest_sets_networks_and_ceph_config_and_ceph_config_wins():
         },
     )
 
-    assert settings(config.wanted(spec)) == [
+    assert settings(config.settings_from_spec(spec)) == [
         ("global", "public_network", "10.0.0.0/8"),
         ("osd", "osd_memory_target", "4G"),
     ]

@@ -151,7 +151,7 @@ def test_a_missing_optional_secret_is_ignored():
     owned = Owned(secrets={"client": {"rgw_dns": OwnedSecret(given="sha256:1", stored="sha256:1")}})
     found = seen(setting("client", "rgw_dns", "sha256:1"), owned=owned)
 
-    assert list(config.blocked(facts.context(found, cephConfigFromSecret=source))) == []
+    assert list(config.blocking_reasons(facts.context(found, cephConfigFromSecret=source))) == []
     assert [line.split(":")[0] for line in lines(found, cephConfigFromSecret=source)] == [
         "unset config client/rgw_dns"
     ]

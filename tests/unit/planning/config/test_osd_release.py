@@ -38,7 +38,7 @@ def view(osds=(TENTACLE,), mons=(TENTACLE,), required="squid", **values):
     ],
 )
 def test_the_new_release_is_required_once_all_daemons_run_it(cluster, expected):
-    assert osd_release.due(cluster) == expected
+    assert osd_release.release_to_require(cluster) == expected
 
 
 @pytest.mark.parametrize(
@@ -48,7 +48,7 @@ def test_the_new_release_is_required_once_all_daemons_run_it(cluster, expected):
 def test_nothing_is_required_while_an_osd_with_data_is_down(up, in_, expected):
     first, *others = facts.view().osds
     osds = (replace(first, up=up, in_=in_), *others)
-    assert osd_release.due(replace(view(), osds=osds)) == expected
+    assert osd_release.release_to_require(replace(view(), osds=osds)) == expected
 
 
 def test_the_change_is_listed_once_and_nothing_follows():

@@ -22,7 +22,7 @@ def files(sections, *names, config=()):
 
 def noted(found, wanted):
     context = facts.context(found, cephConfig=wanted)
-    return [(one.code, one.message) for one in config.blocked(context)]
+    return [(one.code, one.message) for one in config.blocking_reasons(context)]
 
 
 def test_the_plan_is_blocked_as_long_as_the_line_is_in_the_file():

@@ -20,7 +20,7 @@ SHORT = "root=default host=ceph-1"
 def wanted(osds, *, conf=None, config=(), name=FULL, **said):
     host = crush.host(name, osds, conf=conf, **said)
     found = crush.room(host, places={name: osds}, config=config)
-    return crush_line.wanted(facts.spec(), Buckets(facts=found), host)
+    return crush_line.desired_location(facts.spec(), Buckets(facts=found), host)
 
 
 def line(text):
@@ -99,7 +99,7 @@ def test_no_line_is_written_while_ceph_does_not_answer():
     host = crush.host(FULL, {0: "hall-7"})
     found = crush.room(host, places={FULL: {0: "hall-7"}}, unanswered=("config",))
 
-    assert crush_line.wanted(facts.spec(), Buckets(facts=found), host) == ""
+    assert crush_line.desired_location(facts.spec(), Buckets(facts=found), host) == ""
 
 
 def test_an_initial_weight_has_a_place_even_if_no_line_is_written():
@@ -109,7 +109,7 @@ def test_an_initial_weight_has_a_place_even_if_no_line_is_written():
 
     for weight, place in (("0", SHORT), ("", "")):
         storage = {**ALL, "config": {"initialWeight": weight}}
-        (step,) = osds.planned(facts.context(found, storage=storage)).steps
+        (step,) = osds.plan_osds(facts.context(found, storage=storage)).steps
         assert [(one.crush_location, one.first_place) for one in step.hosts] == [("", place)]
 
 
@@ -139,7 +139,7 @@ def test_the_data_of_a_disk_moves_with_it_to_another_host():
     down = tuple(replace(one, up=one.id != 2) for one in found.cluster.osds)
     seen = replace(found, cluster=replace(found.cluster, osds=down))
 
-    (step,) = osds.planned(facts.context(seen)).steps
+    (step,) = osds.plan_osds(facts.context(seen)).steps
 
     (reason,) = (one.reason for one in step.changes if one.subject == "osd.2")
     assert reason == (
@@ -161,7 +161,7 @@ def test_a_taken_over_host_with_a_full_name_keeps_its_place():
     host = crush.host(FULL, {0: "ceph-1"}, conf=line("root=default host=ceph-1-example-test"))
     found = crush.room(host, places={FULL: {0: "ceph-1"}})
 
-    (step,) = osds.planned(facts.context(found)).steps
+    (step,) = osds.plan_osds(facts.context(found)).steps
 
     (change,) = step.changes
     assert change.reason == (

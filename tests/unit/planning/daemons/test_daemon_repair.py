@@ -8,7 +8,11 @@ from orchestrator import planning
 from orchestrator.model.endpoints import Ports
 from orchestrator.model.facts import Conf, DaemonType, Store
 from orchestrator.model.plan import Action, Change
-from orchestrator.planning.daemons.daemon_repair import listed_mons, needed_repair, shared_lines
+from orchestrator.planning.daemons.daemon_repair import (
+    merge_ceph_conf_changes,
+    needed_repair,
+    parse_mon_host,
+)
 from tests.fakes import facts
 
 FILE = "/etc/ceph/ceph.conf"
@@ -142,7 +146,7 @@ def test_one_line_has_all_reasons_and_other_lines_stay_as_they_are():
         change(FILE, "no mons", "store-b"),
     ]
 
-    assert list(shared_lines(given)) == [
+    assert list(merge_ceph_conf_changes(given)) == [
         change(FILE, "no mons; no place"),
         change("mon.a", "x"),
         change("mon.a", "x"),
@@ -213,7 +217,7 @@ BOTH_6 = {("v2", "2001:db8::1", 3300), ("v1", "2001:db8::1", 6789)}
     ],
 )
 def test_the_mons_in_a_ceph_conf_are_read_in_every_form(mon_host, expected):
-    assert listed_mons(mon_host) == expected
+    assert parse_mon_host(mon_host) == expected
 
 
 def test_a_ceph_conf_with_the_old_messenger_is_outdated_if_mons_only_use_the_new_one():

@@ -12,7 +12,7 @@ SPEC = facts.spec(mgr={"count": 2})
 
 
 def part(found, **spec):
-    return osds.planned(facts.context(found, **spec))
+    return osds.plan_osds(facts.context(found, **spec))
 
 
 def lines(planned):
@@ -152,7 +152,7 @@ def test_several_paths_to_one_disk_are_one_place():
     host = facts.host("store-a", devices=(*paths, whole))
     found = facts.changed(facts.empty(), host)
 
-    assert len(osd_places.places(found, facts.OURS)[facts.uuid(1)]) == 1
+    assert len(osd_places.locate_osds(found, facts.OURS)[facts.uuid(1)]) == 1
 
 
 def test_two_disks_of_one_host_with_one_label_are_a_clone():
@@ -160,11 +160,11 @@ def test_two_disks_of_one_host_with_one_label_are_a_clone():
     disks = [facts.disk(name, osd=label) for name in ("sda", "sdb")]
     found = facts.changed(facts.empty(), facts.host("store-a", devices=tuple(disks)))
 
-    assert osd_places.duplicates(osd_places.places(found, facts.OURS)) == {facts.uuid(1)}
+    assert osd_places.duplicate_uuids(osd_places.locate_osds(found, facts.OURS)) == {facts.uuid(1)}
 
 
 def test_labels_of_another_cluster_are_ignored():
     disks = (facts.osd_disk("sda", 1, facts.OTHER), facts.osd_disk("sdb", 1, facts.OTHER))
     found = facts.changed(facts.empty(), facts.host("store-a", devices=disks))
 
-    assert osd_places.places(found, facts.OURS) == {}
+    assert osd_places.locate_osds(found, facts.OURS) == {}

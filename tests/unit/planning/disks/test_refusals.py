@@ -312,7 +312,7 @@ def test_a_database_belongs_to_the_cluster_of_its_osd(fsid, code, reason, sealed
     assert {(one.code, one.reason, one.missed) for one in found} == {
         (code, reason, code != "OsdDatabase")
     }
-    assert device_report.told_once(found)[0].disk.name == "nvme0n1"
+    assert device_report.drop_redundant_volumes(found)[0].disk.name == "nvme0n1"
 
 
 def test_a_disk_shows_the_osds_on_its_volumes():

@@ -9,7 +9,7 @@ from tests.fakes import facts
 
 
 def part(found, **spec):
-    return osds.planned(facts.context(found, **spec))
+    return osds.plan_osds(facts.context(found, **spec))
 
 
 def notices(found, **spec):

@@ -103,7 +103,11 @@ def test_localhost_with_daemons_of_the_cluster_stays_in_it():
     rest = {name: host for name, host in seen.hosts.items() if name != "store-a"}
     found = replace(seen, hosts={"localhost": local, **rest})
 
-    assert cluster_hosts.of(found).hosts.keys() == {"localhost", "store-b", "store-c"}
+    assert cluster_hosts.drop_unrelated_hosts(found).hosts.keys() == {
+        "localhost",
+        "store-b",
+        "store-c",
+    }
     assert planning.plan(facts.spec(mgr={"count": 2}), found).blocked == ()
 
 
@@ -119,8 +123,8 @@ def test_localhost_with_a_mon_of_an_unknown_cluster_prevents_a_new_one():
 def test_a_deletion_looks_at_a_workstation_that_may_have_been_a_host():
     found = inventory(workstation(hostname="localhost"), store("store-a"))
 
-    assert cluster_hosts.of(found, deleting=True) == found
-    assert list(cluster_hosts.of(found).hosts) == ["store-a"]
+    assert cluster_hosts.drop_unrelated_hosts(found, deleting=True) == found
+    assert list(cluster_hosts.drop_unrelated_hosts(found).hosts) == ["store-a"]
 
 
 GROUPED = ("mons", "osds")

@@ -28,7 +28,9 @@ def room(*names, **values):
 
 
 def resolved(names, found, operator="In"):
-    spec = host_names.resolved(facts.spec(placement={"mon": affinity(operator, *names)}), found)
+    spec = host_names.resolve_in_spec(
+        facts.spec(placement={"mon": affinity(operator, *names)}), found
+    )
     asked = spec.placement["mon"].node_affinity
     required = asked.required_during_scheduling_ignored_during_execution
     return list(required.node_selector_terms[0].match_expressions[0].values)

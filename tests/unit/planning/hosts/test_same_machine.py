@@ -41,7 +41,7 @@ def test_no_new_cluster_is_created_on_one_machine_with_two_names(address):
 def test_machines_with_any_difference_are_two(other):
     first, second = machine(1, boot_id="a")
 
-    assert same_machine.doubled(inventory(first, replace(second, **other))) == ()
+    assert same_machine.find_duplicates(inventory(first, replace(second, **other))) == ()
 
 
 def test_in_an_existing_cluster_the_first_name_stands_for_both():

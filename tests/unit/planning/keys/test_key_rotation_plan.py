@@ -156,8 +156,8 @@ def test_keys_of_daemons_that_others_manage_are_named():
 
 def test_after_a_failed_step_no_other_key_is_rotated():
     plan = planned(seen())
-    failed = dict.fromkeys(skipped_steps.work(plan.steps[0]), "no answer")
-    assert skipped_steps.without(plan, failed).steps == ()
+    failed = dict.fromkeys(skipped_steps.change_keys(plan.steps[0]), "no answer")
+    assert skipped_steps.drop_failed_steps(plan, failed).steps == ()
 
 
 def test_the_pod_of_an_osd_is_replaced_after_its_key_is_committed():

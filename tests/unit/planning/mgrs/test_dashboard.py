@@ -28,7 +28,7 @@ def seen(state, *, services=None, secrets=None, **view):
 
 def lines(found, **spec):
     context = facts.context(found, dashboard={**SSL, **spec})
-    return [f"{one.action} {one.subject}: {one.reason}" for one in dashboard.planned(context)[1]]
+    return [f"{one.action} {one.subject}: {one.reason}" for one in dashboard.plan_setup(context)[1]]
 
 
 def given(value):
@@ -114,7 +114,7 @@ def test_the_dashboard_is_awaited_only_while_it_may_still_start(
     status = {"health": {"checks": checks}}
     context = facts.context(seen(state, services=services, status=status), dashboard=SSL)
 
-    assert [(one.code, one.transient) for one in dashboard.starting(context)] == (
+    assert [(one.code, one.transient) for one in dashboard.still_starting_reasons(context)] == (
         [("MgrModuleStarting", True)] if waits else []
     )
     assert [one.code for one in dashboard.notices(context)] == (

@@ -43,7 +43,7 @@ def notices(found, **spec):
 
 def modules(known, **spec):
     seen = facts.changed(facts.healthy(), cluster=facts.view(mgr_modules=known))
-    steps = mgrs.last_steps(facts.context(seen, **spec), ())
+    steps = mgrs.module_and_dashboard_steps(facts.context(seen, **spec), ())
     return [(one.name, one.enabled) for step in steps for one in step.modules]
 
 
@@ -224,7 +224,7 @@ def test_modules_of_a_running_mgr_come_last_and_in_a_step_without_mgrs():
     seen = facts.with_daemon(seen, "store-b", DaemonType.MGR, active="inactive")
 
     assert lines(seen) == [["start mgr.b on store-b: ceph-mgr@b is inactive"]]
-    (last,) = mgrs.last_steps(facts.context(seen), ())
+    (last,) = mgrs.module_and_dashboard_steps(facts.context(seen), ())
     assert [one.subject for one in last.changes] == ["mgr module prometheus"]
     assert last.targets == ()
 
@@ -316,7 +316,7 @@ def grouped(**groups):
 def test_without_their_own_group_new_mgrs_go_to_the_hosts_of_mons(groups, count, expected):
     found = facts.context(grouped(**groups), mgr={"count": count})
 
-    assert list(mgrs.places(found).values()) == expected
+    assert list(mgrs.hosts_by_mgr_id(found).values()) == expected
 
 
 def test_a_running_mgr_on_another_host_than_the_mons_stays():
@@ -325,7 +325,7 @@ def test_a_running_mgr_on_another_host_than_the_mons_stays():
 
     found = facts.changed(seen, *members)
 
-    assert mgrs.evicted(facts.context(found)) == {}
+    assert mgrs.evicted_mgrs(facts.context(found)) == {}
     assert list(mgrs.steps(facts.context(found))) == []
 
 

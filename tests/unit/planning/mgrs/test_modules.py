@@ -24,7 +24,7 @@ def planned(found, restarted=(), **spec):
     context = facts.context(found, **spec)
     return [
         (one.name, modules.change(context, one).reason)
-        for one in modules.planned(context, restarted)
+        for one in modules.modules_to_change(context, restarted)
     ]
 
 
@@ -90,7 +90,7 @@ def planned(found, restarted=(), **spec):
     ],
 )
 def test_fields_of_the_manifest_set_options_of_modules(spec, options):
-    found = module_options.wanted(facts.spec(**spec))
+    found = module_options.options_from_spec(facts.spec(**spec))
 
     assert found == {("mgr", f"mgr/{name}"): value for name, value in options.items()}
 
@@ -190,7 +190,7 @@ def test_before_the_first_mgr_runs_the_hosts_say_which_modules_exist():
     known = replace(facts.host("store-a"), mgr_modules=("prometheus",))
     context = facts.context(facts.changed(facts.empty("store-a"), known), dashboard=DASHBOARD)
 
-    assert [one.name for one in modules.planned(context)] == ["prometheus"]
+    assert [one.name for one in modules.modules_to_change(context)] == ["prometheus"]
     assert [(one.code, one.message) for one in modules.notices(context)] == [
         (
             "UnknownMgrModule",
@@ -211,7 +211,7 @@ def test_the_place_where_a_module_must_serve_follows_ceph_config_too():
     options = {"mgr": {"mgr/prometheus/server_port": "9000"}}
     context = facts.context(facts.healthy(), cephConfig=options)
 
-    assert modules.expected(context, facts.view(), "prometheus") == Service(port=9000)
+    assert modules.expected_endpoint(context, facts.view(), "prometheus") == Service(port=9000)
 
 
 def test_a_notice_says_that_rooks_module_finds_no_operator():

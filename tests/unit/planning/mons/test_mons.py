@@ -14,7 +14,7 @@ from tests.fakes import facts
 
 EMPTY = facts.empty("store-a", "store-b", "store-c")
 SETTING = ConfigSetting(section="global", name="mon_allow_pool_delete", value="true")
-MUTING = mutes.planned(
+MUTING = mutes.plan_mutes(
     facts.spec(healthCheck={"muteHealthWarning": {"OSD_DOWN": {"policy": "mute"}}}), None
 )
 
@@ -120,7 +120,7 @@ def test_the_plan_says_that_restarts_wait_while_a_mon_is_lost():
     places = locate(facts.spec(mon={"count": 3}), seen, Known(fsid=facts.OURS))
 
     assert steps(seen) == []
-    (reason,) = mons.postponed(seen, facts.OURS, places)
+    (reason,) = mons.postponed_restart_reasons(seen, facts.OURS, places)
     assert reason.message == (
         "mon.a, mon.b cannot start again while mon.c is out of quorum: bring it back, "
         "or let it be replaced"
@@ -184,7 +184,9 @@ def test_no_mon_is_restarted_while_another_did_not_come_back_from_it():
     assert mons.may_restart(seen, "b")
     found = [lines(one) for one in mons.steps(seen, facts.OURS, places, mons.Beginning())]
     assert found == [["start mon.a on store-a: ceph-mon@a is failed"]]
-    assert [one.code for one in mons.postponed(seen, facts.OURS, places)] == ["MonOutOfQuorum"]
+    assert [one.code for one in mons.postponed_restart_reasons(seen, facts.OURS, places)] == [
+        "MonOutOfQuorum"
+    ]
 
 
 @pytest.mark.parametrize(

@@ -16,7 +16,7 @@ def spec(**ratios):
 
 
 def differing(now=NOW, **ratios):
-    return full_ratios.differing(spec(**ratios), facts.view(full_ratios=now))
+    return full_ratios.ratios_to_set(spec(**ratios), facts.view(full_ratios=now))
 
 
 @pytest.mark.parametrize(
@@ -65,18 +65,20 @@ def test_a_ratio_above_the_next_one_is_refused_and_nothing_is_set():
     view = facts.view(full_ratios=NOW)
     asked = {"fullRatio": 0.8, "nearFullRatio": 0.7}
     assert differing(**asked) == {}
-    (reason,) = full_ratios.blocked(spec(**asked), view)
+    (reason,) = full_ratios.blocking_reasons(spec(**asked), view)
     assert reason.code == "RatiosOutOfOrder"
     assert reason.message == (
         "the backfillfull ratio would be 0.9 and the full ratio 0.8, which Ceph calls an error; "
         "give both in spec.storage"
     )
     context = facts.context(facts.changed(facts.healthy(), cluster=view), storage=asked)
-    assert [one.code for one in config.blocked(context)] == ["RatiosOutOfOrder"]
+    assert [one.code for one in config.blocking_reasons(context)] == ["RatiosOutOfOrder"]
 
 
 def test_a_wrong_order_that_others_have_set_is_not_repaired():
     odd = {"nearfull": 0.99, "backfillfull": 0.9, "full": 0.95}
-    assert list(full_ratios.blocked(spec(), facts.view(full_ratios=odd))) == []
-    assert list(full_ratios.blocked(spec(fullRatio=0.96), facts.view(full_ratios=odd))) == []
+    assert list(full_ratios.blocking_reasons(spec(), facts.view(full_ratios=odd))) == []
+    assert (
+        list(full_ratios.blocking_reasons(spec(fullRatio=0.96), facts.view(full_ratios=odd))) == []
+    )
     assert differing(now=odd, fullRatio=0.96) == {"full": 0.96}

@@ -16,7 +16,7 @@ DASHBOARD = {"enabled": True, "ssl": True}
 
 
 def wanted(places, **spec):
-    found = mgr_ports.wanted(facts.spec(**spec), places)
+    found = mgr_ports.port_options(facts.spec(**spec), places)
     assert {section for section, _ in found} <= {"mgr"}
     return {name.removeprefix("mgr/"): value for (_, name), value in found.items()}
 
@@ -113,7 +113,7 @@ def test_pods_share_an_address_only_if_they_use_that_of_their_host(network, own,
     places = {"a": "store-a", "b": "store-a"}
 
     spec = facts.spec(network=network, mgr={"count": 2, "hostNetwork": own})
-    found = mgr_ports.sharing(spec, replace(seen, hosts=on_nodes), places)
+    found = mgr_ports.mgrs_on_host_network(spec, replace(seen, hosts=on_nodes), places)
 
     assert bool(found) is shared
 
@@ -124,7 +124,7 @@ def test_an_active_mgr_with_its_own_port_serves_at_the_right_place():
     mgr = replace(facts.view().mgr, active="b", standbys=("a",))
     context = replace(facts.context(seen), spec=spec, mgrs={"a": "store-a", "b": "store-a"})
 
-    found = modules.expected(context, facts.view(config=(own,), mgr=mgr), "prometheus")
+    found = modules.expected_endpoint(context, facts.view(config=(own,), mgr=mgr), "prometheus")
 
     assert found == Service(port=9284)
 
@@ -133,6 +133,6 @@ def test_ceph_config_wins():
     name = "mgr/prometheus/b/server_port"
     spec = facts.spec(cephConfig={"mgr": {name: "9999"}})
 
-    found = config.wanted(spec, (), {"a": "x", "b": "x"})
+    found = config.settings_from_spec(spec, (), {"a": "x", "b": "x"})
 
     assert {one.name: one.value for one in found}[name] == "9999"

@@ -15,7 +15,7 @@ def planned(policies, *present, owned=(), sticky=True):
         mutes=tuple(HealthMute(code=code, sticky=sticky) for code in present),
         owned=Owned(mutes=tuple(owned)),
     )
-    return mutes.planned(spec, view)
+    return mutes.plan_mutes(spec, view)
 
 
 @pytest.mark.parametrize(
@@ -63,11 +63,11 @@ def test_a_mute_that_ends_by_itself_is_replaced_by_a_sticky_one():
 def test_a_new_cluster_gets_all_mutes():
     spec = facts.spec(healthCheck={"muteHealthWarning": {"OSD_DOWN": {"policy": "mute"}}})
 
-    assert mutes.planned(spec, None).on == ("OSD_DOWN",)
+    assert mutes.plan_mutes(spec, None).on == ("OSD_DOWN",)
 
 
 def test_nothing_is_muted_while_the_health_is_unknown():
     spec = facts.spec(healthCheck={"muteHealthWarning": {"OSD_DOWN": {"policy": "mute"}}})
 
-    assert mutes.planned(spec, facts.view(status={})) == mutes.Mutes()
-    assert mutes.planned(spec, facts.view(unanswered=("mutes",))) == mutes.Mutes()
+    assert mutes.plan_mutes(spec, facts.view(status={})) == mutes.Mutes()
+    assert mutes.plan_mutes(spec, facts.view(unanswered=("mutes",))) == mutes.Mutes()

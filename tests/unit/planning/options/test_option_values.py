@@ -38,7 +38,7 @@ from orchestrator.planning.options import option_values
     ],
 )
 def test_another_form_is_the_same_value(current, wanted):
-    assert option_values.same(current, wanted)
+    assert option_values.are_equivalent(current, wanted)
 
 
 @pytest.mark.parametrize(
@@ -59,7 +59,7 @@ def test_another_form_is_the_same_value(current, wanted):
     ],
 )
 def test_another_meaning_is_a_different_value(current, wanted):
-    assert not option_values.same(current, wanted)
+    assert not option_values.are_equivalent(current, wanted)
 
 
 @pytest.mark.parametrize(
@@ -71,7 +71,7 @@ def test_another_meaning_is_a_different_value(current, wanted):
     ],
 )
 def test_a_plan_shows_no_secret(name, value, expected):
-    assert option_values.shown(name, value) == expected
+    assert option_values.display_value(name, value) == expected
 
 
 @pytest.mark.parametrize("name", ["rgw_crypt_s3_kms_encryption_keys", "mgr/alerts/smtp_password"])

@@ -1,13 +1,13 @@
-from orchestrator.planning.options.records import record
+from orchestrator.planning.options.records import config_hash
 
 
 def test_a_record_never_changes_for_the_same_description():
-    assert record(type="mgr", id="a") == "1f2599e283457d83"
+    assert config_hash(type="mgr", id="a") == "1f2599e283457d83"
 
 
 def test_the_order_of_a_description_does_not_matter():
-    assert record(type="mon", id="a") == record(id="a", type="mon")
+    assert config_hash(type="mon", id="a") == config_hash(id="a", type="mon")
 
 
 def test_another_description_has_another_record():
-    assert record(type="mon", id="a") != record(type="mon", id="b")
+    assert config_hash(type="mon", id="a") != config_hash(type="mon", id="b")

@@ -25,23 +25,23 @@ def spec(**given):
     ],
 )
 def test_the_memory_request_equals_the_limit_unless_it_is_given(given, expected):
-    found = resources.of(spec(mon=given), DaemonType.MON)
+    found = resources.for_daemon_type(spec(mon=given), DaemonType.MON)
 
     assert (found.memory_limit, found.memory_request, found.cpu_limit) == expected
 
 
 def test_without_resources_nothing_is_limited():
-    assert resources.of(spec(), DaemonType.MON) == UNLIMITED
-    assert resources.recorded(UNLIMITED) == {}
+    assert resources.for_daemon_type(spec(), DaemonType.MON) == UNLIMITED
+    assert resources.config_hash_fields(UNLIMITED) == {}
     assert resources.environment(UNLIMITED) == {}
 
 
 def test_an_osd_gets_the_resources_of_its_class_or_else_the_common_ones():
     given = spec(osd={"limits": {"memory": "4Gi"}}, **{"osd-ssd": {"limits": {"cpu": 2}}})
 
-    assert resources.of_osd(given, None, "hdd").memory_limit == 4 * GIB
-    assert resources.of_osd(given, None, "").memory_limit == 4 * GIB
-    assert resources.of_osd(given, None, "ssd") == DaemonResources(cpu_limit=2000)
+    assert resources.for_osd(given, None, "hdd").memory_limit == 4 * GIB
+    assert resources.for_osd(given, None, "").memory_limit == 4 * GIB
+    assert resources.for_osd(given, None, "ssd") == DaemonResources(cpu_limit=2000)
     assert resources.osd_classes(given) == ("ssd",)
 
 
@@ -49,7 +49,7 @@ def test_a_nodes_own_resources_win_and_the_common_ones_complete_them():
     node = Node.model_validate({"name": "a", "resources": {"limits": {"memory": "8Gi"}}})
     given = spec(osd={"limits": {"memory": "4Gi", "cpu": 2}, "requests": {"memory": "3Gi"}})
 
-    found = resources.of_osd(given, node, "")
+    found = resources.for_osd(given, node, "")
 
     assert found == DaemonResources(memory_limit=8 * GIB, memory_request=3 * GIB, cpu_limit=2000)
 

@@ -32,7 +32,7 @@ def room(*down, pgs=CLEAN, cordoned=(), **cluster):
 
 def wanted(found, notes=None, **asked):
     spec = {"disruptionManagement": {"managePodBudgets": True, **asked}}
-    return drains.wanted(facts.context(found, **spec), notes or {})
+    return drains.eviction_rules(facts.context(found, **spec), notes or {})
 
 
 def noted(domain, seconds=0, noout="true"):
@@ -171,7 +171,7 @@ def lines(found, **asked):
     context = facts.context(found, **({"disruptionManagement": asked} if asked else {}))
     return [
         (f"{one.action} {one.subject}: {one.reason}", step.services[0].services[0])
-        for step in host_services.added(context, ())
+        for step in host_services.add_to_steps(context, ())
         for one in step.changes
     ]
 
@@ -238,4 +238,4 @@ def test_a_temporary_state_is_looked_at_again(found, notes, seconds):
 def test_the_next_look_follows_the_interval_of_osds(interval, seconds):
     asked = {"healthCheck": {"daemonHealth": {"osd": {"interval": interval}}}}
 
-    assert drains.pause(facts.spec(**asked)) == seconds
+    assert drains.recheck_seconds(facts.spec(**asked)) == seconds

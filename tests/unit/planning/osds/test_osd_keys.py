@@ -30,7 +30,7 @@ def changes(found):
 
 def rekeyed(found):
     (step,) = planning.plan(facts.spec(mgr={"count": 2}), found).steps
-    return host_variables.of(step, found)[HostName("store-a")]["osd_rekeyed"]
+    return host_variables.variables_by_host(step, found)[HostName("store-a")]["osd_rekeyed"]
 
 
 def test_the_plan_names_the_osd_and_the_step_only_has_its_id():
@@ -62,7 +62,7 @@ def in_pods(key, *, up, stoppable=True):
 
 def step_in_pods(found):
     (step,) = planning.plan(facts.spec(mgr={"count": 2}), found).steps
-    return step.need_consent, host_variables.of(step, found)[HostName("store-a")]
+    return step.need_consent, host_variables.variables_by_host(step, found)[HostName("store-a")]
 
 
 def test_a_pod_that_serves_data_starts_anew_for_its_key_once_ceph_allows_it():

@@ -43,7 +43,7 @@ def gone(found, **spec):
 
 def started(found, **spec):
     context = facts.context(found, **{**WANTED, **spec})
-    return [one.subject for step in osds.planned(context).steps for one in step.changes]
+    return [one.subject for step in osds.plan_osds(context).steps for one in step.changes]
 
 
 def test_the_deployment_of_an_osd_that_is_down_out_and_safe_to_destroy_is_removed():
@@ -105,7 +105,7 @@ def test_a_new_disk_on_its_host_does_not_start_the_osd():
     here = found.hosts["store-a"]
     found = facts.changed(found, replace(here, devices=(*here.devices, facts.disk("sdc"))))
     every = {"storage": {"useAllNodes": True, "useAllDevices": True}}
-    (step,) = osds.planned(facts.context(found, **WANTED, **every)).steps
+    (step,) = osds.plan_osds(facts.context(found, **WANTED, **every)).steps
 
     (work,) = step.hosts
     assert work.ignored == (facts.uuid(0),)

@@ -19,7 +19,7 @@ def outdated(*names, **view):
 
 
 def test_ceph_is_asked_before_any_osd_restarts():
-    part = osds.planned(facts.context(outdated("store-a", "store-b")))
+    part = osds.plan_osds(facts.context(outdated("store-a", "store-b")))
 
     assert part.asks
     assert part.steps == ()
@@ -40,7 +40,7 @@ FOUR = tuple(Osd(id=number, uuid=facts.uuid(number), up=True, in_=True) for numb
 def test_one_osd_tries_a_new_description_before_others_restart_with_it():
     found = outdated("store-a", "store-b", "store-c", ok_to_stop=(stoppable(0, 2),))
 
-    (step,) = osds.planned(facts.context(found)).steps
+    (step,) = osds.plan_osds(facts.context(found)).steps
 
     assert [(one.host, one.restarts) for one in step.hosts] == [("store-a", (0,))]
     assert step.next == Restarts(waiting=(1, 2), begun=(0, 1, 2), at_once=20)
@@ -50,7 +50,7 @@ def test_osds_that_may_stop_together_restart_in_one_step_across_hosts():
     view = {"ok_to_stop": (stoppable(0, 2),), "osds": FOUR}
     found = with_one_that_tried(outdated("store-a", "store-b", "store-c", **view))
 
-    (step,) = osds.planned(facts.context(found)).steps
+    (step,) = osds.plan_osds(facts.context(found)).steps
 
     assert [(one.host, one.restarts) for one in step.hosts] == [
         ("store-a", (0,)),
@@ -76,7 +76,7 @@ def test_no_osd_restarts_while_another_did_not_come_back(failed, spec, left):
         lost = replace(found.hosts["store-c"], reachable=False, refusal="HostFailed", devices=())
         found = facts.changed(found, lost)
 
-    part = osds.planned(facts.context(found, **spec))
+    part = osds.plan_osds(facts.context(found, **spec))
 
     assert [host.restarts for step in part.steps for host in step.hosts if host.restarts] == []
     text = (
@@ -97,7 +97,7 @@ def test_an_osd_that_was_down_before_the_change_blocks_nothing():
     down = {"active": "failed", "record": "old.net"}
     found = with_one_that_tried(outdated("store-a", "store-b", **view), **down)
 
-    part = osds.planned(facts.context(found))
+    part = osds.plan_osds(facts.context(found))
 
     assert [host.restarts for step in part.steps for host in step.hosts] == [(0,)]
 
@@ -107,7 +107,7 @@ def test_an_osd_that_may_not_stop_is_reported_and_does_not_delay_others():
     found = outdated("store-a", "store-b", ok_to_stop=(refused, stoppable(1)))
     begun = replace(found, restarts=Restarts(begun=(0, 1, 2)))
 
-    part = osds.planned(facts.context(begun))
+    part = osds.plan_osds(facts.context(begun))
 
     assert [host.restarts for step in part.steps for host in step.hosts] == [(1,)]
     assert part.blocked == ()
@@ -121,7 +121,7 @@ def test_if_no_osd_may_stop_other_work_continues_and_ceph_is_asked_again():
     found = with_disks(found, "store-a", facts.disk("sdc"))
     begun = replace(found, restarts=Restarts(begun=(0, 1, 2)))
 
-    part = osds.planned(facts.context(begun))
+    part = osds.plan_osds(facts.context(begun))
 
     assert [(len(one.devices), one.osds, one.ignored) for one in part.steps[0].hosts] == [
         (1, (), (facts.uuid(0),))
@@ -142,7 +142,7 @@ def test_after_the_waiting_time_no_consent_is_needed():
     long_enough = replace(found, restarts=Restarts(refused=True, refused_seconds=600))
     context = facts.context(long_enough, continueUpgradeAfterChecksEvenIfNotHealthy=True)
 
-    (step,) = osds.planned(context).steps
+    (step,) = osds.plan_osds(context).steps
 
     assert (step.need_consent, [one.restarts for one in step.hosts]) == (False, [(0,)])
 
@@ -156,7 +156,7 @@ def test_a_restart_without_consent_waits_first_and_says_how_long():
         "waitTimeoutForHealthyOSDInMinutes": 5,
     }
 
-    part = osds.planned(facts.context(waited, **spec))
+    part = osds.plan_osds(facts.context(waited, **spec))
 
     assert (part.steps, part.restarts.refused) == ((), True)
     (reason,) = part.blocked
@@ -168,7 +168,7 @@ def test_a_restart_without_consent_waits_first_and_says_how_long():
 
 
 def test_without_checks_osds_restart_one_at_a_time_and_ceph_is_not_asked():
-    part = osds.planned(facts.context(outdated("store-a", "store-b"), skipUpgradeChecks=True))
+    part = osds.plan_osds(facts.context(outdated("store-a", "store-b"), skipUpgradeChecks=True))
 
     (step,) = part.steps
     assert (step.need_consent, [one.restarts for one in step.hosts]) == (False, [(0,)])
@@ -179,7 +179,7 @@ def test_a_step_for_new_osds_does_not_touch_waiting_ones():
     found = outdated("store-a", ok_to_stop=(stoppable(0),))
     found = with_disks(found, "store-a", facts.disk("sdc"))
 
-    quiet, restarts = osds.planned(facts.context(found)).steps
+    quiet, restarts = osds.plan_osds(facts.context(found)).steps
 
     assert [(len(one.devices), one.osds, one.ignored) for one in quiet.hosts] == [
         (1, (), (facts.uuid(0),))
@@ -203,7 +203,7 @@ def test_a_restart_does_not_touch_waiting_osds_of_the_same_host():
         ),
     )
 
-    (step,) = osds.planned(facts.context(found)).steps
+    (step,) = osds.plan_osds(facts.context(found)).steps
 
     assert [(one.restarts, one.ignored) for one in step.hosts] == [((0,), (facts.uuid(7),))]
 
@@ -212,7 +212,7 @@ def test_changes_without_a_restart_do_not_wait():
     drifted = {"drifted": ("/etc/x: missing",)}
     for values in (drifted, {"record": ""}, {"record": "old"}, {"enabled": False}):
         found = facts.with_daemon(facts.healthy(), "store-a", DaemonType.OSD, **values)
-        part = osds.planned(facts.context(found))
+        part = osds.plan_osds(facts.context(found))
 
         assert [(host.osds, host.restarts) for host in part.steps[0].hosts] == [((0,), ())]
         assert not part.asks
@@ -220,7 +220,7 @@ def test_changes_without_a_restart_do_not_wait():
 
 def test_osds_of_hosts_that_left_the_manifest_are_not_restarted():
     storage = {"nodes": [{"name": "store-b", "useAllDevices": True}]}
-    part = osds.planned(facts.context(outdated("store-a"), storage=storage))
+    part = osds.plan_osds(facts.context(outdated("store-a"), storage=storage))
 
     assert (part.steps, part.blocked, part.asks) == ((), (), False)
 
@@ -245,7 +245,7 @@ def test_restarts_wait_for_clean_placement_groups_if_wanted_and_new_osds_do_not(
 def test_the_wait_for_clean_placement_groups_names_osds_and_states():
     found = outdated("store-a", "store-b", status={})
 
-    (reason,) = osds.planned(facts.context(found, upgradeOSDRequiresHealthyPGs=True)).blocked
+    (reason,) = osds.plan_osds(facts.context(found, upgradeOSDRequiresHealthyPGs=True)).blocked
 
     assert reason.transient
     assert reason.message == (

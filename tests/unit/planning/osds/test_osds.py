@@ -23,7 +23,7 @@ def test_blank_disks_of_all_hosts_are_prepared_in_one_step():
     found = with_disks(found, "store-b", facts.disk("sdc", by_id=""))
 
     storage = {**ALL, "config": {"deviceClass": "ssd"}}
-    (step,) = osds.planned(facts.context(found, storage=storage)).steps
+    (step,) = osds.plan_osds(facts.context(found, storage=storage)).steps
 
     assert [change.reason for change in step.changes] == [
         "10.0 GiB ST480, matched by useAllDevices",
@@ -71,7 +71,7 @@ def test_an_interrupted_preparation_is_removed_even_if_the_disk_is_not_selected(
     foreign = Unfinished(by_id="/dev/sdr", fsid=facts.OTHER)
     found = facts.changed(facts.healthy(), replace(host, unfinished=(left, foreign)))
 
-    (step,) = osds.planned(facts.context(found)).steps
+    (step,) = osds.plan_osds(facts.context(found)).steps
 
     assert [change.subject for change in step.changes] == [
         "unfinished osd on /dev/disk/by-id/wwn-sdq"
@@ -216,7 +216,7 @@ WHY = "placement of osd: nodeAffinity asks for disk Exists (it has none)"
 
 
 def messages(found, **spec):
-    planned = osds.planned(facts.context(found, **spec))
+    planned = osds.plan_osds(facts.context(found, **spec))
     return [(one.code, one.host, one.message) for one in planned.notices]
 
 
@@ -272,9 +272,11 @@ def test_an_osd_reads_its_networks_only_when_it_starts():
     spec = facts.spec(network={"addressRanges": ranges})
     plain, more = osds.osd_record(facts.spec(), host), osds.osd_record(spec, host)
 
-    assert osds.restart_on(facts.spec()) == ""
-    assert osds.restart_on(spec) == "public=192.0.2.0/24 cluster=10.0.0.0/24,10.0.1.0/24"
-    assert osds.restart_on(facts.spec(network={"ipFamily": "IPv6"})) == (
+    assert osds.startup_network_options(facts.spec()) == ""
+    assert (
+        osds.startup_network_options(spec) == "public=192.0.2.0/24 cluster=10.0.0.0/24,10.0.1.0/24"
+    )
+    assert osds.startup_network_options(facts.spec(network={"ipFamily": "IPv6"})) == (
         "ms_bind_ipv4=false ms_bind_ipv6=true"
     )
     assert more.partition(".")[0] == plain
@@ -289,7 +291,7 @@ def limited(**resources):
 
 def test_a_cpu_limit_changes_osds_without_a_restart():
     spec = limited(osd={"cpu": 2})
-    (step,) = osds.planned(facts.context(facts.healthy(), **spec)).steps
+    (step,) = osds.plan_osds(facts.context(facts.healthy(), **spec)).steps
 
     assert step.changes[0].reason == "its description changed"
     assert [host.restarts for host in step.hosts] == [(), (), ()]
@@ -298,7 +300,7 @@ def test_a_cpu_limit_changes_osds_without_a_restart():
 
 
 def test_a_memory_limit_needs_a_restart_and_ceph_is_asked_first():
-    planned = osds.planned(facts.context(facts.healthy(), **limited(osd={"memory": "4Gi"})))
+    planned = osds.plan_osds(facts.context(facts.healthy(), **limited(osd={"memory": "4Gi"})))
 
     assert planned.restarts.waiting == (0, 1, 2)
 
@@ -312,7 +314,7 @@ def test_a_device_class_has_its_own_resources_and_ceph_says_which_osds_have_it()
         ),
     )
     found = facts.changed(found, cluster=seen)
-    (step,) = osds.planned(facts.context(found, **limited(osd_ssd={"cpu": 2}))).steps
+    (step,) = osds.plan_osds(facts.context(found, **limited(osd_ssd={"cpu": 2}))).steps
 
     assert [change.subject for change in step.changes] == ["osd.1"]
     (host,) = step.hosts
@@ -322,7 +324,7 @@ def test_a_device_class_has_its_own_resources_and_ceph_says_which_osds_have_it()
 
 def test_classes_do_not_matter_if_nothing_is_limited():
     found = with_disks(facts.healthy(), "store-a", facts.disk("sdc"))
-    (step,) = osds.planned(facts.context(found, storage=ALL)).steps
+    (step,) = osds.plan_osds(facts.context(found, storage=ALL)).steps
 
     assert step.hosts[0].classes == {}
 
@@ -330,6 +332,6 @@ def test_classes_do_not_matter_if_nothing_is_limited():
 def test_the_resources_of_a_node_apply_to_its_osds():
     node = {"name": "store-a", "useAllDevices": True, "resources": {"limits": {"cpu": 3}}}
     spec = {"storage": {"nodes": (node,)}, "dataDirHostPath": "/a"}
-    (step,) = osds.planned(facts.context(facts.healthy(), **spec)).steps
+    (step,) = osds.plan_osds(facts.context(facts.healthy(), **spec)).steps
 
     assert [(one.subject, one.host) for one in step.changes] == [("osd.0", "store-a")]

@@ -29,7 +29,7 @@ def failed_after(drift, **cluster_view):
     """A healthy cluster of four hosts. One of them had drifted, and its repair has failed."""
     the_world = world(cluster(**SPEC), room(4, 1))
     converge(KEY, the_world, Patience(seconds=1, sleep=lambda _: None))
-    found, _ = reconcile.observed(KEY, the_world, cluster(**SPEC))
+    found, _ = reconcile.get_or_gather_facts(KEY, the_world, cluster(**SPEC))
     host = found.hosts[ASIDE]
     drifted = replace(
         host,
@@ -39,7 +39,7 @@ def failed_after(drift, **cluster_view):
     failure = Failure(host=ASIDE, task="Hold the lock", message="no")
     hosts = {**found.hosts, ASIDE: drifted}
     view = replace(found.cluster, **cluster_view)
-    return answers.without(replace(found, hosts=hosts, cluster=view), {ASIDE: failure})
+    return answers.mark_failed_hosts(replace(found, hosts=hosts, cluster=view), {ASIDE: failure})
 
 
 @pytest.mark.parametrize(

@@ -42,14 +42,14 @@ PG_STATES = [
 
 @pytest.mark.parametrize(("found", "expected"), PG_STATES)
 def test_some_states_of_placement_groups_count_as_clean(found, expected):
-    assert stop_consent.clean(found) is expected
+    assert stop_consent.are_pgs_healthy(found) is expected
 
 
 def test_a_pattern_in_the_manifest_replaces_the_default():
     found = pgmap(2, **{"active+clean": 1, "active+undersized": 1})
 
-    assert stop_consent.clean(found, "^active")
-    assert not stop_consent.clean(pgmap(1, **{"active+clean": 1}), "^active$")
+    assert stop_consent.are_pgs_healthy(found, "^active")
+    assert not stop_consent.are_pgs_healthy(pgmap(1, **{"active+clean": 1}), "^active$")
 
 
 @pytest.mark.parametrize(
@@ -77,18 +77,18 @@ def test_a_pattern_in_the_manifest_replaces_the_default():
     ],
 )
 def test_the_manifest_decides_whether_restarts_wait_for_placement_groups(settings, waits):
-    assert bool(stop_consent.restarts_wait(facts.spec(**settings), DIRTY)) is waits
-    assert stop_consent.restarts_wait(facts.spec(**settings), CLEAN) == ""
+    assert bool(stop_consent.pg_wait_message(facts.spec(**settings), DIRTY)) is waits
+    assert stop_consent.pg_wait_message(facts.spec(**settings), CLEAN) == ""
 
 
 def test_the_reason_names_the_states():
     spec = facts.spec(upgradeOSDRequiresHealthyPGs=True)
 
-    assert stop_consent.restarts_wait(spec, DIRTY) == (
+    assert stop_consent.pg_wait_message(spec, DIRTY) == (
         "placement groups are not clean (640 active+clean, "
         "1 active+recovering+undersized+degraded+remapped, of 641)"
     )
-    assert stop_consent.restarts_wait(spec, {}) == (
+    assert stop_consent.pg_wait_message(spec, {}) == (
         "placement groups are not clean (Ceph did not tell their states)"
     )
 
@@ -117,8 +117,8 @@ def test_an_osd_that_may_not_stop_does_not_delay_others():
 
 
 def test_osds_that_were_refused_are_asked_about_last():
-    assert stop_consent.asking_order((26, 27, 28), (no(26), yes(27))) == [27, 28, 26]
-    assert stop_consent.asking_order((26, 27), None) == [26, 27]
+    assert stop_consent.sort_for_ok_to_stop((26, 27, 28), (no(26), yes(27))) == [27, 28, 26]
+    assert stop_consent.sort_for_ok_to_stop((26, 27), None) == [26, 27]
 
 
 def test_if_no_osd_may_stop_none_is_stopped():
@@ -181,4 +181,4 @@ def test_without_checks_osds_restart_one_at_a_time_without_a_question():
     ],
 )
 def test_the_manifest_decides_whether_ceph_is_asked(settings, osds, expected):
-    assert stop_consent.consent(facts.spec(**settings), osds) == expected
+    assert stop_consent.restart_policy(facts.spec(**settings), osds) == expected

@@ -62,7 +62,7 @@ def plan(facts: Facts, tag: str = "", **spec: Any) -> Plan:
         storage={"useAllNodes": True, "useAllDevices": True},
         **spec,
     )
-    facts = turns.marked(wanted.spec, facts)
+    facts = turns.mark_daemons_for_upgrade(wanted.spec, facts)
     packages = package_plan.of(Objects(cluster=wanted, children=()), facts)
     return packages.before(planning.plan(wanted.spec, packages.foreseen(facts)))
 

@@ -26,7 +26,7 @@ def rooms(**groups):
     ],
 )
 def test_a_group_restricts_its_daemons_to_its_members(groups, kind, expected):
-    found = host_choice.eligible(rooms(**groups), kind)
+    found = host_choice.eligible_hosts(rooms(**groups), kind)
 
     assert "".join(host.name[-1] for host in found) == expected
 
@@ -34,7 +34,7 @@ def test_a_group_restricts_its_daemons_to_its_members(groups, kind, expected):
 def test_a_silent_host_is_eligible_but_never_chosen():
     found = facts.changed(rooms(), facts.silent("store-a"))
 
-    eligible = host_choice.eligible(found, DaemonType.MON)
+    eligible = host_choice.eligible_hosts(found, DaemonType.MON)
 
     assert len(eligible) == 3
     places = host_choice.choose(3, eligible, load=lambda _: 0, per_host=1)
@@ -80,4 +80,4 @@ def test_the_next_daemon_goes_to_the_emptiest_host_in_inventory_order(
     ],
 )
 def test_new_ids_follow_the_highest_letter(count, taken, expected):
-    assert host_choice.next_names(count, taken) == expected
+    assert host_choice.next_daemon_ids(count, taken) == expected

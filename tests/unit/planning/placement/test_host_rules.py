@@ -229,7 +229,7 @@ def test_for_osds_the_placements_all_osd_and_prepareosd_must_match():
 def test_hosts_with_the_same_reason_are_named_together():
     given = [host("a", "x:NoSchedule"), host("b"), host("c", "x:NoSchedule")]
 
-    found = list(host_rules.excluded(rules({}, *given), given))
+    found = list(host_rules.excluded_host_reasons(rules({}, *given), given))
 
     text = "no new mon goes to store-a, store-c: nothing tolerates its taint x:NoSchedule"
     assert [(reason.code, reason.message) for reason in found] == [("HostExcluded", text)]

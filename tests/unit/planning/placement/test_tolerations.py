@@ -34,6 +34,9 @@ def test_prefer_no_schedule_is_counted_and_never_refuses():
     given = [Taint(key="a", effect="PreferNoSchedule"), Taint(key="b", effect="PreferNoSchedule")]
     one = Toleration.model_validate({"key": "a", "operator": "Exists"})
 
-    assert tolerations.refusing(given, ()) == ()
-    assert (tolerations.avoided(given, ()), tolerations.avoided(given, (one,))) == (2, 1)
-    assert tolerations.avoided([TAINT], ()) == 0
+    assert tolerations.blocking_taints(given, ()) == ()
+    assert (
+        tolerations.count_soft_taints(given, ()),
+        tolerations.count_soft_taints(given, (one,)),
+    ) == (2, 1)
+    assert tolerations.count_soft_taints([TAINT], ()) == 0

@@ -16,7 +16,7 @@ LOGS = {"logCollector": {"enabled": True, "periodicity": "1h", "maxLogSize": "10
 
 
 def ready(spec, name, **more):
-    record = host_services.wanted(spec, name, present=True).record
+    record = host_services.service_from_spec(spec, name, present=True).record
     plain = {"installed": True, "active": "active", "enabled": True, "record": record}
     return Service(**{"name": name, "keyring": name == "crash", **plain, **more})
 
@@ -29,7 +29,7 @@ def room(*services):
 
 
 def lines(found, **spec):
-    steps = host_services.added(facts.context(found, **spec), ())
+    steps = host_services.add_to_steps(facts.context(found, **spec), ())
     return [
         f"{one.action} {one.subject} on {one.host}: {one.reason}"
         for step in steps
@@ -126,7 +126,7 @@ BEFORE = ("ceph-crash.service", KEYRING)
 def test_a_collector_that_was_there_before_stays_unless_the_manifest_forbids_it():
     ours = ready(facts.spec(), "crash", stays=BEFORE)
     idle = facts.changed(room(), facts.host("store-d", services=(ours,)))
-    (step,) = host_services.added(facts.context(idle), ())
+    (step,) = host_services.add_to_steps(facts.context(idle), ())
 
     (change,) = step.changes
     assert change.reason == (
@@ -135,7 +135,9 @@ def test_a_collector_that_was_there_before_stays_unless_the_manifest_forbids_it(
     )
     assert step.services[0].services[0].settings == {"as_found": True}
 
-    (step,) = host_services.added(facts.context(room(ours), crashCollector={"disable": True}), ())
+    (step,) = host_services.add_to_steps(
+        facts.context(room(ours), crashCollector={"disable": True}), ()
+    )
 
     assert step.changes[0].reason == (
         f"the manifest does not ask for it here; {KEYRING} was there before and stays"
@@ -163,7 +165,7 @@ def test_a_rotation_that_is_no_longer_wanted_is_removed():
 def test_periods_and_sizes_are_read_as_in_rook(collector, expected):
     spec = facts.spec(logCollector={"enabled": True, **collector})
 
-    found = host_services.wanted(spec, "logrotate", present=True).settings
+    found = host_services.service_from_spec(spec, "logrotate", present=True).settings
 
     assert (found["periodicity"], found["max_size_mb"]) == expected
 
@@ -172,10 +174,10 @@ def test_limits_are_part_of_the_description():
     limits = {"crashcollector": {"limits": {"memory": "60Mi", "cpu": "500m"}}}
     plain, limited = facts.spec(), facts.spec(resources=limits)
 
-    found = host_services.wanted(limited, "crash", present=True)
+    found = host_services.service_from_spec(limited, "crash", present=True)
 
     assert found.settings == {"resources": {"memory_limit": 62914560, "cpu_limit": 500}}
-    assert found.record != host_services.wanted(plain, "crash", present=True).record
+    assert found.record != host_services.service_from_spec(plain, "crash", present=True).record
 
 
 def test_services_are_set_up_in_the_step_that_creates_osds_or_in_their_own():
@@ -196,8 +198,14 @@ def test_the_days_to_keep_crashes_are_an_option_of_the_crash_module():
     kept = facts.spec(crashCollector={"daysToRetain": 30})
     off = facts.spec(crashCollector={"daysToRetain": 30, "disable": True})
 
-    assert host_services.settings(kept) == {("mgr", "mgr/crash/retain_interval"): "2592000"}
-    assert host_services.settings(off) == host_services.settings(facts.spec()) == {}
+    assert host_services.crash_retention_options(kept) == {
+        ("mgr", "mgr/crash/retain_interval"): "2592000"
+    }
+    assert (
+        host_services.crash_retention_options(off)
+        == host_services.crash_retention_options(facts.spec())
+        == {}
+    )
 
 
 EXPORTER = Service(name="exporter", installed=True)
@@ -241,7 +249,9 @@ def test_users_for_csi_drivers_are_created_unless_the_manifest_skips_them():
     assert lines(lost)[0] == "repair csi on store-a: a Secret of its users is missing"
     assert lines(made, **skipping)[0] == "update csi on store-a: its description changed"
     assert lines(without, **skipping) == []
-    assert host_services.wanted(facts.spec(), "csi", present=True).settings == {"users": True}
+    assert host_services.service_from_spec(facts.spec(), "csi", present=True).settings == {
+        "users": True
+    }
 
 
 MONITORING = {"monitoring": {"enabled": True}}

@@ -14,7 +14,7 @@ ASKED = {"csi": {"readAffinity": {"enabled": True}, "skipUserCreation": False}}
 )
 def test_only_the_unsafe_release_goes_without_it(version, kept):
     cluster = {"metadata": {"name": "c1"}, "spec": ASKED}
-    assert read_affinity.applied(cluster, version) == {**cluster, "spec": {"csi": kept}}
+    assert read_affinity.remove_if_unsafe(cluster, version) == {**cluster, "spec": {"csi": kept}}
 
 
 @pytest.mark.parametrize(

@@ -23,7 +23,7 @@ CORE = ("mon", "mgr", "osd")
 
 @pytest.fixture(params=["hosts", "pods"])
 def cluster(request, monkeypatch):
-    monkeypatch.setattr(target, "wanted", lambda _spec, _facts: (20, 2, 4))
+    monkeypatch.setattr(target, "desired_version", lambda _spec, _facts: (20, 2, 4))
     found = facts.healthy()
     hosts = (replace(one, pods=request.param == "pods") for one in found.hosts.values())
     return facts.changed(found, *hosts)
@@ -62,8 +62,8 @@ def health(*codes, severity="HEALTH_WARN", muted=False):
 
 def planned(found, pause="false", **fields):
     spec = facts.spec(mgr={"count": 2}, **fields)
-    found = turns.marked(spec, found, {PAUSE_ANNOTATION: pause})
-    return upgrade_reasons.never_converged(planning.plan(spec, found), found)
+    found = turns.mark_daemons_for_upgrade(spec, found, {PAUSE_ANNOTATION: pause})
+    return upgrade_reasons.block_if_upgrade_unfinished(planning.plan(spec, found), found)
 
 
 def upgraded(changes):
@@ -221,7 +221,9 @@ def test_the_upgrade_is_not_finished_before_the_mds(cluster):
 
 
 def filesystem_plan(found, pause="false"):
-    return filesystems.planned(turns.marked(facts.spec(), found, {PAUSE_ANNOTATION: pause}))
+    return filesystems.planned(
+        turns.mark_daemons_for_upgrade(facts.spec(), found, {PAUSE_ANNOTATION: pause})
+    )
 
 
 @pytest.mark.parametrize("cluster", ["pods"], indirect=True)

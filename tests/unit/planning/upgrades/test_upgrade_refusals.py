@@ -20,7 +20,7 @@ def running(*versions, health="HEALTH_OK", image="20.2.4", pods=True):
 
 
 def codes(found, **spec):
-    return [one.code for one in upgrade_refusals.refused(facts.spec(**spec), found)]
+    return [one.code for one in upgrade_refusals.blocking_reasons(facts.spec(**spec), found)]
 
 
 @pytest.mark.parametrize(

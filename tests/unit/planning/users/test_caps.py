@@ -38,12 +38,14 @@ def test_a_missing_cap_of_an_osd_is_repaired_with_the_whole_set():
 def test_all_our_users_and_daemons_are_checked(entity):
     kind = entity if entity == caps.ADMIN else entity.split(".")[0]
 
-    assert list(caps.drifted(drifted((entity, {"mon": "allow r"}))))
-    assert not list(caps.drifted(drifted((entity, caps.CAPS[kind]))))
+    assert list(caps.plan_repairs(drifted((entity, {"mon": "allow r"}))))
+    assert not list(caps.plan_repairs(drifted((entity, caps.CAPS[kind]))))
 
 
 def test_a_surplus_cap_is_removed():
-    ((change, user),) = caps.drifted(drifted(("mgr.a", {**caps.CAPS["mgr"], "mgr": "allow *"})))
+    ((change, user),) = caps.plan_repairs(
+        drifted(("mgr.a", {**caps.CAPS["mgr"], "mgr": "allow *"}))
+    )
 
     assert "mgr" not in user.caps
     assert "mgr has allow * instead of nothing" in change.reason
@@ -51,7 +53,7 @@ def test_a_surplus_cap_is_removed():
 
 @pytest.mark.parametrize("entity", ["client.rbd", "mgr.z", "osd.77", "mds.a", "client.crash"])
 def test_users_of_others_are_left_alone(entity):
-    assert not list(caps.drifted(drifted((entity, {"mon": "allow r"}))))
+    assert not list(caps.plan_repairs(drifted((entity, {"mon": "allow r"}))))
 
 
 @pytest.mark.parametrize(
@@ -74,7 +76,7 @@ def test_the_user_of_a_service_is_ours_if_a_host_runs_the_service(service, entit
     hosts = dict(seen.hosts)
     hosts["store-b"] = replace(hosts["store-b"], services=(collector,))
 
-    ((_, user),) = caps.drifted(replace(seen, hosts=MappingProxyType(hosts)))
+    ((_, user),) = caps.plan_repairs(replace(seen, hosts=MappingProxyType(hosts)))
 
     assert (user.entity, user.caps) == (entity, wanted)
 
@@ -82,7 +84,7 @@ def test_the_user_of_a_service_is_ours_if_a_host_runs_the_service(service, entit
 def test_cephs_two_ways_to_write_a_profile_are_equal():
     own = {"mds": "allow *", "mon": "profile mgr", "osd": "allow *"}
 
-    assert not list(caps.drifted(drifted(("mgr.a", own))))
+    assert not list(caps.plan_repairs(drifted(("mgr.a", own))))
 
 
 @pytest.mark.parametrize(
@@ -103,4 +105,4 @@ def test_caps_that_somebody_gave_the_crash_collector_stay_or_the_first_plan_name
 
 
 def test_nothing_is_repaired_while_the_cluster_is_unknown():
-    assert not list(caps.drifted(facts.changed(facts.healthy(), cluster=None)))
+    assert not list(caps.plan_repairs(facts.changed(facts.healthy(), cluster=None)))

@@ -25,7 +25,7 @@ def users(key_type, generation=""):
 
 def seen(auth=(), ciphers=NEWEST, **view):
     """A cluster in pods that already has the users of CSI drivers."""
-    record = host_services.wanted(facts.spec(), "csi", present=True).record
+    record = host_services.service_from_spec(facts.spec(), "csi", present=True).record
     kept = Service(
         name="csi", installed=True, active="active", enabled=True, record=record, keyring=True
     )
@@ -38,7 +38,7 @@ def seen(auth=(), ciphers=NEWEST, **view):
 
 
 def work(found, **spec):
-    steps = host_services.added(facts.context(found, **spec), ())
+    steps = host_services.add_to_steps(facts.context(found, **spec), ())
     return [(change.reason, one.settings) for step in steps for change, one in _each(step)]
 
 
@@ -135,7 +135,7 @@ OURS = {"owned": Owned(mutes=csi_users.WARNINGS), "mutes": MUTED}
     ids=["beginning", "since", "rooks", "unsaid", "hosts", "new"],
 )
 def test_warnings_about_keys_that_the_manifest_needs_are_muted(found, spec, expected):
-    assert csi_users.muted(facts.spec(**spec), found) == expected
+    assert csi_users.warnings_to_mute(facts.spec(**spec), found) == expected
 
 
 def test_the_manifest_may_unmute_them():
@@ -151,7 +151,7 @@ def test_the_manifest_may_unmute_them():
 def test_caps_of_the_newest_generation_are_kept():
     (old, *_), (new, *rest) = users("aes256k"), users("aes", ".1")
     found = seen((replace(old, caps={}), replace(new, caps={"mon": "allow r"}), *rest), BOTH)
-    ((_, user),) = caps.drifted(found)
+    ((_, user),) = caps.plan_repairs(found)
     assert user.entity == "client.csi-rbd-provisioner.1"
 
 

@@ -79,8 +79,8 @@ def ceph(monkeypatch: pytest.MonkeyPatch) -> FakeCluster:
     def connected(_parameters: dict[str, Any]) -> Iterator[FakeCluster]:
         yield fake
 
-    monkeypatch.setattr(cluster, "connected", connected)
-    monkeypatch.setattr(cluster, "is_unknown", lambda: False)
+    monkeypatch.setattr(cluster, "connect", connected)
+    monkeypatch.setattr(cluster, "lacks_connection_files", lambda: False)
     return fake
 
 

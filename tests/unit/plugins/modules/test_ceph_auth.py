@@ -161,7 +161,7 @@ def test_check_mode_changes_nothing_and_the_diff_has_no_key(run, ceph) -> None:
 
 
 def test_check_mode_without_a_cluster(run, ceph, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(cluster, "is_unknown", lambda: True)
+    monkeypatch.setattr(cluster, "lacks_connection_files", lambda: True)
     result = run(ceph_auth, check=True, users=[{"entity": "mgr.a"}])
     assert (result["changed"], result["fsid"], ceph.sent) == (True, "", [])
 

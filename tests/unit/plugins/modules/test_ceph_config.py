@@ -78,7 +78,7 @@ def test_a_value_is_required(run, ceph) -> None:
 
 
 def test_check_mode_hides_a_password_before_the_cluster_exists(run, monkeypatch) -> None:
-    monkeypatch.setattr(ceph_config.cluster, "is_unknown", lambda: True)
+    monkeypatch.setattr(ceph_config.cluster, "lacks_connection_files", lambda: True)
     wanted = settings(("client", "rgw_keystone_admin_password", "sesame"))
     result = run(ceph_config, check=True, settings=wanted)
     assert result["changed"]

@@ -8,7 +8,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_fire
 def opened(monkeypatch):
     """Close all ports of the host, and give the list of those that are then opened."""
     found = []
-    monkeypatch.setattr(ceph_firewall.firewall, "closed", lambda _errors, ports: list(ports))
+    monkeypatch.setattr(ceph_firewall.firewall, "closed_ports", lambda _errors, ports: list(ports))
     monkeypatch.setattr(ceph_firewall.firewall, "open_ports", found.extend)
     return found
 

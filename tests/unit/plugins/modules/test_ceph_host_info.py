@@ -161,7 +161,7 @@ def test_volumes_that_ceph_volume_could_not_list_are_unknown(
 ) -> None:
     sleeping = devices.Device("sdb", "/dev/sdb", "disk", 1, filesystem="LVM2_member")
     monkeypatch.setattr(devices, "collect", lambda _seconds, _errors: [sleeping])
-    monkeypatch.setattr(child, "output", lambda _command, _seconds: (0, "", ""))
+    monkeypatch.setattr(child, "run_with_timeout", lambda _command, _seconds: (0, "", ""))
     monkeypatch.setattr(ceph_install, "programs", lambda: programs)
     host = ceph_host_info.observe(1.0, 1.0)["host"]
     assert (host["osds_lvm"], host["volumes_error"]) == ([], error)

@@ -54,7 +54,7 @@ def test_a_store_without_a_readable_key_stays_even_if_our_key_is_unknown(root: P
     keyring = root / "mon-a" / "data" / "keyring"
     keyring.write_text("[client.admin]\n\tkey = another\n")
     for key in ("our-key", ""):
-        assert not ceph_kubernetes_host_data.is_ours(root / "mon-a", key)
+        assert not ceph_kubernetes_host_data.belongs_to_cluster(root / "mon-a", key)
     assert removed(root)["kept"] == [str(root / "mon-a")]
     assert keyring.exists()
 

@@ -24,14 +24,14 @@ def server(monkeypatch):
 
 def test_the_operator_gets_the_admin_key_first(run, server, monkeypatch, tmp_path):
     monkeypatch.setenv("CEPH_CONF", str(tmp_path / "ceph.conf"))
-    for secret in identity.identity(cluster.parse(RAW), FSID, "MON==", "OLD=="):
+    for secret in identity.identity_secrets(cluster.parse(RAW), FSID, "MON==", "OLD=="):
         server.put(secret)
     given = {"cluster": RAW, "new_keys": {"client.admin": "NEW=="}}
 
     assert run(ceph_kubernetes_key, check=True, **given)["changed"] is True
     assert run(ceph_kubernetes_key, **given)["written"] == SECRETS
 
-    text = str([identity.values(server.find("Secret", name)) for name in SECRETS])
+    text = str([identity.secret_values(server.find("Secret", name)) for name in SECRETS])
     assert [text.count(key) for key in ("OLD==", "NEW==", "MON==")] == [0, 3, 2]
     assert "NEW==" in (tmp_path / "keyring").read_text()
     assert run(ceph_kubernetes_key, **given)["changed"] is False

@@ -65,8 +65,8 @@ def test_only_the_address_of_a_replaced_mon_changes(kept, server):
     cluster = kubernetes_cluster.parse(RAW)
     api = kubernetes_api.Api("rook-ceph")
     now = [*MONS[:2], "100.112.252.9:6789"]
-    held = kubernetes_csi_objects.held(api, cluster)
-    assert kubernetes_csi_objects.told(cluster, now, held) == [
+    held = kubernetes_csi_objects.read_existing(api, cluster)
+    assert kubernetes_csi_objects.drift_messages(cluster, now, held) == [
         "CephConnection rook-ceph: differs: spec.monitors[2]"
     ]
     assert "change CephConnection rook-ceph" in kept()

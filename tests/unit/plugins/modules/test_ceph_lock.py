@@ -37,7 +37,7 @@ def test_a_free_lock_is_taken_on_the_host(run, file):
     result = run(ceph_lock, **US)
 
     assert (result["changed"], result["holder"]) == (True, None)
-    found = claims.parsed(file.read_text())
+    found = claims.parse_claim(file.read_text())
     assert (found.owner, found.id, found.held) == ("root@here", "ours", True)
     assert found.expires == pytest.approx(time.time() + 300.0, abs=5.0)
     assert file.stat().st_mode & 0o777 == 0o600
@@ -45,10 +45,10 @@ def test_a_free_lock_is_taken_on_the_host(run, file):
 
 def test_taking_it_again_extends_it(run, file):
     run(ceph_lock, **US, seconds=10)
-    first = claims.parsed(file.read_text())
+    first = claims.parse_claim(file.read_text())
 
     assert run(ceph_lock, **US)["changed"] is False
-    assert claims.parsed(file.read_text()).expires > first.expires
+    assert claims.parse_claim(file.read_text()).expires > first.expires
 
 
 def test_a_released_lock_is_not_renewed(run, file, store):
@@ -58,7 +58,7 @@ def test_a_released_lock_is_not_renewed(run, file, store):
     assert not store
     run(ceph_lock, **US, in_cluster=True, seconds=10)
     run(ceph_lock, **US, in_cluster=True, renew=True)
-    assert claims.parsed(file.read_text()).seconds == 300.0
+    assert claims.parse_claim(file.read_text()).seconds == 300.0
 
 
 def test_a_lock_file_of_another_owner_is_left_alone(run, file):
@@ -69,7 +69,7 @@ def test_a_lock_file_of_another_owner_is_left_alone(run, file):
 
     assert (result["changed"], result["holder"]["owner"]) == (False, "root@there")
     assert result["holder"]["seconds_left"] == pytest.approx(300.0, abs=5.0)
-    assert claims.parsed(file.read_text()).id == "theirs"
+    assert claims.parse_claim(file.read_text()).id == "theirs"
 
 
 def test_an_expired_lock_file_is_taken_over(run, file):
@@ -79,7 +79,7 @@ def test_an_expired_lock_file_is_taken_over(run, file):
     result = run(ceph_lock, **US)
 
     assert result["diff"] == {"before": "", "after": "root@here"}
-    assert claims.parsed(file.read_text()).id == "ours"
+    assert claims.parse_claim(file.read_text()).id == "ours"
 
 
 def test_with_a_quorum_the_lock_is_in_the_store_too(run, file, store):
@@ -107,7 +107,7 @@ def test_only_our_own_lock_is_released(run, file, store):
     file.parent.mkdir()
     file.write_text(theirs().text())
     assert run(ceph_lock, **US, in_cluster=True, state="absent")["changed"] is False
-    assert claims.parsed(file.read_text()).id == "theirs"
+    assert claims.parse_claim(file.read_text()).id == "theirs"
 
 
 @pytest.mark.parametrize("state", ["present", "absent"])
@@ -121,14 +121,14 @@ def test_check_mode_takes_and_releases_nothing(run, file, store, state):
 
 
 def test_check_mode_works_without_a_cluster(run, file, monkeypatch):
-    monkeypatch.setattr(ceph_lock.cluster, "is_unknown", lambda: True)
+    monkeypatch.setattr(ceph_lock.cluster, "lacks_connection_files", lambda: True)
 
     assert run(ceph_lock, **US, in_cluster=True, check=True)["changed"] is True
     assert not file.exists()
 
 
 def test_a_release_works_after_the_cluster_was_removed(run, file, monkeypatch):
-    monkeypatch.setattr(ceph_lock.cluster, "is_unknown", lambda: True)
+    monkeypatch.setattr(ceph_lock.cluster, "lacks_connection_files", lambda: True)
 
     assert run(ceph_lock, **US, in_cluster=True, state="absent")["changed"] is False
     assert not file.parent.exists()
@@ -138,11 +138,11 @@ def test_facts_show_only_valid_locks(file):
     ended = claims.Claim("root@gone", "gone", 300.0, time.time() - 100.0)
     texts = {"a": theirs().text(), "b": ended.text(), "c": theirs(held=False).text()}
 
-    (shown,) = locks.in_cluster({"a": texts["a"], "b": texts["b"]}, time.time())
+    (shown,) = locks.describe_cluster_locks({"a": texts["a"], "b": texts["b"]}, time.time())
     assert (shown["owner"], shown["id"]) == ("root@there", "theirs")
-    assert locks.in_cluster({"k": texts["c"]}, time.time()) == []
-    assert locks.in_cluster("", time.time()) == []
-    assert locks.on_host(time.time()) is None
+    assert locks.describe_cluster_locks({"k": texts["c"]}, time.time()) == []
+    assert locks.describe_cluster_locks("", time.time()) == []
+    assert locks.describe_host_lock(time.time()) is None
     file.parent.mkdir()
     file.write_text(texts["a"])
-    assert locks.on_host(time.time())["owner"] == "root@there"
+    assert locks.describe_host_lock(time.time())["owner"] == "root@there"

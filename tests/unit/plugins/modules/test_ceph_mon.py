@@ -188,7 +188,7 @@ def test_an_endless_election_is_reported(run, ceph) -> None:
 
 
 def test_ipv6_addresses_are_read_completely() -> None:
-    assert ceph_mon.parse("[v2:[fd00::1]:3300,v1:[fd00::1]:6789]") == {
+    assert ceph_mon.parse_addresses("[v2:[fd00::1]:3300,v1:[fd00::1]:6789]") == {
         "v2:[fd00::1]:3300",
         "v1:[fd00::1]:6789",
     }

@@ -87,7 +87,7 @@ def test_one_broken_store_does_not_hold_up_the_others(run, admin):
 
 def test_check_mode(run, admin, monkeypatch):
     assert len(run(ceph_object_store, check=True, stores=[STORE])["commands"]) == 4
-    monkeypatch.setattr(cluster, "is_unknown", lambda: True)
+    monkeypatch.setattr(cluster, "lacks_connection_files", lambda: True)
     assert len(run(ceph_object_store, check=True, stores=[STORE])["commands"]) == 4
     assert admin.changes == []
 

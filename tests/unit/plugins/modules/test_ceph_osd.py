@@ -155,13 +155,15 @@ def host(monkeypatch: pytest.MonkeyPatch) -> Host:
         return [f"{record.by_id}: cleared away" for record in records]
 
     monkeypatch.setattr(program, "require", lambda _names: None)
-    monkeypatch.setattr(osd_prepare, "alone", alone)
-    monkeypatch.setattr(osd_prepare, "connected", asked)
-    monkeypatch.setattr(osd_prepare, "sweep", lambda: None)
+    monkeypatch.setattr(osd_prepare, "hold_host_lock", alone)
+    monkeypatch.setattr(osd_prepare, "connect_for_cleanup", asked)
+    monkeypatch.setattr(osd_prepare, "remove_leftover_secrets", lambda: None)
     monkeypatch.setattr(osd_prepare, "prepare_all", host.prepare_all)
     monkeypatch.setattr(prepare_recovery, "recover", recover)
     monkeypatch.setattr(prepare_records, "all_records", lambda: host.records)
-    monkeypatch.setattr(blank, "looks", lambda paths: {path: host.looks[path] for path in paths})
+    monkeypatch.setattr(
+        blank, "inspect_devices", lambda paths: {path: host.looks[path] for path in paths}
+    )
     monkeypatch.setattr(osd_listing, "collect", lambda _parameters, new: [{"new": list(new)}])
     return host
 
@@ -211,7 +213,7 @@ def test_volumes_are_listed_only_if_there_are_any(
     run, host, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked: list[bool] = []
-    monkeypatch.setattr(prepare_orders, "listed", lambda: asked.append(True) or [])
+    monkeypatch.setattr(prepare_orders, "list_lvm_osds", lambda: asked.append(True) or [])
     run(ceph_osd, fsid=FSID, devices=DEVICES, **KEYS)
     assert asked == []
     host.looks["/dev/sdb"] = look("/dev/sdb", signatures=("LVM2_member",))

@@ -42,13 +42,13 @@ def host(monkeypatch: pytest.MonkeyPatch) -> list[list[str]]:
             raise ceph_osd_disk.HostError("/dev/busy: something has it open")
         done.append(["clear", device, owner.fsid, way.method])
 
-    monkeypatch.setattr(ceph_osd_disk.blank, "look", look)
+    monkeypatch.setattr(ceph_osd_disk.blank, "inspect_device", look)
     monkeypatch.setattr(
-        ceph_osd_disk.blank, "looks", lambda paths: {one: look(one) for one in paths}
+        ceph_osd_disk.blank, "inspect_devices", lambda paths: {one: look(one) for one in paths}
     )
     monkeypatch.setattr(ceph_osd_disk.sanitize, "clear", clear)
     monkeypatch.setattr(ceph_osd_disk.program, "run", lambda argv, _seconds: done.append(argv))
-    monkeypatch.setattr(lvm_list, "ask", lambda _seconds, _errors: [OSD, THEIRS])
+    monkeypatch.setattr(lvm_list, "list_osds", lambda _seconds, _errors: [OSD, THEIRS])
     monkeypatch.setattr(prepare_records, "all_records", list)
     return done
 
@@ -79,8 +79,8 @@ def test_only_volumes_of_the_cluster_are_removed(run, host) -> None:
 @pytest.mark.parametrize("path", ["/dev/vg/a", "/dev/vg/db", "/dev/vg/wal"])
 def test_volumes_of_a_running_osd_stay(run, host, monkeypatch, path) -> None:
     osd = dataclasses.replace(OSD, db="/dev/vg/db", wal="/dev/vg/wal")
-    monkeypatch.setattr(lvm_list, "ask", lambda _seconds, _errors: [osd])
-    monkeypatch.setattr(device_lock, "is_running", lambda device: device == path)
+    monkeypatch.setattr(lvm_list, "list_osds", lambda _seconds, _errors: [osd])
+    monkeypatch.setattr(device_lock, "has_running_osd", lambda device: device == path)
     result = run(ceph_osd_disk, fsid=FSID, osds=["u0"])
     assert result["refused"] == [
         {"path": "u0", "reason": f"an OSD runs on {path}, so it is left alone"}
@@ -92,7 +92,7 @@ def test_unreadable_volumes_stay(run, host, monkeypatch) -> None:
     def fail(_device: str) -> bool:
         raise OSError(5, "Input/output error")
 
-    monkeypatch.setattr(device_lock, "is_running", fail)
+    monkeypatch.setattr(device_lock, "has_running_osd", fail)
     result = run(ceph_osd_disk, fsid=FSID, osds=["u0"])
     assert result["refused"][0]["reason"] == "/dev/vg/a: cannot be read: Input/output error"
     assert host == []
@@ -100,14 +100,16 @@ def test_unreadable_volumes_stay(run, host, monkeypatch) -> None:
 
 def test_volumes_without_an_fsid_stay(run, host, monkeypatch) -> None:
     monkeypatch.setattr(
-        lvm_list, "ask", lambda _seconds, _errors: [dataclasses.replace(OSD, fsid="")]
+        lvm_list, "list_osds", lambda _seconds, _errors: [dataclasses.replace(OSD, fsid="")]
     )
     result = run(ceph_osd_disk, fsid="", osds=["u0"])
     assert (result["cleared"], len(result["refused"]), host) == ([], 1, [])
 
 
 def test_the_module_fails_if_volumes_cannot_be_listed(run, host, monkeypatch) -> None:
-    monkeypatch.setattr(lvm_list, "ask", lambda _seconds, errors: errors.append("hangs") or [])
+    monkeypatch.setattr(
+        lvm_list, "list_osds", lambda _seconds, errors: errors.append("hangs") or []
+    )
     result = run(ceph_osd_disk, fsid=FSID, osds=["u0"])
     assert (result["failed"], result["msg"]) == (True, "hangs")
     assert host == []

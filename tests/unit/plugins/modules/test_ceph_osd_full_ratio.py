@@ -37,7 +37,7 @@ def test_check_mode(run, ceph) -> None:
 
 
 def test_without_a_cluster_check_mode_uses_cephs_defaults(run, ceph, monkeypatch) -> None:
-    monkeypatch.setattr(cluster, "is_unknown", lambda: True)
+    monkeypatch.setattr(cluster, "lacks_connection_files", lambda: True)
     assert run(ceph_osd_full_ratio, check=True, full=0.96, nearfull=0.85)["set"] == ["full"]
     assert ceph.sent == []
 

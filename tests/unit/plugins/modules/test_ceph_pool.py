@@ -121,7 +121,7 @@ def test_check_mode(run, ceph, programs, monkeypatch):
     assert run(ceph_pool, check=True, pools=[{**IMAGES, "size": 2}])["commands"] == [
         "osd pool set pool=images var=size val=2"
     ]
-    monkeypatch.setattr(cluster, "is_unknown", lambda: True)
+    monkeypatch.setattr(cluster, "lacks_connection_files", lambda: True)
     assert len(run(ceph_pool, check=True, pools=[IMAGES])["commands"]) == 3
     assert (sent(ceph), programs) == ([], [])
 

@@ -44,9 +44,9 @@ def rbd(ceph, monkeypatch):
 def kept(monkeypatch):
     records = {}
     monkeypatch.setattr(
-        made_objects, "keep", lambda _c, _k, name, text: records.update({name: text})
+        made_objects, "write_record", lambda _c, _k, name, text: records.update({name: text})
     )
-    monkeypatch.setattr(made_objects, "forget", lambda _c, _k, name: records.pop(name, None))
+    monkeypatch.setattr(made_objects, "delete_record", lambda _c, _k, name: records.pop(name, None))
     return records
 
 
@@ -86,7 +86,9 @@ def test_check_mode_changes_nothing(run, rbd, kept):
 def test_images_are_deleted_first_if_that_is_wanted(run, rbd, monkeypatch):
     rbd.names, begun = ["team-a"], []
     monkeypatch.setattr(
-        ceph_rados_namespace.pool_emptying, "begin_part", lambda _client, place: begun.append(place)
+        ceph_rados_namespace.pool_emptying,
+        "start_for_namespace",
+        lambda _client, place: begun.append(place),
     )
     gone = [{**TEAM, "emptied": True}]
     for check, expected in ((True, []), (False, ["images/team-a"])):

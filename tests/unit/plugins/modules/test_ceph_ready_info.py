@@ -67,7 +67,7 @@ def test_check_mode_does_not_wait_or_fail(run, ceph) -> None:
 
 
 def test_check_mode_without_a_cluster(run, ceph, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(cluster, "is_unknown", lambda: True)
+    monkeypatch.setattr(cluster, "lacks_connection_files", lambda: True)
     assert run(ceph_ready_info, check=True, mons=["a"])["fsid"] == ""
     assert ceph.sent == []
 

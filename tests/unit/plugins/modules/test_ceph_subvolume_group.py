@@ -21,7 +21,9 @@ def kept(ceph, monkeypatch) -> list[str]:
     ceph.answers[DUMP] = {"filesystems": [{"id": 3, "mdsmap": {"fs_name": "files"}}]}
     ceph.answers[INFO] = CephError(errno.ENOENT, "no such group")
     records: list[str] = []
-    monkeypatch.setattr(made_objects, "keep", lambda _client, *words: records.append(words[-1]))
+    monkeypatch.setattr(
+        made_objects, "write_record", lambda _client, *words: records.append(words[-1])
+    )
     return records
 
 

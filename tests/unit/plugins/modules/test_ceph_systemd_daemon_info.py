@@ -13,7 +13,7 @@ def test_the_text_has_state_and_journal_of_each_daemon(
     run, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(systemctl, "show", lambda units: {name: UNITS[name] for name in units})
-    monkeypatch.setattr(systemctl, "last_words", lambda unit: f"{unit} says no")
+    monkeypatch.setattr(systemctl, "journal_tail", lambda unit: f"{unit} says no")
     daemons = [{"type": "mgr", "id": "a"}, {"type": "osd", "id": 1}]
     result = run(ceph_systemd_daemon_info, daemons=daemons)
     assert [one["unit"] for one in result["daemons"]] == list(UNITS)

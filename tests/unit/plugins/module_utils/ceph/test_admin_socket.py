@@ -47,22 +47,27 @@ def framed(payload: bytes) -> bytes:
 
 def test_json_is_decoded(serve: Serve) -> None:
     path = serve(framed(b'{"state": "leader"}'))
-    assert admin_socket.ask(path, {"prefix": "mon_status"}) == {"state": "leader"}
+    assert admin_socket.send_command(path, {"prefix": "mon_status"}) == {"state": "leader"}
 
 
 def test_text_stays_text(serve: Serve) -> None:
-    assert admin_socket.ask(serve(framed(b"ok \xff")), {"prefix": "mon_status"}) == "ok \ufffd"
+    assert (
+        admin_socket.send_command(serve(framed(b"ok \xff")), {"prefix": "mon_status"})
+        == "ok \ufffd"
+    )
 
 
 def test_a_refusal_is_an_error_in_ceph_s_words(serve: Serve) -> None:
     path = serve(framed(b"ERROR: (22) Invalid argument\nno such thing\n"))
     with pytest.raises(CephError, match="no such thing"):
-        admin_socket.ask(path, {"prefix": "mon_status"})
+        admin_socket.send_command(path, {"prefix": "mon_status"})
 
 
 def test_an_incomplete_answer_is_an_error(serve: Serve) -> None:
     with pytest.raises(CephError, match="closed the connection"):
-        admin_socket.ask(serve(struct.pack(">I", 100) + b"short"), {"prefix": "mon_status"})
+        admin_socket.send_command(
+            serve(struct.pack(">I", 100) + b"short"), {"prefix": "mon_status"}
+        )
 
 
 def test_a_silent_daemon_ends_the_wait(tmp_path: Path) -> None:
@@ -71,10 +76,10 @@ def test_a_silent_daemon_ends_the_wait(tmp_path: Path) -> None:
         listener.bind(str(path))
         listener.listen()
         with pytest.raises(CephError, match=r"no answer within 0\.1 s"):
-            admin_socket.ask(str(path), {"prefix": "mon_status"}, timeout=0.1)
+            admin_socket.send_command(str(path), {"prefix": "mon_status"}, timeout=0.1)
 
 
 def test_a_missing_socket_gives_its_errno(tmp_path: Path) -> None:
     with pytest.raises(CephError) as caught:
-        admin_socket.ask(str(tmp_path / "none.asok"), {"prefix": "mon_status"})
+        admin_socket.send_command(str(tmp_path / "none.asok"), {"prefix": "mon_status"})
     assert caught.value.errno == 2

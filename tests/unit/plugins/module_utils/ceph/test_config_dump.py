@@ -28,7 +28,7 @@ class Ceph:
 @pytest.mark.parametrize("version", ["17.2.6", "18.2.1"])
 def test_the_store_gives_the_full_name(version):
     ceph = Ceph(version, [OSD, SHORT, SHORT])
-    assert [(one["name"], one["value"]) for one in config_dump.ask(ceph)] == [
+    assert [(one["name"], one["value"]) for one in config_dump.read_options(ceph)] == [
         ("osd_max_scrubs", "2"),
         ("mgr/dashboard/b/ssl_server_port", "8444"),
         ("mgr/dashboard/ssl_server_port", "8443"),
@@ -38,10 +38,10 @@ def test_the_store_gives_the_full_name(version):
 
 @pytest.mark.parametrize("version", ["16.2.15", "19.2.3", "20.2.4"])
 def test_other_releases_need_no_correction(version):
-    assert config_dump.ask(Ceph(version, [OSD, SHORT])) == [OSD, SHORT]
+    assert config_dump.read_options(Ceph(version, [OSD, SHORT])) == [OSD, SHORT]
 
 
 def test_the_store_is_not_asked_without_options_of_modules():
     ceph = Ceph("17.2.6", [OSD])
-    assert config_dump.ask(ceph) == [OSD]
+    assert config_dump.read_options(ceph) == [OSD]
     assert ceph.asked == [("config dump", {})]

@@ -18,7 +18,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import
     ],
 )
 def test_equal_values_in_different_forms(current: str, wanted: str) -> None:
-    assert config_value.same(current, wanted)
+    assert config_value.are_equivalent(current, wanted)
 
 
 @pytest.mark.parametrize(
@@ -26,8 +26,13 @@ def test_equal_values_in_different_forms(current: str, wanted: str) -> None:
     [("true", "false"), ("1", "2"), ("1G", "2G"), ("", "0"), ("a", "A"), ("600", "10h")],
 )
 def test_different_values(current: str, wanted: str) -> None:
-    assert not config_value.same(current, wanted)
+    assert not config_value.are_equivalent(current, wanted)
 
 
 def test_values_are_written_as_ceph_writes_them() -> None:
-    assert [config_value.text(value) for value in (True, 5, 0.5, "x")] == ["true", "5", "0.5", "x"]
+    assert [config_value.format_value(value) for value in (True, 5, 0.5, "x")] == [
+        "true",
+        "5",
+        "0.5",
+        "x",
+    ]

@@ -10,7 +10,7 @@ def line(name, value, section="osd", mask=""):
 
 
 def shown(one, record=None, secrets=()):
-    return config_view.config([one], record, secrets)[0]["value"]
+    return config_view.describe_settings([one], record, secrets)[0]["value"]
 
 
 def test_a_plain_value_is_shown():
@@ -32,15 +32,19 @@ def test_the_dashboards_users_are_shown_without_passwords():
         "accounts": {"users": {"admin": {"password": "$2b$12$hash"}}},
         "login": {"username": "admin", "password": MARKER},
     }
-    found = config_view.dashboard(seen)
+    found = config_view.describe_dashboard(seen)
     assert found == {"certificate": True, "users": ["admin"], "password": owned.digest(MARKER)}
     assert "$2b" not in json.dumps(found)
 
 
 def test_a_new_dashboard_is_empty():
     seen = {"certificate": False, "accounts": None, "login": None}
-    assert config_view.dashboard(seen) == {"certificate": False, "users": [], "password": ""}
-    assert config_view.dashboard(None) is None
+    assert config_view.describe_dashboard(seen) == {
+        "certificate": False,
+        "users": [],
+        "password": "",
+    }
+    assert config_view.describe_dashboard(None) is None
 
 
 def test_only_mons_are_asked_and_only_while_the_dashboard_is_on():
@@ -51,9 +55,9 @@ def test_only_mons_are_asked_and_only_while_the_dashboard_is_on():
             asked.append((prefix, arguments["key"]))
             return {"users": {}} if prefix == "config-key get" else ""
 
-    assert config_view.ask_dashboard(Client(), {"modules": ["prometheus"]}) is None
+    assert config_view.read_dashboard(Client(), {"modules": ["prometheus"]}) is None
     assert asked == []
-    assert config_view.ask_dashboard(Client(), {"modules": ["dashboard"], "active_name": "a"})
+    assert config_view.read_dashboard(Client(), {"modules": ["dashboard"], "active_name": "a"})
     assert asked == [
         ("config-key exists", "mgr/dashboard/crt"),
         ("config-key get", "mgr/dashboard/accessdb_v2"),

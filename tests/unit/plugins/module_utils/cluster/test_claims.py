@@ -41,7 +41,7 @@ class Memory:
 
 
 def take(store, mine, now=0.0):
-    return claims.take(store, mine, lambda: now, lambda _seconds: None)
+    return claims.acquire_lock(store, mine, lambda: now, lambda _seconds: None)
 
 
 def test_a_free_lock_is_taken():
@@ -98,11 +98,11 @@ def test_a_rival_that_only_asks_does_not_stop_the_owner():
 
 @pytest.mark.parametrize("text", ["", "{", "[]", "null", '{"owner": "x"}', '{"expires": "soon"}'])
 def test_a_text_that_is_no_claim_is_ignored(text):
-    assert claims.parsed(text) is None
+    assert claims.parse_claim(text) is None
 
 
 def test_a_claim_can_be_written_and_read():
-    assert claims.parsed(claim("a").text()) == claim("a")
+    assert claims.parse_claim(claim("a").text()) == claim("a")
 
 
 class Turns:
@@ -158,7 +158,7 @@ def test_two_rivals_never_hold_the_lock_together(order, earlier):
 
     def contend(name):
         store = replace(memory, turn=lambda: turns.wait(name))
-        results[name] = claims.take(store, claim(name), lambda: 0.0, lambda _seconds: None)
+        results[name] = claims.acquire_lock(store, claim(name), lambda: 0.0, lambda _seconds: None)
         with turns.changed:
             ended.add(name)
             turns.changed.notify_all()

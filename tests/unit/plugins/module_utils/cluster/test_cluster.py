@@ -31,7 +31,7 @@ def client(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.mark.parametrize("fsid", [OURS, ""])
 def test_the_expected_cluster_is_connected(fsid: str) -> None:
-    with cluster.connected({"fsid": fsid, "timeout": 3.0}) as connected:
+    with cluster.connect({"fsid": fsid, "timeout": 3.0}) as connected:
         assert connected.timeout == 3.0
 
 
@@ -43,14 +43,14 @@ def test_a_host_with_an_old_admin_key_connects_as_its_mon(monkeypatch: pytest.Mo
 
     monkeypatch.setattr(cluster, "CephClient", only_mons)
     monkeypatch.setattr(cluster.own_mon, "as_mon", lambda: {"name": "mon."})
-    with cluster.connected({"fsid": OURS, "timeout": 3.0}) as connected:
+    with cluster.connect({"fsid": OURS, "timeout": 3.0}) as connected:
         assert connected.timeout == 3.0
 
 
 def test_another_cluster_is_refused_with_both_fsids() -> None:
     with (
         pytest.raises(CephError, match=f"{OURS}, not to other"),
-        cluster.connected({"fsid": "other", "timeout": 3.0}),
+        cluster.connect({"fsid": "other", "timeout": 3.0}),
     ):
         pass
 
@@ -60,11 +60,11 @@ def test_a_cluster_is_unknown_without_conf_or_key(
 ) -> None:
     monkeypatch.setattr(cluster, "CONF", str(tmp_path / "conf"))
     monkeypatch.setattr(cluster, "ADMIN_KEYRING", str(tmp_path / "keyring"))
-    assert cluster.is_unknown()
+    assert cluster.lacks_connection_files()
     (tmp_path / "conf").touch()
-    assert cluster.is_unknown()
+    assert cluster.lacks_connection_files()
     (tmp_path / "keyring").touch()
-    assert not cluster.is_unknown()
+    assert not cluster.lacks_connection_files()
 
 
 def test_the_environment_sets_the_timeout(monkeypatch: pytest.MonkeyPatch) -> None:

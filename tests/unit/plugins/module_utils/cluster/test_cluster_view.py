@@ -159,7 +159,7 @@ class Client:
 def shaped(**changed: Any) -> tuple[dict[str, Any], list[str]]:
     errors: list[str] = []
     answers = {**ANSWERS, **{name.replace("_", " "): value for name, value in changed.items()}}
-    return cluster_view.shape(answers, errors), errors
+    return cluster_view.build_sections(answers, errors), errors
 
 
 def test_every_section() -> None:
@@ -188,7 +188,9 @@ def test_an_osds_key_is_shown_as_a_digest() -> None:
     key = "AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA=="
     digest = "sha256:c6bc2266810ab741bcea66d4a01d15ad66323fb32dd6356ce6210fcacada70c9"
     listed = {"auth_dump": [{"entity": "osd.3", "key": key, "caps": {}}]}
-    assert cluster_view.auth(listed) == [{"entity": "osd.3", "caps": {}, "key_digest": digest}]
+    assert cluster_view.describe_users(listed) == [
+        {"entity": "osd.3", "caps": {}, "key_digest": digest}
+    ]
 
 
 @pytest.mark.parametrize(
@@ -241,7 +243,7 @@ def test_osds_have_their_host_and_device_class() -> None:
 def test_osds_that_are_not_needed_are_listed() -> None:
     assert shaped()[0]["safe_to_destroy"] == [1]
     client, errors = Client(ANSWERS), []
-    given = cluster_view.ask(client, errors, 5.0)  # type: ignore[arg-type]
+    given = cluster_view.run_queries(client, errors, 5.0)  # type: ignore[arg-type]
     assert (given[cluster_view.SPARE], errors) == ([1], [])
 
 
@@ -249,13 +251,13 @@ def test_osds_that_have_grown_are_listed() -> None:
     grown = [{"id": 0, "weight": 0.5, "size": 1.0}]
     assert shaped()[0]["grown_osds"] == grown
     client, errors = Client(ANSWERS), []
-    given = cluster_view.ask(client, errors, 5.0, grown=True)  # type: ignore[arg-type]
+    given = cluster_view.run_queries(client, errors, 5.0, grown=True)  # type: ignore[arg-type]
     assert (given[cluster_view.GROWN], errors) == (grown, [])
 
 
 def test_the_mgr_is_asked_only_if_needed() -> None:
     client, errors = Client(ANSWERS), []
-    assert cluster_view.GROWN not in cluster_view.ask(client, errors, 5.0)  # type: ignore[arg-type]
+    assert cluster_view.GROWN not in cluster_view.run_queries(client, errors, 5.0)  # type: ignore[arg-type]
 
 
 def test_the_required_release_of_osds_is_shown() -> None:
@@ -387,7 +389,7 @@ def test_an_unreadable_answer_costs_only_its_own_section(
 def test_a_refused_command_does_not_stop_the_others() -> None:
     answers = {**ANSWERS, "df": ceph_client.CephError(errno.EINVAL, "df: no")}
     client, errors = Client(answers), []
-    given = cluster_view.ask(client, errors, 5.0, grown=True)
+    given = cluster_view.run_queries(client, errors, 5.0, grown=True)
     assert set(given) == set(ANSWERS) - {"df", "version"}
     assert errors == ["df: no"]
 
@@ -395,7 +397,7 @@ def test_a_refused_command_does_not_stop_the_others() -> None:
 def test_a_timeout_ends_the_questions() -> None:
     answers = {**ANSWERS, "df": ceph_client.CephError(errno.ETIMEDOUT, "df: no answer")}
     client, errors = Client(answers), []
-    given = cluster_view.ask(client, errors, 5.0)
+    given = cluster_view.run_queries(client, errors, 5.0)
     assert set(given) == {"status", "versions"}
     assert client.asked == ["status", "versions", "df"]
     assert errors[0] == "df: no answer"
@@ -469,14 +471,14 @@ def test_a_circular_crush_map_is_an_error():
         ]
     }
     errors = []
-    assert "crush_hosts" not in cluster_view.shape({"osd tree": tree}, errors)
+    assert "crush_hosts" not in cluster_view.build_sections({"osd tree": tree}, errors)
     assert "crush_hosts: odd answer (ValueError: bucket store-a stands above itself)" in errors
 
 
 def test_types_of_keys_and_accepted_types_are_shown() -> None:
     key = base64.b64encode(bytes([2, 0]) + bytes(30)).decode()
     listed = {"auth_dump": [{"entity": "client.x", "key": key, "caps": {}}]}
-    (found,) = cluster_view.auth(listed)
+    (found,) = cluster_view.describe_users(listed)
     assert found.pop("key_digest") == owned.digest(key)
     assert found == {"entity": "client.x", "caps": {}, "key_type": "aes256k"}
     status = {"monmap": {"auth_allowed_ciphers": [{"name": "aes", "value": 1}]}}

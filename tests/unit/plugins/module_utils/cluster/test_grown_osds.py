@@ -25,7 +25,7 @@ class Mgr:
 
 def ask(answer: Any, mgrs: Any = None) -> Any:
     asked = {"available": True} if mgrs is None else mgrs
-    return grown_osds.ask(Mgr(answer), asked)  # type: ignore[arg-type]
+    return grown_osds.query(Mgr(answer), asked)  # type: ignore[arg-type]
 
 
 def node(osd: Any, kib: Any, weight: Any) -> dict[str, Any]:

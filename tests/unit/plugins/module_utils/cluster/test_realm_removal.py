@@ -11,5 +11,5 @@ def test_a_realm_is_removed_with_the_word_that_ceph_16_knows(monkeypatch):
         return ""
 
     monkeypatch.setattr(object_stores.program, "run", run)
-    object_stores.send("objects", ("realm", "rm"))
+    object_stores.run_admin("objects", ("realm", "rm"))
     assert verbs == ["rm", "delete"]

@@ -51,7 +51,7 @@ def refused(output: object) -> CephError:
 
 def test_one_question_covers_all_osds_that_are_down_and_out() -> None:
     mgr = Mgr(safe(2, 4))
-    assert spare_osds.ask(mgr, DUMP, MGRS) == [2, 4]  # type: ignore[arg-type]
+    assert spare_osds.query(mgr, DUMP, MGRS) == [2, 4]  # type: ignore[arg-type]
     assert mgr.asked == [["2", "4"]]
 
 
@@ -61,22 +61,22 @@ def test_an_osd_that_never_came_up_may_be_needed() -> None:
 
 def test_a_needed_osd_does_not_hide_the_others() -> None:
     mgr = Mgr(refused(safe(2, active=[4])))
-    assert spare_osds.ask(mgr, DUMP, MGRS) == [2]  # type: ignore[arg-type]
+    assert spare_osds.query(mgr, DUMP, MGRS) == [2]  # type: ignore[arg-type]
 
 
 def test_an_osd_that_was_not_asked_about_does_not_count() -> None:
-    assert spare_osds.ask(Mgr(safe(0, 2)), DUMP, MGRS) == [2]  # type: ignore[arg-type]
+    assert spare_osds.query(Mgr(safe(0, 2)), DUMP, MGRS) == [2]  # type: ignore[arg-type]
 
 
 def test_nothing_is_asked_without_candidates() -> None:
     mgr = Mgr(RuntimeError("asked"))
     dump = {"osds": DUMP["osds"][:2]}
-    assert spare_osds.ask(mgr, dump, None) == []  # type: ignore[arg-type]
+    assert spare_osds.query(mgr, dump, None) == []  # type: ignore[arg-type]
 
 
 @pytest.mark.parametrize("answer", [refused("no"), "odd", {}, safe("2"), {"safe_to_destroy": "2"}])
 def test_an_unreadable_answer_lists_no_osd(answer: Any) -> None:
-    assert not spare_osds.ask(Mgr(answer), DUMP, MGRS)  # type: ignore[arg-type]
+    assert not spare_osds.query(Mgr(answer), DUMP, MGRS)  # type: ignore[arg-type]
 
 
 @pytest.mark.parametrize(
@@ -89,4 +89,4 @@ def test_an_unreadable_answer_lists_no_osd(answer: Any) -> None:
     ],
 )
 def test_the_result_is_unknown_without_an_answer(dump: Any, mgrs: Any, answer: Any) -> None:
-    assert spare_osds.ask(Mgr(answer), dump, mgrs) is None  # type: ignore[arg-type]
+    assert spare_osds.query(Mgr(answer), dump, mgrs) is None  # type: ignore[arg-type]

@@ -41,7 +41,7 @@ def refused(**more: Any) -> CephError:
 
 
 def asked(answer: Any, osd: int = 27) -> stoppable.Answer:
-    return stoppable.ask(Mgr({osd: answer}), [osd])  # type: ignore[arg-type]
+    return stoppable.check_osds(Mgr({osd: answer}), [osd])  # type: ignore[arg-type]
 
 
 def test_a_yes_lists_the_osds_that_may_stop_together() -> None:
@@ -83,18 +83,18 @@ def test_any_other_answer_is_a_no_with_its_reason(answer: Any, reason: str | Non
 
 def test_osds_are_asked_about_until_one_may_stop() -> None:
     mgr = Mgr({27: refused(), 26: {"ok_to_stop": True, "osds": [26]}, 28: AssertionError()})
-    found = stoppable.first(mgr, [27, 26, 28], 20, 10.0)  # type: ignore[arg-type]
+    found = stoppable.check_until_ok(mgr, [27, 26, 28], 20, 10.0)  # type: ignore[arg-type]
     assert [(one["osd"], one["ok"]) for one in found] == [(27, False), (26, True)]
     assert mgr.asked == [{"ids": ["27"], "max": 20}, {"ids": ["26"], "max": 20}]
 
 
 def test_questions_end_when_the_time_is_up() -> None:
     mgr = Mgr({27: refused(), 26: AssertionError()})
-    assert len(stoppable.first(mgr, [27, 26], 20, -1.0)) == 1  # type: ignore[arg-type]
+    assert len(stoppable.check_until_ok(mgr, [27, 26], 20, -1.0)) == 1  # type: ignore[arg-type]
 
 
 def test_one_question_covers_a_whole_batch() -> None:
     mgr = Mgr({26: {"ok_to_stop": True, "osds": [26]}})
-    found = stoppable.ask(mgr, [26, 28])  # type: ignore[arg-type]
+    found = stoppable.check_osds(mgr, [26, 28])  # type: ignore[arg-type]
     assert not found.ok
     assert mgr.asked == [{"ids": ["26", "28"]}]

@@ -16,13 +16,13 @@ def _act(item: str) -> str:
 
 
 def test_one_child_does_all_quick_work() -> None:
-    pids = child.each("abc", lambda _item: str(os.getpid()), 2.0)
+    pids = child.call_for_each("abc", lambda _item: str(os.getpid()), 2.0)
     assert len(set(pids.values())) == 1
     assert str(os.getpid()) not in pids.values()
 
 
 def test_a_hang_a_crash_and_an_exception_cost_only_one_item() -> None:
-    results = child.each(["a", "hang", "raise", "die", "b"], _act, 0.5)
+    results = child.call_for_each(["a", "hang", "raise", "die", "b"], _act, 0.5)
     assert (results["a"], results["b"]) == ("A", "B")
     assert isinstance(results["hang"], TimeoutError)
     assert isinstance(results["raise"], OSError)
@@ -34,13 +34,13 @@ def test_several_hanging_items_take_little_longer_than_one(
 ) -> None:
     started = time.monotonic()
     monkeypatch.setattr(child, "_SLOW_SECONDS", 0.02)
-    results = child.each([f"hang{n}" for n in range(8)], lambda _item: time.sleep(60), 0.5)
+    results = child.call_for_each([f"hang{n}" for n in range(8)], lambda _item: time.sleep(60), 0.5)
     assert all(isinstance(result, TimeoutError) for result in results.values())
     assert time.monotonic() - started < 8 * 0.5 / 2
 
 
 def test_no_child_is_started_without_items() -> None:
-    assert child.each([], _act, 1.0) == {}
+    assert child.call_for_each([], _act, 1.0) == {}
 
 
 def test_call_raises_what_the_function_raised() -> None:
@@ -56,10 +56,10 @@ def test_a_child_does_not_write_to_the_parents_streams(capfd: pytest.CaptureFixt
 
 
 def test_output_decodes_any_bytes_and_ends_a_hanging_command() -> None:
-    code, out, errors = child.output(["printf", r"a\377b"], 2.0)
+    code, out, errors = child.run_with_timeout(["printf", r"a\377b"], 2.0)
     assert (code, out, errors) == (0, r"a\xffb", "")
     with pytest.raises(TimeoutError):
-        child.output(["sleep", "60"], 0.2)
+        child.run_with_timeout(["sleep", "60"], 0.2)
 
 
 def test_large_values_pass_the_channel() -> None:

@@ -5,9 +5,9 @@ from dataclasses import replace
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
 
-MDS = daemon_types.usual("mds")
+MDS = daemon_types.with_standard_names("mds")
 RGW = replace(
-    daemon_types.usual("rgw"),
+    daemon_types.with_standard_names("rgw"),
     program="radosgw",
     units="ceph-radosgw@rgw.*.service",
     folders="radosgw/ceph-rgw.*",
@@ -74,4 +74,4 @@ def test_names_in_kubernetes_match_rook(one, daemon_id, deployment, secret):
 )
 def test_the_daemon_of_a_unit(monkeypatch, unit, identity):
     monkeypatch.setitem(daemon_types.TYPES, "rgw", RGW)
-    assert daemon_types.of_unit(unit) == identity
+    assert daemon_types.parse_unit_name(unit) == identity

@@ -11,19 +11,19 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 @pytest.fixture(autouse=True)
 def any_owner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     status = tmp_path.stat()
-    monkeypatch.setattr(managed_file, "ids", lambda _owner: (status.st_uid, status.st_gid))
+    monkeypatch.setattr(managed_file, "uid_and_gid", lambda _owner: (status.st_uid, status.st_gid))
 
 
 def test_a_file_differs_if_it_is_missing_or_has_another_text_or_mode(tmp_path: Path) -> None:
     file = ManagedFile(str(tmp_path / "deep" / "x"), "text\n", 0o640)
-    assert managed_file.difference([file]) == [file]
+    assert managed_file.outdated_files([file]) == [file]
     managed_file.write(file)
-    assert managed_file.difference([file]) == []
+    assert managed_file.outdated_files([file]) == []
     Path(file.path).chmod(0o600)
-    assert managed_file.difference([file]) == [file]
+    assert managed_file.outdated_files([file]) == [file]
     managed_file.write(file)
     Path(file.path).write_text("other\n")
-    assert managed_file.difference([file]) == [file]
+    assert managed_file.outdated_files([file]) == [file]
 
 
 def test_the_diff_hides_passwords(tmp_path: Path) -> None:
@@ -54,7 +54,7 @@ def test_a_kept_file_keeps_its_mode(tmp_path: Path) -> None:
     file = managed_file.conf_file(str(path), {"global": {"fsid": "f"}})
     managed_file.write(file)
     assert path.stat().st_mode & 0o777 == 0o640
-    assert managed_file.difference([file]) == []
+    assert managed_file.outdated_files([file]) == []
 
 
 def test_a_setting_without_a_value_leaves_its_line_alone(tmp_path: Path) -> None:
@@ -93,7 +93,7 @@ def test_an_existing_folder_is_left_as_it_is(tmp_path: Path) -> None:
 def test_a_missing_user_names_the_package(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.undo()
     with pytest.raises(HostError, match="install the package ceph-common"):
-        managed_file.ids("nobody-of-that-name")
+        managed_file.uid_and_gid("nobody-of-that-name")
 
 
 def test_the_diff_hides_keys(tmp_path: Path) -> None:

@@ -19,7 +19,7 @@ def write(folder: Path, name: str, text: str) -> None:
 def test_a_missing_record_is_empty_without_drift() -> None:
     record = records.read("mon", "a")
     assert (record.text, record.drifted()) == ("", [])
-    assert records.identities() == set()
+    assert records.recorded_daemons() == set()
 
 
 def test_drift_names_each_changed_or_missing_file(folder: Path) -> None:
@@ -68,4 +68,4 @@ def test_a_damaged_record_is_drift(folder: Path, text: str) -> None:
 def test_identities_come_from_file_names(folder: Path) -> None:
     for name in ("mon.a", "osd.12", "mgr.host.example", "cluster.x"):
         write(folder, name, "{}")
-    assert records.identities() == {("mon", "a"), ("osd", "12"), ("mgr", "host.example")}
+    assert records.recorded_daemons() == {("mon", "a"), ("osd", "12"), ("mgr", "host.example")}

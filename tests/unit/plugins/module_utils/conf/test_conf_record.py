@@ -46,18 +46,18 @@ def test_a_file_that_existed_before_is_restored(tmp_path: Path) -> None:
     for mon_host in ("[v2:192.0.2.1:3300]", "[v2:192.0.2.1:3300],[v2:192.0.2.2:3300]"):
         text = written(path, {**OURS, "global": {**OURS["global"], "mon_host": mon_host}})
         assert f"mon_host = {mon_host}\n" in text
-    assert conf_record.without(text) == SOMEBODYS
+    assert conf_record.revert_our_lines(text) == SOMEBODYS
 
 
 def test_a_file_that_we_made_keeps_only_lines_of_others(tmp_path: Path) -> None:
     text = written(tmp_path / "ceph.conf", OURS)
-    assert conf_record.without(text) == ""
-    assert conf_record.without(f"{text}note = 1\n") == "[mon.a]\nnote = 1\n"
+    assert conf_record.revert_our_lines(text) == ""
+    assert conf_record.revert_our_lines(f"{text}note = 1\n") == "[mon.a]\nnote = 1\n"
 
 
 def test_a_line_that_somebody_changed_stays(tmp_path: Path) -> None:
     text = written(tmp_path / "ceph.conf", OURS).replace("host=a", "host=b")
-    assert conf_record.without(text) == "[osd]\ncrush_location = root=default host=b\n"
+    assert conf_record.revert_our_lines(text) == "[osd]\ncrush_location = root=default host=b\n"
 
 
 @pytest.mark.parametrize(
@@ -74,20 +74,20 @@ def test_a_line_that_somebody_changed_stays(tmp_path: Path) -> None:
     ],
 )
 def test_without_a_record_only_a_file_with_our_heading_is_ours(text: str, left: str | None) -> None:
-    assert conf_record.without(text) == (text if left is None else left)
+    assert conf_record.revert_our_lines(text) == (text if left is None else left)
 
 
 def test_a_mon_address_that_others_wrote_stays(tmp_path: Path, record: Path) -> None:
     text = written(tmp_path / "ceph.conf", OURS)
     theirs = text.replace("mon.a", "mon.b")
     gone = {"mon.a": ["public_addrv"], "mon.b": ["public_addrv"]}
-    assert "mon.a" not in conf_record.without_daemons(text, gone)
-    assert conf_record.without_daemons(theirs, gone) == theirs
+    assert "mon.a" not in conf_record.remove_daemon_options(text, gone)
+    assert conf_record.remove_daemon_options(theirs, gone) == theirs
     record.unlink()
-    assert "mon.b" not in conf_record.without_daemons(theirs, gone)
+    assert "mon.b" not in conf_record.remove_daemon_options(theirs, gone)
 
 
 @pytest.mark.parametrize("damaged", ["no JSON", "[]", '{"global": {"fsid": 7}}'])
 def test_nothing_is_ours_with_a_damaged_record(record: Path, damaged: str) -> None:
     record.write_text(damaged)
-    assert conf_record.without(FROM_NOTHING) == FROM_NOTHING
+    assert conf_record.revert_our_lines(FROM_NOTHING) == FROM_NOTHING

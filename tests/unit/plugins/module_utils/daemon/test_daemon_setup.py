@@ -48,14 +48,14 @@ def test_a_record_is_kept_if_none_is_given(
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     if noted is not None:
         (tmp_path / "mgr.a.json").write_text(json.dumps(noted))
-    assert daemon_setup.keeping_record(described(given)).record == expected
+    assert daemon_setup.fill_from_record(described(given)).record == expected
 
 
 def test_a_run_by_hand_keeps_restart_on(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     one = dataclasses.replace(described("r.n"), restart_on="public=192.0.2.0/24")
     (tmp_path / "mgr.a.json").write_text(one.record_file().content)
-    assert daemon_setup.keeping_record(described("")) == one
+    assert daemon_setup.fill_from_record(described("")) == one
 
 
 @pytest.mark.parametrize(
@@ -69,7 +69,7 @@ def test_a_run_by_hand_keeps_limits_and_environment(
     by_hand = daemon_description.parse(
         {**ENTRY, "resources": {"memory_limit": 0, "cpu_limit": 0, **given}}
     )
-    found = daemon_setup.keeping_record(by_hand)
+    found = daemon_setup.fill_from_record(by_hand)
     assert (found.record, dict(found.resources)["memory_limit"]) == (record, limit)
     assert found.process == limited.process
     assert found.drop_in() == limited.drop_in()
@@ -81,7 +81,7 @@ def test_other_limits_drop_the_record(
     by_hand = daemon_description.parse(
         {**ENTRY, "resources": {"memory_limit": 1 << 30, "cpu_limit": 0}}
     )
-    found = daemon_setup.keeping_record(by_hand)
+    found = daemon_setup.fill_from_record(by_hand)
     assert (found.record, dict(found.resources)) == ("", {"memory_limit": str(1 << 30)})
     assert found.environment == limited.environment
 
@@ -92,7 +92,7 @@ def test_settings_made_by_hand_can_be_removed_by_hand(
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
     limited = daemon_description.parse({**ENTRY, "resources": {"memory_limit": 1 << 30}})
     (tmp_path / "mgr.a.json").write_text(limited.record_file().content)
-    assert daemon_setup.keeping_record(described("")).resources == ()
+    assert daemon_setup.fill_from_record(described("")).resources == ()
 
 
 def unit(active: str = "active") -> daemon_setup.systemctl.Unit:
@@ -166,7 +166,7 @@ def with_init(folder: Path, script: str) -> daemon_description.Daemon:
 def any_owner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     status = tmp_path.stat()
     ids = (status.st_uid, status.st_gid)
-    monkeypatch.setattr(daemon_setup.managed_file, "ids", lambda _owner: ids)
+    monkeypatch.setattr(daemon_setup.managed_file, "uid_and_gid", lambda _owner: ids)
     monkeypatch.setattr(daemon_setup, "_apply_unit_changes", lambda _changes: None)
 
 
@@ -236,21 +236,24 @@ def test_a_running_daemon_that_must_not_be_restarted_waits(
 ) -> None:
     noted(tmp_path, monkeypatch, active)
     one = dataclasses.replace(described("new"), restart=restart)
-    assert daemon_setup.waiting([one]) == ([one] if waits else [])
+    assert daemon_setup.with_postponed_restart([one]) == ([one] if waits else [])
 
 
 def test_a_daemon_without_a_record_does_not_wait(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(daemon_description, "RECORDS", str(tmp_path))
-    assert daemon_setup.waiting([dataclasses.replace(described("new"), restart=False)]) == []
+    assert (
+        daemon_setup.with_postponed_restart([dataclasses.replace(described("new"), restart=False)])
+        == []
+    )
 
 
 def test_a_unit_with_an_alias_starts_with_its_host_without_enable(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     told: list[tuple[object, ...]] = []
-    monkeypatch.setattr(daemon_setup.systemctl, "tell", lambda *words: told.append(words))
+    monkeypatch.setattr(daemon_setup.systemctl, "run", lambda *words: told.append(words))
     gateway = "ceph-radosgw@rgw.objects.a.service"
     units = [gateway, "ceph-mgr@a.service", "ceph.target"]
     daemon_setup.apply(daemon_setup.Changes(enable=units), [], 1.0)

@@ -64,8 +64,8 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
     monkeypatch.setattr(records, "FOLDER", made.records)
     monkeypatch.setattr(unit_states, "ETC", made.etc)
     monkeypatch.setattr(unit_states, "show", made.show)
-    monkeypatch.setattr(monmap, "running", lambda mon: made.view(made.running, mon))
-    monkeypatch.setattr(monmap, "stopped", lambda mon: made.view(made.stopped, mon))
+    monkeypatch.setattr(monmap, "read_from_socket", lambda mon: made.view(made.running, mon))
+    monkeypatch.setattr(monmap, "read_from_store", lambda mon: made.view(made.stopped, mon))
     return made
 
 
@@ -109,7 +109,7 @@ def test_data_put_aside_is_listed_once_with_its_cluster(host: Host) -> None:
     for name in stores:
         host.put(f"mon/removed-ceph-{name}/store.db")
     host.put(f"osd/removed-ceph-3-{OURS}-1/fsid")
-    assert found_daemons.put_aside() == [
+    assert found_daemons.removed_with_kept_data() == [
         {"type": "mon", "id": "d", "fsid": ""},
         {"type": "mon", "id": "d", "fsid": OURS},
         {"type": "mon", "id": "store-1", "fsid": OURS},
@@ -245,7 +245,7 @@ def label(osd_id: int, uuid: str, fsid: str) -> dict[str, Any]:
 def test_two_clusters_on_one_host(order: int) -> None:
     labels = [label(0, "ours", OURS), label(0, "theirs", OTHER), label(-1, "db", OURS)][::order]
     daemon = osd("0")
-    found_daemons.complete_osds([daemon], labels, OURS)
+    found_daemons.fill_osd_uuids([daemon], labels, OURS)
     assert (daemon.osd_uuid, daemon.fsid) == ("ours", OURS)
 
 
@@ -259,5 +259,5 @@ def test_two_clusters_on_one_host(order: int) -> None:
 )
 def test_an_osd_needs_a_single_matching_label_for_its_uuid(labels: list[dict[str, Any]]) -> None:
     daemon = osd("0")
-    found_daemons.complete_osds([daemon], labels, OURS)
+    found_daemons.fill_osd_uuids([daemon], labels, OURS)
     assert daemon.osd_uuid == ""

@@ -24,25 +24,25 @@ def mons(monkeypatch: pytest.MonkeyPatch) -> dict[str, monmap.MonView]:
             raise CephError(2, "no socket")
         return views[mon_id]
 
-    monkeypatch.setattr(monmap, "running", running)
+    monkeypatch.setattr(monmap, "read_from_socket", running)
     monkeypatch.setattr(mon_store, "local_ids", lambda: sorted(views))
     return views
 
 
 def test_a_local_mon_names_the_quorum(mons) -> None:
     mons["a"] = view("leader", 0)
-    assert readiness.local_quorum(["a"], "f").missing == []
-    assert readiness.local_quorum(["a", "b"], "f").missing == ["mon.b"]
+    assert readiness.check_local_quorum(["a"], "f").missing == []
+    assert readiness.check_local_quorum(["a", "b"], "f").missing == ["mon.b"]
 
 
 def test_a_mon_of_another_cluster_is_ignored(mons) -> None:
     mons["a"] = view("leader", 0, 1, fsid="other")
-    assert readiness.local_quorum(["a"], "f").missing == ["an answer of a mon on this host"]
+    assert readiness.check_local_quorum(["a"], "f").missing == ["an answer of a mon on this host"]
 
 
 def test_a_mon_that_is_down_is_not_ready(mons) -> None:
     mons["a"] = view("gone")
-    assert readiness.local_quorum(["a"], "").missing
+    assert readiness.check_local_quorum(["a"], "").missing
 
 
 @pytest.mark.parametrize(
@@ -56,7 +56,7 @@ def test_a_mon_that_is_down_is_not_ready(mons) -> None:
     ],
 )
 def test_mgrs(dump: dict[str, Any], missing: list[str]) -> None:
-    assert readiness.mgrs(dump, ["a", "b"]).missing == missing
+    assert readiness.check_mgrs(dump, ["a", "b"]).missing == missing
 
 
 @pytest.mark.parametrize(("joined", "missing"), [(False, []), (True, ["osd.0"])])
@@ -65,11 +65,11 @@ def test_an_osd_that_is_out_is_ready_unless_it_must_have_joined(
 ) -> None:
     dump = {"osds": [{"osd": 0, "uuid": "u", "up": 1, "in": 0}], "flags": ""}
     wanted = [{"id": 0, "uuid": "u", "joined": joined, "booted_after": -1}]
-    assert readiness.osds(dump, wanted).missing == missing
+    assert readiness.check_osds(dump, wanted).missing == missing
 
 
 def test_waiting_ends_when_the_time_is_up() -> None:
-    look, waited = readiness.until_ready(lambda: readiness.Look(["x"], {}), 0.15)
+    look, waited = readiness.wait_until_ready(lambda: readiness.Look(["x"], {}), 0.15)
     assert look.missing == ["x"]
     assert 0.1 < waited < 1
 
@@ -79,7 +79,7 @@ def test_a_hanging_election_is_restarted_at_intervals(
 ) -> None:
     asked: list[str] = []
     now = iter([0.0, 0.3, 0.7, 0.9, 5.0, 5.1])
-    monkeypatch.setattr(admin_socket, "ask", lambda path, *_rest: asked.append(path))
+    monkeypatch.setattr(admin_socket, "send_command", lambda path, *_rest: asked.append(path))
     monkeypatch.setattr(readiness.time, "monotonic", lambda: next(now))
     mons["a"] = view("electing")
     hastener = readiness.Hastener()
@@ -97,4 +97,4 @@ def test_a_hanging_election_is_restarted_at_intervals(
 def test_a_restarted_osd_is_ready_after_its_next_boot(epoch: int, missing: list[str]) -> None:
     osd = {"osd": 0, "uuid": "u", "up": 1, "in": 1, "up_from": epoch}
     wanted = [{"id": 0, "uuid": "u", "joined": False, "booted_after": 10}]
-    assert readiness.osds({"osds": [osd]}, wanted).missing == missing
+    assert readiness.check_osds({"osds": [osd]}, wanted).missing == missing

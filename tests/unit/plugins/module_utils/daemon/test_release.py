@@ -68,8 +68,8 @@ def told(tmp_path, monkeypatch):
         (found_daemons, "DATA", Path("data")),
         (unit_states, "ETC", Path("units")),
         (file_paths, "TOOLS", ("tools",)),
-        (managed_file, "ids", lambda _name: (owner.st_uid, owner.st_gid)),
-        (systemctl, "tell", lambda *words: calls.append(words)),
+        (managed_file, "uid_and_gid", lambda _name: (owner.st_uid, owner.st_gid)),
+        (systemctl, "run", lambda *words: calls.append(words)),
     ):
         monkeypatch.setattr(*place)
     write(FOUND)

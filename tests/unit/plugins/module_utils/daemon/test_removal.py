@@ -112,7 +112,7 @@ def room(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.setattr(
         removal.systemctl, "show", lambda names: {name: states[name] for name in names}
     )
-    monkeypatch.setattr(removal.systemctl, "tell", tell)
+    monkeypatch.setattr(removal.systemctl, "run", tell)
     return tmp_path
 
 
@@ -160,7 +160,7 @@ def test_data_with_a_mount_inside_is_left_alone(
     room: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     one = placed(room, data="delete")
-    monkeypatch.setattr(removal.mounts, "below", lambda folder: [f"{folder}/store.db"])
+    monkeypatch.setattr(removal.mounts, "mount_points_in", lambda folder: [f"{folder}/store.db"])
     with pytest.raises(removal.HostError, match=r"store.db is mounted there"):
         take_away(one)
     assert Path(one.data_dir, "store.db", "x").exists()

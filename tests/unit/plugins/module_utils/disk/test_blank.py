@@ -51,7 +51,7 @@ class Machine:
         return json.dumps({"signatures": [{"type": one} for one in found]})
 
     def reason(self, *, allow_loop: bool = False) -> str:
-        return blank.refusal(blank.look(str(self.path)), allow_loop=allow_loop)
+        return blank.refusal_reason(blank.inspect_device(str(self.path)), allow_loop=allow_loop)
 
 
 def here(
@@ -65,7 +65,7 @@ def here(
 def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
     machine = Machine(tmp_path / "sdb")
     monkeypatch.setattr(program, "run", machine.run)
-    monkeypatch.setattr(child, "each", here)
+    monkeypatch.setattr(child, "call_for_each", here)
     monkeypatch.setattr(stat, "S_ISBLK", stat.S_ISREG)
     monkeypatch.setattr(blank, "_is_in_use", lambda _device: False)
     return machine
@@ -129,7 +129,7 @@ def test_an_end_that_cannot_be_read_is_not_blank(
     def fail(_path: str) -> None:
         raise OSError(5, "Input/output error")
 
-    monkeypatch.setattr(device_head, "read_end", fail)
+    monkeypatch.setattr(device_head, "check_end_readable", fail)
     assert machine.reason() == "it cannot be read: [Errno 5] Input/output error"
 
 
@@ -237,7 +237,7 @@ def test_a_device_that_hangs(machine: Machine, monkeypatch: pytest.MonkeyPatch) 
     def hang(paths: Iterable[str], *_how: object) -> dict[str, TimeoutError]:
         return dict.fromkeys(paths, TimeoutError("no answer within 60 s"))
 
-    monkeypatch.setattr(child, "each", hang)
+    monkeypatch.setattr(child, "call_for_each", hang)
     assert machine.reason() == "it cannot be read: no answer within 60 s"
 
 
@@ -250,7 +250,7 @@ def test_devices_are_examined_at_the_same_time(monkeypatch: pytest.MonkeyPatch) 
     monkeypatch.setattr(blank, "_LOOK_SECONDS", 2.0)
     hanging = [f"/dev/hangs{number}" for number in range(4)]
     begun = time.monotonic()
-    found = blank.looks(["/dev/sda", *hanging, "/dev/sdb"])
+    found = blank.inspect_devices(["/dev/sda", *hanging, "/dev/sdb"])
     assert time.monotonic() - begun < 6.0
     assert found["/dev/sda"].problem == found["/dev/sdb"].problem == ""
     problems = {found[path].problem for path in hanging}
@@ -267,14 +267,14 @@ def test_the_disk_is_read_and_not_the_cache(
         calls.append(os.path.realpath(f"/proc/self/fd/{descriptor}"))
         machine.write(0, label())
 
-    monkeypatch.setattr(device_head, "forget", forget)
+    monkeypatch.setattr(device_head, "drop_cache", forget)
     assert machine.reason() == f"it holds the OSD {UUID} of the cluster {FSID}"
     assert calls == [str(machine.path)]
 
 
 def test_a_file_is_no_device(tmp_path: Path) -> None:
     (tmp_path / "file").touch()
-    assert blank.look(str(tmp_path / "file")).problem == "it is not a block device"
+    assert blank.inspect_device(str(tmp_path / "file")).problem == "it is not a block device"
 
 
 @pytest.mark.parametrize(
@@ -308,7 +308,7 @@ def test_a_mapped_device_has_the_name_that_lvm_uses(
     mark.write_text("mpatha\n")
     device = tmp_path / "dm-3"
     device.touch()
-    assert blank.called(str(device)) == str(device)  # udev has made no link yet
+    assert blank.mapper_path(str(device)) == str(device)  # udev has made no link yet
     (tmp_path / "mpatha").symlink_to(device)
-    assert blank.called(str(device)) == str(tmp_path / "mpatha")
-    assert blank.called("/dev/sda") == "/dev/sda"
+    assert blank.mapper_path(str(device)) == str(tmp_path / "mpatha")
+    assert blank.mapper_path("/dev/sda") == "/dev/sda"

@@ -34,7 +34,7 @@ def test_a_missing_device_is_an_error(tmp_path: Path) -> None:
 def test_a_readable_end(tmp_path: Path, size: int) -> None:
     path = tmp_path / "disk"
     path.write_bytes(b"\xff" * size)
-    device_head.read_end(str(path))
+    device_head.check_end_readable(str(path))
 
 
 @pytest.mark.parametrize("broken", [(8 << 20) - 512, (7 << 20), (7 << 20) + 4096])
@@ -54,7 +54,7 @@ def test_an_end_that_cannot_be_read_is_an_error(
 
     monkeypatch.setattr(os, "pread", pread)
     with pytest.raises(OSError, match="Input/output error"):
-        device_head.read_end(str(path))
+        device_head.check_end_readable(str(path))
 
 
 def test_an_end_without_data_is_an_error(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -62,4 +62,4 @@ def test_an_end_without_data_is_an_error(tmp_path: Path, monkeypatch: pytest.Mon
     path.write_bytes(bytes(4096))
     monkeypatch.setattr(os, "pread", lambda *_arguments: b"")
     with pytest.raises(OSError, match="its end cannot be read: nothing at byte 0"):
-        device_head.read_end(str(path))
+        device_head.check_end_readable(str(path))

@@ -39,7 +39,7 @@ def held() -> set[str]:
 @pytest.fixture
 def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Machine:
     machine = Machine(tmp_path)
-    monkeypatch.setattr(blank, "looks", machine.looks)
+    monkeypatch.setattr(blank, "inspect_devices", machine.looks)
     return machine
 
 
@@ -47,7 +47,7 @@ def test_devices_stay_open_from_the_last_check_until_they_are_written(
     machine: Machine,
 ) -> None:
     both = {str(machine.disk), str(machine.fast)}
-    with device_hold.unchanged(machine.seen):
+    with device_hold.verify_and_keep_open(machine.seen):
         assert both <= machine.open_then
         assert both <= held()
     assert not both & held()
@@ -73,7 +73,7 @@ def test_a_changed_device_is_left_alone(
     machine.now[one.path] = replace(one, **fields)
     with (
         pytest.raises(HostError, match=f"{one.path} has changed since it was looked at: {words}"),
-        device_hold.unchanged(machine.seen),
+        device_hold.verify_and_keep_open(machine.seen),
     ):
         pytest.fail("it would be written")
     assert str(machine.disk) not in held()
@@ -83,7 +83,7 @@ def test_a_missing_device_is_an_error(machine: Machine) -> None:
     machine.fast.unlink()
     with (
         pytest.raises(HostError, match="cannot be opened any more: No such file"),
-        device_hold.unchanged(machine.seen),
+        device_hold.verify_and_keep_open(machine.seen),
     ):
         pytest.fail("it would be written")
     assert str(machine.disk) not in held()

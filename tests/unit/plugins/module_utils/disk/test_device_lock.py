@@ -33,32 +33,32 @@ def osd(request: pytest.FixtureRequest, disk: Path) -> Iterator[int]:
 
 
 def test_a_free_device_is_opened(disk: Path) -> None:
-    assert not device_lock.is_running(str(disk))
-    descriptor = device_lock.opened(str(disk))
-    assert device_lock.is_running(str(disk))
+    assert not device_lock.has_running_osd(str(disk))
+    descriptor = device_lock.open_exclusively(str(disk))
+    assert device_lock.has_running_osd(str(disk))
     os.close(descriptor)
-    assert not device_lock.is_running(str(disk))
+    assert not device_lock.has_running_osd(str(disk))
 
 
 @pytest.mark.usefixtures("osd")
 def test_a_device_with_a_running_osd_is_refused(disk: Path) -> None:
-    assert device_lock.is_running(str(disk))
+    assert device_lock.has_running_osd(str(disk))
     before = len(list(Path("/proc/self/fd").iterdir()))
     with pytest.raises(HostError, match="sdb: an OSD runs on it, so it is left alone"):
-        device_lock.opened(str(disk))
+        device_lock.open_exclusively(str(disk))
     assert len(list(Path("/proc/self/fd").iterdir())) == before
 
 
 def test_udevs_lock_is_not_taken_for_an_osd(disk: Path) -> None:
     udev = os.open(disk, os.O_RDONLY)
     fcntl.flock(udev, fcntl.LOCK_SH)
-    assert not device_lock.is_running(str(disk))
-    os.close(device_lock.opened(str(disk)))
+    assert not device_lock.has_running_osd(str(disk))
+    os.close(device_lock.open_exclusively(str(disk)))
     os.close(udev)
 
 
 def test_no_osd_runs_on_a_missing_device(tmp_path: Path) -> None:
-    assert not device_lock.is_running(str(tmp_path / "none"))
+    assert not device_lock.has_running_osd(str(tmp_path / "none"))
 
 
 @pytest.mark.parametrize(
@@ -74,7 +74,7 @@ def test_errors_of_the_kernel(monkeypatch: pytest.MonkeyPatch, number: int, word
 
     monkeypatch.setattr(os, "open", refuse)
     with pytest.raises(HostError, match=words):
-        device_lock.opened("/dev/sdb")
+        device_lock.open_exclusively("/dev/sdb")
 
 
 def test_a_device_that_cannot_be_locked_is_refused(
@@ -85,14 +85,14 @@ def test_a_device_that_cannot_be_locked_is_refused(
 
     monkeypatch.setattr(fcntl, "fcntl", refuse)
     with pytest.raises(HostError, match="cannot be locked: Invalid argument"):
-        device_lock.opened(str(disk))
+        device_lock.open_exclusively(str(disk))
     with pytest.raises(OSError, match="Invalid argument"):
-        device_lock.is_running(str(disk))
+        device_lock.has_running_osd(str(disk))
 
 
 def test_an_encrypted_osd_runs_above_its_volume(tmp_path, monkeypatch):
     (tmp_path / "dm-1/holders/dm-7").mkdir(parents=True)
     monkeypatch.setattr(device_lock, "SYS_BLOCK", tmp_path)
-    monkeypatch.setattr(device_lock, "is_running", lambda device: device == "/dev/dm-7")
+    monkeypatch.setattr(device_lock, "has_running_osd", lambda device: device == "/dev/dm-7")
     assert device_lock.is_running_on_or_above("/dev/dm-1")
     assert not device_lock.is_running_on_or_above("/dev/dm-2")

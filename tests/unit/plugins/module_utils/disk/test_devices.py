@@ -43,11 +43,11 @@ class Machine:
         self.asked: list[str] = []
         self.given: list[float] = []
         self.opinion: Exception | None = None
-        monkeypatch.setattr(udev, "record", self.record)
-        monkeypatch.setattr(raw_list, "ask", self.ask)
+        monkeypatch.setattr(udev, "read_record", self.record)
+        monkeypatch.setattr(raw_list, "find_osd", self.ask)
         monkeypatch.setattr(udev, "links_by_target", lambda _claimed: {})
         monkeypatch.setattr(devices, "_read_head", self.head)
-        monkeypatch.setattr(child, "each", self.each)
+        monkeypatch.setattr(child, "call_for_each", self.each)
 
     def record(self, number: str) -> udev.Record:
         return udev.Record(known=True, properties=self.properties.get(number, {}))
@@ -179,8 +179,8 @@ def test_a_hanging_device_is_given_up_after_its_time_limit(
     good.write_bytes(b"\0" * 4096)
     nodes = [node("a", path=str(hanging)), node("b", path=str(good))]
     monkeypatch.setattr(lsblk, "_lsblk", lambda: json.dumps({"blockdevices": nodes}))
-    monkeypatch.setattr(udev, "record", lambda _number: udev.Record(known=True))
-    monkeypatch.setattr(probe, "look", lambda _path: probe.Content())
+    monkeypatch.setattr(udev, "read_record", lambda _number: udev.Record(known=True))
+    monkeypatch.setattr(probe, "read_signatures", lambda _path: probe.Content())
     slow, fine = devices.collect(0.3)
     assert slow.error == "no answer within 0.3 s"
     assert fine.error == ""

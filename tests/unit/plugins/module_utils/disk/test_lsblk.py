@@ -54,7 +54,7 @@ def test_an_older_lsblk_gets_fewer_columns(monkeypatch: pytest.MonkeyPatch) -> N
             return 1, "", "lsblk: unknown column: MOUNTPOINTS"
         return 0, '{"blockdevices": []}', ""
 
-    monkeypatch.setattr(child, "output", output)
+    monkeypatch.setattr(child, "run_with_timeout", output)
     assert lsblk.parse(lsblk._lsblk()) == []
     assert len(asked) == 2
 
@@ -66,7 +66,7 @@ def test_a_missing_or_hanging_lsblk_is_an_error(
     def output(_command: list[str], _seconds: float) -> tuple[int, str, str]:
         raise failure
 
-    monkeypatch.setattr(child, "output", output)
+    monkeypatch.setattr(child, "run_with_timeout", output)
     with pytest.raises(devices.DeviceError, match="lsblk"):
         lsblk._lsblk()
 
@@ -79,7 +79,7 @@ def test_an_empty_line_of_lsblk_is_skipped() -> None:
 def test_the_list_counts_whatever_the_exit_code_is(monkeypatch: pytest.MonkeyPatch) -> None:
     text = json.dumps({"blockdevices": [node("sdd")]})
     complaint = "lsblk: /dev/sr0: not a block device"
-    monkeypatch.setattr(child, "output", lambda _command, _seconds: (32, text, complaint))
+    monkeypatch.setattr(child, "run_with_timeout", lambda _command, _seconds: (32, text, complaint))
     assert [device.name for device in lsblk.collect([])] == ["sdd"]
 
 
@@ -87,7 +87,7 @@ def test_the_kernels_list_replaces_a_hanging_lsblk(monkeypatch: pytest.MonkeyPat
     def output(_command: list[str], _seconds: float) -> tuple[int, str, str]:
         raise TimeoutError("no answer within 5 s")
 
-    monkeypatch.setattr(child, "output", output)
+    monkeypatch.setattr(child, "run_with_timeout", output)
     monkeypatch.setattr(sysfs, "tree", lambda: [node("sdd")])
     errors: list[str] = []
     assert [device.name for device in lsblk.collect(errors)] == ["sdd"]

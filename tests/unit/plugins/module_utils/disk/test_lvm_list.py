@@ -40,7 +40,7 @@ THEIR_VOLUME = volume(
 def test_two_clusters_have_an_osd_of_the_same_number(volumes: list[dict[str, Any]]) -> None:
     osds, messages = lvm_list.parse(json.dumps({"0": volumes, "oops": []}))
     assert messages == ["ceph-volume lvm list: 'oops' is no OSD and is skipped"]
-    (ours,) = lvm_list.of_cluster(osds, OURS)
+    (ours,) = lvm_list.filter_by_cluster(osds, OURS)
     assert ours == lvm_list.LvmOsd(
         id=0,
         uuid=OUR_OSD,
@@ -49,7 +49,7 @@ def test_two_clusters_have_an_osd_of_the_same_number(volumes: list[dict[str, Any
         devices=("/dev/sdb",),
     )
     assert [osd.fsid for osd in osds] == [OURS, OTHER]
-    assert lvm_list.of_cluster(osds, "") == []
+    assert lvm_list.filter_by_cluster(osds, "") == []
 
 
 RECORDED = {
@@ -153,8 +153,8 @@ def test_ceph_volume_is_asked_only_if_it_may_know_more(one: lsblk.Device, asked:
 def test_asking(monkeypatch: pytest.MonkeyPatch) -> None:
     text = json.dumps({"0": [OUR_VOLUME], "oops": []})
     errors: list[str] = []
-    monkeypatch.setattr(child, "output", lambda _command, _seconds: (0, text, ""))
-    assert [osd.uuid for osd in lvm_list.ask(1.0, errors)] == [OUR_OSD]
+    monkeypatch.setattr(child, "run_with_timeout", lambda _command, _seconds: (0, text, ""))
+    assert [osd.uuid for osd in lvm_list.list_osds(1.0, errors)] == [OUR_OSD]
     assert len(errors) == 1
 
 
@@ -192,7 +192,7 @@ def test_a_failure_is_an_error_of_the_host(
             raise answer
         return answer
 
-    monkeypatch.setattr(child, "output", output)
+    monkeypatch.setattr(child, "run_with_timeout", output)
     errors: list[str] = []
-    assert lvm_list.ask(1.0, errors) == []
+    assert lvm_list.list_osds(1.0, errors) == []
     assert len(errors) == 1

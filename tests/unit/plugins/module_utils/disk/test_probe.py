@@ -66,7 +66,7 @@ def test_known_signatures(
     expected: probe.Content,
 ) -> None:
     answers(monkeypatch, blkid, wipefs)
-    assert probe.look(str(disk(tmp_path))) == expected
+    assert probe.read_signatures(str(disk(tmp_path))) == expected
 
 
 def disk(folder: Path, *written: tuple[int, bytes]) -> Path:
@@ -92,7 +92,7 @@ def test_data_that_no_program_knows_is_not_blank(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, position: int, expected: str
 ) -> None:
     answers(monkeypatch, (2, "", ""), listed())
-    assert probe.look(str(disk(tmp_path, (position, b"x")))).filesystem == expected
+    assert probe.read_signatures(str(disk(tmp_path, (position, b"x")))).filesystem == expected
 
 
 @pytest.mark.parametrize(
@@ -104,7 +104,7 @@ def test_a_program_that_fails_is_not_a_blank_device(
 ) -> None:
     answers(monkeypatch, blkid, wipefs)
     with pytest.raises(OSError, match="cannot open"):
-        probe.look("/dev/sdb")
+        probe.read_signatures("/dev/sdb")
 
 
 def test_an_end_that_cannot_be_read_is_not_blank(
@@ -112,9 +112,9 @@ def test_an_end_that_cannot_be_read_is_not_blank(
 ) -> None:
     """In this case wipefs 2.38 and blkid report that nothing is there. They end with 0 and 2."""
     answers(monkeypatch, (2, "", ""), listed())
-    monkeypatch.setattr(device_head, "read_end", broken)
+    monkeypatch.setattr(device_head, "check_end_readable", broken)
     with pytest.raises(OSError, match="Input/output error"):
-        probe.look(str(disk(tmp_path)))
+        probe.read_signatures(str(disk(tmp_path)))
 
 
 def broken(_path: str) -> None:
@@ -128,7 +128,7 @@ def test_a_mark_at_the_end_alone_is_found_by_the_real_programs(tmp_path: Path, n
     os.truncate(path, 256 << 20)
     contents.AT_THE_END[name](path)
     assert device_head.is_zero(str(path))
-    assert name.split(maxsplit=1)[0] in probe.look(str(path)).signatures
+    assert name.split(maxsplit=1)[0] in probe.read_signatures(str(path)).signatures
 
 
 @pytest.mark.parametrize("name", ["filesystem", "partition table", "lvm", "raid", "zfs", "luks"])
@@ -137,4 +137,4 @@ def test_a_mark_at_the_beginning_is_found_by_the_real_programs(tmp_path: Path, n
     path.touch()
     os.truncate(path, 256 << 20)
     contents.HELD[name](path)
-    assert probe.look(str(path)).signatures
+    assert probe.read_signatures(str(path)).signatures

@@ -45,23 +45,27 @@ def test_other_output_is_an_error(text: str) -> None:
 
 
 def test_asking(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(child, "output", lambda _command, _seconds: (0, json.dumps({"0": OSD}), ""))
-    found = raw_list.ask("/dev/sdb", 1.0)
+    monkeypatch.setattr(
+        child, "run_with_timeout", lambda _command, _seconds: (0, json.dumps({"0": OSD}), "")
+    )
+    found = raw_list.find_osd("/dev/sdb", 1.0)
     assert found
     assert found.uuid == UUID
-    monkeypatch.setattr(child, "output", lambda _command, _seconds: (0, "{}", ""))
-    assert raw_list.ask("/dev/sdb", 1.0) is None
-    monkeypatch.setattr(child, "output", lambda _command, _seconds: (1, "", "x\nno such device\n"))
+    monkeypatch.setattr(child, "run_with_timeout", lambda _command, _seconds: (0, "{}", ""))
+    assert raw_list.find_osd("/dev/sdb", 1.0) is None
+    monkeypatch.setattr(
+        child, "run_with_timeout", lambda _command, _seconds: (1, "", "x\nno such device\n")
+    )
     with pytest.raises(raw_list.RawListError, match="no such device"):
-        raw_list.ask("/dev/sdb", 1.0)
+        raw_list.find_osd("/dev/sdb", 1.0)
 
 
 def test_a_missing_answer_does_not_mean_that_there_is_no_osd(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(child, "output", lambda _command, _seconds: (0, "", ""))
+    monkeypatch.setattr(child, "run_with_timeout", lambda _command, _seconds: (0, "", ""))
     with pytest.raises(raw_list.RawListError, match="it gave no answer"):
-        raw_list.ask("/dev/sdb", 1.0)
+        raw_list.find_osd("/dev/sdb", 1.0)
 
 
 def test_after_a_crash_all_devices_are_listed(
@@ -73,8 +77,8 @@ def test_after_a_crash_all_devices_are_listed(
         return (1, "", "IndexError") if command[-1] == "/dev/sdb" else (0, json.dumps(every), "")
 
     every = {"a": {**OSD, "device": "/dev/sdc", "osd_id": 9}, "b": OSD}
-    monkeypatch.setattr(child, "output", output)
-    found = raw_list.ask("/dev/sdb", 1.0)
+    monkeypatch.setattr(child, "run_with_timeout", output)
+    found = raw_list.find_osd("/dev/sdb", 1.0)
     assert found
     assert (found.id, found.device) == (0, "/dev/sdb")
 
@@ -84,6 +88,6 @@ def test_a_missing_or_hanging_program(monkeypatch: pytest.MonkeyPatch, failure: 
     def output(_command: list[str], _seconds: float) -> tuple[int, str, str]:
         raise failure
 
-    monkeypatch.setattr(child, "output", output)
+    monkeypatch.setattr(child, "run_with_timeout", output)
     with pytest.raises(raw_list.RawListError, match="raw list"):
-        raw_list.ask("/dev/sdb", 1.0)
+        raw_list.find_osd("/dev/sdb", 1.0)

@@ -27,11 +27,13 @@ def seen(**values: Any) -> blank.Look:
 
 
 def test_an_osd_of_the_cluster_is_cleared() -> None:
-    assert sanitize.judge(seen(), OURS) == sanitize.Verdict("/dev/by/link", "/dev/sdb", clear=True)
+    assert sanitize.decide_wipe(seen(), OURS) == sanitize.Verdict(
+        "/dev/by/link", "/dev/sdb", clear=True
+    )
 
 
 def test_a_blank_device_needs_no_clearing() -> None:
-    found = sanitize.judge(seen(label=None), OURS)
+    found = sanitize.decide_wipe(seen(label=None), OURS)
     assert (found.clear, found.refusal) == (False, "")
 
 
@@ -53,26 +55,26 @@ def test_a_blank_device_needs_no_clearing() -> None:
     ],
 )
 def test_any_other_device_is_refused_with_the_reason(values: dict[str, Any], text: str) -> None:
-    found = sanitize.judge(seen(**values), OURS)
+    found = sanitize.decide_wipe(seen(**values), OURS)
     assert not found.clear
     assert found.refusal.startswith(text.format(FSID))
 
 
 def test_another_clusters_osd_is_refused_with_both_fsids() -> None:
-    found = sanitize.judge(seen(), sanitize.Owner(OTHER))
+    found = sanitize.decide_wipe(seen(), sanitize.Owner(OTHER))
     assert found.refusal == f"it holds the OSD {UUID} of the cluster {FSID}, not of {OTHER}"
 
 
 def test_an_unfinished_osd_is_ours_if_we_created_its_uuid() -> None:
     nameless = bluestore_label.Label(osd_uuid=UUID, size=SIZE, description="main")
-    assert not sanitize.judge(seen(label=nameless), OURS).clear
-    assert sanitize.judge(seen(label=nameless), sanitize.Owner(FSID, frozenset([UUID]))).clear
+    assert not sanitize.decide_wipe(seen(label=nameless), OURS).clear
+    assert sanitize.decide_wipe(seen(label=nameless), sanitize.Owner(FSID, frozenset([UUID]))).clear
 
 
 def test_a_label_without_fsid_does_not_match_an_empty_fsid() -> None:
     """A DB device's label names no cluster, whoever owns it."""
     nameless = bluestore_label.Label(osd_uuid=UUID, size=SIZE, description="bluefs db")
-    found = sanitize.judge(seen(label=nameless), sanitize.Owner(""))
+    found = sanitize.decide_wipe(seen(label=nameless), sanitize.Owner(""))
     assert not found.clear
     assert "of no cluster" in found.refusal
 
@@ -160,7 +162,7 @@ def test_a_disk_that_another_program_uses_is_left_alone(
 
 def test_a_disk_with_a_running_osd_is_left_alone(disk: Path) -> None:
     before = disk.read_bytes()
-    running = device_lock.opened(str(disk))  # as the OSD would
+    running = device_lock.open_exclusively(str(disk))  # as the OSD would
     with pytest.raises(sanitize.HostError, match="an OSD runs on it, so it is left alone"):
         sanitize.clear(str(disk), OURS, QUICK)
     os.close(running)

@@ -20,9 +20,9 @@ def test_a_missing_database_gives_an_empty_record(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(udev, "DATABASE", tmp_path)
-    assert not udev.record("8:0").known
+    assert not udev.read_record("8:0").known
     (tmp_path / "b8:0").write_bytes(b"E:ID_MODEL=\xff\xfe\n")
-    assert udev.record("8:0").properties["ID_MODEL"] == r"\xff\xfe"
+    assert udev.read_record("8:0").properties["ID_MODEL"] == r"\xff\xfe"
 
 
 @pytest.mark.parametrize(
@@ -49,7 +49,7 @@ def test_the_most_stable_name_is_chosen(links: list[str], expected: str) -> None
 
 
 def test_a_name_that_two_devices_claim_is_not_stable() -> None:
-    unsafe = udev.contested([udev.Record(links=(WWN, ATA)), udev.Record(links=(WWN,))])
+    unsafe = udev.ambiguous_links([udev.Record(links=(WWN, ATA)), udev.Record(links=(WWN,))])
     assert unsafe == {WWN}
     assert udev.stable_name("/dev/sda", [WWN, ATA], unsafe) == ATA
 

@@ -88,7 +88,7 @@ def test_the_connection_is_found_above_sudo(proc: Path, connection: str, expecte
     )
     (proc / "net" / "route").write_text(ROUTE + "wg0 00000000 0 3 0 0 50 00000000\n" + lines)
 
-    assert addresses.reached(KNOWN) == expected
+    assert addresses.connection_address(KNOWN) == expected
 
 
 def test_a_host_without_ipv4_is_reached_at_its_ipv6_address(proc: Path) -> None:
@@ -98,12 +98,12 @@ def test_a_host_without_ipv4_is_reached_at_its_ipv6_address(proc: Path) -> None:
         f"{zero} 00 {zero} 00 fe80{zero[4:]} 00000400 00000001 00000000 00450003 eth0\n"
     )
 
-    assert addresses.reached(KNOWN[3:]) == "2001:db8::7"
+    assert addresses.connection_address(KNOWN[3:]) == "2001:db8::7"
     (proc / "net" / "ipv6_route").unlink()
-    assert addresses.reached(KNOWN[3:]) == ""
+    assert addresses.connection_address(KNOWN[3:]) == ""
 
 
 def test_a_hanging_resolver_costs_only_the_full_name(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(addresses.socket, "getfqdn", lambda: time.sleep(60))
     short = os.uname().nodename
-    assert addresses.names(0.1) == (short, short)
+    assert addresses.hostname_and_fqdn(0.1) == (short, short)

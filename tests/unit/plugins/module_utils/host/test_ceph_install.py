@@ -33,7 +33,7 @@ def test_without_it_a_daemons_program_gives_the_release(
     put(programs, "ceph", 'CEPH_GIT_NICE_VER = "Development"\n')
     put(programs, "ceph-mon", "")
     said = "ceph version 16.2.15 (618f) pacific (stable)\n"
-    monkeypatch.setattr(child, "output", lambda _command, _seconds: (0, said, ""))
+    monkeypatch.setattr(child, "run_with_timeout", lambda _command, _seconds: (0, said, ""))
     assert ceph_install.version([]) == "16.2.15"
 
 
@@ -52,14 +52,14 @@ def test_the_conf_names_the_cluster(tmp_path: Path, monkeypatch: pytest.MonkeyPa
         "ours": "nothing",
         "sections": {},
     }
-    assert ceph_install.conf(errors) == nothing
+    assert ceph_install.conf_facts(errors) == nothing
     conf.write_bytes(b"[global]\nfsid = x\nmon host = 10.0.0.1\nnote = \xff\n")
     named = {"fsid": "x", "mon_host": "10.0.0.1", "present": True}
     listed = {"fsid": "x", "mon_host": "10.0.0.1", "note": "\\xff"}
-    assert ceph_install.conf(errors) == {**nothing, **named, "sections": {"global": listed}}
+    assert ceph_install.conf_facts(errors) == {**nothing, **named, "sections": {"global": listed}}
     conf.write_text("[osd]\ncrush location = root=default host=a\n")
     place = {"crush_location": "root=default host=a"}
-    assert ceph_install.conf(errors) == {
+    assert ceph_install.conf_facts(errors) == {
         **nothing,
         **place,
         "present": True,
@@ -76,7 +76,7 @@ def test_the_result_says_how_much_of_the_conf_is_ours(
     own = "[global]\nfsid = x\nmon_host = v2:192.0.2.1:3300\n"
     for text, ours in ((own, "all"), (f"{own}note = 1\n", "lines"), (f"# x\n{own}", "nothing")):
         conf.write_text(text)
-        assert ceph_install.conf([])["ours"] == ours
+        assert ceph_install.conf_facts([])["ours"] == ours
 
 
 def test_secrets_in_the_conf_are_shown_as_digests(
@@ -86,7 +86,7 @@ def test_secrets_in_the_conf_are_shown_as_digests(
     monkeypatch.setattr(ceph_install, "CONF", conf)
     key = "AQ" + "a" * 38
     conf.write_text(f"[client.rgw]\nrgw keystone admin password = marker\nnote = {key}\nport = 1\n")
-    options = ceph_install.conf([])["sections"]["client.rgw"]
+    options = ceph_install.conf_facts([])["sections"]["client.rgw"]
     assert options["rgw_keystone_admin_password"] == owned.digest("marker")
     assert (options["note"], options["port"]) == (owned.digest(key), "1")
 
@@ -96,7 +96,7 @@ def test_an_unreadable_conf_is_not_a_missing_one(
 ) -> None:
     errors: list[str] = []
     monkeypatch.setattr(ceph_install, "CONF", tmp_path)
-    found = ceph_install.conf(errors)
+    found = ceph_install.conf_facts(errors)
     assert (found["present"], found["crush_location"]) == (True, None)
     assert errors == [f"{tmp_path}: Is a directory"]
 
@@ -107,6 +107,6 @@ def test_a_program_that_hangs_is_named(programs: Path, monkeypatch: pytest.Monke
 
     errors: list[str] = []
     put(programs, "ceph-osd", "")
-    monkeypatch.setattr(child, "output", output)
+    monkeypatch.setattr(child, "run_with_timeout", output)
     assert ceph_install.version(errors) == ""
     assert errors == ["version of Ceph: no answer within 5 s"]

@@ -44,7 +44,7 @@ class Firewalld:
 @pytest.fixture
 def firewalld(monkeypatch):
     found = Firewalld(LISTED)
-    monkeypatch.setattr(firewall, "runs", lambda: True)
+    monkeypatch.setattr(firewall, "is_running", lambda: True)
     monkeypatch.setattr(firewall.program, "run", found.run)
     return found
 
@@ -59,13 +59,13 @@ def test_only_active_zones_count():
 @pytest.mark.usefixtures("firewalld")
 def test_a_port_is_closed_if_one_zone_closes_it():
     asked = ["3300/tcp", "6789/tcp", "6800-7568/tcp"]
-    assert firewall.closed([], asked) == ["6789/tcp", "6800-7568/tcp"]
+    assert firewall.closed_ports([], asked) == ["6789/tcp", "6800-7568/tcp"]
     assert firewall.closed_ranges([]) == ["1-3299/tcp", "3301-6799/tcp", "6901-65535/tcp"]
 
 
 def test_services_and_adjacent_ranges_count_as_open(firewalld):
     firewalld.listed = "a (active)\n  services: http\n  ports: 6800-7000/tcp 7001-7568/tcp\n"
-    assert firewall.closed([], ["80/tcp", "81/tcp", "6800-7568/tcp"]) == ["81/tcp"]
+    assert firewall.closed_ports([], ["80/tcp", "81/tcp", "6800-7568/tcp"]) == ["81/tcp"]
 
 
 def test_a_zone_that_accepts_everything_has_no_closed_port(firewalld):
@@ -82,7 +82,7 @@ def test_closed_ports_are_opened_now_and_permanently(firewalld):
 
 
 def test_without_firewalld_nothing_is_asked(monkeypatch):
-    monkeypatch.setattr(firewall, "runs", lambda: False)
+    monkeypatch.setattr(firewall, "is_running", lambda: False)
     monkeypatch.setattr(firewall.program, "run", lambda *_: pytest.fail("asked"))
     assert firewall.closed_ranges([]) == []
 
@@ -92,7 +92,7 @@ def test_a_firewall_that_does_not_answer_is_reported(monkeypatch):
         raise firewall.managed_file.HostError("not finished after 20 s")
 
     errors = []
-    monkeypatch.setattr(firewall, "runs", lambda: True)
+    monkeypatch.setattr(firewall, "is_running", lambda: True)
     monkeypatch.setattr(firewall.program, "run", refuse)
     assert firewall.closed_ranges(errors) == []
     assert errors == ["firewalld: not finished after 20 s"]

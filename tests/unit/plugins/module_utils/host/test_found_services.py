@@ -20,7 +20,7 @@ UnitFileState=
 @pytest.fixture
 def answer(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list[tuple[int, str, str]]:
     given = [(0, SHOWN, "")]
-    monkeypatch.setattr(child, "output", lambda _command, _seconds: given[0])
+    monkeypatch.setattr(child, "run_with_timeout", lambda _command, _seconds: given[0])
     monkeypatch.setattr(records, "FOLDER", tmp_path)
     monkeypatch.setattr(found_services, "CRASH_KEYRING", tmp_path / "keyring")
     monkeypatch.setattr(found_services, "_has_program", lambda name: name == "logrotate")

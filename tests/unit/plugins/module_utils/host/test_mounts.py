@@ -35,6 +35,6 @@ def test_the_last_mount_on_a_folder_counts(folder: str, expected: bool) -> None:
 
 
 def test_mounts_on_a_folder_and_inside_it_are_found() -> None:
-    assert mounts.below("/var/lib/ceph/mon/") == ["/var/lib/ceph/mon"]
-    assert mounts.below("/var/lib/ceph/osd/ceph-4") == []
-    assert len(mounts.below("/var/lib/ceph")) == 4
+    assert mounts.mount_points_in("/var/lib/ceph/mon/") == ["/var/lib/ceph/mon"]
+    assert mounts.mount_points_in("/var/lib/ceph/osd/ceph-4") == []
+    assert len(mounts.mount_points_in("/var/lib/ceph")) == 4

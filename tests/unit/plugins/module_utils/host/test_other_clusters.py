@@ -46,7 +46,7 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
     monkeypatch.setattr(other_clusters, "ROOK", tmp_path / "rook")
     monkeypatch.setattr(other_clusters, "CONF", tmp_path / "etc/ceph.conf")
     monkeypatch.setattr(unit_states, "ETC", tmp_path / "units")
-    monkeypatch.setattr(unit_states, "active", made.running)
+    monkeypatch.setattr(unit_states, "active_names", made.running)
     return made
 
 

@@ -55,14 +55,14 @@ def rooks(**spec):
 
 
 def test_our_own_deployment_needs_no_adoption():
-    assert kubernetes_adoption.is_strange(rooks())
-    assert not kubernetes_adoption.is_strange(wanted())
+    assert kubernetes_adoption.is_unmanaged(rooks())
+    assert not kubernetes_adoption.is_unmanaged(wanted())
 
 
 def test_pods_that_match_the_manifest_are_not_changed():
     live = rooks()
     before = copy.deepcopy(live)
-    adopted = kubernetes_adoption.adopted(live, wanted(), "mon")
+    adopted = kubernetes_adoption.build_adopted_deployment(live, wanted(), "mon")
     assert live == before
     assert adopted["spec"] == live["spec"]
     assert adopted["metadata"]["labels"] == live["metadata"]["labels"]
@@ -72,11 +72,11 @@ def test_pods_that_match_the_manifest_are_not_changed():
     ours = wanted()["metadata"]["annotations"]
     assert {name: notes[name] for name in ours} == ours
     assert notes["banzaicloud.com/last-applied"] == "UEsDBA=="
-    assert not kubernetes_adoption.is_strange(adopted)
+    assert not kubernetes_adoption.is_unmanaged(adopted)
 
 
 def test_after_the_adoption_only_a_later_edit_is_reported():
-    adopted = kubernetes_adoption.adopted(rooks(), wanted(), "mon")
+    adopted = kubernetes_adoption.build_adopted_deployment(rooks(), wanted(), "mon")
     assert seen(adopted) == {"record": "r1", "drifted": []}
     adopted["spec"]["replicas"] = 0
     assert seen(adopted)["drifted"] == ["Deployment rook-ceph-mon-a was edited: spec.replicas"]
@@ -89,7 +89,7 @@ def seen(live, **spec):
         mons=kubernetes_identity.MonMap(),
         deployments=[live],
     )
-    (found,) = kubernetes_daemons.of_node(known, "node-1", first=False)
+    (found,) = kubernetes_daemons.list_on_node(known, "node-1", first=False)
     return {name: found[name] for name in ("record", "drifted")}
 
 
@@ -110,7 +110,7 @@ def seen(live, **spec):
 def test_a_difference_to_the_manifest_makes_new_pods_in_the_next_run(spec, named):
     asked = wanted(**spec)
     assert kubernetes_adoption.differences(rooks(), asked, "mon") == named
-    adopted = kubernetes_adoption.adopted(rooks(), asked, "mon")
+    adopted = kubernetes_adoption.build_adopted_deployment(rooks(), asked, "mon")
     assert adopted["spec"] == rooks()["spec"]
     assert seen(adopted, **spec)["record"] == f"r1.{kubernetes_daemons.STALE}"
 
@@ -123,7 +123,7 @@ def test_removed_resources_are_a_difference_and_other_spellings_are_not():
 
 
 def test_the_annotation_has_the_live_object():
-    adopted = kubernetes_adoption.adopted(rooks(), wanted(), "mon")
+    adopted = kubernetes_adoption.build_adopted_deployment(rooks(), wanted(), "mon")
     text = adopted["metadata"]["annotations"][kubernetes_cluster.APPLIED]
     assert json.loads(text)["spec"] == rooks()["spec"]
-    assert kubernetes_drift.edited(adopted) == []
+    assert kubernetes_drift.edited_paths(adopted) == []

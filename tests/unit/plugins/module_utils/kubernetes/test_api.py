@@ -26,7 +26,7 @@ current-context: a
 
 @pytest.mark.parametrize(("given", "limit"), [(None, (5.0, 20.0)), (3, 3)])
 def test_every_request_has_a_time_limit(given, limit):
-    asked = kubernetes_api.limited(lambda *words, **named: (words, named))
+    asked = kubernetes_api.with_timeout(lambda *words, **named: (words, named))
 
     assert asked("GET", "/x", body=1, _request_timeout=given) == (
         ("GET", "/x"),
@@ -59,7 +59,7 @@ def config_map(name="a", data=None, **metadata):
 
 def test_additions_of_others_stay_and_our_old_fields_are_removed(monkeypatch):
     before = config_map(data={"ours": "1", "once": "1"}, labels={"ours": "1", "once": "1"})
-    live = kubernetes_drift.marked(before)
+    live = kubernetes_drift.with_last_applied(before)
     live["data"] = {**live["data"], "theirs": "x"}
     live["metadata"]["labels"] = {**live["metadata"]["labels"], "theirs": "x"}
     server = api_server.connect(monkeypatch, live)

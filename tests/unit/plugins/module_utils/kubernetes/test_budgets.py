@@ -43,8 +43,8 @@ def test_while_a_domain_is_drained_the_others_are_protected():
         for name in ("node-2", "node-3")
     }
     names = [one["metadata"]["name"] for one in found]
-    assert all(map(kubernetes_budgets.is_of_osds, [*names, "rook-ceph-osd"]))
-    assert not kubernetes_budgets.is_of_osds("rook-ceph-mon-pdb")
+    assert all(map(kubernetes_budgets.is_osd_budget, [*names, "rook-ceph-osd"]))
+    assert not kubernetes_budgets.is_osd_budget("rook-ceph-mon-pdb")
 
 
 def test_a_budget_has_a_valid_name_for_any_domain():
@@ -61,7 +61,7 @@ def test_a_budget_has_a_valid_name_for_any_domain():
 
 
 def state(asked, live=None, now=NOON):
-    return kubernetes_budgets.state(CLUSTER, asked, "r1", live, now)
+    return kubernetes_budgets.drain_config_map(CLUSTER, asked, "r1", live, now)
 
 
 def test_the_start_of_a_drain_stays():
@@ -81,16 +81,16 @@ def test_the_start_of_a_drain_stays():
 
 def live(asked):
     made = kubernetes_budgets.budgets(CLUSTER, "policy/v1", asked)
-    return {one["metadata"]["name"]: kubernetes_drift.marked(one) for one in made}
+    return {one["metadata"]["name"]: kubernetes_drift.with_last_applied(one) for one in made}
 
 
 def test_the_state_of_budgets_is_reported():
-    found = kubernetes_budgets.told(state(DRAINED), live(DRAINED), NOON_SECONDS + 90)
+    found = kubernetes_budgets.report_state(state(DRAINED), live(DRAINED), NOON_SECONDS + 90)
     assert (found["name"], found["record"], found["drifted"]) == ("budgets", "r1", [])
     assert found["notes"] == {"draining": "node-1", "seconds": "90", "noout": "true"}
-    usual = kubernetes_budgets.told(state(USUAL), live(USUAL), NOON_SECONDS)
+    usual = kubernetes_budgets.report_state(state(USUAL), live(USUAL), NOON_SECONDS)
     assert usual["notes"] == {"draining": "", "seconds": "0", "noout": ""}
-    none = kubernetes_budgets.told(None, {}, NOON_SECONDS)
+    none = kubernetes_budgets.report_state(None, {}, NOON_SECONDS)
     assert (none["record"], none["active"], none["drifted"]) == ("", "", [])
 
 
@@ -98,7 +98,7 @@ def test_missing_or_edited_budgets_are_reported():
     held = live(DRAINED)
     held["rook-ceph-osd-host-node-2"]["spec"]["maxUnavailable"] = 5
     del held["rook-ceph-osd-host-node-3"]
-    assert kubernetes_budgets.told(state(DRAINED), held, NOON_SECONDS)["drifted"] == [
+    assert kubernetes_budgets.report_state(state(DRAINED), held, NOON_SECONDS)["drifted"] == [
         "PodDisruptionBudget rook-ceph-osd-host-node-2 was edited: spec.maxUnavailable",
         "PodDisruptionBudget rook-ceph-osd-host-node-3: missing",
     ]

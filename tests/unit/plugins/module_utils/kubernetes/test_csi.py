@@ -25,7 +25,7 @@ def cluster(**spec):
 
 
 def entry(**spec):
-    (found,) = json.loads(kubernetes_csi.entries(cluster(**spec), MONS))
+    (found,) = json.loads(kubernetes_csi.cluster_config_json(cluster(**spec), MONS))
     return found
 
 
@@ -36,7 +36,7 @@ def test_drivers_get_the_mons_of_the_namespace():
         "namespace": "rook-ceph",
         "cephFS": {},
     }
-    built = kubernetes_csi.config(cluster(), MONS, "r1")
+    built = kubernetes_csi.config_map(cluster(), MONS, "r1")
     assert built["metadata"]["name"] == "rook-ceph-csi-config"
     assert list(built["data"]) == ["csi-cluster-config-json"]
 
@@ -74,7 +74,7 @@ def test_users_have_rooks_names_and_secrets():
     names.append("client.csi-cephfs-node")
     assert tuple(kubernetes_identity.keyring_name(one) for one in names) == kubernetes_csi.SECRETS
     assert kubernetes_csi.secret_name("client.crash") == ""
-    assert kubernetes_csi.user("client.csi-rbd-node", "K") == {
+    assert kubernetes_csi.user_secret_data("client.csi-rbd-node", "K") == {
         "userID": "csi-rbd-node",
         "userKey": "K",
     }
@@ -91,15 +91,15 @@ def test_users_have_rooks_names_and_secrets():
     ],
 )
 def test_a_newer_user_of_rook_stays_in_its_secret(held, kept):
-    assert kubernetes_csi.is_held(held, "client.csi-rbd-node", "K") is kept
+    assert kubernetes_csi.secret_has_user(held, "client.csi-rbd-node", "K") is kept
 
 
 def told(live, secrets=kubernetes_csi.SECRETS, **spec):
-    return kubernetes_csi.told(cluster(**spec), MONS, live, secrets)
+    return kubernetes_csi.report_state(cluster(**spec), MONS, live, secrets)
 
 
 def test_the_state_of_the_objects_is_reported():
-    live = kubernetes_drift.marked(kubernetes_csi.config(cluster(), MONS, "r1"))
+    live = kubernetes_drift.with_last_applied(kubernetes_csi.config_map(cluster(), MONS, "r1"))
     found = told(live)
     assert (found["record"], found["drifted"], found["keyring"]) == ("r1", [], True)
     assert (found["active"], found["enabled"]) == ("active", True)
@@ -109,11 +109,11 @@ def test_the_state_of_the_objects_is_reported():
 
 
 def test_other_mons_are_a_difference():
-    live = kubernetes_drift.marked(kubernetes_csi.config(cluster(), MONS[:1], "r1"))
+    live = kubernetes_drift.with_last_applied(kubernetes_csi.config_map(cluster(), MONS[:1], "r1"))
     assert told(live)["drifted"] == [
         "ConfigMap rook-ceph-csi-config differs: .data.csi-cluster-config-json"
     ]
-    rooks = kubernetes_csi.config(cluster(), MONS[:1])
+    rooks = kubernetes_csi.config_map(cluster(), MONS[:1])
     assert told(rooks)["drifted"] == []
 
 
@@ -123,16 +123,16 @@ def test_entries_that_rook_made_for_parts_of_pools_stay_and_get_the_new_mons():
     held = [{"clusterID": "rook-ceph", "monitors": []}, {**part, "monitors": ["old"]}, other]
     live = {"metadata": {}, "data": {kubernetes_csi.KEY: json.dumps(held)}}
 
-    built = kubernetes_csi.config(cluster(), MONS, "r1", live)
+    built = kubernetes_csi.config_map(cluster(), MONS, "r1", live)
     own, *others = json.loads(built["data"][kubernetes_csi.KEY])
     assert (own["clusterID"], own["monitors"]) == ("rook-ceph", MONS)
     assert others == [{**part, "monitors": MONS}, other]
-    assert told(kubernetes_drift.marked(built))["drifted"] == []
+    assert told(kubernetes_drift.with_last_applied(built))["drifted"] == []
 
 
 @pytest.mark.parametrize("text", ["", "no JSON", "{}", "[1]"])
 def test_a_broken_list_is_written_anew(text):
     live = {"metadata": {}, "data": {kubernetes_csi.KEY: text}}
-    assert kubernetes_csi.config(cluster(), MONS, "", live) == kubernetes_csi.config(
+    assert kubernetes_csi.config_map(cluster(), MONS, "", live) == kubernetes_csi.config_map(
         cluster(), MONS
     )

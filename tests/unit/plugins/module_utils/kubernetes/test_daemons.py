@@ -48,14 +48,18 @@ MAP = kubernetes_identity.MonMap(
     highest=3,
 )
 KEYRINGS = frozenset(
-    {kubernetes_mon.KEYRING, kubernetes_identity.ADMIN_KEYRING, kubernetes_mgr.keyring("a")}
+    {
+        kubernetes_mon.KEYRING,
+        kubernetes_identity.ADMIN_KEYRING,
+        kubernetes_mgr.keyring_secret_name("a"),
+    }
 )
 
 
 def mon(name, node):
     daemon = {"type": "mon", "id": name, "record": "r1"}
     built = kubernetes_mon.deployment(CLUSTER, daemon, FSID, "10.96.0.1", node)
-    return kubernetes_drift.marked(built)
+    return kubernetes_drift.with_last_applied(built)
 
 
 def osd(number, node, made=""):
@@ -66,7 +70,7 @@ def osd(number, node, made=""):
 
 
 def service(name):
-    return kubernetes_drift.marked(kubernetes_mon.service(CLUSTER, name, "10.96.0.1"))
+    return kubernetes_drift.with_last_applied(kubernetes_mon.service(CLUSTER, name, "10.96.0.1"))
 
 
 def known(**given):
@@ -89,7 +93,7 @@ def only(found):
 
 
 def test_a_mon_as_we_made_it_needs_nothing():
-    one = only(kubernetes_daemons.of_node(known(), "node-1", first=False))
+    one = only(kubernetes_daemons.list_on_node(known(), "node-1", first=False))
     assert (one["type"], one["id"], one["active"], one["enabled"]) == ("mon", "a", "active", True)
     assert (one["record"], one["drifted"], one["keyring"]) == ("r1", [], True)
     assert (one["fsid"], one["monmap_epoch"]) == (FSID, 1)
@@ -97,14 +101,14 @@ def test_a_mon_as_we_made_it_needs_nothing():
 
 
 def test_a_mon_without_its_deployment_is_still_listed():
-    one = only(kubernetes_daemons.of_node(known(), "node-2", first=False))
+    one = only(kubernetes_daemons.list_on_node(known(), "node-2", first=False))
     assert (one["id"], one["data"], one["active"], one["record"]) == ("b", True, "inactive", "")
 
 
 def test_planned_mons_are_not_listed():
     fresh = kubernetes_identity.MonMap(mons=MAP.mons)
     found = known(mons=fresh, deployments=[])
-    assert kubernetes_daemons.of_node(found, "node-2", first=False) == []
+    assert kubernetes_daemons.list_on_node(found, "node-2", first=False) == []
 
 
 def test_a_mon_that_never_joined_has_epoch_0():
@@ -113,7 +117,7 @@ def test_a_mon_that_never_joined_has_epoch_0():
         mons=replace(MAP, highest=0),
         members=(member("a"),),
     )
-    one = only(kubernetes_daemons.of_node(seen, "node-2", first=False))
+    one = only(kubernetes_daemons.list_on_node(seen, "node-2", first=False))
     assert (one["id"], one["monmap_epoch"]) == ("b", 0)
 
 
@@ -139,7 +143,9 @@ def test_a_mon_without_a_deployment_is_listed_if_it_may_have_joined(highest, mem
         mons=replace(MAP, highest=highest),
         members=tuple(map(member, members)),
     )
-    assert [one["id"] for one in kubernetes_daemons.of_node(seen, "node-3", first=False)] == found
+    assert [
+        one["id"] for one in kubernetes_daemons.list_on_node(seen, "node-3", first=False)
+    ] == found
 
 
 @pytest.mark.parametrize(
@@ -152,14 +158,14 @@ def test_a_mon_without_a_deployment_is_listed_if_it_may_have_joined(highest, mem
 )
 def test_an_unrecorded_quorum_is_reported(highest, members, told):
     seen = known(mons=replace(MAP, highest=highest), members=tuple(map(member, members)))
-    assert only(kubernetes_daemons.of_node(seen, "node-1", first=False))["drifted"] == told
+    assert only(kubernetes_daemons.list_on_node(seen, "node-1", first=False))["drifted"] == told
 
 
 def test_planned_mons_of_a_deleted_cluster_are_listed():
     fresh = kubernetes_identity.MonMap(mons=MAP.mons)
     going = {**RAW, "metadata": {**RAW["metadata"], "deletionTimestamp": "2026-01-01T00:00:00Z"}}
     found = known(mons=fresh, deployments=[], cluster=kubernetes_cluster.parse(going))
-    one = only(kubernetes_daemons.of_node(found, "node-2", first=False))
+    one = only(kubernetes_daemons.list_on_node(found, "node-2", first=False))
     assert (one["id"], one["data"], one["active"]) == ("b", True, "inactive")
     assert (one["fsid"], one["monmap_epoch"]) == (FSID, 0)
 
@@ -168,7 +174,9 @@ def test_an_edit_by_hand_and_a_missing_service_are_reported():
     edited = mon("a", "node-1")
     edited["spec"]["replicas"] = 0
     one = only(
-        kubernetes_daemons.of_node(known(deployments=[edited], services={}), "node-1", first=False)
+        kubernetes_daemons.list_on_node(
+            known(deployments=[edited], services={}), "node-1", first=False
+        )
     )
     assert one["drifted"] == [
         "Deployment rook-ceph-mon-a was edited: spec.replicas",
@@ -179,7 +187,7 @@ def test_an_edit_by_hand_and_a_missing_service_are_reported():
 def test_another_image_in_the_manifest_is_a_change_of_the_description():
     newer = {**RAW, "spec": {"cephVersion": {"image": "quay.io/ceph/ceph:v21"}}}
     one = only(
-        kubernetes_daemons.of_node(
+        kubernetes_daemons.list_on_node(
             known(cluster=kubernetes_cluster.parse(newer)), "node-1", first=False
         )
     )
@@ -205,7 +213,7 @@ def test_rooks_own_deployments_are_recognised():
     found = known(deployments=[rooks])
     one = next(
         one
-        for one in kubernetes_daemons.of_node(found, "node-3", first=False)
+        for one in kubernetes_daemons.list_on_node(found, "node-3", first=False)
         if one["type"] == "osd"
     )
     assert (one["id"], one["osd_uuid"], one["fsid"]) == ("7", "u-7", FSID)
@@ -214,9 +222,11 @@ def test_rooks_own_deployments_are_recognised():
 
 def test_a_mgr_is_on_the_node_of_its_pod_or_else_on_the_planned_one():
     daemon = {"type": "mgr", "id": "a", "record": "r2"}
-    built = kubernetes_drift.marked(kubernetes_mgr.deployment(CLUSTER, daemon, FSID, "node-1"))
+    built = kubernetes_drift.with_last_applied(
+        kubernetes_mgr.deployment(CLUSTER, daemon, FSID, "node-1")
+    )
     services = {
-        one["metadata"]["name"]: kubernetes_drift.marked(one)
+        one["metadata"]["name"]: kubernetes_drift.with_last_applied(one)
         for one in kubernetes_mgr.services(CLUSTER)
     }
     pod = {
@@ -224,18 +234,18 @@ def test_a_mgr_is_on_the_node_of_its_pod_or_else_on_the_planned_one():
         "spec": {"nodeName": "node-2"},
     }
     moved = known(deployments=[built], pods=[pod], services=services)
-    kinds = [one["type"] for one in kubernetes_daemons.of_node(moved, "node-2", first=False)]
+    kinds = [one["type"] for one in kubernetes_daemons.list_on_node(moved, "node-2", first=False)]
     assert kinds == ["mgr", "mon"]
     left = {
         "metadata": {**pod["metadata"], "deletionTimestamp": "2026-01-01T00:00:00Z"},
         "spec": {"nodeName": "node-3"},
     }
     stuck = known(deployments=[built], pods=[left, pod], services=services)
-    assert [one["type"] for one in kubernetes_daemons.of_node(stuck, "node-3", first=False)] == [
-        "mon"
-    ]
+    assert [
+        one["type"] for one in kubernetes_daemons.list_on_node(stuck, "node-3", first=False)
+    ] == ["mon"]
     waiting = known(deployments=[built], services=services)
-    kinds = [one["type"] for one in kubernetes_daemons.of_node(waiting, "node-1", first=False)]
+    kinds = [one["type"] for one in kubernetes_daemons.list_on_node(waiting, "node-1", first=False)]
     assert kinds == ["mgr", "mon"]
 
 
@@ -254,20 +264,22 @@ def test_an_osd_that_needs_new_pods_waits_for_cephs_consent():
             "template": {"spec": {"containers": [{"name": "osd", "image": "ceph:20"}]}},
         },
     }
-    live = kubernetes_drift.marked(wanted)
+    live = kubernetes_drift.with_last_applied(wanted)
     live["spec"] = {
         **live["spec"],
         "template": {"spec": {"containers": [{"name": "osd", "image": "mine"}]}},
     }
     found = known(deployments=[live])
     one = next(
-        one for one in kubernetes_daemons.of_node(found, "", first=False) if one["type"] == "osd"
+        one
+        for one in kubernetes_daemons.list_on_node(found, "", first=False)
+        if one["type"] == "osd"
     )
     assert (one["record"], one["drifted"]) == ("abc.stale", [])
 
 
 def test_ids_of_former_mons_are_not_used_again():
-    assert kubernetes_daemons.put_aside(known()) == [{"type": "mon", "id": "d"}]
+    assert kubernetes_daemons.former_mons(known()) == [{"type": "mon", "id": "d"}]
 
 
 MANAGED = kubernetes_cluster.parse(
@@ -276,7 +288,9 @@ MANAGED = kubernetes_cluster.parse(
 
 
 def budget(kind):
-    return kubernetes_drift.marked(kubernetes_mon.disruption_budget(MANAGED, "policy/v1", kind, 1))
+    return kubernetes_drift.with_last_applied(
+        kubernetes_mon.disruption_budget(MANAGED, "policy/v1", kind, 1)
+    )
 
 
 def drifts(**given):
@@ -285,7 +299,7 @@ def drifts(**given):
     return [
         text
         for node in ("node-1", "node-2")
-        for one in kubernetes_daemons.of_node(found, node, first=False)
+        for one in kubernetes_daemons.list_on_node(found, node, first=False)
         for text in one["drifted"]
     ]
 
@@ -312,7 +326,8 @@ def test_shared_objects_are_not_reported_with_a_daemon_that_is_left_alone():
     alone["metadata"]["labels"][kubernetes_cluster.LEFT_ALONE] = ""
     found = known(deployments=[alone, mon("b", "node-2")], maps=frozenset())
     first, second = (
-        only(kubernetes_daemons.of_node(found, node, first=False)) for node in ("node-1", "node-2")
+        only(kubernetes_daemons.list_on_node(found, node, first=False))
+        for node in ("node-1", "node-2")
     )
     assert (first["left_alone"], first["drifted"]) == (True, [])
     assert second["left_alone"] is False
@@ -322,11 +337,11 @@ def test_shared_objects_are_not_reported_with_a_daemon_that_is_left_alone():
 def test_daemons_of_an_earlier_release_need_nothing():
     cluster = kubernetes_cluster.parse(released.CLUSTER)
     services = {
-        one["metadata"]["name"]: kubernetes_drift.marked(one)
+        one["metadata"]["name"]: kubernetes_drift.with_last_applied(one)
         for one in (kubernetes_mon.service(cluster, "a"), *kubernetes_mgr.services(cluster))
     }
     seen = known(cluster=cluster, deployments=released.deployments(), services=services)
-    found = kubernetes_daemons.of_node(seen, "node-1", first=True)
+    found = kubernetes_daemons.list_on_node(seen, "node-1", first=True)
     assert [(one["type"], one["record"], one["drifted"]) for one in found] == [
         ("mgr", "r1", []),
         ("mon", "r1", []),
@@ -348,16 +363,16 @@ def maintained(own):
 @pytest.mark.parametrize("own", [mon("a", "node-1"), osd(7, "node-4")])
 def test_a_daemon_under_maintenance_is_left_alone(own, turned):
     there = maintained(own)
-    node = kubernetes_cluster.pinned(own["spec"]["template"]["spec"])
+    node = kubernetes_cluster.pinned_node(own["spec"]["template"]["spec"])
     found = known(deployments=there[::-1] if turned else there)
-    one = only(kubernetes_daemons.of_node(found, node, first=False))
+    one = only(kubernetes_daemons.list_on_node(found, node, first=False))
     assert (one["left_alone"], one["record"]) == (True, "r1")
     assert one["running_seconds"] == -1.0
 
 
 def test_the_second_deployment_counts_if_the_first_is_missing():
     twin = maintained(mon("a", "node-1"))[1]
-    one = only(kubernetes_daemons.of_node(known(deployments=[twin]), "node-1", first=False))
+    one = only(kubernetes_daemons.list_on_node(known(deployments=[twin]), "node-1", first=False))
     assert (one["id"], one["left_alone"]) == ("a", True)
 
 
@@ -366,7 +381,7 @@ def test_a_canary_of_rook_is_no_mon():
     canary["metadata"] |= {"name": "rook-ceph-mon-d-canary"}
     canary["metadata"]["labels"]["mon_canary"] = "true"
     found = known(deployments=[mon("a", "node-1"), canary])
-    assert only(kubernetes_daemons.of_node(found, "node-1", first=False))["id"] == "a"
+    assert only(kubernetes_daemons.list_on_node(found, "node-1", first=False))["id"] == "a"
 
 
 def running(began, container="mon", **metadata):
@@ -395,7 +410,7 @@ LATER = 1893553450.0  # 2030-01-02T03:04:10Z
 )
 def test_the_running_time_comes_from_the_container(pods, seconds):
     found = known(pods=pods, now=LATER, monmap_age=7.0)
-    one = only(kubernetes_daemons.of_node(found, "node-1", first=False))
+    one = only(kubernetes_daemons.list_on_node(found, "node-1", first=False))
     assert (one["running_seconds"], one["monmap_age"]) == (seconds, 7.0)
 
 
@@ -411,23 +426,25 @@ def test_the_running_time_comes_from_the_container(pods, seconds):
 )
 def test_a_running_mon_outside_the_quorum_is_probing(quorum, began, state):
     found = known(pods=[running(began)], now=LATER, quorum=quorum)
-    one = only(kubernetes_daemons.of_node(found, "node-1", first=False))
+    one = only(kubernetes_daemons.list_on_node(found, "node-1", first=False))
     assert one["mon_state"] == state
 
 
 def test_the_age_of_a_deployment_is_reported():
-    when = kubernetes_cluster.moment("2030-01-02T03:04:05Z")
+    when = kubernetes_cluster.parse_timestamp("2030-01-02T03:04:05Z")
     seen = known(deployments=[osd(7, "node-4", "2030-01-02T03:04:05Z")], now=when + 90)
-    one = only(kubernetes_daemons.of_node(seen, "node-4", first=False))
+    one = only(kubernetes_daemons.list_on_node(seen, "node-4", first=False))
     assert (one["id"], one["osd_uuid"], one["made_seconds"]) == ("7", "u-1", 90)
     untold = known(deployments=[osd(7, "node-4")], now=when)
-    assert only(kubernetes_daemons.of_node(untold, "node-4", first=False))["made_seconds"] == -1
+    assert (
+        only(kubernetes_daemons.list_on_node(untold, "node-4", first=False))["made_seconds"] == -1
+    )
 
 
 def test_osds_on_unreported_nodes_are_listed_separately():
     seen = known(deployments=[mon("a", "node-9"), osd(7, "node-1"), osd(8, "node-9")])
-    assert [one["id"] for one in kubernetes_daemons.stranded(seen, {"node-1"})] == ["8"]
-    assert kubernetes_daemons.stranded(seen, {"node-1", "node-9"}) == []
+    assert [one["id"] for one in kubernetes_daemons.osds_outside_nodes(seen, {"node-1"})] == ["8"]
+    assert kubernetes_daemons.osds_outside_nodes(seen, {"node-1", "node-9"}) == []
 
 
 def test_the_mons_folders_are_listed():
@@ -452,7 +469,7 @@ def test_the_mons_folders_are_listed():
 )
 def test_an_osd_needs_a_restart_when_its_node_gets_its_own_conf(override, record):
     seen = known(deployments=[osd(7, "node-4")], overrides=frozenset({override}))
-    assert only(kubernetes_daemons.of_node(seen, "node-4", first=False))["record"] == record
+    assert only(kubernetes_daemons.list_on_node(seen, "node-4", first=False))["record"] == record
 
 
 def with_memory(memory):
@@ -465,8 +482,8 @@ def test_an_equal_amount_in_another_form_changes_nothing(memory):
     daemon = {"type": "mon", "id": "a", "record": "r1"}
     live = kubernetes_mon.deployment(with_memory("4Gi"), daemon, FSID, "10.96.0.1", "node-1")
 
-    found = kubernetes_daemons.of_node(
-        known(cluster=with_memory(memory), deployments=[kubernetes_drift.marked(live)]),
+    found = kubernetes_daemons.list_on_node(
+        known(cluster=with_memory(memory), deployments=[kubernetes_drift.with_last_applied(live)]),
         "node-1",
         first=True,
     )
@@ -479,7 +496,7 @@ def test_an_equal_amount_in_another_form_changes_nothing(memory):
     [("4Gi", "6210e086b39f81fc"), ("4096Mi", "820527b56f591ade"), (4294967296, "46d315647a9e7e5d")],
 )
 def test_the_hash_of_an_earlier_release_stays_valid(memory, released):
-    assert kubernetes_pod.settings(with_memory(memory), "mon", held=released) == released
+    assert kubernetes_pod.settings_hash(with_memory(memory), "mon", held=released) == released
 
 
 KEY = f"sha256:{'ab' * 32}"
@@ -513,7 +530,7 @@ def activated(message, **metadata):
 )
 def test_an_osd_tells_by_a_digest_which_key_it_started_with(pods, digest):
     found = known(deployments=[osd(3, "node-1")], pods=pods)
-    *_, one = kubernetes_daemons.of_node(found, "node-1", first=False)
+    *_, one = kubernetes_daemons.list_on_node(found, "node-1", first=False)
     assert one["key_digest"] == digest
 
 
@@ -523,7 +540,7 @@ def test_the_daemons_of_an_object_are_reported_once_with_what_they_share():
     owner = {"kind": "CephFilesystem", "name": "files", "uid": "u-7", "staying": 1}
     daemon = {"type": "mds", "id": "files-a", "record": "r1", "object": owner}
     desired = kubernetes_desired.Daemons(cluster=cluster, fsid=FSID, node="node-1")
-    mds = kubernetes_drift.marked(desired.deployment(daemon))
+    mds = kubernetes_drift.with_last_applied(desired.deployment(daemon))
     pod = {"metadata": {"labels": mds["metadata"]["labels"]}, "spec": {"nodeName": "lost"}}
     (budget,) = desired.beside(daemon)
     given = {
@@ -534,10 +551,10 @@ def test_the_daemons_of_an_object_are_reported_once_with_what_they_share():
     }
     lacking, whole = known(**given), known(**given, budgets={"rook-ceph-mds-files": budget})
 
-    assert kubernetes_daemons.of_node(lacking, "node-2", first=False) == []
+    assert kubernetes_daemons.list_on_node(lacking, "node-2", first=False) == []
     there = known(**given, nodes=["lost"])
-    assert only(kubernetes_daemons.of_node(there, "lost", first=False))["id"] == "files-a"
-    found = only(kubernetes_daemons.of_node(lacking, "node-1", first=True))
+    assert only(kubernetes_daemons.list_on_node(there, "lost", first=False))["id"] == "files-a"
+    found = only(kubernetes_daemons.list_on_node(lacking, "node-1", first=True))
     assert (found["type"], found["id"], found["record"]) == ("mds", "files-a", "r1")
     assert found["drifted"] == ["PodDisruptionBudget rook-ceph-mds-files: missing"]
-    assert only(kubernetes_daemons.of_node(whole, "node-1", first=True))["drifted"] == []
+    assert only(kubernetes_daemons.list_on_node(whole, "node-1", first=True))["drifted"] == []

@@ -60,7 +60,7 @@ def told(monkeypatch: pytest.MonkeyPatch) -> list:
         found.append(kubernetes_discovery.config_map(node, namespace, devices))
         return ""
 
-    monkeypatch.setattr(kubernetes_discovery, "published", published)
+    monkeypatch.setattr(kubernetes_discovery, "publish_in_subprocess", published)
     return found
 
 
@@ -134,7 +134,7 @@ def test_an_unchanged_list_is_written_once(machine: Machine, told: list) -> None
 
 def test_a_failed_write_is_tried_again(machine: Machine, monkeypatch: pytest.MonkeyPatch) -> None:
     answers = ["the API server is gone", ""]
-    monkeypatch.setattr(kubernetes_discovery, "published", lambda *_: answers.pop(0))
+    monkeypatch.setattr(kubernetes_discovery, "publish_in_subprocess", lambda *_: answers.pop(0))
     discovery = kubernetes_discovery.Discovery("node-1", "rook-ceph")
     discovery.look()
     assert discovery.tell() == "the API server is gone"
@@ -160,7 +160,10 @@ def test_the_error_is_the_last_line_of_the_writer(monkeypatch: pytest.MonkeyPatc
         return subprocess.CompletedProcess(words, 1, "", "Traceback\ncreate ConfigMap: 403\n")
 
     monkeypatch.setattr(subprocess, "run", run)
-    assert kubernetes_discovery.published("node-1", "rook-ceph", []) == "create ConfigMap: 403"
+    assert (
+        kubernetes_discovery.publish_in_subprocess("node-1", "rook-ceph", [])
+        == "create ConfigMap: 403"
+    )
 
 
 @pytest.mark.parametrize(("there", "did"), [(None, "create"), ({}, "replace")])

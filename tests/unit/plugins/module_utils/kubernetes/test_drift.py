@@ -45,21 +45,21 @@ def test_a_difference_is_named_by_its_path(live, wanted, path):
 
 
 def test_an_edit_by_hand_is_noticed():
-    live = drift.marked(deployment(image="ceph:20"))
-    assert drift.edited(live) == []
+    live = drift.with_last_applied(deployment(image="ceph:20"))
+    assert drift.edited_paths(live) == []
     live["spec"]["replicas"] = 0
     live["metadata"]["labels"] = {"mon": "b"}
-    assert set(drift.edited(live)) == {".spec.replicas", ".metadata.labels.mon"}
+    assert set(drift.edited_paths(live)) == {".spec.replicas", ".metadata.labels.mon"}
 
 
 def test_objects_of_others_do_not_count_as_edited():
-    assert drift.edited(deployment(image="ceph:20")) == []
-    assert drift.applied(deployment(image="ceph:20")) is None
+    assert drift.edited_paths(deployment(image="ceph:20")) == []
+    assert drift.last_applied(deployment(image="ceph:20")) is None
 
 
 def test_a_field_that_is_no_longer_wanted_is_a_difference():
-    live = drift.marked(deployment(image="ceph:20", hostNetwork=True))
-    wanted = drift.marked(deployment(image="ceph:20"))
+    live = drift.with_last_applied(deployment(image="ceph:20", hostNetwork=True))
+    wanted = drift.with_last_applied(deployment(image="ceph:20"))
     (path,) = drift.differences(live, wanted)
     assert path == ".metadata.annotations.orchestrator.ceph.io/last-applied"
 
@@ -70,16 +70,16 @@ def test_annotations_have_no_values_of_secrets():
         "metadata": {"name": "rook-ceph-mon", "annotations": {"cephx-keyring": ""}},
         "data": {"mon-secret": "QVFB"},
     }
-    assert drift.marked(secret) == secret
+    assert drift.with_last_applied(secret) == secret
 
 
 def test_an_equal_amount_in_another_form_is_no_difference():
     def limited(memory):
         return deployment(containers=[{"resources": {"limits": {"memory": memory}}}])
 
-    live = drift.marked(limited("4Gi"))
+    live = drift.with_last_applied(limited("4Gi"))
 
-    assert drift.unlike(live, limited("4096Mi")) == []
-    assert drift.unlike(live, limited("2Gi")) == [
+    assert drift.paths_to_update(live, limited("4096Mi")) == []
+    assert drift.paths_to_update(live, limited("2Gi")) == [
         ".spec.template.spec.containers[0].resources.limits.memory"
     ]

@@ -15,6 +15,6 @@ def test_older_images_know_only_aes(version, expected):
 
 
 def test_they_get_two_different_keys_of_that_type():
-    offer = keyring.offer("", "", only_aes=True)
+    offer = keyring.generate_identity("", "", only_aes=True)
     keys = {offer["mon_key"], offer["admin_key"]}
     assert [cephx_keys.type_of(key) for key in keys] == ["aes", "aes"]

@@ -12,7 +12,7 @@ from tests.fakes.deployments import FSID, cluster, mon
 
 
 def test_the_identity_is_rooks_secrets():
-    first, mons, admin = kubernetes_identity.identity(cluster(), FSID, "MONKEY", "ADMINKEY")
+    first, mons, admin = kubernetes_identity.identity_secrets(cluster(), FSID, "MONKEY", "ADMINKEY")
     assert [one["metadata"]["name"] for one in (first, mons, admin)] == [
         "rook-ceph-mon",
         "rook-ceph-mons-keyring",
@@ -22,7 +22,7 @@ def test_the_identity_is_rooks_secrets():
     assert first["metadata"]["finalizers"] == ["ceph.rook.io/disaster-protection"]
     assert set(first["data"]) == {"fsid", "mon-secret", "ceph-username", "ceph-secret"}
     assert mons["metadata"]["annotations"] == {"cephx-keyring": ""}
-    assert "[mon.]" in kubernetes_identity.values(mons)["keyring"]
+    assert "[mon.]" in kubernetes_identity.secret_values(mons)["keyring"]
     held = kubernetes_identity.read_identity(first)
     assert (held.fsid, held.mon_key, held.admin_key) == (FSID, "MONKEY", "ADMINKEY")
     assert "MONKEY" not in repr(held)
@@ -83,7 +83,7 @@ def test_an_older_import_has_the_user_in_another_secret(monkeypatch, tmp_path, u
             "ConfigMap/rook-ceph-mon-endpoints": {"data": {"data": "a=10.9.0.1:3300"}},
         }
     )
-    held, _mons = kubernetes_client_conf.from_secrets(stored)
+    held, _mons = kubernetes_client_conf.load_and_write_conf(stored)
     assert (held.user, held.user_key, held.admin_key) == ("client.healthchecker", "K", "")
     assert (tmp_path / "own" / "keyring").read_text().startswith("[client.healthchecker]")
 
@@ -101,26 +101,26 @@ def test_the_key_in_the_first_secret_comes_first():
 
 
 def test_rooks_map_of_mons_is_read_and_written():
-    found = kubernetes_identity.read_map(ROOKS_MAP)
+    found = kubernetes_identity.parse_mon_map(ROOKS_MAP)
     assert found.formed
     assert found.mons["a"].node == "node-1"
     assert found.mons["a"].addrs == "[v2:10.0.0.1:3300,v1:10.0.0.1:6789]"
     assert found.mons["b"].addrs == "[v2:[fd00::2]:3300]"
     assert kubernetes_identity.mon_host(found) == "[v2:10.0.0.1:3300,v1:10.0.0.1:6789]"
-    written = kubernetes_identity.endpoints(cluster(), found)
-    assert kubernetes_identity.read_map(written["data"]) == found
+    written = kubernetes_identity.endpoints_config_map(cluster(), found)
+    assert kubernetes_identity.parse_mon_map(written["data"]) == found
 
 
 def test_a_new_namespace_never_had_a_quorum():
-    assert not kubernetes_identity.read_map(None).formed
-    assert not kubernetes_identity.read_map({"maxMonId": "-1"}).formed
+    assert not kubernetes_identity.parse_mon_map(None).formed
+    assert not kubernetes_identity.parse_mon_map({"maxMonId": "-1"}).formed
 
 
 def test_the_order_of_rooks_lists_does_not_matter():
     one = {"mon_host": "[v2:1.1.1.1:3300,v1:1.1.1.1:6789],[v2:2.2.2.2:3300]"}
     other = {"mon_host": "[v2:2.2.2.2:3300],[v2:1.1.1.1:3300,v1:1.1.1.1:6789]"}
-    assert kubernetes_identity.same_config(one, other)
-    assert not kubernetes_identity.same_config(one, {"mon_host": "[v2:2.2.2.2:3300]"})
+    assert kubernetes_identity.has_same_mons(one, other)
+    assert not kubernetes_identity.has_same_mons(one, {"mon_host": "[v2:2.2.2.2:3300]"})
 
 
 @pytest.mark.parametrize(
@@ -138,15 +138,15 @@ def test_keyrings_have_rooks_names(entity, name):
 
 
 def test_a_lost_map_is_rebuilt_from_the_mons_deployments():
-    kept = kubernetes_identity.recovered([mon(), {**mon(), "metadata": {"labels": {}}}])
+    kept = kubernetes_identity.recover_mon_map([mon(), {**mon(), "metadata": {"labels": {}}}])
     assert kept.mons.keys() == {"a"}
     assert kept.mons["a"] == kubernetes_identity.Mon(
         name="a", address="10.96.0.11", port=6789, node="node-1"
     )
     assert (kept.highest, kept.formed) == (0, True)
     only_new = mon(network={"connections": {"requireMsgr2": True}})
-    assert kubernetes_identity.recovered([only_new]).mons["a"].port == 3300
-    assert not kubernetes_identity.recovered([]).formed
+    assert kubernetes_identity.recover_mon_map([only_new]).mons["a"].port == 3300
+    assert not kubernetes_identity.recover_mon_map([]).formed
 
 
 def test_rooks_tools_find_the_configuration_at_rooks_path(monkeypatch, tmp_path):

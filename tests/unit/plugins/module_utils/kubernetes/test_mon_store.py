@@ -168,10 +168,15 @@ def test_a_refusal_is_reported_even_while_the_step_is_repeated() -> None:
     ended = {"terminated": {"exitCode": kubernetes_mon.REFUSED, "message": "why\n"}}
     failed = {"terminated": {"exitCode": 1, "message": "a passing fault"}}
     again = {"waiting": {"reason": "CrashLoopBackOff"}}
-    assert kubernetes_desired.refusals([pod(state=ended)]) == ["pod: why"]
-    assert kubernetes_desired.refusals([pod(state=again, lastState=ended)]) == ["pod: why"]
+    assert kubernetes_desired.permanent_init_errors([pod(state=ended)]) == ["pod: why"]
+    assert kubernetes_desired.permanent_init_errors([pod(state=again, lastState=ended)]) == [
+        "pod: why"
+    ]
     assert (
-        kubernetes_desired.refusals([pod(state=failed), pod(state=again), {"metadata": {}}]) == []
+        kubernetes_desired.permanent_init_errors(
+            [pod(state=failed), pod(state=again), {"metadata": {}}]
+        )
+        == []
     )
 
 
@@ -188,5 +193,5 @@ def test_a_refusal_is_reported_even_while_the_step_is_repeated() -> None:
 )
 def test_the_wait_for_a_new_mon_ends_after_its_steps_or_a_refusal(status, begun) -> None:
     found = {"metadata": {"name": "pod"}, "status": status}
-    assert kubernetes_desired.begun([found]) is begun
-    assert not kubernetes_desired.begun([])
+    assert kubernetes_desired.has_finished_init([found]) is begun
+    assert not kubernetes_desired.has_finished_init([])

@@ -24,7 +24,7 @@ def cluster(**spec):
 
 
 def made(record="r", **spec):
-    found = [kubernetes_drift.marked(one) for one in monitors(record, **spec)]
+    found = [kubernetes_drift.with_last_applied(one) for one in monitors(record, **spec)]
     return {one["metadata"]["name"]: one for one in found}
 
 
@@ -83,7 +83,7 @@ def test_the_manifest_sets_interval_and_labels():
 
 
 def told(live, **spec):
-    return kubernetes_monitors.told(cluster(**spec), live)
+    return kubernetes_monitors.report_state(cluster(**spec), live)
 
 
 def test_without_this_kind_the_service_is_not_installed():

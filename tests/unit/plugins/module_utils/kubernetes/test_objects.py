@@ -203,14 +203,14 @@ def test_the_placement_of_a_type_replaces_that_of_all_except_tolerations():
 
 @pytest.mark.parametrize("kind", ["mon", "mgr", "osd"])
 def test_settings_that_affect_pods_change_the_hash(kind):
-    plain = kubernetes_pod.settings(cluster(), kind)
-    assert kubernetes_pod.settings(cluster(), kind) == plain
+    plain = kubernetes_pod.settings_hash(cluster(), kind)
+    assert kubernetes_pod.settings_hash(cluster(), kind) == plain
     other = cluster(cephVersion={"image": "quay.io/ceph/ceph:v21"})
-    assert kubernetes_pod.settings(other, kind) != plain
+    assert kubernetes_pod.settings_hash(other, kind) != plain
     placed = cluster(placement={kind: {"tolerations": [{"key": "x"}]}})
-    assert kubernetes_pod.settings(placed, kind) != plain
+    assert kubernetes_pod.settings_hash(placed, kind) != plain
     unrelated = cluster(storage={"useAllNodes": True})
-    assert kubernetes_pod.settings(unrelated, kind) == plain
+    assert kubernetes_pod.settings_hash(unrelated, kind) == plain
 
 
 @pytest.mark.parametrize(
@@ -218,7 +218,7 @@ def test_settings_that_affect_pods_change_the_hash(kind):
 )
 def test_a_budget_protects_the_quorum(count, managed, lost):
     spec = {"disruptionManagement": {"managePodBudgets": managed}}
-    found = kubernetes_mon.budget(cluster(**spec), "policy/v1", count)
+    found = kubernetes_mon.quorum_budget(cluster(**spec), "policy/v1", count)
     assert (found["spec"]["maxUnavailable"] if found else None) == lost
 
 
@@ -244,11 +244,11 @@ def test_logs_go_to_files_only_if_they_are_rotated():
 
 @pytest.mark.parametrize("kind", ["mon", "mgr", "osd"])
 def test_a_change_of_the_rotation_changes_the_hash(kind):
-    plain = kubernetes_pod.settings(cluster(), kind)
-    assert kubernetes_pod.settings(cluster(logCollector={"enabled": False}), kind) == plain
-    rotated = kubernetes_pod.settings(cluster(**LOGS), kind)
+    plain = kubernetes_pod.settings_hash(cluster(), kind)
+    assert kubernetes_pod.settings_hash(cluster(logCollector={"enabled": False}), kind) == plain
+    rotated = kubernetes_pod.settings_hash(cluster(**LOGS), kind)
     weekly = {"logCollector": {**LOGS["logCollector"], "periodicity": "weekly"}}
-    assert len({plain, rotated, kubernetes_pod.settings(cluster(**weekly), kind)}) == 3
+    assert len({plain, rotated, kubernetes_pod.settings_hash(cluster(**weekly), kind)}) == 3
 
 
 def test_the_operators_settings_affect_the_objects():
@@ -258,7 +258,7 @@ def test_the_operators_settings_affect_the_objects():
     daemon = {"type": "mon", "id": "a", "record": "r1"}
     built = kubernetes_mon.deployment(known, daemon, FSID, "10.96.0.11", "m-1")
     assert pod(built)["nodeSelector"] == {"example.com/machine": "m-1"}
-    assert kubernetes_cluster.pinned(pod(built)) == "m-1"
+    assert kubernetes_cluster.pinned_node(pod(built)) == "m-1"
     (apart,) = pod(built)["affinity"]["podAntiAffinity"].popitem()[1]
     assert apart["topologyKey"] == "example.com/machine"
     assert built["spec"]["revisionHistoryLimit"] == 3

@@ -16,7 +16,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     pod as kubernetes_pod,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.osd import location
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.osd import (
+    parse_crush_location,
+)
 
 from orchestrator.model import kube_names
 from tests.fakes.deployments import FSID, cluster, mon, osd, pod
@@ -99,17 +101,17 @@ def test_resources_of_a_device_class_come_first():
 
 
 def test_node_names_of_any_length_keep_to_rooks_rule():
-    assert kubernetes_cluster.named("rook-ceph-osd-{}-status", "node-1") == (
+    assert kubernetes_cluster.object_name("rook-ceph-osd-{}-status", "node-1") == (
         "rook-ceph-osd-node-1-status"
     )
-    name = kubernetes_cluster.named("rook-ceph-osd-{}-status", "n" * 60)
+    name = kubernetes_cluster.object_name("rook-ceph-osd-{}-status", "n" * 60)
     assert name == "rook-ceph-osd-fb886b452111b2edc8985b277de18e68-status"
 
 
 @pytest.mark.parametrize("node", ["Server1", "rack_1", "a.-b", "a-"])
 def test_invalid_node_names_are_hashed_like_long_ones(node):
     hashed = hashlib.sha256(node.encode()).hexdigest()[:32]
-    assert kubernetes_cluster.named("local-device-{}", node) == f"local-device-{hashed}"
+    assert kubernetes_cluster.object_name("local-device-{}", node) == f"local-device-{hashed}"
     assert kube_names.object_name("local-device-{}", node) == f"local-device-{hashed}"
     assert kube_names.job_name("prepare-{}", node) == f"prepare-{hashed}"
 
@@ -165,9 +167,9 @@ def test_an_osd_that_flaps_may_pause():
     assert container["command"][:2] == ["sh", "-c"]
     assert {"name": "FLAPPING_SECONDS", "value": "7200"} in container["env"]
     assert pod(osd())["containers"][0]["command"] == ["ceph-osd"]
-    plain = kubernetes_pod.settings(cluster(), "osd")
-    assert kubernetes_pod.settings(cluster(**FLAPPING), "osd") != plain
-    assert kubernetes_pod.settings(cluster(**FLAPPING), "mon") == kubernetes_pod.settings(
+    plain = kubernetes_pod.settings_hash(cluster(), "osd")
+    assert kubernetes_pod.settings_hash(cluster(**FLAPPING), "osd") != plain
+    assert kubernetes_pod.settings_hash(cluster(**FLAPPING), "mon") == kubernetes_pod.settings_hash(
         cluster(), "mon"
     )
 
@@ -205,17 +207,17 @@ def test_only_osds_get_the_variables_of_rooks_configmap():
 
 
 def test_osds_of_a_node_may_have_their_own_conf():
-    own = kubernetes_pod.conf_map("node-1", {"rook-config-override-node-1"})
+    own = kubernetes_pod.conf_map_name("node-1", {"rook-config-override-node-1"})
     daemon = {"type": "osd", "id": "3", "osd_uuid": "u-3", "before_start": [], "conf_map": own}
     built = kubernetes_osd.deployment(cluster(), daemon, FSID, "node-1", {})
-    assert kubernetes_pod.mounted_conf(pod(built)) == "rook-config-override-node-1"
-    assert kubernetes_pod.mounted_conf(pod(osd())) == "rook-config-override"
-    assert kubernetes_pod.conf_map("node-2", {own}) == "rook-config-override"
+    assert kubernetes_pod.mounted_conf_map_name(pod(built)) == "rook-config-override-node-1"
+    assert kubernetes_pod.mounted_conf_map_name(pod(osd())) == "rook-config-override"
+    assert kubernetes_pod.conf_map_name("node-2", {own}) == "rook-config-override"
     plain = {"volumes": [{"name": "rook-config-override", "configMap": {"name": "other"}}]}
-    assert kubernetes_pod.mounted_conf(plain) == "other"
-    assert kubernetes_pod.mounted_conf({}) == ""
+    assert kubernetes_pod.mounted_conf_map_name(plain) == "other"
+    assert kubernetes_pod.mounted_conf_map_name({}) == ""
 
 
 def test_commas_and_semicolons_separate_the_levels_of_a_location():
-    levels = location({"crush_location": "root=default,rack=r; host=a"})
+    levels = parse_crush_location({"crush_location": "root=default,rack=r; host=a"})
     assert levels == {"root": "default", "rack": "r", "host": "a"}

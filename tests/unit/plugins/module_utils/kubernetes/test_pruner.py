@@ -19,7 +19,7 @@ def cluster(**spec):
 
 
 def job(version="batch/v1", **spec):
-    return kubernetes_pruner.job(cluster(**spec), version, "r")
+    return kubernetes_pruner.cron_job(cluster(**spec), version, "r")
 
 
 def pod(made):
@@ -66,13 +66,13 @@ def test_it_has_the_daemons_tolerations_and_network():
 
 
 def told(live, **spec):
-    return kubernetes_pruner.told(cluster(**spec), live)
+    return kubernetes_pruner.report_state(cluster(**spec), live)
 
 
 def test_a_matching_cronjob_has_no_drift():
-    found = told(kubernetes_drift.marked(job()))
+    found = told(kubernetes_drift.with_last_applied(job()))
     assert (found["record"], found["active"], found["drifted"]) == ("r", "active", [])
-    assert told(kubernetes_drift.marked(job("batch/v1beta1")))["drifted"] == []
+    assert told(kubernetes_drift.with_last_applied(job("batch/v1beta1")))["drifted"] == []
     assert told(None)["record"] == ""
 
 
@@ -80,11 +80,11 @@ def test_a_matching_cronjob_has_no_drift():
     "spec", [{"crashCollector": {"daysToRetain": 7}}, {"cephVersion": {"image": "ceph:21"}}]
 )
 def test_a_changed_manifest_is_reported(spec):
-    (text,) = told(kubernetes_drift.marked(job()), **spec)["drifted"]
+    (text,) = told(kubernetes_drift.with_last_applied(job()), **spec)["drifted"]
     assert text.startswith("CronJob rook-ceph-crashcollector-pruner differs: spec.jobTemplate")
 
 
 def test_a_cronjob_that_is_left_alone_has_no_drift():
-    live = kubernetes_drift.marked(job())
+    live = kubernetes_drift.with_last_applied(job())
     live["metadata"]["labels"]["ceph.rook.io/do-not-reconcile"] = "true"
     assert told(live, crashCollector={"daysToRetain": 7})["drifted"] == []

@@ -25,19 +25,19 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 )
 def test_a_quantity_is_a_number_and_has_one_short_text(text, number, short):
     assert quantities.quantity(text) == number
-    assert quantities.shortest(text) == short
+    assert quantities.shortest_form(text) == short
 
 
 @pytest.mark.parametrize("text", ["ceph:20", "", "4Zi", "1.2.3"])
 def test_other_texts_are_no_quantities(text):
     assert quantities.quantity(text) is None
-    assert quantities.shortest(text) == text
+    assert quantities.shortest_form(text) == text
 
 
 def test_only_limits_and_requests_are_shortened():
     given = {"args": ["1000m"], "resources": {"limits": {"cpu": "1000m"}, "claims": []}}
 
-    assert quantities.plain(given) == {
+    assert quantities.normalize_resources(given) == {
         "args": ["1000m"],
         "resources": {"limits": {"cpu": "1"}, "claims": []},
     }

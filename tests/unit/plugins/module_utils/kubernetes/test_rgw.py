@@ -92,8 +92,8 @@ def test_options_of_the_manifest_replace_ours():
 )
 def test_both_forms_of_a_certificate_are_served(data, key, files):
     wanted = gateways(port=0, secure_port=443, certificate="web")
-    assert kubernetes_rgw.certificate(wanted) == "web"
-    found = kubernetes_rgw.certified(wanted, {"data": data})
+    assert kubernetes_rgw.certificate_secret_name(wanted) == "web"
+    found = kubernetes_rgw.with_certificate_type(wanted, {"data": data})
     start = "beast ssl_port=443 ssl_certificate=/etc/ceph/private/rgw-cert.pem"
     assert frontends(found) == [start + key]
     volumes = {one["name"]: one for one in pod(found)["volumes"]}
@@ -108,7 +108,7 @@ def test_both_forms_of_a_certificate_are_served(data, key, files):
 def test_a_missing_certificate_is_named(secret, state):
     wanted = gateways(secure_port=443, certificate="web")
     with pytest.raises(HostError, match=rf"rgw\.my\.store\.a: the Secret web of .* {state}"):
-        kubernetes_rgw.certified(wanted, secret)
+        kubernetes_rgw.with_certificate_type(wanted, secret)
 
 
 def test_probes_follow_the_manifest_and_never_restart_a_busy_gateway():

@@ -172,10 +172,10 @@ def test_services_lead_to_the_same_places() -> None:
 
 def test_secrets_and_maps_have_the_same_keys() -> None:
     mons = kubernetes_identity.MonMap()
-    user = kubernetes_csi.user("client.csi-rbd-node.1", "k")
+    user = kubernetes_csi.user_secret_data("client.csi-rbd-node.1", "k")
     secrets = [
-        *kubernetes_identity.identity(CLUSTER, "f", "m", "a"),
-        kubernetes_identity.config(CLUSTER, mons),
+        *kubernetes_identity.identity_secrets(CLUSTER, "f", "m", "a"),
+        kubernetes_identity.mon_host_secret(CLUSTER, mons),
         kubernetes_identity.secret(CLUSTER, "rook-csi-rbd-node", user),
     ]
     assert {
@@ -183,9 +183,9 @@ def test_secrets_and_maps_have_the_same_keys() -> None:
         for one in secrets
     } == ROOKS["secrets"]
     maps = [
-        kubernetes_identity.endpoints(CLUSTER, mons),
-        kubernetes_identity.override(CLUSTER),
-        kubernetes_csi.config(CLUSTER, []),
+        kubernetes_identity.endpoints_config_map(CLUSTER, mons),
+        kubernetes_identity.override_config_map(CLUSTER),
+        kubernetes_csi.config_map(CLUSTER, []),
     ]
     assert {one["metadata"]["name"]: sorted(one["data"]) for one in maps} == ROOKS["config_maps"]
 
@@ -246,7 +246,7 @@ LIVE = json.loads(Path(released.__file__).with_name("rook_deployments.json").rea
 def test_rooks_pods_are_adopted_without_a_restart_and_rook_finds_its_deployment_again(name):
     live, kind = LIVE[name], name.split("-")[2]
     assert kubernetes_adoption.differences(live, ours(name), kind) == []
-    adopted = kubernetes_adoption.adopted(live, ours(name), kind)
+    adopted = kubernetes_adoption.build_adopted_deployment(live, ours(name), kind)
     assert adopted["spec"] == live["spec"]
     assert adopted["metadata"]["labels"] == live["metadata"]["labels"]
     assert adopted["metadata"]["annotations"].items() > live["metadata"]["annotations"].items()

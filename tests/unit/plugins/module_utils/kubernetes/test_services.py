@@ -36,10 +36,10 @@ def test_a_newer_release_alone_makes_no_new_pods():
     there = {("Deployment", one["metadata"]["name"]): one for one in released.deployments()}
     held = kubernetes_cluster.parse(released.CLUSTER)
     services = {
-        ("Service", one["metadata"]["name"]): kubernetes_drift.marked(one)
+        ("Service", one["metadata"]["name"]): kubernetes_drift.with_last_applied(one)
         for one in kubernetes_services.services(held, "exporter")
     }
-    found = kubernetes_services.of_node(held, "node-1", {**there, **services}, KEYRINGS)
+    found = kubernetes_services.report_for_node(held, "node-1", {**there, **services}, KEYRINGS)
     assert [(one["name"], one["drifted"]) for one in found] == [("crash", []), ("exporter", [])]
 
 
@@ -140,11 +140,14 @@ def test_a_long_node_name_becomes_rooks_hash():
 
 
 def live(*objects):
-    return {(one["kind"], one["metadata"]["name"]): kubernetes_drift.marked(one) for one in objects}
+    return {
+        (one["kind"], one["metadata"]["name"]): kubernetes_drift.with_last_applied(one)
+        for one in objects
+    }
 
 
 def seen(objects, **spec):
-    found = kubernetes_services.of_node(cluster(**spec), "node-1", objects, KEYRINGS)
+    found = kubernetes_services.report_for_node(cluster(**spec), "node-1", objects, KEYRINGS)
     return {one["name"]: one for one in found}
 
 
@@ -197,5 +200,5 @@ def test_a_service_that_is_left_alone_has_no_drift():
 
 
 def test_a_program_that_the_image_lacks_is_reported():
-    found = kubernetes_services.of_node(cluster(), "node-1", {}, KEYRINGS, ("ceph-crash",))
+    found = kubernetes_services.report_for_node(cluster(), "node-1", {}, KEYRINGS, ("ceph-crash",))
     assert {one["name"]: one["installed"] for one in found} == {"crash": True, "exporter": False}

@@ -55,9 +55,11 @@ def test_mons_without_the_old_protocol_have_one_port():
 
 def test_other_mons_and_a_missing_slice_are_reported():
     (old,) = built(mons("10.0.0.1"))
-    live = {old["metadata"]["name"]: kubernetes_drift.marked(old)}
-    assert kubernetes_slices.wrong(cluster(), mons("10.0.0.1"), live) == []
-    assert kubernetes_slices.wrong(cluster(), mons("10.0.0.1", "fd00::2", "10.0.0.9"), live) == [
+    live = {old["metadata"]["name"]: kubernetes_drift.with_last_applied(old)}
+    assert kubernetes_slices.drift_messages(cluster(), mons("10.0.0.1"), live) == []
+    assert kubernetes_slices.drift_messages(
+        cluster(), mons("10.0.0.1", "fd00::2", "10.0.0.9"), live
+    ) == [
         "EndpointSlice rook-ceph-active-mons-ipv4 differs: endpoints",
         "EndpointSlice rook-ceph-active-mons-ipv6: missing",
     ]

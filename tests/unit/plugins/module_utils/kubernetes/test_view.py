@@ -37,7 +37,7 @@ def failing(number, message):
 def test_without_an_answer_the_view_is_empty(monkeypatch):
     monkeypatch.setattr(ceph_client, "CephClient", failing(errno.ETIMEDOUT, "timed out"))
 
-    assert kubernetes_view.ask("client.admin", 1.0, NOBODY) == kubernetes_view.Asked()
+    assert kubernetes_view.query_ceph("client.admin", 1.0, NOBODY) == kubernetes_view.Asked()
 
 
 def test_the_error_without_librados_names_the_package(monkeypatch):
@@ -45,7 +45,7 @@ def test_the_error_without_librados_names_the_package(monkeypatch):
     monkeypatch.setattr(ceph_client, "CephClient", failing(errno.ENOPKG, text))
 
     with pytest.raises(kubernetes_api.KubernetesError, match="install the package python3-rados"):
-        kubernetes_view.ask("client.admin", 1.0, NOBODY)
+        kubernetes_view.query_ceph("client.admin", 1.0, NOBODY)
 
 
 def known(**given):
@@ -60,21 +60,21 @@ def known(**given):
 
 
 def test_services_of_the_namespace_are_reported_with_the_first_node():
-    first = kubernetes_view.services(known(), "node-1", first=True)
+    first = kubernetes_view.service_facts(known(), "node-1", first=True)
     once = ["csi", "budgets", "monitors", "pruner"]
     assert [one["name"] for one in first] == ["crash", "exporter", *once]
-    other = kubernetes_view.services(known(), "node-2", first=False)
+    other = kubernetes_view.service_facts(known(), "node-2", first=False)
     assert [one["name"] for one in other] == ["crash", "exporter"]
 
 
 def test_a_deleted_cluster_has_no_services():
     going = known(metadata={"deletionTimestamp": "2030-01-02T03:04:05Z"})
-    assert kubernetes_view.services(going, "node-1", first=True) == []
+    assert kubernetes_view.service_facts(going, "node-1", first=True) == []
 
 
 def test_a_node_has_the_version_and_the_programs_of_the_image():
     found = known(version="20.2.4", programs=("ceph-crash",))
-    told = kubernetes_view.report(found, "node-1", {"first": False}, {})
+    told = kubernetes_view.node_facts(found, "node-1", {"first": False}, {})
     assert told["ceph_version"] == "20.2.4"
     assert {one["name"]: one["installed"] for one in told["services"]} == {
         "crash": True,

@@ -41,7 +41,7 @@ def started(tmp_path):
         for name, text in {"monmaptool": 'cat "$2"', **programs}.items():
             (tmp_path / name).write_text(f"#!/bin/sh\n{text}\n")
             (tmp_path / name).chmod(0o755)
-        words = mon_election.words(mon, str(tmp_path / "map"))[:-1]
+        words = mon_election.wait_command(mon, str(tmp_path / "map"))[:-1]
         environment = {**os.environ, "PATH": f"{tmp_path}:{os.environ['PATH']}"}
         return subprocess.Popen(
             [*words, str(seconds)], env=environment, stdout=subprocess.PIPE, text=True
@@ -91,4 +91,4 @@ def test_the_wait_is_limited_and_never_fails(started):
 def test_the_command_fits_into_a_description_of_daemons():
     words = ceph.lowest_rank_last("/run/{id}.map", "{id}")
     (built,) = ceph.daemon_descriptions([{"id": "a"}], {"init": [{"argv": words}]})
-    assert built["init"][0]["argv"] == mon_election.words("a", "/run/a.map")
+    assert built["init"][0]["argv"] == mon_election.wait_command("a", "/run/a.map")

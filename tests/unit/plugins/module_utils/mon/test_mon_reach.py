@@ -40,4 +40,4 @@ def view(ports: tuple[int, int], state: str) -> MonView:
 def test_a_mon_without_a_quorum_names_members_that_it_cannot_reach(
     ports: tuple[int, int], state: str, expected: list[str]
 ) -> None:
-    assert mon_reach.unreached("c", view(ports, state)) == expected
+    assert mon_reach.unreachable_peers("c", view(ports, state)) == expected

@@ -16,8 +16,8 @@ def refuse(_mon_id: str) -> monmap.MonView:
 @pytest.fixture(autouse=True)
 def data(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.setattr(mon_store, "DATA", tmp_path)
-    monkeypatch.setattr(monmap, "running", refuse)
-    monkeypatch.setattr(monmap, "stopped", refuse)
+    monkeypatch.setattr(monmap, "read_from_socket", refuse)
+    monkeypatch.setattr(monmap, "read_from_store", refuse)
     return tmp_path
 
 
@@ -30,10 +30,10 @@ def test_a_running_mon_is_asked_and_a_stopped_ones_store_is_read(
     data: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (data / "ceph-a" / "store.db").mkdir(parents=True)
-    monkeypatch.setattr(monmap, "stopped", lambda _: VIEW)
+    monkeypatch.setattr(monmap, "read_from_store", lambda _: VIEW)
     (stopped,) = mon_store.observe()
     assert (stopped.id, stopped.fsid, stopped.epoch, stopped.members) == ("a", "f", 3, ("a",))
-    monkeypatch.setattr(monmap, "running", lambda _: monmap.MonView(fsid="f", epoch=0))
+    monkeypatch.setattr(monmap, "read_from_socket", lambda _: monmap.MonView(fsid="f", epoch=0))
     assert [mon.formed for mon in mon_store.observe()] == [False]
 
 

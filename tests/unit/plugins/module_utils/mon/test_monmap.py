@@ -92,7 +92,7 @@ def test_old_releases_give_one_address() -> None:
 
 
 def test_a_map_out_of_a_store() -> None:
-    view = monmap.parse_printed(PRINTED)
+    view = monmap.parse_monmaptool_output(PRINTED)
     assert (view.fsid, view.epoch, view.state) == (FSID, 0, "")
     assert [(m.name, m.address) for m in view.members] == [
         ("a", "10.1.2.3"),
@@ -103,7 +103,7 @@ def test_a_map_out_of_a_store() -> None:
 
 def test_a_mon_of_a_stretch_cluster_keeps_its_name() -> None:
     located = PRINTED.replace("mon.a\n", "mon.a; crush_location {datacenter=DC1}\n")
-    names = [member.name for member in monmap.parse_printed(located).members]
+    names = [member.name for member in monmap.parse_monmaptool_output(located).members]
     assert names == ["a", "host-b.example", "c"]
 
 
@@ -118,16 +118,16 @@ def test_a_mon_of_a_stretch_cluster_keeps_its_name() -> None:
     ],
 )
 def test_bare_addresses(address: str, expected: str) -> None:
-    assert monmap.bare(address) == expected
+    assert monmap.ip_of(address) == expected
 
 
 @pytest.mark.parametrize(
     "answer", ["starting up", {"monmap": ["x"]}, {"monmap": {"epoch": "x"}}, {"quorum": 5}]
 )
 def test_an_unreadable_answer_is_an_error(monkeypatch: pytest.MonkeyPatch, answer: Any) -> None:
-    monkeypatch.setattr(admin_socket, "ask", lambda *_args: answer)
+    monkeypatch.setattr(admin_socket, "send_command", lambda *_args: answer)
     with pytest.raises(CephError, match=r"mon\.a: odd mon_status"):
-        monmap.running("a")
+        monmap.read_from_socket("a")
 
 
 def test_a_busy_mon_has_time_to_answer(
@@ -139,13 +139,13 @@ def test_a_busy_mon_has_time_to_answer(
         asked.append(seconds)
         return STATUS
 
-    monkeypatch.setattr(admin_socket, "ask", ask)
-    assert monmap.running("a").fsid == FSID
+    monkeypatch.setattr(admin_socket, "send_command", ask)
+    assert monmap.read_from_socket("a").fsid == FSID
     assert asked == [10.0]
 
 
 def test_an_error_has_the_tools_own_words(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(child, "output", lambda *_args: (1, "", "store is locked\n"))
+    monkeypatch.setattr(child, "run_with_timeout", lambda *_args: (1, "", "store is locked\n"))
     with pytest.raises(CephError, match=r"mon\.a: ceph-mon failed \(1\): store is locked"):
         monmap._tool_output(["ceph-mon"], "a")
 
@@ -154,7 +154,7 @@ def test_a_hanging_tool_is_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
     def output(*_args: object) -> tuple[int, str, str]:
         raise TimeoutError("no answer within 5 s")
 
-    monkeypatch.setattr(child, "output", output)
+    monkeypatch.setattr(child, "run_with_timeout", output)
     with pytest.raises(CephError, match="no answer within 5 s"):
         monmap._tool_output(["ceph-mon"], "a")
 
@@ -167,7 +167,7 @@ def test_the_store_is_opened_as_cephs_own_user(monkeypatch: pytest.MonkeyPatch) 
     monkeypatch.setattr(monmap.pwd, "getpwnam", lambda _name: type("P", (), {"pw_uid": 0}))
     monkeypatch.setattr(monmap.grp, "getgrnam", lambda _name: type("G", (), {"gr_gid": 0}))
     monkeypatch.setattr(monmap.shutil, "chown", lambda *_args: None)
-    assert monmap.stopped("a") == monmap.MonView()
+    assert monmap.read_from_store("a") == monmap.MonView()
     extract, show = ran
     assert extract[:7] == ["ceph-mon", "--id", "a", "--setuser", "ceph", "--setgroup", "ceph"]
     assert "--log-flush-on-exit=true" in extract

@@ -29,7 +29,7 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.setattr(own_mon, "CONF", str(tmp_path / "ceph.conf"))
     monkeypatch.setattr(own_mon, "ADMIN_KEYRING", str(tmp_path / "admin.keyring"))
     monkeypatch.setattr(mon_store, "DATA", tmp_path)
-    monkeypatch.setattr(monmap, "running", lambda _mon_id: VIEW)
+    monkeypatch.setattr(monmap, "read_from_socket", lambda _mon_id: VIEW)
     (tmp_path / "ceph.conf").write_text(WHOLE)
     (tmp_path / "admin.keyring").touch()
     (tmp_path / "ceph-a" / "store.db").mkdir(parents=True)
@@ -39,7 +39,7 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 def test_complete_files_need_no_replacement(host: Path) -> None:
     assert host.exists()
-    assert own_mon.way_in() == {}
+    assert own_mon.fallback_client_arguments() == {}
 
 
 @pytest.mark.parametrize("text", ["", "[global]\nmon_host =\n", "[osd]\ndebug_osd = 1\n", None])
@@ -48,26 +48,29 @@ def test_a_mon_gives_the_addresses_that_ceph_conf_lacks(host: Path, text: str | 
         (host / "ceph.conf").unlink()
     else:
         (host / "ceph.conf").write_text(text)
-    assert own_mon.way_in() == {"mon_host": MONS}
+    assert own_mon.fallback_client_arguments() == {"mon_host": MONS}
 
 
 def test_the_mons_own_key_replaces_a_lost_one(host: Path) -> None:
     (host / "admin.keyring").unlink()
-    assert own_mon.way_in() == {"name": "mon.", "keyring": str(host / "ceph-a" / "keyring")}
+    assert own_mon.fallback_client_arguments() == {
+        "name": "mon.",
+        "keyring": str(host / "ceph-a" / "keyring"),
+    }
 
 
 def test_a_mon_that_is_stopped_or_has_no_quorum_gives_no_addresses(
     host: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (host / "ceph.conf").write_text("")
-    monkeypatch.setattr(monmap, "running", lambda _mon_id: monmap.MonView(state="probing"))
-    assert own_mon.way_in() == {}
+    monkeypatch.setattr(monmap, "read_from_socket", lambda _mon_id: monmap.MonView(state="probing"))
+    assert own_mon.fallback_client_arguments() == {}
 
     def silent(_mon_id: str) -> monmap.MonView:
         raise CephError(111, "connection refused")
 
-    monkeypatch.setattr(monmap, "running", silent)
-    assert own_mon.way_in() == {}
+    monkeypatch.setattr(monmap, "read_from_socket", silent)
+    assert own_mon.fallback_client_arguments() == {}
 
 
 def test_a_configuration_in_ceph_conf_variable_is_kept(
@@ -75,4 +78,4 @@ def test_a_configuration_in_ceph_conf_variable_is_kept(
 ) -> None:
     (host / "ceph.conf").write_text("")
     monkeypatch.setenv("CEPH_CONF", "/elsewhere")
-    assert own_mon.way_in() == {}
+    assert own_mon.fallback_client_arguments() == {}

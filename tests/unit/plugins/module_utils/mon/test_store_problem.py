@@ -34,17 +34,17 @@ SHARDING = "rocksdb: verify_sharding unable to list column families:"
     ids=["damaged", "missing", "not allowed", "in use"],
 )
 def test_the_cause_and_whether_it_can_be_repaired(said: str, state: str, cause: str) -> None:
-    number, text = store_problem.explained(f"{HEAD} {said}\n{END}", STORE)
-    assert store_problem.state(number) == state
+    number, text = store_problem.explain_failure(f"{HEAD} {said}\n{END}", STORE)
+    assert store_problem.classify_errno(number) == state
     assert cause in text
     assert HEAD not in text
 
 
 def test_another_failure_does_not_blame_the_store() -> None:
-    number, text = store_problem.explained(
+    number, text = store_problem.explain_failure(
         "parse error: expected 'x' in line 1 of ceph.conf\n", STORE
     )
-    assert store_problem.state(number) == ""
+    assert store_problem.classify_errno(number) == ""
     assert text == "ceph-mon failed: parse error: expected 'x' in line 1 of ceph.conf"
 
 
@@ -55,6 +55,6 @@ def test_a_full_disk_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -
     )
     usage = type("Usage", (), {"free": 2_000_000, "total": 400_000_000})
     monkeypatch.setattr(store_problem.shutil, "disk_usage", lambda _folder: usage)
-    number, text = store_problem.explained(said, str(tmp_path))
-    assert store_problem.state(number) == "refused"
+    number, text = store_problem.explain_failure(said, str(tmp_path))
+    assert store_problem.classify_errno(number) == "refused"
     assert text == f"no space left on {tmp_path} (2 of 400 MB are free)"

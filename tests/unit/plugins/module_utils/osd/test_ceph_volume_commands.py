@@ -113,7 +113,7 @@ def test_volume(order: Order, expected: str) -> None:
     ],
 )
 def test_mode(entry: dict[str, Any], kind: str, expected: str) -> None:
-    assert ceph_volume_commands.mode(entry, kind) == expected
+    assert ceph_volume_commands.choose_mode(entry, kind) == expected
 
 
 @pytest.mark.parametrize(
@@ -132,7 +132,7 @@ def test_mode(entry: dict[str, Any], kind: str, expected: str) -> None:
     ],
 )
 def test_wishes_that_are_refused(entry: dict[str, Any], kind: str, words: str) -> None:
-    problem = ceph_volume_commands.problem(entry, kind, 100)
+    problem = ceph_volume_commands.refusal_reason(entry, kind, 100)
     assert words in problem
     assert bool(words) == bool(problem)
 
@@ -268,7 +268,7 @@ LINK = "/dev/disk/by-id/nvme-EXAMPLE_0001"
 def test_conflicts_of_a_shared_metadata_device(
     entries: list[Entry], refused: dict[str, str]
 ) -> None:
-    found = ceph_volume_commands.conflicts(entries)
+    found = ceph_volume_commands.metadata_conflicts(entries)
     assert set(found) == set(refused)
     assert all(words in found[data] for data, words in refused.items())
 

@@ -47,8 +47,8 @@ def volume(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Program:
     monkeypatch.setenv("PATH", f"{made.bin}:/usr/bin:/bin")
     monkeypatch.setattr(ceph_volume_run, "_LOG", made.log / "ceph-volume.log")
     monkeypatch.setattr(ceph_volume_run, "_PRIVATE", made.private)
-    monkeypatch.setattr(managed_file, "ids", lambda _owner: (-1, -1))
-    monkeypatch.setattr(ceph_volume_run, "mounts", Counter)
+    monkeypatch.setattr(managed_file, "uid_and_gid", lambda _owner: (-1, -1))
+    monkeypatch.setattr(ceph_volume_run, "count_tmpfs_mounts", Counter)
     return made
 
 
@@ -88,7 +88,7 @@ def test_an_error_has_the_last_command_and_its_messages(volume: Program) -> None
 
 
 def test_an_error_without_commands(volume: Program) -> None:
-    assert ceph_volume_run.essence("\nusage: ceph-volume\n") == "usage: ceph-volume"
+    assert ceph_volume_run.extract_error("\nusage: ceph-volume\n") == "usage: ceph-volume"
 
 
 def test_its_log_is_kept_without_keys(volume: Program) -> None:
@@ -106,7 +106,7 @@ def test_the_log_of_an_interrupted_run_is_added_too(volume: Program) -> None:
     left = volume.private / "log-abc"
     left.mkdir(parents=True)
     (left / "ceph-volume.log").write_text(f"key {KEY}\n")
-    ceph_volume_run.sweep()
+    ceph_volume_run.move_temporary_logs()
     assert KEY not in (volume.log / "ceph-volume.log").read_text()
     assert not left.exists()
 
@@ -137,7 +137,7 @@ def test_the_tmpfs_that_it_leaves_is_unmounted(
 ) -> None:
     states = iter([Counter(before), Counter([*before, "/var/lib/ceph/osd/ceph-1"])])
     unmounted: list[tuple[str, ...]] = []
-    monkeypatch.setattr(ceph_volume_run, "mounts", lambda: next(states))
+    monkeypatch.setattr(ceph_volume_run, "count_tmpfs_mounts", lambda: next(states))
     monkeypatch.setattr(ceph_volume_run, "unmount", lambda *words: unmounted.append(words))
     volume.says("exit 0")
     volume.prepare()
@@ -151,4 +151,4 @@ def test_mounts(monkeypatch: pytest.MonkeyPatch) -> None:
         "/dev/sda /var/lib/ceph/osd/ceph-2 ext4 rw 0 0\ntmpfs /run tmpfs rw 0 0\n"
     )
     monkeypatch.setattr(managed_file, "read", lambda _path: text)
-    assert ceph_volume_run.mounts() == {"/var/lib/ceph/osd/ceph-1": 2}
+    assert ceph_volume_run.count_tmpfs_mounts() == {"/var/lib/ceph/osd/ceph-1": 2}

@@ -75,7 +75,7 @@ class Host:
     def settle(self, record: prepare_records.Record, _osds: object) -> str:
         assert self.kept[-1:] == [()]  # what it clears away must not be held
         self.settled.append(record.name)
-        prepare_records.forget(record)
+        prepare_records.delete(record)
         return "its device is blank"
 
     def read(self, _path: str) -> bluestore_label.Label | None:
@@ -92,12 +92,12 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
     host = Host(tmp_path)
     monkeypatch.setattr(osd_prepare, "_KEYRING", str(host.keyring))
     monkeypatch.setattr(prepare_records, "FOLDER", tmp_path / "prepare")
-    monkeypatch.setattr(managed_file, "ids", lambda _owner: (-1, -1))
-    monkeypatch.setattr(blank, "look", lambda _path: host.look)
+    monkeypatch.setattr(managed_file, "uid_and_gid", lambda _owner: (-1, -1))
+    monkeypatch.setattr(blank, "inspect_device", lambda _path: host.look)
     monkeypatch.setattr(bluestore_label, "read", host.read)
-    monkeypatch.setattr(device_hold, "unchanged", host.unchanged)
+    monkeypatch.setattr(device_hold, "verify_and_keep_open", host.unchanged)
     monkeypatch.setattr(ceph_volume_run, "prepare", host.prepare)
-    monkeypatch.setattr(prepare_recovery, "settle", host.settle)
+    monkeypatch.setattr(prepare_recovery, "recover_attempt", host.settle)
     return host
 
 
@@ -163,7 +163,7 @@ def test_with_lvm_all_wanted_osds_must_be_found(
     )
     plan = prepare_orders.Plan("batch", 2, ("raw",), {}, (host.look,))
     monkeypatch.setattr(prepare_orders.Orders, "plan", lambda *_arguments: plan)
-    monkeypatch.setattr(prepare_orders, "listed", lambda: [osd] * count)
+    monkeypatch.setattr(prepare_orders, "list_lvm_osds", lambda: [osd] * count)
     (attempt,) = host.run()
     assert words in attempt.reason
     assert bool(words) == bool(attempt.reason)
@@ -183,10 +183,10 @@ def test_the_bootstrap_key_of_an_interrupted_run_is_not_restored(host: Host) -> 
 
 def test_left_secrets_are_removed(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
     swept: list[bool] = []
-    monkeypatch.setattr(ceph_volume_run, "sweep", lambda: swept.append(True))
+    monkeypatch.setattr(ceph_volume_run, "move_temporary_logs", lambda: swept.append(True))
     for text, stays in (("[client.bootstrap-osd]\n", True), (osd_prepare._OURS, False)):
         host.keyring.write_text(text)
-        osd_prepare.sweep()
+        osd_prepare.remove_leftover_secrets()
         assert host.keyring.exists() is stays
     assert swept == [True, True]
 
@@ -218,11 +218,11 @@ def test_only_one_preparation_runs_at_a_time(
     monkeypatch.setattr(osd_prepare, "_LOCK", tmp_path / "lock")
     monkeypatch.setattr(osd_prepare, "_LOCK_SECONDS", 0.0)
     monkeypatch.setattr(osd_prepare, "_LOCK_PAUSE", 0.01)
-    with osd_prepare.alone() as descriptor:
+    with osd_prepare.hold_host_lock() as descriptor:
         assert descriptor > 0
-        with pytest.raises(HostError, match="another preparation"), osd_prepare.alone():
+        with pytest.raises(HostError, match="another preparation"), osd_prepare.hold_host_lock():
             pass
-    with osd_prepare.alone():
+    with osd_prepare.hold_host_lock():
         pass
 
 
@@ -261,13 +261,13 @@ class Client:
 def client(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> type[Client]:
     monkeypatch.setattr(osd_prepare, "CephClient", Client)
     monkeypatch.setattr(osd_prepare.cluster, "CONF", str(tmp_path / "ceph.conf"))
-    monkeypatch.setattr(managed_file, "ids", lambda _owner: (-1, -1))
+    monkeypatch.setattr(managed_file, "uid_and_gid", lambda _owner: (-1, -1))
     monkeypatch.setattr(Client, "broken", False)
     return Client
 
 
 def test_an_osd_is_new_until_it_has_been_up(client: type[Client]) -> None:
-    with osd_prepare.connected(PARAMETERS) as osds:
+    with osd_prepare.connect_for_cleanup(PARAMETERS) as osds:
         assert {uuid: osd.new for uuid, osd in osds.known().items()} == {
             "0": True,
             "1": False,
@@ -284,7 +284,7 @@ def test_a_refusal_of_the_cluster_is_an_error(
     client: type[Client], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(client, "broken", True)
-    with pytest.raises(HostError, match="denied"), osd_prepare.connected(PARAMETERS):
+    with pytest.raises(HostError, match="denied"), osd_prepare.connect_for_cleanup(PARAMETERS):
         pass
 
 

@@ -68,8 +68,8 @@ class Host:
 def host(monkeypatch: pytest.MonkeyPatch) -> Host:
     host = Host()
     monkeypatch.setattr(blank, "resolve", lambda path: FAST if path == LINK else path)
-    monkeypatch.setattr(blank, "look", host.look)
-    monkeypatch.setattr(prepare_orders, "listed", lambda: host.osds)
+    monkeypatch.setattr(blank, "inspect_device", host.look)
+    monkeypatch.setattr(prepare_orders, "list_lvm_osds", lambda: host.osds)
     monkeypatch.setattr(ceph_volume_run, "report", host.report)
     host.add(FAST)
     host.add("/dev/sdb")
@@ -207,7 +207,7 @@ def test_a_logical_volume_is_named_as_in_lvm(host: Host, monkeypatch: pytest.Mon
 def test_a_multipath_device_is_named_as_ceph_volume_knows_it(
     host: Host, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(blank, "called", {"/dev/dm-3": "/dev/mapper/mpatha"}.get)
+    monkeypatch.setattr(blank, "mapper_path", {"/dev/dm-3": "/dev/mapper/mpatha"}.get)
     host.add("/dev/dm-3", type="mpath")
     assert host.plan({"path": "/dev/dm-3"}).command[-1] == "/dev/mapper/mpatha"
     host.rows = [{"data": "/dev/mapper/mpatha", "encryption": "dmcrypt"}]
@@ -229,6 +229,6 @@ def test_volumes_that_cannot_be_listed_are_an_error(monkeypatch: pytest.MonkeyPa
         errors.append("it broke")
         return []
 
-    monkeypatch.setattr(lvm_list, "ask", ask)
+    monkeypatch.setattr(lvm_list, "list_osds", ask)
     with pytest.raises(HostError, match="it broke"):
-        prepare_orders.listed()
+        prepare_orders.list_lvm_osds()

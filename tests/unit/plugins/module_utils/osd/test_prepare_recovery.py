@@ -82,12 +82,14 @@ class Host:
 @pytest.fixture
 def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
     monkeypatch.setattr(prepare_records, "FOLDER", tmp_path / "prepare")
-    monkeypatch.setattr(managed_file, "ids", lambda _owner: (-1, -1))
+    monkeypatch.setattr(managed_file, "uid_and_gid", lambda _owner: (-1, -1))
     monkeypatch.setattr(prepare_recovery, "OSDS", tmp_path / "osd")
     monkeypatch.setattr(prepare_recovery, "_SETTLE_SECONDS", 0.0)
     monkeypatch.setattr(prepare_recovery.stat, "S_ISBLK", lambda _mode: True)
-    monkeypatch.setattr(blank, "look", lambda path: blank.Look(path, path, type="disk", size=SIZE))
-    monkeypatch.setattr(ceph_volume_run, "mounts", Counter)
+    monkeypatch.setattr(
+        blank, "inspect_device", lambda path: blank.Look(path, path, type="disk", size=SIZE)
+    )
+    monkeypatch.setattr(ceph_volume_run, "count_tmpfs_mounts", Counter)
     monkeypatch.setattr(program, "run", lambda *_arguments: "")
     return Host(tmp_path)
 
@@ -99,7 +101,7 @@ def test_an_interrupted_mkfs_is_cleaned_up(host: Host) -> None:
     host.write(UNFINISHED, UNFINISHED)
     folder = host.folder(4)
     osds = Osds(ours=NEW)
-    assert "was cut off" in prepare_recovery.settle(host.record, osds)
+    assert "was cut off" in prepare_recovery.recover_attempt(host.record, osds)
     assert osds.purged == [4]
     assert host.labels() == (False, False)
     assert not folder.exists()
@@ -110,7 +112,7 @@ def test_a_complete_osd_is_kept(host: Host) -> None:
     host.write(FINISHED, FINISHED)
     folder = host.folder(4, UUID)
     osds = Osds(ours=NEW)
-    assert prepare_recovery.settle(host.record, osds) == "osd.4 is complete"
+    assert prepare_recovery.recover_attempt(host.record, osds) == "osd.4 is complete"
     assert osds.purged == []
     assert host.labels() == (True, True)
     assert folder.exists()
@@ -129,7 +131,7 @@ def test_only_labels_with_our_uuid_are_removed(
     host: Host, head: bytes, copy: bytes, left: tuple[bool, bool]
 ) -> None:
     host.write(head, copy)
-    prepare_recovery.settle(host.record, Osds(ours=NEW))
+    prepare_recovery.recover_attempt(host.record, Osds(ours=NEW))
     assert host.labels() == left
 
 
@@ -138,7 +140,7 @@ def test_other_data_is_left_alone(host: Host, head: bytes) -> None:
     host.write(head)
     before = host.disk.stat().st_mtime_ns
     osds = Osds(ours=NEW)
-    prepare_recovery.settle(host.record, osds)
+    prepare_recovery.recover_attempt(host.record, osds)
     assert osds.purged == [4]
     assert host.disk.stat().st_mtime_ns == before
 
@@ -147,13 +149,13 @@ def test_another_size_is_another_disk(host: Host) -> None:
     host.write(UNFINISHED)
     os.truncate(host.disk, SIZE * 2)
     osds = Osds(ours=NEW)
-    assert prepare_recovery.settle(host.record, osds) == "its device is not here"
+    assert prepare_recovery.recover_attempt(host.record, osds) == "its device is not here"
     assert (osds.purged, host.labels(), host.is_forgotten) == ([], (True, False), False)
 
 
 def test_the_record_of_a_missing_disk_is_kept(host: Host) -> None:
     host.disk.unlink()
-    assert prepare_recovery.settle(host.record, Osds(ours=NEW)) == "its device is not here"
+    assert prepare_recovery.recover_attempt(host.record, Osds(ours=NEW)) == "its device is not here"
     assert not host.is_forgotten
 
 
@@ -172,10 +174,10 @@ def test_an_interruption_at_any_step_is_repaired(
 
     monkeypatch.setattr(os, "pwrite", cut)
     with pytest.raises(KeyboardInterrupt):
-        prepare_recovery.settle(host.record, osds)
+        prepare_recovery.recover_attempt(host.record, osds)
     assert writes == [GIB, 0]  # the first label is the proof for the copies, so it is removed last
     assert (host.labels(), host.is_forgotten) == ((True, False), False)
-    prepare_recovery.settle(host.record, osds)
+    prepare_recovery.recover_attempt(host.record, osds)
     assert (osds.purged, host.labels(), host.is_forgotten) == ([4], (False, False), True)
 
 
@@ -229,7 +231,7 @@ def test_programs_that_still_run_are_waited_for(
     monkeypatch.setattr(prepare_recovery, "_BUSY_SECONDS", 0.0)
     monkeypatch.setattr(prepare_recovery, "_PAUSE", 0.01)
     with pytest.raises(HostError, match=r"still runs: ceph-osd \(77\)"):
-        prepare_recovery.settle(host.record, Osds(ours=NEW))
+        prepare_recovery.recover_attempt(host.record, Osds(ours=NEW))
 
 
 def test_other_folders_are_left_alone(host: Host) -> None:
@@ -244,7 +246,7 @@ def test_a_tmpfs_is_unmounted_before_the_folder_is_removed(
 ) -> None:
     folder = host.folder(4, UUID)
     unmounted: list[str] = []
-    monkeypatch.setattr(ceph_volume_run, "mounts", lambda: Counter([str(folder)]))
+    monkeypatch.setattr(ceph_volume_run, "count_tmpfs_mounts", lambda: Counter([str(folder)]))
     monkeypatch.setattr(ceph_volume_run, "unmount", lambda path, *_options: unmounted.append(path))
     prepare_recovery.clear_folders([UUID], [], str(host.disk))
     assert unmounted == [str(folder)]

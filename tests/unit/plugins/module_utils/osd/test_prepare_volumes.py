@@ -34,7 +34,7 @@ def test_lists() -> None:
         "ceph-a/osd-block-1": ["ceph.osd_fsid=x", "ceph.osd_id=0"],
         "debian/root": [],
     }
-    assert prepare_volumes.parse_members(PVS) == {"ceph-a": ["/dev/sdb"]}
+    assert prepare_volumes.parse_group_disks(PVS) == {"ceph-a": ["/dev/sdb"]}
 
 
 def tags(uuid: str) -> list[str]:
@@ -82,7 +82,7 @@ def test_leftovers(
     existing: dict[str, list[str]],
     expected: list[list[str]],
 ) -> None:
-    assert prepare_volumes.leftovers(made, groups, kept, existing, DISKS) == expected
+    assert prepare_volumes.cleanup_commands(made, groups, kept, existing, DISKS) == expected
 
 
 @pytest.mark.parametrize(("mode", "options"), [("batch", ["--destroy"]), ("volume", [])])
@@ -98,11 +98,11 @@ def test_unfinished_osds_are_zapped_by_their_uuid(
         return {"lvs": LVS, "pvs": PVS}.get(argv[0], "")
 
     monkeypatch.setattr(program, "run", run)
-    monkeypatch.setattr(prepare_orders, "listed", lambda: [osd, other])
+    monkeypatch.setattr(prepare_orders, "list_lvm_osds", lambda: [osd, other])
     monkeypatch.setattr(prepare_records.Record, "uuids", lambda _record: (UUID,))
     record = prepare_records.Record("x", "/dev/sdb", "/dev/sdb", 1, "f", mode)
     known = {UUID: prepare_verdict.Known(4, new=True), OTHER: prepare_verdict.Known(9, new=True)}
-    verdict = prepare_volumes.settled(record, known)
+    verdict = prepare_volumes.destroy_unfinished(record, known)
     assert (verdict.purge, verdict.dead) == ((4,), (UUID,))
     changes = [argv for argv in ran if argv[0] not in {"lvs", "pvs"}]
     assert changes == [["ceph-volume", "lvm", "zap", "--osd-fsid", UUID, *options]]
@@ -143,11 +143,11 @@ def test_a_complete_osd_that_ceph_does_not_know_is_kept(
         return {"lvs": LVS.replace("=x,", f"={UUID},"), "pvs": PVS}.get(argv[0], "")
 
     monkeypatch.setattr(program, "run", run)
-    monkeypatch.setattr(prepare_orders, "listed", lambda: [osd])
+    monkeypatch.setattr(prepare_orders, "list_lvm_osds", lambda: [osd])
     monkeypatch.setattr(prepare_records.Record, "uuids", lambda _record: (UUID,))
     monkeypatch.setattr(prepare_records.Record, "groups", lambda _record: ("ceph-a",))
     monkeypatch.setattr(prepare_records.Record, "volumes", lambda _record: ("ceph-a/osd-block-1",))
-    verdict = prepare_volumes.settled(
+    verdict = prepare_volumes.destroy_unfinished(
         prepare_records.Record("x", "/dev/sdb", "/dev/sdb", 1, "f", "batch"), {}
     )
     assert (verdict.purge, verdict.dead) == ((), ())

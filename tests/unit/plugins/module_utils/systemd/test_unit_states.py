@@ -49,10 +49,13 @@ def test_empty_output_has_no_units() -> None:
 
 
 def test_names_and_identities() -> None:
-    assert unit_states.identity(unit_states.name("osd", "12")) == ("osd", "12")
-    assert unit_states.identity("ceph-mon@host-a.example.service") == ("mon", "host-a.example")
-    assert unit_states.identity("ceph-mon.target") is None
-    assert unit_states.identity("ceph-crash@x.service") is None
+    assert unit_states.daemon_type_and_id(unit_states.name("osd", "12")) == ("osd", "12")
+    assert unit_states.daemon_type_and_id("ceph-mon@host-a.example.service") == (
+        "mon",
+        "host-a.example",
+    )
+    assert unit_states.daemon_type_and_id("ceph-mon.target") is None
+    assert unit_states.daemon_type_and_id("ceph-crash@x.service") is None
 
 
 def test_enabled_units_are_found_without_systemd(
@@ -73,7 +76,7 @@ def test_one_command_covers_all_units(monkeypatch: pytest.MonkeyPatch) -> None:
         asked.append(command)
         return 0, SHOWN, ""
 
-    monkeypatch.setattr(child, "output", output)
+    monkeypatch.setattr(child, "run_with_timeout", output)
     assert len(unit_states.show(["ceph-mon@a.service", "ceph-osd@3.service"])) == 3
     (command,) = asked
     assert command[command.index("--") + 1 :] == [
@@ -98,6 +101,6 @@ def test_a_failure_of_systemd_does_not_mean_inactive(
             raise TimeoutError("no answer within 10 s")
         return 1, "", "System has not been booted with systemd as init system"
 
-    monkeypatch.setattr(child, "output", output)
+    monkeypatch.setattr(child, "run_with_timeout", output)
     with pytest.raises(unit_states.UnitsError, match="systemctl"):
         unit_states.show([])
