@@ -142,10 +142,8 @@ def _parameter_changes(spec: PoolSpec, existing: Pool) -> Iterator[tuple[str, st
 
 def _data_movement_text(existing: Pool, parameter: str, value: str) -> str:
     if parameter in {"pg_num", "pgp_num"}:
-        return (
-            "; "
-            f"about {wording.format_bytes(placement_groups.estimate_moved_bytes(existing, parameter, value))} move"
-        )
+        moved = placement_groups.estimate_moved_bytes(existing, parameter, value)
+        return f"; about {wording.format_bytes(moved)} move"
     everything = wording.format_bytes(existing.size * existing.stored)
     return f"; up to {everything} move" if parameter == "crush_rule" else ""
 

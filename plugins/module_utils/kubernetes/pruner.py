@@ -112,7 +112,5 @@ def _drift_messages(cluster: Cluster, live: Mapping[str, Any], record: str) -> l
     )
     if not differing:
         return []
-    return [
-        f"{kubernetes_cluster.CRON_JOB} {OBJECT} differs: "
-        f"{kubernetes_drift.summarize_paths(differing)}"
-    ]
+    paths = kubernetes_drift.summarize_paths(differing)
+    return [f"{kubernetes_cluster.CRON_JOB} {OBJECT} differs: {paths}"]
