@@ -105,7 +105,7 @@ def labelled(found: Sequence[devices.Device], given: Mapping[str, Any]) -> list[
 
 
 def _zap_volume(path: str) -> None:
-    if Path(path).exists() and device_lock.has_running_osd(path):
+    if device_lock.is_running_on_or_above(path):
         raise HostError(f"an OSD runs on {path}, so it is left alone")
     destroy = ["--destroy"] if Path(path).name.startswith(_MADE_BY_CEPH_VOLUME) else []
     program.run(["ceph-volume", "lvm", "zap", *destroy, path], _ZAP_SECONDS)
