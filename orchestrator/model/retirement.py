@@ -48,7 +48,7 @@ class OsdRequest:
     """A request for one OSD. It stays when it is `done`, so that the old disk is recognised.
 
     - `uuid`: identifies the OSD, because Ceph gives the id of a removed OSD to the next new one
-    - `bucket`, `weight`, `was_in`: its host and weight in the CRUSH map, and its state, before
+    - `bucket`, `weight`, `was_in`, `was_up`: its CRUSH host, weight and state before the request
     - `disks`: maps the path of each data device to its WWN or serial number, which may be empty
     - `size`: the bytes of its data device; 0 if the device was not found
     - `database`, `database_mb`: whether it may have its database on another device, and that size
@@ -64,6 +64,7 @@ class OsdRequest:
     bucket: str = ""
     weight: float = 0.0
     was_in: bool = True
+    was_up: bool = False
     disks: Mapping[str, str]
     size: int = 0
     database: bool = False

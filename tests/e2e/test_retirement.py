@@ -100,6 +100,10 @@ def test_a_removal_waits_for_the_data_and_can_be_taken_back(site: Site) -> None:
     begun = ask(site, f"osd remove {osd} --yes")
     assert (begun.code, "OsdDraining" in begun.err) == (0, True), begun.text
     assert (osds(site)[osd]["up"], osds(site)[osd]["in"]) == (1, 0)
+    site.ssh("ceph-3", f"systemctl stop ceph-osd@{osd}")
+    eventually(lambda: not osds(site)[osd]["up"], 300, pause=2)
+    assert "OsdDraining" in site.orchestrator("run", "--timeout", "0").text
+    eventually(lambda: osds(site)[osd]["up"], 300, pause=2)
     checked(ask(site, f"osd cancel {osd} --yes"))
     site.ssh("ceph-1", "ceph osd unset norecover; ceph osd unset nobackfill")
     assert site.ceph("osd", "tree") == before

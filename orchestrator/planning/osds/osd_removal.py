@@ -67,7 +67,7 @@ def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> d
     kept = {
         daemon.id for daemon in host.daemons_of(DaemonType.OSD) if not _is_removable(daemon, found)
     }
-    leaving = _leaving_and_down(context)
+    leaving = _leaving_and_down(context) - {one.osd_uuid for one in host.daemons}
     return {
         osd: uuid
         for osd, uuid in present.items()
@@ -76,7 +76,7 @@ def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> d
 
 
 def _leaving_and_down(context: Context) -> set[str]:
-    """The uuids of OSDs that are not started again, because a user has asked them to leave."""
+    """The uuids of OSDs that get no new unit, because a user has asked them to leave."""
     known = context.known_osds or {}
     return {
         one.uuid

@@ -15,12 +15,12 @@ def of(facts: Facts) -> Facts:
 
 
 def _without_stopped_osds(facts: Facts) -> Facts:
-    """Hide the units of OSDs that leave and are down, and keep the weights of all that leave."""
+    """Hide the units of OSDs that leave and stay down, and keep the weights of all that leave."""
     osds = [one for one in retiring_osd.all_of(facts) if one.request.goal is not OsdGoal.KEEP]
     if not osds or facts.cluster is None:
         return facts
     hosts = dict(facts.hosts)
-    for owner, unit in (one.unit for one in osds if one.unit and not (one.old and one.old.up)):
+    for owner, unit in (one.unit for one in osds if one.unit and not one.should_run):
         host = hosts[owner.name]
         hosts[host.name] = replace(
             host,

@@ -11,6 +11,9 @@ from orchestrator.planning.osds import stop_consent
 BACKFILL_FULL = 0.9
 """Ceph's default: an OSD that is fuller takes no data from others."""
 
+UNAVAILABLE = ("down", "incomplete", "peered", "stale", "unfound")
+"""A placement group with one of these words in its state waits for an OSD that is down."""
+
 MINUTE, HOUR = 60, 3600
 
 
@@ -58,6 +61,11 @@ def _lacking_space(cluster: Cluster, staying: Sequence[Osd]) -> str:
     if full < limit:
         return ""
     return f"the other OSDs would be {full:.0%} full, and Ceph stops moving data at {limit:.0%}"
+
+
+def is_data_unavailable(cluster: Cluster) -> bool:
+    states = stop_consent.pgmap(cluster).get("pgs_by_state") or ()
+    return any(word in one.get("state_name", "") for one in states for word in UNAVAILABLE)
 
 
 def estimate(cluster: Cluster) -> str:

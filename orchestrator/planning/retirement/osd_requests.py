@@ -107,6 +107,7 @@ def describe(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
         bucket=osd.host,
         weight=cluster.crush_weights.get(osd.id, 0.0),
         was_in=osd.in_,
+        was_up=osd.up,
         disks=retired_disks.identities(holding),
         size=next((one.size for one in holding if one.osd), 0),
         database=bool(volumes.db or volumes.wal) if volumes else unknown,

@@ -188,7 +188,7 @@ def _movement_reason(moving: Sequence[RetiringOsd]) -> Reason:
 
 
 def _hint(osd: RetiringOsd) -> str:
-    if osd.old is None or osd.old.up or osd.host is None or drains.is_whole(osd.cluster):
+    if osd.old is None or osd.should_run or osd.host is None or drains.is_whole(osd.cluster):
         return ""
     return f" (it is down; if its data is needed, `orchestrator osd cancel {osd.old.id}` starts it)"
 

@@ -7,6 +7,7 @@ from functools import cached_property
 from orchestrator.model import retirement
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host, Osd, RequestState
 from orchestrator.model.retirement import DESTROYED, OsdGoal, OsdRequest
+from orchestrator.planning.retirement import movement
 
 NOT_ASKED = RequestState(objection="Ceph has not said yet whether it is safe to destroy")
 
@@ -83,6 +84,21 @@ class RetiringOsd:
         """Whether Ceph still needs the OSD."""
         leaves = self.old is not None and self.request.goal is not OsdGoal.KEEP
         return leaves and (self.must_go_out or bool(self.state.objection))
+
+    @property
+    def should_run(self) -> bool:
+        """Whether the OSD is up, or must be started because Ceph still needs its data.
+
+        An OSD that was stopped before the request may have a failing disk. It is started only if
+        data is unavailable. A unit that has failed is not started, nor is a Deployment.
+        """
+        if self.old and self.old.up:
+            return True
+        if self.unit is None or self.facts.in_kubernetes or not self.is_moving:
+            return False
+        wanted = self.request.was_up and not self.request.force
+        needed = wanted or movement.is_data_unavailable(self.cluster)
+        return needed and self.unit[1].active in {"", "inactive"}
 
     @property
     def stop_obstacle(self) -> str:

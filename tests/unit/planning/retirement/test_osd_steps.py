@@ -54,6 +54,34 @@ def test_a_failing_disk_is_not_started_while_it_drains():
     assert changes(facts.with_daemon(found, "store-c", DaemonType.OSD, active="failed")) == []
 
 
+def stopped(found):
+    return facts.with_daemon(
+        with_osd(found, up=False), "store-c", DaemonType.OSD, active="inactive"
+    )
+
+
+def test_an_osd_that_stops_while_it_drains_is_started_until_it_is_empty():
+    assert changes(stopped(out(asked("remove"), "not yet"))) == ["start osd.2"]
+    assert changes(stopped(out(asked("remove")))) == ["destroy osd.2"]
+    assert changes(stopped(out(asked("drain")))) == []
+
+
+@pytest.mark.parametrize(
+    "found", [asked("remove", stopped(cluster())), asked("remove", force=True)]
+)
+@pytest.mark.parametrize(
+    ("state", "expected"),
+    [
+        ("active+degraded", []),
+        ("down", ["start osd.2"]),
+        ("active+recovery_unfound", ["start osd.2"]),
+    ],
+)
+def test_an_osd_that_was_given_up_is_started_only_for_unavailable_data(found, state, expected):
+    status = {"pgmap": {"pgs_by_state": [{"state_name": state, "count": 1}]}}
+    assert changes(in_ceph(stopped(out(found, "not yet")), status=status)) == expected
+
+
 def test_an_osd_on_a_silent_host_is_destroyed_only_when_it_is_down():
     found = facts.changed(out(asked("remove")), facts.silent("store-c"))
     assert (changes(found), "OsdNotStopped" in reasons(found)) == ([], True)
