@@ -148,6 +148,17 @@ def unreadable(facts: Facts) -> list[str]:
     return sorted(stored - {one.key for one in read})
 
 
+def are_requests_unknown(facts: Facts) -> bool:
+    """Whether any host may be drained or in maintenance, and any disk may have been removed."""
+    if facts.cluster and facts.cluster.intents is None:
+        return bool(facts.cluster.errors)
+    return bool(unreadable(facts))
+
+
+def maintenances(facts: Facts) -> tuple[HostRequest, ...]:
+    return tuple(one for one in host_requests(facts) if one.goal is HostGoal.MAINTENANCE)
+
+
 def is_drained(facts: Facts, host: HostName) -> bool:
     request = host_request(facts, host)
     return request is not None and request.goal is HostGoal.DRAIN

@@ -13,7 +13,7 @@ from orchestrator.model.plan import PlacedMon, Reason
 from orchestrator.model.resources import UNLIMITED, DaemonResources
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.identity.identity import Fresh, Known
-from orchestrator.planning.mons import mon_faults, mon_members, mon_peers
+from orchestrator.planning.mons import mon_faults, mon_maintenance, mon_members, mon_peers
 from orchestrator.planning.mons.mon_hosts import MOST_MONS, Places
 from orchestrator.planning.mons.mon_peers import KeptOut
 from orchestrator.planning.mons.monmap_order import (
@@ -176,7 +176,10 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
     gone = {move.mon.name for move in moves if isinstance(move, Remove)}
     staying = tuple(mon for mon in members if mon.name not in gone)
     spoken = tuple(
-        _with_wanted_ports(spec, mon) if _may_change_ports(seats, mon) else mon for mon in staying
+        _with_wanted_ports(spec, mon)
+        if _may_change_ports(seats, mon) and not mon_maintenance.holds_restart(facts, mon.name)
+        else mon
+        for mon in staying
     )
     kept_out = mon_peers.find_rejected_mon(facts, staying, faults)
     added = tuple(move.mon for move in moves if isinstance(move, Add))

@@ -28,7 +28,7 @@ from orchestrator.planning.daemons.daemon_repair import (
     merge_ceph_conf_changes,
     needed_repair,
 )
-from orchestrator.planning.mons import mon_messengers, mon_peers, mon_removal_steps
+from orchestrator.planning.mons import mon_maintenance, mon_messengers, mon_peers, mon_removal_steps
 from orchestrator.planning.mons.mon_places import Mons
 from orchestrator.planning.mons.monmap_order import Remove, Transition
 from orchestrator.planning.options import full_ratios, option_values, resources
@@ -195,13 +195,15 @@ def _has_failed_restart(facts: Facts, mons: Mons, mon: PlacedMon) -> bool:
 def may_restart(facts: Facts, name: str) -> bool:
     """Whether the mon may restart now.
 
-    It may restart in any of these cases:
+    Unless the maintenance of a host prevents it, it may restart in any of these cases:
     - The mon is out of quorum.
     - The other mons in quorum are still a majority.
     - All mons are in quorum. This lets a cluster with 1 or 2 mons restart them.
     """
     if facts.cluster is None:
         return True
+    if mon_maintenance.holds_restart(facts, name):
+        return False
     members = {member.name for member in facts.cluster.mons}
     present = members & set(facts.cluster.quorum_names)
     if name not in present or members == present:
@@ -212,6 +214,8 @@ def may_restart(facts: Facts, name: str) -> bool:
 def postponed_restart_reasons(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[Reason]:
     """Says which mons cannot restart now, because the quorum needs them."""
     names = () if mons.forming else _repairs(facts, fsid, mons).waiting
+    yield from mon_maintenance.held_restart_reasons(facts, names)
+    names = tuple(name for name in names if not mon_maintenance.holds_restart(facts, name))
     if names and facts.cluster:
         there = facts.cluster.quorum_names
         outside = [f"mon.{one.name}" for one in facts.cluster.mons if one.name not in there]

@@ -1,0 +1,27 @@
+"""Holds the restart of a mon if a host in maintenance could then take the quorum away."""
+
+from collections.abc import Iterable, Iterator
+
+from orchestrator.model import retirement
+from orchestrator.model.facts import Facts
+from orchestrator.model.plan import Reason
+
+
+def holds_restart(facts: Facts, name: str) -> bool:
+    """A mon in maintenance may stop at any moment, so it does not count for the majority."""
+    cluster = facts.cluster
+    if cluster is None or name not in cluster.quorum_names:
+        return False
+    if retirement.are_requests_unknown(facts):
+        return True
+    away = {mon for one in retirement.maintenances(facts) for mon in one.mons}
+    others = set(cluster.quorum_names) - {name}
+    return name in away or (bool(others & away) and 2 * len(others - away) <= len(cluster.mons))
+
+
+def held_restart_reasons(facts: Facts, waiting: Iterable[str]) -> Iterator[Reason]:
+    held = ", ".join(f"mon.{name}" for name in waiting if holds_restart(facts, name))
+    text = f"the restart of {held} waits, because the mon of this host may stop at any moment"
+    for request in retirement.maintenances(facts):
+        if held and request.mons:
+            yield Reason(code="HostInMaintenance", host=request.host, message=text, transient=True)
