@@ -26,6 +26,7 @@ from orchestrator.planning.retirement import work
 from orchestrator.planning.retirement.work import Work
 
 UNKNOWN_MGRS = "any mgr that it had (unknown until Ceph and all other hosts answer)"
+MDS_HINT = " (an active MDS needs a standby for that: metadataServer.activeStandby)"
 
 
 def is_back(request: HostRequest, facts: Facts) -> bool:
@@ -106,7 +107,9 @@ def drain_steps(plan: Plan, facts: Facts, cluster: Cluster) -> Iterator[Step]:
 
 def _mds_removal(plan: Plan, host: Host, facts: Facts, cluster: Cluster) -> Iterator[AbsentStep]:
     """Remove one MDS that no client needs. Its filesystem then creates it on another host."""
-    mds = next((one for one in host.daemons_of(DaemonType.MDS) if _is_spare(one, cluster)), None)
+    active = {name for one in cluster.filesystems or () for name in one.active}
+    spare = (one for one in host.daemons_of(DaemonType.MDS) if _is_spare(one, facts, cluster))
+    mds = min(spare, key=lambda one: one.id in active, default=None)
     others = [
         one
         for one in facts.hosts.values()
@@ -123,10 +126,13 @@ def _mds_removal(plan: Plan, host: Host, facts: Facts, cluster: Cluster) -> Iter
         )
 
 
-def _is_spare(mds: Daemon, cluster: Cluster) -> bool:
+def _is_spare(mds: Daemon, facts: Facts, cluster: Cluster) -> bool:
     """Whether all ranks are active, and this MDS has none or a standby can take it over."""
     if cluster.filesystems is None or any(len(f.active) < f.ranks for f in cluster.filesystems):
         return not mds.running
+    others = sum(one.running for _, one in facts.daemons(DaemonType.MDS) if one is not mds)
+    if others < sum(one.ranks for one in cluster.filesystems):
+        return not mds.running  # Ceph may still list a standby that was just removed
     fsmap = cluster.status.get("fsmap") or {}
     ranks = [
         (one.get("filesystem_id"), one.get("rank"), one.get("name"))
@@ -188,7 +194,8 @@ def notices(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
         elif request.goal is HostGoal.RETURN:
             continue
         elif left := _remaining_daemons(request, facts, cluster):
-            text = f"these must still leave: {', '.join(left)}; {back} stops the drain"
+            hint = MDS_HINT if any(name.startswith("mds.") for name in left) else ""
+            text = f"these must still leave: {', '.join(left)}{hint}; {back} stops the drain"
             yield Reason(code="HostDraining", host=host, message=text)
         elif host in facts.hosts:
             text = f"the cluster no longer needs it; take it away, or use it again with {back}"

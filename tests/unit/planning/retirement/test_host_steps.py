@@ -72,14 +72,25 @@ def test_a_lost_host_does_not_take_its_group_away():
     assert not any(one.wanted for one in plan(after(host_requests.drain, found)).devices)
 
 
-@pytest.mark.parametrize("standbys", [0, 1])
-def test_an_active_mds_leaves_only_with_a_standby(standbys):
+@pytest.mark.parametrize(
+    ("standby_host", "listed", "removed"),
+    [
+        ("store-d", 1, ["remove mds.f-a"]),
+        ("store-d", 0, []),
+        ("store-c", 1, ["remove mds.f-b"]),
+        (None, 1, []),
+    ],
+)
+def test_an_active_mds_leaves_last_and_only_with_a_standby(standby_host, listed, removed):
     found = in_ceph(
         with_host(four_hosts(), daemons=(facts.mon("c"), facts.daemon(DaemonType.MDS, "f-a"))),
         filesystems=(Filesystem(name="f", ranks=1, active=("f-a",)),),
-        status={"fsmap": {"up:standby": standbys}},
+        status={"fsmap": {"up:standby": listed}},
     )
-    assert changes(after(host_requests.drain, found)).count("remove mds.f-a") == standbys
+    if host := found.hosts.get(standby_host):
+        standby = facts.daemon(DaemonType.MDS, "f-b")
+        found = facts.changed(found, replace(host, daemons=(*host.daemons, standby)))
+    assert [one for one in changes(after(host_requests.drain, found)) if "mds" in one] == removed
 
 
 def test_a_return_takes_back_only_what_the_drain_has_asked_for():
