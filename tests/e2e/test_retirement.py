@@ -1,13 +1,15 @@
 """Disks and hosts leave a real cluster, while a client writes and checks."""
 
+import re
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
+from typing import Any
 
 import pytest
 import yaml
 
-from tests.applications import witness
+from tests.applications import use, witness
 from tests.e2e.retirement import DISK, ask, osd_on, osds, verdict, wait_until_clean
 from tests.e2e.site import Site, checked, thrown_away
 from tests.waiting import eventually
@@ -173,13 +175,50 @@ def test_the_unit_of_a_dead_disk_goes_after_a_purge_by_hand(site: Site) -> None:
     assert site.ssh("ceph-3", f"systemctl is-enabled ceph-osd@{osd} || true") == "disabled\n"
 
 
+def only_on(*hosts: str) -> dict[str, Any]:
+    term = {"key": "kubernetes.io/hostname", "operator": "In", "values": list(hosts)}
+    required = {"nodeSelectorTerms": [{"matchExpressions": [term]}]}
+    return {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": required}}
+
+
+def with_services_on(site: Site, *hosts: str) -> Site:
+    """Add a filesystem and an object store. Their daemons and the only mgr run on these hosts."""
+    place = only_on(*hosts)
+    one_group = {"pg_num": "1", "pg_num_min": "1", "pg_autoscale_mode": "off"}
+    pool = {"replicated": {"size": 2}, "parameters": one_group}
+    found = {one["kind"]: one for one in yaml.safe_load_all(use.RESOURCES.read_text())}
+    files, store = found["CephFilesystem"], found["CephObjectStore"]
+    files["spec"].update(metadataPool=pool, dataPools=[pool])
+    store["spec"].update(metadataPool=pool, dataPool=pool)
+    files["spec"]["metadataServer"]["placement"] = store["spec"]["gateway"]["placement"] = place
+    path = site.changed_manifest("services", mgr={"count": 1}, placement={"mgr": place})
+    path.write_text(yaml.safe_dump_all([yaml.safe_load(path.read_text()), files, store]))
+    return replace(site, manifest=path)
+
+
+def daemon_types(site: Site, host: str) -> list[str]:
+    units = site.ssh(host, "systemctl list-units --plain --quiet 'ceph-*@*'")
+    return sorted(re.findall(r"^ceph-(\w+)@", units, re.MULTILINE))
+
+
 @pytest.mark.long
 def test_a_host_returns_and_takes_the_daemons_of_a_drained_one(site: Site) -> None:
+    site, shell = with_services_on(site, "ceph-2", "ceph-3"), partial(site.ssh, "ceph-1")
     site.lab("start", "ceph-2")
     site.lab("add-disk", "ceph-3")
+    checked(site.orchestrator("run"))
+    assert daemon_types(site, "ceph-3") == ["mds", "mds", "mgr", "mon", "osd", "radosgw"]
     checked(ask(site, "host return ceph-2 --yes --wait"))
-    done = ask(site, "host drain ceph-3 --yes --wait")
-    assert (done.code, "HostDrained" in done.err) == (0, True), done.text
-    assert site.ssh("ceph-3", "systemctl list-units --plain --quiet 'ceph-*@*'") == ""
+
+    def drain(_active_mds: str) -> None:
+        done = ask(site, "host drain ceph-3 --yes --wait")
+        assert (done.code, "HostDrained" in done.err) == (0, True), done.text
+
+    use.files(shell, "read", use.write_files_while_the_mds_dies(shell, drain))
+    assert daemon_types(site, "ceph-3") == []
+    assert daemon_types(site, "ceph-2") == ["mds", "mds", "mgr", "mon", "radosgw"]
     assert "ceph-3" not in buckets(site)
-    assert site.ceph("status")["quorum_names"] == ["a", "d", "e"]
+    status = site.ceph("status")
+    assert (status["quorum_names"], status["mgrmap"]["available"]) == (["a", "d", "e"], True)
+    request = "import urllib.request as web; print(web.urlopen('http://localhost:8000').read())"
+    assert "ListAllMyBucketsResult" in site.ssh("ceph-2", f'python3 -c "{request}"')
