@@ -20,8 +20,10 @@ def site() -> Iterator[Site]:
         yield found
 
 
-def using(site: Site, letters: str) -> Site:
-    devices = [{"name": DISK + one, "config": {"metadataDevice": f"{DISK}d"}} for one in letters]
+def using(site: Site, letters: str, **config: str) -> Site:
+    devices = [
+        {"name": DISK + one, "config": {"metadataDevice": f"{DISK}d", **config}} for one in letters
+    ]
     spec = {**SPEC, "storage": {"useAllNodes": True, "devices": devices}}
     return replace(site, manifest=site.changed_manifest(letters, **spec))
 
@@ -31,13 +33,18 @@ def volumes(site: Site, letter: str) -> dict[str, str]:
     return dict(line.split() for line in listed.splitlines() if "osd--" in line)
 
 
-def test_the_id_is_kept_and_the_other_database_stays(site: Site) -> None:
-    checked(using(site, "ab").orchestrator("run"))
+def is_encrypted(site: Site, letter: str) -> bool:
+    return "crypt" in site.ssh("ceph-1", f"lsblk --noheadings -o TYPE {DISK}{letter}").split()
+
+
+def replace_and_remove_the_second_osd(site: Site, **config: str) -> None:
+    checked(using(site, "ab", **config).orchestrator("run"))
+    site = using(site, "abc", **config)
     shell = partial(site.ssh, "ceph-1")
     witness.create_pool(shell)
     before, databases, data = osds(site), volumes(site, "d"), volumes(site, "b")
     with witness.writing(shell):
-        assert "DELETE its database" in checked(ask(using(site, "abc"), "osd replace 1 -y --wait"))
+        assert "DELETE its database" in checked(ask(site, "osd replace 1 -y --wait"))
     after = osds(site)
     assert [(one["up"], one["in"]) for one in after.values()] == [(1, 1), (1, 1)]
     assert after[0]["up_from"] == before[0]["up_from"]
@@ -45,7 +52,22 @@ def test_the_id_is_kept_and_the_other_database_stays(site: Site) -> None:
     assert len(volumes(site, "d").keys() & databases.keys()) == 1
     assert sorted(volumes(site, "d").values()) == sorted(databases.values())
     assert volumes(site, "b") == data
+    assert is_encrypted(site, "c") == ("encryptedDevice" in config)
 
-    checked(ask(using(site, "abc"), "osd remove 1 --zap -y --wait"))
+    checked(ask(site, "osd remove 1 --zap -y --wait"))
     assert list(osds(site)) == [0]
     assert (volumes(site, "b"), volumes(site, "c"), len(volumes(site, "d"))) == (data, {}, 1)
+
+
+def test_the_id_is_kept_and_the_other_database_stays(site: Site) -> None:
+    replace_and_remove_the_second_osd(site)
+
+
+def test_an_encrypted_osd_is_replaced_and_a_new_one_joins_the_metadata_device(site: Site) -> None:
+    replace_and_remove_the_second_osd(site, encryptedDevice="true")
+    keys = [key for key in site.ceph("config-key", "ls") if key.startswith("dm-crypt/")]
+    assert keys == [f"dm-crypt/osd/{osds(site)[0]['uuid']}/luks"]
+
+    checked(ask(using(site, "ac", encryptedDevice="true"), "osd forget 1 -y"))
+    assert [one["up"] for one in osds(site).values()] == [1, 1]
+    assert len(volumes(site, "d")) == 2
