@@ -9,7 +9,7 @@ from orchestrator.model.retirement import DESTROYED, OsdGoal, OsdRequest
 from orchestrator.planning.disks.refusals import Tree
 from orchestrator.planning.disks.selection import mark_skipped
 
-UNKNOWN = ("RemovalsUnknown", "Ceph did not say which disks were removed or are being replaced")
+UNKNOWN = ("RemovalsUnknown", "it is unknown which disks were removed or are being replaced")
 
 
 def applied(
@@ -19,10 +19,10 @@ def applied(
     decisions: tuple[Decision, ...],
 ) -> tuple[Decision, ...]:
     """Correct the decisions about one host's disks, which so far follow only from the manifest."""
-    if cluster and _is_unknown(cluster, requests):
-        return tuple(mark_skipped(one, UNKNOWN) if one.wanted else one for one in decisions)
-    if cluster is None or not requests or "osds" in cluster.unanswered:
+    if cluster is None or not requests:
         return decisions
+    if "osds" in cluster.unanswered:
+        return hold_blank_disks(decisions)
     alive = {osd.uuid for osd in cluster.osds} - {DESTROYED}
     tree = Tree(host=host)
     gone = {one.uuid: one for one in requests if one.destroys and one.uuid not in alive}
@@ -32,6 +32,11 @@ def applied(
     for request in sorted(waiting, key=lambda one: paths.isdisjoint(one.disks)):
         found = _assign(request, found, ready=request.uuid in gone and not request.needs_wipe)
     return tuple(_with_old_database_size(one, found, waiting) for one in found)
+
+
+def hold_blank_disks(decisions: Sequence[Decision]) -> tuple[Decision, ...]:
+    """Use no blank disk, because any of them may have been removed."""
+    return tuple(mark_skipped(one, UNKNOWN) if one.wanted else one for one in decisions)
 
 
 def data_devices(host: Host, uuid: str) -> list[Device]:
@@ -52,12 +57,6 @@ def identities(devices: Sequence[Device]) -> dict[str, str]:
 
 def serial(disk: Device) -> str:
     return disk.wwn or disk.serial
-
-
-def _is_unknown(cluster: Cluster, requests: Sequence[OsdRequest]) -> bool:
-    if cluster.intents is None:
-        return bool(cluster.errors)
-    return bool(requests) and "osds" in cluster.unanswered
 
 
 def _name_old_osd(decision: Decision, tree: Tree, gone: dict[str, OsdRequest]) -> Decision:

@@ -66,10 +66,13 @@ class Survey:
             for host in self.facts.hosts.values()
             if host.reachable
         }
+        found = shared_disks.skip_shared_disks(self.facts, alone)
+        if retirement.are_requests_unknown(self.facts):
+            return {name: retired_disks.hold_blank_disks(one) for name, one in found.items()}
         cluster, hosts = self.facts.cluster, self.facts.hosts
         return {
             name: retired_disks.applied(cluster, self.requests, hosts[name], decisions)
-            for name, decisions in shared_disks.skip_shared_disks(self.facts, alone).items()
+            for name, decisions in found.items()
         }
 
     @cached_property

@@ -118,9 +118,15 @@ class Rules:
         return (
             self.eviction(host)
             or retirement.host_refusal(self.facts, host.name)
+            or self._unknown_requests_refusal
             or inventory_groups.exclusion_message(host, self.alike)
             or _taint_refusal(tolerations.blocking_taints(host.taints, self.placement.tolerations))
         )
+
+    @cached_property
+    def _unknown_requests_refusal(self) -> str:
+        unknown = retirement.are_requests_unknown(self.facts)
+        return "it is unknown whether the host is drained or in maintenance" if unknown else ""
 
     def _inter_pod_refusal(self, host: Host, added: Sequence[Host]) -> str:
         if not self._has_inter_pod_rules:

@@ -64,13 +64,15 @@ def _is_dead(uuid: str, host: Host | None) -> bool:
 def without_osd_restarts(plan: Plan, facts: Facts, cluster: Cluster) -> Plan:
     """Ceph's consent to a restart counts on all OSDs that are up, even if they may stop at once."""
     up = {one.id for one in cluster.osds if one.up}
-    requests = (one for one in retirement.host_requests(facts) if one.goal is HostGoal.MAINTENANCE)
+    requests = retirement.maintenances(facts)
     host = next((one.host for one in requests if up.intersection(one.osds)), None)
     steps = tuple(
         step
         for step in plan.steps
         if not (isinstance(step, OsdStep) and any(one.restarts for one in step.hosts))
     )
+    if retirement.are_requests_unknown(facts):
+        return replace(plan, steps=steps)
     if host is None or len(steps) == len(plan.steps):
         return plan
     text = "no OSD of another host restarts while this host may be switched off at any moment"

@@ -11,6 +11,9 @@ from orchestrator.planning.retirement import host_steps, retiring_osd
 
 def of(facts: Facts) -> Facts:
     """The facts as the other rules must see them."""
+    if facts.cluster and retirement.are_requests_unknown(facts):
+        # Any mon may be in maintenance, and any OSD may have a low weight because it leaves.
+        facts = replace(facts, outages={}, cluster=replace(facts.cluster, grown_osds=()))
     return _without_lost_hosts(_with_maintenance(_without_stopped_osds(facts)))
 
 
@@ -35,11 +38,9 @@ def _without_stopped_osds(facts: Facts) -> Facts:
 
 def _with_maintenance(facts: Facts) -> Facts:
     """Daemons of a host in maintenance are not started or restarted, and its mons not replaced."""
-    if facts.cluster and facts.cluster.intents is None and facts.cluster.errors:
-        return replace(facts, outages={})  # any host may be in maintenance
-    for request in retirement.host_requests(facts):
+    for request in retirement.maintenances(facts):
         host = facts.hosts.get(request.host)
-        if host is None or request.goal is not HostGoal.MAINTENANCE:
+        if host is None:
             continue
         if not host_steps.is_back(request, facts):
             daemons = tuple(replace(one, left_alone=True, upgrade_to="") for one in host.daemons)

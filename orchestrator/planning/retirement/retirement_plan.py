@@ -5,7 +5,7 @@ from dataclasses import replace
 from itertools import takewhile
 
 from orchestrator.model import retirement
-from orchestrator.model.facts import Facts
+from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.plan import MonStep, Plan, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.retirement import (
@@ -31,7 +31,6 @@ def added(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
     first = tuple(takewhile(lambda step: isinstance(step, MonStep), plan.steps))
     asked = tuple(work.steps(plan, kubernetes_requests.work(spec, facts, cluster, osds)))
     notices = (
-        *_unreadable(facts),
         *kubernetes_requests.notices(facts, cluster, osds),
         *osd_steps.notices(plan, osds),
         *host_steps.notices(facts, cluster),
@@ -48,6 +47,7 @@ def added(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
             *host_steps.drain_steps(plan, facts, cluster),
         ),
         blocked=(
+            *_unknown_request_reasons(facts, cluster),
             *osd_steps.blocked(osds),
             *(one for one in plan.blocked if (one.code, one.host) not in away),
         ),
@@ -56,10 +56,14 @@ def added(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
     )
 
 
-def _unreadable(facts: Facts) -> Iterator[Reason]:
+def _unknown_request_reasons(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
+    held = "no daemon is added or replaced, and no mon or OSD restarts"
+    if cluster.intents is None and cluster.errors:
+        text = f"Ceph did not list the stored requests ({'; '.join(cluster.errors)}), so {held}"
+        yield Reason(code="RequestUnreadable", message=text, transient=True)
     for key in retirement.unreadable(facts):
         text = (
-            f"the stored request {key} is not understood, so it has no effect; remove it with "
+            f"the stored request {key} is not understood, so {held}; remove it with "
             f"`ceph config-key rm ceph-orchestrator/intents/{key}`"
         )
         yield Reason(code="RequestUnreadable", message=text)

@@ -114,12 +114,42 @@ def test_a_disk_that_died_in_the_reboot_does_not_keep_noout():
     assert changes(with_host(found, boot_id="second", devices=())) == ["release host store-c"]
 
 
-def test_no_mon_is_replaced_while_maintenances_are_unknown():
-    assert changes(in_ceph(switched_off(four_hosts()), intents=None, errors=("no answer",))) == []
-
-
 def test_other_osds_do_not_restart_while_a_host_may_stop():
     found = facts.with_daemon(four_hosts(), "store-a", DaemonType.OSD, record="old.options")
     found = in_ceph(found, ok_to_stop=(StopAnswer(osd=0, ok=True, osds=(0,)),))
     assert changes(found) == ["update osd.0"]
     assert changes(after(host_requests.maintenance, found)) == []
+
+
+def with_daemon(kind, **values):
+    found = in_ceph(four_hosts(), ok_to_stop=(StopAnswer(osd=0, ok=True, osds=(0,)),))
+    return facts.with_daemon(found, "store-a", kind, **values)
+
+
+UNKNOWN = [
+    {"intents": None, "errors": ("no answer",)},
+    {"intents": {"host/store-c": {"host": "store-c", "goal": "of a newer release"}}},
+]
+
+
+@pytest.mark.parametrize("unknown", UNKNOWN)
+@pytest.mark.parametrize(
+    ("found", "held"),
+    [
+        (switched_off(four_hosts()), "create mon.d"),
+        (with_daemon(DaemonType.MON, record="old"), "update mon.a"),
+        (with_daemon(DaemonType.OSD, record="old.options"), "update osd.0"),
+        (with_daemon(DaemonType.MGR, record="", data=False, active=""), "create mgr"),
+        (facts.changed(cluster(), facts.host("store-d", devices=(facts.disk("sdx"),))), "prepare"),
+    ],
+)
+def test_unknown_requests_hold_what_a_request_could_forbid(unknown, found, held):
+    assert any(one.startswith(held) for one in changes(found))
+    assert changes(in_ceph(found, **unknown)) == []
+    assert plan(in_ceph(found, **unknown)).blocked[0].code == "RequestUnreadable"
+
+
+@pytest.mark.parametrize("unknown", UNKNOWN)
+def test_a_stopped_daemon_is_started_although_requests_are_unknown(unknown):
+    found = with_daemon(DaemonType.OSD, active="inactive")
+    assert changes(in_ceph(found, **unknown)) == ["start osd.0"]

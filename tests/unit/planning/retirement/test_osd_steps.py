@@ -115,7 +115,7 @@ def test_the_unit_of_a_dead_disk_goes_only_after_the_purge():
     assert changes(in_ceph(found, osds=found.cluster.osds[:2])) == ["remove old osd.2"]
 
 
-def test_a_request_that_is_not_understood_has_no_effect():
+def test_a_request_that_is_not_understood_is_not_carried_out():
     found = noted(asked("remove"), goal="shred")
     assert (changes(found), "RequestUnreadable" in reasons(found)) == ([], True)
 
