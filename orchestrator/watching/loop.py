@@ -76,7 +76,6 @@ class Watch:
     signals: Signals = field(default_factory=Signals)
     _key: ClusterKey | None = None
     _failures: int = 0
-    _longest_pause: float = math.inf
     _stuck: bool = False
     _seen: tuple[str, str] = ("", "")
     _glimpse: tuple[str, str] = ("", "")
@@ -96,15 +95,15 @@ class Watch:
                 if self.signals.again or self._changed:
                     self._complaint = ""  # after an edit or SIGHUP, print the same error again
                 self.signals.again = self._changed = False
-                self._reconcile_once()
-                self._wait_for_next_run()
+                pause = self._reconcile_once()
+                self._wait_for_next_run(pause)
             self.notifier.stopping()
         return self.signals.ended
 
-    def _reconcile_once(self) -> None:
-        """Reconcile the cluster once, or print why that is not possible."""
+    def _reconcile_once(self) -> float:
+        """Reconcile once, or print why that is not possible. Return the pause that follows."""
         self._seen = self._glimpse = self._file_fingerprints()
-        self._longest_pause = math.inf
+        began = self.ways.clock()
         try:
             cluster = self._read_cluster()
             station = self.ways.station(cluster)
@@ -118,9 +117,17 @@ class Watch:
             self._report_error_once(f"Error: {error}")
         else:
             self._complaint = ""
-            for_mons = mon_failover.next_look(cluster.spec, result.facts)
-            self._longest_pause = min(for_mons, result.plan.again or math.inf)
             self._handle_result(station, result)
+            return mon_failover.pause_before_next_run(
+                cluster.spec,
+                result.facts,
+                usual=min(self._usual_pause(), result.plan.again or math.inf),
+                run_seconds=self.ways.clock() - began,
+            )
+        return self._usual_pause()
+
+    def _usual_pause(self) -> float:
+        return self.pace.delay(self._failures, self.ways.chance())
 
     def _report_error_once(self, text: str) -> None:
         """Print an error that prevents a run. The same error is not printed twice in a row."""
@@ -145,10 +152,9 @@ class Watch:
         self._failures = 0 if end.converged else self._failures + 1
         self._report_status(end.text)
 
-    def _wait_for_next_run(self) -> None:
+    def _wait_for_next_run(self, pause: float) -> None:
         """Wait until the next run is due, a signal arrives, or a watched file changes."""
-        usual = self.pace.delay(self._failures, self.ways.chance())
-        due = self.ways.clock() + min(usual, self._longest_pause)
+        due = self.ways.clock() + pause
         while not (self.signals.ended or self.signals.again or self._changed):
             if self.ways.clock() >= due and not self._stuck:
                 return

@@ -24,6 +24,9 @@ OUTAGE_PAUSE = 30.0
 Otherwise each election would start the timeout again: see `mon_outages.MOMENT`.
 """
 
+LONGEST_LOOK = 15.0
+"""A run that only reads facts takes at most about this long. SSH waits 10 s for a dead host."""
+
 
 def notices(spec: CephClusterSpec, facts: Facts, now: Mons) -> Iterator[Reason]:
     """Say what will happen to missing mons after their timeout. `now` is today's plan for mons."""
@@ -43,17 +46,29 @@ def notices(spec: CephClusterSpec, facts: Facts, now: Mons) -> Iterator[Reason]:
         yield Reason(code="MonFailoverPending", message=text)
 
 
-def next_look(spec: CephClusterSpec, facts: Facts | None) -> float:
-    """The longest pause in seconds after which a lost mon is still replaced in time.
+def pause_before_next_run(
+    spec: CephClusterSpec, facts: Facts | None, *, usual: float, run_seconds: float
+) -> float:
+    """Adjust the `usual` pause after a run, so that a lost mon is replaced in time.
 
-    A mon may fail right now. A look after half of its timeout announces the replacement early. One
-    or two mons need no such look: a failure leaves no quorum that could replace a mon.
+    A mon may fail right now. A run after half of its timeout announces the replacement early. One
+    or two mons need no such run: a failure leaves no quorum that could replace a mon.
     """
-    left = _seconds_left(spec, facts) if facts else {}
-    if left:
-        return min(OUTAGE_PAUSE, *left.values())
+    if left := _seconds_left(spec, facts) if facts else {}:
+        return _pause_in_outage(usual, min(left.values()), min(run_seconds, LONGEST_LOOK))
     limit = mon_faults.timeout(spec)
-    return max(SHORTEST_PAUSE, limit / 2) if limit and spec.mon.count > PAIR else math.inf
+    return min(usual, max(SHORTEST_PAUSE, limit / 2)) if limit and spec.mon.count > PAIR else usual
+
+
+def _pause_in_outage(usual: float, seconds_left: float, look_seconds: float) -> float:
+    """Start a run when the timeout ends, and none that would still be at work then.
+
+    Ceph answers at the start of a look, which then waits for the dead host. So that much of
+    `seconds_left` has passed already.
+    """
+    until_timeout = max(0.0, seconds_left - look_seconds)
+    pause = min(usual, OUTAGE_PAUSE)
+    return pause if pause + look_seconds <= until_timeout else until_timeout
 
 
 def _seconds_left(spec: CephClusterSpec, facts: Facts) -> dict[str, int]:

@@ -40,6 +40,10 @@ def moves(plan):
     return [(one.action, one.subject, one.host) for one in plan.changes if "mon." in one.subject]
 
 
+def pause(wanted, seen, usual=math.inf, run_seconds=0):
+    return mon_failover.pause_before_next_run(wanted, seen, usual=usual, run_seconds=run_seconds)
+
+
 def test_what_is_announced_is_planned_when_the_time_has_passed():
     early, late = (planning.plan(spec(), out(age, OFF, SPARE)) for age in (189, 189 + 412))
 
@@ -67,7 +71,7 @@ def test_nothing_is_announced_for_a_mon_that_will_not_be_replaced():
 
 
 def test_a_single_mon_needs_no_look_before_the_interval():
-    assert mon_failover.next_look(facts.spec(mon={"count": 1}), None) == math.inf
+    assert pause(facts.spec(mon={"count": 1}), None) == math.inf
 
 
 @pytest.mark.parametrize(
@@ -83,4 +87,12 @@ def test_a_single_mon_needs_no_look_before_the_interval():
     ],
 )
 def test_the_next_look_comes_in_time(timeout, seen, seconds):
-    assert mon_failover.next_look(spec(timeout), seen) == seconds
+    assert pause(spec(timeout), seen) == seconds
+
+
+@pytest.mark.parametrize(
+    ("age", "run_seconds", "seconds"),
+    [(500, 12, 10), (570, 12, 19), (585, 12, 4), (595, 12, 0), (500, 200, 10)],
+)
+def test_the_wait_for_a_dead_host_does_not_delay_the_run_at_the_timeout(age, run_seconds, seconds):
+    assert pause(spec(), out(age, OFF), usual=10, run_seconds=run_seconds) == seconds
