@@ -42,7 +42,7 @@ from orchestrator.planning.placement import host_choice
 from orchestrator.planning.retirement import in_service, retirement_plan
 from orchestrator.planning.services import host_services, read_affinity
 from orchestrator.planning.upgrades import turns, upgrade_reasons, upgrade_refusals
-from orchestrator.planning.users import bootstrap_users, csi_users
+from orchestrator.planning.users import bootstrap_users, csi_users, unfinished_creation
 
 __all__ = ["electing", "explain", "first_mons", "is_whole", "locks", "plan", "survey", "unmatched"]
 
@@ -244,6 +244,7 @@ def _add_remaining_steps(mon_plan: Plan, context: Context, facts: Facts) -> Plan
         *mon_plan.steps,
         *settings,
         *moved_options.steps(context),
+        *unfinished_creation.steps(context),
         *mgr_steps,
         *disks.steps,
         *osd_moves.steps(later),

@@ -39,6 +39,8 @@ def test_a_creation_goes_on_after_each_kill(four: Site, wanted: Path) -> None:
         assert len(killer.points) >= 12
         assert hosts_of(four) == {"a": "ceph-1", "b": "ceph-2", "c": "ceph-3"}
         assert len(complete_osds(four)) == 4
+        assert users(four, "bootstrap") == set()
+        assert users(four, "mgr") == {"mgr.a"}
 
 
 def test_a_replacement_goes_on_after_each_kill(four: Site, wanted: Path) -> None:
@@ -72,7 +74,9 @@ def complete_osds(site: Site) -> dict[int, str]:
     """The uuid of each OSD. Fails if a kill has left half an OSD, or our temporary user."""
     osds = site.ceph("osd", "dump")["osds"]
     assert all(one["up"] and one["in"] for one in osds), osds
-    users = {one["entity"] for one in site.ceph("auth", "ls")["auth_dump"]}
-    users.discard("client.bootstrap-osd")  # Ceph's own: "A killed creation" in docs/reliability.md
-    assert {user for user in users if "osd" in user} == {f"osd.{one['osd']}" for one in osds}
+    assert users(site, "osd") == {f"osd.{one['osd']}" for one in osds}
     return {one["osd"]: one["uuid"] for one in osds}
+
+
+def users(site: Site, word: str) -> set[str]:
+    return {one["entity"] for one in site.ceph("auth", "ls")["auth_dump"] if word in one["entity"]}

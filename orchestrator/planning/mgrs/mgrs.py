@@ -26,6 +26,7 @@ from orchestrator.planning.options import resources
 from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.placement import host_choice, host_rules
 from orchestrator.planning.placement.host_rules import Rules
+from orchestrator.planning.users import unfinished_creation
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -262,6 +263,8 @@ def _ids_in_use(facts: Facts) -> set[str]:
     back. They are found by their cephx keys, because the mgr map still lists a removed mgr for some
     seconds. An id is free again if all hosts answered and only its systemd unit name is left.
     """
+    if unfinished_creation.has_only_run_mons(facts):
+        return _existing_ids(facts)  # no mgr has used any of the keys
     seen = {mgr.id for _, mgr in facts.daemons(DaemonType.MGR)}
     remains = set() if _has_unreachable_host(facts) else seen - _existing_ids(facts)
     return _existing_ids(facts) | (_ids_with_key(facts) or _ids_in_mgr_map(facts)) - remains

@@ -1,0 +1,46 @@
+"""Recognises a creation that was cut off after the first quorum, and removes its unused users.
+
+Ceph makes the users `client.bootstrap-*` with the first quorum. Their keys can create daemons, so
+a creation removes them. In any other cluster they stay, because another tool may use them.
+"""
+
+from collections.abc import Iterator
+
+from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.plan import Action, Change, ConfigStep
+from orchestrator.planning.context import Context
+
+BOOTSTRAP_USERS = tuple(
+    f"client.bootstrap-{name}" for name in ("mds", "mgr", "osd", "rbd", "rbd-mirror", "rgw")
+)
+
+
+def has_only_run_mons(facts: Facts) -> bool:
+    """Whether we have made this cluster, and neither a mgr nor an OSD has joined it so far.
+
+    The mons learn the available modules from the first mgr, and keep them when it is gone.
+    """
+    cluster = facts.cluster
+    if cluster is None or cluster.unanswered or cluster.osds or cluster.mgr_modules.available:
+        return False
+    made_by_us = {host.conf.ours for host, _ in facts.daemons(DaemonType.MON)} == {"all"}
+    return made_by_us and all(host.reachable for host in facts.hosts.values())
+
+
+def steps(context: Context) -> Iterator[ConfigStep]:
+    """One step that removes Ceph's bootstrap users. It must run before the first mgr starts."""
+    cluster = context.facts.cluster
+    if cluster is None or not has_only_run_mons(context.facts):
+        return
+    if left := tuple(one.entity for one in cluster.auth if one.entity in BOOTSTRAP_USERS):
+        reason = "an interrupted creation of the cluster has left it"
+        yield ConfigStep(
+            changes=tuple(
+                Change(action=Action.REMOVE, subject=f"user {user}", reason=reason) for user in left
+            ),
+            fsid=context.fsid,
+            mons=context.mons,
+            admin_host=context.admin_host,
+            settings=(),
+            removed_users=left,
+        )

@@ -1,0 +1,57 @@
+"""A creation that was cut off ends with the same users as one that was not."""
+
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.model.facts import AuthEntity, DaemonType, Facts, Mgr, MgrModules
+from tests.fakes import facts
+
+USERS = ("client.bootstrap-osd", "client.bootstrap-rgw", "client.bootstrap-mine", "mgr.a")
+
+
+def only_mons(ours: str = "all", **cluster: Any) -> Facts:
+    healthy = facts.healthy()
+    hosts = (
+        replace(
+            host,
+            daemons=host.daemons_of(DaemonType.MON),
+            devices=(),
+            conf=replace(host.conf, ours=ours),
+        )
+        for host in healthy.hosts.values()
+    )
+    auth = tuple(AuthEntity(entity=user, caps={}) for user in USERS)
+    empty = {"osds": (), "mgr": Mgr(), "mgr_modules": MgrModules(), "auth": auth}
+    return facts.changed(healthy, *hosts, cluster=facts.view(**empty | cluster))
+
+
+def made_and_removed(seen: Facts) -> list[str]:
+    steps = planning.plan(facts.spec(mgr={"count": 1}), seen).steps
+    changes = (f"{one.action} {one.subject}" for step in steps for one in step.changes)
+    return [one for one in changes if one.startswith(("remove user", "create mgr"))]
+
+
+def test_bootstrap_users_go_first_and_the_mgr_gets_the_key_that_was_made_for_it() -> None:
+    assert made_and_removed(only_mons()) == [
+        "remove user client.bootstrap-osd",
+        "remove user client.bootstrap-rgw",
+        "create mgr.a",
+    ]
+
+
+OTHER_CLUSTERS = {
+    "made by another tool": only_mons("nothing"),
+    "taken over": only_mons("lines"),
+    "has OSDs": only_mons(osds=facts.view().osds),
+    "had a mgr": only_mons(mgr_modules=MgrModules(available=("alerts",))),
+    "OSDs unknown": only_mons(unanswered=("osds",)),
+    "a host is off": facts.changed(only_mons(), facts.silent("store-d")),
+}
+
+
+@pytest.mark.parametrize("name", OTHER_CLUSTERS)
+def test_users_that_somebody_may_need_are_left_alone(name: str) -> None:
+    assert made_and_removed(OTHER_CLUSTERS[name]) == ["create mgr.b"]
