@@ -26,7 +26,7 @@ CSI_USER = "client.csi-rbd-node"
 """All CSI users are rotated together, so one of them stands for all."""
 
 
-def wanted(policy: KeyPolicy) -> int:
+def wanted_generation(policy: KeyPolicy) -> int:
     asked = policy.key_generation if policy.key_rotation_policy == "KeyGeneration" else FIRST
     return max(FIRST, asked)
 
@@ -53,7 +53,7 @@ def is_rotating(facts: Facts, *groups: str) -> bool:
     return any(name.startswith(f"keys/{group}/") for name in intents or () for group in groups)
 
 
-def of_group(facts: Facts, group: str) -> Mapping[str, Any]:
+def group_status(facts: Facts, group: str) -> Mapping[str, Any]:
     """The status of a group of keys. If Rook rotated them last, only its status tells so.
 
     Rook rotates the keys of MDS and gateways for the same generations as those of mgrs.
@@ -73,7 +73,7 @@ def cluster_status(facts: Facts) -> dict[str, Any]:
     """The field `cephx` of a CephCluster's status. Empty if the generations are unknown."""
     if facts.cluster is None or facts.cluster.intents is None:
         return {}
-    groups = {field: dict(of_group(facts, group)) for group, field in STATUS_FIELDS.items()}
+    groups = {field: dict(group_status(facts, group)) for group, field in STATUS_FIELDS.items()}
     types = {one.entity: one.key_type for one in facts.cluster.auth}
     return {"cephx": {**facts.cephx_status, **groups, **_csi_status(facts, types)}}
 

@@ -212,7 +212,7 @@ def _plan_steps_in_order(
     whole = _add_remaining_steps(
         begun, facts_after_steps.predict_context(context, mon_steps), facts
     )
-    return rotation.added(whole, context)
+    return rotation.add_to_plan(whole, context)
 
 
 def _plan_without_quorum(mon_plan: Plan, facts: Facts) -> Plan:

@@ -26,7 +26,7 @@ def plan(client: Child[ClientSpec], facts: Facts, *, managed: bool) -> Rotation:
     """A user that is created or taken over now begins with the generation of its manifest."""
     entity, wanted = (
         access.ceph_user_name(client),
-        key_generations.wanted(client.spec.security.cephx),
+        key_generations.wanted_generation(client.spec.security.cephx),
     )
     present = key_generations.generation(record(client, facts) or client.cephx_status)
     if not managed:
@@ -53,4 +53,4 @@ def _obstacle(client: Child[ClientSpec], facts: Facts) -> str:
         and keyrings.plan_files(client, access.ceph_user_name(client), None, facts).blocked
     ):
         return "one of its keyrings cannot be written now"
-    return releases.refusal(facts.cluster)
+    return releases.why_too_old(facts.cluster)

@@ -37,7 +37,7 @@ class Member:
         return f"{self.group}/{self.name}"
 
 
-def of(facts: Facts, cluster: Cluster) -> list[Member]:
+def in_rotation_order(facts: Facts, cluster: Cluster) -> list[Member]:
     users = {"mon.", *(one.entity for one in cluster.auth)}
     daemons = list(_daemons(facts, cluster))
     found = (*_shared_keys(facts, cluster), *daemons, *_without_host(cluster, daemons))

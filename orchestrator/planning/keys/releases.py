@@ -8,15 +8,15 @@ from orchestrator.planning.upgrades.releases import Version, format_version, par
 SINCE: Version = (18, 2, 0)
 
 
-def running(cluster: Cluster) -> set[Version]:
+def running_versions(cluster: Cluster) -> set[Version]:
     listed = cluster.versions.get("overall")
     found = map(parse_version, listed) if isinstance(listed, Mapping) else ()
     return {one for one in found if one}
 
 
-def refusal(cluster: Cluster) -> str:
+def why_too_old(cluster: Cluster) -> str:
     """Why no key of this cluster can be rotated. Empty if keys can be rotated."""
-    oldest = min(running(cluster), default=SINCE)
+    oldest = min(running_versions(cluster), default=SINCE)
     if oldest >= SINCE:
         return ""
     return (

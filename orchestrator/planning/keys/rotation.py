@@ -29,7 +29,7 @@ MON_KEY_STAYS = Reason(
 )
 
 
-def added(plan: Plan, context: Context) -> Plan:
+def add_to_plan(plan: Plan, context: Context) -> Plan:
     """Adds the rotation of keys to a plan. `context` describes the present state."""
     cluster = context.facts.cluster
     if cluster is None:
@@ -94,7 +94,7 @@ class Rotation:
                 yield _waits(f"the rotation of keys waits for {one.name}: {one.obstacle}")
 
     def notices(self) -> Iterator[Reason]:
-        too_old = releases.refusal(self.cluster)
+        too_old = releases.why_too_old(self.cluster)
         if self._is_behind("mon") and "mon" not in self._due_groups and not too_old:
             yield MON_KEY_STAYS
         if self._generation > key_generations.FIRST and (others := self._unmanaged_users()):
@@ -111,7 +111,7 @@ class Rotation:
 
     @property
     def _generation(self) -> int:
-        return key_generations.wanted(self.context.spec.security.cephx.daemon)
+        return key_generations.wanted_generation(self.context.spec.security.cephx.daemon)
 
     @property
     def _key_type(self) -> str:
@@ -130,7 +130,7 @@ class Rotation:
         return [] if self._silent_hosts else sorted(users - {one.name for one in self._members})
 
     def _is_behind(self, group: str) -> bool:
-        status = key_generations.of_group(self.context.facts, group)
+        status = key_generations.group_status(self.context.facts, group)
         return key_generations.generation(status) < self._generation
 
     @cached_property
@@ -140,7 +140,7 @@ class Rotation:
 
     @cached_property
     def _members(self) -> list[Member]:
-        return members.of(self.context.facts, self.cluster)
+        return members.in_rotation_order(self.context.facts, self.cluster)
 
     @cached_property
     def _unfinished(self) -> list[Member]:
@@ -166,7 +166,7 @@ class Rotation:
     @cached_property
     def _obstacle(self) -> Reason | None:
         """Why no rotation may begin."""
-        if why := releases.refusal(self.cluster) or self._key_type_refusal():
+        if why := releases.why_too_old(self.cluster) or self._key_type_refusal():
             return Reason(code="KeyRotationRefused", message=f"{FIELD}: no key is rotated: {why}")
         if self._silent_hosts:
             text = (
@@ -186,7 +186,8 @@ class Rotation:
         return f"the mons accept no keys of the type {self._key_type}; remove keyType, or {remedy}"
 
     def _disturbances(self) -> Iterator[str]:
-        cluster, facts, running = self.cluster, self.context.facts, releases.running(self.cluster)
+        cluster, facts = self.cluster, self.context.facts
+        running = releases.running_versions(cluster)
         if cluster.intents is None or not cluster.auth or cluster.unanswered or not running:
             yield "Ceph does not answer all questions"
         if len(running) > 1:

@@ -42,7 +42,7 @@ def latest_generation(entities: Iterable[str], base: str) -> str:
 
 def rotation(spec: CephClusterSpec) -> dict[str, object]:
     """The role's setting for a rotation. Empty if the manifest asks for none."""
-    wanted = key_generations.wanted(spec.security.cephx.csi)
+    wanted = key_generations.wanted_generation(spec.security.cephx.csi)
     return {"generation": wanted} if wanted > key_generations.FIRST else {}
 
 

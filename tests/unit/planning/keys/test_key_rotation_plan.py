@@ -29,7 +29,7 @@ def seen(*versions, users=USERS, **view):
 def planned(found, steps=(), **policy):
     daemon = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2, **policy}
     context = facts.context(found, security={"cephx": {"daemon": daemon}})
-    return rotation.added(Plan(steps=steps), context)
+    return rotation.add_to_plan(Plan(steps=steps), context)
 
 
 def subjects(plan):
