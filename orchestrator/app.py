@@ -82,12 +82,16 @@ class Workstation:
             files.store_generation(self.home, self.cluster)
             owner = files.ensure_lock_owner(self.home, self.cluster.key)
             self.world.owner = replace(owner, seconds=lock_seconds)
-            # From now on hosts are changed, so a full disk here must not stop the run.
-            tell = self.recorder.trouble
-            self.world.statuses = optional_writes.Statuses(self.world.statuses, tell)
-            self.world.identities = optional_writes.Identities(self.world.identities, tell)
+            self._tolerate_write_errors()
             self.recorder.begin(self.cluster)
             return self.recorder.end(converge(self.cluster.key, self.world, patience))
+
+    def _tolerate_write_errors(self) -> None:
+        """Once hosts are changed, a full disk on the workstation must not stop the run."""
+        world, tell = self.world, self.recorder.trouble
+        if not isinstance(world.statuses, optional_writes.Statuses):  # --wait runs many times
+            world.statuses = optional_writes.Statuses(world.statuses, tell)
+            world.identities = optional_writes.Identities(world.identities, tell)
 
     def plan(self) -> tuple[Plan, Outcome | None]:
         """Return the plan that `run` would apply now, and the outcome of gathering facts.
