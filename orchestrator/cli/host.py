@@ -47,6 +47,6 @@ def maintenance(call: Invocation, host_name: HostName, *, force: bool) -> None:
 @host.command(name="return", epilog=EXIT_CODES)
 @host_argument
 @retirement.shared_options
-def back(call: Invocation, host_name: HostName) -> None:
+def return_host(call: Invocation, host_name: HostName) -> None:
     """End the maintenance or the drain of a host."""
-    retirement.carry_out(call, partial(host_requests.back, name=host_name))
+    retirement.carry_out(call, partial(host_requests.return_to_service, name=host_name))

@@ -123,7 +123,7 @@ class _Session:
         facts = self._look()[1]
         self._proposal = _proposal(propose, facts)
         self.plan = reconcile.foreseen(
-            self.station.cluster, self.station.world, self._proposal.applied(facts)
+            self.station.cluster, self.station.world, self._proposal.predict_facts(facts)
         )
         if self.plan.admin_host is None:
             _refuse("; ".join(map(plans.reason_text, self.plan.blocked)))

@@ -83,7 +83,7 @@ _ZAP_SECONDS = 600.0
 _MADE_BY_CEPH_VOLUME = ("osd-block-", "osd-db-", "osd-wal-")
 
 
-def tagged(volumes: Mapping[str, Sequence[str]], given: Mapping[str, Any]) -> list[str]:
+def volumes_to_wipe(volumes: Mapping[str, Sequence[str]], given: Mapping[str, Any]) -> list[str]:
     """Return the paths of the volumes to wipe. The data volume comes last."""
     ours = {f"ceph.osd_fsid={given['uuid']}", f"ceph.cluster_fsid={given['fsid']}"}
     return [
@@ -94,7 +94,7 @@ def tagged(volumes: Mapping[str, Sequence[str]], given: Mapping[str, Any]) -> li
     ]
 
 
-def labelled(found: Sequence[devices.Device], given: Mapping[str, Any]) -> list[str]:
+def devices_to_wipe(found: Sequence[devices.Device], given: Mapping[str, Any]) -> list[str]:
     """Return the paths of the devices to wipe. The label of a database has no OSD id."""
     return [
         one.path
@@ -114,13 +114,15 @@ def _zap_volume(path: str) -> None:
 def _wipe(given: Mapping[str, Any], *, check: bool) -> list[str]:
     found = devices.collect(_LIST_SECONDS)
     volumes = (
-        tagged(prepare_volumes.read_volume_tags(), given) if lvm_list.may_hold_osds(found) else []
+        volumes_to_wipe(prepare_volumes.read_volume_tags(), given)
+        if lvm_list.may_hold_osds(found)
+        else []
     )
     if check:
-        return volumes or labelled(found, given)
+        return volumes or devices_to_wipe(found, given)
     for path in volumes:
         _zap_volume(path)
-    disks = labelled(devices.collect(_LIST_SECONDS) if volumes else found, given)
+    disks = devices_to_wipe(devices.collect(_LIST_SECONDS) if volumes else found, given)
     owner = sanitize.Owner(given["fsid"], frozenset([given["uuid"]]), only=given["uuid"])
     for path in disks:
         sanitize.clear(path, owner, sanitize.Way())

@@ -41,9 +41,9 @@ def with_host(found, **values):
 
 def asked(goal, found=None, **options):
     found = found or cluster()
-    return osd_requests.retire(found, [facts.view().osds[2].id], OsdGoal(goal), **options).applied(
-        found
-    )
+    return osd_requests.retire(
+        found, [facts.view().osds[2].id], OsdGoal(goal), **options
+    ).predict_facts(found)
 
 
 def noted(found, **values):

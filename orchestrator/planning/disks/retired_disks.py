@@ -12,7 +12,7 @@ from orchestrator.planning.disks.selection import mark_skipped
 UNKNOWN = ("RemovalsUnknown", "it is unknown which disks were removed or are being replaced")
 
 
-def applied(
+def apply_requests(
     cluster: Cluster | None,
     requests: Sequence[OsdRequest],
     host: Host,

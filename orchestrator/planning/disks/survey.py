@@ -71,7 +71,7 @@ class Survey:
             return {name: retired_disks.hold_blank_disks(one) for name, one in found.items()}
         cluster, hosts = self.facts.cluster, self.facts.hosts
         return {
-            name: retired_disks.applied(cluster, self.requests, hosts[name], decisions)
+            name: retired_disks.apply_requests(cluster, self.requests, hosts[name], decisions)
             for name, decisions in found.items()
         }
 

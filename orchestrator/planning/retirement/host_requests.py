@@ -13,13 +13,13 @@ from orchestrator.planning.retirement.proposal import (
     NotFoundError,
     Proposal,
     RefusedError,
-    answering,
+    require_cluster,
 )
 
 
 def drain(facts: Facts, name: HostName, *, zap: bool = False, force: bool = False) -> Proposal:
     """Take all daemons away from a host. The host need not answer, nor be in the inventory."""
-    cluster, (host, bucket) = answering(facts), _find(facts, name)
+    cluster, (host, bucket) = require_cluster(facts), _find(facts, name)
     stored = retirement.host_request(facts, name)
     request = HostRequest(host=name, goal=HostGoal.DRAIN, bucket=bucket, mons=_mons(facts, host))
     if stored:
@@ -57,7 +57,7 @@ def _drain_lines(host: Host, request: HostRequest) -> Iterator[str]:
 
 def maintenance(facts: Facts, name: HostName, *, force: bool = False) -> Proposal:
     """Prepare a host for a reboot or a repair. Ceph is asked when the request is stored."""
-    cluster, (host, bucket) = answering(facts), _find(facts, name)
+    cluster, (host, bucket) = require_cluster(facts), _find(facts, name)
     stored = retirement.host_request(facts, name)
     if stored and stored.goal is HostGoal.DRAIN:
         raise RefusedError(f"{name} is drained; use `orchestrator host return {name}` first")
@@ -97,15 +97,15 @@ def _has_last_mgr(facts: Facts, cluster: Cluster, host: Host) -> bool:
     return not host.pods and bool(host.daemons_of(DaemonType.MGR)) and running <= away
 
 
-def back(facts: Facts, name: HostName) -> Proposal:
+def return_to_service(facts: Facts, name: HostName) -> Proposal:
     """End a maintenance or a drain. OSDs that were destroyed meanwhile do not come back."""
-    answering(facts)
+    require_cluster(facts)
     _find(facts, name)
     stored = retirement.host_request(facts, name)
     osds = osd_requests.keep(
         [
             one.request
-            for one in retiring_osd.all_of(facts)
+            for one in retiring_osd.find_all(facts)
             if one.old and (one.request.host, one.request.source) == (name, Source.HOST_DRAIN)
         ]
     )
@@ -123,7 +123,7 @@ def _find(facts: Facts, name: HostName) -> tuple[Host, str]:
     buckets = Buckets(facts=facts).known
     if name in facts.hosts:
         return facts.hosts[name], buckets.get(name, "")
-    orphans = set(answering(facts).crush_hosts) - set(buckets.values())
+    orphans = set(require_cluster(facts).crush_hosts) - set(buckets.values())
     stored = retirement.host_request(facts, name)
     if stored or name in orphans:
         return Host(name=name, reachable=False), stored.bucket if stored else name
@@ -138,7 +138,7 @@ def _osds(cluster: Cluster, host: Host, bucket: str) -> list[Osd]:
 
 def _mons(facts: Facts, host: Host) -> tuple[str, ...]:
     """The host's mons. If it is the only host that is silent, it has all that were not found."""
-    members = answering(facts).mons
+    members = require_cluster(facts).mons
     if host.reachable:
         own = {one.id for one in host.daemons_of(DaemonType.MON)}
         return tuple(one.name for one in members if one.name in own)

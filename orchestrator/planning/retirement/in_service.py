@@ -19,7 +19,7 @@ def of(facts: Facts) -> Facts:
 
 def _without_stopped_osds(facts: Facts) -> Facts:
     """Hide the units of OSDs that leave and stay down, and keep the weights of all that leave."""
-    osds = [one for one in retiring_osd.all_of(facts) if one.request.goal is not OsdGoal.KEEP]
+    osds = [one for one in retiring_osd.find_all(facts) if one.request.goal is not OsdGoal.KEEP]
     if not osds or facts.cluster is None:
         return facts
     hosts = dict(facts.hosts)

@@ -11,7 +11,7 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.crush.crush_names import Buckets
 from orchestrator.planning.retirement import osd_requests, retiring_osd
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd
-from orchestrator.planning.retirement.work import Work, storing
+from orchestrator.planning.retirement.work import Work, store_order
 
 ANNOTATION = osd_requests.ANNOTATION
 
@@ -36,7 +36,7 @@ def _annotations(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) ->
         asked = daemon.replace_request == _confirmation(daemon)
         replacing = request is not None and request.goal is OsdGoal.REPLACE
         if asked and not (request and request.destroys):
-            request = request or osd_requests.describe(facts, cluster, osd)
+            request = request or osd_requests.new_request(facts, cluster, osd)
             request = replace(request, goal=OsdGoal.REPLACE, source=Source.ANNOTATION)
             yield _store(request, f"its Deployment has the annotation {ANNOTATION}")
         elif not asked and request and replacing and request.source is Source.ANNOTATION:
@@ -51,7 +51,7 @@ def _gone_nodes(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> 
     """Remove the OSDs of a deleted Node once Ceph has marked them out and restored their data."""
     for osd in _without_node(facts, cluster, osds):
         if osd.id in (cluster.safe_to_destroy or ()):
-            request = osd_requests.describe(facts, cluster, osd)
+            request = osd_requests.new_request(facts, cluster, osd)
             request = replace(request, goal=OsdGoal.REMOVE, source=Source.NODE_GONE)
             yield _store(request, "its node is gone, and Ceph has restored its data elsewhere")
     for one in osds:
@@ -75,7 +75,7 @@ def _without_node(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -
 
 
 def _store(request: OsdRequest, why: str) -> Work:
-    order = storing(request)
+    order = store_order(request)
     return Work(
         Action.CREATE, f"request to {request.goal} {request.name}", request.host, why, order
     )

@@ -15,7 +15,7 @@ from orchestrator.planning.retirement.proposal import (
     NotFoundError,
     Proposal,
     RefusedError,
-    answering,
+    require_cluster,
 )
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd
 
@@ -27,24 +27,26 @@ def retire(
     facts: Facts, ids: Sequence[OsdId], goal: OsdGoal, *, zap: bool = False, force: bool = False
 ) -> Proposal:
     """Drain, remove or replace OSDs. A repeated command continues the stored request."""
-    cluster = answering(facts)
+    cluster = require_cluster(facts)
     found = [_find(facts, cluster, osd, goal) for osd in ids]
     requests = [_changed(one.request, goal, zap=zap, force=force) for one in found]
     if not force and any(one.old for one in found):
         _require_room(cluster, [one.request.id for one in found if one.old], goal)
-    told = (_lines(new, one) for new, one in zip(requests, found, strict=True))
-    return Proposal(lines=tuple(line for lines in told for line in lines), stored=tuple(requests))
+    described = (_lines(new, one) for new, one in zip(requests, found, strict=True))
+    return Proposal(
+        lines=tuple(line for lines in described for line in lines), stored=tuple(requests)
+    )
 
 
 def _find(facts: Facts, cluster: Cluster, osd: OsdId, goal: OsdGoal) -> RetiringOsd:
-    stored = [one for one in retiring_osd.all_of(facts) if one.request.id == osd]
+    stored = [one for one in retiring_osd.find_all(facts) if one.request.id == osd]
     entry = next((one for one in cluster.osds if one.id == osd), None)
     for one in stored:
         same = one.request.goal is goal is OsdGoal.REPLACE
         if one.old or (not one.request.done and (same or not one.successor)):
             return _require_possible(one, goal)
     if entry:
-        request = describe(facts, cluster, entry)
+        request = new_request(facts, cluster, entry)
         return _require_possible(RetiringOsd(request=request, facts=facts, cluster=cluster), goal)
     removed = [one for one in stored if one.request.goal is goal is OsdGoal.REMOVE]
     if removed:
@@ -92,7 +94,7 @@ def _require_room(cluster: Cluster, leaving: Sequence[OsdId], goal: OsdGoal) -> 
         raise RefusedError(f"the data of {names} has no place to go: {why}. Add disks{forced}")
 
 
-def describe(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
+def new_request(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
     """A request that notes where the OSD is now. The caller sets its goal."""
     host = host_of(facts, osd) or Host(name=HostName(osd.host))
     tree = Tree(host=host)
@@ -174,8 +176,8 @@ def _ending(request: OsdRequest) -> Iterator[str]:
 
 def cancel(facts: Facts, ids: Sequence[OsdId]) -> Proposal:
     """Take requests back. That is possible until the OSD is destroyed."""
-    cluster = answering(facts)
-    open_ = {one.request.id: one for one in retiring_osd.all_of(facts) if not one.request.done}
+    cluster = require_cluster(facts)
+    open_ = {one.request.id: one for one in retiring_osd.find_all(facts) if not one.request.done}
     for osd in set(ids) - set(open_) - {one.id for one in cluster.osds}:
         raise NotFoundError(f"the cluster has no osd.{osd}, and no open request for it")
     found = [_require_possible(open_[osd], OsdGoal.KEEP).request for osd in ids if osd in open_]
@@ -196,7 +198,7 @@ def keep(requests: Sequence[OsdRequest]) -> Proposal:
 
 def forget(facts: Facts, ids: Sequence[OsdId]) -> Proposal:
     """Forget that OSDs were removed, so that their disks are like any others."""
-    answering(facts)
+    require_cluster(facts)
     done = [one for one in retirement.osd_requests(facts) if one.done]
     for osd in set(ids) - {one.id for one in done}:
         known = wording.join_limited([str(one.id) for one in done], SHOWN) or "none"

@@ -25,7 +25,7 @@ SAME_SIZE = 0.1
 def steps(plan: Plan, facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator[RetirementStep]:
     reused = {osd for one in plan.devices if one.wanted for osd in one.wanted.osd_ids}
     units = [item for one in osds for item in _unit_work(one, reused=one.request.id in reused)]
-    yield from work.steps(plan, (item for one in osds for item in marking(one)))
+    yield from work.steps(plan, (item for one in osds for item in out_or_in_work(one)))
     yield from work.steps(plan, (_destruction(one) for one in osds if one.may_be_destroyed))
     yield from work.steps(plan, (*units, *_units_of_purged_osds(facts, osds)))
     found = [item for one in osds for item in _newly_found_disks(one)]
@@ -35,7 +35,7 @@ def steps(plan: Plan, facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator[Ret
     yield from work.steps(plan, (item for one in osds for item in _completion(one)))
 
 
-def marking(osd: RetiringOsd) -> Iterator[Work]:
+def out_or_in_work(osd: RetiringOsd) -> Iterator[Work]:
     """Mark the OSD out, or undo that."""
     request = osd.request
     if request.goal is OsdGoal.KEEP:
@@ -117,7 +117,7 @@ def _newly_found_disks(osd: RetiringOsd) -> Iterator[Work]:
     if request.goal is OsdGoal.REMOVE and osd.old is None and osd.host:
         disks = retired_disks.identities(retired_disks.data_devices(osd.host, request.uuid))
         if disks and disks != request.disks:
-            order = work.storing(replace(request, disks=disks))
+            order = work.store_order(replace(request, disks=disks))
             text = f"{', '.join(disks)} must stay unused"
             yield Work(Action.SET, f"disk of old {request.name}", request.host, text, order)
 

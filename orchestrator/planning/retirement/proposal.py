@@ -27,18 +27,20 @@ class Proposal:
     stored: tuple[Request, ...] = ()
     forgotten: tuple[Request, ...] = ()
 
-    def applied(self, facts: Facts) -> Facts:
+    def predict_facts(self, facts: Facts) -> Facts:
         return retirement.with_requests(facts, self.stored, (one.key for one in self.forgotten))
 
     def step(self, plan: Plan, facts: Facts) -> RetirementStep | None:
         """The step that stores the requests and marks OSDs out. None if nothing is new."""
         known = (*retirement.osd_requests(facts), *retirement.host_requests(facts))
         new = [one for one in self.stored if one not in known]
-        osds = [one for one in retiring_osd.all_of(self.applied(facts)) if one.request in new]
+        osds = [
+            one for one in retiring_osd.find_all(self.predict_facts(facts)) if one.request in new
+        ]
         works = (
             *(_work(Action.CREATE, "store", one) for one in new),
             *(_work(Action.REMOVE, "forget", one) for one in self.forgotten),
-            *(item for one in osds for item in osd_steps.marking(one)),
+            *(item for one in osds for item in osd_steps.out_or_in_work(one)),
         )
         return next(work.steps(plan, works), None)
 
@@ -49,7 +51,7 @@ class Proposal:
             return False
         keys = {one.key for one in self.stored}
         hosts = (one for one in retirement.host_requests(facts) if one.key in keys)
-        osds = (one for one in retiring_osd.all_of(facts) if one.request.key in keys)
+        osds = (one for one in retiring_osd.find_all(facts) if one.request.key in keys)
         return all(one.done or one.goal is HostGoal.MAINTENANCE for one in hosts) and all(
             _is_at_rest(one, plan) for one in osds
         )
@@ -79,7 +81,7 @@ def _work(action: Action, verb: str, request: Request) -> Work:
     return Work(action, f"request for {name}", request.host, request.goal, {"orders": order})
 
 
-def answering(facts: Facts) -> Cluster:
+def require_cluster(facts: Facts) -> Cluster:
     """The cluster. Raises RefusedError if Ceph did not say all that a request depends on."""
     cluster = facts.cluster
     if cluster is None:

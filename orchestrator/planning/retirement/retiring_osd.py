@@ -122,7 +122,7 @@ class RetiringOsd:
         return self.old is None and self.successor is None
 
 
-def all_of(facts: Facts) -> list[RetiringOsd]:
+def find_all(facts: Facts) -> list[RetiringOsd]:
     """All requests for OSDs. Empty if Ceph did not list its OSDs."""
     cluster = facts.cluster
     if cluster is None or "osds" in cluster.unanswered:

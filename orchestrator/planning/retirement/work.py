@@ -28,7 +28,7 @@ class Work:
         return Change(action=self.action, subject=self.subject, host=self.host, reason=self.reason)
 
 
-def storing(request: retirement.Request) -> dict[str, Any]:
+def store_order(request: retirement.Request) -> dict[str, Any]:
     """The value of `Work.in_ceph` that stores a request."""
     document = retirement.documents([request])[request.key]
     return {"orders": {"key": request.key, "action": "store", "request": document}}

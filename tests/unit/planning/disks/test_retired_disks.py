@@ -29,7 +29,7 @@ def test_a_removed_disk_stays_unused_but_another_one_in_its_slot_does_not():
     assert verdicts(found, old) == ["RemovedOsd"]
     assert verdicts(found, facts.disk("sdb", serial="old")) == ["RemovedOsd"]
     assert verdicts(found, facts.disk("sdb", serial="new")) == [()]
-    forgotten = osd_requests.forget(found, [2]).applied(found)
+    forgotten = osd_requests.forget(found, [2]).predict_facts(found)
     assert verdicts(forgotten, facts.disk("sdb", serial="old")) == [()]
 
 

@@ -12,7 +12,7 @@ OUTDATED = facts.with_daemon(cluster(), "store-a", DaemonType.MON, record="old")
 
 
 def in_maintenance(found):
-    return host_requests.maintenance(found, "store-c").applied(found)
+    return host_requests.maintenance(found, "store-c").predict_facts(found)
 
 
 def test_one_of_three_mons_waits_and_the_plan_names_the_host():

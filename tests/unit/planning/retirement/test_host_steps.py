@@ -29,7 +29,7 @@ def four_hosts():
 
 
 def after(command, found):
-    return command(found, "store-c").applied(found)
+    return command(found, "store-c").predict_facts(found)
 
 
 def switched_off(found):
@@ -53,7 +53,7 @@ def test_maintenance_ends_after_a_reboot_once_the_daemons_are_back():
 
 
 def test_the_last_mgr_may_not_stop():
-    found = host_requests.maintenance(cluster(), "store-a").applied(cluster())
+    found = host_requests.maintenance(cluster(), "store-a").predict_facts(cluster())
     with pytest.raises(RefusedError, match="last mgr"):
         host_requests.maintenance(found, "store-b")
 
@@ -99,13 +99,13 @@ def test_a_return_takes_back_only_what_the_drain_has_asked_for():
         (asked("replace", four_hosts()), "keep"),
         (asked("remove", four_hosts()), "remove"),
     ):
-        found = after(host_requests.back, after(host_requests.drain, before))
+        found = after(host_requests.return_to_service, after(host_requests.drain, before))
         assert found.cluster.intents[KEY]["goal"] == goal
 
 
 def test_a_later_zap_wipes_the_disks_of_a_drained_host():
     found = purged(after(host_requests.drain, four_hosts()))
-    found = host_requests.drain(found, "store-c", zap=True).applied(found)
+    found = host_requests.drain(found, "store-c", zap=True).predict_facts(found)
     assert "destroy devices of osd.2" in changes(found)
 
 

@@ -104,7 +104,7 @@ def test_a_later_osd_with_the_same_id_is_left_alone():
 
 def test_a_cancelled_removal_restores_the_weight():
     found = out(asked("remove"))
-    found = osd_requests.cancel(found, [2]).applied(found)
+    found = osd_requests.cancel(found, [2]).predict_facts(found)
     assert orders(found) == [{"key": KEY, "action": "restore", "weight": 0.01}]
 
 

@@ -19,7 +19,7 @@ def test_other_osds_and_clusters_keep_their_volumes(data, more):
         "fast/c": tags("theirs", "a", "db"),
     }
     given = {"fsid": "ours", "uuid": "a", "data": data}
-    assert ceph_osd_wipe.tagged(volumes, given) == ["/dev/fast/a", *more]
+    assert ceph_osd_wipe.volumes_to_wipe(volumes, given) == ["/dev/fast/a", *more]
 
 
 @pytest.mark.parametrize(("data", "more"), [(False, []), (True, ["data"])])
@@ -28,4 +28,4 @@ def test_a_disk_is_found_by_its_uuid_and_not_by_its_id(data, more):
         SimpleNamespace(path=path, osd={"id": osd, "uuid": uuid}, holders=())
         for path, osd, uuid in (("db", -1, "a"), ("data", 2, "a"), ("successor", 2, "b"))
     ]
-    assert ceph_osd_wipe.labelled(found, {"uuid": "a", "data": data}) == ["db", *more]
+    assert ceph_osd_wipe.devices_to_wipe(found, {"uuid": "a", "data": data}) == ["db", *more]
