@@ -1,10 +1,15 @@
-"""Measures the replacement of a disk, without the time that its data needs to move."""
+"""Measures the replacement of a disk, without the time that its data needs to move.
+
+`python -m bench.replacement` runs this measure alone.
+"""
 
 import tempfile
 from pathlib import Path
 
-from bench import commands, orchestrator
+from bench import commands, orchestrator, report
 from bench.floor import Hosts
+from lab import labs
+from lab.settings import Lab, Options
 
 CLUSTER = Path(__file__).with_name("cluster.yaml")
 
@@ -37,3 +42,17 @@ def seconds(hosts: Hosts, manifest: Path, state: str) -> float:
     )
     hosts.plain(IS_REPLACED)
     return took
+
+
+def _measure_in_own_lab() -> dict[str, float]:
+    lab = Lab.at(".lab-bench-replacement")
+    labs.down(lab)
+    try:
+        labs.up(lab, 3, Options(ceph=20, disks=1), rebuild=True)
+        return measure(Hosts(lab))
+    finally:
+        labs.down(lab)
+
+
+if __name__ == "__main__":
+    print(report.table(_measure_in_own_lab()))
