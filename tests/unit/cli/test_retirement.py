@@ -1,0 +1,173 @@
+"""`orchestrator osd` and `orchestrator host`: the question, the waiting, and the exit codes."""
+
+import json
+from dataclasses import replace
+from types import SimpleNamespace
+
+import pytest
+
+from orchestrator import app, reconcile
+from orchestrator.cli import retirement
+from orchestrator.model.outcome import Failure, Outcome
+from orchestrator.stores import BusyError
+from tests.fakes import facts
+from tests.fakes.commands import KEY
+from tests.fakes.retirement import asked, cluster, destroyed, in_ceph, out, plan, purged, with_host
+
+MOVING = out(asked("remove"), "7 placement groups left")
+REMOVED = purged(asked("remove"))
+
+
+class Script:
+    """Stands for the cluster and the clock. Each run finds the next state; the last one stays."""
+
+    def __init__(self):
+        self.states, self.stored, self.now = [cluster()], [], 0.0
+        self.failure, self.busy = "", False
+
+    def plan(self, station):
+        station.world.facts[KEY] = self.states[0]
+        return replace(plan(self.states[0]), steps=()), None
+
+    def request(self, _station, step, *, check):
+        if self.failure:
+            failure = Failure(host="store-a", task="Store", message=self.failure)
+            return Outcome(ok=False, run="1", playbook="retirement.yml", failures=(failure,))
+        if not check:
+            self.stored += [one["action"] for one in step.roles["retirement"]["retirement_orders"]]
+        return Outcome(ok=True, run="1", playbook="retirement.yml")
+
+    def run(self, station, **_limits):
+        self.states = self.states[1:] or self.states
+        if self.busy:
+            raise BusyError("another run is at work")
+        return reconcile.Result(plan=self.plan(station)[0], facts=self.states[0])
+
+    def monotonic(self):
+        return self.now
+
+    def sleep(self, seconds):
+        self.now += seconds
+
+
+@pytest.fixture
+def script(monkeypatch):
+    found = Script()
+    for name in ("plan", "request", "run"):
+        method = getattr(found, name)
+        monkeypatch.setattr(app.Workstation, name, lambda *a, call=method, **k: call(*a, **k))
+    monkeypatch.setattr(retirement, "time", found)
+    return found
+
+
+@pytest.fixture
+def ask(orchestrator, script):
+    def call(command, *later_states):
+        script.states += later_states
+        return orchestrator(*command.split(), "-f", "F", "-i", "I")
+
+    return call
+
+
+@pytest.mark.parametrize(
+    ("command", "code", "text"),
+    [
+        ("osd remove 2", 2, "use --yes"),
+        ("osd remove sdb -y", 2, "'sdb' is not the id of an OSD"),
+        ("osd remove 2 7 -y", 2, "no osd.7; its OSDs are: 0, 1, 2"),
+        ("host drain store-x -y", 2, "no host store-x"),
+        ("osd remove 1 2 -y", 3, "has no place to go"),
+        ("osd remove osd.2 --zap -y --check", 10, "WIPE its data"),
+        ("host maintenance store-c --check", 10, "set noout on the CRUSH bucket store-c alone"),
+    ],
+)
+def test_nothing_is_stored(ask, script, command, code, text):
+    done = ask(command)
+    assert (done.exit_code, script.stored) == (code, [])
+    assert text in done.output
+
+
+@pytest.mark.parametrize(("answer", "expected"), [("yes", (0, ["store", "out"])), ("y", (1, []))])
+def test_only_the_word_yes_confirms(ask, script, monkeypatch, answer, expected):
+    terminal = SimpleNamespace(stdin=SimpleNamespace(isatty=lambda: True), exit=retirement.sys.exit)
+    monkeypatch.setattr(retirement, "sys", terminal)
+    monkeypatch.setattr(retirement.click, "prompt", lambda *_, **__: answer)
+    assert (ask("osd remove 2", MOVING).exit_code, script.stored) == expected
+
+
+def test_other_pending_changes_are_shown_before_the_question(ask, script):
+    disks = (*cluster().hosts["store-c"].devices, facts.disk("sdx"))
+    script.states = [with_host(cluster(), devices=disks)]
+    assert "wwn-sdx" in ask("osd drain 2").stdout.partition("The rest of the plan")[2]
+
+
+def test_without_wait_it_says_who_continues(ask, script):
+    done = ask("osd remove 2 -y", MOVING, REMOVED)
+    assert (done.exit_code, script.now) == (0, 0)
+    assert "the request is stored in the cluster" in done.stderr
+
+
+def test_a_repeated_command_stores_nothing(ask, script):
+    script.states = [MOVING]
+    assert (ask("osd remove 2 -y --wait", REMOVED).exit_code, script.stored) == (0, [])
+
+
+@pytest.mark.parametrize("busy", [False, True])
+def test_wait_shows_the_progress_also_if_another_run_does_the_work(ask, script, busy):
+    script.busy = busy
+    done = ask("osd remove 2 -y --wait", MOVING, MOVING, REMOVED)
+    assert (done.exit_code, done.stderr.splitlines()[-1]) == (0, "done")
+    assert done.stdout.count("waiting: OsdDraining: osd.2: 7 placement groups left") == 2
+
+
+def test_wait_ends_when_a_person_must_swap_the_disk(ask):
+    done = ask("osd replace 2 -y --wait", destroyed(asked("replace")))
+    assert (done.exit_code, "OsdAwaitsDisk" in done.stderr) == (0, True)
+
+
+@pytest.mark.parametrize(
+    ("state", "text"),
+    [
+        (cluster(), "taken it back"),
+        (in_ceph(MOVING, pools=cluster(copies=3).cluster.pools), "OsdDataCannotMove"),
+    ],
+)
+def test_wait_ends_at_once_if_time_cannot_help(ask, script, state, text):
+    done = ask("osd remove 2 -y --wait", state)
+    assert (done.exit_code, text in done.stderr, script.now) == (3, True, 0)
+
+
+@pytest.mark.parametrize(("state", "seconds"), [(MOVING, 10), (destroyed(asked("remove")), 6)])
+def test_only_moving_data_is_awaited_until_the_timeout(ask, script, monkeypatch, state, seconds):
+    monkeypatch.setattr(retirement, "STALLED_SECONDS", 5)
+    assert (ask("osd remove 2 -y --wait --timeout 10", state).exit_code, script.now) == (3, seconds)
+
+
+@pytest.mark.parametrize(
+    ("failure", "code"), [("", 0), ("refused: mon.c may not stop", 3), ("timed out", 1)]
+)
+def test_a_host_may_be_switched_off_only_with_cephs_consent(ask, script, failure, code):
+    script.failure = failure
+    done = ask("host maintenance store-c")
+    assert (done.exit_code, "can be switched off" in done.stderr) == (code, not failure)
+    assert failure in done.stderr
+
+
+def test_with_json_standard_output_has_nothing_else(ask):
+    done = ask("osd remove 2 -y --wait -o json", MOVING, REMOVED)
+    waiting, _result = map(json.loads, done.stdout.splitlines())
+    assert "OsdDraining" in str(waiting)
+
+
+def test_repeated_runs_do_not_wrap_the_stores_again(built, monkeypatch):
+    run, stores = app.Workstation.run, []
+
+    def run_twice(station, **limits):
+        for _ in range(2):
+            result = run(station, **limits)
+            stores.append(station.world.statuses)
+        return result
+
+    monkeypatch.setattr(app.Workstation, "run", run_twice)
+    assert built("run", "-f", "F", "-i", "I").exit_code == 0
+    assert stores[0] is stores[1]
