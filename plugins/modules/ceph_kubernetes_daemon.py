@@ -295,6 +295,7 @@ class Keeper:
             wanted = kubernetes_renewal.with_compatible_hash(
                 live, wanted, self._cluster, str(daemon["type"])
             )
+            wanted = kubernetes_adoption.with_rooks_template(live, wanted)
         keep: tuple[str, ...] = ("selector",)
         if live and not kubernetes_renewal.needs_new_pod(live, wanted):
             wanted, keep = (

@@ -60,6 +60,9 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    adoption as kubernetes_adoption,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     api as kubernetes_api,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -123,7 +126,12 @@ class Keeper:
             version = self._api.newest(kubernetes_cluster.CRON_JOB)
             self._ensure_object(kubernetes_pruner.cron_job(self._cluster, version, record))
             return
+        self._ensure_node_service(name, record)
+
+    def _ensure_node_service(self, name: str, record: str) -> None:
         made = kubernetes_services.deployment(self._cluster, name, self._node, record)
+        live = self._api.get("Deployment", made["metadata"]["name"])
+        made = kubernetes_adoption.adopt_node_service(live, made, f"ceph-{name}")
         for wanted in (made, *kubernetes_services.services(self._cluster, name)):
             self._ensure_object(wanted)
 

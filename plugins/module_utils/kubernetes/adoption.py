@@ -2,6 +2,8 @@
 
 Rook's pods run the same daemons as ours. At adoption, each Deployment is compared with the manifest
 once. After that, manifest changes and manual edits are detected as in our own Deployments.
+Rook's pod template stays until the desired pod changes, so that Rook can take the Deployment back
+without a restart.
 
 Pure: nothing is read or written here.
 """
@@ -15,6 +17,12 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     drift as kubernetes_drift,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    renewal as kubernetes_renewal,
 )
 
 if TYPE_CHECKING:
@@ -48,6 +56,8 @@ def build_adopted_deployment(live: Mapping[str, Any], wanted: Object, kind: str)
     notes = dict(wanted["metadata"]["annotations"])
     if differences(live, wanted, kind):
         notes[kubernetes_cluster.SETTINGS] = OTHER
+    else:
+        notes[kubernetes_cluster.ADOPTED_AS] = kubernetes_renewal.pod_hash(wanted)
     theirs = live["metadata"]
     metadata = {
         **theirs,
@@ -64,6 +74,33 @@ def build_adopted_deployment(live: Mapping[str, Any], wanted: Object, kind: str)
             "annotations": {**metadata["annotations"], **_last_applied_annotation(marked)},
         },
     }
+
+
+def with_rooks_template(live: Mapping[str, Any] | None, wanted: Object) -> Object:
+    """Return the desired Deployment, with Rook's pod template if that is still good.
+
+    It is good while we want the same pod as at the adoption.
+    """
+    notes = (live["metadata"].get("annotations") or {}) if live else {}
+    if live and notes.get(kubernetes_cluster.ADOPTED_AS) == kubernetes_renewal.pod_hash(wanted):
+        return _with_adopted_template(live, wanted)
+    return wanted
+
+
+def adopt_node_service(live: Mapping[str, Any] | None, wanted: Object, container: str) -> Object:
+    """Return the desired Deployment of a crash collector or exporter, with Rook's pod if it fits.
+
+    Tolerations do not count: Rook gives these pods only those of the daemons on their node.
+    """
+    if live and is_unmanaged(live) and set(differences(live, wanted, container)) <= {"tolerations"}:
+        return _with_adopted_template(live, wanted)
+    return with_rooks_template(live, wanted)
+
+
+def _with_adopted_template(live: Mapping[str, Any], wanted: Object) -> Object:
+    mark = {kubernetes_cluster.ADOPTED_AS: kubernetes_renewal.pod_hash(wanted)}
+    metadata = {**wanted["metadata"], "annotations": {**wanted["metadata"]["annotations"], **mark}}
+    return kubernetes_renewal.with_previous_template(live, {**wanted, "metadata": metadata})
 
 
 def _last_applied_annotation(deployment: Object) -> Object:
@@ -84,6 +121,8 @@ def differences(live: Mapping[str, Any], wanted: Object, daemon_type: str) -> li
         **{name: (daemons[0].get(name), daemons[1].get(name)) for name in _CONTAINER},
         "nodeAffinity": (affinity[0], affinity[1]),
     }
+    if mounted := kubernetes_pod.mounted_conf_map_name(held):
+        pairs["ceph.conf"] = (mounted, kubernetes_pod.mounted_conf_map_name(asked))
     missing = [one for one in asked.get("tolerations") or [] if one not in _tolerations(held)]
     found = [name for name, (one, other) in pairs.items() if _differ(one, other)]
     return found + (["tolerations"] if missing else [])

@@ -28,6 +28,9 @@ BESIDE = f"{GROUP}/beside"
 An example is `PodDisruptionBudget/NAME`, which all MDS of a CephFilesystem share.
 """
 
+ADOPTED_AS = f"{GROUP}/adopted-as"
+"""This annotation of a Deployment from Rook has a hash of the pod that we would have built."""
+
 LEFT_ALONE = "ceph.rook.io/do-not-reconcile"
 
 SECRET_TYPE = "kubernetes.io/rook"  # noqa: S105 - a type, no secret

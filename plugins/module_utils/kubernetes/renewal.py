@@ -9,6 +9,8 @@ Pure: nothing is read or written here.
 
 from __future__ import annotations
 
+import hashlib
+import json
 from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -22,6 +24,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     pod as kubernetes_pod,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    quantities as kubernetes_quantities,
 )
 
 if TYPE_CHECKING:
@@ -78,6 +83,13 @@ def with_previous_template(live: Mapping[str, Any], wanted: Object) -> Object:
     """Return the desired Deployment with the last applied pod template, to avoid a restart."""
     before = kubernetes_drift.last_applied(live) or live
     return {**wanted, "spec": {**wanted["spec"], "template": before["spec"]["template"]}}
+
+
+def pod_hash(wanted: Mapping[str, Any]) -> str:
+    """Return a hash of everything in the desired Deployment that can justify a new pod."""
+    parts = _restart_relevant_parts(wanted["spec"]["template"])
+    hashed = [_settings_hash(wanted), kubernetes_quantities.normalize_resources(parts)]
+    return hashlib.sha256(json.dumps(hashed, sort_keys=True).encode()).hexdigest()[:16]
 
 
 def _settings_hash(deployment: Mapping[str, Any]) -> str:

@@ -9,6 +9,9 @@ from typing import TYPE_CHECKING, Any
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    adoption as kubernetes_adoption,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
@@ -243,7 +246,8 @@ def _drift_messages(
     made = live[("Deployment", deployment_name(name, node))]
     record = made["metadata"]["annotations"][kubernetes_cluster.RECORD]
     found = []
-    for wanted in (deployment(cluster, name, node, record), *services(cluster, name)):
+    desired = kubernetes_adoption.with_rooks_template(made, deployment(cluster, name, node, record))
+    for wanted in (desired, *services(cluster, name)):
         kind, own = wanted["kind"], wanted["metadata"]["name"]
         there = live.get((kind, own))
         if there is None:

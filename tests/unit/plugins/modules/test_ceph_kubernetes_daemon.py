@@ -249,3 +249,43 @@ def test_the_next_mds_keeps_running_until_the_last_one_is_back(kept, server):
     first["status"] = {"observedGeneration": 9, "updatedReplicas": 1, "replicas": 1}
     first["status"]["availableReplicas"] = 1
     assert [one["restarted"] for one in kept(*both, **image)["daemons"]] == [False, True]
+
+
+@pytest.fixture(params=[MON, OSD, MDS, GATEWAYS], ids=lambda one: one["type"])
+def adopted(request, kept, server):
+    """The description of a daemon that was adopted from Rook, and the name of its Deployment."""
+    kept(request.param)
+    (name,) = templates(server)
+    live = server.find("Deployment", name)
+    live["metadata"]["annotations"] = {}
+    live["spec"]["template"]["metadata"]["annotations"] = {"cephx-key-identifier": "941"}
+    assert kept(request.param)["actions"] == [f"adopt Deployment {name}"]
+    return request.param, name
+
+
+def test_a_repair_keeps_rooks_pod(kept, server, adopted):
+    daemon, name = adopted
+    before = templates(server)
+    server.find("Deployment", name)["spec"]["replicas"] = 0
+
+    assert kept(daemon)["daemons"][0]["restarted"] is False
+    assert server.find("Deployment", name)["spec"]["replicas"] > 0
+    assert kept(daemon)["actions"] == []
+    assert templates(server) == before
+
+
+def test_an_edit_of_rooks_pod_is_undone_with_rooks_template(kept, server, adopted):
+    daemon, name = adopted
+    before = templates(server)
+    server.find("Deployment", name)["spec"]["template"]["spec"]["serviceAccountName"] = "other"
+
+    assert kept(daemon)["daemons"][0]["restarted"] is True
+    assert templates(server) == before
+
+
+def test_a_new_image_replaces_rooks_pod_for_good(kept, server, adopted):
+    daemon, name = adopted
+    for image in ("quay.io/ceph/ceph:v20.3.0", "quay.io/ceph/ceph:v20.2.4"):
+        assert kept(daemon, cephVersion={"image": image})["daemons"][0]["restarted"] is True
+        assert templates(server)[name]["spec"]["containers"][0]["image"] == image
+        assert "cephx-key-identifier" not in str(templates(server))

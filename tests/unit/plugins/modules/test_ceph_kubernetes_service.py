@@ -1,4 +1,4 @@
-"""The operator of the CSI drivers gets the mons' addresses, as with Rook."""
+"""The mons' addresses for the operator of the CSI drivers, and the crash collectors of nodes."""
 
 import json
 from pathlib import Path
@@ -12,6 +12,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     csi_objects as kubernetes_csi_objects,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    view as kubernetes_view,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_kubernetes_service
 
@@ -102,3 +105,41 @@ def test_drivers_know_how_many_daemons_mirror_images(kept, server):
     server.put({"kind": "CephRBDMirror", **mirror})
     kept()
     assert server.find("CephConnection", "rook-ceph")["spec"]["rbdMirrorDaemonCount"] == 2
+
+
+COLLECTOR = "rook-ceph-crashcollector-node-1"
+
+
+def with_image(image):
+    return {**RAW, "spec": {"cephVersion": {"image": image}}}
+
+
+@pytest.fixture
+def collect_crashes(run, server):
+    def call(node, image="ceph:v20"):
+        server.put({"kind": "Node", "metadata": {"name": node}})
+        given = {"cluster": with_image(image), "services": [{"name": "crash", "record": "r"}]}
+        return run(ceph_kubernetes_service, node=node, **given)["actions"]
+
+    return call
+
+
+def collectors_drift(*ready_nodes, image="ceph:v20"):
+    nodes = {name: {"first": name == ready_nodes[0]} for name in ready_nodes}
+    hosts = kubernetes_view.collect({"cluster": with_image(image), "nodes": nodes})["hosts"]
+    return [text for host in hosts.values() for text in host["services"][0]["drifted"]]
+
+
+def test_rooks_crash_collector_keeps_its_pod_until_the_manifest_changes(collect_crashes, server):
+    collect_crashes("node-1")
+    rooks = server.find("Deployment", COLLECTOR)
+    rooks["metadata"]["annotations"] = {}
+    rooks["spec"]["template"]["spec"]["containers"][0]["env"] = []
+
+    assert collect_crashes("node-1") == [f"change Deployment {COLLECTOR}"]
+    assert server.find("Deployment", COLLECTOR)["spec"] == rooks["spec"]
+    assert collectors_drift("node-1") == collect_crashes("node-1") == []
+
+    assert collectors_drift("node-1", image="ceph:v21")
+    collect_crashes("node-1", image="ceph:v21")
+    assert "ceph:v20" not in str(server.find("Deployment", COLLECTOR))
