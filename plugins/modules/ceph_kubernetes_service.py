@@ -12,7 +12,7 @@ version_added: 0.1.0
 extends_documentation_fragment: [ceph_orchestrator.ceph.kubernetes, ceph_orchestrator.ceph.changing]
 description:
   - For a node, writes the Deployment of Ceph's crash collector or of its metrics exporter, and the
-    Service of all exporters.
+    Service of all exporters. Deletes such Deployments of nodes that no longer exist.
   - For the namespace, writes the mons' addresses for CSI drivers, the OSDs' disruption budgets, the
     ServiceMonitors for Prometheus, or the CronJob that removes old crash reports.
   - The CephCluster has all settings for these objects, except for the disruption budgets.
@@ -134,6 +134,14 @@ class Keeper:
         made = kubernetes_adoption.adopt_node_service(live, made, f"ceph-{name}")
         for wanted in (made, *kubernetes_services.services(self._cluster, name)):
             self._ensure_object(wanted)
+        self._delete_orphans(name)
+
+    def _delete_orphans(self, name: str) -> None:
+        """Delete the service's Deployments on nodes that no longer exist."""
+        names = kubernetes_services.deployments_by_node(name, self._deployments(name))
+        existing = {self._node, *self._api.nodes(self._cluster.hostname_label)}
+        for node in sorted(names.keys() - existing):
+            self._delete_object("Deployment", names[node])
 
     def _publish_mon_addresses(self, record: str) -> None:
         """Publish the mon addresses in the EndpointSlices, the CSI resources and the CSI ConfigMap.
@@ -223,9 +231,11 @@ class Keeper:
                 self._api.delete(kind, name)
 
     def _runs_on_other_nodes(self, name: str, own_deployment: str) -> bool:
+        return any(one["metadata"]["name"] != own_deployment for one in self._deployments(name))
+
+    def _deployments(self, name: str) -> list[dict[str, Any]]:
         selector = f"app={kubernetes_services.APPS[name]},rook_cluster={self._cluster.namespace}"
-        found = self._api.list("Deployment", selector)
-        return any(one["metadata"]["name"] != own_deployment for one in found)
+        return self._api.list("Deployment", selector)
 
 
 _KEPT = {"Deployment": ("selector",), "Service": kubernetes_api.SERVICE_KEEPS}

@@ -85,3 +85,5 @@ def test_the_osds_of_a_deleted_node_are_purged(built: Site) -> None:
     selector = f"topology-location-host={node}"
     until(lambda: built.names("deployments", selector) == [], 120, "their Deployments are gone")
     until(lambda: node not in str(built.ceph("osd", "tree")), 120, "it has left CRUSH", pause=5)
+    selector = f"node_name={node}"
+    until(lambda: built.names("deployments", selector) == [], 120, "its crash collector is gone")

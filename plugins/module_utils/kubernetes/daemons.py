@@ -67,6 +67,8 @@ class Known:
     - `overrides`: the names of the ConfigMaps with a ceph.conf for a single node
     - `monmap_age`: in seconds, and -1 if unknown
     - `now`: the time when the objects were read
+    - `nodes`: the nodes that are ready
+    - `deleted_nodes`: the nodes that no longer exist, but still have a crash collector or exporter
     """
 
     cluster: kubernetes_cluster.Cluster
@@ -92,6 +94,7 @@ class Known:
     version: str = ""
     programs: Sequence[str] | None = None
     nodes: Collection[str] = ()
+    deleted_nodes: Collection[str] = ()
 
     @property
     def formed(self) -> bool:

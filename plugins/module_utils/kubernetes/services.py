@@ -31,7 +31,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 )
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator, Mapping
+    from collections.abc import Collection, Iterable, Iterator, Mapping
 
     from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.cluster import (
         Cluster,
@@ -211,6 +211,17 @@ def services(cluster: Cluster, name: str) -> list[Object]:
             },
         }
     ]
+
+
+def deployments_by_node(name: str, deployments: Iterable[Mapping[str, Any]]) -> dict[str, str]:
+    """Map each node to the name of its Deployment of this service, unless that is left alone."""
+    return {
+        node: one["metadata"]["name"]
+        for one in deployments
+        if (one["metadata"].get("labels") or {}).get("app") == APPS[name]
+        and not kubernetes_cluster.has_do_not_reconcile(one)
+        and (node := kubernetes_cluster.pinned_node(one["spec"]["template"]["spec"]))
+    }
 
 
 def report_for_node(

@@ -182,6 +182,16 @@ class Objects:
         found |= {name: one for name, one in asked.items() if one}
         return frozenset(name for name, one in found.items() if _has_keyring(one))
 
+    def deleted_nodes(self, ready: Collection[str]) -> set[str]:
+        """Return the nodes that no longer exist, but still have a crash collector or exporter."""
+        silent = {
+            node
+            for name in kubernetes_services.NAMES
+            for node in kubernetes_services.deployments_by_node(name, self.deployments)
+            if node not in ready
+        }
+        return silent - set(self.api.nodes(self.cluster.hostname_label)) if silent else silent
+
     @property
     def _needed_secret_names(self) -> set[str]:
         """The names of the Secrets that daemons and services need."""
@@ -245,6 +255,7 @@ def collect(parameters: Mapping[str, Any]) -> Object:
         version=str((parameters.get("image") or {}).get("version") or ""),
         programs=(parameters.get("image") or {}).get("programs"),
         nodes=frozenset(parameters.get("nodes") or ()),
+        deleted_nodes=objects.deleted_nodes(parameters.get("nodes") or ()),
     )
     config = _config(api)
     nodes = parameters.get("nodes") or {}
@@ -360,7 +371,22 @@ def service_facts(snapshot: kubernetes_daemons.Known, node: str, *, first: bool)
         kubernetes_monitors.report_state(snapshot.cluster, snapshot.monitors),
         kubernetes_pruner.report_state(snapshot.cluster, snapshot.pruner),
     ]
-    return [*found, *(once if first else [])]
+    return [*(_with_orphans(one, snapshot, node) for one in found), *(once if first else [])]
+
+
+def _with_orphans(report: Object, snapshot: kubernetes_daemons.Known, node: str) -> Object:
+    """Add the Deployments on deleted nodes to the drift of a crash collector or exporter.
+
+    Only one ready node that runs the same service reports them. Its repair deletes them.
+    """
+    if not snapshot.deleted_nodes:
+        return report
+    names = kubernetes_services.deployments_by_node(report["name"], snapshot.deployments)
+    if node != min(names.keys() & snapshot.nodes, default=""):
+        return report
+    gone = sorted(names.keys() & snapshot.deleted_nodes)
+    orphans = [f"Deployment {names[one]}: its node was deleted" for one in gone]
+    return {**report, "drifted": [*report["drifted"], *orphans]}
 
 
 def query_ceph(

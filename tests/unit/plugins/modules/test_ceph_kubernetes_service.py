@@ -143,3 +143,13 @@ def test_rooks_crash_collector_keeps_its_pod_until_the_manifest_changes(collect_
     assert collectors_drift("node-1", image="ceph:v21")
     collect_crashes("node-1", image="ceph:v21")
     assert "ceph:v20" not in str(server.find("Deployment", COLLECTOR))
+
+
+def test_a_deleted_node_loses_its_collector_and_a_silent_one_keeps_it(collect_crashes, server):
+    for node in ("node-1", "node-2", "node-3", "silent"):
+        collect_crashes(node)
+    del server.objects["Node", "node-1"]
+
+    assert collectors_drift("node-2", "node-3") == [f"Deployment {COLLECTOR}: its node was deleted"]
+    assert collect_crashes("node-2") == [f"delete Deployment {COLLECTOR}"]
+    assert collectors_drift("node-2", "node-3") == []
